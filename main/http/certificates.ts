@@ -6,8 +6,12 @@ import { readText, TextError } from "../files/text.ts";
 export const tlsRules = { minVersion: "TLSv1.2", allowPartialTrustChain: true } as const;
 
 /** Reads a PEM file that `flag` names. Throws TextError. */
-export const readPem = (flag: string, path: string): string =>
-  readText(path, { bytesMax: 2 ** 20, name: `${flag} ${path}` });
+export function readPem(flag: string, path: string): string {
+  // Such a "path" may be a key, and the usual error would quote it. The second form is that in Base64.
+  if (/-----BEGIN|^LS0tLS1/.test(path))
+    throw new TextError(`${flag} takes the path of a file, not its contents.`);
+  return readText(path, { bytesMax: 2 ** 20, name: `${flag} ${path}` });
+}
 
 /** All certificates of a file, at least one. Throws TextError: TLS itself would skip a damaged one silently. */
 export function readCertificates(flag: string, path: string): X509Certificate[] {

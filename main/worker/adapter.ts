@@ -18,6 +18,7 @@ import type { NodeStorage } from "./node-storage.ts";
 import type { NodeOptions } from "./options.ts";
 import type { Identity } from "./peers/handshake.ts";
 import type { Peers, PeersOwner } from "./peers/peers.ts";
+import type { Tls } from "./tls/tls.ts";
 
 export interface NodeCallbacks {
   /** A client asks the node to leave. */
@@ -68,6 +69,8 @@ export interface NodeParts {
   readonly guard: Guard;
   readonly connections: ConnectionLimit;
   readonly drain: Drain;
+  /** Undefined on a node without TLS. */
+  readonly tls: Tls | undefined;
 }
 
 /** What a kind adds to a running node. */

@@ -27,6 +27,8 @@ import type { Identity } from "./peers/handshake.ts";
 import { assertAlone, newInstance } from "./peers/namesake.ts";
 import { Peers, type PeersOwner } from "./peers/peers.ts";
 import { flushMetric, metricsRoute, readyMetric } from "./process-metrics.ts";
+import { noticeTlsCallers } from "./tls/mixed.ts";
+import { openTls, type Tls } from "./tls/tls.ts";
 import { wallCorrection } from "./wall-time.ts";
 
 export interface RunningNode extends NodeParts {
@@ -36,7 +38,7 @@ export interface RunningNode extends NodeParts {
 }
 
 /** What exists before the core does. */
-interface Start extends Pick<NodeParts, "storage" | "server" | "guard" | "connections"> {
+interface Start extends Pick<NodeParts, "storage" | "server" | "guard" | "connections" | "tls"> {
   readonly options: NodeOptions;
   readonly adapter: Adapter;
   readonly callbacks: NodeCallbacks;
@@ -58,9 +60,12 @@ export async function startNode(setup: NodeSetup, callbacks: NodeCallbacks): Pro
   const adapter = await setup.open(callbacks);
   let storage: NodeStorage | undefined;
   let server: Server | undefined;
+  let tls: Tls | undefined;
   try {
+    tls = await openTls(options, callbacks.notice);
     server = await listen(options.host, options.port);
-    const connections = new ConnectionLimit(callbacks.notice);
+    const connections = new ConnectionLimit(callbacks.notice, tls?.accept.bind(tls));
+    if (tls === undefined) noticeTlsCallers(server, callbacks.notice);
     connections.guard(server);
     const bound = server.address() as { port: number };
     const address = options.advertise ?? formatAddress(options.host, bound.port);
@@ -73,20 +78,22 @@ export async function startNode(setup: NodeSetup, callbacks: NodeCallbacks): Pro
     const { cluster } = options;
     const instance = newInstance(now());
     const identity = { node, address, cluster, instance, ...adapter.handshake };
-    if (!adapter.isSolitary) await assertAlone(identity, options.secret, storage.store.address);
+    if (!adapter.isSolitary)
+      await assertAlone({ identity, secret: options.secret, tls }, storage.store.address);
     storage.store.address = address;
     if (storage.store.decommission?.phase === "done") {
       const rejoined = stayOut({ node, store: storage.store, server, guard, notice: callbacks.notice });
       replaying.end();
       await rejoined;
     }
-    const running = assemble({ options, adapter, callbacks, identity, storage, server, guard, connections });
+    const running = assemble({ options, adapter, callbacks, identity, storage, server, guard, connections, tls });
     replaying.end();
     return running;
   } catch (error) {
     guard.close();
     server?.close();
     server?.closeAllConnections();
+    tls?.close();
     adapter.close?.();
     await storage?.close();
     throw error;
@@ -103,7 +110,7 @@ function guardOf(
 }
 
 function assemble(start: Start): RunningNode {
-  const { options, adapter, callbacks, identity, storage, server, guard, connections } = start;
+  const { options, adapter, callbacks, identity, storage, server, guard, connections, tls } = start;
   const { node, address } = identity;
   const { store, clocks } = storage;
   const life = store.beginLife(Math.floor(now()));
@@ -150,6 +157,7 @@ function assemble(start: Start): RunningNode {
     server,
     guard,
     connections,
+    tls,
   };
   const extension = adapter.extend(parts);
   const feeds = { [livePath]: live, ...extension.api.feeds };
@@ -158,7 +166,7 @@ function assemble(start: Start): RunningNode {
     ...(extension.metrics?.() ?? []),
     readyMetric(host.failure === null && readiness.obstacles.length === 0),
     flushMetric(parts),
-    ...guard.metrics(),
+    ...guard.metrics(), ...(tls?.metrics() ?? []),
   ]);
   const routes = { ...extension.api.routes, ...metrics, ...storageRoutes(parts, options) };
   const fileCheck = setInterval(() => host.checkFiles(), fileCheckIntervalMs);
@@ -171,6 +179,7 @@ function assemble(start: Start): RunningNode {
     guard.close();
     server.close();
     server.closeAllConnections();
+    tls?.close();
     adapter.close?.();
     await storage.close();
   };
@@ -197,6 +206,7 @@ function peersOwner(start: Start, running: () => RunningNode): PeersOwner {
   return {
     identity,
     secret: options.secret,
+    tls: start.tls,
     kind,
     received(envelope) {
       const { host, extension } = running();

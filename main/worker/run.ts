@@ -103,8 +103,9 @@ class NodeProcess {
     // The lab may cut links before a node is up. The cuts must apply before the node speaks to anybody.
     for (const message of this.#early.splice(0)) this.#control(message);
     if (line !== undefined) attach(running, line);
+    const scheme = running.tls === undefined ? "http" : "https";
     print(
-      `${running.node} serves http://${running.address} (data in ${options.dataDir}, pid ${process.pid})`,
+      `${running.node} serves ${scheme}://${running.address} (data in ${options.dataDir}, pid ${process.pid})`,
     );
     if (running.storage.store.decommission?.phase === "begun") await this.#resumeDecommission(running);
   }

@@ -1,5 +1,6 @@
 /** The time to take a snapshot of three nodes, and to restore it into two empty ones. */
 import { join } from "node:path";
+import { NodeClient } from "../../main/http/node-client.ts";
 import { SnapshotClient } from "../../main/lab/store/snapshots/client.ts";
 import { httpRequest, runLoad } from "../../main/speed/http-load.ts";
 import { SnapshotFolder } from "../../main/storage/store/cluster-snapshots/folder.ts";
@@ -15,7 +16,7 @@ export const clusterSnapshot = (): Promise<void> =>
   withProcesses(async (dir) => {
     const folder = new SnapshotFolder(join(dir, "collected"));
     const takeMs = await withCluster(3, flags, async (ports) => {
-      const client = new SnapshotClient(`127.0.0.1:${ports[0]}`);
+      const client = new SnapshotClient(new NodeClient(`127.0.0.1:${ports[0]}`));
       // The first snapshot also founds the Raft groups.
       await client.take();
       await runLoad({ ports, connections: 32, warmUpMs: 0, measureMs: 5_000, request });
@@ -26,7 +27,7 @@ export const clusterSnapshot = (): Promise<void> =>
       return ms;
     });
     await withCluster(2, flags, async ([port]) => {
-      const client = new SnapshotClient(`127.0.0.1:${port}`);
+      const client = new SnapshotClient(new NodeClient(`127.0.0.1:${port}`));
       let progress = await client.beginRestore(await client.upload(folder));
       const restoreMs = await until("the restore", 120_000, async () => {
         progress = await client.follow(progress, false);

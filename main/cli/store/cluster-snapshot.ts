@@ -10,6 +10,8 @@ import {
 } from "../../../shared/contract/snapshots.ts";
 import { listed } from "../../../shared/text/listed.ts";
 import { bytesText } from "../../../shared/text/size.ts";
+import { addCredentialFlags, type CredentialFlags, readCredentials } from "../../http/credentials.ts";
+import { NodeClient } from "../../http/node-client.ts";
 import { SnapshotClient } from "../../lab/store/snapshots/client.ts";
 import { SnapshotFolder } from "../../storage/store/cluster-snapshots/folder.ts";
 import { summaryOf } from "../../storage/store/cluster-snapshots/manifest.ts";
@@ -20,7 +22,7 @@ import { refuse } from "../refuse.ts";
 const actions = ["take", "list", "verify", "collect", "restore", "delete"] as const;
 type Action = (typeof actions)[number];
 
-interface Flags {
+interface Flags extends CredentialFlags {
   readonly url: string;
   readonly note?: string;
   readonly out?: string;
@@ -33,14 +35,15 @@ type Report = readonly [result: unknown, ...lines: string[]];
 const pollMs = 100;
 
 export function clusterSnapshotCommand(): Command {
-  return new Command("cluster-snapshot")
+  const snapshots = new Command("cluster-snapshot")
     .description("Take, verify and restore consistent snapshots of a running cluster")
     .addArgument(new Argument("<action>", "what to do").choices(actions))
     .argument("[snapshot]", "an id or an epoch; for verify and restore also a collected folder")
     .option("--url <address>", "any node of the cluster", "localhost:8081")
     .option("--note <text>", "for take: a note that the list shows")
     .option("--out <folder>", "for collect: a new or empty folder")
-    .option("--json", "print the result as JSON")
+    .option("--json", "print the result as JSON");
+  return addCredentialFlags(snapshots)
     .addHelpText("after", helpText)
     .action(async (action: Action, name: string | undefined, flags: Flags, command: Command) => {
       const mistake = mistakeIn(action, name, flags);
@@ -76,8 +79,9 @@ function mistakeIn(action: Action, name: string | undefined, { note, out }: Flag
   return isFree ? null : `${out} is not an empty folder: choose another name`;
 }
 
-async function carryOut(action: Action, name: string, { url, note, out }: Flags): Promise<Report> {
-  const client = new SnapshotClient(url);
+async function carryOut(action: Action, name: string, flags: Flags): Promise<Report> {
+  const { url, note, out } = flags;
+  const client = new SnapshotClient(new NodeClient(url, readCredentials(flags)));
   const folder = /^\d+$/.test(name) || snapshotIdPattern.test(name) ? null : new SnapshotFolder(name);
   switch (action) {
     case "take": {

@@ -4,6 +4,8 @@ import { Command, Option } from "commander";
 import { builtInModules } from "../../../shared/store/tables/modules.ts";
 import { Schema } from "../../../shared/node/tables/schema.ts";
 import { plural } from "../../../shared/text/phrases.ts";
+import { addCredentialFlags, type CredentialFlags, readCredentials } from "../../http/credentials.ts";
+import { NodeClient } from "../../http/node-client.ts";
 import { isDirectoryInUse } from "../../storage/directory-lock.ts";
 import { recover } from "../../storage/recovery/recover.ts";
 import type { SnapshotInfo } from "../../storage/snapshots/snapshot-store.ts";
@@ -14,19 +16,20 @@ import { openStopped, type StoppedNode } from "./stopped-node.ts";
 import { targetAt, TargetError } from "../storage/target.ts";
 import { databasePath, removeDatabase } from "../../storage/node-database.ts";
 
-interface SnapshotFlags {
+interface SnapshotFlags extends CredentialFlags {
   readonly out?: string;
   readonly url?: string;
 }
 
 export function snapshotCommand(): Command {
-  return new Command("snapshot")
+  const command = new Command("snapshot")
     .description("Take a snapshot of a stopped node, or ask a running one to take it")
     .argument("<data-dir>", "the node's data directory")
     .option("--out <file>", "write it to this file as well, for lightcone restore")
     .addOption(
       new Option("--url <address>", "the running node's address, e.g. localhost:8081").conflicts("out"),
-    )
+    );
+  return addCredentialFlags(command)
     .addHelpText("after", helpText)
     .action(async (dataDir: string, flags: SnapshotFlags) => {
       const target = targetAt(dataDir);
@@ -35,7 +38,10 @@ export function snapshotCommand(): Command {
       if (flags.out !== undefined && existsSync(flags.out)) {
         throw new TargetError(`There is a file ${flags.out} already: choose another name.`);
       }
-      const lines = flags.url === undefined ? ofStopped(dataDir, flags) : await ofRunning(flags.url);
+      const lines =
+        flags.url === undefined
+          ? ofStopped(dataDir, flags)
+          : await ofRunning(new NodeClient(flags.url, readCredentials(flags)));
       print(...lines);
     });
 }
@@ -100,18 +106,13 @@ function exported({ owner, snapshots }: StoppedNode, position: number, out: stri
   return `Written to ${out}, ${sizeText(bytes)}.`;
 }
 
-async function ofRunning(url: string): Promise<string[]> {
-  const base = /^https?:\/\//.test(url) ? url : `http://${url}`;
-  let response: Response;
-  try {
-    response = await fetch(new URL("/api/v1/snapshot", base), {
-      method: "POST",
-      signal: AbortSignal.timeout(60_000),
-    });
-  } catch (error) {
-    throw new TargetError(`No node answers at ${base} (${String((error as Error).cause ?? error)}).`);
-  }
-  const text = (await response.text()).trim();
-  if (!response.ok) throw new TargetError(`The node at ${base} refused: ${text}`);
+async function ofRunning(node: NodeClient): Promise<string[]> {
+  const { status, body } = await node.request({
+    method: "POST",
+    path: "/api/v1/snapshot",
+    timeoutMs: 60_000,
+  });
+  const text = body.toString().trim();
+  if (status >= 300) throw new TargetError(`The node at ${node.url} refused: ${text}`);
   return [text];
 }

@@ -42,6 +42,7 @@ export const statusOf = {
   bad_input: 400,
   bad_quorum: 400,
   bad_context: 400,
+  tls_required: 400,
   unauthorized: 401,
   forbidden: 403,
   missing_right: 403,

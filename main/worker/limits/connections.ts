@@ -5,6 +5,8 @@
  * Peers and probes use the same port as clients, and must get through when clients have taken all places. So a connection
  * above the limit may wait a moment in a reserve, until its first bytes show what it is. Any other gets status 503, and
  * none of its requests runs.
+ *
+ * A connection counts from its first moment, so also during a TLS handshake.
  */
 import type { Server } from "node:http";
 import type { Socket } from "node:net";
@@ -21,6 +23,9 @@ const certainlyAllowed = 16;
 
 const urgent = new RegExp(`^(GET|HEAD) (${peerPath}|/livez|/readyz)[ ?]`);
 
+/** Makes an accepted connection ready for HTTP, as TLS does, or closes it. */
+type Open = (socket: Socket, ready: (opened: Socket) => void) => void;
+
 interface Places {
   readonly files: number;
   readonly usual: number;
@@ -30,16 +35,20 @@ interface Places {
 export class ConnectionLimit {
   refused = 0;
   readonly #notice: (line: string) => void;
+  readonly #open: Open;
+  /** A connection is announced again after an offer to upgrade, and when the fast path hands it over. */
+  readonly #admitted = new WeakSet<Socket>();
   readonly #usual = new Set<Socket>();
   /** Peers and probes above the limit. */
   readonly #urgent = new Set<Socket>();
-  /** Connections above the limit that were not let in, oldest first. */
-  readonly #waiting = new Set<Socket>();
+  /** Connections above the limit that were not let in, oldest first, each with the way to refuse it. */
+  readonly #waiting = new Map<Socket, () => void>();
   #found: Places | undefined;
   #reportedAt = -Infinity;
 
-  constructor(notice: (line: string) => void) {
+  constructor(notice: (line: string) => void, open: Open = (socket, ready) => ready(socket)) {
     this.#notice = notice;
+    this.#open = open;
   }
 
   get count(): number {
@@ -53,12 +62,15 @@ export class ConnectionLimit {
   /** Goes before all who listen for the server's connections. Call it again when somebody else has done the same. */
   guard(server: Server): void {
     const listeners = server.listeners("connection") as ((socket: Socket) => void)[];
-    const serve = (socket: Socket) => listeners.forEach((listener) => listener.call(server, socket));
+    const serve = (opened: Socket) => {
+      this.#admitted.add(opened);
+      for (const listener of listeners) listener.call(server, opened);
+    };
     server.removeAllListeners("connection").on("connection", (socket: Socket) => {
-      if (this.#usual.has(socket) || this.#urgent.has(socket)) serve(socket);
+      if (this.#admitted.has(socket)) serve(socket);
       else if (this.#usual.size < certainlyAllowed || this.#usual.size < this.max) {
         keepIn(this.#usual, socket);
-        serve(socket);
+        this.#open(socket, serve);
       } else this.#examine(socket, serve);
     });
   }
@@ -67,42 +79,57 @@ export class ConnectionLimit {
     return (this.#found ??= placesFor(openFilesMax()));
   }
 
-  #examine(socket: Socket, serve: (socket: Socket) => void): void {
+  #examine(socket: Socket, serve: (opened: Socket) => void): void {
     const { reserve } = this.#places;
-    keepIn(this.#waiting, socket);
-    const timer = setTimeout(() => this.#refuse(socket), patienceMs).unref();
-    socket.on("error", () => socket.destroy());
-    socket.once("data", (bytes: Buffer) => {
+    let opened: Socket | undefined;
+    const refuse = () => {
+      if ((opened ?? socket).writable) this.#countRefusal();
+      if (opened === undefined) socket.destroy();
+      else this.#answerBusy(opened);
+    };
+    const timer = setTimeout(refuse, patienceMs).unref();
+    const sort = (ready: Socket, bytes: Buffer) => {
       clearTimeout(timer);
       const isUrgent = urgent.test(bytes.toString("latin1", 0, 32));
-      if (!isUrgent || !socket.writable || this.#urgent.size >= reserve) return this.#refuse(socket);
+      if (!isUrgent || !ready.writable || this.#urgent.size >= reserve) return refuse();
       this.#waiting.delete(socket);
       keepIn(this.#urgent, socket);
-      socket.pause().unshift(bytes);
-      serve(socket);
-      socket.resume();
-    });
+      ready.pause().unshift(bytes);
+      serve(ready);
+      ready.resume();
+    };
+    this.#waiting.set(socket, refuse);
+    socket.on("error", () => socket.destroy()).once("close", () => this.#waiting.delete(socket));
+    this.#open(socket, (ready) => (opened = ready.once("data", (bytes: Buffer) => sort(ready, bytes))));
     if (this.#waiting.size <= reserve) return;
-    const [oldest] = this.#waiting;
-    this.#refuse(oldest!);
-    this.#waiting.delete(oldest!);
-    oldest!.destroy();
+    const [oldest, refuseOldest] = this.#waiting.entries().next().value!;
+    refuseOldest();
+    this.#waiting.delete(oldest);
+    oldest.destroy();
   }
 
-  #refuse(socket: Socket): void {
+  get #limit(): string {
+    return `The node has ${this.#places.usual} connections, which is its limit`;
+  }
+
+  #answerBusy(socket: Socket): void {
     if (!socket.writable) return;
-    this.refused += 1;
-    const { files, usual } = this.#places;
-    const limit = `The node has ${usual} connections, which is its limit`;
-    const body = JSON.stringify(errorBody("busy", `${limit}; close idle ones, or try again later.`));
+    const body = JSON.stringify(errorBody("busy", `${this.#limit}; close idle ones, or try again later.`));
     socket.end(
       `HTTP/1.1 ${statusOf.busy} Service Unavailable\r\nContent-Type: application/json\r\nContent-Length: ${body.length}\r\nRetry-After: 1\r\nConnection: close\r\n\r\n${body}`,
     );
     setTimeout(() => socket.destroy(), patienceMs).unref();
+  }
+
+  #countRefusal(): void {
+    this.refused += 1;
+    const { files, usual } = this.#places;
     if (performance.now() - this.#reportedAt < reportEveryMs) return;
     this.#reportedAt = performance.now();
     const raise = usual < connectionsMax ? `, or raise the limit of ${files} open files (ulimit -n)` : "";
-    this.#notice(`${limit}, so new clients are refused. Look for a client that leaks connections${raise}.`);
+    this.#notice(
+      `${this.#limit}, so new clients are refused. Look for a client that leaks connections${raise}.`,
+    );
   }
 }
 

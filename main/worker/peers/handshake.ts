@@ -9,8 +9,8 @@
  *
  * Each proof covers both nonces, both names, the cluster, the protocol version and the role, so it can neither be
  * replayed on another connection nor reflected back. The dialer proves itself first, so a stranger who only connects
- * gets nothing on which to test passwords. The messages that follow are neither encrypted nor signed: across an
- * untrusted network, put the cluster into a private one.
+ * gets nothing on which to test passwords. The messages that follow are encrypted and signed only by TLS
+ * (../tls).
  *
  * Source: the challenge-response scheme of ISO/IEC 9798-4 (mutual authentication with a keyed check function).
  */

@@ -26,10 +26,12 @@ import {
   wasMyself,
 } from "./handshake.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
+import type { Tls } from "../tls/tls.ts";
 
 export interface IncomingOwner {
   readonly identity: Identity;
   readonly secret: string;
+  readonly tls?: Tls | undefined;
   received(envelope: Envelope): void;
   stranger(from: string, reason: string): void;
   /** The dialer has proved that it is this process. */
@@ -41,7 +43,7 @@ const closeGraceMs = 500;
 const confirmAfterMs = 1_000;
 /** After this long without traffic, the operating system checks that the dialer's machine still exists. */
 const keepAliveMs = 30_000;
-const upgradeResponse = `HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: ${peerUpgrade}\r\n\r\n`;
+export const upgradeResponse = `HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: ${peerUpgrade}\r\n\r\n`;
 
 /** Serves one peer connection until it closes. `remote` is the address of the peer, `head` what it has sent already. */
 export function acceptPeer(socket: Duplex, head: Buffer, remote: string, owner: IncomingOwner): void {
@@ -73,7 +75,10 @@ export function acceptPeer(socket: Duplex, head: Buffer, remote: string, owner: 
         owner.received(envelope);
       }
     } else if (hello === null) {
+      // Before the introduction is read, because a refusal of that would tell a stranger about the cluster.
+      checkCertificate(owner.tls, socket);
       hello = readIntroduction(frame, me);
+      checkCertificate(owner.tls, socket, hello.address);
       socket.write(encodeFrame(challenge));
     } else {
       checkProof(frame, proofOf(owner.secret, "dialer", hello, challenge));
@@ -105,6 +110,12 @@ export function acceptPeer(socket: Duplex, head: Buffer, remote: string, owner: 
   socket.write(upgradeResponse);
   if (head.length > 0) onData(head);
   socket.on("data", onData);
+}
+
+/** Throws HandshakeError unless the dialer's certificate is trusted, and is for the address if one is given. */
+function checkCertificate(tls: Tls | undefined, socket: Duplex, address?: string): void {
+  const reason = tls?.distrust(socket, address) ?? null;
+  if (reason !== null) throw new HandshakeError(reason);
 }
 
 /**

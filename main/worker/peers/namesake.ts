@@ -3,8 +3,8 @@
  */
 import { randomBytes } from "node:crypto";
 import type { NodeId, TimeMs } from "../../../shared/ids.ts";
-import { HandshakeError, type Identity, sameName } from "./handshake.ts";
-import { Outgoing } from "./outgoing.ts";
+import { HandshakeError, sameName } from "./handshake.ts";
+import { Outgoing, type OutgoingOwner } from "./outgoing.ts";
 
 export class NamesakeError extends Error {
   constructor(node: NodeId, address: string) {
@@ -32,12 +32,16 @@ export function isOlder({ instance }: HandshakeError, mine: string): boolean {
  * Called at a start, before the node serves. Rejects with NamesakeError when a process of this name answers at the
  * address of the node's last life.
  */
-export async function assertAlone(me: Identity, secret: string, last: string | null): Promise<void> {
+export async function assertAlone(
+  { identity: me, secret, tls }: Pick<OutgoingOwner, "identity" | "secret" | "tls">,
+  last: string | null,
+): Promise<void> {
   if (last === null || last === me.address) return;
   const { promise, resolve } = Promise.withResolvers<boolean>();
   const connection = new Outgoing(last, {
     identity: me,
     secret,
+    tls,
     connected: () => resolve(false),
     failed: () => undefined,
     unreachable: () => resolve(false),

@@ -31,10 +31,12 @@ import {
   readIntroduction,
 } from "./handshake.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
+import type { Tls } from "../tls/tls.ts";
 
 export interface OutgoingOwner {
   readonly identity: Identity;
   readonly secret: string;
+  readonly tls?: Tls | undefined;
   /** The peer has proved its identity, as `node`. */
   connected(connection: Outgoing, node: NodeId): void;
   /**
@@ -122,7 +124,9 @@ export class Outgoing {
     const frames = this.#frames;
     if (frames.length === 0 || this.#socket === null) return;
     this.#frames = [];
-    this.#socket.write(frames.length === 1 ? frames[0]! : Buffer.concat(frames));
+    const bytes = frames.length === 1 ? frames[0]! : Buffer.concat(frames);
+    // TLS reports every write as done only later, and without "drain".
+    this.#socket.write(bytes, this.#owner.tls && this.#afterWrite());
     if (this.#socket.writableLength === 0) this.#unflushed = [];
     if (this.#unconfirmed === undefined && this.#peer?.confirms) this.#awaitConfirmation(this.#socket);
   }
@@ -148,12 +152,15 @@ export class Outgoing {
       return;
     }
     this.#state = "dialling";
-    const socket = connect({ ...target, noDelay: true });
+    const { tls } = this.#owner;
+    const socket = tls?.connect(target) ?? connect({ ...target, noDelay: true });
     this.#socket = socket;
     const timeout = setTimeout(() => socket.destroy(), handshakeTimeoutMs);
     this.trouble = "it does not answer";
-    socket.on("error", ({ code, message }: NodeJS.ErrnoException) => {
-      this.trouble = troubles[code ?? ""] ?? message;
+    socket.on("error", (error: NodeJS.ErrnoException) => {
+      const reason = tls?.reasonOf(error) ?? null;
+      this.trouble = reason ?? troubles[error.code ?? ""] ?? error.message.trim();
+      if (reason !== null) this.#owner.refused(this, new HandshakeError(reason));
       socket.destroy();
     });
     socket.on("close", () => {
@@ -161,7 +168,7 @@ export class Outgoing {
       if (this.#socket === socket) this.#end();
     });
     socket.on("drain", () => (this.#unflushed = []));
-    socket.once("connect", () => {
+    socket.once(tls === undefined ? "connect" : "secureConnect", () => {
       socket.write(
         `GET ${peerPath} HTTP/1.1\r\nHost: ${this.address}\r\nConnection: Upgrade\r\nUpgrade: ${peerUpgrade}\r\n\r\n`,
       );
@@ -175,6 +182,14 @@ export class Outgoing {
     this.#reset();
     // Data that was written still leaves, because a graceful leave ends with messages.
     socket?.destroySoon();
+  }
+
+  /** Makes the callback of a write that holds all messages so far. */
+  #afterWrite(): (error?: Error | null) => void {
+    const last = this.#unflushed.at(-1)!;
+    return (error) => {
+      if (!error) this.#unflushed.splice(0, this.#unflushed.indexOf(last) + 1);
+    };
   }
 
   #awaitConfirmation(socket: Socket): void {

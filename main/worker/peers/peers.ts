@@ -20,10 +20,13 @@ import { acceptPeer } from "./incoming.ts";
 import { isOlder } from "./namesake.ts";
 import { Outgoing } from "./outgoing.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
+import { Repeats } from "../repeats.ts";
+import type { Tls } from "../tls/tls.ts";
 
 export interface PeersOwner {
   readonly identity: Identity;
   readonly secret: string;
+  readonly tls?: Tls | undefined;
   readonly kind: NodeKind;
   received(envelope: Envelope): void;
   /** `undelivered` messages certainly never left. */
@@ -42,9 +45,6 @@ export interface PeersOwner {
   namesake(address: string, isOlder: boolean): void;
 }
 
-/** A stranger that keeps connecting is reported at most this often. */
-const strangerRepeatMs = 5_000;
-
 export class Peers {
   readonly counts = {
     bytesSent: 0,
@@ -60,7 +60,7 @@ export class Peers {
   readonly #touched = new Set<Outgoing>();
   /** Addresses that turned out to be this node's own; a seed may be one. So may a name that is out of date. */
   readonly #own = new Set<string>();
-  readonly #reportedAt = new Map<string, number>();
+  readonly #repeats = new Repeats();
   #hasHungUp = false;
   #closed = false;
 
@@ -118,6 +118,7 @@ export class Peers {
     acceptPeer(socket, head, remote, {
       identity: this.#owner.identity,
       secret: this.#owner.secret,
+      tls: this.#owner.tls,
       received: (envelope) => {
         count(this.counts.messagesReceived, envelope.body.kind);
         this.#owner.received(envelope);
@@ -129,7 +130,8 @@ export class Peers {
         }
       },
       stranger: (from, reason) => {
-        if (this.#isNews(`${remote.replace(/:\d+$/, "")} ${reason}`)) this.#owner.stranger(from, reason);
+        if (this.#repeats.isNews(`${remote.replace(/:\d+$/, "")} ${reason}`))
+          this.#owner.stranger(from, reason);
       },
     });
   }
@@ -193,6 +195,7 @@ export class Peers {
       connection = new Outgoing(address, {
         identity: this.#owner.identity,
         secret: this.#owner.secret,
+        tls: this.#owner.tls,
         connected: (connection, node) => this.#connected(connection, node),
         failed: (connection, messages) => this.#failed(connection, messages),
         unreachable: (connection, node, undelivered) => {
@@ -243,17 +246,9 @@ export class Peers {
     if (!this.#closed && reason === wasMyself) this.#owner.answered(address, node);
     if (!this.#closed && reason === sameName(node))
       this.#owner.namesake(address, isOlder(error as HandshakeError, instance));
-    if (this.#closed || reason === wasMyself || !this.#isNews(`${address} ${reason}`)) return;
+    if (this.#closed || reason === wasMyself || !this.#repeats.isNews(`${address} ${reason}`)) return;
     if (byPeer) this.#owner.refused(address, reason);
     else this.#owner.stranger(address, reason);
-  }
-
-  #isNews(what: string): boolean {
-    const now = performance.now();
-    if (now - (this.#reportedAt.get(what) ?? -strangerRepeatMs) < strangerRepeatMs) return false;
-    if (this.#reportedAt.size > 1_000) this.#reportedAt.clear();
-    this.#reportedAt.set(what, now);
-    return true;
   }
 }
 

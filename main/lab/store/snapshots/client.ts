@@ -6,6 +6,7 @@ import type {
   SnapshotSummary,
 } from "../../../../shared/contract/snapshots.ts";
 import { parseJson } from "../../../../shared/text/json.ts";
+import type { CallError, NodeClient } from "../../../http/node-client.ts";
 import type { SnapshotFolder } from "../../../storage/store/cluster-snapshots/folder.ts";
 import {
   checkedManifest,
@@ -26,11 +27,10 @@ const answerMs = 300_000;
 
 /** Its methods reject with LabError, or with SnapshotError for a folder. An `id` may also be an epoch. */
 export class SnapshotClient {
-  readonly #base: string;
+  readonly #node: NodeClient;
 
-  /** `address`: host:port, or a URL. */
-  constructor(address: string) {
-    this.#base = /^https?:\/\//.test(address) ? address : `http://${address}`;
+  constructor(node: NodeClient) {
+    this.#node = node;
   }
 
   take(note = ""): Promise<SnapshotSummary> {
@@ -61,7 +61,7 @@ export class SnapshotClient {
     );
     const { restore } = await asked.catch(() => ({ restore: null }));
     if (restore?.id === last.id) return restore;
-    const message = `The node at ${this.#base} was lost during the restore, so only some keys may be restored. Restore ${last.id} again to finish.`;
+    const message = `The node at ${this.#node.url} was lost during the restore, so only some keys may be restored. Restore ${last.id} again to finish.`;
     return { ...last, phase: "failed", message };
   }
 
@@ -98,23 +98,14 @@ export class SnapshotClient {
   }
 
   async #send(...[method, path, query, body]: Request): Promise<Buffer<ArrayBuffer>> {
-    let response: Response;
-    let bytes: Buffer<ArrayBuffer>;
-    try {
-      const url = new URL(
-        `/api/v1/cluster-snapshots${path}?${new URLSearchParams(query).toString()}`,
-        this.#base,
-      );
-      response = await fetch(url, { method, ...(body && { body }), signal: AbortSignal.timeout(answerMs) });
-      bytes = Buffer.from(await response.arrayBuffer());
-    } catch {
-      throw new LabError(
-        "unreachable",
-        `No node answers at ${this.#base}: check that it runs, or ask another node.`,
-        method === "GET",
-      );
-    }
-    if (response.ok) return bytes;
+    const target = `/api/v1/cluster-snapshots${path}?${new URLSearchParams(query).toString()}`;
+    const { status, body: bytes } = await this.#node
+      .request({ method, path: target, body, timeoutMs: answerMs })
+      .catch(({ kind, message, definite }: CallError) => {
+        const isRefused = kind === "token" || kind === "forbidden" || kind === "tls";
+        throw new LabError(isRefused ? "refused" : "unreachable", message, definite);
+      });
+    if (status >= 200 && status < 300) return bytes;
     const { error } = errorSchema.safeParse(this.#parse(bytes)).data ?? {};
     throw error === undefined ? this.#notANode() : new LabError("refused", error.message, error.definite);
   }
@@ -128,7 +119,7 @@ export class SnapshotClient {
   #notANode(): LabError {
     return new LabError(
       "unreachable",
-      `The server at ${this.#base} is not a Lightcone node: check the address.`,
+      `The server at ${this.#node.url} is not a Lightcone node: check the address.`,
     );
   }
 }

@@ -12,6 +12,7 @@ import { newestFirst, summaryOf } from "../../../storage/store/cluster-snapshots
 import { SnapshotError } from "../../../storage/snapshots/snapshot-store.ts";
 import type { Cluster } from "../../cluster.ts";
 import type { CommandContext } from "../../commands.ts";
+import { NodeClient } from "../../../http/node-client.ts";
 import { SnapshotClient } from "./client.ts";
 
 /** The last restore of each cluster, with the client of the node that coordinates it. */
@@ -68,7 +69,7 @@ function clientOf({ supervisor, network }: Cluster): SnapshotClient {
   const running = supervisor.all().filter(({ status }) => status === "running");
   const [node] = running.sort((a, b) => sideSize(b.id) - sideSize(a.id));
   if (node === undefined) throw new LabError("wrong_state", "No node is running: start one first.");
-  return new SnapshotClient(node.address);
+  return new SnapshotClient(new NodeClient(node.address));
 }
 
 async function follow(cluster: Cluster, isCancelled: boolean): Promise<SnapshotResults["snapshot.progress"]> {

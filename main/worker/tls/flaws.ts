@@ -1,0 +1,77 @@
+/**
+ * Finds out why others would refuse this node's certificate, so that the node that can mend it is the one that says so.
+ *
+ * The chain is checked by a real handshake of the node with itself, in memory. So OpenSSL judges, exactly as at a peer.
+ */
+import type { X509Certificate } from "node:crypto";
+import { duplexPair } from "node:stream";
+import type { TLSSocket } from "node:tls";
+import { certificateFault, namesIn, type TlsFailure } from "../../http/certificates.ts";
+import { nodeTls, type TlsFiles } from "./files.ts";
+import { secureServer } from "./secure-server.ts";
+
+export interface Flaw {
+  readonly kind: "expired" | "early" | "name" | "chain";
+  /** Words that follow "the certificate". */
+  readonly words: string;
+}
+
+export const timeText = (ms: number): string => new Date(ms).toISOString().replace(/\.\d+/, "");
+
+/** `host` is the one that the node advertises. */
+export async function flawsOf(files: TlsFiles, host: string, nowMs: number): Promise<Flaw[]> {
+  const ofDates = flawOfDates(files, nowMs);
+  const ofName = flawOfName(files.certificate, host);
+  // OpenSSL reports only one error, and wrong dates would hide the others. The public CAs are for clients to judge.
+  const ofChain = ofDates === null && files.options.ca !== undefined ? await flawOfChain(files) : null;
+  return [ofDates, ofChain, ofName].filter((flaw) => flaw !== null);
+}
+
+function flawOfDates({ validity: { fromMs, untilMs } }: TlsFiles, nowMs: number): Flaw | null {
+  const clock = `and this machine's clock says ${timeText(nowMs)}`;
+  if (nowMs > untilMs) {
+    const words = `expired at ${timeText(untilMs)}, ${clock}: renew it, or correct the clock`;
+    return { kind: "expired", words };
+  }
+  if (nowMs >= fromMs) return null;
+  return {
+    kind: "early",
+    words: `is not valid before ${timeText(fromMs)}, ${clock}: correct the clock, or wait`,
+  };
+}
+
+/** By the same rules by which a dialer checks the name. */
+export function flawOfName(certificate: X509Certificate, host: string): Flaw | null {
+  const error = nodeTls().checkServerIdentity(host, certificate.toLegacyObject());
+  if (error === undefined) return null;
+  const names = namesIn(certificate.subjectAltName);
+  const words = `is for ${names}, but the node advertises ${host}: add that name to it, or change --advertise`;
+  return { kind: "name", words };
+}
+
+async function flawOfChain(files: TlsFiles): Promise<Flaw | null> {
+  const [near, far] = duplexPair();
+  const server = secureServer(files);
+  const dialer = nodeTls().connect({
+    socket: near,
+    secureContext: files.context,
+    checkServerIdentity: () => undefined,
+  });
+  const failure = await new Promise<TlsFailure | null>((resolve) => {
+    dialer.on("error", resolve);
+    server.on("tlsClientError", resolve).on("secureConnection", (socket) => {
+      socket.on("error", resolve);
+      resolve(failureOfDialer(socket));
+    });
+    server.emit("connection", far);
+  });
+  dialer.destroy();
+  far.destroy();
+  if (failure === null) return null;
+  const words = certificateFault(failure, "this node") ?? `does not work (${failure.code}): make a new one`;
+  return { kind: "chain", words };
+}
+
+/** Why the certificate that the other end has shown was not accepted; null when it was. */
+export const failureOfDialer = ({ authorized, authorizationError }: TLSSocket): TlsFailure | null =>
+  authorized ? null : { code: String(authorizationError) };
