@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { isIP } from "node:net";
 import { join } from "node:path";
+import { setDefaultCACertificates } from "node:tls";
 
 export interface Wishes {
   /** Host names and addresses; localhost and 127.0.0.1 when absent. */
@@ -114,5 +115,9 @@ export class TestAuthority {
     execFileSync("openssl", args, { cwd: this.#folder, stdio: "pipe" });
   }
 }
+
+/** Makes `fetch` and `WebSocket` of this test file trust only the CAs at these paths. */
+export const trust = (...cas: string[]): void =>
+  setDefaultCACertificates(cas.map((path) => readFileSync(path, "utf8")));
 
 const dateIn = (ms: number) => new Date(Date.now() + ms).toISOString().replaceAll(/[-:T]|\.\d+/g, "");

@@ -61,8 +61,11 @@ export class Tls {
       if (!beginsTls(first)) return this.#refusePlain(socket, first);
       this.#pending.set(socket, (secured) => {
         clearTimeout(timer);
+        secured.allowHalfOpen = true;
         ready(secured);
       });
+      // A client may close its side after a request, but not during the handshake.
+      socket.allowHalfOpen = false;
       socket.pause().unshift(first);
       this.#server.emit("connection", socket);
     });
@@ -122,7 +125,7 @@ export class Tls {
     // Node does not say in public which connection a secure socket wraps.
     server.on("secureConnection", (secured: TLSSocket & { _parent: Socket }) => {
       secured.on("error", () => secured.destroy());
-      this.#pending.get(secured._parent)?.(secured);
+      this.#pending.get(secured["_parent"])?.(secured);
     });
     server.on("tlsClientError", (_, secured) => {
       this.#failedHandshakes += 1;

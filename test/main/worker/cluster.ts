@@ -72,11 +72,13 @@ export class TestNode {
   stdout = "";
   stderr = "";
   #fences = 0;
+  readonly #isTls: boolean;
 
   constructor(id: string, port: number, dataDir: string, settings: NodeSettings) {
     this.id = id;
     this.port = port;
     this.dataDir = dataDir;
+    this.#isTls = settings.flags?.some((flag) => flag.startsWith("--tls-cert")) === true;
     const kind = settings.kind === undefined ? "--preset=lab" : `--kind=${settings.kind}`;
     const flags = [`--node-id=${id}`, `--port=${port}`, `--data-dir=${dataDir}`, kind];
     // A slow answer is an answer: who asks waits longer than the usual 2 s.
@@ -106,6 +108,11 @@ export class TestNode {
 
   get address(): string {
     return `127.0.0.1:${this.port}`;
+  }
+
+  /** For https, the test must call `trust` of ../../certificates.ts. */
+  get url(): string {
+    return `${this.#isTls ? "https" : "http"}://${this.address}`;
   }
 
   tell(message: LabToNode): void {
@@ -159,7 +166,7 @@ export class TestNode {
     body?: unknown,
     headers: Record<string, string> = {},
   ): Promise<Answer> {
-    const response = await fetch(`http://${this.address}${path}`, {
+    const response = await fetch(`${this.url}${path}`, {
       method,
       headers,
       ...(body === undefined ? {} : { body: typeof body === "string" ? body : JSON.stringify(body) }),

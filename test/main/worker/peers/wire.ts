@@ -1,6 +1,7 @@
 /** A client that sends bytes when it likes, and never closes its side by itself. */
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
+import { type ConnectionOptions, connect as connectTls } from "node:tls";
 import { eventually } from "../cluster.ts";
 
 export const http = (method: string, path: string, body = "", headers = ""): string =>
@@ -12,8 +13,9 @@ export class Wire {
   readonly socket: Socket;
   text = "";
 
-  constructor(port: number) {
-    this.socket = connect({ port, host: "127.0.0.1", allowHalfOpen: true, noDelay: true }).unref();
+  constructor(port: number, tls?: ConnectionOptions) {
+    const target = { port, host: "127.0.0.1", allowHalfOpen: true, noDelay: true };
+    this.socket = (tls === undefined ? connect(target) : connectTls({ ...target, ...tls })).unref();
     this.socket.on("data", (chunk: Buffer) => (this.text += chunk.toString("latin1")));
     // A reset shows in the answers that are missing.
     this.socket.on("error", () => this.socket.destroy());
