@@ -14,7 +14,7 @@ import { busy, calm, detectKill, formFive } from "./membership.ts";
 import { merkle, merkleUpdate } from "./merkle.ts";
 import { htmlPage } from "./page.ts";
 import { put1, put64, strongGet64, strongPut1, strongPut64 } from "./put.ts";
-import { put1BesideRelease, put64BesideRelease } from "./put-release.ts";
+import { put1BesideRelease, put64BesideRelease } from "./put-shares.ts";
 import { failover, raftCore, splitVotes } from "./raft.ts";
 import { clusterSnapshot } from "./snapshots.ts";
 import { foreignMillion, million, millionAsStory, tenMillion } from "./recording.ts";

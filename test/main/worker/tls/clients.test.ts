@@ -34,15 +34,18 @@ it("says https in its first line, and nothing else", () => {
   expect(node.said).not.toMatch(/certificate|TLS/);
 });
 
-it.each(paths)("keeps large requests in order on %s, and answers a client that has closed its side", async (_, headers) => {
-  const wire = new Wire(node.port, {});
-  const values = Array.from({ length: 20 }, (_, number) => `v${number}-${"x".repeat(number * 5_000)}`);
-  wire.socket.end(values.map((value) => put("order", value, headers) + get("order")).join(""));
-  const { answers } = await wire.ended();
-  expect(answers.map((answer) => /"values":\["(v\d+)-/.exec(answer)?.[1])).toEqual(
-    values.flatMap((_, number) => [`v${number}`, `v${number}`]),
-  );
-});
+it.each(paths)(
+  "keeps large requests in order on %s, and answers a client that has closed its side",
+  async (_, headers) => {
+    const wire = new Wire(node.port, {});
+    const values = Array.from({ length: 20 }, (_, number) => `v${number}-${"x".repeat(number * 5_000)}`);
+    wire.socket.end(values.map((value) => put("order", value, headers) + get("order")).join(""));
+    const { answers } = await wire.ended();
+    expect(answers.map((answer) => /"values":\["(v\d+)-/.exec(answer)?.[1])).toEqual(
+      values.flatMap((_, number) => [`v${number}`, `v${number}`]),
+    );
+  },
+);
 
 it("answers many small requests for a large value that arrive at once", async () => {
   await node.put("large", "x".repeat(70_000));
@@ -69,15 +72,23 @@ it("answers plain HTTP with a sentence, and carries out nothing of it", async ()
 });
 
 it("speaks TLS 1.2, and nothing older", async () => {
-  expect((await new Wire(node.port, { maxVersion: "TLSv1.2" }).send(health).answered(1)).statuses).toEqual([200]);
-  const old = new Wire(node.port, { minVersion: "TLSv1", maxVersion: "TLSv1.1", ciphers: "DEFAULT@SECLEVEL=0" });
+  expect((await new Wire(node.port, { maxVersion: "TLSv1.2" }).send(health).answered(1)).statuses).toEqual([
+    200,
+  ]);
+  const old = new Wire(node.port, {
+    minVersion: "TLSv1",
+    maxVersion: "TLSv1.1",
+    ciphers: "DEFAULT@SECLEVEL=0",
+  });
   expect(await once(old.socket, "error")).toMatchObject([{ code: "ERR_SSL_TLSV1_ALERT_PROTOCOL_VERSION" }]);
 });
 
 it("reports when its certificate and its CA expire", async () => {
   const metrics = String((await node.request("GET", "/metrics")).body["text"]);
   const daysLeft = (of: string) => {
-    const [, seconds] = new RegExp(`tls_expiry_timestamp_seconds\\{certificate="${of}"\\} (\\d+)`).exec(metrics)!;
+    const [, seconds] = new RegExp(`tls_expiry_timestamp_seconds\\{certificate="${of}"\\} (\\d+)`).exec(
+      metrics,
+    )!;
     return Math.round((Number(seconds) - Date.now() / 1_000) / 86_400);
   };
   expect([daysLeft("node"), daysLeft("ca")]).toEqual([90, 365]);
@@ -96,17 +107,21 @@ it("takes snapshots for the commands that know its CA", async () => {
 
 const hasNoPrlimit = skipped(process.platform !== "linux", "prlimit exists only on Linux");
 
-it.skipIf(hasNoPrlimit)("counts unfinished handshakes as connections, and lets only probes in above the limit", async () => {
-  const limited = await cluster.start("limited", { flags: issued.flags });
-  execFileSync("prlimit", [`--pid=${limited.process.pid}`, "--nofile=256"]);
-  const idle: Wire[] = [];
-  while (idle.length < 200) {
-    idle.push(new Wire(limited.port).send("\x16"));
-    await once(idle.at(-1)!.socket, "connect");
-  }
-  const answerTo = async (request: string) => (await new Wire(limited.port, {}).send(request).answered(1)).text;
-  expect(await answerTo(get("k"))).toMatch(/^HTTP\/1.1 503 .*128 connections/s);
-  expect(await answerTo(http("GET", "/livez"))).toMatch(/^HTTP\/1.1 200/);
-  for (const { socket } of idle) socket.destroy();
-  await eventually("room for a client", async () => (await answerTo(health)).startsWith("HTTP/1.1 200"));
-});
+it.skipIf(hasNoPrlimit)(
+  "counts unfinished handshakes as connections, and lets only probes in above the limit",
+  async () => {
+    const limited = await cluster.start("limited", { flags: issued.flags });
+    execFileSync("prlimit", [`--pid=${limited.process.pid}`, "--nofile=256"]);
+    const idle: Wire[] = [];
+    while (idle.length < 200) {
+      idle.push(new Wire(limited.port).send("\x16"));
+      await once(idle.at(-1)!.socket, "connect");
+    }
+    const answerTo = async (request: string) =>
+      (await new Wire(limited.port, {}).send(request).answered(1)).text;
+    expect(await answerTo(get("k"))).toMatch(/^HTTP\/1.1 503 .*128 connections/s);
+    expect(await answerTo(http("GET", "/livez"))).toMatch(/^HTTP\/1.1 200/);
+    for (const { socket } of idle) socket.destroy();
+    await eventually("room for a client", async () => (await answerTo(health)).startsWith("HTTP/1.1 200"));
+  },
+);

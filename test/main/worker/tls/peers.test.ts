@@ -43,7 +43,9 @@ it("replicates a large value", async () => {
 async function refusalFor(issued?: Issued): Promise<string> {
   const own = issued && { cert: readFileSync(issued.cert), key: readFileSync(issued.key) };
   const wire = new Wire(seed.port, { ...own });
-  wire.send(`GET ${peerPath} HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: ${peerUpgrade}\r\n\r\n`);
+  wire.send(
+    `GET ${peerPath} HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: ${peerUpgrade}\r\n\r\n`,
+  );
   wire.socket.write(encodeFrame({}));
   return (await wire.ended()).text;
 }

@@ -32,7 +32,8 @@ function fileWith(text: string): string {
   writeFileSync(path, text);
   return path;
 }
-const keyAs = (...args: string[]) => fileWith(execFileSync("openssl", [...args, "-in", good.key], { stdio: "pipe" }).toString());
+const keyAs = (...args: string[]) =>
+  fileWith(execFileSync("openssl", [...args, "-in", good.key], { stdio: "pipe" }).toString());
 
 it.each<[string, () => Partial<TlsPaths>]>([
   ["cannot be read: there is no such file", () => ({ key: join(root, "absent") })],
@@ -69,16 +70,24 @@ it.each<[string, () => Partial<TlsPaths>]>([
 
 it("takes a Secret of cert-manager as it is, with the root or the intermediate CA as ca.crt", async () => {
   const issuer = new TestAuthority(root, "issuer", authority);
-  const extensions = ["keyUsage=critical,digitalSignature,keyEncipherment", "basicConstraints=critical,CA:FALSE"];
+  const extensions = [
+    "keyUsage=critical,digitalSignature,keyEncipherment",
+    "basicConstraints=critical,CA:FALSE",
+  ];
   const issued = issuer.issue("tls", { subject: "/", usages: null, isRsa: true, extensions });
   const key = fileWith(execFileSync("openssl", ["pkey", "-traditional", "-in", issued.key]).toString());
   const cert = fileWith(textOf(issued.cert) + issuer.pem);
-  for (const ca of [authority.ca, issuer.ca]) expect((await start({ cert, key, ca })).files.validityOfCa).not.toBeNull();
+  for (const ca of [authority.ca, issuer.ca])
+    expect((await start({ cert, key, ca })).files.validityOfCa).not.toBeNull();
   expect(notices).toEqual([]);
 });
 
 async function inUse() {
-  const paths = { cert: fileWith(textOf(good.cert)), key: fileWith(textOf(good.key)), ca: fileWith(authority.pem) };
+  const paths = {
+    cert: fileWith(textOf(good.cert)),
+    key: fileWith(textOf(good.key)),
+    ca: fileWith(authority.pem),
+  };
   const renewal = await start(paths);
   /** Resolves with what the node says. */
   const replace = async (from: Partial<TlsPaths>) => {
@@ -111,7 +120,10 @@ it("keeps the old files when the new ones are worse", async () => {
 });
 
 it("takes a certificate that comes too early when its time has come", async () => {
-  vi.useRealTimers().useFakeTimers({ toFake: ["setInterval", "clearInterval", "Date"], now: Date.now() - 10 * minuteMs });
+  vi.useRealTimers().useFakeTimers({
+    toFake: ["setInterval", "clearInterval", "Date"],
+    now: Date.now() - 10 * minuteMs,
+  });
   const { replace, subject } = await inUse();
   expect(await replace(authority.issue("early", { fromMs: 9 * minuteMs }))).toContain("is not valid before");
   expect(subject()).toBe("CN=good");
