@@ -2,7 +2,7 @@
  * A load client light enough to share two cores with what it measures: one raw socket per connection, one request in
  * flight on each, keep-alive, answers read no further than their length. The same client drives Lightcone and etcd.
  */
-import { connect } from "node:net";
+import { connect, type Socket } from "node:net";
 
 export interface LoadResult {
   readonly perSecond: number;
@@ -13,6 +13,8 @@ export interface LoadResult {
 interface Load {
   readonly ports: readonly number[];
   readonly connections: number;
+  /** Connections to use instead of new ones, one for each, to the ports in turn. They are closed at the end. */
+  readonly opened?: readonly Socket[];
   readonly warmUpMs: number;
   readonly measureMs: number;
   /** Ends the load early, which then rejects with the reason. */
@@ -48,7 +50,7 @@ export async function runLoad(load: Load): Promise<LoadResult> {
   const oneConnection = (index: number) =>
     new Promise<void>((resolve, reject) => {
       const port = load.ports[index % load.ports.length]!;
-      const socket = connect({ port, host: "127.0.0.1", noDelay: true });
+      const socket = load.opened?.[index] ?? connect({ port, host: "127.0.0.1", noDelay: true });
       let started = 0;
       let text = "";
       const next = () => {
@@ -63,7 +65,8 @@ export async function runLoad(load: Load): Promise<LoadResult> {
         socket.write(load.request(sent++, port));
       };
       socket.setEncoding("latin1");
-      socket.once("connect", next);
+      if (socket.connecting) socket.once("connect", next);
+      else next();
       socket.once("error", reject);
       socket.once("close", () =>
         reject(new Error(`The server on port ${port} closed the connection during the measurement.`)),

@@ -14,7 +14,7 @@ import { busy, calm, detectKill, formFive } from "./membership.ts";
 import { merkle, merkleUpdate } from "./merkle.ts";
 import { htmlPage } from "./page.ts";
 import { put1, put64, strongGet64, strongPut1, strongPut64 } from "./put.ts";
-import { put1BesideRelease, put64BesideRelease } from "./put-shares.ts";
+import { put1BesideRelease, put64BesideRelease, put64WithTls } from "./put-shares.ts";
 import { failover, raftCore, splitVotes } from "./raft.ts";
 import { clusterSnapshot } from "./snapshots.ts";
 import { foreignMillion, million, millionAsStory, tenMillion } from "./recording.ts";
@@ -80,6 +80,7 @@ const benches: Record<string, () => Promise<void>> = {
 const longBenches: Record<string, () => Promise<void>> = {
   "put-64-release": put64BesideRelease,
   "put-1-release": put1BesideRelease,
+  "put-64-tls": put64WithTls,
   "size-keys": sizeOfStore,
   "size-nodes": sizeOfCluster,
   "calm-10min": calm,

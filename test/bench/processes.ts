@@ -2,6 +2,7 @@
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { get, type IncomingMessage } from "node:http";
+import { get as getSecurely } from "node:https";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -82,9 +83,10 @@ export async function until(what: string, limitMs: number, probe: () => Promise<
 type Members = Record<string, { status: string }>;
 
 /** Null while the node does not answer. Without `fetch`: polling with it takes processor time from the nodes. */
-export function answerOf<Answer>(port: number, path: string): Promise<Answer | null> {
+export function answerOf<Answer>(port: number, path: string, isTls = false): Promise<Answer | null> {
   return new Promise<IncomingMessage>((resolve, reject) => {
-    get({ host: "127.0.0.1", port, path, signal: AbortSignal.timeout(1000) }, resolve).on("error", reject);
+    const request = { host: "127.0.0.1", port, path, signal: AbortSignal.timeout(1000) };
+    (isTls ? getSecurely : get)(request, resolve).on("error", reject);
   })
     .then((response) => json(response) as Promise<Answer>)
     .catch(() => null);
@@ -99,12 +101,13 @@ export async function membersAt(port: number): Promise<Members> {
 export async function withCluster<T>(
   nodes: number,
   flags: readonly string[],
-  body: (ports: readonly number[]) => Promise<T>,
+  body: (ports: readonly number[], pids: readonly number[]) => Promise<T>,
   entry = workerEntry,
 ): Promise<T> {
   const ports = await freePorts(nodes);
+  const isTls = flags.some((flag) => flag.startsWith("--tls-cert"));
   return withProcesses(async (dir, start) => {
-    ports.forEach((_, index) =>
+    const children = ports.map((_, index) =>
       start(process.execPath, [...nodeArgs(index, ports, dir).with(0, entry), ...flags]),
     );
     for (const port of ports) {
@@ -112,13 +115,17 @@ export async function withCluster<T>(
         const topology = await answerOf<{ nodes?: Record<string, { phase: string }> }>(
           port,
           "/api/v1/topology",
+          isTls,
         );
         return (
           Object.values(topology?.nodes ?? {}).filter(({ phase }) => phase === "serving").length === nodes
         );
       });
     }
-    return body(ports);
+    return body(
+      ports,
+      children.map(({ pid }) => pid!),
+    );
   });
 }
 

@@ -1,62 +1,116 @@
 /**
- * The rate of eventual puts as a share of that of the release 139d98c.
+ * The rate of eventual puts as a share of another cluster's: that of the release 139d98c, or one without TLS.
  *
  * The speed of a machine can change by a quarter between two runs, which hides a difference of a few percent. So both
  * clusters are up together, and the load goes to one and then to the other, in short slices.
  */
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import type { Socket } from "node:net";
+import { connect } from "node:tls";
 import { httpRequest, runLoad } from "../../main/speed/http-load.ts";
+import { TestAuthority, trust } from "../certificates.ts";
 import { release, unpackRelease } from "../main/worker/old/release.ts";
 import { withCluster, withProcesses } from "./processes.ts";
 import { median, report } from "./report.ts";
 
-type Ports = readonly number[];
+interface Cluster {
+  readonly ports: readonly number[];
+  readonly pids: readonly number[];
+  readonly isTls?: boolean;
+}
+type Pair = readonly [Cluster, Cluster];
 
 const body = JSON.stringify({ value: "x".repeat(100) });
 const request = (n: number, port: number) => httpRequest("PUT", `/api/v1/data/key-${n % 1000}`, port, body);
 const sliceMs = 750;
 const pairs = 5;
 
-/** Loads each cluster for `ms`, and returns the first one's rate in percent of the second one's. */
-async function percentOver(
-  clusters: readonly [Ports, Ports],
-  connections: number,
-  ms: number,
-): Promise<number> {
-  const rates: [number, number] = [0, 0];
+/** Clients keep their connections, so the handshakes are not part of a slice. */
+function openSecurely({ ports }: Cluster, connections: number): Promise<Socket[]> {
+  const opened = Array.from({ length: connections }, async (_, index) => {
+    const socket = connect({ host: "127.0.0.1", port: ports[index % ports.length]! }).setNoDelay(true);
+    await once(socket, "secureConnect");
+    return socket;
+  });
+  return Promise.all(opened);
+}
+
+/** The processor time of the nodes so far. Linux counts it in hundredths of a second; NaN on other systems. */
+function processorUs({ pids }: Cluster): number {
+  if (process.platform !== "linux") return Number.NaN;
+  const ticks = pids.flatMap((pid) =>
+    readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1]!.split(" ").slice(11, 13),
+  );
+  return 10_000 * ticks.reduce((sum, each) => sum + Number(each), 0);
+}
+
+/** Loads each cluster for `ms`. Returns the first one's rate in percent of the second one's, and what a put costs each. */
+async function compare(clusters: Pair, connections: number, ms: number) {
+  const sums = clusters.map((cluster) => ({ cluster, puts: 0, us: 0 }));
   for (let slice = 0; slice < ms / sliceMs; slice++) {
-    for (const index of slice % 2 === 0 ? ([0, 1] as const) : ([1, 0] as const)) {
-      const load = { ports: clusters[index], connections, request, warmUpMs: 0, measureMs: sliceMs };
-      const { perSecond, failed } = await runLoad(load);
+    for (const sum of slice % 2 === 0 ? sums : sums.toReversed()) {
+      const { cluster } = sum;
+      const opened = cluster.isTls ? await openSecurely(cluster, connections) : [];
+      const load = { ports: cluster.ports, connections, opened, request, warmUpMs: 0, measureMs: sliceMs };
+      const usBefore = processorUs(cluster);
+      const { latencyMs, failed } = await runLoad(load);
       if (failed > 0) throw new Error(`${failed} puts have failed.`);
-      rates[index] += perSecond;
+      sum.puts += latencyMs.length;
+      sum.us += processorUs(cluster) - usBefore;
     }
   }
-  return (100 * rates[0]) / rates[1];
+  return { percent: (100 * sums[0]!.puts) / sums[1]!.puts, usPerPut: sums.map(({ us, puts }) => us / puts) };
 }
 
 /** Seconds 3 to 9 of each cluster's load, and three more when the hot code is compiled, as in ./put.ts. */
-async function measure(clusters: readonly [Ports, Ports], connections: number) {
-  await percentOver(clusters, connections, 3_000);
-  const first = await percentOver(clusters, connections, 6_000);
-  await percentOver(clusters, 64, connections === 1 ? 9_000 : 3_000);
-  return { first, later: await percentOver(clusters, connections, 3_000) };
+async function measure(clusters: Pair, connections: number) {
+  await compare(clusters, connections, 3_000);
+  const first = await compare(clusters, connections, 6_000);
+  await compare(clusters, 64, connections === 1 ? 9_000 : 3_000);
+  return { ...first, later: (await compare(clusters, connections, 3_000)).percent };
 }
 
+/** `measurePair` starts two new clusters. */
+async function reportShare(
+  heading: { readonly bench: string; readonly unit: string; readonly target: number },
+  measurePair: () => ReturnType<typeof measure>,
+): Promise<void> {
+  const runs: Awaited<ReturnType<typeof measure>>[] = [];
+  for (let pair = 0; pair < pairs; pair++) runs.push(await measurePair());
+  const percents = runs.map(({ percent }) => Math.round(percent));
+  const later = Math.round(median(runs.map((run) => run.later)));
+  const usPerPut = [0, 1].map((index) => Math.round(median(runs.map((run) => run.usPerPut[index]!))));
+  report({ ...heading, value: median(percents), better: "higher", detail: { later, percents, usPerPut } });
+}
+
+const withThree = <Result>(
+  flags: readonly string[],
+  use: (cluster: Cluster) => Promise<Result>,
+  entry?: string,
+) => withCluster(3, flags, (ports, pids) => use({ ports, pids }), entry);
+
 function putBesideRelease(bench: string, connections: number): Promise<void> {
-  return withProcesses(async (dir) => {
+  return withProcesses((dir) => {
     const entry = unpackRelease(dir);
-    const runs = [];
-    for (let pair = 0; pair < pairs; pair++)
-      runs.push(
-        await withCluster(3, [], (own) =>
-          withCluster(3, [], (old) => measure([own, old], connections), entry),
-        ),
-      );
-    const percents = runs.map(({ first }) => Math.round(first));
-    const detail = { later: Math.round(median(runs.map(({ later }) => later))), percents };
-    report({ bench, value: median(percents), unit: `% of ${release}`, target: 95, better: "higher", detail });
+    return reportShare({ bench, unit: `% of ${release}`, target: 95 }, () =>
+      withThree([], (own) => withThree([], (old) => measure([own, old], connections), entry)),
+    );
   });
 }
 
 export const put64BesideRelease = () => putBesideRelease("put-64-release", 64);
 export const put1BesideRelease = () => putBesideRelease("put-1-release", 1);
+
+/** With TLS for the clients and between the nodes. */
+export function put64WithTls(): Promise<void> {
+  return withProcesses((dir) => {
+    const { flags, ca } = new TestAuthority(dir).issue("node");
+    trust(ca);
+    return reportShare({ bench: "put-64-tls", unit: "% of the rate without TLS", target: 80 }, () =>
+      withThree(flags, (secure) =>
+        withThree([], (plain) => measure([{ ...secure, isTls: true }, plain], 64)),
+      ),
+    );
+  });
+}

@@ -23,6 +23,7 @@ afterAll(() => cluster.end());
 const put = (key: string, value: string, headers = "") =>
   http("PUT", `/api/v1/data/${key}`, JSON.stringify({ value }), headers);
 const get = (key: string) => http("GET", `/api/v1/data/${key}`);
+const lightcone = (...args: string[]) => promisify(execFile)(process.execPath, [cliEntry, ...args]);
 const paths = [
   ["the fast path", ""],
   ["Node's server", "Content-Encoding: identity\r\n"],
@@ -95,7 +96,6 @@ it("reports when its certificate and its CA expire", async () => {
 });
 
 it("takes snapshots for the commands that know its CA", async () => {
-  const lightcone = (...args: string[]) => promisify(execFile)(process.execPath, [cliEntry, ...args]);
   const target = [`--url=${node.address}`, `--tls-ca=${authority.ca}`];
   expect((await lightcone("snapshot", node.dataDir, ...target)).stdout).toContain("position");
   expect((await lightcone("cluster-snapshot", "take", ...target)).stdout).toContain("is stored");
