@@ -86,7 +86,17 @@ export async function startNode(setup: NodeSetup, callbacks: NodeCallbacks): Pro
       replaying.end();
       await rejoined;
     }
-    const running = assemble({ options, adapter, callbacks, identity, storage, server, guard, connections, tls });
+    const running = assemble({
+      options,
+      adapter,
+      callbacks,
+      identity,
+      storage,
+      server,
+      guard,
+      connections,
+      tls,
+    });
     replaying.end();
     return running;
   } catch (error) {
@@ -166,7 +176,8 @@ function assemble(start: Start): RunningNode {
     ...(extension.metrics?.() ?? []),
     readyMetric(host.failure === null && readiness.obstacles.length === 0),
     flushMetric(parts),
-    ...guard.metrics(), ...(tls?.metrics() ?? []),
+    ...guard.metrics(),
+    ...(tls?.metrics() ?? []),
   ]);
   const routes = { ...extension.api.routes, ...metrics, ...storageRoutes(parts, options) };
   const fileCheck = setInterval(() => host.checkFiles(), fileCheckIntervalMs);
