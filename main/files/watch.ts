@@ -13,7 +13,7 @@ const lookEveryMs = 500;
  * for the next one. A file that disappears has changed too. Call this before the files are first read, so that no change
  * is missed. The returned function ends the watch, which does not keep the process alive.
  */
-export function watchFiles(paths: readonly string[], changed: () => void, everyMs = lookEveryMs): () => void {
+export function watchFiles(paths: readonly string[], changed: () => void): () => void {
   const look = () => paths.map(stateOf).join();
   let reported = look();
   let seen = reported;
@@ -23,7 +23,7 @@ export function watchFiles(paths: readonly string[], changed: () => void, everyM
     if (seen !== before || seen === reported) return;
     reported = seen;
     changed();
-  }, everyMs).unref();
+  }, lookEveryMs).unref();
   return () => clearInterval(timer);
 }
 

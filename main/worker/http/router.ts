@@ -120,12 +120,11 @@ async function handleRoute(
   const method = methodOf(request);
   if (!names.includes(method)) throw notAllowed(`${path} takes ${names.join(", ")}.`, names);
   if (Object.hasOwn(api.feeds, path)) {
-    throw new HttpError("upgrade_required", `${path} is a WebSocket: open ws://HOST:PORT${path}.`, [
-      "Upgrade",
-      "websocket",
-      "Connection",
-      "Upgrade, close",
-    ]);
+    throw new HttpError(
+      "upgrade_required",
+      `${path} is a WebSocket: open ws://HOST:PORT${path}, or wss:// with TLS.`,
+      ["Upgrade", "websocket", "Connection", "Upgrade, close"],
+    );
   }
   const [, handler] = methodsAt(api.routes, path)![method]!;
   const answer = await handler(new URLSearchParams(query), request, response, path);

@@ -5,6 +5,7 @@
 import type { Server } from "node:http";
 import type { Socket } from "node:net";
 import type { NodeId } from "../../../shared/ids.ts";
+import type { Notice } from "../../terminal/notices.ts";
 import { closeConnection, HttpError, refuseConnection } from "../http/http.ts";
 import { encodeFrame } from "../peers/frames.ts";
 import { peerPath } from "../peers/handshake.ts";
@@ -36,7 +37,7 @@ export function refusePlain(socket: Socket, first: Buffer, node: NodeId): boolea
 }
 
 /** For a port without TLS. Its answer is plain HTTP, which the other side cannot show, so the node says it too. */
-export function noticeTlsCallers(server: Server, notice: (sentence: string) => void): void {
+export function noticeTlsCallers(server: Server, notice: Notice): void {
   const repeats = new Repeats();
   server.prependListener("clientError", (error: Error & { rawPacket?: Buffer }, socket: Socket) => {
     const from = socket.remoteAddress ?? "?";

@@ -6,6 +6,7 @@
  */
 import { TextError } from "../../files/text.ts";
 import { watchFiles } from "../../files/watch.ts";
+import type { Notice } from "../../terminal/notices.ts";
 import { OptionsError } from "../options.ts";
 import { readTlsFiles, type TlsFiles, type TlsPaths, type Validity } from "./files.ts";
 import { type Flaw, flawsOf, timeText } from "./flaws.ts";
@@ -23,7 +24,7 @@ export class Renewal {
   readonly #paths: TlsPaths;
   /** The host that the node advertises. */
   readonly #host: string;
-  readonly #notice: (sentence: string) => void;
+  readonly #notice: Notice;
   readonly #endWatch: () => void;
   #review: NodeJS.Timeout | undefined;
   /** Files that were refused, and when the passing of time may change that. */
@@ -32,7 +33,7 @@ export class Renewal {
   readonly #warnedAtMs = new Map<string, number>();
 
   /** Rejects with OptionsError for files that cannot work. Flaws that may pass, or only hinder peers, are notices. */
-  static async start(paths: TlsPaths, host: string, notice: (sentence: string) => void): Promise<Renewal> {
+  static async start(paths: TlsPaths, host: string, notice: Notice): Promise<Renewal> {
     const renewal = new Renewal(paths, host, notice);
     const flaws = await flawsOf(renewal.files, host, Date.now());
     const expired = flaws.find(({ kind }) => kind === "expired");
@@ -46,7 +47,7 @@ export class Renewal {
     return renewal;
   }
 
-  private constructor(paths: TlsPaths, host: string, notice: (sentence: string) => void) {
+  private constructor(paths: TlsPaths, host: string, notice: Notice) {
     this.#paths = paths;
     this.#host = host;
     this.#notice = notice;
@@ -78,7 +79,8 @@ export class Renewal {
       if (!(error instanceof TextError)) throw error;
       problem = error.message;
     }
-    if (problem !== null) this.#notice(`${problem} The node keeps its old TLS files.`);
+    if (problem !== null)
+      this.#notice(`${problem} The node keeps its old TLS files.`, { event: "tls-renewal-refused" });
   }
 
   /** Takes the files into use, or resolves with the reason not to. */
@@ -96,7 +98,10 @@ export class Renewal {
     this.#warnedAtMs.clear();
     const until = timeText(files.validity.untilMs);
     if (flaws.length === 0)
-      this.#notice(`The TLS files were read again: the certificate is valid until ${until}.`);
+      this.#notice(`The TLS files were read again: the certificate is valid until ${until}.`, {
+        level: "info",
+        event: "tls-renewed",
+      });
     for (const flaw of flaws) this.#notice(this.#sentence(flaw));
     return null;
   }
@@ -124,7 +129,7 @@ export class Renewal {
           : `${name} expires at ${at}: renew it before then.`;
       if (nowMs - (this.#warnedAtMs.get(sentence) ?? 0) < dayMs) continue;
       this.#warnedAtMs.set(sentence, nowMs);
-      this.#notice(sentence);
+      this.#notice(sentence, { event: "tls-expiry" });
     }
   }
 }

@@ -11,6 +11,7 @@ import type { Duplex } from "node:stream";
 import type { Server, TLSSocket } from "node:tls";
 import { asNodeId, type NodeId } from "../../../shared/ids.ts";
 import { certificateFault, isPlainAnswer, type TlsFailure } from "../../http/certificates.ts";
+import type { Notice } from "../../terminal/notices.ts";
 import { counter, gauge, type Metric } from "../http/metrics.ts";
 import type { NodeOptions } from "../options.ts";
 import { type Address, parseAddress } from "../peers/address.ts";
@@ -20,8 +21,6 @@ import { failureOfDialer, flawOfName } from "./flaws.ts";
 import { beginsTls, onlyOneHasTls, refusePlain } from "./mixed.ts";
 import { Renewal } from "./renewal.ts";
 import { secureServer } from "./secure-server.ts";
-
-type Notice = (sentence: string) => void;
 
 /** From the first moment of a connection. Node's own limit begins anew whenever bytes arrive. */
 const handshakeMs = 10_000;
