@@ -16,7 +16,14 @@ interface Entry {
   readonly grant: Grant;
 }
 
-const digestOf = (token: string): Buffer => hash("sha256", token, "buffer");
+/** Making a buffer for each request would take longer than the hash. */
+const scratch = Buffer.alloc(32);
+
+/** Valid until the next call. */
+function digestOf(token: string): Buffer {
+  scratch.write(hash("sha256", token, "binary"), "binary");
+  return scratch;
+}
 
 export class AccessTokens {
   /** Stops following the file. */
@@ -70,7 +77,7 @@ export class AccessTokens {
     const entries = lines.map(({ name, rights, token }): Entry => {
       const grant = this.grantOf(token) ?? new Grant(name, rights);
       if (removed.delete(grant)) grant.change(name, rights);
-      return { digest: digestOf(token), grant };
+      return { digest: Buffer.from(digestOf(token)), grant };
     });
     this.#entries = Map.groupBy(entries, ({ digest }) => digest[0]!);
     for (const grant of removed) grant.change(grant.name, []);
