@@ -5,7 +5,7 @@
 import { Command } from "commander";
 import packageJson from "../../package.json" with { type: "json" };
 import { loadSqlite } from "../storage/sqlite-binary.ts";
-import { tell, tellError } from "../terminal/print.ts";
+import { tellMistake, tellError } from "../terminal/print.ts";
 import { chooseLogFormat, nodeCommand } from "../worker/command.ts";
 import { callCommand } from "./call.ts";
 import { checkCommand } from "./check.ts";
@@ -68,7 +68,7 @@ export function lightconeProgram(): Command {
   for (const command of [program, ...program.commands]) {
     addArgumentParsers(command);
     // The error message already contains the wrong word.
-    command.configureOutput({ outputError: (text) => tell(text.trimEnd()) });
+    command.configureOutput({ outputError: tellMistake });
     // Mistakes on the command line end with code 2, like wrong options of a node. Later failures end with code 1.
     command.exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2));
   }

@@ -1,21 +1,14 @@
 /** Certificates: reads them from PEM files, and says in plain words why the other side's was not accepted. */
 import { X509Certificate } from "node:crypto";
-import { readText, TextError } from "../files/text.ts";
+import { readSecretText } from "../files/secret-text.ts";
+import { TextError } from "../files/text.ts";
 
 /** For both ends of every connection. A CA's certificate is trusted as it is, even if a higher CA has signed it. */
 export const tlsRules = { minVersion: "TLSv1.2", allowPartialTrustChain: true } as const;
 
-/** Reads a PEM file that `flag` names. Throws TextError. */
-export function readPem(flag: string, path: string): string {
-  // Such a "path" may be a key, and the usual error would quote it. The second form is that in Base64.
-  if (/-----BEGIN|^LS0tLS1/.test(path))
-    throw new TextError(`${flag} takes the path of a file, not its contents.`);
-  return readText(path, { bytesMax: 2 ** 20, name: `${flag} ${path}` });
-}
-
 /** All certificates of a file, at least one. Throws TextError: TLS itself would skip a damaged one silently. */
 export function readCertificates(flag: string, path: string): X509Certificate[] {
-  const blocks = readPem(flag, path)
+  const blocks = readSecretText(flag, path)
     .split(/(?=-----BEGIN )/)
     .filter((block) => block.startsWith("-----BEGIN CERTIFICATE-----"));
   if (blocks.length === 0) {

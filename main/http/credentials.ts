@@ -1,6 +1,7 @@
 /** The credentials of a program that calls nodes: its token, and the CA by which it recognises them. */
 import type { Command } from "commander";
-import { readText, TextError } from "../files/text.ts";
+import { readSecretText } from "../files/secret-text.ts";
+import { TextError } from "../files/text.ts";
 import { pemOf, readCertificates } from "./certificates.ts";
 
 export interface Credentials {
@@ -31,7 +32,7 @@ export function readCredentials(
     return { ca, token: written === "" ? undefined : checkedToken(written, "LIGHTCONE_TOKEN") };
   }
   const name = `--token-file ${tokenFile}`;
-  return { ca, token: checkedToken(readText(tokenFile, { bytesMax: 2 ** 16, name }), name) };
+  return { ca, token: checkedToken(readSecretText("--token-file", tokenFile), name) };
 }
 
 /** Throws TextError unless the text can be sent as a token. `source` says where it comes from. */

@@ -41,6 +41,10 @@ export function printJson(value: unknown, indent?: number): void {
   process.stdout.write(`${jsonOf(value, indent)}\n`);
 }
 
+/** Prints a complaint about the command line. The value of an unknown flag is left out, because it may be a secret. */
+export const tellMistake = (text: string): void =>
+  tell(text.trimEnd().replace(/(unknown option '--[^=']*)=.*'/s, "$1'"));
+
 /** Prints errors and progress on standard error. In a message of several lines, all but the first are indented. */
 export function tell(message: string, fields?: LineFields): void {
   if (isPrintingJson()) return void process.stderr.write(jsonLine("error", message, fields));

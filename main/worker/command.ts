@@ -2,7 +2,7 @@
 import { Command, Option } from "commander";
 import { storageDefaults } from "../../shared/contract/storage.ts";
 import { tellNotice } from "../terminal/notices.ts";
-import { tell } from "../terminal/print.ts";
+import { tell, tellMistake } from "../terminal/print.ts";
 import { addFlagsOfKinds, defaultKind, setupOf } from "./kinds.ts";
 import { append, OptionsError, readSecret, type TypedFlags } from "./options.ts";
 import { Variables } from "./variables.ts";
@@ -73,7 +73,7 @@ export function nodeCommand(): Command {
   addFlagsOfKinds(command);
   const variables = new Variables(command, process.env);
   return command
-    .configureOutput({ outputError: (text) => tell(text.trimEnd()) })
+    .configureOutput({ outputError: tellMistake })
     .addHelpText(
       "after",
       `

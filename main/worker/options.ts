@@ -17,6 +17,7 @@ import { parseBySchema, shown } from "../../shared/text/settings/shape.ts";
 import { parseDuration } from "../../shared/text/duration.ts";
 import { matchName, suggestion } from "../../shared/text/names.ts";
 import { typedJson } from "../files/json.ts";
+import { readSecretText } from "../files/secret-text.ts";
 import { readText, TextError, typedText } from "../files/text.ts";
 import { isLoopback, parseAddress } from "./peers/address.ts";
 
@@ -189,10 +190,17 @@ export function parseOptions<Options>(schema: z.ZodType<Options>, given: TypedFl
 
 const fileBytesMax = 2 ** 20;
 
-/** Reads a file that an option names; `name` stands for it in errors. Throws OptionsError. */
-export function readOptionText(path: string, name = path): string {
+/** Reads a file that an option names. Throws OptionsError. */
+export const readOptionText = (path: string): string =>
+  asOption(() => readText(path, { bytesMax: fileBytesMax }));
+
+/** Like `readOptionText`, for a file with secrets. `noun` says what the file is. */
+export const readOptionSecrets = (flag: string, noun: string, path: string): string =>
+  asOption(() => readSecretText(flag, path, `The ${noun} ${path}`));
+
+function asOption(read: () => string): string {
   try {
-    return readText(path, { bytesMax: fileBytesMax, name });
+    return read();
   } catch (error) {
     if (error instanceof TextError) throw new OptionsError(error.message);
     throw error;
@@ -202,8 +210,7 @@ export function readOptionText(path: string, name = path): string {
 /** The secret: from the file, or from the environment, or undefined. Throws OptionsError. */
 export function readSecret(file: string | undefined, environment: NodeJS.ProcessEnv): string | undefined {
   if (file === undefined) return secretOf(environment["LIGHTCONE_SECRET"] ?? "");
-  if (file === "") throw new OptionsError("--secret-file must name a file.");
-  const secret = readOptionText(file, `The secret file ${file}`).trim();
+  const secret = readOptionSecrets("--secret-file", "secret file", file).trim();
   if (secret !== "") return secret;
   throw new OptionsError(`The secret file ${file} is empty; fill it with: openssl rand -hex 32`);
 }

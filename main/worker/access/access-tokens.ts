@@ -7,6 +7,7 @@
 import { hash, timingSafeEqual } from "node:crypto";
 import { messageOf, plural } from "../../../shared/text/phrases.ts";
 import { watchFiles } from "../../files/watch.ts";
+import type { Notice } from "../../terminal/notices.ts";
 import { gauge, type Metric } from "../http/metrics.ts";
 import { Grant } from "./rights.ts";
 import { readTokensFile, type TokenLine } from "./tokens-file.ts";
@@ -33,8 +34,8 @@ export class AccessTokens {
   #isFileValid = true;
 
   /** Throws OptionsError. */
-  constructor(path: string, notice: (line: string) => void) {
-    this.close = watchFiles([path], () => notice(this.#readAgain(path)));
+  constructor(path: string, notice: Notice) {
+    this.close = watchFiles([path], () => this.#readAgain(path, notice));
     try {
       this.#replace(readTokensFile(path));
     } catch (error) {
@@ -53,14 +54,15 @@ export class AccessTokens {
     return gauge("lightcone_tokens_file_valid", help, Number(this.#isFileValid));
   }
 
-  /** Returns what the operator should know. */
-  #readAgain(path: string): string {
+  #readAgain(path: string, notice: Notice): void {
     let lines: TokenLine[];
     try {
       lines = readTokensFile(path);
     } catch (error) {
       this.#isFileValid = false;
-      return `The previous access tokens stay in force. ${messageOf(error)}`;
+      return notice(`The previous access tokens stay in force. ${messageOf(error)}`, {
+        event: "tokens-kept",
+      });
     }
     this.#isFileValid = true;
     const removed = this.#replace(lines).map(({ name }) => name);
@@ -68,7 +70,8 @@ export class AccessTokens {
       removed.length === 0
         ? ""
         : ` No longer valid: the earlier ${removed.length === 1 ? "token" : "tokens"} of ${removed.join(", ")}.`;
-    return `The tokens file ${path} was read again and has ${plural(lines.length, "token")}.${gone}`;
+    const read = `The tokens file ${path} was read again and has ${plural(lines.length, "token")}.`;
+    notice(read + gone, { level: "info", event: "tokens-read" });
   }
 
   /** A token that stays keeps its grant, with the new rights. Returns the other grants, which have lost all rights. */

@@ -6,6 +6,7 @@
  * path or headers may hold a token.
  */
 import { plural } from "../../../shared/text/phrases.ts";
+import type { Notice } from "../../terminal/notices.ts";
 import { byLabel, counter, type Metric } from "../http/metrics.ts";
 import type { Right } from "./rights.ts";
 
@@ -74,13 +75,13 @@ const windowMs = 60_000;
 const linesPerWindow = 8;
 
 export class Refusals {
-  readonly #notice: (line: string) => void;
+  readonly #notice: Notice;
   readonly #counts = new Map<Refusal["reason"], number>(reasons.map((reason) => [reason, 0]));
   /** The lines of this minute. */
   readonly #printed = new Set<string>();
   #leftOut = 0;
 
-  constructor(notice: (line: string) => void) {
+  constructor(notice: Notice) {
     this.#notice = notice;
   }
 
@@ -94,7 +95,7 @@ export class Refusals {
       return;
     }
     this.#printed.add(line);
-    this.#notice(line);
+    this.#notice(line, { event: "request-refused", reason, from });
   }
 
   metric(): Metric {

@@ -3,7 +3,7 @@
  *
  * An error names the line and quotes nothing of it. With columns in the wrong order, any word may be the token.
  */
-import { OptionsError, readOptionText } from "../options.ts";
+import { OptionsError, readOptionSecrets } from "../options.ts";
 import { type Right, rights } from "./rights.ts";
 
 export interface TokenLine {
@@ -23,7 +23,7 @@ const howToMake = "make one with: openssl rand -hex 32";
 
 /** Throws OptionsError. */
 export const readTokensFile = (path: string): TokenLine[] =>
-  parseTokens(readOptionText(path, `The tokens file ${path}`), path);
+  parseTokens(readOptionSecrets("--tokens-file", "tokens file", path), path);
 
 /** Throws OptionsError. */
 export function parseTokens(text: string, path: string): TokenLine[] {

@@ -12,6 +12,7 @@ import { isIP } from "node:net";
 import type { Duplex } from "node:stream";
 import { hostsNamedBy, isFrom, readAuthority } from "../../http/addressed.ts";
 import { allowing } from "../../http/methods.ts";
+import type { Notice } from "../../terminal/notices.ts";
 import type { AccessTokens } from "../access/access-tokens.ts";
 import { type Refusal, refusal, Refusals } from "../access/refusals.ts";
 import { Grant, type Right, rights } from "../access/rights.ts";
@@ -207,7 +208,7 @@ export class Guard {
     isPublic: boolean,
     hosts: readonly string[],
     tokens: AccessTokens | null = null,
-    notice: (line: string) => void = () => undefined,
+    notice: Notice = () => undefined,
   ) {
     this.#refusals = new Refusals(notice);
     this.#isPublic = isPublic;

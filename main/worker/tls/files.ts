@@ -2,8 +2,9 @@
 import { constants, createPrivateKey, type KeyObject, type X509Certificate } from "node:crypto";
 import type { SecureContext, SecureContextOptions } from "node:tls";
 import { messageOf } from "../../../shared/text/phrases.ts";
+import { readSecretText } from "../../files/secret-text.ts";
 import { TextError } from "../../files/text.ts";
-import { pemOf, readCertificates, readPem, tlsRules } from "../../http/certificates.ts";
+import { pemOf, readCertificates, tlsRules } from "../../http/certificates.ts";
 
 /** Not imported: a node without TLS must not spend its start on it. */
 export const nodeTls = () => process.getBuiltinModule("node:tls");
@@ -57,7 +58,7 @@ export function readTlsFiles(paths: TlsPaths): TlsFiles {
 }
 
 function readKey(path: string): KeyObject {
-  const pem = readPem("--tls-key", path);
+  const pem = readSecretText("--tls-key", path);
   if (/BEGIN ENCRYPTED|^Proc-Type: 4,ENCRYPTED/m.test(pem)) {
     throw new TextError(
       `--tls-key ${path} is encrypted, and a node cannot ask for a passphrase: decrypt it with openssl pkey.`,
