@@ -115,6 +115,7 @@ export async function checkFile(path: string, options: CheckOptions): Promise<Ve
     history,
     notes,
     leftOut = [],
+    limit = (found: Verdict) => found,
   } = isSession(path) ? readSession(path, model) : await readHistory(path, name, options);
   const deadline = performance.now() + time;
   const limits = {
@@ -122,7 +123,7 @@ export async function checkFile(path: string, options: CheckOptions): Promise<Ve
     isTimeUp: () => performance.now() >= deadline,
   };
   try {
-    const verdict = withoutKeys(checkModel(model, history, limits, initial), leftOut);
+    const verdict = withoutKeys(limit(checkModel(model, history, limits, initial)), leftOut);
     const likely = initial === undefined ? likelyInitial(model, history, verdict, limits) : null;
     const hints = [
       ...(likely === null ? [] : [adviseInitial(likely)]),
@@ -140,6 +141,8 @@ interface Read {
   readonly notes: readonly string[];
   /** Keys that could not be read. */
   readonly leftOut?: readonly string[];
+  /** Takes back what a recording with gaps cannot prove. */
+  readonly limit?: (found: Verdict) => Verdict;
 }
 
 /** A history with keys that could not be checked is not called valid. A violation elsewhere remains a violation. */
@@ -210,7 +213,8 @@ function readSession(path: string, model: keyof typeof models): Read {
   return withSession(path, (session) => {
     const reader = new SessionHistory(basename(path));
     for (const page of session.pages()) for (const event of page) reader.add(event);
-    return { history: reader.finish(models[model].needsSessions), notes: [], leftOut: reader.leftOut };
+    const history = reader.finish(models[model].needsSessions);
+    return { history, notes: [], leftOut: reader.leftOut, limit: (found) => reader.limit(found) };
   });
 }
 

@@ -2,7 +2,7 @@
 import { basename, dirname, join } from "node:path";
 import { Command, Option } from "commander";
 import { z } from "zod";
-import { type Explanation, Inquiry } from "../../shared/trace/causes/explanation.ts";
+import { type Explanation, Inquiry, withGaps } from "../../shared/trace/causes/explanation.ts";
 import { guessesBefore } from "../../shared/trace/causes/guesses.ts";
 import { explainPath } from "../../shared/trace/causes/path.ts";
 import { findingsOf, questionsAbout } from "../../shared/trace/causes/questions.ts";
@@ -15,6 +15,7 @@ import { Causality } from "../../shared/trace/causality.ts";
 import { carriesDataIn } from "../../shared/trace/data-messages.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { faultsAt } from "../../shared/trace/faults.ts";
+import { describeGaps, gapsDuring } from "../../shared/trace/gaps.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { queryOf, termsOf } from "../../shared/trace/query.ts";
 import { describeTime } from "../../shared/trace/times.ts";
@@ -115,12 +116,12 @@ function explainEvent(inquiry: Inquiry, event: RecordedEvent): Explanation[] {
       : `Event ${id}.`,
   );
   return [
-    {
+    withGaps(inquiry.history, {
       question: `What came directly before event ${event.id}?`,
       answer: causes.length === 0 ? "No recorded event." : named.join(" "),
       sentences: [...[...causes, event].map((each) => inquiry.tell(each)), ...guesses],
       ...(guesses.length > 0 && { guesses }),
-    },
+    }),
   ];
 }
 
@@ -134,6 +135,8 @@ function list(inquiry: Inquiry, { json }: WhyFlags): void {
   if (findings.length === 0)
     tell("No conflict, discarded write, stale read, failed request or suspicion was found.");
   else if (!json) tell("Add the number of an event to have it explained.");
+  const gaps = gapsDuring(inquiry.history);
+  if (gaps.length > 0) tell(`This list is limited by ${describeGaps(gaps)} in the recording.`);
 }
 
 const resultsSchema = z.object({

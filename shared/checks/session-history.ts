@@ -8,12 +8,13 @@
  * order follows the time that the node gave each event. At equal times the invocation comes first, because the two
  * operations may have overlapped, and treating them as ordered could accuse a correct system.
  */
+import { listed } from "../text/listed.ts";
 import { text, texts } from "../trace/detail.ts";
-import type { TraceEvent } from "../trace/event.ts";
+import { labLane, type TraceEvent } from "../trace/event.ts";
 import { conditionIn } from "./conditions.ts";
 import { HistoryError } from "./history-error.ts";
 import { isList, isMap } from "./value.ts";
-import type { EventRef, History, Operation } from "./types.ts";
+import type { EventRef, History, Operation, Verdict } from "./types.ts";
 
 /**
  * Errors with which a request is refused before it has any effect. After any other error the operation may have had an
@@ -51,12 +52,17 @@ export class SessionHistory {
   /** Keys in transactions, whose values the events do not contain. */
   readonly #inTransactions = new Set<string>();
   #leftOut: readonly string[] = [];
+  #isJoined = false;
+  /** The nodes whose lanes have a gap, and those that the lab did not hear at the end. */
+  readonly #withGaps = new Set<string>();
+  readonly #unheard = new Set<string>();
 
   constructor(file: string) {
     this.#file = file;
   }
 
   add(event: TraceEvent): void {
+    if (event.node === labLane) return this.#addOfLab(event);
     if (event.name === "raft-request")
       for (const key of texts(event.detail?.["keys"])) this.#inTransactions.add(key);
     if (event.type !== "local" || event.request === undefined || !isClientOperation(event)) return;
@@ -70,6 +76,29 @@ export class SessionHistory {
     if (event.name !== "repeated") return;
     call.dot = dot;
     this.#repeated.add(dot);
+  }
+
+  #addOfLab({ name, detail }: TraceEvent): void {
+    const node = text(detail?.["node"]) ?? "a node";
+    if (name === "cluster") this.#isJoined = detail?.["joined"] !== undefined;
+    else if (name === "gap") this.#withGaps.add(node);
+    else if (name === "disconnected") this.#unheard.add(node);
+    else if (name === "connected") this.#unheard.delete(node);
+  }
+
+  /**
+   * What a verdict on the recorded operations says about the cluster. A missing write can make a correct read look
+   * wrong, and a missing read can hide a wrong one.
+   */
+  limit(found: Verdict): Verdict {
+    const nodes = [...new Set([...this.#withGaps, ...this.#unheard])];
+    if (nodes.length > 0) {
+      const summary = `The recording has gaps at ${listed(nodes)}, so operations may be missing, and nothing can be decided. Record again, or check a history that the clients wrote.`;
+      return { verdict: "unknown", checker: found.checker, operations: found.operations, summary };
+    }
+    if (!this.#isJoined || found.verdict !== "invalid") return found;
+    const summary = `The recorded operations do not fit the model, but writes from before the lab joined may explain that. ${found.summary}`;
+    return { ...found, verdict: "unknown", summary };
   }
 
   /** Keys that are left out of the history because the session does not say which values were written or read. */

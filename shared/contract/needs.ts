@@ -23,5 +23,9 @@ export const featureNeededBy = (command: CommandName): Feature | undefined =>
   features[command] ?? features[command.split(".")[0] as Group];
 
 /** Why a joined cluster refuses the command, for this node if one is given. Undefined when nothing is in the way. */
-export const refusalIn = (state: LabState, command: CommandName, node?: string): string | undefined =>
+export const refusalIn = (
+  state: Pick<LabState, "joined" | "nodes">,
+  command: CommandName,
+  node?: string,
+): string | undefined =>
   state.joined?.refusals[command] ?? state.nodes.find(({ id }) => id === node)?.refusals?.[command];

@@ -10,6 +10,7 @@
 import { memoise } from "../memoise.ts";
 import type { Mutable } from "../mutable.ts";
 import type { NodeId, TimeMs } from "../ids.ts";
+import { number, text } from "./detail.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
 import { Following, type History, insertSorted, timeOrder } from "./history.ts";
 import type { ModelNodeStatus, ModelPartition } from "./model.ts";
@@ -38,6 +39,15 @@ export type Band = {
       readonly signs: readonly { readonly how: DownStatus; readonly at: TimeMs }[];
     }
   | { readonly kind: "paused"; readonly node: NodeId }
+  /** The recording lacks what the node did (gaps.ts). */
+  | {
+      readonly kind: "gap";
+      readonly node: NodeId;
+      /** The event at which the lab lost its connection; null when the node dropped events. */
+      readonly disconnected: number | null;
+      /** How many events are missing, if that is known. */
+      readonly events: number | null;
+    }
   /** A later life of the node began here. It is drawn as a notch: `from` equals `to`. */
   | {
       readonly kind: "restart";
@@ -55,7 +65,8 @@ type Of<Kind extends Band["kind"]> = Mutable<Extract<Band, { readonly kind: Kind
 
 /** Whether the event begins or ends a band. */
 export const isTurn = (event: RecordedEvent) =>
-  turnOf(event, () => undefined) !== null || (event.node === labLane && isOfNetwork(event));
+  turnOf(event, () => undefined) !== null ||
+  (event.node === labLane && (isOfNetwork(event) || event.name === "gap"));
 
 const followerOf = memoise((history: History) => {
   let turns: RecordedEvent[] = [];
@@ -90,17 +101,54 @@ class Fold {
   readonly #links = new Map<string, Of<"link">>();
   readonly #down = new Map<NodeId, Of<"down">>();
   readonly #paused = new Map<NodeId, Of<"paused">>();
+  /** Since when the lab has not heard a node. That is a gap until the connection is back. Then an event "gap" tells. */
+  readonly #unheard = new Map<NodeId, Of<"gap">>();
+  /** The latest event "disconnected" of each node. */
+  readonly #disconnected = new Map<NodeId, RecordedEvent>();
 
   over(turns: readonly RecordedEvent[]): readonly Band[] {
     for (const event of turns) {
       const turn = turnOf(event, (node) => this.#statuses.get(node));
-      if (turn !== null) this.#turned(turn, event);
+      if (turn !== null) {
+        this.#turned(turn, event);
+        this.#followConnection(turn, event);
+      }
+      if (event.node === labLane && event.name === "gap") this.#gap(event);
       if (event.node !== labLane || !isOfNetwork(event)) continue;
       foldNetwork(this.#network, event);
       this.#followPartition(event);
       this.#followLinks(event);
     }
+    for (const gap of this.#unheard.values()) this.#insert(gap);
     return this.#bands;
+  }
+
+  /** For a band that began before the event that tells of it. */
+  #insert(band: Band): void {
+    this.#bands.splice(this.#bands.findLastIndex(({ from }) => from <= band.from) + 1, 0, band);
+  }
+
+  #gap({ id, at, detail = {} }: RecordedEvent): void {
+    const node = (text(detail["node"]) ?? "a node") as NodeId;
+    const [from, to] = [number(detail["from"]) ?? at, number(detail["to"]) ?? at];
+    const last = this.#disconnected.get(node);
+    this.#disconnected.delete(node);
+    const disconnected = last !== undefined && last.at >= from ? last.id : null;
+    // A node that had stopped has started again at some time in the gap.
+    const down = this.#bands.findLast((band) => band.kind === "down" && band.node === node);
+    if (down !== undefined && (down.to ?? Infinity) > from && down.from < to) {
+      (down as Of<"down">).to = Math.max(down.from, from);
+      this.#down.delete(node);
+    }
+    this.#insert({ kind: "gap", node, from, to, event: id, disconnected, events: number(detail["events"]) });
+  }
+
+  #followConnection({ node, status }: ProcessTurn, event: RecordedEvent): void {
+    if (status === "unreachable" && this.#unheard.has(node)) return;
+    if (event.name === "disconnected") this.#disconnected.set(node, event);
+    if (status === "unreachable")
+      this.#unheard.set(node, { kind: "gap", node, disconnected: event.id, events: null, ...begunBy(event) });
+    else if (event.name === "connected" || isDown(status)) this.#unheard.delete(node);
   }
 
   #begin<Each extends Band>(band: Each): Each {
@@ -192,6 +240,7 @@ function asOf(band: Band, at: TimeMs): Band {
     const signs = band.signs.filter((sign) => sign.at <= at);
     return { ...band, to, how: signs.at(-1)!.how, signs };
   }
+  if (band.kind === "gap") return { ...band, to, events: to === null ? null : band.events };
   if (band.kind !== "partition") return { ...band, to };
   const opened = Object.fromEntries(Object.entries(band.opened).filter(([, since]) => since <= at));
   return { ...band, to, opened };

@@ -13,9 +13,10 @@
 import { descends, type VectorClock } from "../clock/vector-clock.ts";
 import type { NodeId } from "../ids.ts";
 import { CausalRows, type LanePosition } from "./causal-rows.ts";
+import { isJoined } from "./cluster.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
 import { type History, lowerBound, programOrder } from "./history.ts";
-import { behind, type Mismatch, reused, withoutPruned } from "./mismatch.ts";
+import { behind, type Mismatch, reused, withoutAbsent, withoutPruned } from "./mismatch.ts";
 
 export type Relation = "before" | "after" | "concurrent" | "same";
 
@@ -171,7 +172,9 @@ export class Causality {
     if (counter <= highest) return reused(event, counter, highest);
     for (const cause of [lane.chain[position - 1], this.#rows.sendOf(event)]) {
       if (cause?.clock == null || descends(event.clock, cause.clock)) continue;
-      const expected = withoutPruned(cause.clock, event, lane.cuts);
+      const expected = isJoined(this.#history)
+        ? withoutAbsent(cause.clock, event.clock)
+        : withoutPruned(cause.clock, event, lane.cuts);
       if (descends(event.clock, expected)) continue;
       return behind(event, event.clock, cause, expected);
     }

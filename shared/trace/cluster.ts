@@ -42,4 +42,10 @@ export function clusterIn({ lab, lasting }: History): Cluster {
   return first !== undefined && startsCluster(first) ? clusterOf(first) : defaultCluster;
 }
 
+/** Whether the lab did not start the nodes, but joined them. The recording may then have gaps (gaps.ts). */
+export function isJoined({ lab, lasting }: History): boolean {
+  const first = lasting[0] ?? lab[0];
+  return first !== undefined && startsCluster(first) && first.detail?.["joined"] !== undefined;
+}
+
 export const isStore = ({ kind }: Cluster): boolean => kind === defaultCluster.kind;

@@ -226,7 +226,9 @@ class FaultState {
   }
 
   #notRunning(): [NodeId, ModelNodeStatus][] {
-    return [...this.#statuses].filter(([, status]) => status !== "running" && status !== "removed");
+    // That the lab cannot reach a node says nothing about the cluster.
+    const sound: readonly ModelNodeStatus[] = ["running", "removed", "unreachable"];
+    return [...this.#statuses].filter(([, status]) => !sound.includes(status));
   }
 
   #linkFaults(): Fault[] {

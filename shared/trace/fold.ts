@@ -65,6 +65,7 @@ export function foldCommon(state: CommonState, event: RecordedEvent): void {
 /** Further facts about a node in the event that starts or ends its process. */
 function factsOf({ node, name, life }: RecordedEvent, detail: Detail): Partial<ModelNode> {
   if (name === "node-added") return { address: text(detail["address"]) ?? "" };
+  if (name === "connected") return { address: text(detail["address"]) ?? "", life: number(detail["life"]) };
   const clockStore = text(detail["clockStore"]);
   if (name === "node-started")
     return { pid: number(detail["pid"]), life: number(detail["life"]), clockStore };
@@ -80,6 +81,8 @@ function foldLab(state: CommonState, event: RecordedEvent, detail: Detail): void
       state.cluster = clusterOf(event);
       for (const name of texts(detail["nodes"])) change(state, name as NodeId, {});
       return;
+    case "gap":
+      return forgetBeliefs(state, text(detail["node"]) as NodeId, number(detail["to"]) ?? event.at);
     case "effect":
       state.effect = {
         blocked: numbers(detail["blocked"]),
@@ -96,6 +99,12 @@ function foldLab(state: CommonState, event: RecordedEvent, detail: Detail): void
     default:
       foldNetwork(state, event);
   }
+}
+
+/** A node may have changed its mind in a gap, so only the beliefs that it has reported since then are known. */
+function forgetBeliefs({ beliefs }: CommonState, observer: NodeId, until: TimeMs): void {
+  const known = [...(beliefs.get(observer) ?? [])].filter(([, { since }]) => since >= until);
+  beliefs.set(observer, new Map(known));
 }
 
 function foldMember(state: CommonState, event: RecordedEvent, detail: Detail): void {

@@ -48,6 +48,10 @@ export function withoutPruned(
   return Object.fromEntries(Object.entries(clock).filter(([node]) => !pruned.has(node)));
 }
 
+/** The same in a joined cluster, whose nodes may have pruned any entry while the lab did not hear them. */
+export const withoutAbsent = (clock: VectorClock, stamp: VectorClock): VectorClock =>
+  Object.fromEntries(Object.entries(clock).filter(([node]) => Object.hasOwn(stamp, node)));
+
 export function reused(event: RecordedEvent, counter: number, highest: number): Mismatch {
   const sentence = `${event.node} stamped this event ${counter}, but it had already used its stamps up to ${highest}: its clock ran backwards, so two different events carry the same time.`;
   return { kind: "reused", counter, highest, sentence };

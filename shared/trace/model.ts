@@ -26,7 +26,8 @@ import type { DownStatus } from "./processes.ts";
 
 export type { SessionModel };
 
-export type ModelNodeStatus = "starting" | "running" | "paused" | DownStatus;
+/** "unreachable": the lab has no connection to a node of a joined cluster, and does not know whether it runs. */
+export type ModelNodeStatus = "starting" | "running" | "paused" | "unreachable" | DownStatus;
 
 export interface ModelNode {
   readonly node: NodeId;

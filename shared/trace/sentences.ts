@@ -9,6 +9,7 @@ import { ownSentence } from "./kinds/readers.ts";
 import { labSentence } from "./lab-sentences.ts";
 import { isSimulatedLab } from "./simulated.ts";
 import { duration } from "../text/time.ts";
+import { gapOf, gapSentence, hiddenEnd } from "./gaps.ts";
 import { isSketched, sketchSentence } from "./sketched.ts";
 import { versionOf } from "./versions.ts";
 import { writtenSentence } from "./written.ts";
@@ -18,6 +19,8 @@ export { stepText } from "./lab-sentences.ts";
 export function sentenceOf(event: RecordedEvent, history: History): string {
   if (isSketched(history)) return sketchSentence(event, history);
   if (isWritten(event)) return writtenSentence(event, history);
+  const gap = event.op === "lab" && event.name === "gap" ? gapOf(history, event) : undefined;
+  if (gap !== undefined) return gapSentence(gap);
   if (event.op === "lab") return labSentence(event, isSimulatedLab(history));
   const about = event.key === undefined ? "" : ` for key ${event.key}`;
   const peer = event.peer ?? "a node not yet known";
@@ -53,13 +56,17 @@ function fateOf(send: RecordedEvent, history: History): string {
   const receives = history.receives(send.message);
   if (receives.length > 1) return `, which arrived ${receives.length} times`;
   if (receives.length === 1) return "";
+  const hidden = hiddenEnd(history, send);
+  if (hidden !== null) return `; it may have arrived ${hidden}`;
   const lost = history.lost(send.message);
   return lost === undefined ? ", and no arrival is recorded" : `, but it was lost: ${reasonOf(lost)}`;
 }
 
 function latencyOf(receive: RecordedEvent, history: History): string {
   const send = receive.message === undefined ? undefined : history.send(receive.message);
-  return send === undefined ? "" : `, ${duration(receive.at - send.at)} after it was sent`;
+  if (send !== undefined) return `, ${duration(receive.at - send.at)} after it was sent`;
+  const hidden = hiddenEnd(history, receive);
+  return hidden === null ? "" : `; it was sent ${hidden}`;
 }
 
 function localSentence(event: RecordedEvent): string {

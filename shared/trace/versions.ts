@@ -30,6 +30,8 @@ export interface Copy {
   readonly versions: readonly { readonly dot: string; readonly at: TimeMs; readonly event: number }[];
   /** The newest versions that this copy lacks. */
   readonly missing: readonly string[];
+  /** Present when the copy may have changed while the lab did not hear its node. Both lists are empty then. */
+  readonly isUnknown?: true;
 }
 
 export interface KeptHint {

@@ -195,6 +195,8 @@ function stretchLines({ lanes }: Diagram, figure: Figure, stretch: Stretch, page
     return [`\\fill[lc-cut-soft] ${boxOf(left, right, part)};`];
   }
   const x = figure.xOf(stretch.node);
+  if (stretch.kind === "gap")
+    return [`\\filldraw[fill=lc-ink!8, draw=lc-ink, densely dashed] ${boxOf(x - 5, x + 5, part)};`];
   if (stretch.kind === "halt")
     return [`\\draw[white, line width=1pt] ${upright(x)};`, `\\draw[lc-cut, dotted] ${upright(x)};`];
   if (stretch.kind === "bar") {
@@ -215,7 +217,7 @@ function messageLines({ row, from, at }: Placed, { top, bottom }: Page): string[
   const on = (y: number): Point => [from[0] + ((at[0] - from[0]) * (y - from[1])) / (at[1] - from[1]), y];
   const [start, end] = [on(Math.max(top, from[1])), on(Math.min(bottom, at[1]))];
   const options = [
-    at[1] > bottom ? "lost" : row.kind === "stub" ? row.fate : "message",
+    at[1] > bottom ? "lost" : row.kind !== "stub" ? "message" : row.fate === "lost" ? "lost" : "under way",
     `lc-${message.tone ?? "ink"}`,
     ...(message.isGuessed ? ["densely dashed"] : []),
   ];
@@ -233,6 +235,7 @@ function rowLines(figure: Figure, { row, at, label }: Placed): string[] {
     return row.fate === "lost"
       ? [...labelLines(label, "lc-cut"), sign("cross", "lc-cut")]
       : labelLines(label, "lc-ink");
+  if (row.kind === "fault" && row.gap !== undefined) return labelLines(label, "lc-ink");
   if (row.kind === "fault") {
     const isDeath = row.node !== null && row.down.includes(row.node);
     const across = pathOf([at[0] - 7, at[1]], [figure.width - at[0] + 7, at[1]]);

@@ -42,6 +42,9 @@ const behind = {
   spanName: 1.6,
 };
 
+/** A gap is at least this wide, so that its label fits into it. */
+const gapWidth = 7;
+
 /** An arrow with a name is longer by this, so that the name fits between it and the next one. */
 const roomForName = 1.5;
 
@@ -75,6 +78,10 @@ export function arrange(history: History, parts: Parts): Arranged {
     .sort(timeOrder);
   const addEdges = (before: Moment) => {
     while (waiting[0] !== undefined && timeOrder(waiting[0], before) < 0) {
+      const gap = parts.faults.find(({ fault, end }) => fault.kind === "gap" && end === waiting[0]);
+      const width =
+        (axis.columns.at(-1)?.x ?? 0) - (gap === undefined ? -Infinity : (edges.get(gap.begin) ?? 0));
+      if (width < gapWidth - behind.edge) axis.reserve(gapWidth - width);
       edges.set(waiting[0], axis.add(waiting.shift()!, { isOpening: true }));
       axis.reserve(behind.edge);
     }

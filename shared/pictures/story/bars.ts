@@ -1,11 +1,15 @@
 /** The clients' requests as bars. A request that one step takes and answers has no length, and so no bar. */
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
-import type { Bar, Mark, Value } from "./types.ts";
+import type { Bar, Fault, Mark, Value } from "./types.ts";
 import { heldAt, type Values } from "./values.ts";
 import { outcomeLabel, quorumLabel, readValues } from "./labels.ts";
 
-/** `endOf`: the place where the node of a mark stopped running after it; null when it still runs. */
-export function barsOf(marks: readonly Mark[], values: Values, endOf: (mark: Mark) => number | null): Bar[] {
+/** `endOf`: the end of the node's process after a mark, or the gap in its lane; undefined when there is neither. */
+export function barsOf(
+  marks: readonly Mark[],
+  values: Values,
+  endOf: (mark: Mark) => Fault | undefined,
+): Bar[] {
   const replies = new Map(
     marks.flatMap((mark) =>
       mark.events
@@ -20,9 +24,10 @@ export function barsOf(marks: readonly Mark[], values: Values, endOf: (mark: Mar
     const answer = replies.get(`${asked.node} ${request}`);
     const bar = { request, asked, from: asked.x, value: asked.value, quorum: null };
     if (answer === undefined) {
-      const to = endOf(asked);
-      const text = `${label}: ${to === null ? "under way" : "no answer"}`;
-      return [{ ...bar, to, answered: null, outcome: to === null ? "open" : "failed", text }];
+      const end = endOf(asked);
+      const isDown = end?.kind === "down";
+      const text = `${label}: ${end === undefined ? "under way" : isDown ? "no answer" : "answer not recorded"}`;
+      return [{ ...bar, to: end?.from ?? null, answered: null, outcome: isDown ? "failed" : "open", text }];
     }
     const { mark, reply } = answer;
     if (mark === asked) return [];

@@ -3,6 +3,7 @@ import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Band } from "../../trace/bands.ts";
 import { isRecord, number } from "../../trace/detail.ts";
 import { faultsDuring } from "../../trace/faults.ts";
+import { gapLabels } from "../../trace/gaps.ts";
 import { type History, lowerBound } from "../../trace/history.ts";
 import type { Chosen } from "./choose.ts";
 import type { Fault } from "./types.ts";
@@ -41,6 +42,10 @@ export function faultsOf(history: History, chosen: Chosen): readonly TimedFault[
       return timed({ kind: band.kind, event, text: "network cut", groups: band.groups, cut: band.cut }, band);
     if (band.kind === "paused")
       return timed({ kind: band.kind, event, text: "paused", node: band.node }, band);
+    if (band.kind === "gap") {
+      const labels = gapLabels(band);
+      return timed({ kind: band.kind, event, text: labels[0]!, labels, node: band.node }, band);
+    }
     if (band.kind !== "down") return [];
     return timed({ kind: band.kind, event, text: downLabels[band.how] ?? band.how, node: band.node }, band);
   });

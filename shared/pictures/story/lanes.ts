@@ -1,36 +1,48 @@
 /** What the lanes of a story show besides its marks: the values that each node held. */
-import type { TimeMs } from "../../ids.ts";
+import type { NodeId, TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { naturalOrder } from "../../trace/history.ts";
 import { listsAllKeys } from "../../trace/holdings.ts";
 import type { Fault, Interval, Value, ValueBand } from "./types.ts";
-import type { Values } from "./values.ts";
+import type { Change, Values } from "./values.ts";
 
 const nameOf = (values: readonly Value[]): string => values.map(({ id }) => id).join(" ");
 
-/** A band has a gap while its node is down: the lane shows what a node holds, not what lies on its disk. */
+/** A stretch that began before a gap ends there, because nobody knows how it went on. */
+export function untilGap<Stretch extends Interval & { readonly node: NodeId }>(
+  stretch: Stretch,
+  faults: readonly Fault[],
+): Stretch {
+  const { node, from, to } = stretch;
+  const gap = faults.find((fault) => fault.kind === "gap" && fault.node === node && fault.from >= from);
+  return gap !== undefined && gap.from < (to ?? Infinity) ? { ...stretch, to: gap.from } : stretch;
+}
+
+/** A band is interrupted while its node is down: the lane shows what a node holds, not what lies on its disk. */
 export function valueBands(
-  { changes }: Values,
+  { changes, isUnknown }: Values,
   faults: readonly Fault[],
   to: TimeMs,
   placeOf: (event: RecordedEvent) => number,
 ): ValueBand[] {
+  // After a gap, the same value is news.
+  const isNews = ({ event, values }: Change, before: Change | undefined) =>
+    nameOf(values) !== nameOf(before?.values ?? []) || isUnknown?.(event, before) === true;
   return [...changes]
     .sort(([a], [b]) => naturalOrder(a, b))
     .flatMap(([node, all]) => {
-      const real = all.filter(
-        ({ event, values }, index) =>
-          event.at <= to && nameOf(values) !== nameOf(all[index - 1]?.values ?? []),
-      );
-      const gaps = faults.filter((fault) => fault.kind === "down" && fault.node === node);
+      const real = all.filter((change, index) => change.event.at <= to && isNews(change, all[index - 1]));
+      const downs = faults.filter((fault) => fault.kind === "down" && fault.node === node);
       // What a start has found holds from that start on, although the node reports it a little later.
       const beginOf = (event: RecordedEvent, x = placeOf(event)) =>
-        (listsAllKeys(event) ? gaps.findLast(({ from }) => from <= x)?.from : undefined) ?? x;
+        (event.name === "recovered" && listsAllKeys(event)
+          ? downs.findLast(({ from }) => from <= x)?.from
+          : undefined) ?? x;
       return real.flatMap(({ event, values }, index) => {
         const next = real[index + 1];
-        const whole = { from: beginOf(event), to: next === undefined ? null : beginOf(next.event) };
+        const whole = { node, from: beginOf(event), to: next === undefined ? null : beginOf(next.event) };
         if (values.length === 0) return [];
-        return outside(whole, gaps).map(({ from, to: end }) => ({
+        return outside(untilGap(whole, faults), downs).map(({ from, to: end }) => ({
           from,
           to: end,
           node,
@@ -41,14 +53,14 @@ export function valueBands(
     });
 }
 
-/** The parts of a stretch that no gap covers. The gaps are in order. */
-export function outside({ from, to }: Interval, gaps: readonly Interval[]): Interval[] {
+/** The parts of a stretch that no hole covers. The holes are in order. */
+export function outside({ from, to }: Interval, holes: readonly Interval[]): Interval[] {
   const parts: Interval[] = [];
   let start = from;
-  for (const gap of gaps) {
-    if (gap.from >= (to ?? Infinity)) break;
-    if (gap.from > start) parts.push({ from: start, to: gap.from });
-    start = Math.max(start, gap.to ?? Infinity);
+  for (const hole of holes) {
+    if (hole.from >= (to ?? Infinity)) break;
+    if (hole.from > start) parts.push({ from: start, to: hole.from });
+    start = Math.max(start, hole.to ?? Infinity);
   }
   return start < (to ?? Infinity) ? [...parts, { from: start, to }] : parts;
 }

@@ -3,6 +3,7 @@ import type { NodeId } from "../../ids.ts";
 import { clusterIn, isStore } from "../../trace/cluster.ts";
 import { text } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
+import { hiddenEnd } from "../../trace/gaps.ts";
 import { type History, naturalOrder } from "../../trace/history.ts";
 import { isWritten } from "../../trace/imported.ts";
 import { isReply, requestOf } from "../../trace/requests.ts";
@@ -62,6 +63,7 @@ export function stubsOf(
   const fates = sends.flatMap((send): { send: RecordedEvent; event: RecordedEvent; fate: Stub["fate"] }[] => {
     if (send.message === undefined || send.peer === undefined) return [];
     if (history.receives(send.message).some(({ at }) => at <= until)) return [];
+    if (hiddenEnd(history, send) !== null) return [{ send, event: send, fate: "unknown" }];
     const lost = history.lost(send.message);
     if (lost === undefined || lost.at > until) return [{ send, event: send, fate: "under way" }];
     return [{ send, event: lost, fate: text(lost.detail?.["reason"]) === "blocked" ? "cut" : "lost" }];

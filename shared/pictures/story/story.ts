@@ -8,6 +8,7 @@
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { clusterIn, isStore } from "../../trace/cluster.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
+import { blindSpot } from "../../trace/gaps.ts";
 import type { History } from "../../trace/history.ts";
 import { isWritten } from "../../trace/imported.ts";
 import { orderLanes } from "../../trace/sides.ts";
@@ -17,7 +18,7 @@ import { placeOf } from "./axis.ts";
 import { barsOf } from "./bars.ts";
 import { type Chosen, nodesOf } from "./choose.ts";
 import { faultsOf, type TimedFault } from "./faults.ts";
-import { valueBands } from "./lanes.ts";
+import { untilGap, valueBands } from "./lanes.ts";
 import { sendOf, type NodeStep, stepsOf } from "./marks.ts";
 import { type Meaning, meaningOf } from "./meaning.ts";
 import { arrowOf, namedArrow, stubsOf } from "./messages.ts";
@@ -34,7 +35,10 @@ export const valuesOf = (
   key: Key,
   until: TimeMs | null,
   newFrom: RecordedEvent | null = null,
-): Values => strongValues(history, key, until, newFrom) ?? storedValues(history, key, until, newFrom);
+): Values => ({
+  ...(strongValues(history, key, until, newFrom) ?? storedValues(history, key, until, newFrom)),
+  isUnknown: ({ node, at }, since) => blindSpot(history, node, since?.event.at ?? -Infinity, at) !== null,
+});
 
 /** `reword` may change what a step means, before the step gets the room that its words need. */
 export function storyOf(
@@ -84,8 +88,10 @@ export function storyOf(
   });
   for (const { from, events } of stubs) for (const { id } of events) markOf.set(id, from);
 
-  const deathAfter = ({ node, x }: Mark) =>
-    faults.find((fault) => fault.kind === "down" && fault.node === node && fault.from > x)?.from ?? null;
+  const faultAfter = ({ node, x }: Mark) =>
+    faults.find(
+      (fault) => (fault.kind === "down" || fault.kind === "gap") && fault.node === node && fault.from > x,
+    );
   const isAboutRaft =
     values.isStrong === true || marks.some(({ events }) => events.some(({ op }) => op === "consensus"));
   const placeOnLane = (at: number, node: NodeId) =>
@@ -102,7 +108,7 @@ export function storyOf(
     markOf,
     arrows,
     stubs,
-    bars: barsOf(marks, values, deathAfter),
+    bars: barsOf(marks, values, faultAfter),
     spans: isForeign(history) ? spanBarsOf(history, marks) : [],
     bands: valueBands(
       values,
@@ -110,7 +116,9 @@ export function storyOf(
       chosen.to,
       ({ id, at }) => markOf.get(id)?.x ?? (at < chosen.from ? -Infinity : placeOf(columns, at)),
     ),
-    roles: isAboutRaft ? roleBands(history, key, nodes, chosen, placeOnLane) : [],
+    roles: isAboutRaft
+      ? roleBands(history, key, nodes, chosen, placeOnLane).map((role) => untilGap(role, faults))
+      : [],
     faults,
     columns,
     hasEarlier: chosen.hasEarlier || history.wholeFrom !== null,

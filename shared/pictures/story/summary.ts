@@ -8,13 +8,14 @@ export function summaryOf({ key, bands, faults, marks, nameOf }: Story): string 
     .filter(({ to }) => to === null)
     .map(({ node, values }) => `${node} holds ${listed(values.map(({ text }) => text))}`);
   const lasting = faults
-    .filter(({ to }) => to === null)
+    .filter(({ kind, to }) => kind !== "gap" && to === null)
     .map((fault) =>
       fault.kind === "partition" || fault.kind === "link" ? fault.text : `${fault.node} ${fault.text}`,
     );
   return [
     ...(held.length === 0 ? [] : [`Of ${key ?? "the key"}, ${listed(held)}.`]),
     ...(lasting.length === 0 ? [] : [`Faults: ${listed(lasting)}.`]),
+    ...faults.flatMap((fault) => (fault.kind === "gap" ? `A part of ${fault.node} is ${fault.text}.` : [])),
     ...(failed.length === 0 ? [] : [`Failures at ${listed(failed)}.`]),
   ].join(" ");
 }

@@ -64,8 +64,9 @@ export interface Arrow extends Sent {
 /** Messages of one step that have not arrived, all for the same reason. */
 export interface Stub extends Sent {
   readonly receivers: readonly NodeId[];
-  readonly fate: "cut" | "lost" | "under way";
-  /** Their losses, or their sends while they are under way. */
+  /** "unknown": the recording has a gap where they would arrive. */
+  readonly fate: "cut" | "lost" | "under way" | "unknown";
+  /** Their losses, or else their sends. */
   readonly events: readonly RecordedEvent[];
 }
 
@@ -129,6 +130,8 @@ export type Fault = Interval & { readonly event: number; readonly text: string }
         readonly cut: readonly string[];
       }
     | { readonly kind: "down" | "paused" | "node"; readonly node: NodeId }
+    /** A fault of the recording, not of the cluster. `labels`: its text, and ever shorter ones. */
+    | { readonly kind: "gap"; readonly node: NodeId; readonly labels: readonly string[] }
     /** A fault of the links from this node to others. */
     | { readonly kind: "link"; readonly node: NodeId; readonly peer: NodeId; readonly isBlocked: boolean }
   );

@@ -22,6 +22,8 @@ export interface Values {
   readonly written: ReadonlyMap<RequestId, Value>;
   /** True for a key that Raft keeps. */
   readonly isStrong?: boolean;
+  /** Whether the node of an event may have changed its copy unrecorded since this earlier change, or since ever. */
+  readonly isUnknown?: (event: RecordedEvent, since: Change | undefined) => boolean;
   /** The version that a message names. */
   carried?(send: RecordedEvent): Value | null;
   /** The version that this event stored, kept for another node, or discarded. */
@@ -30,11 +32,15 @@ export interface Values {
 
 export const noValues: Values = { changes: new Map(), written: new Map(), at: () => null };
 
-/** What the node of this event held just then. */
-export function heldAt({ changes }: Values, event: RecordedEvent): readonly Value[] {
-  const own = changes.get(event.node) ?? [];
-  return own[lowerBound(own, (change) => timeOrder(change.event, event) <= 0) - 1]?.values ?? [];
+/** What the node of this event held just then; null when a gap hides that. */
+export function knownAt(values: Values, event: RecordedEvent): readonly Value[] | null {
+  const own = values.changes.get(event.node) ?? [];
+  const last = own[lowerBound(own, (change) => timeOrder(change.event, event) <= 0) - 1];
+  return values.isUnknown?.(event, last) === true ? null : (last?.values ?? []);
 }
+
+export const heldAt = (values: Values, event: RecordedEvent): readonly Value[] =>
+  knownAt(values, event) ?? [];
 
 /** The values that nodes report with the event "stored". `newFrom`: see `Chosen`. */
 export function storedValues(

@@ -2,6 +2,7 @@
 import { carriesDataIn } from "../data-messages.ts";
 import { text } from "../detail.ts";
 import { labLane, type RecordedEvent } from "../event.ts";
+import { gapsBetween } from "../gaps.ts";
 import { type History, timeOrder } from "../history.ts";
 import { placeOf } from "./explanation.ts";
 import { faultOn } from "./hindrance.ts";
@@ -23,6 +24,7 @@ export function faultBetween(
   b: RecordedEvent,
 ): { readonly description: string; readonly event: number } | null {
   if (a.node === b.node || a.node === labLane || b.node === labLane) return null;
+  if (gapsBetween(history, a, b).length > 0) return null;
   const [first, second] = timeOrder(a, b) <= 0 ? [a, b] : [b, a];
   const start = placeOf(history, first);
   const news = history

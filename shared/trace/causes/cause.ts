@@ -4,6 +4,7 @@ import { type Band, bands } from "../bands.ts";
 import { text } from "../detail.ts";
 import type { RecordedEvent } from "../event.ts";
 import { faultsOfNode } from "../faults.ts";
+import { hiddenEnd } from "../gaps.ts";
 import type { History } from "../history.ts";
 import { smallerSide } from "../network.ts";
 import type { Sentence } from "./explanation.ts";
@@ -26,7 +27,7 @@ export function causeOf(history: History, obstacles: readonly Sentence[], reply:
     ...faults.flatMap((fault) => networkClause(fault, events, reply.node) ?? []),
     ...events.flatMap((event) => actClause(history, event, reply) ?? []),
   ];
-  const clauses = made.length > 0 ? made : events.flatMap((event) => fateClause(event, reply) ?? []);
+  const clauses = made.length > 0 ? made : events.flatMap((event) => fateClause(history, event, reply) ?? []);
   if (clauses.length === 0) return "";
   // The name of a node keeps its case.
   return `${listed([...new Set(clauses)].slice(0, namedMax)).replace(/^the /, "The ")}. `;
@@ -79,13 +80,13 @@ function actClause(
   return `the disk of ${node} was ${/^(slow|full)/.test(label) ? label.split(", ")[0] : "faulty"}`;
 }
 
-function fateClause(event: RecordedEvent, reply: RecordedEvent): string | null {
+function fateClause(history: History, event: RecordedEvent, reply: RecordedEvent): string | null {
   const { type, node, name, peer = "another node", detail } = event;
   if (name === "member") {
     const status = text(detail?.["status"]);
     return `${node} believed that ${text(detail?.["about"])} ${status === "left" ? "had left" : `was ${status}`}`;
   }
-  if (type === "local") return null;
+  if (type === "local" || hiddenEnd(history, event) !== null) return null;
   if (name === "STALE") return "the ring had changed";
   if (type === "lost") return `the message from ${node} to ${peer} was lost`;
   if (type === "send") return `the message from ${node} to ${peer} did not arrive`;

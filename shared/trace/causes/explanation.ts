@@ -4,6 +4,7 @@
  */
 import type { Causality } from "../causality.ts";
 import type { RecordedEvent } from "../event.ts";
+import { describeGaps, gapSentence, gapsDuring } from "../gaps.ts";
 import { type History, lowerBound, programOrder, timeOrder } from "../history.ts";
 import { sentenceOf } from "../sentences.ts";
 
@@ -30,6 +31,21 @@ export const say = (words: string, ...events: readonly (RecordedEvent | undefine
 export const eventsIn = (sentences: readonly Sentence[]): number[] => [
   ...new Set(sentences.flatMap(({ events }) => events)),
 ];
+
+/** Adds the gaps that lie within the time of an explanation, and says in its answer that they limit it. */
+export function withGaps(history: History, explanation: Explanation): Explanation {
+  const times = eventsIn(explanation.sentences).flatMap((id) => history.event(id)?.at ?? []);
+  const gaps = gapsDuring(history, Math.min(...times), Math.max(...times));
+  if (gaps.length === 0) return explanation;
+  return {
+    ...explanation,
+    answer: `${explanation.answer} This answer is limited by ${describeGaps(gaps)} in the recording.`,
+    sentences: [
+      ...explanation.sentences,
+      ...gaps.map((gap) => ({ words: gapSentence(gap), events: [gap.event] })),
+    ],
+  };
+}
 
 /** Leaves out repetitions: one partition may explain the loss of many messages. */
 export const distinct = (sentences: readonly Sentence[]): Sentence[] => [

@@ -4,6 +4,7 @@ import { type Band, bands } from "../bands.ts";
 import { text } from "../detail.ts";
 import type { RecordedEvent } from "../event.ts";
 import { faultsOfNode } from "../faults.ts";
+import { blindSpot } from "../gaps.ts";
 import type { History } from "../history.ts";
 import { type Inquiry, say, type Sentence } from "./explanation.ts";
 
@@ -19,7 +20,8 @@ interface Way {
 export function faultOn(history: History, { sender, receiver, from, to }: Way): Band | undefined {
   const link = `${sender}>${receiver}`;
   const found = bands(history).filter((band) => {
-    if (band.kind === "restart" || band.from > to || (band.to !== null && band.to <= from)) return false;
+    if (band.kind === "restart" || band.kind === "gap") return false;
+    if (band.from > to || (band.to !== null && band.to <= from)) return false;
     if (band.kind === "partition") return band.cut.includes(link) && (band.opened[link] ?? Infinity) > from;
     return band.kind === "link" ? band.link === link : band.node === receiver;
   });
@@ -101,6 +103,10 @@ export function silenceOf(
     .slice(...history.span(arrival.node, arrival.at, needed.at))
     .find((event) => event.type === "send" && event.peer === question.node && isAnswer(event));
   if (answer !== undefined) return hindranceOf(inquiry, answer, needed);
+  if (blindSpot(history, arrival.node, arrival.at, needed.at) !== null)
+    return [
+      { words: `The recording does not show whether ${arrival.node} answered ${question.name}.`, events: [] },
+    ];
   const fault = faultOn(history, {
     sender: arrival.node,
     receiver: arrival.node,
@@ -123,6 +129,7 @@ export function avoidanceOf(inquiry: Inquiry, event: RecordedEvent, avoided: str
     .find(({ name, detail }) => name === "member" && detail?.["about"] === avoided);
   const status = text(belief?.detail?.["status"]) ?? "alive";
   if (belief === undefined || status === "alive") return [];
+  if (blindSpot(inquiry.history, event.node, belief.at, event.at) !== null) return [];
   const way = { sender: event.node, receiver: avoided, from: belief.at, to: belief.at };
   const believed = status === "left" ? "had left" : `was ${status}`;
   return [

@@ -2,6 +2,7 @@
 import type { TimeMs } from "../../ids.ts";
 import type { Causality, Relation } from "../causality.ts";
 import type { RecordedEvent } from "../event.ts";
+import { describeGaps, gapsBetween } from "../gaps.ts";
 import type { History } from "../history.ts";
 import { isWritten } from "../imported.ts";
 import { copiesAt } from "../kinds/readers.ts";
@@ -43,6 +44,13 @@ export function describePair(
       caveat: null,
     };
   if (shown !== "concurrent") return describeOrder(history, causality, shown === "before" ? [a, b] : [b, a]);
+  const gaps = gapsBetween(history, a.event, b.event);
+  if (gaps.length > 0)
+    return {
+      title: "The order is not known",
+      sentence: `No arrows lead from one to the other, but ${describeGaps(gaps)} may hide some.`,
+      caveat: "The clocks count only what is recorded.",
+    };
   const isOrdered = causality.relation(a.event.id, b.event.id) !== "concurrent";
   const areWrites = isWrite(a.event) && isWrite(b.event);
   const reason = whyApart(history, a.event, b.event) ?? "No arrows lead from one to the other";

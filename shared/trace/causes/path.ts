@@ -10,8 +10,10 @@ import type { NodeId } from "../../ids.ts";
 import { plural } from "../../text/phrases.ts";
 import { duration } from "../../text/time.ts";
 import type { Causality } from "../causality.ts";
+import { isJoined } from "../cluster.ts";
 import { carriesDataIn } from "../data-messages.ts";
 import { labLane, type RecordedEvent } from "../event.ts";
+import { describeGaps, gapsBetween, gapSentence } from "../gaps.ts";
 import { type History, programOrder } from "../history.ts";
 import { guessedMessage, isWritten, traceOf } from "../imported.ts";
 import { laneName, writtenName } from "../sketched.ts";
@@ -167,6 +169,12 @@ function noPath(
       answer: "No: the lab acts from outside the cluster, so no message connects it with a node.",
       sentences: both,
     };
+  const gaps = gapsBetween(history, a, b);
+  if (gaps.length > 0)
+    return {
+      answer: `Not known: no recorded path leads from one to the other, but ${describeGaps(gaps)} may hide one.`,
+      sentences: [...both, ...gaps.map((gap) => ({ words: gapSentence(gap), events: [gap.event] }))],
+    };
   const answer =
     inquiry.causality.relation(a.id, b.id) === "concurrent"
       ? `No: they are concurrent. ${traceOf(a) === null ? "Neither could have known of the other." : "No traced message leads from one to the other."}`
@@ -175,10 +183,12 @@ function noPath(
   const unknownTo = (event: RecordedEvent, observer: RecordedEvent): Sentence => {
     if (event.type === "lost") return say("No node can see the loss of a message.");
     const edge = order.cone(observer.id).get(event.node)?.lastPast ?? null;
-    const since = history.wholeFrom === null ? "" : " in this part of the session";
+    const since = history.wholeFrom === null && !isJoined(history) ? "" : " in this part of the session";
     const [who, whose] = [laneName(history, observer.node), laneName(history, event.node)];
     if (edge === null)
       return say(`By then, ${who} had no ${news} from ${whose}${since}, not even through others.`);
+    if (gapsBetween(history, edge, observer).length > 0)
+      return say(`A gap may hide the latest ${news} that ${who} had from ${whose}.`);
     const gap = isTimed(history, event, edge) ? `${duration(event.at - edge.at)} ` : "";
     return say(
       `By then, the latest ${news} that ${who} had from ${whose} was its ${nameOf(history, edge)}, sent ${gap}before ${nounOf(history, event)}.`,

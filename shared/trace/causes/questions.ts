@@ -4,13 +4,19 @@ import { failureOf } from "../imported.ts";
 import { ownFinding, ownQuestions } from "../kinds/questions.ts";
 import { reasonOf } from "../sentences.ts";
 import { causeOf } from "./cause.ts";
-import type { Explanation, Inquiry } from "./explanation.ts";
+import { type Explanation, type Inquiry, withGaps } from "./explanation.ts";
 import { explainFailure } from "./failure.ts";
 import { hindranceOf } from "./hindrance.ts";
 import type { Question } from "./question.ts";
 
 /** The most pressing question comes first. A request has the questions of its reply. */
-export function questionsAbout(inquiry: Inquiry, event: RecordedEvent): Question[] {
+export const questionsAbout = (inquiry: Inquiry, event: RecordedEvent): Question[] =>
+  questionsOf(inquiry, event).map((question) => ({
+    ...question,
+    explain: () => withGaps(inquiry.history, question.explain()),
+  }));
+
+function questionsOf(inquiry: Inquiry, event: RecordedEvent): Question[] {
   const ask = (kind: Question["kind"], explain: () => Explanation): Question[] => [{ kind, event, explain }];
   if (failureOf(event) !== null) return ask("failed request", () => explainFailure(inquiry, event));
   if (event.type === "lost") return ask("lost message", () => explainLoss(inquiry, event));

@@ -38,10 +38,8 @@ export function explainCheck(
   const { history } = inquiry;
   const reader = new SessionHistory(name);
   for (const event of history.all) reader.add(event);
-  const { verdict, summary, counterExample } = checkModel(
-    model,
-    reader.finish(models[model].needsSessions),
-    limits,
+  const { verdict, summary, counterExample } = reader.limit(
+    checkModel(model, reader.finish(models[model].needsSessions), limits),
   );
   const leftOut = reader.leftOut.map((key) => `The values of ${key} were not recorded.`);
   return explainVerdict(inquiry, {

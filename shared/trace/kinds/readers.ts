@@ -1,7 +1,8 @@
 /** Questions about a session that the store answers in its own way. All other kinds of node share one answer. */
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
-import { clusterIn, isStore } from "../cluster.ts";
+import { clusterIn, isJoined, isStore } from "../cluster.ts";
 import type { RecordedEvent } from "../event.ts";
+import { blindSpot } from "../gaps.ts";
 import type { History } from "../history.ts";
 import { dottedVersionsAt } from "../store/copies.ts";
 import { ledgerOf } from "../store/divergence/ledger.ts";
@@ -9,7 +10,7 @@ import { isStrongIn, ringOwners } from "../store/owners.ts";
 import { groupsOf, describeLedGroups } from "../store/raft/groups.ts";
 import { strongCopies, strongVersions } from "../store/raft/versions.ts";
 import { storeSentence } from "../store/sentences.ts";
-import { copiesOf, type KeyCopies, type KeyVersions, orderedVersionsAt } from "../versions.ts";
+import { copiesOf, type Copy, type KeyCopies, type KeyVersions, orderedVersionsAt } from "../versions.ts";
 import type { SessionModel } from "./state.ts";
 
 /** Null means the end of the history. */
@@ -17,12 +18,23 @@ export const versionsAt = (history: History, key: Key, at: TimeMs | null): KeyVe
   (isStore(clusterIn(history)) ? dottedVersionsAt : orderedVersionsAt)(history, key, at);
 
 /** `owners` are the nodes that should have the key at that moment. */
-export const copiesAt = (
+export function copiesAt(
   history: History,
   key: Key,
   at: TimeMs | null,
   owners: readonly NodeId[] = [],
-): KeyCopies => copiesOf(versionsAt(history, key, at), owners);
+): KeyCopies {
+  const versions = versionsAt(history, key, at);
+  const all = copiesOf(versions, owners);
+  if (!isJoined(history)) return all;
+  const copies = all.copies.map((copy): Copy => {
+    const { node } = copy;
+    const since = versions.stored.get(node)?.at(-1)?.event.at ?? -Infinity;
+    const isKnown = blindSpot(history, node, since, at ?? Infinity) === null;
+    return isKnown ? copy : { node, versions: [], missing: [], isUnknown: true };
+  });
+  return { ...all, copies };
+}
 
 /** The copies of a key that a consensus protocol keeps; null for any other key. `model` is that of the moment `at`. */
 export const strongCopiesAt = (

@@ -25,6 +25,7 @@ import type { Causality, Relation } from "../causality.ts";
 import type { Write } from "../versions.ts";
 import { dottedCopiesAt, isSeen, partsOf, seenOf } from "./copies.ts";
 import { text } from "../detail.ts";
+import { blindSpot } from "../gaps.ts";
 import { type History, programOrder } from "../history.ts";
 import { eventsOfKey } from "../subjects.ts";
 
@@ -149,6 +150,7 @@ function blindnessOf(
     (event) => event.node === write.node && event.name === "stored" && programOrder(event, stored) < 0,
   );
   if (earlier.some((event) => text(event.detail?.["dot"]) === other.dot)) return null;
+  if (blindSpot(history, write.node, other.at, write.at) !== null) return null;
   return { kind: "apart", reason: null };
 }
 
@@ -168,7 +170,7 @@ function reasonsOf(history: History, key: Key, write: Write, other: Write): Reas
 
 /** How a fault stopped the news of `other`, which would have left for the node of `write` at once. */
 function stoodBetween(band: Band, write: Write, other: Write): "cut" | "down" | "paused" | null {
-  if (band.kind === "restart") return null;
+  if (band.kind === "restart" || band.kind === "gap") return null;
   const isInForce = (to: TimeMs | null) => band.from <= other.at && (to === null || other.at < to);
   const link = `${other.node}>${write.node}`;
   if (band.kind === "partition")

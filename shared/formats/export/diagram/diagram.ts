@@ -12,6 +12,7 @@ import type { Source } from "../source.ts";
 import { type PartStory, storyOfPart } from "../story.ts";
 import { lineLettersMax } from "../labels.ts";
 import { Acts } from "./acts.ts";
+import { GapEdges } from "./gap-edges.ts";
 import { Steps, type Unarrived } from "./steps.ts";
 import { type Diagram, isOfLab, type Lane, type Row, type StubRow } from "./types.ts";
 
@@ -67,8 +68,10 @@ function rowsOf({ history, isWanted, origin = null }: Source, partStory: PartSto
   const add = (event: RecordedEvent, rows: readonly Row[]) =>
     placed.push(...rows.map((row) => ({ row, event })));
   const items = interleaved(partStory.story.marks, partStory.acts);
+  const gaps = new GapEdges(history, partStory);
   for (const [index, item] of items.entries()) {
     const event = "lead" in item ? item.events[0]! : item;
+    add(event, gaps.rowsBefore(event));
     if (index === 0) add(event, acts.faultsAt({ at: event.at, id: event.id - 0.5 }));
     const caption = captions.get(event);
     if (caption !== undefined && event.name !== "step") add(event, [{ kind: "caption", text: caption }]);
@@ -133,7 +136,7 @@ function interleaved(marks: readonly Mark[], acts: readonly RecordedEvent[]): (M
 function withStubs(history: History, placed: readonly Placed[]): Row[] {
   const behind = placed.map((): StubRow[] => []);
   for (const [index, { unarrived = [] }] of placed.entries())
-    for (const { message, end } of unarrived) {
+    for (const { message, end, isHidden } of unarrived) {
       const act =
         end === null
           ? -1
@@ -141,7 +144,7 @@ function withStubs(history: History, placed: readonly Placed[]): Row[] {
       behind[Math.max(index, act)]!.push({
         kind: "stub",
         message,
-        fate: end === null ? "under way" : "lost",
+        fate: isHidden ? "arrival not recorded" : end === null ? "under way" : "lost",
         reason: end === null || isSketched(history) ? null : reasonOf(end),
       });
     }

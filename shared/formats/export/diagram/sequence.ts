@@ -96,10 +96,11 @@ class Sequence {
 
   #stub({ message, fate, reason }: StubRow): Statement {
     if (fate === "lost") return this.#arrow(message, reason === null ? "(lost)" : `(lost: ${reason})`);
-    return this.#note("step", message.from, this.#sendLines(message, "(under way) sends"));
+    return this.#note("step", message.from, this.#sendLines(message, `(${fate}) sends`));
   }
 
-  #fault({ node, lines, down }: FaultRow): Statement[] {
+  #fault({ node, lines, down, gap }: FaultRow): Statement[] {
+    if (gap !== undefined) return [this.#note("caption", node, lines), ...this.#bar(node!, [])];
     return [this.#note("fault", node, lines), ...down.flatMap((each) => this.#bar(each, []))];
   }
 

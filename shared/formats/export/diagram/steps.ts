@@ -4,6 +4,7 @@ import { isForeign } from "../../../pictures/story/steps.ts";
 import type { Arrow, Bar, Mark, Story } from "../../../pictures/story/types.ts";
 import { quorumLabel } from "../../../pictures/story/labels.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
+import { hiddenEnd } from "../../../trace/gaps.ts";
 import type { History } from "../../../trace/history.ts";
 import { isWritten } from "../../../trace/imported.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
@@ -17,6 +18,8 @@ import { type Holding, Wording } from "./wording.ts";
 export interface Unarrived {
   readonly message: Message;
   readonly end: RecordedEvent | null;
+  /** True when it may have arrived in a gap. */
+  readonly isHidden: boolean;
 }
 
 const isRefusal = (event: RecordedEvent): boolean => isReply(event) && event.detail?.["ok"] === false;
@@ -60,10 +63,14 @@ export class Steps {
       this.#messages.set(send, [...new Set([...copies, message])]);
       this.#received.set(arrow.to, message);
     }
-    for (const { from, events } of stubs)
+    for (const { from, events, fate } of stubs)
       for (const event of events) {
         const send = history.send(event.message!)!;
-        const unarrived = { message: this.#messageOf(send, from), end: event === send ? null : event };
+        const unarrived = {
+          message: this.#messageOf(send, from),
+          end: event === send ? null : event,
+          isHidden: fate === "unknown",
+        };
         this.#unarrived.set(from, [...this.unarrivedOf(from), unarrived]);
       }
   }
@@ -147,9 +154,9 @@ export class Steps {
   #requestLines(request: RecordedEvent, mark: Mark): string[] {
     const open = this.#asked.get(mark)?.find(({ answered }) => answered === null);
     const phrase = describeInStory(this.#history, request)!;
-    return [
-      open === undefined ? phrase : `${phrase}: ${open.outcome === "open" ? "under way" : "no answer"}`,
-    ];
+    if (open === undefined) return [phrase];
+    if (open.outcome === "failed") return [`${phrase}: no answer`];
+    return [`${phrase}: ${open.to === null ? "under way" : "answer not recorded"}`];
   }
 
   #replyLines(reply: RecordedEvent): string[] {
@@ -167,7 +174,7 @@ export class Steps {
     const send = this.#history.send(receive.message!);
     const phrase = send === undefined ? receive.name : this.#wording.message(send, receive.node).phrase;
     const from = receive.peer === undefined ? "" : ` from ${this.#partStory.story.nameOf(receive.peer)}`;
-    return `receives “${phrase}”${from}, sent before this part`;
+    return `receives “${phrase}”${from}, sent ${hiddenEnd(this.#history, receive) ?? "before this part"}`;
   }
 }
 

@@ -7,6 +7,7 @@ import type { Work } from "./types.ts";
 type Lasting =
   | { readonly kind: "partition"; readonly cut: readonly string[] }
   | { readonly kind: "halt"; readonly node: NodeId }
+  | { readonly kind: "gap"; readonly node: NodeId }
   | { readonly kind: "band"; readonly node: NodeId; readonly tones: readonly ValueTone[] }
   /** `depth` counts the bars between it and its lane. */
   | { readonly kind: "bar"; readonly node: NodeId; readonly hasFailed: boolean; readonly depth: number };
@@ -26,7 +27,12 @@ export function stretchesOf({ placed, bottom }: Figure): Stretch[] {
   const barsOf = (node: NodeId) => [...open].filter(([, each]) => each.kind === "bar" && each.node === node);
   for (const { row, at } of placed) {
     const [, y] = at;
-    if (row.kind === "fault") {
+    if (row.kind === "fault" && row.gap !== undefined) {
+      const node = row.node!;
+      set(`gap ${node}`, y, row.gap === "begins" ? { kind: "gap", node } : null);
+      for (const name of [`band ${node}`, ...barsOf(node).map(([work]) => work)]) set(name, y, null);
+      held.delete(node);
+    } else if (row.kind === "fault") {
       const cut = row.standing.find((fault) => fault.kind === "partition")?.partition.cut;
       set("partition", y, cut === undefined ? null : { kind: "partition", cut });
       const halted = row.standing.flatMap((fault) =>

@@ -51,7 +51,7 @@ export interface StepRow {
 export interface StubRow {
   readonly kind: "stub";
   readonly message: Message;
-  readonly fate: "lost" | "under way";
+  readonly fate: "lost" | "under way" | "arrival not recorded";
   /** Why it was lost. Null for one that is under way, and in a sketch. */
   readonly reason: string | null;
 }
@@ -66,6 +66,8 @@ export interface FaultRow {
   readonly down: readonly NodeId[];
   /** Those in force from here on. */
   readonly standing: readonly Fault[];
+  /** Present when a gap in the lane of its node begins or ends here, and no fault does. */
+  readonly gap?: "begins" | "ends";
 }
 
 /** A step of a scenario, a note, or an act of the lab that does not last. */

@@ -8,7 +8,7 @@ import { isForeign } from "../../../pictures/story/steps.ts";
 import { valuesOf } from "../../../pictures/story/story.ts";
 import type { ValueTone } from "../../../pictures/story/tones.ts";
 import type { Value } from "../../../pictures/story/types.ts";
-import { heldAt, type Values } from "../../../pictures/story/values.ts";
+import { heldAt, knownAt, type Values } from "../../../pictures/story/values.ts";
 import { errandLabel, messageLabel, valueLabel } from "../../../pictures/story/labels.ts";
 import { listed } from "../../../text/listed.ts";
 import { text } from "../../../trace/detail.ts";
@@ -107,7 +107,7 @@ export class Wording {
   #describeMessage(send: RecordedEvent, topic?: Key): Pick<Message, "phrase" | "atArrival" | "tone"> {
     const { name, key, node } = send;
     const values = key && this.#values.get(key);
-    if (name === "READ_REPLY" && values) {
+    if (name === "READ_REPLY" && values && knownAt(values, send) !== null) {
       const held = this.#holding(key, heldAt(values, send));
       const phrase = `has ${this.describeHolding(held, topic)}`;
       const tone = held.versions.length === 1 ? held.versions[0]!.tone : null;

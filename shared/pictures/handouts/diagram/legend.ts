@@ -85,7 +85,7 @@ function entriesOf(stories: readonly Story[]): Entry[] {
       width: thin * 1.35,
     }),
     ...entry(
-      ({ stubs }) => stubs.some(({ fate }) => fate !== "under way"),
+      ({ stubs }) => stubs.some(({ fate }) => fate === "cut" || fate === "lost"),
       "lost message",
       ...cross([0, 0], em * 0.3, { stroke: "cut", width: thin * 1.4 }),
     ),

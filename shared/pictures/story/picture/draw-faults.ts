@@ -12,7 +12,7 @@ export function drawFaults(sheet: Sheet): void {
   const hasChips = sheet.frame.slide !== undefined && sheet.frame.paper === undefined;
   for (const fault of sheet.story.faults) {
     const span = sheet.spanOf(fault);
-    if (span === null) continue;
+    if (span === null || fault.kind === "gap") continue;
     if (fault.kind === "partition") drawPartition(sheet, fault, span);
     else if (fault.kind === "node" && hasChips) drawChip(sheet, fault, span[0]);
     else drawOnLane(sheet, fault, span);

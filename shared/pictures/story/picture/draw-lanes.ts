@@ -11,8 +11,8 @@ export function drawLanes(sheet: Sheet): void {
     const own = story.faults.filter(
       (fault) => "node" in fault && nodes.length === 1 && fault.node === nodes[0],
     );
-    const gaps = own
-      .filter(({ kind }) => kind === "down" || kind === "paused")
+    const holes = own
+      .filter(({ kind }) => kind === "down" || kind === "paused" || kind === "gap")
       .sort((a, b) => a.from - b.from);
     const line = (part: Interval, dash?: readonly number[]) => {
       const span = sheet.spanOf(part);
@@ -32,8 +32,8 @@ export function drawLanes(sheet: Sheet): void {
         });
     };
     const from = story.marks.find(({ kind, node }) => kind === "join" && node === nodes[0])?.x ?? -Infinity;
-    for (const part of outside({ from, to: null }, gaps)) line(part);
-    for (const part of gaps) if (part.kind === "paused") line(part, [em * 0.2, em * 0.4]);
+    for (const part of outside({ from, to: null }, holes)) line(part);
+    for (const part of holes) if (part.kind === "paused") line(part, [em * 0.2, em * 0.4]);
   }
   for (const band of story.bands) drawValues(sheet, band);
   for (const role of story.roles) drawRole(sheet, role);

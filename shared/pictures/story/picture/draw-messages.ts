@@ -228,7 +228,7 @@ export function drawHead(sheet: Sheet, [x1, y1]: Point, tip: Point, { colour, is
 function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
   const { em, rows, story, frame } = sheet;
   const start = sheet.pointOf(stub.from);
-  if (start === null || !sheet.sees(stub.from.x)) return;
+  if (start === null || !sheet.sees(stub.from.x) || stub.fate === "unknown") return;
   const partition = story.faults.findLast(
     ({ kind, from, to }) =>
       kind === "partition" && from <= stub.from.x + 1.5 && stub.from.x <= (to ?? Infinity),

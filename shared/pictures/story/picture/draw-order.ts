@@ -76,6 +76,9 @@ function drawCone(sheet: Sheet, mark: Mark, isNamed: boolean): void {
       return [...opening, [x, y], ...closing];
     });
     sheet.layers.ground.push({ kind: "path", points, isClosed: true, fill, opacity: 0.12 });
+    const hasGaps = sheet.story.faults.some(
+      ({ kind, from, to }) => kind === "gap" && (side === "past" ? from < mark.x : (to ?? Infinity) > mark.x),
+    );
     const isGuessed = isNamed && sheet.focus.guessedCones?.includes(side) === true;
     // The outline keeps it visible on the tint of a partition.
     sheet.layers.lanes.push({
@@ -84,14 +87,20 @@ function drawCone(sheet: Sheet, mark: Mark, isNamed: boolean): void {
       stroke: fill,
       width: 1,
       opacity: 0.5,
-      ...(isGuessed && { dash: [em * 0.4, em * 0.45], opacity: 1 }),
+      ...((isGuessed || hasGaps) && { dash: [em * 0.4, em * 0.45], opacity: 1 }),
     });
     const inside = lanes
       .filter(({ x }) => x !== null && Math.abs(x - far) > em * 4)
       .flatMap(({ y }) => [y - reach * 0.68, y + reach * 0.68, y - reach - em * 0.7, y + reach + em * 0.7]);
     if (isNamed)
       sheet.labels.push({
-        lines: [{ text: isGuessed ? `${side}, with guesses` : side, fill, font: sheet.font(1, 650) }],
+        lines: [
+          {
+            text: isGuessed ? `${side}, with guesses` : hasGaps ? `${side}, as far as recorded` : side,
+            fill,
+            font: sheet.font(1, 650),
+          },
+        ],
         importance: 50,
         places: (width, height) =>
           inside.map((y) => [side === "past" ? far + em * 0.4 : far - em * 0.4 - width, y - height / 2]),
@@ -113,9 +122,12 @@ function drawTie(sheet: Sheet, first: Mark, last: Mark): void {
     dash: [1.5, em * 0.4],
   });
   sheet.lines.push([a, b]);
+  const isUnsure = sheet.story.faults.some(
+    ({ kind, from, to }) => kind === "gap" && from < last.x && (to ?? Infinity) > first.x,
+  );
   const points = [0.5, 0.38, 0.62, 0.26, 0.74].map((share) => between(a, b, share));
   sheet.labels.push({
-    lines: [{ text: "concurrent", fill: "text", font: sheet.font(1.15, 650) }],
+    lines: [{ text: isUnsure ? "order not known" : "concurrent", fill: "text", font: sheet.font(1.15, 650) }],
     importance: 92,
     places:
       sheet.frame.slide === undefined

@@ -3,6 +3,7 @@ import { placeOf } from "../axis.ts";
 import type { Story } from "../types.ts";
 import { drawBars } from "./draw-bars.ts";
 import { drawFaults } from "./draw-faults.ts";
+import { drawGaps } from "./draw-gaps.ts";
 import { drawLanes } from "./draw-lanes.ts";
 import { namesOf, slideNamesOf } from "./draw-names.ts";
 import { drawMarks } from "./draw-marks.ts";
@@ -35,6 +36,7 @@ export function pictureOf(story: Story, frame: Frame, focus: Focus): Picture {
     drawSpans,
     drawBars,
     drawMessages,
+    drawGaps,
     drawMarks,
     drawMoments,
   ])

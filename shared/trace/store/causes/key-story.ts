@@ -6,6 +6,7 @@ import type { Write } from "../../versions.ts";
 import { type Holding, isSeen, keyPast, type KeyPast, partsOf } from "../copies.ts";
 import { text, texts } from "../../detail.ts";
 import type { RecordedEvent } from "../../event.ts";
+import { blindSpot } from "../../gaps.ts";
 import { flowOf, type RequestFlow } from "../flow.ts";
 import { type History, lowerBound, timeOrder } from "../../history.ts";
 import { eventsOfKey, eventsOfRequest, holdingsOf, inTime } from "../../subjects.ts";
@@ -106,6 +107,8 @@ class KeyStory {
    * as stale only if no state of the key has travelled from the write to a replica that answered.
    */
   #mayHaveReceived(answer: Answer, write: Write): boolean {
+    const { lanes } = this.#history;
+    if (lanes.some((node) => blindSpot(this.#history, node, write.at, answer.event.at) !== null)) return true;
     const during = (events: readonly RecordedEvent[]) =>
       events.slice(
         lowerBound(events, ({ at }) => at < write.at),

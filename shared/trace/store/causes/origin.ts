@@ -11,6 +11,7 @@ import type { RecordedEvent } from "../../event.ts";
 import { eventsOfRequest } from "../../subjects.ts";
 import { describeWrite, describeVersion } from "../../describe-version.ts";
 import { type Explanation, type Inquiry, say, type Sentence } from "../../causes/explanation.ts";
+import { isJoined } from "../../cluster.ts";
 import { keyStoryOf, type Read } from "./key-story.ts";
 
 const means: ReadonlyMap<string, string> = new Map([
@@ -40,7 +41,8 @@ export function explainRead(inquiry: Inquiry, { flow, reply, answers }: Read): E
     .flatMap((dot) => past.writes.get(dot) ?? []);
   // Last write wins shows one of the versions as it is; other strategies make one value of all.
   const shown = live.filter(({ value }) => value !== null && texts(reply.detail?.["values"]).includes(value));
-  const writes = shown.length > 0 ? shown : live;
+  // A replica may have got another version while the lab did not hear it.
+  const writes = shown.length > 0 || isJoined(inquiry.history) ? shown : live;
   const ways = writes.flatMap((write) => {
     const { node, event } = answers.find(({ dots }) => dots.includes(write.dot))!;
     const given =
@@ -48,7 +50,9 @@ export function explainRead(inquiry: Inquiry, { flow, reply, answers }: Read): E
     return [...wayTo(inquiry, flow.key, write, past.gainOf(write.dot, event)), ...given];
   });
   const nothing =
-    held.size > 0 ? unknown : `${listed(answers.map(({ node }) => node))} had no version of the key.`;
+    held.size > 0 || isJoined(inquiry.history)
+      ? unknown
+      : `${listed(answers.map(({ node }) => node))} had no version of the key.`;
   return {
     question: `Where did the answer to the read of ${flow.key} at ${flow.node} come from?`,
     answer: writes.length === 0 ? nothing : writes.map(describeWriter).join(" "),

@@ -8,6 +8,7 @@ import { number, text, texts } from "../../detail.ts";
 import type { RecordedEvent } from "../../event.ts";
 import { distinct, type Explanation, type Inquiry, say, type Sentence } from "../../causes/explanation.ts";
 import { faultOn, faultSentences, silenceOf } from "../../causes/hindrance.ts";
+import { blindSpot } from "../../gaps.ts";
 
 const statusOf = ({ detail }: RecordedEvent) => text(detail?.["status"]);
 const aboutOf = ({ detail }: RecordedEvent) => text(detail?.["about"]) ?? "a node";
@@ -74,11 +75,13 @@ function failedProbe(inquiry: Inquiry, suspicion: RecordedEvent): Omit<Explanati
     faultOn(inquiry.history, { sender: node, receiver: about, from, to: at }) ??
     faultOn(inquiry.history, { sender: about, receiver: node, from, to: at });
   const truth =
-    fault === undefined
-      ? `In truth, ${about} was running.`
-      : "node" in fault
-        ? `In truth, ${fault.node} was ${fault.kind === "paused" ? "only paused" : "not running"}.`
-        : `In truth, ${about} was running, but the link between them was ${fault.kind === "link" && !fault.isBlocked ? "disturbed" : "cut"}.`;
+    blindSpot(inquiry.history, about, from, at) !== null
+      ? `The lab does not know whether ${about} was running.`
+      : fault === undefined
+        ? `In truth, ${about} was running.`
+        : "node" in fault
+          ? `In truth, ${fault.node} was ${fault.kind === "paused" ? "only paused" : "not running"}.`
+          : `In truth, ${about} was running, but the link between them was ${fault.kind === "link" && !fault.isBlocked ? "disturbed" : "cut"}.`;
   const helped =
     probe === undefined || probe.helpers.length === 0 ? "" : ` through ${listed(probe.helpers, "or")} either`;
   return {

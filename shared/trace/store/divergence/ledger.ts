@@ -6,10 +6,11 @@
  * The order in which events arrive does not matter.
  *
  * A copy that the events do not tell is unknown, never "nothing": the page may hold only a part of a long session, and
- * a node that starts with many keys does not list them all.
+ * a node that starts with many keys does not list them all, and a copy may change in a gap.
  */
 import type { Key, NodeId, TimeMs } from "../../../ids.ts";
 import { oncePer } from "../../../memoise.ts";
+import { isJoined } from "../../cluster.ts";
 import { dottedCopiesAt } from "../copies.ts";
 import { isRecord, number, text, texts } from "../../detail.ts";
 import { labLane, type RecordedEvent } from "../../event.ts";
@@ -37,6 +38,8 @@ interface Report {
   readonly held: ReadonlyMap<Key, string>;
   /** Whether the node holds no other keys. */
   readonly isWhole: boolean;
+  /** True where a gap begins: what was known before may have changed. */
+  readonly isGap: boolean;
 }
 
 interface Entry {
@@ -109,6 +112,7 @@ export class Ledger {
     for (let index = countUntil(reports, at) - 1; index >= 0; index--) {
       const report = reports[index]!;
       if (change !== undefined && inTime(report, change) < 0) break;
+      if (report.isGap) return null;
       const held = report.held.get(key);
       if (held !== undefined || report.isWhole) return held ?? "";
     }
@@ -197,7 +201,8 @@ export class Ledger {
     const starts = this.#history.lasting.filter(({ name, node }) => name === "start" && node !== labLane);
     const firsts = [...Map.groupBy(starts, ({ node }) => node).values()].map(([first]) => first!);
     // A cluster that was resumed began with keys that no event of this session has stored.
-    if (firsts.every(isEmptying)) for (const { node } of firsts) this.#earlier.nodes.add(node);
+    if (firsts.every(isEmptying) && !isJoined(this.#history))
+      for (const { node } of firsts) this.#earlier.nodes.add(node);
   }
 
   #fileEarlier(events: readonly RecordedEvent[]): void {
@@ -215,6 +220,8 @@ export class Ledger {
     } else if (type !== "local") return;
     else if (isEmptying(event)) this.#report(event, new Map(), true);
     else if (node !== labLane) this.#fileLocal(event);
+    else if (name === "gap" || name === "disconnected")
+      this.#report({ ...event, at: number(detail?.["from"]) ?? event.at }, new Map(), false, true);
     else if (name === "cluster" && isRecord(detail?.["replication"]))
       this.#hasTombstones = detail["replication"]["tombstones"] !== false;
   }
@@ -287,9 +294,9 @@ export class Ledger {
     this.#report(event, copies, false);
   }
 
-  #report(event: RecordedEvent, held: ReadonlyMap<Key, string>, isWhole: boolean): void {
+  #report(event: RecordedEvent, held: ReadonlyMap<Key, string>, isWhole: boolean, isGap = false): void {
     for (const key of held.keys()) this.#entryOf(key);
-    insertSorted(listIn(this.#reports, holderOf(event)), { event, held, isWhole }, inTime);
+    insertSorted(listIn(this.#reports, holderOf(event)), { event, held, isWhole, isGap }, inTime);
     this.#reportedAt = Math.max(this.#reportedAt, event.at);
     this.#wake();
     this.#touch(event);

@@ -1,0 +1,127 @@
+/**
+ * Draws the gaps of a recording: a hatched piece that is torn out of a lane. It is grey, because colours belong to what
+ * happened in the cluster. Messages with one end in a gap are dashed, and never crossed out.
+ */
+import type { NodeId } from "../../../ids.ts";
+import type { Fault, Mark } from "../types.ts";
+import { drawHead, drawLine } from "./draw-messages.ts";
+import { radiusOf } from "./draw-marks.ts";
+import { beside, either, type Places } from "./labels.ts";
+import { between, type Box, type Point, type Shape } from "./shapes.ts";
+import type { Sheet } from "./sheet.ts";
+
+type Gap = Extract<Fault, { kind: "gap" }>;
+
+export function drawGaps(sheet: Sheet): void {
+  const { story } = sheet;
+  const gaps = story.faults.filter((fault) => fault.kind === "gap");
+  if (gaps.length === 0) return;
+  for (const gap of gaps) drawGap(sheet, gap);
+  for (const { from, fate, receivers, value } of story.stubs)
+    if (fate === "unknown")
+      for (const node of receivers) drawHalfKnown(sheet, from, node, 1, value?.tone ?? "value-old");
+  const reached = new Set(story.arrows.map(({ to }) => to));
+  for (const mark of story.marks) {
+    const { type, peer } = mark.events[0]!;
+    if (type === "receive" && peer !== undefined && !reached.has(mark))
+      drawHalfKnown(sheet, mark, peer, -1, "value-old");
+  }
+}
+
+const gapNear = ({ story }: Sheet, node: NodeId, x: number): Gap | undefined =>
+  story.faults.find(
+    (fault): fault is Gap =>
+      fault.kind === "gap" &&
+      fault.node === node &&
+      fault.from - reach <= x &&
+      x <= (fault.to ?? Infinity) + reach,
+  );
+
+/** How far from a gap a mark can be that has a message in it, in units of the axis. */
+const reach = 3;
+
+function boxOf(sheet: Sheet, gap: Gap): Box | null {
+  const [row, span] = [sheet.rows.rowOf.get(gap.node), sheet.spanOf(gap)];
+  if (row === undefined || span === null) return null;
+  const half = Math.min(sheet.half * 1.45, sheet.rows.pitch * 0.42);
+  return { left: span[0], right: span[1], top: row.y - half, bottom: row.y + half };
+}
+
+function drawGap(sheet: Sheet, gap: Gap): void {
+  const box = boxOf(sheet, gap);
+  if (box === null) return;
+  const { em, frame, layers, thin } = sheet;
+  const { left, right, top, bottom } = box;
+  const target = { kind: "event", id: gap.event } as const;
+  const edge = (x: number, isTorn: boolean, inwards: number): Point[] =>
+    [0, 1, 2, 3, 4, 5, 6].map((step) => [
+      x + (isTorn && step % 2 === 0 ? 0 : isTorn ? inwards * em * 0.35 : 0),
+      top + ((bottom - top) * step) / 6,
+    ]);
+  const [begin, end] = [sheet.sees(gap.from), gap.to !== null && sheet.sees(gap.to)];
+  const outline = [...edge(left, begin, 1), ...edge(right, end, -1).toReversed()];
+  layers.lanes.push({ kind: "path", points: outline, isClosed: true, fill: "surface-2", target });
+  layers.bands.push(
+    ...hatching({ ...box, left: left + em * 0.35, right: right - em * 0.35 }, em * 0.6, thin * 0.6),
+  );
+  layers.bands.push({ kind: "path", points: outline, isClosed: true, stroke: "text-3", width: thin * 0.8 });
+
+  const font = sheet.font(Math.min(1.15, (bottom - top) / em / 1.4), 650);
+  const fitting = gap.labels.slice(0, -2).find((text) => frame.measure(text, font) < right - left - em * 2);
+  const middle: Point = [(left + right) / 2, (top + bottom) / 2];
+  if (fitting === undefined) {
+    const above: Places = (width, height) => [[middle[0] - width / 2, top - height - em * 0.1]];
+    const lines = [{ text: gap.labels.at(-3)!, fill: "text", font }];
+    sheet.labels.push({
+      lines,
+      importance: 86,
+      places: either(above, beside(middle, middle[1] - top)),
+      target,
+    });
+    return;
+  }
+  const half = frame.measure(fitting, font) / 2;
+  const plate = {
+    left: middle[0] - half - em * 0.4,
+    right: middle[0] + half + em * 0.4,
+    top: middle[1] - font.size * 0.7,
+    bottom: middle[1] + font.size * 0.7,
+  };
+  layers.rings.push({ kind: "box", box: plate, radius: em * 0.25, fill: "surface", target });
+  layers.marks.push({
+    kind: "text",
+    at: [middle[0] - half, middle[1]],
+    text: fitting,
+    font,
+    fill: "text",
+    target,
+  });
+  sheet.taken.push(box);
+}
+
+/** Slanted lines that end at the edges of the box. */
+function hatching({ left, right, top, bottom }: Box, step: number, width: number): Shape[] {
+  const lines: Shape[] = [];
+  for (let x = left - (bottom - top); x < right; x += step) {
+    const [from, to] = [Math.max(x, left), Math.min(x + bottom - top, right)];
+    const points = [from, to].map((each): Point => [each, bottom - (each - x)]);
+    if (from < to) lines.push({ kind: "path", points, stroke: "faint", width });
+  }
+  return lines;
+}
+
+/** A message from a mark into the gap of a node (`direction` 1), or out of it to the mark (-1). */
+function drawHalfKnown(sheet: Sheet, mark: Mark, node: NodeId, direction: 1 | -1, tone: string): void {
+  const { em } = sheet;
+  const gap = gapNear(sheet, node, mark.x);
+  const [box, known] = [gap && boxOf(sheet, gap), sheet.pointOf(mark)];
+  if (box == null || known === null || !sheet.sees(mark.x)) return;
+  const x = Math.min(box.right - em * 0.5, Math.max(box.left + em * 0.5, sheet.px(mark.x + direction * 0.7)));
+  const hidden: Point = [x, known[1] < box.top ? box.top : box.bottom];
+  const length = Math.hypot(hidden[0] - known[0], hidden[1] - known[1]);
+  const beforeMark = between(hidden, known, 1 - (radiusOf(sheet, mark) + 1.5) / length);
+  const [start, tip] = direction === 1 ? [known, hidden] : [hidden, beforeMark];
+  const pen = tone === "value-old" ? { colour: "text-3", isLoud: false } : { colour: tone, isLoud: true };
+  drawLine(sheet, [start, tip], pen, [em * 0.3, em * 0.35]);
+  drawHead(sheet, start, tip, pen);
+}

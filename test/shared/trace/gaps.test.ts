@@ -1,0 +1,184 @@
+/** A simulated run is recorded as a lab that joined it would have, and no claim may rest on what is missing. */
+import { describe, expect, it } from "vitest";
+import { writers } from "../../../shared/formats/export/writers.ts";
+import { asKey, asNodeId } from "../../../shared/ids.ts";
+import { summaryOf } from "../../../shared/pictures/story/summary.ts";
+import { bands } from "../../../shared/trace/bands.ts";
+import { Inquiry } from "../../../shared/trace/causes/explanation.ts";
+import { describePair } from "../../../shared/trace/causes/pair.ts";
+import { explainPath } from "../../../shared/trace/causes/path.ts";
+import { findingsOf, questionsAbout } from "../../../shared/trace/causes/questions.ts";
+import { explainCheck } from "../../../shared/trace/causes/verdict.ts";
+import { finish } from "../../../shared/trace/causes/work.ts";
+import { type Detail, labLane, type TraceEvent } from "../../../shared/trace/event.ts";
+import { standingFaults } from "../../../shared/trace/faults.ts";
+import { gapsDuring } from "../../../shared/trace/gaps.ts";
+import { copiesAt } from "../../../shared/trace/kinds/readers.ts";
+import { modelAt } from "../../../shared/trace/model.ts";
+import { sentenceOf } from "../../../shared/trace/sentences.ts";
+import { ledgerOf } from "../../../shared/trace/store/divergence/ledger.ts";
+import { drawn, storyOfKeys, textsIn } from "../pictures/story/draw-story.ts";
+import { played } from "./causes/played.ts";
+import { recorded, TraceBuilder } from "./events.ts";
+
+const nodes = ["A", "B", "C"];
+const [B, cart] = [asNodeId("B"), asKey("cart")];
+
+const run = played("old/06-last-write-wins-loses", 1, (source) =>
+  Object.assign(source, {
+    cluster: { nodes, n: 3, r: 3, w: 3 },
+    steps: [
+      { do: { put: { node: "A", key: "cart", value: "bread" } } },
+      { after: "100ms", do: { put: { node: "A", key: "cart", value: "milk" } } },
+      { after: "100ms", do: { put: { node: "B", key: "cart", value: "eggs" } } },
+      { after: "100ms", do: { get: { node: "C", key: "cart" } } },
+    ],
+    label: {},
+    expect: [{ operations: { f: "put", outcome: "ok", count: 3 } }],
+  }),
+);
+const [bread, milk, eggs] = run.history.all.filter(({ name }) => name === "request").map(({ at }) => at) as [
+  number,
+  number,
+  number,
+];
+
+type Loss = "connection" | "overflow" | "still lost";
+
+/** The run without the events of B between two times. */
+function withGap(from: number, to: number, loss: Loss = "connection") {
+  const { all, first, lab } = run.history;
+  const cluster = lab.find(({ name }) => name === "cluster")!;
+  const act = (at: number, name: string, detail: Detail): TraceEvent => ({ ...cluster, at, name, detail });
+  const connected = (node: string, at: number) =>
+    act(at, "connected", { node, address: "", life: 1, offsetMs: 0 });
+  const isHidden = ({ node, at }: TraceEvent) => node === B && at > from && at < to;
+  const events = [
+    act(first, "cluster", { ...cluster.detail, joined: ["a:1"] }),
+    ...nodes.map((node) => connected(node, first)),
+    ...all.filter((event) => event.node !== labLane && !isHidden(event)),
+    ...(loss === "overflow" ? [] : [act(from, "disconnected", { node: B, reason: "It closed." })]),
+    ...(loss === "connection" ? [connected(B, to)] : []),
+    ...(loss === "still lost"
+      ? []
+      : [act(to, "gap", { node: B, from, to, events: all.filter(isHidden).length })]),
+  ].sort((a, b) => a.at - b.at);
+  const { history, causality } = recorded(
+    events.map((each, seq) => (each.node === labLane ? { ...each, seq } : each)),
+  );
+  return { history, causality, inquiry: new Inquiry(history, causality) };
+}
+
+const { history, causality, inquiry } = withGap(milk - 20, eggs + 80);
+const named = (name: string, node: string) =>
+  history.all.filter((each) => each.name === name && each.node === node);
+
+describe("a gap", () => {
+  it("is one band, and neither a fault nor a death", () => {
+    expect(bands(history)).toMatchObject([{ kind: "gap", node: B, from: milk - 20, to: eggs + 80 }]);
+    expect(standingFaults(history, milk)).toEqual([]);
+    expect([milk, null].map((at) => modelAt(history, at).nodes.get(B)?.status)).toEqual([
+      "unreachable",
+      "running",
+    ]);
+  });
+
+  it("lasts while the lab has no connection, and goes when the node sends all that was missing", () => {
+    expect(gapsDuring(withGap(milk, Infinity, "still lost").history)).toMatchObject([
+      { from: milk, to: null },
+    ]);
+    expect(gapsDuring(recorded(history.all.filter(({ name }) => name !== "gap")).history)).toEqual([]);
+  });
+
+  it("says whether the connection was lost or the node dropped events", () => {
+    const overflowed = withGap(milk - 20, milk + 20, "overflow").history;
+    expect(sentenceOf(named("gap", labLane)[0]!, history)).toMatch(
+      /^The lab had no connection to B for 203 ms/,
+    );
+    expect(sentenceOf(overflowed.lab.at(-1)!, overflowed)).toMatch(
+      /^The lab could not keep up with the events of B/,
+    );
+  });
+
+  it("does not open after a node has reported its own end", () => {
+    const trace = new TraceBuilder();
+    trace.local("B", "stop");
+    trace.lab("disconnected", { node: "B", reason: "It closed." });
+    expect(bands(recorded(trace.events).history)).toMatchObject([{ kind: "down", how: "stopped" }]);
+  });
+});
+
+describe("the analysis", () => {
+  it("explains both kinds of message that have one end in the gap", () => {
+    const sent = named("REPLICATE", "A").findLast(({ type, peer }) => type === "send" && peer === B)!;
+    const received = named("REPLICATE", "A").find(({ type }) => type === "receive")!;
+    expect(sentenceOf(sent, history)).toContain("it may have arrived in a gap of B");
+    expect(sentenceOf(received, history)).toContain("it was sent in a gap of B");
+  });
+
+  it("calls no two events concurrent that the whole run orders", () => {
+    const [whole, byPlace] = [run.inquiry, Map.groupBy(run.history.all, ({ node, seq }) => `${node} ${seq}`)];
+    const idOf = ({ node, seq }: TraceEvent) => byPlace.get(`${node} ${seq}`)![0]!.id;
+    const events = history.all.filter(({ node, at }) => node !== labLane && at >= milk && at < eggs + 20);
+    const hidden = events
+      .flatMap((a) => events.map((b) => [a, b] as const))
+      .filter(([a, b]) => causality.relation(a.id, b.id) === "concurrent")
+      .filter(([a, b]) => whole.causality.relation(idOf(a), idOf(b)) === "before");
+    expect(hidden.length).toBeGreaterThan(0);
+    for (const [a, b] of hidden) {
+      const pair = [a, b].map((event) => ({ event, name: event.name })) as never;
+      expect(explainPath(inquiry, a, b).answer).toMatch(/^Not known: .* a gap of B may hide one\.$/);
+      expect(describePair(history, causality, pair, "concurrent", null).title).toBe("The order is not known");
+    }
+  });
+
+  it("does not take the last recorded copy for what the node holds", () => {
+    expect(copiesAt(history, cart, bread + 50).copies.map(({ isUnknown }) => isUnknown)).not.toContain(true);
+    expect(copiesAt(history, cart, null).copies[1]).toEqual({
+      node: B,
+      versions: [],
+      missing: [],
+      isUnknown: true,
+    });
+    expect(ledgerOf(history).heldAt(cart, B, bread + 50)).toMatch(/^A:/);
+    expect(ledgerOf(history).heldAt(cart, B, history.last)).toBeNull();
+  });
+
+  it("finds no wrong clock and no stale read, and names the gap in an answer that spans it", () => {
+    expect(history.all.flatMap(({ id }) => causality.mismatch(id) ?? [])).toEqual([]);
+    expect(finish(findingsOf(inquiry))).toEqual([]);
+    const [origin] = questionsAbout(inquiry, named("stored", "C")[1]!);
+    expect(origin!.explain().answer).toContain("This answer is limited by a gap of B");
+  });
+
+  it("does not call a read wrong whose write lies in the gap", () => {
+    const limits = { states: 1_000, isTimeUp: () => false };
+    expect(explainCheck(run.inquiry, "run", "kv", limits).question).toMatch(/^Why does this hold/);
+    expect(explainCheck(inquiry, "run", "kv", limits)).toMatchObject({
+      question: expect.stringMatching(/^Why is this undecided/),
+      answer: expect.stringContaining("The recording has gaps at B"),
+    });
+  });
+});
+
+describe("the pictures", () => {
+  it("of the story end the value at the gap, label it, and cross out no message", () => {
+    const story = storyOfKeys(history, ["cart"]);
+    const [gap] = story.faults;
+    expect(story.bands.filter(({ node }) => node === B)).toMatchObject([{ to: gap!.from }]);
+    expect(new Set(story.stubs.map(({ fate }) => fate))).toEqual(new Set(["unknown"]));
+    expect(summaryOf(story)).toContain(
+      "A part of B is not recorded for 203 ms: the lab lost its connection.",
+    );
+    const { shapes } = drawn(story, {}, undefined, { width: 2_400, height: 400 });
+    expect(textsIn(shapes).map(({ text }) => text)).toContain(gap!.text);
+    expect(shapes.filter(({ stroke }) => stroke === "cut" || stroke === "danger")).toEqual([]);
+  });
+
+  it.each(["mermaid", "plantuml", "tikz"] as const)("in %s say where it begins and ends", (format) => {
+    const source = { name: "run", history, causality, isWanted: () => true, warn: () => undefined };
+    const text = [...writers[format](source)].join("").replaceAll(/<br\/?>|\\n|\\\\|\s+/g, " ");
+    expect(text).toMatch(/not recorded for 203.*arrival not recorded.*recorded again/);
+    expect(text).not.toMatch(/has bread|\(lost|: lost|\(under way|: under way/);
+  });
+});
