@@ -3,10 +3,12 @@ import { featureNeededBy } from "../../shared/contract/needs.ts";
 import type { Feature } from "../../shared/node/features.ts";
 import { standingFaults } from "../../shared/trace/faults.ts";
 import { confirm } from "../base/ask.ts";
+import { refusalOf } from "../base/joined.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import type { MenuEntry } from "../base/ui/menu.tsx";
-import { type Action, actionsFor, type Call, type Lab, type Target } from "./actions.ts";
+import { tellProblem } from "../base/ui/refusal.tsx";
+import { type Action, actionsFor, type Call, type Lab, refusalOfCalls, type Target } from "./actions.ts";
 
 export const noLab: Lab = { nodes: [], links: [] };
 
@@ -28,8 +30,18 @@ export function actionOf(target: Target, id: string): Action {
   return action;
 }
 
+/** Why the calls cannot work now; null when they can. */
+const refusalNow = (...calls: readonly Call[]): string | null =>
+  refusalOfCalls(labStore.getState().lab ?? noLab, calls);
+
+/** Why the links from a node cannot be changed now; without a node, why none can. */
+export const linkRefusal = (from?: string): string | null =>
+  refusalOf(labStore.getState().lab, ["links.set"], from);
+
 /** Sends the calls one after the other. The first call that fails shows its error and ends the action. */
 export async function act(calls: readonly Call[], note?: string): Promise<void> {
+  const refusal = refusalNow(...calls);
+  if (refusal !== null) return tellProblem(refusal);
   const { run } = labStore.getState();
   for (const { command, params } of calls) {
     const answer = await run(command, params as never);
@@ -45,7 +57,7 @@ export async function perform({
   calls,
   note,
 }: Pick<Action, "problem" | "ask" | "calls" | "note">): Promise<void> {
-  if (problem !== null) showToast({ level: "info", text: problem });
+  if (problem !== null) tellProblem(problem);
   else if (ask === undefined || (await confirm(ask))) await act(calls, note);
 }
 
@@ -54,7 +66,8 @@ export function actionEntries(target: Target, groups?: readonly Action["group"][
   const state = labStore.getState();
   if (state.lab === null) return [];
   const possible = actionsFor(target, labOf(state)).filter(
-    ({ group, problem }) => group !== null && problem === null && groups?.includes(group) !== false,
+    ({ group, problem, refusal }) =>
+      group !== null && (problem === null || refusal !== undefined) && groups?.includes(group) !== false,
   );
   return possible.flatMap((action, index): MenuEntry[] => {
     const before = possible[index - 1];
@@ -64,6 +77,7 @@ export function actionEntries(target: Target, groups?: readonly Action["group"][
       keys,
       needs: needsOf(action),
       danger: isDanger === true,
+      problem: action.refusal,
       run: () => void perform(action),
     };
     return before !== undefined && before.group !== action.group ? ["separator", item] : [item];

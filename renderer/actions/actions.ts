@@ -3,6 +3,7 @@
  * context menus of the map and the timeline use these declarations.
  */
 import type { CommandName, CommandParams } from "../../shared/contract/contract.ts";
+import { refusalIn } from "../../shared/contract/needs.ts";
 import {
   type LabState,
   type LinkSettings,
@@ -54,18 +55,44 @@ export interface Action {
    * A sentence that says why the action is not possible now. Menus then leave it out, and its key shows the sentence.
    */
   readonly problem: string | null;
+  /** Present when the problem is that a joined cluster refuses the action. Menus then show it with that sentence. */
+  readonly refusal?: string;
   /** Shown afterwards, when the result may surprise. */
   readonly note?: string;
   readonly calls: readonly Call[];
 }
 
 /** The part of the lab's state that decides which actions are possible. */
-export interface Lab extends Pick<LabState, "nodes" | "links" | "isSimulated"> {
+export interface Lab extends Pick<LabState, "nodes" | "links" | "isSimulated" | "joined"> {
   /** The nodes whose disks have a fault. */
   readonly brokenDisks?: readonly string[];
 }
 
-export function actionsFor(target: Target, lab: Lab): readonly Action[] {
+/** Why a joined cluster refuses one of the calls, on one of the nodes that it acts on. */
+export function refusalOfCalls(lab: Lab, calls: readonly Call[]): string | null {
+  if (lab.joined === undefined) return null;
+  const refusals = calls.flatMap((call) =>
+    nodesOf(call).flatMap((node) => refusalIn(lab, call.command, node) ?? []),
+  );
+  return refusals[0] ?? null;
+}
+
+/** A link's faults are made by its sender. */
+function nodesOf({ params }: Call): readonly (string | undefined)[] {
+  if ("links" in params) return params.links.map(({ from }) => from);
+  return ["from" in params ? params.from : "node" in params ? params.node : undefined];
+}
+
+/** A refusal comes before any other problem, because it does not go away by itself. */
+export function withRefusal<Each extends Pick<Action, "problem" | "calls">>(action: Each, lab: Lab): Each {
+  const refusal = refusalOfCalls(lab, action.calls);
+  return refusal === null ? action : { ...action, problem: refusal, refusal };
+}
+
+export const actionsFor = (target: Target, lab: Lab): readonly Action[] =>
+  declaredFor(target, lab).map((action) => withRefusal(action, lab));
+
+function declaredFor(target: Target, lab: Lab): readonly Action[] {
   switch (target.kind) {
     case "node":
       return nodeActions(target.node, lab);
@@ -317,8 +344,8 @@ function networkActions(lab: Lab): readonly Action[] {
 function healActions({ nodes, links, brokenDisks = [] }: Lab): readonly Action[] {
   const isCut = links.some(({ settings }) => settings.blocked);
   const isSlow = links.some(({ settings }) => isImpaired(settings));
-  const network: Call[] =
-    isCut || isSlow ? [{ command: "partition.heal", params: isSlow ? { all: true } : {} }] : [];
+  const heal: Call = { command: "partition.heal", params: isSlow ? { all: true } : {} };
+  const network = isCut || isSlow ? [heal] : [];
   // A paused process cannot take a command.
   const paused = brokenDisks.filter((node) => nodes.find(({ id }) => id === node)?.status !== "running");
   const disks = brokenDisks
@@ -337,7 +364,7 @@ function healActions({ nodes, links, brokenDisks = [] }: Lab): readonly Action[]
       keys: "H",
       keywords: "unblock mend reconnect",
       problem: network.length > 0 ? null : "No link is cut, slow or lossy.",
-      calls: network,
+      calls: [heal],
     },
     {
       id: "partition.heal-cuts",

@@ -4,9 +4,9 @@ import { isRecord } from "../../shared/trace/detail.ts";
 import type { Detail } from "../../shared/trace/event.ts";
 import { endsOf } from "../../shared/trace/fault-labels.ts";
 import type { Fault } from "../../shared/trace/faults.ts";
-import { type Action, actionsFor, type Call, type Lab, setAll, unimpaired } from "./actions.ts";
+import { type Action, actionsFor, type Call, type Lab, setAll, unimpaired, withRefusal } from "./actions.ts";
 
-export type Ending = Pick<Action, "title" | "problem" | "calls">;
+export type Ending = Pick<Action, "title" | "problem" | "refusal" | "calls">;
 
 const by = (title: string, call: Call, problem: string | null = null): Ending => ({
   title,
@@ -16,6 +16,11 @@ const by = (title: string, call: Call, problem: string | null = null): Ending =>
 
 /** Null for the faults that only a scenario makes and ends: wrong clocks and message rules without a name. */
 export function endingOf(fault: Fault, lab: Lab): Ending | null {
+  const ending = declaredEnding(fault, lab);
+  return ending && withRefusal(ending, lab);
+}
+
+function declaredEnding(fault: Fault, lab: Lab): Ending | null {
   switch (fault.kind) {
     case "partition": {
       const cut = new Set(fault.partition.cut);

@@ -25,8 +25,13 @@ function FaultChip({ label }: { readonly label: string }) {
     <li className={styles["chip"]}>
       <span title={label}>{label}</span>
       {ending !== null && (
-        <Tooltip text={ending.title}>
-          <button type="button" aria-label={`End: ${label}`} onClick={() => void perform(ending)}>
+        <Tooltip text={ending.refusal ?? ending.title}>
+          <button
+            type="button"
+            aria-label={`End: ${label}`}
+            aria-disabled={ending.refusal !== undefined}
+            onClick={() => void perform(ending)}
+          >
             <X aria-hidden />
           </button>
         </Tooltip>

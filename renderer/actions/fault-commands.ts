@@ -4,6 +4,7 @@ import type { WindowCommand } from "../base/commands.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import type { NodeState } from "../../shared/contract/state.ts";
+import { refusalOf } from "../base/joined.ts";
 import { labOf, needsOf, noLab, perform } from "./act.ts";
 import { type Action, actionsFor, type Lab, type Target } from "./actions.ts";
 
@@ -54,6 +55,8 @@ function onSelected(id: string, ...kinds: readonly Chosen[]): WindowCommand {
     // A command without a key is only offered when it is possible, because nobody could ask why it does nothing.
     ...(keys === undefined ? { enabled: (state: LabStore) => actionNow(state)?.problem === null } : {}),
     ready: (state) => actionNow(state)?.problem === null,
+    // Nobody is asked to select a node for an action that no node allows.
+    refusal: (state) => (actionNow(state) ?? find(example, labOf(state), id))?.refusal ?? null,
     async run(state) {
       const action = actionNow(state);
       if (action !== undefined) {
@@ -79,6 +82,7 @@ function onNetwork({ id, title, group, keys, keywords, calls }: Action): WindowC
     needs: needsOf({ calls }),
     ...(keys === undefined ? { enabled: (state: LabStore) => actionNow(state).problem === null } : {}),
     ready: (state) => actionNow(state).problem === null,
+    refusal: (state) => actionNow(state).refusal ?? null,
     run: (state) => perform(actionNow(state)),
   };
 }
@@ -106,6 +110,8 @@ export const faultCommands: readonly WindowCommand[] = [
     group: "Session",
     keys: ["Ctrl+Z"],
     enabled: (state) => editToUndo(state) !== null || (state.mode.kind === "live" && state.lab?.undo != null),
+    refusal: (state) =>
+      editToUndo(state) === null && state.mode.kind === "live" ? refusalOf(state.lab, ["undo"]) : null,
     run: (state) => (editToUndo(state) === null ? undoInLab() : undoEdit()),
   },
 ];
@@ -124,6 +130,7 @@ export function faultsOfNode(node: string): readonly WindowCommand[] {
       group: "Faults",
       ...(keywords === undefined ? {} : { keywords }),
       live: true,
+      refusal: (state) => find(target, labOf(state), id)!.refusal ?? null,
       run: () => perform(find(target, labOf(labStore.getState()), id)!),
     };
   });

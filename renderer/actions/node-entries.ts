@@ -24,6 +24,7 @@ export const actionOnEachNode = (id: string): MenuEntry[] =>
     return {
       ...(action.label === "Resume" && { label: action.title }),
       disabled: action.problem !== null,
+      problem: action.refusal,
       run: () => void perform(action),
     };
   });

@@ -4,6 +4,7 @@ import { isMac, type KeyText, mayFire, matchesKey, strokeOwner } from "./keys.ts
 import type { PlaceName } from "./places.ts";
 import { type LabStore, labStore, lacksCluster } from "./store.ts";
 import type { MenuItem } from "./ui/menu.tsx";
+import { tellProblem } from "./ui/refusal.tsx";
 
 export const commandGroups = [
   "Cluster",
@@ -55,6 +56,8 @@ export interface WindowCommand extends Needing {
   enabled?(state: LabStore): boolean;
   /** False while the command would only explain what is missing. Its key does that, and the menu bar greys it out. */
   ready?(state: LabStore): boolean;
+  /** Why the lab would refuse it. It is then still offered, but says this sentence instead of running. */
+  refusal?(state: LabStore): string | null;
   /** Whether it is switched on, or is the chosen one of several. Menus tick it. */
   checked?(state: LabStore): boolean;
   run(state: LabStore): void | Promise<void>;
@@ -84,7 +87,9 @@ export function isPresent(command: WindowCommand, state: LabStore): boolean {
 }
 
 export function isEnabled(command: WindowCommand, state: LabStore): boolean {
-  return isPresent(command, state) && (command.enabled?.(state) ?? true);
+  return (
+    isPresent(command, state) && (command.refusal?.(state) != null || (command.enabled?.(state) ?? true))
+  );
 }
 
 export function titleOf(command: WindowCommand, state: LabStore): string {
@@ -104,7 +109,9 @@ export function runCommand(id: string): boolean {
   const command = findCommand(id);
   const state = labStore.getState();
   if (command === undefined || !isEnabled(command, state)) return false;
-  void command.run(state);
+  const refusal = command.refusal?.(state) ?? null;
+  if (refusal === null) void command.run(state);
+  else tellProblem(refusal);
   return true;
 }
 
@@ -117,6 +124,7 @@ export function commandItem(id: string, state: LabStore, icon?: LucideIcon, labe
     keys: command?.keys?.[0],
     needs: command?.needs,
     disabled: command === undefined || !isEnabled(command, state),
+    problem: command?.refusal?.(state),
     ...(command?.checked !== undefined && { checked: command.checked(state) }),
     run: () => void runCommand(id),
   };

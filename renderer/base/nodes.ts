@@ -21,6 +21,14 @@ export function useNames(nodes: readonly ShownNode[]): readonly string[] {
   return isSame ? kept : names;
 }
 
+/** Whether the node has a process, or may have one: that the lab cannot reach a node does not mean that others cannot. */
+export const mayRun = (status: ModelNodeStatus): boolean =>
+  status === "running" || status === "paused" || status === "unreachable";
+
+/** Whether it is known that the node answers nothing. */
+export const isHalted = (status: ModelNodeStatus): boolean =>
+  status !== "running" && status !== "unreachable";
+
 export const pairName = (from: string, to: string): string => `${from}>${to}`;
 
 /** Whether the link is slowed, or loses, duplicates or reorders messages. It may also be blocked. */

@@ -39,6 +39,7 @@ export type Overlay =
   | "note"
   | "group"
   | "new-cluster"
+  | "join"
   | "save"
   | "restart"
   | "disk"

@@ -8,8 +8,9 @@ import type { ShownNode } from "../base/nodes.ts";
  * - `agrees`: the belief equals what the lab knows.
  * - `behind`: the node is gone or paused, and this observer has not noticed it yet.
  * - `wrong`: the node runs, but this observer suspects it or thinks it is dead.
+ * - `unknown`: the lab cannot reach the node, and has nothing to compare the belief with.
  */
-export type Verdict = "agrees" | "behind" | "wrong";
+export type Verdict = "agrees" | "behind" | "wrong" | "unknown";
 
 /** Other nodes cannot distinguish a pause from a crash, so suspecting a paused node is not wrong. */
 export function verdictOn(truth: ShownNode["status"], belief: MemberStatus): Verdict {
@@ -19,6 +20,8 @@ export function verdictOn(truth: ShownNode["status"], belief: MemberStatus): Ver
       return belief === "alive" ? "agrees" : "wrong";
     case "paused":
       return belief === "alive" ? "behind" : "agrees";
+    case "unreachable":
+      return "unknown";
     case "stopped":
     case "leave failed":
     case "killed":
@@ -31,6 +34,8 @@ export function verdictText(verdict: Verdict, belief: MemberStatus): string {
   switch (verdict) {
     case "agrees":
       return "fits the truth";
+    case "unknown":
+      return "the lab cannot tell";
     case "behind":
       return belief === "suspect" ? "only suspected so far" : "not noticed yet";
     case "wrong":

@@ -2,7 +2,7 @@
 import { Network } from "lucide-react";
 import { type ComponentProps, useMemo, useRef, useState } from "react";
 import type { SessionModel } from "../../shared/trace/model.ts";
-import { act } from "../actions/act.ts";
+import { act, linkRefusal } from "../actions/act.ts";
 import { useDiskFaults } from "../actions/use-disk-faults.ts";
 import { shownNodes, useNames } from "../base/nodes.ts";
 import { select, useLab } from "../base/store.ts";
@@ -14,6 +14,8 @@ import { type Size, useSize } from "../base/ui/use-size.ts";
 import { useLateSelection } from "../base/use-late-selection.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { plural } from "../base/format.ts";
+import { useRefusal } from "../base/joined.ts";
+import { tellProblem } from "../base/ui/refusal.tsx";
 import styles from "./cluster-map.module.css";
 import { crossedPairs, type CutPlan, cutCalls, describeCut, planCut, sidesOf, describeSides } from "./cut.ts";
 import { LinkDialog } from "./link-form.tsx";
@@ -74,7 +76,12 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
   );
   const layout = useLayout(names, sides, size, Math.max(1, copies.length));
   const links = shownLinks(nodes, layout, settings, selection);
-  const openLink = (from: string, to: string) => setDialog({ from, to });
+  const refusal = useRefusal("links.set");
+  const openLink = (from: string, to: string) => {
+    const problem = linkRefusal(from);
+    if (problem === null) setDialog({ from, to });
+    else tellProblem(problem);
+  };
 
   const gesture = useMapGesture(stage, isLive, {
     done(last) {
@@ -119,20 +126,21 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
         current={isLarge ? null : current.node}
         namesKeys={copies.length > 1}
         heard={news === null ? null : new Set([news.about, ...news.heard.map(({ node }) => node)])}
-        crossed={plan.kind === "nothing" ? [] : plan.pairs}
+        crossed={plan.kind === "nothing" || refusal !== null ? [] : plan.pairs}
       />
       {isLarge && <MapButtons {...{ nodes, layout, selected, isLive }} current={current.node} />}
       <MessageDots layout={layout} size={size} />
     </div>
   );
   const keys = copies.map(({ key }) => key);
-  const resting = news === null ? restingCaption(keys, sides, links, isLive) : describeCount(news);
+  const resting =
+    news === null ? restingCaption(keys, sides, links, isLive && refusal === null) : describeCount(news);
 
   return (
     <>
       {isLive ? <ContextMenu entries={entries}>{drawing}</ContextMenu> : drawing}
       <p className={styles["caption"]} data-drawing={gesture?.kind}>
-        <span aria-live="polite">{gesture !== null && gestureCaption(gesture, plan)}</span>
+        <span aria-live="polite">{gesture !== null && (refusal ?? gestureCaption(gesture, plan))}</span>
         {gesture === null && resting}
       </p>
       <SpokenPicture nodes={isLarge ? [] : nodes} links={links} current={current} />
@@ -194,7 +202,7 @@ function restingCaption(
   keys: readonly string[],
   sides: readonly (readonly string[])[],
   links: readonly ShownLink[],
-  isLive: boolean,
+  canCut: boolean,
 ): string {
   const faults = links.filter(({ isLoud }) => isLoud).length;
   const parts = [
@@ -203,7 +211,7 @@ function restingCaption(
     faults > wordedLinksMax ? `${plural(faults, "link")} with faults` : null,
   ].filter((part) => part !== null);
   if (parts.length > 0) return parts.join(" · ");
-  return isLive && sides.flat().length > 1 ? "Drag a line between nodes to cut the network" : "";
+  return canCut && sides.flat().length > 1 ? "Drag a line between nodes to cut the network" : "";
 }
 
 function gestureCaption(gesture: Gesture, plan: CutPlan): string {

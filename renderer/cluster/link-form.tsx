@@ -5,7 +5,7 @@ import { Dialog } from "../base/ui/dialog.tsx";
 import { InputField, SelectField } from "../base/ui/field.tsx";
 import { Form, Problem } from "../base/ui/form.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
-import { act } from "../actions/act.ts";
+import { act, linkRefusal } from "../actions/act.ts";
 import styles from "./link-form.module.css";
 import { changedSettings, type LatencyKind, settingsProblem, withLatencyKind } from "./describe-link.ts";
 
@@ -30,7 +30,7 @@ export function LinkDialog(props: {
   const [both, setBoth] = useState(JSON.stringify(there) === JSON.stringify(back));
   // The number fields keep what is typed, so a reset makes them anew.
   const [resets, setResets] = useState(0);
-  const problem = settingsProblem(draft);
+  const problem = linkRefusal(from) ?? (both ? linkRefusal(to) : null) ?? settingsProblem(draft);
   const share = (name: "loss" | "duplicate" | "reorder", label: string) => (
     <ShareField label={label} value={draft[name]} onChange={(next) => setDraft({ ...draft, [name]: next })} />
   );

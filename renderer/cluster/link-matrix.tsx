@@ -6,8 +6,9 @@ import { labStore, useLab } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { cx } from "../base/ui/cx.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
-import { act } from "../actions/act.ts";
+import { act, linkRefusal } from "../actions/act.ts";
 import { pairName, isImpaired, shownNodes } from "../base/nodes.ts";
+import { refusing } from "../base/ui/refusal.tsx";
 import { gridStep, type GridCell } from "./grid-keys.ts";
 import { LinkDialog } from "./link-form.tsx";
 import styles from "./link-matrix.module.css";
@@ -160,6 +161,8 @@ function Cell(props: CellProps) {
   );
   const tone = settings.blocked ? "blocked" : isImpaired(settings) ? "impaired" : "open";
   const className = cx(styles["cell"], styles[tone], props.isSelected && styles["selected"]);
+  const refusal = linkRefusal(from);
+  const refused = refusal !== null && { ...refusing(refusal), title: `${said} ${refusal}` };
   if (!isLive)
     return (
       <td className={className} title={said}>
@@ -180,6 +183,7 @@ function Cell(props: CellProps) {
         onClick={() =>
           void act([{ command: "link.set", params: { from, to, settings: { blocked: !settings.blocked } } }])
         }
+        {...refused}
       >
         {inside}
       </button>
@@ -189,6 +193,7 @@ function Cell(props: CellProps) {
         tabIndex={-1}
         aria-label={`Settings of the link from ${from} to ${to}`}
         onClick={props.onEdit}
+        {...refused}
       >
         <SlidersHorizontal aria-hidden className={styles["icon"]} />
       </button>

@@ -1,6 +1,7 @@
 /** The visible cluster picture. It is hidden from screen readers, which get the same in words. */
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { useNodeColours } from "../base/colours.ts";
+import { mayRun } from "../base/nodes.ts";
 import { usePointed } from "../base/pointed.ts";
 import { showsMembership, useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
@@ -98,7 +99,7 @@ function useDoubted({ nodes, layout: { places }, selected }: MapDrawingProps): R
   const isDetailed = useLab(showsMembership);
   const isTaught = usePointed(({ show }) => show?.panel === "members");
   const doubted = nodes.filter(({ node, status, doubt }) => {
-    if (status !== "running" && status !== "paused") return false;
+    if (!mayRun(status)) return false;
     const isAsked = isDetailed || isTaught || node === selected;
     const isNamed = (doubter: string) => isAsked || places.get(doubter)?.side === places.get(node)!.side;
     return doubt.suspect.some(isNamed) || doubt.dead.some(isNamed);

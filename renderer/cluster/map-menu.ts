@@ -1,5 +1,5 @@
 /** The context menus of the map: the actions on the node or link that was clicked. */
-import { actionEntries } from "../actions/act.ts";
+import { actionEntries, linkRefusal } from "../actions/act.ts";
 import { nodeMenu } from "../actions/node-menu.ts";
 import type { ShownNode } from "../base/nodes.ts";
 import type { MenuEntry } from "../base/ui/menu.tsx";
@@ -10,7 +10,11 @@ export function nodeEntries(node: string, nodes: readonly ShownNode[], openLink:
   const others = nodes.filter((other) => other.node !== node);
   const links: MenuEntry = {
     label: "Link to",
-    entries: others.map((other) => ({ label: `${other.node}…`, run: () => openLink(node, other.node) })),
+    entries: others.map((other) => ({
+      label: `${other.node}…`,
+      problem: linkRefusal(node),
+      run: () => openLink(node, other.node),
+    })),
   };
   return nodeMenu(node, others.length > 0 ? [links] : []);
 }
@@ -20,8 +24,8 @@ export function linkEntries(from: string, to: string, openLink: OpenLink): MenuE
     { heading: `${from} – ${to}` },
     ...actionEntries({ kind: "link", from, to }),
     "separator",
-    { label: `Settings from ${from} to ${to}…`, run: () => openLink(from, to) },
-    { label: `Settings from ${to} to ${from}…`, run: () => openLink(to, from) },
+    { label: `Settings from ${from} to ${to}…`, problem: linkRefusal(from), run: () => openLink(from, to) },
+    { label: `Settings from ${to} to ${from}…`, problem: linkRefusal(to), run: () => openLink(to, from) },
   ];
 }
 

@@ -1,5 +1,5 @@
 /** A node of the cluster picture: a disc in its colour, which is hollow while the node does not run. */
-import { Crown, HardDrive, type LucideIcon, Pause } from "lucide-react";
+import { Crown, EyeOff, HardDrive, type LucideIcon, Pause } from "lucide-react";
 import type { Colour } from "../base/colours.ts";
 import { shortName } from "../base/nodes.ts";
 import { cx } from "../base/ui/cx.ts";
@@ -24,7 +24,10 @@ export function MapNode(props: {
   const { radius, em, places } = props.layout;
   const { x, y } = places.get(facts.node)!;
   const name = shortName(facts.node);
-  const isPale = facts.status === "paused" || (facts.status === "running" && props.isUnaware);
+  const isPale =
+    facts.status === "paused" ||
+    facts.status === "unreachable" ||
+    (facts.status === "running" && props.isUnaware);
   const isFull = facts.status === "running" && !isPale;
   return (
     <g
@@ -48,6 +51,7 @@ export function MapNode(props: {
         {name}
       </text>
       {facts.status === "paused" && <Badge icon={Pause} tone="warning" x={1} y={-1} radius={radius} />}
+      {facts.status === "unreachable" && <Badge icon={EyeOff} tone="warning" x={1} y={-1} radius={radius} />}
       {facts.diskFaults.length > 0 && <Badge icon={HardDrive} tone="warning" x={1} y={1} radius={radius} />}
       {facts.leads !== null && <Badge icon={Crown} tone="leader" x={-1} y={-1} radius={radius} />}
     </g>

@@ -8,11 +8,12 @@ import {
   TriangleAlert,
 } from "lucide-react";
 import type { NodeId } from "../../shared/ids.ts";
+import { isJoined } from "../../shared/trace/cluster.ts";
 import type { MemberStatus } from "../../shared/trace/names.ts";
 import type { Belief, SessionModel } from "../../shared/trace/model.ts";
 import { isDown } from "../../shared/trace/processes.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
-import { isSimulated, select, useLab } from "../base/store.ts";
+import { isSimulated, labStore, select, useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { useDiskFaults } from "../actions/use-disk-faults.ts";
@@ -36,7 +37,7 @@ export function Members() {
   const nodes = shownNodes(model);
   const diskFaults = useDiskFaults(model);
   const news = useNews(model);
-  const areProcesses = !useLab(isSimulated);
+  const areProcesses = useLab((state) => !isSimulated(state) && !isJoined(state.history));
   if (nodes.length === 0 || model.beliefs.size === 0)
     return (
       <EmptyState icon={Eye} title="What each node believes of the others appears here">
@@ -111,7 +112,16 @@ export function Members() {
 const isWatching = ({ status }: ShownNode) => status === "running" || status === "starting";
 
 const describeObserver = (observer: ShownNode) =>
-  isWatching(observer) ? "thinks:" : observer.status === "paused" ? "paused: last belief" : observer.status;
+  isWatching(observer)
+    ? "thinks:"
+    : isDown(observer.status)
+      ? observer.status
+      : `${observer.status}: last belief`;
+
+function describeNoBelief({ status }: ShownNode): string {
+  if (isDown(status)) return "nothing";
+  return isJoined(labStore.getState().history) ? "not known" : "never heard of it";
+}
 
 function NodeName({ node }: { readonly node: string }) {
   const isSelected = useLab((state) => state.selection?.kind === "node" && state.selection.node === node);
@@ -154,8 +164,7 @@ function BeliefCell(props: {
 }) {
   const { observer, about, belief } = props;
   if (observer.node === about.node) return <td className={styles["self"]}>itself</td>;
-  if (belief === undefined)
-    return <td className={styles["self"]}>{isDown(observer.status) ? "nothing" : "never heard of it"}</td>;
+  if (belief === undefined) return <td className={styles["self"]}>{describeNoBelief(observer)}</td>;
   const verdict = verdictOn(about.status, belief.status);
   const Icon = icons[belief.status];
   return (

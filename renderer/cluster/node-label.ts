@@ -1,5 +1,6 @@
 /** The label beside a node: its values as chips, and what is unusual about it in words. */
 import { nodesLabel } from "../../shared/trace/fault-labels.ts";
+import { isDown } from "../../shared/trace/processes.ts";
 import { shortName } from "../base/nodes.ts";
 import { doubtText } from "./beliefs.ts";
 import type { ValueChip } from "./value-chips.ts";
@@ -63,6 +64,7 @@ function notesOn(facts: NodeFacts, showsDoubt: boolean): Row[] {
   const notes: Row[] = [];
   const note = (text: string | null, look: NoteTone) => text !== null && notes.push([{ text, look }]);
   if (status === "paused") note(status, "warning");
+  else if (status === "unreachable") note("lab not connected", "plain");
   else if (status !== "running") note(status, status === "starting" ? "plain" : "down");
   if (status === "leave failed") note("keep its folder", "down");
   if (!/^node-\d+$/.test(node) && shortName(node) !== node) note(clipped(node, 16), "plain");
@@ -71,7 +73,7 @@ function notesOn(facts: NodeFacts, showsDoubt: boolean): Row[] {
   note(leads, "plain");
   if (status === "running" && facts.clockLost) note("clock lost", "warning");
   if (facts.diskFaults.length > 0) note("disk fault", "warning");
-  if (showsDoubt && (status === "running" || status === "paused")) note(doubtText(facts.doubt), "warning");
+  if (showsDoubt && !isDown(status) && status !== "starting") note(doubtText(facts.doubt), "warning");
   return notes;
 }
 

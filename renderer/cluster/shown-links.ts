@@ -1,6 +1,6 @@
 /** Chooses the links that the cluster picture draws. All pairs of many nodes would be a grey disc. */
 import type { LinkSettings } from "../../shared/contract/state.ts";
-import { pairName } from "../base/nodes.ts";
+import { mayRun, pairName } from "../base/nodes.ts";
 import type { Selection } from "../base/store.ts";
 import { type NodePair, pairsOf } from "./cut.ts";
 import type { MapLayout } from "./map-layout.ts";
@@ -25,7 +25,7 @@ export function shownLinks(
   settings: ReadonlyMap<string, LinkSettings>,
   selection: Selection | null,
 ): ShownLink[] {
-  const running = nodes.filter(({ status }) => status === "running" || status === "paused");
+  const running = nodes.filter(({ status }) => mayRun(status));
   const meshed = nodes.length <= meshMax ? running : running.filter(({ holds }) => holds.length > 0);
   const context = new Set<string>(meshed.length <= meshMax ? meshed.map(({ node }) => node) : []);
   return pairsOf([...places.keys()]).flatMap(({ a, b }) => {

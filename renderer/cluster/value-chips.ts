@@ -20,7 +20,9 @@ const nothing: ValueChip = { kind: "nothing", text: "nothing", tone: "value-old"
 /** Empty when the node neither owns nor holds the key. */
 export function chipsOf(node: NodeId, copies: KeyCopies, owners: readonly NodeId[]): readonly ValueChip[] {
   const { writes } = copies;
-  const own = copies.copies.find((copy) => copy.node === node)?.versions.map(({ dot }) => dot) ?? [];
+  const copy = copies.copies.find((each) => each.node === node);
+  if (copy?.isUnknown === true) return [{ ...nothing, text: "not known" }];
+  const own = copy?.versions.map(({ dot }) => dot) ?? [];
   // Versions that a node keeps for others are shown only when it has none of its own.
   const hints = own.length > 0 ? [] : copies.hints.filter(({ holder }) => holder === node);
   const dots = [...new Set([...own, ...hints.flatMap((hint) => hint.dots)])].sort(

@@ -1,7 +1,16 @@
 /** The commands on the cluster as a whole: a new one, its load and its pace. */
 import { paces } from "../../shared/contract/state.ts";
 import type { WindowCommand } from "../base/commands.ts";
+import { mayWrite, refusalOf } from "../base/joined.ts";
+import { labStore } from "../base/store.ts";
 import { loadRates, paceTitles } from "./speeds.ts";
+
+async function setLoad(load: { readonly running: boolean; readonly opsPerSecond?: number }): Promise<void> {
+  const { lab, run } = labStore.getState();
+  const begins = load.running && lab?.load.running !== true;
+  if (!begins || (await mayWrite("The load writes, reads and deletes keys until it is paused.")))
+    await run("load.set", load);
+}
 
 export const clusterCommands: readonly WindowCommand[] = [
   {
@@ -11,6 +20,26 @@ export const clusterCommands: readonly WindowCommand[] = [
     keywords: "preset nodes start fresh",
     live: true,
     startsCluster: true,
+    run: (state) => state.openOverlay("new-cluster"),
+  },
+  {
+    id: "cluster.join",
+    needsInstall: true,
+    title: "Join a cluster…",
+    group: "Cluster",
+    keywords: "attach connect watch remote address running kubernetes",
+    live: true,
+    startsCluster: true,
+    run: (state) => state.openOverlay("join"),
+  },
+  {
+    id: "cluster.unjoin",
+    needsInstall: true,
+    title: "Stop watching this cluster…",
+    group: "Cluster",
+    keywords: "leave detach disconnect joined",
+    live: true,
+    enabled: ({ lab }) => lab?.joined !== undefined,
     run: (state) => state.openOverlay("new-cluster"),
   },
   {
@@ -38,6 +67,7 @@ export const clusterCommands: readonly WindowCommand[] = [
     group: "Cluster",
     keywords: "benchmark latency throughput chart",
     live: true,
+    refusal: ({ lab }) => refusalOf(lab, ["speed.start"]),
     run: (state) => state.openOverlay("speed"),
   },
   {
@@ -49,7 +79,8 @@ export const clusterCommands: readonly WindowCommand[] = [
     needs: ["keys"],
     live: true,
     enabled: (state) => state.lab !== null,
-    run: (state) => void state.run("load.set", { running: state.lab?.load.running !== true }),
+    refusal: ({ lab }) => refusalOf(lab, ["load.set"]),
+    run: (state) => setLoad({ running: state.lab?.load.running !== true }),
   },
   ...paces.map((pace): WindowCommand => ({
     id: `pace.${pace}`,
@@ -59,6 +90,7 @@ export const clusterCommands: readonly WindowCommand[] = [
     live: true,
     enabled: (state) => state.lab !== null && state.lab.pace !== pace,
     checked: (state) => state.lab?.pace === pace,
+    refusal: ({ lab }) => (lab?.pace === pace ? null : refusalOf(lab, ["pace.set"])),
     run: (state) => void state.run("pace.set", { pace }),
   })),
   ...loadRates.map((rate): WindowCommand => ({
@@ -69,6 +101,7 @@ export const clusterCommands: readonly WindowCommand[] = [
     needs: ["keys"],
     live: true,
     checked: ({ lab }) => lab?.load.running === true && lab.load.opsPerSecond === rate,
-    run: (state) => void state.run("load.set", { running: true, opsPerSecond: rate }),
+    refusal: ({ lab }) => refusalOf(lab, ["load.set"]),
+    run: () => setLoad({ running: true, opsPerSecond: rate }),
   })),
 ];

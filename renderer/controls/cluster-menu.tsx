@@ -4,7 +4,7 @@ import { useState } from "react";
 import { modelAt } from "../../shared/trace/model.ts";
 import type { Link } from "../actions/actions.ts";
 import { diskEntries } from "../actions/disk-menu.ts";
-import { actionOf, perform } from "../actions/act.ts";
+import { actionOf, linkRefusal, perform } from "../actions/act.ts";
 import { extensions } from "../base/extensions.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { commandItem } from "../base/commands.ts";
@@ -49,9 +49,10 @@ const item = (id: string, label?: string) => commandItem(id, labStore.getState()
 
 function clusterEntries(openLink: (link: Link) => void): MenuEntry[] {
   const isInstalled = !labStore.getState().isSite;
+  const isJoined = labStore.getState().lab?.joined !== undefined;
   return [
-    item("cluster.new"),
-    ...(isInstalled ? [item("cluster.resume")] : []),
+    item(isJoined ? "cluster.unjoin" : "cluster.new"),
+    ...(isInstalled ? [item("cluster.resume"), item("cluster.join")] : []),
     "separator",
     item("node.add"),
     { label: "Stop a node gracefully", entries: actionOnEachNode("node.stop") },
@@ -84,7 +85,11 @@ function linkMenu(openLink: (link: Link) => void): MenuEntry[] {
   if ((labStore.getState().lab?.nodes.length ?? 0) < 2) return [];
   const targets = (from: string): MenuEntry[] => [
     { heading: `From ${from} to` },
-    ...forEachNode(({ id: to }) => ({ disabled: to === from, run: () => openLink({ from, to }) })),
+    ...forEachNode(({ id: to }) => ({
+      disabled: to === from,
+      problem: linkRefusal(from),
+      run: () => openLink({ from, to }),
+    })),
   ];
   const sources = forEachNode(({ id }) => ({ entries: targets(id) }));
   return [{ label: "Block or slow a link", entries: [{ heading: "From" }, ...sources] }];
@@ -92,5 +97,5 @@ function linkMenu(openLink: (link: Link) => void): MenuEntry[] {
 
 function wipeItem(node: string): MenuEntry {
   const wipe = actionOf({ kind: "node", node }, "node.wipe");
-  return { label: wipe.label, danger: true, run: () => void perform(wipe) };
+  return { label: wipe.label, danger: true, problem: wipe.refusal, run: () => void perform(wipe) };
 }

@@ -7,14 +7,17 @@ import { openForm } from "../actions/disk-commands.ts";
 import { selectedNode } from "../actions/fault-commands.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
-import { Menu, type MenuEntry } from "../base/ui/menu.tsx";
+import { commonProblem, Menu, type MenuEntry } from "../base/ui/menu.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
 import { actionOnEachNode, forEachNode } from "../actions/node-entries.ts";
+import { refusalOf } from "../base/joined.ts";
 
 function ActOrChoose(props: {
   readonly label: string;
   /** Null opens the menu instead. */
   readonly action: Action | null;
+  /** Why it cannot work, whatever is chosen. */
+  readonly refusal: string | null;
   readonly entries: () => readonly MenuEntry[];
 }) {
   const { label, action } = props;
@@ -24,6 +27,12 @@ function ActOrChoose(props: {
     if (hadFocus.current) button.focus();
     return () => void (hadFocus.current = document.activeElement === button);
   }, []);
+  if (props.refusal !== null)
+    return (
+      <Button ref={keepFocus} problem={props.refusal}>
+        {label}
+      </Button>
+    );
   if (action === null)
     return (
       <Menu entries={props.entries}>
@@ -50,7 +59,10 @@ const otherRestarts = (): MenuEntry[] => [
         {
           label: "In a recovery mode",
           needs: ["storage"] as const,
-          entries: forEachNode(({ id }) => ({ run: () => openForm(id, "restart") })),
+          entries: forEachNode(({ id }) => ({
+            problem: refusalOf(labStore.getState().lab, ["node.restart"], id),
+            run: () => openForm(id, "restart"),
+          })),
         },
       ]),
 ];
@@ -63,6 +75,7 @@ export function NodeButton({ id }: { readonly id: keyof typeof labels }) {
     <ActOrChoose
       label={action?.label === "Resume" ? action.label : labels[id]}
       action={action?.problem === null ? action : null}
+      refusal={commonProblem(actionOnEachNode(id))}
       entries={() => [
         { heading: `${labels[id]} which node?` },
         ...actionOnEachNode(id),
@@ -85,6 +98,7 @@ export function HealButton() {
     <ActOrChoose
       label="Heal"
       action={hasBrokenDisk ? null : heal}
+      refusal={hasBrokenDisk ? null : (heal.refusal ?? null)}
       entries={() => [
         {
           label: heal.label,

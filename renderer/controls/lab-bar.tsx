@@ -3,9 +3,11 @@ import { useEffect } from "react";
 import { useFaults } from "../actions/use-faults.ts";
 import { registerCommands, runCommand } from "../base/commands.ts";
 import { useFeature } from "../base/features.ts";
+import { useRefusal } from "../base/joined.ts";
 import { isSimulated, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Popover } from "../base/ui/popover.tsx";
+import { ProblemTip } from "../base/ui/refusal.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
 import { DataForm } from "../data/data-form.tsx";
@@ -15,6 +17,7 @@ import { ChipRow } from "./chip-row.tsx";
 import { ClusterMenu } from "./cluster-menu.tsx";
 import { useClusterText } from "./describe-cluster.ts";
 import { HealButton, NodeButton } from "./fault-buttons.tsx";
+import { JoinedSign } from "./joined-sign.tsx";
 import styles from "./lab-bar.module.css";
 import { PartitionButton } from "./partition-button.tsx";
 import { paceTexts, paceTitles, simulatedPaceTexts } from "./speeds.ts";
@@ -32,6 +35,7 @@ function LiveBar() {
   return (
     <section className={styles["bar"]} aria-label="Lab controls">
       <SimulatedSign />
+      <JoinedSign />
       <ClusterMenu />
       {hasKeys && (
         <div className={styles["buttons"]}>
@@ -58,7 +62,7 @@ function SimulatedSign() {
   if (!useLab(isSimulated)) return null;
   return (
     <Tooltip text="The nodes run Lightcone’s own code inside this page. Their network, disks and time are simulated.">
-      <strong className={styles["simulated"]}>Simulated</strong>
+      <strong className={styles["sign"]}>Simulated</strong>
     </Tooltip>
   );
 }
@@ -78,6 +82,8 @@ function RecordedBar() {
 
 function RequestButton({ form, label }: { readonly form: FormName; readonly label: string }) {
   const isOpen = useData((state) => state.open === form);
+  const refusal = useRefusal(`data.${form}`);
+  if (refusal !== null) return <Button problem={refusal}>{label}</Button>;
   return (
     <Popover
       label={label}
@@ -96,16 +102,18 @@ function RequestButton({ form, label }: { readonly form: FormName; readonly labe
 function SlowMotion() {
   const pace = useLab((state) => state.lab?.pace ?? null);
   const texts = useLab(isSimulated) ? simulatedPaceTexts : paceTexts;
-  return (
-    <Tooltip text={texts[pace ?? "slow"]}>
-      <span className={styles["pace"]}>
-        <Toggle
-          label={paceTitles.slow}
-          checked={pace === "slow"}
-          disabled={pace === null}
-          onChange={(isSlow) => runCommand(isSlow ? "pace.slow" : "pace.real")}
-        />
-      </span>
-    </Tooltip>
+  const refusal = useRefusal("pace.set");
+  const toggle = (
+    <span className={styles["pace"]}>
+      <Toggle
+        label={paceTitles.slow}
+        checked={pace === "slow"}
+        disabled={pace === null}
+        problem={refusal}
+        onChange={(isSlow) => runCommand(isSlow ? "pace.slow" : "pace.real")}
+      />
+    </span>
   );
+  if (refusal !== null) return <ProblemTip problem={refusal}>{toggle}</ProblemTip>;
+  return <Tooltip text={texts[pace ?? "slow"]}>{toggle}</Tooltip>;
 }

@@ -19,10 +19,13 @@ import { useOwners } from "../base/use-owners.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import styles from "./lab-bar.module.css";
 import { forEachNode } from "../actions/node-entries.ts";
+import { useRefusal } from "../base/joined.ts";
 import { sideBetween, usualSide } from "./sides.ts";
 
 export function PartitionButton() {
   const [isOpen, setOpen] = useState(false);
+  const refusal = useRefusal("partition.make");
+  if (refusal !== null) return <Button problem={refusal}>Partition</Button>;
   return (
     <Popover label="Partition" button={<Button>Partition</Button>} isOpen={isOpen} onOpenChange={setOpen}>
       <PartitionForm close={() => setOpen(false)} />
@@ -50,7 +53,7 @@ function PartitionForm({ close }: { readonly close: () => void }) {
       <div className={styles["partition"]}>
         <p>A partition needs two nodes or more.</p>
         {isSupported({ needs: needsOf(add) }) && (
-          <Button variant="primary" onClick={() => void perform(add)}>
+          <Button variant="primary" problem={add.refusal} onClick={() => void perform(add)}>
             Add a node
           </Button>
         )}

@@ -16,6 +16,7 @@ import { Answer, AnswerList } from "./answer-list.tsx";
 import { consequence, contextText, remedy, type WriteMode } from "./answers.ts";
 import styles from "./data-form.module.css";
 import { isStrong } from "../../shared/trace/kinds/readers.ts";
+import { useRefusal } from "../base/joined.ts";
 import { changedCount, contextFor, contextOf, useData } from "./operations.ts";
 import { MoreFields } from "./more-fields.tsx";
 import { type FormName, formOf, sendRequest } from "./requests.ts";
@@ -36,8 +37,13 @@ export function DataForm({ form }: { readonly form: FormName }) {
   const context = strong || !hasDots ? {} : contextFor(mode, operations, key);
   const changed = useData(changedCount);
   const isReady = key !== "" && node !== null;
+  const refusal = useRefusal(`data.${form}`, node ?? undefined);
   const deleting = isWrite && (
-    <Button disabled={!isReady} onClick={() => void sendRequest("delete", node!, key, context)}>
+    <Button
+      disabled={!isReady}
+      problem={refusal}
+      onClick={() => void sendRequest("delete", node!, key, context)}
+    >
       Delete the key
     </Button>
   );
@@ -50,7 +56,7 @@ export function DataForm({ form }: { readonly form: FormName }) {
       <Through nodes={nodes} node={node} owners={owners} />
       {!strong && replication !== null && <QuorumPicker name={isWrite ? "w" : "r"} of={replication} />}
       <LastFailure form={form} hasQuorum={hasRing && !strong} />
-      <Button type="submit" variant="primary" disabled={!isReady}>
+      <Button type="submit" variant="primary" disabled={!isReady} problem={refusal}>
         {isWrite ? "Write" : "Read"}
         {node !== null && ` through ${node}`}
       </Button>

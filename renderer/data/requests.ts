@@ -2,6 +2,7 @@
 import type { DataOperation } from "../../shared/node/types.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { followKey } from "../base/followed-key.ts";
+import { refusalOf } from "../base/joined.ts";
 import { strokeOwner } from "../base/keys.ts";
 import { labStore, select } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
@@ -62,6 +63,7 @@ const command = (form: FormName, id: string, title: string, keywords: string): W
   keywords,
   live: true,
   needs: ["keys"],
+  refusal: ({ lab }) => refusalOf(lab, [`data.${form}`]),
   run: () => openRequest(form),
 });
 

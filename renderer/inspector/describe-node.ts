@@ -8,6 +8,7 @@ const statusSentences: Readonly<Record<ModelNodeStatus, string>> = {
   starting: "It is starting.",
   running: "It is running.",
   paused: "It is paused: it is frozen and answers nothing.",
+  unreachable: "The lab has no connection to it, and does not know what it does. It may still run.",
   stopped: "It was stopped. Its data is still on its disk.",
   "leave failed": "Its leave failed, and its process has ended.",
   killed: "It was killed. What it had flushed is still on its disk.",

@@ -31,10 +31,15 @@ export function keyState(
   const strong = stored.writes.size > 0 ? null : strongCopiesAt(history, model, key, at);
   const copies = strong ?? stored;
   const toneOf = valueTones(copies);
-  const holdings = copies.copies.map(({ node, versions }) => ({
+  const holdings = copies.copies.map(({ node, versions, isUnknown }) => ({
     node,
     values: versions.map(({ dot }) => ({ id: dot, text: textOf(copies.writes.get(dot)), tone: toneOf(dot) })),
-    note: strong !== null || owners.length === 0 || owners.includes(node) ? null : "not an owner",
+    note:
+      isUnknown === true
+        ? "not known"
+        : strong !== null || owners.length === 0 || owners.includes(node)
+          ? null
+          : "not an owner",
   }));
   const sentence =
     strong === null
@@ -57,6 +62,12 @@ function sentenceOf(
   { newest, writes, copies, losses }: KeyCopies,
   owners: readonly NodeId[],
 ): string {
+  const unknown = copies.flatMap(({ node, isUnknown }) => (isUnknown === true ? node : []));
+  if (unknown.length > 0 && newest.length <= 1) {
+    const known =
+      newest.length === 0 ? "" : `Its newest recorded version is ${named(writes.get(newest[0]!))}. `;
+    return `${known}The recording does not show what ${listed(unknown)} ${unknown.length === 1 ? "holds" : "hold"}.`;
+  }
   if (newest.length === 0)
     return writes.size === 0 ? "It has not been written yet." : "No replica holds it any more.";
   if (newest.length > 1) {

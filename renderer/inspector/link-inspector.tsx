@@ -2,7 +2,7 @@
 import { useCallback, useState } from "react";
 import { linksOf } from "../../shared/trace/fault-labels.ts";
 import type { Fault } from "../../shared/trace/faults.ts";
-import { actionOf, perform } from "../actions/act.ts";
+import { actionOf, linkRefusal, perform } from "../actions/act.ts";
 import type { Link } from "../actions/actions.ts";
 import { useFaults } from "../actions/use-faults.ts";
 import { pairName } from "../base/nodes.ts";
@@ -75,11 +75,18 @@ function Actions({ from, to, edit }: Link & { readonly edit: () => void }) {
       {ids
         .map((id) => actionOf(target, id))
         .map((action) => (
-          <Button key={action.id} disabled={action.problem !== null} onClick={() => void perform(action)}>
+          <Button
+            key={action.id}
+            disabled={action.problem !== null}
+            problem={action.refusal}
+            onClick={() => void perform(action)}
+          >
             {action.label}
           </Button>
         ))}
-      <Button onClick={edit}>Latency and loss…</Button>
+      <Button problem={linkRefusal(from)} onClick={edit}>
+        Latency and loss…
+      </Button>
     </div>
   );
 }

@@ -1,10 +1,12 @@
 /** The inspector of a node: how it is, what can be done to it, and what the others think of it. */
 import { ChevronDown } from "lucide-react";
 import type { NodeId } from "../../shared/ids.ts";
+import { isJoined } from "../../shared/trace/cluster.ts";
 import { concerns } from "../../shared/trace/fault-labels.ts";
 import type { Belief, ModelNode, SessionModel } from "../../shared/trace/model.ts";
 import { laneName } from "../../shared/trace/sketched.ts";
 import { actionOf, perform } from "../actions/act.ts";
+import type { Action } from "../actions/actions.ts";
 import { showStorage } from "../actions/disk-commands.ts";
 import { nodeMenu } from "../actions/node-menu.ts";
 import { useFaults } from "../actions/use-faults.ts";
@@ -21,6 +23,7 @@ import { useSteadyModel } from "../base/use-steady-model.ts";
 import { duration, groupedCount, plural } from "../base/format.ts";
 import { LatestEvents } from "./latest-events.tsx";
 import { nodeSentence } from "./describe-node.ts";
+import { Gaps } from "./gaps.tsx";
 import parts from "./parts.module.css";
 import { Faults, NodeDot, NodeName } from "./parts.tsx";
 
@@ -31,7 +34,9 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
     mode.kind === "live" ? lab?.nodes.find(({ id }) => id === node) : undefined,
   );
   const hasGossip = useLab(showsMembership);
-  const hasFiles = useLab((state) => !isSimulated(state) && isSupported({ needs: ["storage"] }, state));
+  const hasFiles = useLab(
+    (state) => !isSimulated(state) && !isJoined(state.history) && isSupported({ needs: ["storage"] }, state),
+  );
   const name = useLab(({ history }) => laneName(history, node));
   const known = model.nodes.get(node);
   const failure = known?.failure ?? live?.error;
@@ -49,6 +54,7 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
       </header>
       {live !== undefined && <Actions node={node} />}
       <Faults faults={faults.filter(({ kind }) => kind !== "process")} of={node} />
+      <Gaps node={node} until={model.at} />
       {doubts.length > 0 && (
         <Section title={`Doubted by ${doubts.length} of ${plural(opinions.length, "running node")}`}>
           <Opinions opinions={doubts} />
@@ -107,15 +113,7 @@ function Actions({ node }: { readonly node: string }) {
       {actions.map((action, place) => (
         // The place is the key, so that the focus stays when Isolate becomes Reconnect.
         // oxlint-disable-next-line react/no-array-index-key
-        <Tooltip key={place} text={action.title} keys={action.keys}>
-          <Button
-            aria-label={action.title}
-            disabled={action.problem !== null}
-            onClick={() => void perform(action)}
-          >
-            {action.title.split(" ")[0]}
-          </Button>
-        </Tooltip>
+        <ActionButton key={place} action={action} />
       ))}
       <Menu entries={() => nodeMenu(node)}>
         <Button variant="quiet" icon={ChevronDown}>
@@ -123,6 +121,26 @@ function Actions({ node }: { readonly node: string }) {
         </Button>
       </Menu>
     </div>
+  );
+}
+
+function ActionButton({ action }: { readonly action: Action }) {
+  const { title, keys, problem, refusal } = action;
+  const button = (
+    <Button
+      aria-label={title}
+      disabled={problem !== null}
+      problem={refusal}
+      onClick={() => void perform(action)}
+    >
+      {title.split(" ")[0]}
+    </Button>
+  );
+  if (refusal !== undefined) return button;
+  return (
+    <Tooltip text={title} keys={keys}>
+      {button}
+    </Tooltip>
   );
 }
 
@@ -157,10 +175,11 @@ function Opinions({ opinions, now }: { readonly opinions: readonly Opinion[]; re
 
 function Details({ node, address, pid }: ModelNode) {
   const isProcess = !useLab(isSimulated);
+  const isOwn = useLab(({ history }) => !isJoined(history));
   return (
     <dl className={styles["facts"]}>
       {isProcess && <Fact name="Address">{address === "" ? "not known yet" : address}</Fact>}
-      {isProcess && <Fact name="Process">{pid ?? "none"}</Fact>}
+      {isProcess && isOwn && <Fact name="Process">{pid ?? "none"}</Fact>}
       <Fact name="Events">{groupedCount(labStore.getState().history.lane(node).length)}</Fact>
     </dl>
   );

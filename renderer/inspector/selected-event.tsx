@@ -1,6 +1,7 @@
 /** Explains the selected event, or compares it with a second one. */
 import { useEffect, useReducer } from "react";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
+import { conesWithGaps, gapOf } from "../../shared/trace/gaps.ts";
 import { isWritten } from "../../shared/trace/imported.ts";
 import { requestOf } from "../../shared/trace/requests.ts";
 import { openKey } from "../base/chosen-key.ts";
@@ -17,6 +18,7 @@ import { EventList } from "./event-list.tsx";
 import { EventPair } from "./event-pair.tsx";
 import { shownEvent } from "./shown-event.ts";
 import { RequestFlowSection } from "../timeline/request-flow.tsx";
+import { SelectedGap } from "./gaps.tsx";
 import { ImportNotes } from "./import-notes.tsx";
 
 /** The finer levels of the timeline can count clocks only after their first frame. */
@@ -37,6 +39,8 @@ export function SelectedEvent({ id }: { readonly id: number }) {
   useSteadyModel(250);
   const [event, other] = [history.event(id), history.event(anchor ?? 0)];
   if (event === undefined) return <EmptyState title="This event is not in the session" />;
+  const gap = gapOf(history, event);
+  if (gap !== undefined) return <SelectedGap gap={gap} />;
   const isPair = other !== undefined && other !== event && other.node !== labLane && event.node !== labLane;
   return isPair ? <EventPair one={other} other={event} /> : <OneEvent event={event} />;
 }
@@ -61,6 +65,7 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
         <ClockTable events={[shown]} story={story}>
           For each node, the number of its {story === null ? "events" : "marks"} that lead here. Shift+click
           another one to compare.
+          {conesWithGaps(history, event).includes("past") && " What lies in a gap is not counted."}
         </ClockTable>
       )}
       <EventQuestions event={event} />

@@ -6,6 +6,7 @@ import { useFeature } from "../base/features.ts";
 import { select, selectEvent } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { agoText } from "../base/format.ts";
+import { isHalted } from "../base/nodes.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import { TableHead } from "../base/ui/table-head.tsx";
 import styles from "./key.module.css";
@@ -54,10 +55,12 @@ function Row(props: {
         {hasRing && (
           <span className={styles["role"]}>{owner === -1 ? "no owner" : `owner ${owner + 1}`}</span>
         )}
-        {status !== "running" && <span className={styles["down"]}>✕ {status}</span>}
+        {isHalted(status) && <span className={styles["down"]}>✕ {status}</span>}
       </th>
       <td>
-        {versions.length === 0 && <span className={styles["none"]}>nothing</span>}
+        {versions.length === 0 && (
+          <span className={styles["none"]}>{copy.isUnknown === true ? "not known" : "nothing"}</span>
+        )}
         <ul className={styles["versions"]}>
           {versions.map(({ dot, at, event }) => (
             <li key={dot}>
@@ -103,6 +106,7 @@ function VersionChip(props: {
 
 function CopyStatus({ copy, isOwner }: { readonly copy: Copy; readonly isOwner: boolean }) {
   const { versions, missing } = copy;
+  if (copy.isUnknown === true) return <span className={styles["quiet"]}>not recorded</span>;
   if (missing.length > 0)
     return (
       <span className={styles[isOwner ? "behind" : "quiet"]}>

@@ -7,8 +7,10 @@ import { Button, IconButton } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import parts from "../base/ui/inspector.module.css";
 import { plural } from "../base/format.ts";
+import { refusing } from "../base/ui/refusal.tsx";
 import styles from "./cards.module.css";
-import { type Lesson, lessonAfter, supportedLessons } from "./lessons.ts";
+import { JoinedCluster } from "./joined-cluster.tsx";
+import { type Lesson, lessonAfter, refusalOfLesson, supportedLessons } from "./lessons.ts";
 import { begin, choose, goOn, perform, useProgress } from "./progress.ts";
 
 const howToSelect =
@@ -42,27 +44,34 @@ function Invitation() {
 }
 
 function Choosing() {
-  const lessons = supportedLessons();
   return (
     <section className={parts["inspector"]}>
       <header>
         <h2>Nothing is selected</h2>
         <p>{howToSelect}</p>
       </header>
-      <div>
-        {lessons.length > 0 && <h3>{lessons.length === 3 ? "Three things" : "Things"} to try</h3>}
-        <ul className={styles["cards"]}>
-          {lessons.map((lesson) => (
-            <li key={lesson.id}>
-              <button type="button" onClick={() => choose(lesson)}>
-                <b>{lesson.title}</b>
-                {lesson.text}
-              </button>
-            </li>
-          ))}
-        </ul>
-      </div>
+      <CardList />
     </section>
+  );
+}
+
+function CardList() {
+  useLab(({ lab }) => lab?.joined);
+  const lessons = supportedLessons().map((lesson) => ({ lesson, refusal: refusalOfLesson(lesson) }));
+  return (
+    <div>
+      {lessons.length > 0 && <h3>{lessons.length === 3 ? "Three things" : "Things"} to try</h3>}
+      <ul className={styles["cards"]}>
+        {lessons.map(({ lesson, refusal }) => (
+          <li key={lesson.id}>
+            <button type="button" onClick={() => choose(lesson)} {...(refusal !== null && refusing(refusal))}>
+              <b>{lesson.title}</b>
+              {refusal ?? lesson.text}
+            </button>
+          </li>
+        ))}
+      </ul>
+    </div>
   );
 }
 
@@ -110,6 +119,7 @@ function Running({ lesson }: { readonly lesson: Lesson }) {
 export function Cards() {
   const isLive = useLab((state) => state.mode.kind === "live");
   const isSite = useLab((state) => state.isSite);
+  const isJoined = useLab(({ lab }) => lab?.joined !== undefined);
   const { lesson, wasOpened } = useProgress();
   if (!isLive) {
     return isSite ? (
@@ -123,5 +133,11 @@ export function Cards() {
     );
   }
   if (lesson !== null) return <Running lesson={lesson} />;
+  if (isJoined)
+    return (
+      <JoinedCluster>
+        <CardList />
+      </JoinedCluster>
+    );
   return wasOpened ? <Choosing /> : <Invitation />;
 }

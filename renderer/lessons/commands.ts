@@ -1,6 +1,6 @@
 /** The cards in the palette, and their keys as a presenter's remote control sends them. */
 import type { WindowCommand } from "../base/commands.ts";
-import { lessons } from "./lessons.ts";
+import { lessons, refusalOfLesson } from "./lessons.ts";
 import { choose, goOn, perform, useProgress } from "./progress.ts";
 
 export const lessonCommands: readonly WindowCommand[] = [
@@ -11,6 +11,7 @@ export const lessonCommands: readonly WindowCommand[] = [
     keywords: "card",
     needs: lesson.needs,
     live: true,
+    refusal: () => refusalOfLesson(lesson),
     run(state) {
       state.openPlace("lab");
       choose(lesson);

@@ -1,11 +1,13 @@
 import { listed } from "../../shared/text/listed.ts";
-import type { DataAnswer } from "../../shared/contract/contract.ts";
+import type { CommandName, DataAnswer } from "../../shared/contract/contract.ts";
 import { asNodeId, type NodeId } from "../../shared/ids.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { naturalOrder } from "../../shared/trace/history.ts";
 import { modelAt } from "../../shared/trace/model.ts";
 import { isSupported, type Needing } from "../base/features.ts";
 import { duration } from "../base/format.ts";
+import { refusalOf } from "../base/joined.ts";
+import { labStore } from "../base/store.ts";
 import { type Guide, newestEvent, runningNodes, statusOf } from "./guide.ts";
 
 /** The result of a step. */
@@ -28,6 +30,8 @@ export interface Lesson extends Needing {
   readonly text: string;
   /** The key that the lesson writes. If it is played again on the same cluster, it takes a new key. */
   readonly key: string;
+  /** The commands that a joined cluster must allow. */
+  readonly commands: readonly CommandName[];
   /** Returns the steps for one run with this key. They share the state of that run. */
   start(key: string): readonly LessonStep[];
 }
@@ -70,6 +74,7 @@ const follow: Lesson = {
   title: "Write a value and follow it",
   text: "One write becomes messages, copies and a reply. See how a reader elsewhere learns of it.",
   key: "drink",
+  commands: ["data.put"],
   needs: ["keys"],
   start(key) {
     let write: RecordedEvent;
@@ -130,6 +135,7 @@ const cut: Lesson = {
   title: "Cut the network and write on both sides",
   text: "Two clients write the same key, neither side hears of the other. Which value is right?",
   key: "meeting",
+  commands: ["partition.make", "data.put"],
   needs: ["dots", "ring", "membership"],
   start(key) {
     let sides: readonly [string[], string[]] = [[], []];
@@ -196,6 +202,7 @@ const clock: Lesson = {
   title: "Kill a node and lose its clock",
   text: "A node that forgets its clock gives new events old numbers. See what that does.",
   key: "greeting",
+  commands: ["node.kill", "node.restart", "data.put"],
   needs: ["keys"],
   start(key) {
     let node = "";
@@ -256,5 +263,10 @@ export const lessons: readonly Lesson[] = [follow, cut, clock];
 /** The cards that can run on the present cluster. */
 export const supportedLessons = (): readonly Lesson[] => lessons.filter((lesson) => isSupported(lesson));
 
+export const refusalOfLesson = ({ commands }: Lesson): string | null =>
+  refusalOf(labStore.getState().lab, commands);
+
 export const lessonAfter = (lesson: Lesson): Lesson | undefined =>
-  supportedLessons()[supportedLessons().indexOf(lesson) + 1];
+  supportedLessons()
+    .slice(supportedLessons().indexOf(lesson) + 1)
+    .find((next) => refusalOfLesson(next) === null);

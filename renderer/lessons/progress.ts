@@ -3,6 +3,7 @@ import { create } from "zustand";
 import { asKey } from "../../shared/ids.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { modelAt } from "../../shared/trace/model.ts";
+import { mayWrite } from "../base/joined.ts";
 import { pointTo } from "../base/pointed.ts";
 import { labStore } from "../base/store.ts";
 import { guide } from "./guide.ts";
@@ -32,9 +33,11 @@ const nothing: Progress = {
 
 export const useProgress = create<Progress>()(() => nothing);
 
-// A card that has begun cannot go on in a cluster of another kind.
-labStore.subscribe(({ lab }, before) => {
-  if (before.lab !== null && lab?.cluster.kind !== before.lab.cluster.kind) useProgress.setState(nothing);
+// A card that has begun cannot go on in a cluster of another kind, and must not go on in a joined one.
+labStore.subscribe(({ lab }, { lab: before }) => {
+  if (before === null) return;
+  const isJoinedAnew = lab?.joined !== undefined && lab.session.id !== before.session.id;
+  if (isJoinedAnew || lab?.cluster.kind !== before.cluster.kind) useProgress.setState(nothing);
 });
 
 /** Shows only the events of the card's key, whatever else clients write meanwhile. */
@@ -52,7 +55,9 @@ function unused(name: string): string {
 /** Opens a card, or closes the open one with null. The timeline then shows the present again. */
 export function choose(lesson: Lesson | null): void {
   labStore.getState().showPresent();
-  const key = lesson === null ? "" : unused(lesson.key);
+  // The lab does not know all keys of a joined cluster, so it takes one that is surely not in use.
+  const prefix = labStore.getState().lab?.joined === undefined ? "" : "lightcone-card/";
+  const key = lesson === null ? "" : unused(prefix + lesson.key);
   pointTo(lesson === null ? {} : aloneOf(key));
   useProgress.setState({ ...nothing, lesson, key, steps: lesson?.start(key) ?? [], wasOpened: true });
 }
@@ -73,6 +78,8 @@ export function goOn(): void {
 
 export async function perform(step: LessonStep): Promise<void> {
   const { key, steps } = useProgress.getState();
+  const isAsked = step === steps[0] && labStore.getState().lab?.joined !== undefined;
+  if (isAsked && !(await mayWrite(`The card writes the key ${key}.`))) return;
   const isOpen = () => useProgress.getState().steps === steps;
   useProgress.setState({ busy: true, error: null });
   // If a recording was opened meanwhile, this returns to the lesson.

@@ -11,6 +11,7 @@ import { cx } from "../base/ui/cx.ts";
 import { Select } from "../base/ui/field.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
 import { agoText, groupedCount } from "../base/format.ts";
+import { useRefusal } from "../base/joined.ts";
 import { describeOutcome } from "./describe.ts";
 import styles from "./merkle.module.css";
 import { type Choice, noChoice } from "./use-scene.ts";
@@ -42,6 +43,7 @@ function PairForm({ focus, choice, onChoose }: Props) {
   const isLive = useLab((state) => state.mode.kind === "live");
   const [from, to] = choice.pair ?? focus.diff.pair;
   const nodes = [...new Set([...focus.placement.nodes, from, to])];
+  const refusal = useRefusal("merkle.compare", from);
   const choose = (pair: Pair) => onChoose({ ...noChoice, pair });
   const compare = async () => {
     const answer = await labStore.getState().run("merkle.compare", { from, to });
@@ -62,7 +64,11 @@ function PairForm({ focus, choice, onChoose }: Props) {
           onValue={(node) => choose([from, node])}
           options={options(nodes.filter((node) => node !== from))}
         />
-        {isLive && <Button onClick={() => void compare()}>Compare now</Button>}
+        {isLive && (
+          <Button problem={refusal} onClick={() => void compare()}>
+            Compare now
+          </Button>
+        )}
       </div>
       <Toggle
         label="Follow the differences"

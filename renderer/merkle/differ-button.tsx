@@ -3,6 +3,7 @@ import { useState } from "react";
 import { keptApartIn } from "../../shared/trace/store/divergence/kept-apart.ts";
 import type { Focus } from "../../shared/trace/store/divergence/focus.ts";
 import type { Pair } from "../../shared/trace/store/divergence/placement.ts";
+import { mayWrite, useRefusal } from "../base/joined.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { obstacleOf } from "./scene.ts";
@@ -18,11 +19,20 @@ export function DifferButton(props: {
   const history = useLab((state) => state.history);
   const [busy, setBusy] = useState<string | null>(null);
   const { pair, differing } = focus.diff;
+  const refusals = {
+    differ: useRefusal("merkle.differ", pair[0]),
+    compare: useRefusal("merkle.compare", pair[0]),
+  };
   const kept = keptApartIn(history);
   const differs = differing.length > 0 && focus.exchange === null && focus.mended === null;
   // The caption says what to do then.
   if (differs && obstacleOf(shown.model, pair) !== null) return null;
   const act = async (text: string, command: "merkle.differ" | "merkle.compare", [from, to]: Pair) => {
+    if (
+      command === "merkle.differ" &&
+      !(await mayWrite("To make two replicas differ, the lab writes keys of its own."))
+    )
+      return;
     onAct();
     setBusy(text);
     await labStore.getState().run(command, { from, to });
@@ -32,12 +42,20 @@ export function DifferButton(props: {
   // A button that is disabled would lose the keyboard's focus.
   if (waiting !== null) return <Button aria-disabled>{waiting}</Button>;
   if (!differs && kept === null)
-    return <Button onClick={() => void act("Writing…", "merkle.differ", pair)}>Make these two differ</Button>;
+    return (
+      <Button problem={refusals.differ} onClick={() => void act("Writing…", "merkle.differ", pair)}>
+        Make these two differ
+      </Button>
+    );
   const owners = kept === null || pair.includes(kept.node) ? [] : focus.placement.of(kept.key).range.owners;
   const other = owners.find((node) => node !== kept?.node);
   const compared: Pair = kept === null || other === undefined ? pair : [other, kept.node];
   return (
-    <Button variant="primary" onClick={() => void act("Comparing…", "merkle.compare", compared)}>
+    <Button
+      variant="primary"
+      problem={refusals.compare}
+      onClick={() => void act("Comparing…", "merkle.compare", compared)}
+    >
       Compare and repair
     </Button>
   );

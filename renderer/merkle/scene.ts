@@ -85,6 +85,7 @@ export function obstacleOf(model: SessionModel, pair: Pair): { why: string; help
   for (const node of pair) {
     const status = model.nodes.get(node)?.status ?? "removed";
     if (status === "paused") return { why: `${node} is paused`, help: `Resume ${node}` };
+    if (status === "unreachable") return { why: `The lab cannot reach ${node}`, help: `Wait for ${node}` };
     if (status === "starting") return { why: `${node} is starting`, help: `Wait for ${node}` };
     if (status !== "running") return { why: `${node} is down`, help: `Restart ${node}` };
   }

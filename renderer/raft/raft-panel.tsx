@@ -3,6 +3,7 @@ import { useState } from "react";
 import { groupOfKey, groupsOf, type RaftGroup, describeRange } from "../../shared/trace/store/raft/groups.ts";
 import { perform } from "../actions/act.ts";
 import { groupActions, memberActions } from "../actions/store/raft-actions.ts";
+import { mayWrite, useRefusal } from "../base/joined.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
@@ -47,18 +48,19 @@ let written = 0;
 async function write(leader?: string): Promise<void> {
   const { lab, run } = labStore.getState();
   const node = leader ?? (lab?.nodes.find(({ status }) => status === "running") ?? lab?.nodes[0])?.id;
-  if (node !== undefined)
+  if (node !== undefined && (await mayWrite(`The lab writes the strong key ${demoKey}.`)))
     await run("data.put", { node, key: demoKey, value: String(++written), consistency: "strong" });
 }
 
 function FirstWrite() {
   const [isBusy, setBusy] = useState(false);
+  const refusal = useRefusal("data.put");
   const begin = () => {
     setBusy(true);
     void write().finally(() => setBusy(false));
   };
   return (
-    <Button variant="primary" disabled={isBusy} onClick={begin}>
+    <Button variant="primary" disabled={isBusy} problem={refusal} onClick={begin}>
       {isBusy ? "The nodes are founding a group…" : "Write a strong key"}
     </Button>
   );
@@ -66,6 +68,7 @@ function FirstWrite() {
 
 function Group(props: Shown) {
   const { model, group, hasControls } = props;
+  const refusal = useRefusal("data.put");
   return (
     <section aria-label={`Group ${group.number}`}>
       <div className={styles["head"]}>
@@ -80,6 +83,7 @@ function Group(props: Shown) {
         {hasControls && groupOfKey(model.raft, demoKey) === group.number && (
           <Button
             title={`Writes the next number to the strong key ${demoKey}`}
+            problem={refusal}
             onClick={() => void write(group.leader?.node)}
           >
             Write
@@ -103,16 +107,27 @@ function GroupButtons({ group }: { readonly group: RaftGroup }) {
   const [kill, isolate, unpin] = groupActions(group);
   const voters = group.members.map(({ node, name }) => {
     const [, , vote] = memberActions(group, node);
-    return { label: node, checked: group.configuration.voters.includes(name), run: () => void perform(vote) };
+    return {
+      label: node,
+      checked: group.configuration.voters.includes(name),
+      problem: vote.refusal,
+      run: () => void perform(vote),
+    };
   });
   return (
     <>
       {[kill, isolate].map((action) => (
-        <Button key={action.id} onClick={() => void perform(action)}>
+        <Button key={action.id} problem={action.refusal} onClick={() => void perform(action)}>
           {action.label}
         </Button>
       ))}
-      <Menu entries={[...voters, "separator", { label: unpin.label, run: () => void perform(unpin) }]}>
+      <Menu
+        entries={[
+          ...voters,
+          "separator",
+          { label: unpin.label, problem: unpin.refusal, run: () => void perform(unpin) },
+        ]}
+      >
         <Button icon={ChevronDown}>Voters</Button>
       </Menu>
     </>

@@ -6,7 +6,7 @@ import type { Ring } from "../../shared/store/ring/ring.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import type { Replication } from "../../shared/trace/store/fold.ts";
 import { Button } from "../base/ui/button.tsx";
-import { shownNodes } from "../base/nodes.ts";
+import { isHalted, shownNodes } from "../base/nodes.ts";
 import { openKey } from "../base/chosen-key.ts";
 import { plural } from "../base/format.ts";
 import { nodesLabel } from "../../shared/trace/fault-labels.ts";
@@ -22,7 +22,7 @@ export function HealthPanel(props: {
 }) {
   const { model, cluster, ring, keys } = props;
   const nodes = shownNodes(model);
-  const running = nodes.filter(({ status }) => status === "running").map(({ node }) => node);
+  const running = nodes.filter(({ status }) => !isHalted(status)).map(({ node }) => node);
   const sides = reachingGroups(model);
   const state = `${running.join()} ${sides.map((side) => side.join()).join("|")}`;
   const health = useMemo(

@@ -6,7 +6,7 @@ import type { Ring } from "../../shared/store/ring/ring.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import type { Replication } from "../../shared/trace/store/fold.ts";
 import { cx } from "../base/ui/cx.ts";
-import { shownNodes } from "../base/nodes.ts";
+import { isHalted, shownNodes } from "../base/nodes.ts";
 import { nodesLabel } from "../../shared/trace/fault-labels.ts";
 import { ownersOn, type WalkStep, turnOf } from "../../shared/store/ring/arcs.ts";
 import { reachingGroups } from "./health.ts";
@@ -41,7 +41,7 @@ export function KeyWalk(props: {
               {index > 0 && <ChevronRight aria-hidden className={styles["arrow"]} />}
               <li className={cx(styles["step"], isOwner ? styles["isOwner"] : styles["passed"])}>
                 {isOwner && <b>{owners.indexOf(step.node) + 1}.</b>} {step.node}
-                {isOwner && status !== "running" && <span className={styles["dead"]}>✕ {status}</span>}
+                {isOwner && isHalted(status) && <span className={styles["dead"]}>✕ {status}</span>}
                 {step.role === "stand-in" && <span> stands in</span>}
                 {step.role === "passed" && <span> passed over{count > 1 && ` ${count} times`}</span>}
               </li>

@@ -11,6 +11,7 @@ import { Button } from "../base/ui/button.tsx";
 import { InputField, SelectField } from "../base/ui/field.tsx";
 import { Fold } from "../base/ui/fold.tsx";
 import { plural } from "../base/format.ts";
+import { useRefusal } from "../base/joined.ts";
 import { nextName, type RingChange } from "./change.ts";
 import { HealthPanel } from "./health-panel.tsx";
 import { keysPerNode } from "./health.ts";
@@ -117,6 +118,7 @@ function PreviewField({ model, preview, onPreview }: FoldsProps) {
     else if (value === "join") onPreview({ kind: "join", node: next, isPreview: true });
     else onPreview({ kind: "leave", node: asNodeId(value.slice("leave ".length)), isPreview: true });
   };
+  const refusal = useRefusal("node.add");
   const value = preview === null ? "none" : preview.kind === "join" ? "join" : `leave ${preview.node}`;
   return (
     <>
@@ -131,7 +133,12 @@ function PreviewField({ model, preview, onPreview }: FoldsProps) {
       </SelectField>
       {value === "join" && isLive && (
         <p>
-          <Button variant="primary" icon={Plus} onClick={() => void labStore.getState().run("node.add", {})}>
+          <Button
+            variant="primary"
+            icon={Plus}
+            problem={refusal}
+            onClick={() => void labStore.getState().run("node.add", {})}
+          >
             Add {next}
           </Button>
         </p>

@@ -8,7 +8,7 @@ import type { SessionModel } from "../../shared/trace/model.ts";
 import type { Replication } from "../../shared/trace/store/fold.ts";
 import { groupsOf } from "../../shared/trace/store/raft/groups.ts";
 import { useFollowedKey } from "../base/followed-key.ts";
-import { shownNodes } from "../base/nodes.ts";
+import { isHalted, shownNodes } from "../base/nodes.ts";
 import { usePointed } from "../base/pointed.ts";
 import { useLab } from "../base/store.ts";
 import { useCopies } from "../cluster/use-copies.ts";
@@ -58,9 +58,7 @@ export function useSubject(model: SessionModel, cluster: Replication, asked: Ask
     ring,
     topic,
     shares,
-    down: new Map(
-      nodes.filter(({ status }) => status !== "running").map(({ node, status }) => [node, status]),
-    ),
+    down: new Map(nodes.filter(({ status }) => isHalted(status)).map(({ node, status }) => [node, status])),
     active: asked?.pointed ?? (selected !== null && shares.has(selected) ? selected : null),
     dots: changed?.keys.drawn ?? (positions.length > 0 ? positions : unwritten()),
     leaders: groups.map(({ number, leader }) => ({

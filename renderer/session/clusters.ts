@@ -10,7 +10,9 @@ import { bytesText, dateText, plural } from "../base/format.ts";
 export async function resumeCluster(cluster: ClusterInfo): Promise<void> {
   const fate = lacksCluster(labStore.getState())
     ? ""
-    : " The cluster that runs now ends; its data and its recording are kept, and it can be resumed as well.";
+    : labStore.getState().lab?.joined !== undefined
+      ? " The lab stops watching the joined cluster, which goes on running."
+      : " The cluster that runs now ends; its data and its recording are kept, and it can be resumed as well.";
   const yes = await confirm({
     title: `Resume the cluster of ${dateText(cluster.begunAt)}?`,
     text: `Its ${plural(cluster.nodes.length, "node")} start with the data they had, in a new recording.${fate}`,
@@ -22,7 +24,8 @@ export async function resumeCluster(cluster: ClusterInfo): Promise<void> {
 
 async function resume(name: string): Promise<void> {
   const { run, backToLive, openPlace } = labStore.getState();
-  const before = labStore.getState().lab?.cluster.name;
+  const { lab } = labStore.getState();
+  const before = lab?.joined === undefined ? lab?.cluster.name : undefined;
   openPlace("lab");
   if ((await run("cluster.resume", { cluster: name })) === undefined) return;
   backToLive();

@@ -80,6 +80,7 @@ export function Overview({ inSight }: { readonly inSight: Span | null }) {
       <svg viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden>
         <path className={styles["cuts"]} d={pathOf(["partition"], 0)} />
         <path className={styles["faults"]} d={pathOf(["down", "paused", "link"], 8.8)} />
+        <path className={styles["gaps"]} d={pathOf(["gap"], 0.5)} />
         <path className={styles["ticks"]} d={ticks} />
         <path className={styles["notes"]} d={notes.map(({ at }) => `M${xOf(at)} 0v4`).join("")} />
       </svg>

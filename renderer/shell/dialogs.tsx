@@ -15,6 +15,7 @@ import { Palette } from "./search/palette.tsx";
 import { Tidy } from "./tidy.tsx";
 import { dateText } from "../base/format.ts";
 import { SpeedDialog } from "../speed/speed-dialog.tsx";
+import { JoinCluster } from "./join-cluster.tsx";
 
 function Save() {
   const session = useLab((state) => state.lab?.session ?? null);
@@ -55,6 +56,7 @@ const dialogs: Record<Exclude<Overlay, null>, () => React.ReactNode> = {
   note: NoteDialog,
   group: GroupDialog,
   "new-cluster": NewCluster,
+  join: JoinCluster,
   save: Save,
   restart: RestartDialog,
   disk: DiskDialog,

@@ -6,9 +6,14 @@ import { EmptyState } from "../base/ui/empty-state.tsx";
 
 export function NoCluster() {
   const start = (
-    <Button variant="primary" onClick={() => runCommand("cluster.new")}>
-      Start a cluster…
-    </Button>
+    <>
+      <Button variant="primary" onClick={() => runCommand("cluster.new")}>
+        Start a cluster…
+      </Button>
+      <Button variant="quiet" onClick={() => runCommand("cluster.join")}>
+        Join a cluster…
+      </Button>
+    </>
   );
   return (
     <EmptyState icon={Network} title="No cluster is running" action={start}>

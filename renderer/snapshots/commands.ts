@@ -1,5 +1,6 @@
 /** Cluster snapshots in the palette and the menu. */
 import type { WindowCommand } from "../base/commands.ts";
+import { refusalOf } from "../base/joined.ts";
 import { take } from "./snapshots.ts";
 
 const common = { group: "Cluster", live: true, needsLab: true, needsInstall: true, needs: ["ring"] } as const;
@@ -10,6 +11,7 @@ export const snapshotCommands: readonly WindowCommand[] = [
     id: "snapshot.take",
     title: "Take a cluster snapshot",
     keywords: "backup consistent cut",
+    refusal: ({ lab }) => refusalOf(lab, ["snapshot.take"]),
     run: take,
   },
   {
@@ -17,6 +19,7 @@ export const snapshotCommands: readonly WindowCommand[] = [
     id: "snapshots",
     title: "Cluster snapshots…",
     keywords: "backup restore verify collect",
+    refusal: ({ lab }) => refusalOf(lab, ["snapshot.list"]),
     run: (state) => state.openOverlay("snapshots"),
   },
 ];

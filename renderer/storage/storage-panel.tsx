@@ -1,4 +1,5 @@
 import { HardDrive } from "lucide-react";
+import { useRefusal } from "../base/joined.ts";
 import { useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { NodeStorageView } from "./node-storage.tsx";
@@ -16,6 +17,13 @@ function LiveStorage() {
   const session = useLab((state) => state.lab?.session.id ?? "");
   const chosen = useChosenNode(nodes?.map(({ id }) => id) ?? []);
   const node = nodes?.find(({ id }) => id === chosen);
+  const refusal = useRefusal("node.storage", node?.id);
+  if (refusal !== null)
+    return (
+      <EmptyState icon={HardDrive} title="The storage of this node cannot be shown">
+        {refusal}
+      </EmptyState>
+    );
   if (node === undefined)
     return (
       <EmptyState icon={HardDrive} title="What a node keeps on its disk appears here">

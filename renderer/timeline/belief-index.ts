@@ -1,15 +1,15 @@
 /** What each node has believed about each other node over time, for the stripes under the lanes. */
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import { none } from "../../shared/lists.ts";
-import { text } from "../../shared/trace/detail.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import { number, text } from "../../shared/trace/detail.ts";
+import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import { Following, type History } from "../../shared/trace/history.ts";
 import type { MemberStatus } from "../../shared/trace/names.ts";
 import { isDown, turnOf } from "../../shared/trace/processes.ts";
 
 export interface BeliefChange {
   readonly at: TimeMs;
-  /** Null when the observer's process ended, because its beliefs ended with it. */
+  /** Null when the observer's process ended, because its beliefs ended with it, and where a gap begins. */
   readonly status: MemberStatus | null;
 }
 
@@ -52,6 +52,8 @@ export class BeliefIndex {
   #take(event: RecordedEvent): void {
     const turn = turnOf(event, () => undefined);
     if (turn !== null && isDown(turn.status)) return this.#ended(turn.node, event.at);
+    if (event.node === labLane && (event.name === "gap" || event.name === "disconnected"))
+      return this.#ended(text(event.detail?.["node"]) as NodeId, number(event.detail?.["from"]) ?? event.at);
     if (event.op !== "membership" || event.name !== "member") return;
     const about = text(event.detail?.["about"]);
     const status = text(event.detail?.["status"]);

@@ -1,3 +1,4 @@
+import { gapsDuring } from "../../shared/trace/gaps.ts";
 import { isImported, useGuessedCones } from "../base/session/imported.ts";
 import { selectedId, useLab } from "../base/store.ts";
 import styles from "./timeline.module.css";
@@ -8,6 +9,7 @@ export function ConeKey() {
   const setCauses = useLab((state) => state.setCauses);
   const hasGossip = !useLab(isImported);
   const guessed = useGuessedCones(useLab(selectedId));
+  const hasGaps = useLab(({ history }) => gapsDuring(history).length > 0);
   return (
     <div className={styles["coneKey"]}>
       <span data-side="past" title="The selected event could have known these">
@@ -16,8 +18,15 @@ export function ConeKey() {
       <span data-side="future" title="These could have known the selected event">
         future{guessed.includes("future") && ", with guesses"}
       </span>
-      <span data-side="concurrent" title="Neither could have known the other">
-        concurrent
+      <span
+        data-side="concurrent"
+        title={
+          hasGaps
+            ? "No recorded messages connect them, but a gap may hide some"
+            : "Neither could have known the other"
+        }
+      >
+        concurrent{hasGaps && ", as far as recorded"}
       </span>
       {hasGossip && (
         <label>

@@ -10,6 +10,7 @@ import { shortName } from "./paint/paint-labels.ts";
 import { Sign } from "../base/ui/sign.tsx";
 import { groupedCount, duration, elapsed, timeOfDay } from "../base/format.ts";
 import { faultsAt } from "../../shared/trace/faults.ts";
+import { conesWithGaps, hiddenEnd } from "../../shared/trace/gaps.ts";
 import { failureOf, isImportNote, isWritten, traceOf } from "../../shared/trace/imported.ts";
 import { laneName } from "../../shared/trace/sketched.ts";
 import { isTimed } from "../../shared/trace/times.ts";
@@ -143,6 +144,11 @@ function Relations(props: EventInspectorProps) {
             <b>{counts.concurrent.toLocaleString("en")}</b> concurrent: neither could have known the other
           </li>
         </ul>
+        {conesWithGaps(props.history, event).length > 0 && (
+          <p className={styles["quiet"]}>
+            A gap limits these numbers: it may hide messages that order more events.
+          </p>
+        )}
       </Section>
     </>
   );
@@ -202,6 +208,7 @@ function Message({ event, history, onSelectEvent }: EventInspectorProps) {
   const send = history.send(event.message);
   const receives = history.receives(event.message);
   const lost = history.lost(event.message);
+  const hidden = hiddenEnd(history, event);
   const time = (end: RecordedEvent) => (isTimed(history, end) ? elapsed(end.at - history.first, 0.001) : "");
   return (
     <Section title="Message">
@@ -213,7 +220,7 @@ function Message({ event, history, onSelectEvent }: EventInspectorProps) {
         )}
         <Fact name="Sent">
           {send === undefined ? (
-            "not recorded"
+            (hidden ?? "not recorded")
           ) : (
             <Link onClick={() => onSelectEvent(send.id)}>
               {time(send)} by {laneName(history, send.node)}
@@ -235,7 +242,9 @@ function Message({ event, history, onSelectEvent }: EventInspectorProps) {
             <Link onClick={() => onSelectEvent(lost.id)}>{time(lost) || "on its way"}</Link>: {reasonOf(lost)}
           </Fact>
         )}
-        {receives.length === 0 && lost === undefined && <Fact name="Received">no arrival is recorded</Fact>}
+        {receives.length === 0 && lost === undefined && (
+          <Fact name="Received">{hidden === null ? "no arrival is recorded" : `perhaps ${hidden}`}</Fact>
+        )}
       </dl>
     </Section>
   );

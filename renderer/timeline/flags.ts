@@ -17,7 +17,7 @@ export interface Flag {
   readonly more: number;
 }
 
-const unflagged = new Set(["effect", "node-started", "load", "cluster"]);
+const unflagged = new Set(["effect", "node-started", "load", "cluster", "connected", "gap"]);
 
 /** The visible actions of the lab. The end of a process has a flag only when nobody ended it on purpose. */
 export function flagsOf(input: SceneInput): Flag[] {
@@ -70,6 +70,10 @@ function flagText(event: RecordedEvent, bands: readonly Band[]): string {
       return `restart ${node}${event.detail?.["clock"] === "lose" ? " without its clock" : ""}`;
     case "exited":
       return `${node} ended by itself`;
+    case "disconnected":
+      return `lab loses its connection to ${node}`;
+    case "lease-ended":
+      return `faults of ${node} end by themselves`;
     case "node-added":
       return `add ${node}`;
     case "node-removed":

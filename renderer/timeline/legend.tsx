@@ -1,3 +1,4 @@
+import { isJoined } from "../../shared/trace/cluster.ts";
 import type { Operation } from "../../shared/trace/event.ts";
 import { useFeature, useOperations } from "../base/features.ts";
 import { isImported } from "../base/session/imported.ts";
@@ -31,10 +32,13 @@ export function Signs() {
 
 function OfCluster() {
   const [hasRaft, hasBeliefs] = [useFeature("raft"), useFeature("membership")];
+  const hasGaps = useLab(({ history }) => isJoined(history));
   return (
     <>
       <dt>✕ to node-4</dt>
       <dd>a message for node-4 was lost</dd>
+      {hasGaps && <dt>grey hatching</dt>}
+      {hasGaps && <dd>a gap: the recording lacks what the node did; dotted messages may have arrived</dd>}
       {hasRaft && <dt>ribbon</dt>}
       {hasRaft && <dd>along a lane: the node leads Raft (filled), or asks for votes (dashed)</dd>}
       {hasBeliefs && <dt>thin lines</dt>}

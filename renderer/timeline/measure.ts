@@ -2,6 +2,7 @@
 import { surestWay } from "../../shared/trace/causes/guesses.ts";
 import { duration } from "../../shared/text/time.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
+import { gapsBetween } from "../../shared/trace/gaps.ts";
 import { isTimed } from "../../shared/trace/times.ts";
 import type { EngineInput } from "./engine.ts";
 
@@ -13,12 +14,15 @@ export function measureOf({ anchor, causality, cones, history, selection }: Engi
   const isApart = (order: Causality) => order.relation(from.id, to.id) === "concurrent";
   const [first, last] = causality.relation(from.id, to.id) === "after" ? [to, from] : [from, to];
   const isGuessed = surestWay(history, causality, first, last)?.some(({ guess }) => guess !== null) === true;
-  const order = isApart(causality)
-    ? "concurrent"
-    : isApart(cones)
-      ? "concurrent by data messages"
-      : isGuessed
-        ? "ordered only by a guess"
-        : "causally ordered";
+  const order =
+    isApart(cones) && gapsBetween(history, from, to).length > 0
+      ? "order not known: a gap lies between"
+      : isApart(causality)
+        ? "concurrent"
+        : isApart(cones)
+          ? "concurrent by data messages"
+          : isGuessed
+            ? "ordered only by a guess"
+            : "causally ordered";
   return isTimed(history, from, to) ? `${duration(Math.abs(to.at - from.at))} · ${order}` : order;
 }

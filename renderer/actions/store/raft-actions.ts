@@ -5,8 +5,8 @@ import { nodeOf } from "../../../shared/trace/store/raft/state.ts";
 import { commandItem, type WindowCommand } from "../../base/commands.ts";
 import { labStore } from "../../base/store.ts";
 import type { MenuEntry } from "../../base/ui/menu.tsx";
-import { perform } from "../act.ts";
-import type { Action } from "../actions.ts";
+import { noLab, perform } from "../act.ts";
+import { type Action, withRefusal } from "../actions.ts";
 import { forEachNode } from "../node-entries.ts";
 
 const common = { group: "run", keywords: "raft consensus strong" } as const;
@@ -21,10 +21,17 @@ const groupsNow = (): RaftGroup[] => groupsOf(modelAt(labStore.getState().histor
 const needsLeader = ({ leader }: RaftGroup) =>
   leader === null ? "The group has no leader now: wait for the election." : null;
 
+type Three = readonly [Action, Action, Action];
+
+function withRefusals([first, second, third]: Three): Three {
+  const lab = labStore.getState().lab ?? noLab;
+  return [withRefusal(first, lab), withRefusal(second, lab), withRefusal(third, lab)];
+}
+
 export function groupActions(of: RaftGroup): readonly [kill: Action, isolate: Action, unpin: Action] {
   const params = { group: of.number };
   const shared = { ...common, problem: needsLeader(of) };
-  return [
+  return withRefusals([
     {
       ...shared,
       id: "raft.kill-leader",
@@ -47,7 +54,7 @@ export function groupActions(of: RaftGroup): readonly [kill: Action, isolate: Ac
       label: "Let the cluster choose",
       calls: [{ command: "raft.voters", params: { ...params, nodes: null } }],
     },
-  ];
+  ]);
 }
 
 export function memberActions(
@@ -64,7 +71,7 @@ export function memberActions(
       : isVoter
         ? null
         : `${node} is a learner: make it a voter first.`;
-  return [
+  return withRefusals([
     {
       ...common,
       id: `raft.transfer.${node}`,
@@ -92,13 +99,14 @@ export function memberActions(
       problem: nodes.length === 0 ? `${node} is the only voter.` : needsLeader(of),
       calls: [{ command: "raft.voters", params: { group, nodes } }],
     },
-  ];
+  ]);
 }
 
 export const memberEntries = (group: RaftGroup, node: string): MenuEntry[] =>
   memberActions(group, node).map((action) => ({
     label: action.label,
     disabled: action.problem !== null,
+    problem: action.refusal,
     run: () => void perform(action),
   }));
 
@@ -121,6 +129,7 @@ function commandsOf(actionsOf: (group: RaftGroup) => readonly Action[]): WindowC
       live: true,
       needs: ["raft"],
       enabled: () => now().problem === null,
+      refusal: () => now().refusal ?? null,
       run: () => perform(now()),
     };
   });

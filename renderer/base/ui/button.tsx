@@ -3,6 +3,7 @@ import type { ComponentProps, ReactNode } from "react";
 import type { KeyText } from "../keys.ts";
 import styles from "./button.module.css";
 import { cx } from "./cx.ts";
+import { ProblemTip, refusing } from "./refusal.tsx";
 import { Tooltip } from "./tooltip.tsx";
 
 type NativeProps = Omit<ComponentProps<"button">, "className" | "type">;
@@ -12,16 +13,25 @@ export interface ButtonProps extends NativeProps {
   readonly variant?: "plain" | "primary" | "danger" | "quiet";
   readonly icon?: LucideIcon | undefined;
   readonly type?: "button" | "submit";
+  /** Why it cannot work. It is then greyed out, but takes the focus, and says so when it is pointed at or pressed. */
+  readonly problem?: string | null | undefined;
   readonly children?: ReactNode;
 }
 
-export function Button({ variant = "plain", icon: Icon, type = "button", children, ...rest }: ButtonProps) {
-  return (
-    <button type={type} className={cx(styles["button"], styles[variant])} {...rest}>
+export function Button(props: ButtonProps) {
+  const { variant = "plain", icon: Icon, type = "button", problem = null, children, ...rest } = props;
+  const button = (
+    <button
+      type={type}
+      className={cx(styles["button"], styles[variant], problem !== null && styles["refused"])}
+      {...rest}
+      {...(problem !== null && { ...refusing(problem), disabled: false })}
+    >
       {Icon !== undefined && <Icon className={styles["icon"]} aria-hidden />}
       {children}
     </button>
   );
+  return problem === null ? button : <ProblemTip problem={problem}>{button}</ProblemTip>;
 }
 
 export interface IconButtonProps extends NativeProps {

@@ -7,6 +7,7 @@ import { keepFocus } from "../pointer-focus.ts";
 import { cx } from "./cx.ts";
 import { Kbd } from "./kbd.tsx";
 import styles from "./menu.module.css";
+import { ProblemTip, refusing } from "./refusal.tsx";
 
 export interface MenuItem extends Needing {
   readonly label: string;
@@ -16,6 +17,8 @@ export interface MenuItem extends Needing {
   readonly keys?: KeyText | undefined;
   readonly danger?: boolean;
   readonly disabled?: boolean;
+  /** Why it cannot work. It is then greyed out, and says so when it is pointed at or chosen. */
+  readonly problem?: string | null | undefined;
   /** For items that can be switched on, or that are one of several options: whether the item is chosen. */
   readonly checked?: boolean;
   readonly run: () => void;
@@ -50,10 +53,12 @@ function Face(props: Pick<MenuItem, "label" | "icon" | "colour">) {
 }
 
 function Item({ parts: Parts, item }: { readonly parts: Parts; readonly item: MenuItem }) {
+  const { problem = null } = item;
   const shared = {
     className: cx(styles["item"], item.danger === true && styles["danger"]),
     disabled: item.disabled === true,
     onSelect: () => item.run(),
+    ...(problem !== null && { ...refusing(problem), disabled: false }),
   };
   const inside = (
     <>
@@ -62,12 +67,29 @@ function Item({ parts: Parts, item }: { readonly parts: Parts; readonly item: Me
       {item.checked === true && <Check className={styles["icon"]} aria-hidden />}
     </>
   );
-  if (item.checked === undefined) return <Parts.Item {...shared}>{inside}</Parts.Item>;
+  const element =
+    item.checked === undefined ? (
+      <Parts.Item {...shared}>{inside}</Parts.Item>
+    ) : (
+      <Parts.CheckboxItem {...shared} checked={item.checked}>
+        {inside}
+      </Parts.CheckboxItem>
+    );
+  if (problem === null) return element;
   return (
-    <Parts.CheckboxItem {...shared} checked={item.checked}>
-      {inside}
-    </Parts.CheckboxItem>
+    <ProblemTip problem={problem} side="right">
+      {element}
+    </ProblemTip>
   );
+}
+
+/** The reason that all items have in common, also those of submenus. Then nobody needs to open the menu to learn it. */
+export function commonProblem(entries: readonly MenuEntry[]): string | null {
+  const problems = entries.flatMap((entry) => {
+    if (entry === "separator" || "heading" in entry) return [];
+    return ["entries" in entry ? commonProblem(entry.entries) : (entry.problem ?? null)];
+  });
+  return problems.every((problem) => problem === problems[0]) ? (problems[0] ?? null) : null;
 }
 
 /** Leaves out what the cluster's kind of node does not have, and the lines that then separate nothing. */
@@ -87,6 +109,9 @@ function Entries({ parts: Parts, entries }: { readonly parts: Parts; readonly en
       );
     }
     if (!("entries" in entry)) return <Item key={entry.label} parts={Parts} item={entry} />;
+    const problem = commonProblem(entry.entries);
+    if (problem !== null)
+      return <Item key={entry.label} parts={Parts} item={{ ...entry, problem, run: () => undefined }} />;
     return (
       <Parts.Sub key={entry.label}>
         <Parts.SubTrigger className={styles["item"]}>

@@ -51,7 +51,11 @@ function keysOf(command: WindowCommand, { state, commands }: Moment): string | u
 function itemOf(command: WindowCommand, moment: Moment, label: string): MenuCommand {
   const { id } = command;
   const checked = command.checked?.(moment.state);
-  return { id, label, keys: keysOf(command, moment), enabled: isOffered(command, moment), checked };
+  // The menus of a system cannot show a reason. So the item can still be chosen, and the window then tells it.
+  const isRefused = isPresent(command, moment.state) && command.refusal?.(moment.state) != null;
+  const enabled = isRefused ? !moment.hasDialog : isOffered(command, moment);
+  const shown = isRefused ? `${label} (not possible: choose to see why)` : label;
+  return { id, label: shown, keys: keysOf(command, moment), enabled, checked };
 }
 
 function commandsAt(id: string, { commands }: Moment): readonly WindowCommand[] {

@@ -61,6 +61,8 @@ const view: readonly Spot[] = [
 const cluster = (node: string | null): readonly Spot[] => [
   "cluster.new",
   "cluster.resume",
+  "cluster.join",
+  "cluster.unjoin",
   "-",
   "data.write",
   "data.read",

@@ -73,7 +73,7 @@ export function NewCluster() {
     closeOverlay();
     if (isFirst) labStore.getState().backToLive();
     if (isSite || isFirst) labStore.getState().openPlace("lab");
-    else if (lab !== null) offerBack("A new cluster runs.", lab.cluster.name);
+    else if (lab !== null && lab.joined === undefined) offerBack("A new cluster runs.", lab.cluster.name);
   };
   return (
     <FormDialog
@@ -86,9 +86,11 @@ export function NewCluster() {
       <p>
         {isSite
           ? "A fresh simulated cluster replaces this one. The newest recordings stay under Recordings, unless they are very long."
-          : isFirst
-            ? "Each node is a process on this machine. What you have opened stays under Recordings."
-            : "This cluster ends and a fresh one starts. Its data and its recording are kept: it can be resumed under Recordings."}
+          : lab?.joined !== undefined
+            ? "The lab stops watching the joined cluster, and starts one of its own. The joined nodes go on running, and the lab’s faults on them end. The recording is kept."
+            : isFirst
+              ? "Each node is a process on this machine. What you have opened stays under Recordings."
+              : "This cluster ends and a fresh one starts. Its data and its recording are kept: it can be resumed under Recordings."}
       </p>
       <SelectField
         label="Kind of node"

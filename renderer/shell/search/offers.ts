@@ -6,6 +6,8 @@ import { scoreOf } from "./palette-score.ts";
 export interface Offer {
   readonly command: WindowCommand;
   readonly title: string;
+  /** Why the lab would refuse it. */
+  readonly refusal?: string | null | undefined;
 }
 
 /**
@@ -16,7 +18,7 @@ export function offersNow(): readonly Offer[] {
   const state = labStore.getState();
   return allCommands()
     .filter((command) => command.keyOnly !== true && isEnabled(command, state))
-    .map((command) => ({ command, title: titleOf(command, state) }));
+    .map((command) => ({ command, title: titleOf(command, state), refusal: command.refusal?.(state) }));
 }
 
 /** How well a command fits the typed words; 0 for not at all. */

@@ -4,8 +4,8 @@ import { useMemo } from "react";
 import { commandGroups, runCommand } from "../../base/commands.ts";
 import { closeOverlay } from "../../base/store.ts";
 import { Dialog } from "../../base/ui/dialog.tsx";
-import { Kbd } from "../../base/ui/kbd.tsx";
 import { useLessonCommands } from "../../slides/lesson-commands.ts";
+import { OfferText } from "./offer-text.tsx";
 import { fitOf, offersNow } from "./offers.ts";
 import styles from "./palette.module.css";
 
@@ -40,15 +40,14 @@ export function Palette() {
             if (inGroup.length === 0) return null;
             return (
               <Command.Group key={group} heading={group} className={styles["group"]}>
-                {inGroup.map(({ command, title }) => (
+                {inGroup.map((offer) => (
                   <Command.Item
-                    key={command.id}
-                    value={command.id}
+                    key={offer.command.id}
+                    value={offer.command.id}
                     className={styles["item"]}
-                    onSelect={() => run(command.id)}
+                    onSelect={() => run(offer.command.id)}
                   >
-                    {title}
-                    {command.keys?.[0] !== undefined && <Kbd keys={command.keys[0]} />}
+                    <OfferText {...offer} />
                   </Command.Item>
                 ))}
               </Command.Group>

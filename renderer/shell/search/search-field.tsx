@@ -5,10 +5,10 @@ import { findCommand, runCommand } from "../../base/commands.ts";
 import { typeSearch } from "../../base/session/searching.ts";
 import { labStore, selectedId, useLab } from "../../base/store.ts";
 import { IconButton } from "../../base/ui/button.tsx";
-import { Kbd } from "../../base/ui/kbd.tsx";
 import { groupedCount } from "../../base/format.ts";
 import { selectMatch } from "../../session/search.ts";
 import { useMatches } from "../../timeline/use-matches.ts";
+import { OfferText } from "./offer-text.tsx";
 import { fitOf, type Offer, offersNow } from "./offers.ts";
 import styles from "./search-field.module.css";
 import { SearchHelp } from "./search-help.tsx";
@@ -139,8 +139,7 @@ function Commands(props: {
           onMouseDown={(event) => event.preventDefault()}
           onClick={() => props.onRun(offer)}
         >
-          {offer.title}
-          {offer.command.keys?.[0] !== undefined && <Kbd keys={offer.command.keys[0]} />}
+          <OfferText {...offer} />
         </button>
       ))}
     </div>

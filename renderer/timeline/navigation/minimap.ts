@@ -1,6 +1,6 @@
 /** The whole session in one strip: the number of events over time, faults, search results and the part in view. */
 import { columnPx } from "../clusters.ts";
-import { fillRect, setStroke, type Pen } from "../paint/canvas.ts";
+import { fillRect, hatch, type Pen, setStroke } from "../paint/canvas.ts";
 import { pxOf, spanOf } from "./view.ts";
 import type { Band } from "../../../shared/trace/bands.ts";
 import { type Operation, operations } from "../../../shared/trace/event.ts";
@@ -132,6 +132,9 @@ function paintFaults(
     if (band.kind === "partition") {
       fillRect(ctx, tokens.cut, [left, 0, right - left, height], 0.2);
       fillRect(ctx, tokens.cut, [left, 0, right - left, 3], 0.8);
+    } else if (band.kind === "gap") {
+      setStroke(ctx, tokens.text3, 1);
+      hatch(ctx, [left, 0, right - left, height], left - height, 4);
     } else {
       const usual = band.kind === "restart" && band.clock === "restored" ? tokens.ok : tokens.warning;
       const colour = band.kind === "down" ? tokens.dead : band.kind === "paused" ? tokens.suspect : usual;

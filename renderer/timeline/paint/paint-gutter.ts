@@ -144,14 +144,19 @@ function paintStatus(
   const at = Math.min(now, tracks.timeAt(view.to));
   const state = bands.findLast(
     (band) =>
-      (band.kind === "down" || band.kind === "paused") &&
+      (band.kind === "down" || band.kind === "paused" || band.kind === "gap") &&
       band.node === node &&
       band.from <= at &&
       (band.to === null || band.to > at),
   );
   if (state === undefined) return;
-  const word = state.kind === "down" ? state.how : "paused";
+  const word = state.kind === "down" ? state.how : state.kind === "gap" ? "not recorded" : "paused";
   ctx.font = `600 ${tokens.size * 0.8}px ${tokens.font}`;
-  ctx.fillStyle = word === "paused" ? tokens.suspect : isOrderly(word) ? tokens.left : tokens.dead;
+  ctx.fillStyle =
+    word === "paused"
+      ? tokens.suspect
+      : word === "not recorded" || isOrderly(word)
+        ? tokens.left
+        : tokens.dead;
   ctx.fillText(word, tokens.size * 1.9, y);
 }

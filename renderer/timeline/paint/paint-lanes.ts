@@ -12,6 +12,7 @@ import { areApart, sideOf } from "../../../shared/trace/sides.ts";
 import { fillRect, hatch, prepareHalo, setStroke, strokeLine, type Pen } from "./canvas.ts";
 import type { Picture } from "./paint.ts";
 import { pxAt } from "../navigation/view.ts";
+import { paintGap } from "./paint-gaps.ts";
 
 type DownBand = Extract<Band, { kind: "down" }>;
 type RestartBand = Extract<Band, { kind: "restart" }>;
@@ -176,7 +177,7 @@ export function paintStates(picture: Picture): void {
       if ("node" in band && band.node === row.node) paintState(picture, row, band);
 }
 
-/** Draws a stretch of a lane with the current pen. It has a gap wherever its node was down or paused. */
+/** Draws a stretch of a lane with the current pen. It is interrupted wherever its node was down or paused. */
 export function strokeLane(picture: Picture, row: Row, begin: number, end: number): void {
   const { ctx, layout } = picture;
   const holes = picture.bands
@@ -202,6 +203,7 @@ function paintState(picture: Picture, row: Row, band: Band): void {
   if (span === null) return;
   if (band.kind === "paused") paintPause(picture, row, span);
   else if (band.kind === "down") paintDown(picture, row, band, span);
+  else if (band.kind === "gap") paintGap(picture, row, band, span);
   else if (band.kind === "restart") paintNotch(picture, row, span[0], band);
 }
 

@@ -2,6 +2,7 @@ import { afterEach, describe, expect, it } from "vitest";
 import { type Action, actionsFor, type Lab, type Target } from "../../../renderer/actions/actions.ts";
 import { nodeMenu } from "../../../renderer/actions/node-menu.ts";
 import { faultCommands } from "../../../renderer/actions/fault-commands.ts";
+import { registerCommands, runCommand } from "../../../renderer/base/commands.ts";
 import { type LabStore, labStore } from "../../../renderer/base/store.ts";
 import { useToasts } from "../../../renderer/base/toasts.ts";
 import { commandSchemas } from "../../../shared/contract/contract.ts";
@@ -172,5 +173,38 @@ describe("healing", () => {
     ]);
     const paused = actionsFor(network, { ...withStatus("paused"), brokenDisks: ["node-2"] });
     expect(paused.find(({ id }) => id === "partition.heal-all")?.problem).toMatch(/^Resume node-2 first/);
+  });
+});
+
+describe("in a joined cluster", () => {
+  const [noKill, noFaults] = ["The lab did not start this node.", "node-1 does not allow faults."];
+  const joined = {
+    ...lab,
+    joined: { addresses: ["a:1"], refusals: { "node.kill": noKill } },
+    nodes: lab.nodes.map((node) =>
+      node.id === "node-1" ? { ...node, refusals: { "node.pause": noFaults, "links.set": noFaults } } : node,
+    ),
+  };
+  const problemOf = (target: Target, id: string) =>
+    actionsFor(target, joined).find((action) => action.id === id)!.problem;
+
+  it("an action has the lab's sentence for the nodes that it acts on", () => {
+    expect(problemOf(node1, "node.pause")).toBe(noFaults);
+    expect(problemOf({ kind: "node", node: "node-2" }, "node.pause")).toBeNull();
+    expect(problemOf(link, "link.cut.node-1.node-3")).toBe(noFaults);
+    expect(problemOf(link, "link.cut.node-3.node-1")).toBeNull();
+  });
+
+  it("a refused action stays in the menu, with its reason", () => {
+    labStore.setState({ lab: joined });
+    expect(nodeMenu("node-1")).toContainEqual(expect.objectContaining({ keys: "K", problem: noKill }));
+  });
+
+  it("a key says why at once, without asking for a node or calling the lab", () => {
+    const unregister = registerCommands(faultCommands);
+    labStore.setState({ lab: joined, run: () => Promise.reject(new Error("The lab was called.")) });
+    runCommand("node.kill");
+    unregister();
+    expect(useToasts.getState().toasts.map(({ text }) => text)).toEqual([noKill]);
   });
 });

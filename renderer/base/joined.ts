@@ -1,0 +1,28 @@
+/** What the window must know when the lab has joined a cluster: what it refuses, and that the data is somebody's own. */
+import type { CommandName } from "../../shared/contract/contract.ts";
+import { refusalIn } from "../../shared/contract/needs.ts";
+import type { LabState } from "../../shared/contract/state.ts";
+import { confirm } from "./ask.ts";
+import { labStore, useLab } from "./store.ts";
+
+/** The lab's sentence for the first of these commands that cannot work, on this node if one is given; else null. */
+export function refusalOf(
+  lab: Pick<LabState, "joined" | "nodes"> | null,
+  commands: readonly CommandName[],
+  node?: string,
+): string | null {
+  if (lab?.joined === undefined) return null;
+  return commands.flatMap((command) => refusalIn(lab, command, node) ?? [])[0] ?? null;
+}
+
+export const useRefusal = (command: CommandName, node?: string): string | null =>
+  useLab(({ lab }) => refusalOf(lab, [command], node));
+
+/** Asks before the window writes data of its own into a joined cluster. `text` says what would be written. */
+export const mayWrite = async (text: string): Promise<boolean> =>
+  labStore.getState().lab?.joined === undefined ||
+  confirm({
+    title: "Write into the joined cluster?",
+    text: `${text} The data stays in the cluster when the lab has gone.`,
+    confirm: "Write",
+  });

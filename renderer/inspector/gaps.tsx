@@ -1,0 +1,54 @@
+/** The gaps of a recording in the inspector: those of a node, and the one that is selected. */
+import type { TimeMs } from "../../shared/ids.ts";
+import { text } from "../../shared/trace/detail.ts";
+import { type Gap, gapSentence, gapsDuring } from "../../shared/trace/gaps.ts";
+import { elapsed } from "../base/format.ts";
+import { selectEvent, useLab } from "../base/store.ts";
+import { Fact, Link, Section } from "../base/ui/event-parts.tsx";
+import styles from "../base/ui/inspector.module.css";
+
+const listedMax = 5;
+
+export function Gaps({ node, until }: { readonly node: string; readonly until: TimeMs }) {
+  const history = useLab((state) => state.history);
+  const gaps = gapsDuring(history, -Infinity, until).filter((gap) => gap.node === node && gap.to !== null);
+  if (gaps.length === 0) return null;
+  return (
+    <Section
+      title={
+        gaps.length > listedMax ? `The last ${listedMax} of ${gaps.length} gaps` : "Gaps in the recording"
+      }
+    >
+      <ul className={styles["links"]}>
+        {gaps.slice(-listedMax).map((gap) => (
+          <li key={gap.event}>
+            <Link onClick={() => selectEvent(gap.event)}>{elapsed(gap.from - history.first, 100)}</Link>{" "}
+            {gapSentence(gap)}
+          </li>
+        ))}
+      </ul>
+    </Section>
+  );
+}
+
+export function SelectedGap({ gap }: { readonly gap: Gap }) {
+  const history = useLab((state) => state.history);
+  const reason = text(history.event(gap.disconnected ?? 0)?.detail?.["reason"]);
+  return (
+    <article className={styles["inspector"]} aria-label="Selected gap">
+      <header>
+        <h2>A gap in the recording</h2>
+        <p>{gapSentence(gap)}</p>
+      </header>
+      <p>
+        A gap is not a crash. Messages to {gap.node} may have arrived, and it may have answered them. Light
+        cones and explanations use only what is recorded.
+      </p>
+      <dl className={styles["facts"]}>
+        <Fact name="From">{elapsed(gap.from - history.first, 100)}</Fact>
+        <Fact name="Until">{gap.to === null ? "now" : elapsed(gap.to - history.first, 100)}</Fact>
+        {reason !== null && <Fact name="Reason">{reason}</Fact>}
+      </dl>
+    </article>
+  );
+}
