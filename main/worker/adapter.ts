@@ -3,9 +3,10 @@
  * kind adds to the process. ./kinds chooses it.
  */
 import type { Server } from "node:http";
-import type { NodeId } from "../../shared/ids.ts";
-import type { PaceMessage } from "../../shared/lab/pacer.ts";
-import type { Destination, Envelope, IsSeen, NodeCore, NodeKind } from "../../shared/node/types.ts";
+import type { NodeId, TimeMs } from "../../shared/ids.ts";
+import type { PaceMessage, PaceTimers } from "../../shared/lab/pacer.ts";
+import type { Destination, Emitted, Envelope, IsSeen, NodeCore, NodeKind } from "../../shared/node/types.ts";
+import type { Detail } from "../../shared/trace/event.ts";
 import type { DataLayout } from "../storage/data-layout.ts";
 import type { Notice } from "../terminal/notices.ts";
 import type { Host, HostHooks } from "./host.ts";
@@ -81,6 +82,8 @@ export interface Extension extends HostHooks, Pick<PeersOwner, "silent" | "answe
   metrics?(): readonly Metric[];
   /** The process will stop without a leave, so the core takes no new work. The result tells when it has none left. */
   drainCore?(): () => boolean;
+  /** Called when the first lab joins. */
+  labView(): LabView | Promise<LabView>;
   /** Called after the first step. */
   started?(): void;
   /** Called after the message was given to the core. So is `unreachable`. */
@@ -97,4 +100,18 @@ export interface Extension extends HostHooks, Pick<PeersOwner, "silent" | "answe
   /** After a leave: why the cluster cannot do without this node, as a clause; null when it can. */
   whyStillNeeded?(): string | null;
   close?(): void;
+}
+
+/** What a kind shows to a lab that joins the node. */
+export interface LabView {
+  /** As `kindSettingsSchema` of shared/lab/kinds.ts reads them. */
+  readonly settings: Readonly<Record<string, unknown>>;
+  /** Null for a kind whose timers do not depend on the pace. */
+  readonly timers: PaceTimers | null;
+  /** The other members. `status` is this node's belief; null where the members are fixed. */
+  members(): { node: string; address: string; status: string | null }[];
+  /** The kind's part of the detail of the event "present" (shared/trace/present.ts). */
+  presentDetail(): Detail;
+  /** The events that follow it. */
+  restated(at: TimeMs): readonly Emitted[];
 }

@@ -68,7 +68,8 @@ export function nodeCommand(): Command {
       "how long it still serves while /readyz says 503, before it stops or leaves (default: 5s with stay, else 0)",
     )
     .option("--log-format <format>", "how it prints: text, or json with one object a line", "text")
-    .option("--no-trace", "keep and stream no events")
+    .option("--allow-faults", "let a lab that joins cut links, pause the node and slow it down", false)
+    .option("--no-trace", "keep and stream no events; no lab can join")
     .addOption(new Option("--control-fd <fd>", "file descriptor of the lab's line").hideHelp());
   addFlagsOfKinds(command);
   const variables = new Variables(command, process.env);

@@ -1,9 +1,18 @@
 /** The handler of control messages: carries out what a lab tells a running node (see control.ts), and reports back. */
 import { isNodeId } from "../../shared/ids.ts";
-import type { LabToNode } from "./control.ts";
+import type { LabToNode, NodeToLab } from "./control.ts";
 import type { ControlLine } from "./control-line.ts";
 import type { RunningNode } from "./node.ts";
 import { TraceStream } from "./trace-stream.ts";
+
+/** The messages that make or end a fault. A lab that has joined the node may send these too. */
+export type Fault = Exclude<LabToNode, { readonly kind: "fence" | "evict" | "stop" }>;
+type Fence = Extract<LabToNode, { readonly kind: "fence" }>;
+
+/** Takes the answers to fences and faults. */
+export interface Answers {
+  send(message: Extract<NodeToLab, { readonly kind: "fence" | "links" | "frozen" }>): void;
+}
 
 const linkCountsIntervalMs = 1_000;
 
@@ -18,8 +27,8 @@ export function attach({ host, life, peers, storage, core }: RunningNode, line: 
   timer.unref();
 }
 
-export function reportLinks({ peers }: RunningNode, line: ControlLine | undefined): void {
-  line?.send({ kind: "links", counts: peers.linkCounts() });
+export function reportLinks({ peers }: RunningNode, answers: Answers | undefined): void {
+  answers?.send({ kind: "links", counts: peers.linkCounts() });
 }
 
 export function handleControl(
@@ -29,9 +38,27 @@ export function handleControl(
   end: (leave: boolean) => void,
 ): void {
   switch (message.kind) {
+    case "fence":
+      return answerFence(message, running, line);
+    case "evict":
+      if (isNodeId(message.node)) running.host.input({ kind: "evict", node: message.node });
+      return;
+    case "stop":
+      return end(message.leave);
+    default:
+      return makeFault(message, running, line);
+  }
+}
+
+export function answerFence(fence: Fence, { host }: RunningNode, answers: Answers | undefined): void {
+  void host.flushed().then(() => answers?.send(fence));
+}
+
+export function makeFault(message: Fault, running: RunningNode, answers: Answers | undefined): void {
+  switch (message.kind) {
     case "links":
       running.peers.setLinks(message.links);
-      reportLinks(running, line);
+      reportLinks(running, answers);
       break;
     case "rules":
       running.peers.setRules(message.rules);
@@ -42,12 +69,6 @@ export function handleControl(
     case "retime":
       running.extension.retime?.(message);
       break;
-    case "fence":
-      void running.host.flushed().then(() => line?.send(message));
-      break;
-    case "evict":
-      if (isNodeId(message.node)) running.host.input({ kind: "evict", node: message.node });
-      break;
     case "disk":
       running.storage.disk.arm(message.fault);
       break;
@@ -55,13 +76,10 @@ export function handleControl(
       running.host.input({ kind: "wall", offset: message.offset, driftPpm: message.driftPpm });
       break;
     case "freeze":
-      void running.host.pause().then(() => line?.send({ kind: "frozen" }));
+      void running.host.pause().then(() => answers?.send({ kind: "frozen" }));
       break;
     case "thaw":
       running.host.thaw();
-      break;
-    case "stop":
-      end(message.leave);
       break;
   }
 }

@@ -12,7 +12,7 @@
  * that the leader and its followers flush at the same time.
  *
  * The reply to a write that is durable already does not wait for the flush of its turn, which holds the writes of
- * other clients. That needs a clock that can be saved at any time, and no lab: a lab must find the reply's event.
+ * other clients. That needs a clock that can be saved at any time, and no lab's line: that lab must find the reply's event.
  *
  * All mutations of one output form one transaction of the log, so after a crash a step is there completely or not at all.
  * Under the policy "group", a turn with transactions waits some milliseconds for more of them, and so do its messages
@@ -77,7 +77,7 @@ export interface HostOptions {
   readonly groupMs: number;
   /** Whether events are kept in the node's file, for a lab to read. */
   readonly isTraceKept: boolean;
-  /** Whether anybody reads the live feed of events just now. */
+  /** Whether anybody reads the events just now: a client of the live feed, or a lab that has joined. */
   readonly isTraceStreamed: () => boolean;
   now(): TimeMs;
   /** How far the machine's clock was set since the process began. When absent, it was never set. */
@@ -159,6 +159,16 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
     return this.#failure;
   }
 
+  /** The seq of the newest event. */
+  get seq(): number {
+    return this.#seq;
+  }
+
+  /** The number of inputs that wait for the end of a pause. */
+  get pausedInputs(): number {
+    return this.#frozen?.length ?? 0;
+  }
+
   /** Returns undefined unless the host is frozen; then a promise that resolves with the thaw. */
   awake(): Promise<void> | undefined {
     if (this.#frozen === null) return undefined;
@@ -212,6 +222,12 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
   /** Adds an event that the core does not know of to the node's trace. */
   emit(event: Emitted): void {
     this.#number(event);
+    this.#schedule();
+  }
+
+  /** Like `emit`, for events that say what holds already. They are not news, so the hooks do not get them. */
+  restate(events: readonly Emitted[]): void {
+    for (const event of events) this.#append(event);
     this.#schedule();
   }
 
@@ -304,8 +320,12 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
   }
 
   #number(event: Emitted): void {
-    this.#dirty = true;
     this.hooks.emitted?.(event);
+    this.#append(event);
+  }
+
+  #append(event: Emitted): void {
+    this.#dirty = true;
     this.#seq += 1;
     const { node, life, isTraceKept, isTraceStreamed } = this.#options;
     if (isTraceKept || isTraceStreamed()) this.#turn.events.push({ node, life, seq: this.#seq, ...event });

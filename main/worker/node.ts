@@ -6,7 +6,7 @@ import { randomInt } from "node:crypto";
 import type { Server } from "node:http";
 import { asNodeId } from "../../shared/ids.ts";
 import { lostEvent } from "../../shared/node/lost-event.ts";
-import type { IsSeen } from "../../shared/node/types.ts";
+import type { IsSeen, NodeKind } from "../../shared/node/types.ts";
 import { now } from "../time.ts";
 import { AccessTokens } from "./access/access-tokens.ts";
 import { accessWarnings } from "./access/warnings.ts";
@@ -19,6 +19,8 @@ import { LiveFeed } from "./http/live-feed.ts";
 import { Replaying } from "./http/replaying.ts";
 import { listen, serve } from "./http/server.ts";
 import { storageRoutes } from "./http/storage-routes.ts";
+import { LabFeed } from "./labs/feed.ts";
+import { labPath } from "./labs/terms.ts";
 import { ConnectionLimit } from "./limits/connections.ts";
 import { type NodeStorage, openNodeStorage } from "./node-storage.ts";
 import type { NodeOptions } from "./options.ts";
@@ -32,7 +34,9 @@ import { openTls, type Tls } from "./tls/tls.ts";
 import { wallCorrection } from "./wall-time.ts";
 
 export interface RunningNode extends NodeParts {
+  readonly kind: NodeKind;
   readonly extension: Extension;
+  readonly labs: LabFeed;
   /** Stops serving and closes every file; what was flushed stays. */
   close(): Promise<void>;
 }
@@ -70,7 +74,7 @@ export async function startNode(setup: NodeSetup, callbacks: NodeCallbacks): Pro
     const bound = server.address() as { port: number };
     const address = options.advertise ?? formatAddress(options.host, bound.port);
     for (const warning of accessWarnings(options)) callbacks.notice(warning);
-    const feedPaths = [livePath, ...(adapter.feedPaths ?? [])];
+    const feedPaths = [livePath, labPath, ...(adapter.feedPaths ?? [])];
     const replaying = new Replaying(server, node, guard, options.requestTimeout, feedPaths);
     storage = await openNodeStorage(options, node, adapter.layout, now, callbacks.notice, (done) =>
       replaying.at(done),
@@ -125,14 +129,16 @@ function assemble(start: Start): RunningNode {
   const { store, clocks } = storage;
   const life = store.beginLife(Math.floor(now()));
   const live = new LiveFeed();
-  // Only a lab reads events from a node's file.
+  const labs = new LabFeed(options, callbacks.notice, () => running);
+  // Only a lab that started the node reads events from its file.
   const isTraceKept = options.trace && options.controlFd !== null;
-  const isTraceStreamed = () => options.trace && live.hasReaders;
+  const isTraceStreamed = () => options.trace && (live.hasReaders || labs.isTracing);
+  const tracesOptions = () => isTraceKept || labs.isTracing;
   const isSeen: IsSeen = (name, op) =>
     isTraceKept || isTraceStreamed() || adapter.isSeen?.(name, op) === true;
   const context = { node, address, life, peers: adapter.peers, settings: adapter.settings, isSeen };
   const core = adapter.kind.create(
-    { ...context, seed: randomInt(2 ** 47), clockStore: options.clockStore, tracesOptions: isTraceKept },
+    { ...context, seed: randomInt(2 ** 47), clockStore: options.clockStore, tracesOptions },
     store.found(storage.clock),
     now(),
   );
@@ -170,7 +176,7 @@ function assemble(start: Start): RunningNode {
     tls,
   };
   const extension = adapter.extend(parts);
-  const feeds = { [livePath]: live, ...extension.api.feeds };
+  const feeds = { [livePath]: live, [labPath]: labs, ...extension.api.feeds };
   const readiness = drain.over(extension.api.readiness);
   const metrics = metricsRoute(() => [
     ...(extension.metrics?.() ?? []),
@@ -184,6 +190,7 @@ function assemble(start: Start): RunningNode {
   const close = async () => {
     clearInterval(fileCheck);
     host.stop();
+    await labs.end(null);
     extension.close?.();
     for (const feed of Object.values(feeds)) feed.close();
     peers.close();
@@ -194,7 +201,7 @@ function assemble(start: Start): RunningNode {
     adapter.close?.();
     await storage.close();
   };
-  const running: RunningNode = { ...parts, extension, close };
+  const running: RunningNode = { ...parts, kind: adapter.kind, extension, labs, close };
   host.hooks = extension;
   host.onEvents((events) => live.push(events));
   serve(server, { ...extension.api, readiness, host, routes, feeds }, guard, peers);
@@ -231,7 +238,10 @@ function peersOwner(start: Start, running: () => RunningNode): PeersOwner {
     },
     lost: (envelope, to, reason, rule) =>
       running().host.emit(lostEvent(kind, envelope, to.node, reason, now(), rule)),
-    counted: callbacks.counted,
+    counted(seen) {
+      callbacks.counted(seen);
+      running().labs.counted(seen);
+    },
     stranger(from, reason) {
       running().host.input({ kind: "stranger", from, reason });
       callbacks.notice(`A connection with ${from} was refused: ${reason}.`);

@@ -158,6 +158,7 @@ export const nodeOptions = z
     shutdownDelay: duration("--shutdown-delay", 0).optional(),
     /** Only checked here: ./log-format has applied it. */
     logFormat: oneOf("--log-format", ["text", "json"]).default("text"),
+    allowFaults: z.boolean().default(false),
     trace: z.boolean().default(true),
     controlFd: wholeNumber("--control-fd", 3, 1_000).nullable().default(null),
     httpPublic: z.boolean().default(false),

@@ -124,6 +124,7 @@ class NodeProcess {
 
   async #end(running: RunningNode, ending: Ending): Promise<void> {
     const { host } = running;
+    running.labs.forbidFaults();
     host.thaw();
     if (ending === "stay") await stopAndStay(running, this.#setup.options);
     if (ending === "leave") await drainAndLeave(running, this.#setup.options);
@@ -141,6 +142,7 @@ class NodeProcess {
   /** The node begins again in the same process: outside of the cluster, or as a member if the leave has failed. */
   async #decommission(running: RunningNode): Promise<void> {
     const { node, host } = running;
+    running.labs.forbidFaults();
     tellNotice(`${node} is being decommissioned.`, { level: "info", event: "decommissioning" });
     await drainClients(running, decommissioning, shutdownDelayOf(this.#setup.options));
     if (!this.#isEnding) await leaveCluster(running);
@@ -164,6 +166,7 @@ class NodeProcess {
     tell(message);
     this.#line?.send({ kind: "failed", message });
     await this.#line?.end();
+    await this.#running?.labs.end(message);
     this.#exit(error instanceof OptionsError ? 2 : 1);
   };
 }

@@ -4,13 +4,28 @@ import type { Detail } from "../trace/event.ts";
 import type { Emitted, NodeCore } from "./types.ts";
 
 /** If a node has more keys than this, the event leaves out the others, and readers keep the earlier state for them. */
-export const keysMax = 5_000;
+const keysMax = 5_000;
+/** The same for long keys: the event must fit into one message to a lab. */
+const charactersMax = 1_000_000;
+
+/** As many of the rows as an event lists. Each is a key, followed by its versions. */
+export function firstHeld<Row extends readonly string[]>(rows: Iterable<Row>): Row[] {
+  const held: Row[] = [];
+  let characters = 0;
+  for (const row of rows) {
+    for (const text of row) characters += text.length;
+    if (held.length === keysMax || characters > charactersMax) break;
+    held.push(row);
+  }
+  return held;
+}
 
 /** The details that list what a node has now, which may be less than its "stored" events say. */
 export const heldDetail = (core: NodeCore): Detail => {
-  const held = core.versions?.();
-  if (held === undefined) return {};
-  return { held: held.slice(0, keysMax), ...(held.length > keysMax && { more: held.length - keysMax }) };
+  const all = core.versions?.();
+  if (all === undefined) return {};
+  const held = firstHeld(all);
+  return { held, ...(all.length > held.length && { more: all.length - held.length }) };
 };
 
 /** `lines`: one sentence for each thing that was read or done about damage. A kind may add further details. */

@@ -175,8 +175,11 @@ export interface NodeContext<Settings = unknown> {
    * the output, one blank event then stands for each of them. Nobody reads the causal hashes of such a run either.
    */
   readonly skipsMessages?: boolean;
-  /** True in a lab: the first event of a request says how the client asked, so that a session can become a scenario. */
-  readonly tracesOptions?: boolean;
+  /**
+   * True while a lab records: the first event of a request then says how the client asked, so that a session can become
+   * a scenario. When absent, never.
+   */
+  readonly tracesOptions?: () => boolean;
   /** Name of the host's clock store, shown in the "start" event; "memory" when absent. */
   readonly clockStore?: string;
 }

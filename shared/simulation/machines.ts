@@ -296,7 +296,7 @@ export class Machines implements HostOwner {
       clockStore: clockStoreOf(cluster.clocks),
       seed: streams.seedOf(`core ${node} ${life}`),
       rare,
-      tracesOptions: this.#options.tracesOptions,
+      tracesOptions: () => this.#options.tracesOptions,
       skipsMessages: this.#options.skipsMessages,
     };
   }

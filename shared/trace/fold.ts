@@ -12,6 +12,7 @@ import { type Detail, labLane, type RecordedEvent } from "./event.ts";
 import type { Belief, CommonModel, ModelKey, ModelNode } from "./model.ts";
 import type { MemberStatus } from "./names.ts";
 import { foldNetwork, type NetworkState } from "./network.ts";
+import { isPresent } from "./present.ts";
 import { isDown, turnOf } from "./processes.ts";
 
 /** The period over which "per second" is computed. */
@@ -59,6 +60,7 @@ export function foldCommon(state: CommonState, event: RecordedEvent): void {
   }
   if (event.node === labLane) foldLab(state, event, detail);
   else if (op === "put" || op === "get" || op === "delete") foldData(state, event, op, detail);
+  else if (isPresent(event)) state.beliefs.delete(event.node);
   else if (op === "membership" && event.name === "member") foldMember(state, event, detail);
 }
 

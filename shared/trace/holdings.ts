@@ -1,6 +1,6 @@
 /**
- * Events that change everything a node holds at once, and not key by key: its disk was wiped, or its new process
- * reports what it found there.
+ * Events that change everything a node holds at once, and not key by key: its disk was wiped, its new process
+ * reports what it found there, or it tells a lab its present state.
  */
 import type { Key, NodeId } from "../ids.ts";
 import { text, texts } from "./detail.ts";
@@ -17,7 +17,7 @@ export function isEmptying({ node, type, name, detail }: RecordedEvent): boolean
 
 /** Whether the event lists everything that the node holds, whatever was known before. */
 export const listsAllKeys = ({ name, detail }: RecordedEvent) =>
-  name === "recovered" && detail?.["held"] !== undefined;
+  (name === "recovered" || name === "present") && detail?.["held"] !== undefined;
 
 /** The node to which such an event applies. */
 export const holderOf = ({ node, detail }: RecordedEvent): NodeId =>

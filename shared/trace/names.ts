@@ -28,6 +28,20 @@ export interface NodeEventDetails {
     /** Number of keys that `held` leaves out. */
     more?: number;
   };
+  /**
+   * The node's state, for a lab that has missed events (./present.ts). `held`, `conflicts` and `more` are as in
+   * "recovered". The other optional fields are the store's: the nodes that own keys, and those that do not yet or any more.
+   */
+  present: Omit<NodeEventDetails["recovered"], "lines" | "ms"> & {
+    address: string;
+    clockStore: string;
+    keys?: number;
+    epoch?: number;
+    onRing?: string[];
+    offRing?: string[];
+  };
+  /** The last lab that had joined the node has gone. */
+  "trace-ended": Record<string, never>;
   /** Last event of a graceful life. The sentences say that the leave has failed, and that Raft needs the node's vote. */
   stop: { failure?: string; voteWarning?: string };
   /** op internal: once a second while a leave progresses. `unsent` of the node's `keys` are not handed over yet. */

@@ -76,6 +76,8 @@ function localSentence(event: RecordedEvent): string {
       return `${node} started${clockNote(text(detail?.["clock"]))}.`;
     case "recovered":
       return `${node} read what it knew from its disk in ${duration(number(detail?.["ms"]) ?? 0)}. ${texts(detail?.["lines"]).join(" ")}`.trim();
+    case "present":
+      return `${node} told the lab its present state, because earlier events are not recorded.`;
     case "stop":
       return `${text(detail?.["failure"]) ?? `${node} stopped in good order.`} ${text(detail?.["voteWarning"]) ?? ""}`.trim();
     case "request":

@@ -75,6 +75,13 @@ export function genericSetup(kind: NodeKind, flags: TypedFlags): NodeSetup {
           const detail = { lines, ms: Math.round(recoveryMs), ...heldDetail(parts.core) };
           parts.host.emit(recoveredEvent(detail, now()));
         },
+        labView: () => ({
+          settings: { kind: kind.name, settings },
+          timers: null,
+          members: () => peers.map(({ node, address }) => ({ node, address, status: null })),
+          presentDetail: () => heldDetail(parts.core),
+          restated: () => [],
+        }),
         silent: ({ address }, why) => seeds.failed(address, why, performance.now()),
         answered: (address) => seeds.answered(address),
       };

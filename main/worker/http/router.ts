@@ -65,7 +65,8 @@ export async function handle(
       guard.check(request, rightOf(api, request, target.path));
       uploads.open(request, response);
     }
-    const pause = api.host.awake();
+    // An orchestrator would kill a node that a lab has paused, if it did not answer that it is alive.
+    const pause = target.path === "/livez" ? undefined : api.host.awake();
     if (pause !== undefined) await pause;
     if (isForProbe) {
       const { obstacles, waitsFor } = api.readiness;

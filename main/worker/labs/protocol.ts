@@ -109,8 +109,11 @@ const fromNodeSchema = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("pong"), at: z.number(), nodeAt: z.number().min(0).max(8.64e15) }),
   z.object({ kind: z.literal("standing"), ...standing }),
   z.object({ kind: z.literal("events"), events: z.array(eventSchema).readonly() }),
-  /** The events from `from` to `to`, both included, will not come. The event "present" follows soon. */
-  z.object({ kind: z.literal("gap"), from: whole, to: whole }),
+  /**
+   * The seqs from `from` to `to`, both included, will not come. The next event is "present". `events` is how many are
+   * missing; null when the node created none for some of that time, because no lab listened.
+   */
+  z.object({ kind: z.literal("gap"), from: whole, to: whole, events: whole.nullable() }),
   z.object({ kind: z.literal("links"), counts: byNode(linkCountsSchema) }),
   z.object({ kind: z.literal("fence"), number: whole }),
   z.object({ kind: z.literal("frozen") }),

@@ -158,6 +158,12 @@ export class Peers {
     this.flush();
   }
 
+  /** Messages that wait for their time of arrival leave now. */
+  deliverDelayed(): void {
+    this.#links.deliverAll();
+    this.flush();
+  }
+
   linkCounts(): Record<string, LinkCounts> {
     return this.#links.counts();
   }

@@ -56,6 +56,7 @@ export function extendStore(parts: NodeParts, own: StoreParts): Extension {
       host.command({ kind: "drain" });
       return () => replica.isDrained;
     },
+    labView: async () => (await import("./lab-view.ts")).storeLabView(replica, options),
     started() {
       hasStarted = true;
       const { lines, recoveryMs } = storage;

@@ -64,7 +64,7 @@ export abstract class Link<Item> {
   change(settings: LinkFaults): void {
     this.#settings = settings;
     if (settings.blocked) {
-      this.#lastArrivalUs = 0;
+      this.forgetArrivals();
       this.cut();
     }
     if (!settings.clogged) for (const item of this.#clog.splice(0)) this.enter(item);
@@ -116,6 +116,11 @@ export abstract class Link<Item> {
       case "exponential":
         return microseconds(-latency.meanMs * Math.log(1 - this.random()));
     }
+  }
+
+  /** Nothing is under way any more, so the next message waits for no other. */
+  protected forgetArrivals(): void {
+    this.#lastArrivalUs = 0;
   }
 
   #travel(item: Item, delayUs: number): void {

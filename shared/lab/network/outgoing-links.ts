@@ -37,6 +37,12 @@ class TimedLink<Item> extends Link<Item> {
     this.#owner = owner;
   }
 
+  deliverAll(): void {
+    for (const { item } of this.#underWay.splice(0)) this.#owner.deliver(item);
+    this.forgetArrivals();
+    this.#setTimer();
+  }
+
   close(): void {
     this.#underWay.length = 0;
     this.#setTimer();
@@ -120,6 +126,11 @@ export class OutgoingLinks<Item> {
     const decision = rules.decide({ ...this.#owner.describe(item), from: node, to }, { to, item });
     if (rules.counted > counted) this.#owner.counted(rules.seenOf(node));
     this.#link(to).send(item, decision);
+  }
+
+  /** Delivers everything under way at once, in the order in which it would have arrived. */
+  deliverAll(): void {
+    for (const link of this.#links.values()) link.deliverAll();
   }
 
   /** Drops everything under way without reporting it, because the process ends. */

@@ -11,7 +11,7 @@ import { membershipSchema, membershipWith } from "../../store/membership/setting
 import { problemOf } from "../../store/replication/quorum.ts";
 import { settingsSchema } from "../../store/replication/settings.ts";
 import type { Quorum } from "../../store/replication/types.ts";
-import { travelMsMax } from "../pacer.ts";
+import { type PaceTimers, travelMsMax } from "../pacer.ts";
 import type { LabKind } from "../types.ts";
 import type { StoreCommand } from "../../store/replica/types.ts";
 
@@ -65,18 +65,22 @@ const slow = {
   roundTrip: 2 * travelMsMax,
 } satisfies StoreCommand;
 
+export function storeTimers(settings: StoreSettings): PaceTimers {
+  const membership = membershipWith(settings.preset, settings.membership);
+  const real = { kind: "retime", membership, rarity: 1 } satisfies StoreCommand;
+  // Probes that are under way still have the short time-out.
+  return { real, slow, settleMs: membership.probeInterval };
+}
+
 export function storeLabKind(
   settings: StoreSettings,
   features: readonly Feature[],
 ): Omit<LabKind, "requests"> {
   const { preset, quorum, virtualNodes, replication } = settings;
   const shown = { preset, ...quorum, virtualNodes };
-  const membership = membershipWith(preset, settings.membership);
-  const real = { kind: "retime", membership, rarity: 1 } satisfies StoreCommand;
   return {
     state: { kind: "store", features, ...shown },
     recorded: { ...shown, ...(Object.keys(replication).length > 0 && { replication }) },
-    // Probes that are under way still have the short time-out.
-    timers: { real, slow, settleMs: membership.probeInterval },
+    timers: storeTimers(settings),
   };
 }

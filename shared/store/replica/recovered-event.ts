@@ -9,8 +9,9 @@ import { formatDot, type KeyState } from "../../clock/dotted.ts";
 import type { Key, TimeMs } from "../../ids.ts";
 import { keepsSiblings, Strategies } from "../replication/strategies/behaviours.ts";
 import type { ReplicationSettings } from "../replication/settings.ts";
+import type { Detail } from "../../trace/event.ts";
 import type { Emitted } from "../../node/types.ts";
-import { keysMax, recoveredEvent as plainEvent } from "../../node/recovered-event.ts";
+import { firstHeld, recoveredEvent as plainEvent } from "../../node/recovered-event.ts";
 
 interface Recovered {
   /** One sentence for each thing that was read or done about damage. */
@@ -22,17 +23,20 @@ interface Recovered {
 
 /** The host must put the event into the node's lane. */
 export function recoveredEvent({ lines, ms, keys, strategies }: Recovered, at: TimeMs): Emitted {
+  return plainEvent({ lines: [...lines], ms, ...heldDetail(keys, strategies) }, at);
+}
+
+/** The details that list the versions that a node holds now. */
+export function heldDetail(keys: Recovered["keys"], strategies: Recovered["strategies"]): Detail {
   const known = new Strategies(strategies ?? {});
-  const traced = [...keys].slice(0, keysMax);
-  const isConflict = ([key, { versions }]: (typeof traced)[number]) =>
-    versions.length > 1 && keepsSiblings(known.of(key));
-  const conflicts = traced.filter(isConflict).map(([key]) => key);
-  const detail = {
-    lines: [...lines],
-    ms,
-    held: traced.map(([key, { versions }]) => [key, ...versions.map(({ dot }) => formatDot(dot))]),
-    ...(conflicts.length > 0 && { conflicts }),
-    ...(keys.size > keysMax && { more: keys.size - keysMax }),
+  const rows = keys
+    .entries()
+    .map(([key, { versions }]) => [key, ...versions.map(({ dot }) => formatDot(dot))] as const);
+  const held = firstHeld(rows);
+  const conflicts = held.filter(([key, ...dots]) => dots.length > 1 && keepsSiblings(known.of(key)));
+  return {
+    held,
+    ...(conflicts.length > 0 && { conflicts: conflicts.map(([key]) => key) }),
+    ...(keys.size > held.length && { more: keys.size - held.length }),
   };
-  return plainEvent(detail, at);
 }

@@ -76,7 +76,7 @@ export interface StoreView {
 export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand> {
   readonly #config: ReplicaConfig;
   readonly #out: StoreOutbox;
-  readonly #options: RequestOptions | null;
+  readonly #options = new RequestOptions();
   readonly #parts: Parts;
   readonly #application: Broadcast;
   readonly #strong: StrongRequests;
@@ -109,7 +109,6 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     this.#config = config;
     this.#rare = rare;
     this.#out = new StoreOutbox(config, restored, now);
-    this.#options = config.tracesOptions === true ? new RequestOptions() : null;
     this.#parts = new Parts(config, restored, this.#out, now);
     this.#application = new Broadcast(node, restored.broadcast);
     const rows = Map.groupBy(restored.tables ?? [], ({ module }) => belongsToRaft(module));
@@ -152,7 +151,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
       if (this.#leave !== null) this.#stopIfOver(this.#leave);
     }
     this.#readiness.update();
-    const output = this.#options === null ? this.#out.take() : this.#options.addedTo(this.#out.take());
+    const output = this.#options.addedTo(this.#out.take());
     const isSeveral = output.messages.length > 1;
     const isReversed = isSeveral && this.#rare.buggify("messages of a step in reverse order");
     return isReversed ? { ...output, messages: output.messages.toReversed() } : output;
@@ -297,6 +296,10 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
     return this.#parts.hints.progress();
   }
 
+  allHints(): readonly Hint[] {
+    return this.#parts.hints.all();
+  }
+
   /** The hints for this key. */
   hintsOf(key: Key): readonly Hint[] {
     return this.#parts.hints.of(key);
@@ -388,7 +391,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
   }
 
   #request(id: RequestId, request: StoreRequest): void {
-    this.#options?.note(id, request, this.#out.now);
+    if (this.#config.tracesOptions?.() === true) this.#options.note(id, request, this.#out.now);
     switch (request.kind) {
       case "data": {
         const asked = clientRequestOf(id, request);

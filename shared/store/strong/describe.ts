@@ -1,11 +1,12 @@
 /** Describes the entries, logs and messages of Raft for the trace. */
 import type { RaftLog } from "../raft/log.ts";
 import type { Configuration, Entry } from "../raft/types.ts";
-import { asKey } from "../../ids.ts";
+import { asKey, type TimeMs } from "../../ids.ts";
 import type { Detail } from "../../trace/event.ts";
 import type { RaftEventDetails, TracedEntry } from "../../trace/store/raft-names.ts";
 import { nodeOfMember } from "./charter.ts";
 import { type Command, keysOf, type Operation, type Proposal, type Versioned } from "./operations.ts";
+import type { Group } from "./group.ts";
 import type { Marked } from "./heartbeats.ts";
 import type { StrongMessage } from "./types.ts";
 import type { Mutation } from "../../node/tables/types.ts";
@@ -78,6 +79,18 @@ export function tracedLog(
     last,
     commit,
     members: tracedMembers(log.configuration),
+  };
+}
+
+export function tracedRole(raft: Group["raft"], now: TimeMs): Omit<RaftEventDetails["raft-role"], "group"> {
+  const { role, term, vote, leader, timeout, deadline } = raft;
+  return {
+    role,
+    term,
+    vote,
+    leader,
+    timeout: Math.round(timeout),
+    due: Math.max(0, Math.round(deadline - now)),
   };
 }
 

@@ -9,7 +9,7 @@ import type { Tables } from "../../node/tables/tables.ts";
 import type { Mutation } from "../../node/tables/types.ts";
 import type { RaftEventDetails } from "../../trace/store/raft-names.ts";
 import { nodeOfMember } from "./charter.ts";
-import { isOfKey, tracedEntry, tracedKeys, tracedLog, tracedMembers } from "./describe.ts";
+import { isOfKey, tracedEntry, tracedKeys, tracedLog, tracedRole, tracedMembers } from "./describe.ts";
 import { GroupDisk } from "./group-disk.ts";
 import { LeaderRequests } from "./leader-requests.ts";
 import { type Chunk, Machine, mutationOfRow } from "./machine.ts";
@@ -292,8 +292,6 @@ export class Group {
 
   #noteRole(): void {
     const { fx } = this.#options;
-    const { role, term, vote, leader, timeout, deadline } = this.raft;
-    const timer = { timeout: Math.round(timeout), due: Math.max(0, Math.round(deadline - fx.now)) };
-    fx.note("raft-role", () => ({ group: this.number, role, term, vote, leader, ...timer }));
+    fx.note("raft-role", () => ({ group: this.number, ...tracedRole(this.raft, fx.now) }));
   }
 }

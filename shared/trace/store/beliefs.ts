@@ -19,7 +19,7 @@ interface MutableBelief extends Belief {
   readonly moves: Map<string, string>;
 }
 
-const names: ReadonlySet<string> = new Set(["start", "member", "move"]);
+const names: ReadonlySet<string> = new Set(["start", "present", "member", "move"]);
 
 export class Beliefs {
   readonly #held = new Map<string, MutableBelief>();
@@ -42,7 +42,7 @@ export class Beliefs {
   observe(event: TraceEvent): void {
     if (!this.heeds(event)) return;
     const { node, name, detail } = event;
-    if (name === "start") return this.assume(node, []);
+    if (name === "start" || name === "present") return this.assume(node, []);
     const about = text(detail?.["about"]);
     if (about === null) return;
     if (!this.#held.has(node)) this.assume(node, []);

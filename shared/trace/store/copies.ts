@@ -15,6 +15,7 @@ import { number, text, texts } from "../detail.ts";
 import { labLane, type RecordedEvent } from "../event.ts";
 import { type History, lowerBound, naturalOrder, programOrder, timeOrder } from "../history.ts";
 import { recoveredDots, holderOf, isEmptying, listsAllKeys } from "../holdings.ts";
+import { isPresent } from "../present.ts";
 import { holdingsOf, eventsOfKey, inTime } from "../subjects.ts";
 import {
   copiesOf,
@@ -131,6 +132,9 @@ class Folded {
 
   /** A start reports what is on the disk, which may be an old one. */
   #recovered(event: RecordedEvent): void {
+    // The hints that the node still keeps are restated next.
+    if (isPresent(event))
+      for (const [id, { holder }] of this.hints) if (holder === event.node) this.hints.delete(id);
     const dots = recoveredDots(event, this.#key);
     if (dots === null) return;
     this.#hold(event, event.node, versionsOf(dots, this.copies.get(event.node) ?? [], event));

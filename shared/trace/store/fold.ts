@@ -4,6 +4,7 @@ import { startsCluster } from "../cluster.ts";
 import { isRecord, number, text, texts } from "../detail.ts";
 import { type Detail, type Json, type RecordedEvent } from "../event.ts";
 import type { ModelNode } from "../model.ts";
+import { isPresent } from "../present.ts";
 import type { Loss } from "../versions.ts";
 import { lossOf } from "./copies.ts";
 import { foldRaft, noRaft, type RaftState } from "./raft/state.ts";
@@ -68,6 +69,7 @@ export function foldStore(state: StoreState, event: RecordedEvent): void {
   foldSiblings(state, event);
   state.raft = foldRaft(state.raft, event);
   if (startsCluster(event)) state.replication = replicationOf(detail);
+  else if (isPresent(event)) foldRing(state, event, detail);
   else if (name === "move" && op === "internal") foldMove(state, event, detail);
   else if (name === "discarded" && key !== undefined) {
     const dot = text(detail["dot"]) ?? "";
@@ -91,6 +93,29 @@ function byPrefix(replication: Json | undefined, field: string): Record<string, 
   return Object.fromEntries(
     named.flatMap(([prefix, name]) => (text(name) === null ? [] : [[prefix, text(name)!]])),
   );
+}
+
+/**
+ * The moves that made the ring were not recorded, so each node's place stands for one that is over and moved no keys.
+ * The moves that this node still carries out are restated next.
+ */
+function foldRing({ moves }: StoreState, { node, at, id }: RecordedEvent, detail: Detail): void {
+  const over = {
+    node,
+    kind: "join",
+    epoch: number(detail["epoch"]) ?? 0,
+    keys: 0,
+    waitingFor: [],
+    at,
+    event: id,
+  };
+  for (const [field, phase] of [
+    ["onRing", "done"],
+    ["offRing", "given up"],
+  ] as const) {
+    for (const about of texts(detail[field]) as NodeId[])
+      moves.set(`${about} ${node}`, { ...over, about, phase });
+  }
 }
 
 function foldMove(state: StoreState, event: RecordedEvent, detail: Detail): void {

@@ -13,14 +13,14 @@ export interface RaftEventDetails {
   /** The node founded the groups, or learned of them. `splits` are the first keys of the groups after group 0. */
   "raft-charter": { charter: string; generation: number; splits: readonly string[] };
   /**
-   * The whole log of a group: at the `start` of a life or a member, after a `snapshot` replaced it, or after it was
-   * `compacted`. `terms` has the first index and the term of each run of entries after the base.
+   * The whole log of a group: at the `start` of a life or a member, after a `snapshot` replaced it, after it was
+   * `compacted`, or as part of the `present` state. `terms` has the first index and the term of each run of entries after the base.
    */
   "raft-log": {
     group: number;
     charter: string;
     member: string;
-    reason: "start" | "snapshot" | "compacted";
+    reason: "start" | "snapshot" | "compacted" | "present";
     base: number;
     baseTerm: number;
     terms: readonly (readonly [index: number, term: number])[];
@@ -40,6 +40,8 @@ export interface RaftEventDetails {
     leader: string | null;
     timeout: number;
     due: number;
+    /** When a leader restates its role: how far each node has acknowledged its log. */
+    matches?: readonly (readonly [node: string, index: number])[];
   };
   /** These entries replace everything from `index` on. `members` is the configuration in force, if that changed. */
   "raft-append": {

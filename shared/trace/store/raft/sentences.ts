@@ -32,6 +32,8 @@ function localSentence(event: RecordedEvent): string | null {
       return `${node} takes part in ${count === 1 ? "the Raft group" : `the ${count} Raft groups`} of the cluster.`;
     }
     case "raft-log":
+      if (detail["reason"] === "present")
+        return `The Raft log of ${node} ends at entry ${indexIn(event, "last")}.`;
       if (detail["reason"] === "start")
         return `${node} opened its Raft log, which ends at entry ${indexIn(event, "last")}.`;
       return `${node} ${detail["reason"] === "snapshot" ? "installed the leader's snapshot" : "compacted its log"} up to entry ${indexIn(event, "base")}.`;

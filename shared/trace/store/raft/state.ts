@@ -110,6 +110,7 @@ function changed(member: RaftMember, event: RecordedEvent): Partial<RaftMember> 
         timeout: numberIn(event, "timeout"),
         dueAt: at + numberIn(event, "due"),
         ...(!goesOn && { granted: [member.node], matches: [] }),
+        ...(detail["matches"] !== undefined && { matches: matchesIn(detail["matches"]) }),
       };
     }
     case "raft-append":
@@ -136,6 +137,11 @@ function received(member: RaftMember, event: RecordedEvent): Partial<RaftMember>
   const isAwaited = name === (role === "pre-candidate" ? "PRE_VOTE_REPLY" : "VOTE_REPLY");
   return isAwaited && detail?.["granted"] === true ? { granted: [...new Set([...granted, peer])] } : null;
 }
+
+const matchesIn = (value: Json): RaftMember["matches"] =>
+  listIn(value)
+    .map(listIn)
+    .map(([node, index]) => [(text(node) ?? "") as NodeId, number(index) ?? 0]);
 
 function configurationIn(value: Json | undefined): RaftConfiguration {
   const { voters, outgoing, learners } = isRecord(value) ? value : {};
@@ -164,7 +170,9 @@ function withLog(before: RaftMember | undefined, event: RecordedEvent): RaftMemb
       .map(([index, term]) => [number(index) ?? 0, number(term) ?? 0] as const),
   };
   return {
-    ...(before === undefined || detail["reason"] === "start" ? atStart : before),
+    ...(before === undefined || detail["reason"] === "start" || detail["reason"] === "present"
+      ? atStart
+      : before),
     ...log,
     node,
     group: numberIn(event, "group"),
