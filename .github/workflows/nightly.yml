@@ -26,7 +26,7 @@ jobs:
       - run: npm ci
       - run: npm run test:long
       # Network namespaces need root, so the step before skips this test.
-      - run: sudo env "PATH=$PATH" npm run test:long -- --project long lost-machine
+      - run: sudo env "PATH=$PATH" npm run test:long -- --project long peers/machines
         if: ${{ !cancelled() }}
 
   broken:

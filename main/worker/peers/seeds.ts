@@ -4,6 +4,7 @@
  * A wrong port looks like a cluster that is not up yet: the node keeps trying, and after a while serves alone. So it
  * reports in one sentence at which address no node answers, and again when one does.
  */
+import type { Notice } from "../../terminal/notices.ts";
 
 /** How long to wait before reporting: the nodes of a cluster may be started together. */
 const patienceMs = 5_000;
@@ -15,11 +16,11 @@ interface Silence {
 
 export class Seeds {
   readonly #node: string;
-  readonly #notice: (sentence: string) => void;
+  readonly #notice: Notice;
   /** Null while no attempt at this address has failed. */
   readonly #addresses: Map<string, Silence | null>;
 
-  constructor(node: string, addresses: readonly string[], notice: (sentence: string) => void) {
+  constructor(node: string, addresses: readonly string[], notice: Notice) {
     this.#node = node;
     this.#notice = notice;
     this.#addresses = new Map(addresses.map((address) => [address, null]));
@@ -46,7 +47,7 @@ export class Seeds {
 
   answered(address: string): void {
     if (!this.#addresses.has(address)) return;
-    if (this.#addresses.get(address)?.isReported) this.#notice(`A node answers at ${address} now.`);
+    if (this.#addresses.get(address)?.isReported) this.#notice(`A node answers at ${address} now.`, { level: "info" });
     this.#addresses.set(address, null);
   }
 

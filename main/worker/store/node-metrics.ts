@@ -135,7 +135,6 @@ export function nodeMetrics(
       "Keys sent to their new owners because a node joined, left or was refilled.",
       replica.keysHandedOver,
     ),
-    gauge("lightcone_ring_epoch", "Grows with each step of a change of the ring.", replica.topology.epoch),
     gauge("lightcone_keys", "Keys in the store, deleted ones included.", replica.keys.size),
     gauge("lightcone_conflicts", "Keys with more than one live version.", replica.conflicts().length),
     gauge("lightcone_active_rumours", "Rumours still being told.", replica.rumours().length),

@@ -1,17 +1,29 @@
 /** Writes as they arrive behind a load balancer: through each node that was ready when it was last asked. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { eventually, type TestNode } from "./cluster.ts";
+import { type Answer, eventually, type TestNode } from "./cluster.ts";
+
+export interface Served extends Pick<TestNode, "id" | "process"> {
+  request(method: string, path: string, body?: unknown): Promise<Omit<Answer, "headers">>;
+}
 
 export class BalancedLoad {
   /** The paths of the acknowledged writes. Each has its own path as its value. */
   readonly acknowledged: string[] = [];
   readonly failures: string[] = [];
   readonly #writers: Promise<void>[] = [];
+  readonly #pauseMs: number;
+  readonly #prefix: string;
   #isOver = false;
   #count = 0;
 
+  /** Each writer pauses between its writes. The keys begin with `prefix`. */
+  constructor(pauseMs = 0, prefix = "key") {
+    this.#pauseMs = pauseMs;
+    this.#prefix = prefix;
+  }
+
   /** Writes through this node until its process ends. */
-  add(node: TestNode): void {
+  add(node: Served): void {
     for (const query of ["", "", "?consistency=strong"]) this.#writers.push(this.#write(node, query));
   }
 
@@ -26,7 +38,7 @@ export class BalancedLoad {
   }
 
   /** The acknowledged writes that this node does not find. */
-  async missingAt(node: TestNode): Promise<string[]> {
+  async missingAt(node: Served): Promise<string[]> {
     const missing: string[] = [];
     const paths = this.acknowledged.values();
     const read = async () => {
@@ -37,25 +49,26 @@ export class BalancedLoad {
     return missing;
   }
 
-  async #write(node: TestNode, query: string): Promise<void> {
+  async #write(node: Served, query: string): Promise<void> {
     while (!this.#isOver && node.process.exitCode === null && node.process.signalCode === null) {
+      await sleep(this.#pauseMs);
       const probe = await node.request("GET", "/readyz").catch(() => null);
       if (probe?.status !== 200) {
         await sleep(20);
         continue;
       }
-      const path = `/api/v1/data/key-${(this.#count += 1)}${query}`;
+      const path = `/api/v1/data/${this.#prefix}-${(this.#count += 1)}${query}`;
       const answer = await node.request("PUT", path, { value: path }).catch((error: Error) => error);
       if (!(answer instanceof Error) && answer.status === 200) this.acknowledged.push(path);
       else
         this.failures.push(
-          `${node.id} ${path}: ${answer instanceof Error ? String(answer.cause) : JSON.stringify(answer.body)}`,
+          `${node.id} ${path}: ${answer instanceof Error ? String(answer.cause ?? answer) : JSON.stringify(answer.body)}`,
         );
     }
   }
 }
 
-export async function metricOf(node: TestNode, name: string): Promise<number> {
+export async function metricOf(node: Served, name: string): Promise<number> {
   const text = (await node.request("GET", "/metrics")).body["text"] as string;
   return Number(new RegExp(`^${name} (.*)$`, "m").exec(text)?.[1]);
 }

@@ -27,19 +27,13 @@ describe.skipIf(skipped(process.platform === "win32", "Windows has no SIGTERM"))
     const leader = await leaderOf(nodes[0]!);
     const stopped = nodes.find(({ id }) => id === leader)!;
     const others = nodes.filter((node) => node !== stopped);
-    const ring = () =>
-      Promise.all(
-        others.flatMap((node) =>
-          ["lightcone_ring_epoch", "lightcone_keys_handed_over_total"].map((name) => metricOf(node, name)),
-        ),
-      );
-    const before = await ring();
     const load = new BalancedLoad();
     for (const node of nodes) load.add(node);
     await load.moreWrites(30);
 
     expect(await stopped.signal("SIGTERM")).toEqual({ code: 0, signal: null });
     expect(await leaderOf(others[0]!)).not.toBe(leader);
+    expect(await others[0]!.ring()).toContain(leader);
     await load.moreWrites(30);
     const again = await cluster.restart(stopped, { flags });
     await again.untilReady();
@@ -47,8 +41,7 @@ describe.skipIf(skipped(process.platform === "win32", "Windows has no SIGTERM"))
 
     expect(load.failures).toEqual([]);
     expect(await load.missingAt(again)).toEqual([]);
-    expect(before).not.toContain(Number.NaN);
-    expect(await ring()).toEqual(before);
+    for (const node of [again, ...others]) expect(await metricOf(node, "lightcone_keys_handed_over_total")).toBe(0);
   });
 
   it.each([["store"], ["register"]])(

@@ -9,6 +9,8 @@ export interface Line {
   readonly text: string;
   /** Lines about one subject replace each other when they come too often. A line without one is always printed. */
   readonly subject?: string;
+  /** True for the normal course of things. */
+  readonly isInfo?: boolean;
 }
 
 type Details = NodeEventDetails & RaftEventDetails;
@@ -25,7 +27,8 @@ const table: { readonly [Name in keyof Details]?: (detail: Details[Name], self: 
       dead: "is dead. Start it again, or take it out if it will not return",
       left: "has left",
     }[status];
-    return { subject: `member ${about}`, text: `${about} at ${address} ${change}.` };
+    const isInfo = status === "alive" || status === "left";
+    return { subject: `member ${about}`, text: `${about} at ${address} ${change}.`, isInfo };
   },
   refute: ({ was }, self) =>
     was === "suspect" || was === "dead"
@@ -33,10 +36,11 @@ const table: { readonly [Name in keyof Details]?: (detail: Details[Name], self: 
       : null,
   move: ({ about, kind, phase }) =>
     phase === "done" && kind !== "join"
-      ? { subject: `move ${about}`, text: `${about} ${finished[kind]}.` }
+      ? { subject: `move ${about}`, text: `${about} ${finished[kind]}.`, isInfo: true }
       : null,
   "leave-progress": ({ unsent, keys, waitingFor }, self) => ({
     subject: "leave",
+    isInfo: true,
     text: `${self} is leaving: ${unsent} of its ${keys} keys are still to be handed over${waitingFor.length === 0 ? "" : `, and it waits for ${listed(waitingFor)}`}.`,
   }),
   "may-be-lost": ({ nodes }) => ({
@@ -51,6 +55,7 @@ const table: { readonly [Name in keyof Details]?: (detail: Details[Name], self: 
   }),
   "raft-role": ({ group, leader, term }) => ({
     subject: `group ${group}`,
+    isInfo: leader !== null,
     text:
       leader === null
         ? `Raft group ${group} has no leader that this node knows of.`

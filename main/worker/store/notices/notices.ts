@@ -8,6 +8,8 @@
 import type { Replica } from "../../../../shared/store/replica/replica.ts";
 import { inFull } from "../../http/probes.ts";
 import type { Emitted } from "../../../../shared/node/types.ts";
+import type { Notice } from "../../../terminal/notices.ts";
+import type { LineFields } from "../../../terminal/print.ts";
 import { lineOfEvent } from "./event-lines.ts";
 
 const windowMs = 60_000;
@@ -19,20 +21,21 @@ interface Window {
   readonly until: number;
   count: number;
   last: string;
+  fields: LineFields;
 }
 
 type Watched = Pick<Replica, "waitsFor" | "obstacles">;
 
 export class Notices {
   readonly #node: string;
-  readonly #notice: (sentence: string) => void;
+  readonly #notice: Notice;
   readonly #windows = new Map<string, Window>();
   /** The waits that were printed, with the time at which each was last seen. */
   readonly #waits = new Map<string, number>();
   #notReadySince: number | null = null;
   #hasSaidNotReady = false;
 
-  constructor(node: string, notice: (sentence: string) => void) {
+  constructor(node: string, notice: Notice) {
     this.#node = node;
     this.#notice = notice;
   }
@@ -40,15 +43,17 @@ export class Notices {
   observe(event: Emitted, now: number): void {
     const line = lineOfEvent(event, this.#node);
     if (line === null) return;
-    const { subject, text } = line;
-    if (subject === undefined) return this.#notice(text);
+    const { subject, text, isInfo } = line;
+    const fields: LineFields = { level: isInfo ? "info" : "warn", event: event.name, detail: event.detail };
+    if (subject === undefined) return this.#notice(text, fields);
     let window = this.#windows.get(subject);
     if (window === undefined)
-      this.#windows.set(subject, (window = { until: now + windowMs, count: 0, last: "" }));
+      this.#windows.set(subject, (window = { until: now + windowMs, count: 0, last: "", fields }));
     if (text === window.last) return;
     window.last = text;
+    window.fields = fields;
     window.count += 1;
-    if (window.count <= linesPerWindow) this.#notice(text);
+    if (window.count <= linesPerWindow) this.#notice(text, fields);
   }
 
   /** To be called a few times a second. */
@@ -64,16 +69,16 @@ export class Notices {
       this.#waits.set(sentence, now);
     }
     for (const [sentence, seenAt] of this.#waits) if (now - seenAt >= windowMs) this.#waits.delete(sentence);
-    if (this.#hasSaidNotReady && obstacles.length === 0) this.#notice(`${this.#node} is ready.`);
+    if (this.#hasSaidNotReady && obstacles.length === 0) this.#notice(`${this.#node} is ready.`, { level: "info" });
     this.#hasSaidNotReady = isLate;
   }
 
   /** Prints the lines that were held back in windows that are over at this time. */
   endWindows(now: number): void {
-    for (const [subject, { until, count, last }] of this.#windows) {
+    for (const [subject, { until, count, last, fields }] of this.#windows) {
       if (now < until) continue;
       this.#windows.delete(subject);
-      if (count > linesPerWindow) this.#notice(`${last} (The last of ${count} changes within a minute.)`);
+      if (count > linesPerWindow) this.#notice(`${last} (The last of ${count} changes within a minute.)`, fields);
     }
   }
 }

@@ -5,6 +5,7 @@
  * with the mistake reaches its seed and never hears anything, and the seed hears a node that it cannot reach.
  */
 import type { NodeId } from "../../../../shared/ids.ts";
+import type { Notice } from "../../../terminal/notices.ts";
 
 /** How long to wait before reporting: a node may be starting, or its name may be new. */
 const patienceMs = 5_000;
@@ -22,13 +23,13 @@ interface Unreached {
 export class OneWay {
   readonly #node: NodeId;
   readonly #address: string;
-  readonly #notice: (sentence: string) => void;
+  readonly #notice: Notice;
   /** The first address at which a node answered, as long as no message has arrived from anybody. */
   #unanswered: { readonly address: string; readonly since: number; isReported: boolean } | null = null;
   #hasHeard = false;
   readonly #unreached = new Map<NodeId, Unreached>();
 
-  constructor(node: NodeId, address: string, notice: (sentence: string) => void) {
+  constructor(node: NodeId, address: string, notice: Notice) {
     this.#node = node;
     this.#address = address;
     this.#notice = notice;
@@ -38,7 +39,7 @@ export class OneWay {
   reached(node: NodeId, address: string, now: number): void {
     if (node === this.#node) return;
     if (!this.#hasHeard) this.#unanswered ??= { address, since: now, isReported: false };
-    if (this.#unreached.get(node)?.isReported) this.#notice(`${node} can be reached at ${address} now.`);
+    if (this.#unreached.get(node)?.isReported) this.#notice(`${node} can be reached at ${address} now.`, { level: "info" });
     this.#unreached.delete(node);
   }
 
@@ -53,7 +54,7 @@ export class OneWay {
   /** A message of `node` has arrived. `now` is asked only in the rare case that the time matters. */
   received(node: NodeId, now: () => number): void {
     if (node === this.#node) return;
-    if (this.#unanswered?.isReported) this.#notice(`Messages arrive at ${this.#address} now.`);
+    if (this.#unanswered?.isReported) this.#notice(`Messages arrive at ${this.#address} now.`, { level: "info" });
     this.#hasHeard = true;
     this.#unanswered = null;
     const known = this.#unreached.size === 0 ? undefined : this.#unreached.get(node);

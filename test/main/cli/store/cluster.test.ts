@@ -2,6 +2,7 @@
 import { execFile } from "node:child_process";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { cliEntry } from "../../../entries.ts";
+import { metricOf } from "../../worker/balanced-load.ts";
 import { eventually, freePort, TestCluster, type TestNode } from "../../worker/cluster.ts";
 
 const cluster = new TestCluster();
@@ -47,6 +48,8 @@ it("decommissions a node, which stays alive and out of the cluster, also after a
   expect([code, JSON.parse(stdout)]).toEqual([0, { node_id: "node-3", status: "decommissioned" }]);
   expect([await keysAt(one), await keysAt(two)]).toEqual([keys.length, keys.length]);
   expect((await three.request("GET", "/livez")).status).toBe(200);
+  const moved = await Promise.all([one, two].map((node) => metricOf(node, "lightcone_keys_handed_over_total")));
+  expect(moved[0]! + moved[1]!).toBeGreaterThan(0);
 
   await three.signal("SIGKILL");
   three = cluster.spawn(three.id, three.port, settings);
