@@ -250,6 +250,7 @@ function peersOwner(start: Start, running: () => RunningNode): PeersOwner {
       // A process that ends in favour of its namesake has said so already.
       if (running().host.failure === null) callbacks.notice(`${to} refused this node: ${reason}.`);
     },
+    skewed: (sentence) => callbacks.notice(sentence, { event: "clock-skew" }),
     namesake: (address, isOlder) => running().extension.namesake?.(address, isOlder),
     silent: (to, why) => running().extension.silent(to, why),
     answered: (address, node) => running().extension.answered(address, node),

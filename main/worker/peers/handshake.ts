@@ -64,6 +64,8 @@ const introduction = z.object({
   jsonForms: z.number().int().default(0),
   /** Whether the node confirms what it receives (./incoming). Earlier releases do not. */
   confirms: z.boolean().default(false),
+  /** The node's wall clock, in milliseconds (./clock-skew). Earlier releases do not send it. */
+  time: z.number().optional(),
   ...identity,
 });
 const proof = z.object({ proof: z.string().regex(/^[0-9a-f]{64}$/) });
@@ -97,6 +99,7 @@ export function introduce(me: Identity): Introduction {
     nonce: randomBytes(32).toString("hex"),
     jsonForms: forms?.kinds.length ?? 0,
     confirms: true,
+    time: Date.now(),
     node,
     address,
     cluster,

@@ -35,7 +35,7 @@ export interface IncomingOwner {
   received(envelope: Envelope): void;
   stranger(from: string, reason: string): void;
   /** The dialer has proved that it is this process. */
-  welcomed?(dialer: Identity): void;
+  welcomed?(dialer: Introduction): void;
 }
 
 /** How long a refused stranger has to close the connection before it is cut. */

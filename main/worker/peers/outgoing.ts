@@ -60,6 +60,8 @@ const queuedBytesMax = 16 * 1024 * 1024;
 const queuedMessagesMax = 10_000;
 /** After a failed dial, messages fail at once for this long, so that a busy node does not dial thousands of times. */
 const redialPauseMs = 50;
+/** How long messages wait for a machine to answer a dial. After that, their requests need the time for other nodes. */
+const connectPatienceMs = 500;
 /** How long a peer may take to confirm that something has arrived. */
 const confirmTimeoutMs = 5_000;
 const responseHeadBytesMax = 4096;
@@ -99,6 +101,8 @@ export class Outgoing {
   /** How many forms of compact messages the peer can read. */
   #forms = 0;
   #redialAt = 0;
+  /** True from a dial that no machine has answered in time, until one answers. No message waits meanwhile. */
+  #isOutOfReach = false;
   /** Messages that never left, by receiver, reported at the end of the turn; null when there is nothing to report. */
   #undelivered: Map<NodeId | null, MessageId[]> | null = null;
 
@@ -110,8 +114,9 @@ export class Outgoing {
   send(message: OutgoingMessage): void {
     if (this.#state === "ready") {
       this.#write(message);
-    } else if (this.#queue.length >= queuedMessagesMax) {
+    } else if (this.#isOutOfReach || this.#queue.length >= queuedMessagesMax) {
       this.#fail([message]);
+      this.dial();
     } else {
       this.#queue.push(message);
       this.dial();
@@ -157,6 +162,7 @@ export class Outgoing {
     this.#socket = socket;
     const timeout = setTimeout(() => socket.destroy(), handshakeTimeoutMs);
     this.trouble = "it does not answer";
+    this.#awaitMachine(socket);
     socket.on("error", (error: NodeJS.ErrnoException) => {
       const reason = tls?.reasonOf(error) ?? null;
       this.trouble = reason ?? troubles[error.code ?? ""] ?? error.message.trim();
@@ -190,6 +196,17 @@ export class Outgoing {
     return (error) => {
       if (!error) this.#unflushed.splice(0, this.#unflushed.indexOf(last) + 1);
     };
+  }
+
+  /** A name that is out of date may lead to an address that no machine has any more. The dial itself goes on. */
+  #awaitMachine(socket: Socket): void {
+    const giveUp = () => {
+      if (this.#socket !== socket || !socket.connecting) return;
+      this.#isOutOfReach = true;
+      this.#fail(this.#queue.splice(0));
+    };
+    const timer = setTimeout(() => setImmediate(giveUp), connectPatienceMs).unref();
+    socket.once("close", () => clearTimeout(timer)).once("connect", () => (this.#isOutOfReach = false));
   }
 
   #awaitConfirmation(socket: Socket): void {

@@ -15,7 +15,8 @@ import type { LinkFaults, LossReason, Travel } from "../../../shared/lab/network
 import { OutgoingLinks } from "../../../shared/lab/network/outgoing-links.ts";
 import type { ActiveRule } from "../../../shared/lab/network/rules.ts";
 import type { Destination, Envelope, NodeKind, OutgoingMessage } from "../../../shared/node/types.ts";
-import { HandshakeError, type Identity, sameName, wasMyself } from "./handshake.ts";
+import { describeSkew } from "./clock-skew.ts";
+import { HandshakeError, type Identity, type Introduction, sameName, wasMyself } from "./handshake.ts";
 import { acceptPeer } from "./incoming.ts";
 import { isOlder } from "./namesake.ts";
 import { Outgoing } from "./outgoing.ts";
@@ -43,6 +44,8 @@ export interface PeersOwner {
   refused(address: string, reason: string): void;
   /** Another process with this node's name answers at this address. */
   namesake(address: string, isOlder: boolean): void;
+  /** A peer's wall clock is far from this node's; `sentence` is for people to read. */
+  skewed?(sentence: string): void;
 }
 
 export class Peers {
@@ -123,7 +126,9 @@ export class Peers {
         count(this.counts.messagesReceived, envelope.body.kind);
         this.#owner.received(envelope);
       },
-      welcomed: ({ node, instance }) => {
+      welcomed: (dialer) => {
+        const { node, instance } = dialer;
+        this.#checkClock(dialer);
         // A connection to another process of this node is from before its restart.
         for (const connection of this.#connections.values()) {
           if (connection.node === node && connection.instance !== instance) connection.drop();
@@ -189,6 +194,11 @@ export class Peers {
     this.#links.close();
     for (const connection of this.#connections.values()) connection.close();
     for (const socket of this.#accepted) socket.destroy();
+  }
+
+  #checkClock(peer: Introduction): void {
+    const sentence = describeSkew(this.#owner.identity.node, peer, Date.now());
+    if (sentence !== null && this.#repeats.isNews(`clock of ${peer.node}`)) this.#owner.skewed?.(sentence);
   }
 
   #isOwn({ address, node }: Destination): boolean {

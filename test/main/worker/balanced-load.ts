@@ -62,7 +62,7 @@ export class BalancedLoad {
       if (!(answer instanceof Error) && answer.status === 200) this.acknowledged.push(path);
       else
         this.failures.push(
-          `${node.id} ${path}: ${answer instanceof Error ? String(answer.cause ?? answer) : JSON.stringify(answer.body)}`,
+          `${new Date().toISOString()} ${node.id} ${path}: ${answer instanceof Error ? String(answer.cause ?? answer) : JSON.stringify(answer.body)}`,
         );
     }
   }

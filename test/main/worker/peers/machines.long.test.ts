@@ -44,7 +44,7 @@ it.skipIf(skipped(!hasNamespaces, "network namespaces need Linux, root and iprou
       await start(name, rolling);
     }
     await rolling.end();
-    expect(rolling.failures).toEqual([]);
+    expect(rolling.failures, machines.log).toEqual([]);
 
     const lost = running.get("node-c")!;
     lost.unplug();
@@ -55,7 +55,7 @@ it.skipIf(skipped(!hasNamespaces, "network namespaces need Linux, root and iprou
     for (const machine of running.values()) if (machine.id !== "node-c") after.add(machine);
     await after.moreWrites(100);
     await after.end();
-    expect(after.failures).toEqual([]);
+    expect(after.failures, machines.log).toEqual([]);
 
     const replaced = running.get("node-c")!;
     expect((await replaced.request("PUT", "/api/v1/data/k?w=all", { value: "v" })).status).toBe(200);

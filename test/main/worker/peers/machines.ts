@@ -35,6 +35,8 @@ export interface Machine extends Served {
 }
 
 export class Machines {
+  /** What all nodes have said. */
+  log = "";
   readonly #root = mkdtempSync(join(tmpdir(), "lightcone-machines-"));
   readonly #hosts = join(this.#root, "hosts");
   readonly #children: { readonly child: ChildProcess; readonly closed: Promise<unknown> }[] = [];
@@ -57,7 +59,7 @@ export class Machines {
     const ask: Served["request"] = (method, path, body) => call(socketPath, method, path, body);
     return {
       id,
-      process: node(workerEntry, ...own, "--host=0.0.0.0", ...flags),
+      process: node(workerEntry, ...own, "--host=0.0.0.0", "--log-format=json", ...flags),
       request: ask,
       publish: () => {
         this.#addresses.set(id, `10.77.0.${number}`);
@@ -88,7 +90,8 @@ export class Machines {
 
   #launch(command: string, ...args: string[]) {
     const env = { ...process.env, LIGHTCONE_SECRET: "only for this test" };
-    const child = spawn(command, args, { stdio: ["pipe", "pipe", "ignore"], env });
+    const child = spawn(command, args, { stdio: ["pipe", "pipe", "pipe"], env });
+    child.stderr.on("data", (text) => (this.log += String(text)));
     this.#children.push({ child, closed: once(child, "close") });
     return child;
   }
