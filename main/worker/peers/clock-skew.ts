@@ -21,5 +21,7 @@ export function describeSkew(self: string, { node, time }: Introduction, now: nu
 function roughly(seconds: number): string {
   if (seconds < 120) return plural(Math.round(seconds), "second");
   if (seconds < 7_200) return plural(Math.round(seconds / 60), "minute");
-  return seconds < 172_800 ? plural(Math.round(seconds / 3_600), "hour") : plural(Math.round(seconds / 86_400), "day");
+  return seconds < 172_800
+    ? plural(Math.round(seconds / 3_600), "hour")
+    : plural(Math.round(seconds / 86_400), "day");
 }

@@ -47,7 +47,8 @@ export class Seeds {
 
   answered(address: string): void {
     if (!this.#addresses.has(address)) return;
-    if (this.#addresses.get(address)?.isReported) this.#notice(`A node answers at ${address} now.`, { level: "info" });
+    if (this.#addresses.get(address)?.isReported)
+      this.#notice(`A node answers at ${address} now.`, { level: "info" });
     this.#addresses.set(address, null);
   }
 

@@ -41,7 +41,8 @@ describe.skipIf(skipped(process.platform === "win32", "Windows has no SIGTERM"))
 
     expect(load.failures).toEqual([]);
     expect(await load.missingAt(again)).toEqual([]);
-    for (const node of [again, ...others]) expect(await metricOf(node, "lightcone_keys_handed_over_total")).toBe(0);
+    for (const node of [again, ...others])
+      expect(await metricOf(node, "lightcone_keys_handed_over_total")).toBe(0);
   });
 
   it.each([["store"], ["register"]])(

@@ -2,7 +2,6 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Command } from "commander";
 import { expect, it } from "vitest";
-import { withoutOwnVariables } from "../../../main/terminal/environment.ts";
 import { nodeCommand } from "../../../main/worker/command.ts";
 import { Variables } from "../../../main/worker/variables.ts";
 
@@ -74,8 +73,4 @@ it("reports a misspelt variable without its value, and none that has another use
   expect(variables.unknown).toEqual([
     'LIGHTCONE_SEED_NODES is not a variable of a node, and is ignored: did you mean "LIGHTCONE_SEED_NODE"?',
   ]);
-});
-
-it("keeps the user's variables from the nodes that the product starts", () => {
-  expect(withoutOwnVariables({ PATH: "/bin", LIGHTCONE_N: "9" })).toEqual({ PATH: "/bin" });
 });

@@ -69,7 +69,8 @@ export class Notices {
       this.#waits.set(sentence, now);
     }
     for (const [sentence, seenAt] of this.#waits) if (now - seenAt >= windowMs) this.#waits.delete(sentence);
-    if (this.#hasSaidNotReady && obstacles.length === 0) this.#notice(`${this.#node} is ready.`, { level: "info" });
+    if (this.#hasSaidNotReady && obstacles.length === 0)
+      this.#notice(`${this.#node} is ready.`, { level: "info" });
     this.#hasSaidNotReady = isLate;
   }
 
@@ -78,7 +79,8 @@ export class Notices {
     for (const [subject, { until, count, last, fields }] of this.#windows) {
       if (now < until) continue;
       this.#windows.delete(subject);
-      if (count > linesPerWindow) this.#notice(`${last} (The last of ${count} changes within a minute.)`, fields);
+      if (count > linesPerWindow)
+        this.#notice(`${last} (The last of ${count} changes within a minute.)`, fields);
     }
   }
 }

@@ -39,7 +39,8 @@ export class OneWay {
   reached(node: NodeId, address: string, now: number): void {
     if (node === this.#node) return;
     if (!this.#hasHeard) this.#unanswered ??= { address, since: now, isReported: false };
-    if (this.#unreached.get(node)?.isReported) this.#notice(`${node} can be reached at ${address} now.`, { level: "info" });
+    if (this.#unreached.get(node)?.isReported)
+      this.#notice(`${node} can be reached at ${address} now.`, { level: "info" });
     this.#unreached.delete(node);
   }
 
@@ -54,7 +55,8 @@ export class OneWay {
   /** A message of `node` has arrived. `now` is asked only in the rare case that the time matters. */
   received(node: NodeId, now: () => number): void {
     if (node === this.#node) return;
-    if (this.#unanswered?.isReported) this.#notice(`Messages arrive at ${this.#address} now.`, { level: "info" });
+    if (this.#unanswered?.isReported)
+      this.#notice(`Messages arrive at ${this.#address} now.`, { level: "info" });
     this.#hasHeard = true;
     this.#unanswered = null;
     const known = this.#unreached.size === 0 ? undefined : this.#unreached.get(node);

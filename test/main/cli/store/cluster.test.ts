@@ -48,7 +48,9 @@ it("decommissions a node, which stays alive and out of the cluster, also after a
   expect([code, JSON.parse(stdout)]).toEqual([0, { node_id: "node-3", status: "decommissioned" }]);
   expect([await keysAt(one), await keysAt(two)]).toEqual([keys.length, keys.length]);
   expect((await three.request("GET", "/livez")).status).toBe(200);
-  const moved = await Promise.all([one, two].map((node) => metricOf(node, "lightcone_keys_handed_over_total")));
+  const moved = await Promise.all(
+    [one, two].map((node) => metricOf(node, "lightcone_keys_handed_over_total")),
+  );
   expect(moved[0]! + moved[1]!).toBeGreaterThan(0);
 
   await three.signal("SIGKILL");

@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
-import { afterEach, describe, expect, it, onTestFinished } from "vitest";
+import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { startProcess, isStopped } from "../../../../main/lab/processes/process-host.ts";
 import type { NodeExit, NodeProcess } from "../../../../main/lab/backend.ts";
 import type { NodeToLab } from "../../../../main/worker/control.ts";
@@ -31,6 +31,13 @@ function program(text: string): string {
   writeFileSync(path, text);
   return path;
 }
+
+it("a node does not get the variables with which the user sets flags", async () => {
+  vi.stubEnv("LIGHTCONE_N", "9");
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { exit } = start(process.platform, program("process.exit(Number(process.env.LIGHTCONE_N ?? 3))"));
+  expect((await exit).code).toBe(3);
+});
 
 describe("how a process has ended", () => {
   const cases = [

@@ -13,6 +13,8 @@ const flags = [
   "--on-terminate=stay",
   "--shutdown-delay=1s",
   "--existing-cluster",
+  // On a busy machine, a flush can take longer than the usual election timeout.
+  '--replication={"raft": {"electionTimeout": "1s"}}',
   "--seed-node=node-a:8081,node-b:8081,node-c:8081",
 ];
 
@@ -31,7 +33,8 @@ it.skipIf(skipped(!hasNamespaces, "network namespaces need Linux, root and iprou
       machine.publish();
       await machine.untilReady();
     };
-    const moved = () => Promise.all(running.values().map((node) => metricOf(node, "lightcone_keys_handed_over_total")));
+    const moved = () =>
+      Promise.all(running.values().map((node) => metricOf(node, "lightcone_keys_handed_over_total")));
 
     const rolling = new BalancedLoad(50);
     await Promise.all(names.map((name) => start(name, rolling)));

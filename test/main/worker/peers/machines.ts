@@ -18,7 +18,8 @@ const trial =
 export const hasNamespaces = spawnSync("unshare", ["--net", "--mount", "sh", "-c", trial]).status === 0;
 
 /** Runs a script in the network of this process. */
-const run = (pid: number, script: string) => execFileSync("nsenter", [`--target=${pid}`, "--net", "sh", "-ec", script]);
+const run = (pid: number, script: string) =>
+  execFileSync("nsenter", [`--target=${pid}`, "--net", "sh", "-ec", script]);
 
 /** Leads from a socket file, which the test can reach, to the node on this machine. */
 const relay = `net.createServer((near) => {
@@ -66,7 +67,10 @@ export class Machines {
         this.#writeHosts();
       },
       untilReady: async () =>
-        void (await eventually(`${id} to be ready`, async () => (await ask("GET", "/readyz")).status === 200)),
+        void (await eventually(
+          `${id} to be ready`,
+          async () => (await ask("GET", "/readyz")).status === 200,
+        )),
       unplug: () => void run(hub, `ip link del v${number}`),
     };
   }
@@ -85,7 +89,10 @@ export class Machines {
   }
 
   #writeHosts(): void {
-    writeFileSync(this.#hosts, [...this.#addresses].map(([host, address]) => `${address} ${host}\n`).join(""));
+    writeFileSync(
+      this.#hosts,
+      [...this.#addresses].map(([host, address]) => `${address} ${host}\n`).join(""),
+    );
   }
 
   #launch(command: string, ...args: string[]) {
@@ -105,7 +112,12 @@ export class Machines {
   }
 }
 
-async function call(socketPath: string, method: string, path: string, sent: unknown): ReturnType<Served["request"]> {
+async function call(
+  socketPath: string,
+  method: string,
+  path: string,
+  sent: unknown,
+): ReturnType<Served["request"]> {
   const asked = request({ socketPath, method, path, agent: false, headers: { Connection: "close" } });
   const [answer] = (await once(asked.end(JSON.stringify(sent)), "response")) as [IncomingMessage];
   const text = (await answer.setEncoding("utf8").toArray()).join("");

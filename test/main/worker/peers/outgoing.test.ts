@@ -1,7 +1,8 @@
 /** One connection to a peer, with a listener beside it instead of a whole node. */
+import dns from "node:dns";
 import { once } from "node:events";
 import { createServer, type Server, type Socket } from "node:net";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { frameBytesMax } from "../../../../main/worker/peers/frames.ts";
 import { acceptPeer } from "../../../../main/worker/peers/incoming.ts";
 import { Outgoing } from "../../../../main/worker/peers/outgoing.ts";
@@ -42,7 +43,7 @@ beforeEach(async () => {
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
   const { port } = server.address() as { port: number };
-  connection = new Outgoing(`127.0.0.1:${port}`, {
+  connection = new Outgoing(`localhost:${port}`, {
     identity: identity("one"),
     secret,
     connected: () => undefined,
@@ -127,4 +128,39 @@ it("messages to a peer that is gone fail, and the owner hears which never left",
   connection.send(message("late", "x"));
   await eventually("the failure", () => unreachable.flat().includes("late"));
   expect(lost).toContain("late");
+});
+
+it("messages do not wait for a dial that no machine answers, and arrive again when one does", async () => {
+  const { promise: answered, resolve: answer } = Promise.withResolvers<void>();
+  const { lookup } = dns;
+  const late = (...args: Parameters<typeof lookup>) => void answered.then(() => lookup(...args));
+  const spy = vi.spyOn(dns, "lookup").mockImplementation(late as typeof lookup);
+  connection.send(message("first", "x"));
+  await eventually("the failure", () => unreachable.flat().includes("first"));
+  connection.send(message("second", "x"));
+  expect(lost).toEqual(["first", "second"]);
+  spy.mockRestore();
+  answer();
+  await eventually("a message", () => {
+    connection.send(message("later", "x"));
+    connection.flush();
+    return received.includes("later");
+  });
+});
+
+it("every message to a peer that hangs up either arrives, or is reported as never sent", async () => {
+  connection.send(message("first", "x"));
+  await eventually("the first message", () => received.includes("first"));
+  server.close();
+  sockets[0]!.end();
+  const ids: string[] = [];
+  while (unreachable.flat().length < 3) {
+    ids.push(String(ids.length));
+    connection.send(message(ids.at(-1)!, "x"));
+    connection.flush();
+    await new Promise(setImmediate);
+  }
+  await eventually("the end of the connection", () => sockets[0]!.destroyed);
+  await new Promise(setImmediate);
+  expect([...received.slice(1), ...unreachable.flat()]).toEqual(ids);
 });
