@@ -11,7 +11,7 @@ import type { DataLayout } from "../storage/data-layout.ts";
 import type { Notice } from "../terminal/notices.ts";
 import type { Host, HostHooks } from "./host.ts";
 import type { Drain } from "./http/drain.ts";
-import type { Guard } from "./http/http.ts";
+import type { Guard } from "./access/guard.ts";
 import type { Metric } from "./http/metrics.ts";
 import type { Api } from "./http/router.ts";
 import type { ConnectionLimit } from "./limits/connections.ts";

@@ -14,7 +14,7 @@ import type { Adapter, Extension, NodeCallbacks, NodeParts, NodeSetup } from "./
 import { stayOut } from "./decommission.ts";
 import { Host } from "./host.ts";
 import { Drain } from "./http/drain.ts";
-import { Guard } from "./http/http.ts";
+import { Guard } from "./access/guard.ts";
 import { LiveFeed } from "./http/live-feed.ts";
 import { Replaying } from "./http/replaying.ts";
 import { listen, serve } from "./http/server.ts";

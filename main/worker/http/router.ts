@@ -6,15 +6,8 @@ import { allowing } from "../../http/methods.ts";
 import type { Grant, Right } from "../access/rights.ts";
 import type { Host } from "../host.ts";
 import { uploads } from "../limits/uploads.ts";
-import {
-  type Guard,
-  HttpError,
-  notAllowed,
-  type RequestHead,
-  sendError,
-  sendJson,
-  type Target,
-} from "./http.ts";
+import type { Guard } from "../access/guard.ts";
+import { HttpError, notAllowed, type RequestHead, sendError, sendJson, type Target } from "./http.ts";
 import { dataMethods, dataPath, rightForKey } from "./keys.ts";
 import { answerProbe, isProbe, type Probed, probePaths } from "./probes.ts";
 

@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { type DataService, handleData } from "../../../../main/worker/store/data-routes.ts";
 import { addFastPath } from "../../../../main/worker/store/fast-path/fast-path.ts";
 import { Drain } from "../../../../main/worker/http/drain.ts";
-import { Guard } from "../../../../main/worker/http/http.ts";
+import { Guard } from "../../../../main/worker/access/guard.ts";
 import type { Peers } from "../../../../main/worker/peers/peers.ts";
 import { listen, serve } from "../../../../main/worker/http/server.ts";
 import { Tokens } from "../../../../main/worker/store/tokens.ts";

@@ -7,7 +7,7 @@ import type { Server } from "node:http";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { peerPath, peerUpgrade } from "../../../../main/worker/peers/handshake.ts";
 import { AccessTokens } from "../../../../main/worker/access/access-tokens.ts";
-import { Guard } from "../../../../main/worker/http/http.ts";
+import { Guard } from "../../../../main/worker/access/guard.ts";
 import { Replaying } from "../../../../main/worker/http/replaying.ts";
 import { listen } from "../../../../main/worker/http/server.ts";
 import { asNodeId } from "../../../../shared/ids.ts";

@@ -7,7 +7,7 @@ import { afterEach, expect, it } from "vitest";
 import type { DataService } from "../../../../../main/worker/store/data-routes.ts";
 import { addFastPath } from "../../../../../main/worker/store/fast-path/fast-path.ts";
 import { Drain } from "../../../../../main/worker/http/drain.ts";
-import { Guard } from "../../../../../main/worker/http/http.ts";
+import { Guard } from "../../../../../main/worker/access/guard.ts";
 import { Tokens } from "../../../../../main/worker/store/tokens.ts";
 import { answerHalfClosed } from "../../../../../main/http/half-closed.ts";
 import { takeUpgrades } from "../../../../../main/http/upgrades.ts";
