@@ -5,7 +5,7 @@
 import { platform } from "node:os";
 import { join, resolve } from "node:path";
 import { Command, InvalidArgumentError, Option } from "commander";
-import type { CommandName, CommandResults } from "../../shared/contract/contract.ts";
+import type { CommandName, CommandParams, CommandResults } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import {
   type ClockStoreKind,
@@ -23,9 +23,9 @@ import {
   syncPolicies,
 } from "../../shared/contract/storage.ts";
 import { bytesOf } from "../../shared/contract/tidy.ts";
-import { messageOf } from "../../shared/text/phrases.ts";
+import { messageOf, plural } from "../../shared/text/phrases.ts";
 import { bytesText } from "../../shared/text/size.ts";
-import { clusterFlags, terminalFlag } from "../electron/flag-names.ts";
+import { clusterFlags, flagsAgainstJoin, terminalFlag } from "../electron/flag-names.ts";
 import {
   desktopObstacle,
   electronBinary,
@@ -33,9 +33,11 @@ import {
   launchElectron,
   quitElectron,
 } from "../electron/locate.ts";
+import { addCredentialFlags, type CredentialFlags } from "../http/credentials.ts";
 import { connect } from "../client/main.ts";
 import { clusterConsistencies, parseMergeFile } from "../lab/backends.ts";
 import { defaultDataDir } from "../lab/data-dir.ts";
+import { joinParamsOf } from "../lab/joined/flags.ts";
 import { type Lab, openLab } from "../lab/lab.ts";
 import { type CallLab, openFiles } from "../sessions/open-files.ts";
 import { listKinds, settingsFlagSchema } from "../../shared/lab/kinds.ts";
@@ -52,7 +54,7 @@ import { sessionFileOf } from "./session-path.ts";
 import { typedPath } from "./arguments.ts";
 import { parsed, wholeNumber } from "./typed-values.ts";
 
-interface LabOptions extends StorageSettings {
+interface LabOptions extends StorageSettings, CredentialFlags {
   nodes: number;
   kind: string;
   settings?: Record<string, unknown>;
@@ -67,6 +69,7 @@ interface LabOptions extends StorageSettings {
   merge: Readonly<Record<string, string>>;
   clockStore: ClockStoreKind;
   resume?: string | true;
+  join?: string[];
   pace?: Pace;
   load?: number;
 }
@@ -76,6 +79,8 @@ interface LabFlags extends LabOptions {
   readonly files: readonly string[];
   /** Whether the lab begins with a cluster. */
   readonly hasCluster: boolean;
+  /** The addresses of --join with their credentials. */
+  readonly joined: CommandParams<"cluster.join"> | undefined;
 }
 
 /** When earlier labs have left more than this, the start mentions it. */
@@ -108,11 +113,11 @@ const kindOption = (flag: string, about: string, kinds: readonly string[], usual
   new Option(`${flag} <kind>`, about).choices(kinds).default(usual);
 
 export function labCommand(version: string): Command {
-  return new Command("lab")
+  return addCredentialFlags(new Command("lab"))
     .description("Open the lab with a running cluster, or with recordings")
     .argument(
       "[files...]",
-      "session files or folders of runs to open; no cluster starts then, unless --nodes, --kind, --settings, --preset, --consistency or --resume is given",
+      "session files or folders of runs to open; no cluster starts then, unless --nodes, --kind, --settings, --preset, --consistency, --resume or --join is given",
       (text, before?: string[]) => [...(before ?? []), resolve(sessionFileOf(typedPath(text)))],
     )
     .option("--nodes <count>", "nodes to start with", wholeNumber(1, 32), 5)
@@ -147,6 +152,14 @@ export function labCommand(version: string): Command {
         "--resume [cluster]",
         "go on with the last cluster, its nodes, data and settings, or with the one named",
       ).conflicts(["nodes", "kind", "settings", "preset", "consistency", "clockStore", ...storageNames]),
+    )
+    .addOption(
+      new Option(
+        "--join <address>",
+        "watch a cluster that runs already, at HOST:PORT of any node; repeat it for port forwards",
+      )
+        .argParser((text, before?: string[]) => [...(before ?? []), text])
+        .conflicts(flagsAgainstJoin.map((name) => new Option(`--${name}`).attributeName())),
     )
     .option(
       "--port <port>",
@@ -197,7 +210,8 @@ export function labCommand(version: string): Command {
     .action(async (files: string[], options: LabOptions, command: Command) => {
       const isGiven = (name: string) => command.getOptionValueSource(name) === "cli";
       const hasCluster = files.length === 0 || clusterFlags.some(isGiven);
-      const flags = { ...options, preset: isGiven("preset") ? options.preset : undefined, files, hasCluster };
+      const preset = isGiven("preset") ? options.preset : undefined;
+      const flags = { ...options, preset, files, hasCluster, joined: joinParamsOf(options.join, options) };
       const forBrowser = ["port", "listen"].find(isGiven);
       if (flags.host === "desktop" && forBrowser !== undefined) {
         command.error(`error: --${forBrowser} is for the browser: leave it out, or choose --host browser`, {
@@ -293,6 +307,24 @@ async function fetchDesktop(): Promise<string | null> {
 }
 
 function runDesktop(flags: LabFlags): Promise<number> {
+  const child = launchElectron([
+    terminalFlag,
+    ...flags.files.map((path) => `--open=${path}`),
+    `--data-dir=${flags.dataDir}`,
+    ...(flags.join === undefined ? startingFlags(flags) : joiningFlags(flags)),
+  ]);
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const)
+    process.on(signal, () => quitElectron(child));
+  return new Promise((resolve) => child.once("exit", (code) => resolve(code ?? 1)));
+}
+
+const joiningFlags = ({ join: addresses = [], tokenFile, tlsCa }: LabFlags): string[] => [
+  ...addresses.map((address) => `--join=${address}`),
+  ...(tokenFile === undefined ? [] : [`--token-file=${resolve(tokenFile)}`]),
+  ...(tlsCa === undefined ? [] : [`--tls-ca=${resolve(tlsCa)}`]),
+];
+
+function startingFlags(flags: LabFlags): string[] {
   const cluster = [
     `--nodes=${flags.nodes}`,
     `--kind=${flags.kind}`,
@@ -300,21 +332,15 @@ function runDesktop(flags: LabFlags): Promise<number> {
     ...(flags.preset === undefined ? [] : [`--preset=${flags.preset}`]),
     `--consistency=${flags.consistency}`,
   ];
-  const child = launchElectron([
-    terminalFlag,
-    ...flags.files.map((path) => `--open=${path}`),
+  return [
     ...(flags.hasCluster ? cluster : []),
     `--pace=${paceOf(flags)}`,
     `--load=${loadOf(flags) ?? usualLoad[paceOf(flags)]}`,
-    `--data-dir=${flags.dataDir}`,
     ...Object.entries(flags.merge).map(([name, path]) => `--merge=${name}=${path}`),
     `--clock-store=${flags.clockStore}`,
     ...Object.entries(storageOf(flags)).map(([name, kind]) => `--${name}=${kind}`),
     ...(flags.resume === undefined ? [] : [`--resume=${flags.resume === true ? "" : flags.resume}`]),
-  ]);
-  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const)
-    process.on(signal, () => quitElectron(child));
-  return new Promise((resolve) => child.once("exit", (code) => resolve(code ?? 1)));
+  ];
 }
 
 /** With --no-open, a program probably uses the lab, and it should not have to wait for slow motion. */
@@ -348,6 +374,7 @@ async function runInBrowser(flags: LabFlags, version: string): Promise<void> {
     clockStore: flags.clockStore,
     storage: storageOf(flags),
     ...(flags.resume !== undefined && { resume: flags.resume }),
+    join: flags.joined,
     workerEntry,
     version,
     studio: studio({
@@ -398,10 +425,12 @@ const ask = <Name extends CommandName>(lab: Lab, name: Name) =>
 
 /** The number of running nodes, and why the others do not run. */
 async function describeCluster(lab: Lab): Promise<string> {
-  const { nodes } = await ask(lab, "lab.state");
+  const { nodes, joined } = await ask(lab, "lab.state");
   if (nodes.length === 0) return "No cluster is running: the window can start one.";
   const failures = nodes.filter((node) => node.status !== "running");
   const count = nodes.length - failures.length;
+  if (joined !== undefined)
+    return `The lab has joined ${count} of ${plural(nodes.length, "node")}, and leaves them running when it ends.`;
   const running = `${count} ${count === 1 ? "node is" : "nodes are"} running.`;
   return [
     running,

@@ -54,6 +54,7 @@ export interface Lab {
 export type CommandName =
   | "annotations.change"
   | "annotations.get"
+  | "cluster.cancelJoin"
   | "cluster.delete"
   | "cluster.join"
   | "cluster.list"
@@ -160,6 +161,8 @@ export type CommandParams = {
     session: string;
   };
   "annotations.get": { session: string };
+  /** Makes a `cluster.join` fail that still waits for its addresses. This cluster goes on. */
+  "cluster.cancelJoin": Record<string, never>;
   /** Deletes the data of a cluster that does not run. Its recordings stay. This cannot be undone. */
   "cluster.delete": { cluster: string };
   /**
@@ -564,6 +567,7 @@ export interface CommandResults
   "kind.list": { kinds: KindInfo[] };
   "cluster.new": Record<string, never>;
   "cluster.join": Record<string, never>;
+  "cluster.cancelJoin": Record<string, never>;
   "cluster.list": { clusters: ClusterInfo[] };
   "cluster.resume": Record<string, never>;
   "cluster.delete": Record<string, never>;
@@ -825,6 +829,7 @@ export type LabState = {
             Record<
               | "annotations.change"
               | "annotations.get"
+              | "cluster.cancelJoin"
               | "cluster.delete"
               | "cluster.join"
               | "cluster.list"
@@ -965,6 +970,7 @@ export type LabState = {
         Record<
           | "annotations.change"
           | "annotations.get"
+          | "cluster.cancelJoin"
           | "cluster.delete"
           | "cluster.join"
           | "cluster.list"

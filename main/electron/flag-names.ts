@@ -1,7 +1,20 @@
 /** Flags that `lightcone lab` and the desktop application must understand alike. This module imports nothing of Electron. */
 
-/** With one of these, a cluster starts although there are files to open. */
-export const clusterFlags = ["nodes", "kind", "settings", "preset", "consistency", "resume"] as const;
+/** With one of these, a cluster starts or is joined although there are files to open. */
+export const clusterFlags = ["nodes", "kind", "settings", "preset", "consistency", "resume", "join"] as const;
+
+/** These say how a cluster is started, so they make no sense with --join. */
+export const flagsAgainstJoin = [
+  ...clusterFlags.filter((name) => name !== "join"),
+  "merge",
+  "clock-store",
+  "log",
+  "snapshots",
+  "sync",
+  "recovery",
+  "pace",
+  "load",
+];
 
 /** Says that `lightcone lab` has started the application, so that somebody reads what it prints. */
 export const terminalFlag = "--from-terminal";

@@ -11,7 +11,8 @@ import { startLoadSchema } from "../../shared/lab/load.ts";
 import { userPath } from "../files/path.ts";
 import { clusterConsistencies, parseMergeFile } from "../lab/backends.ts";
 import type { LabOptions } from "../lab/lab.ts";
-import { clusterFlags, terminalFlag } from "./flag-names.ts";
+import { joinParamsOf } from "../lab/joined/flags.ts";
+import { clusterFlags, flagsAgainstJoin, terminalFlag } from "./flag-names.ts";
 
 export interface DesktopFlags extends Omit<LabOptions, "workerEntry" | "version"> {
   /** Whether a flag asks for a cluster, which then starts beside any files that are opened. */
@@ -35,6 +36,9 @@ const flagsSchema = storageSettingsSchema.partial().extend({
     .union([z.string(), z.literal(true)])
     .transform((value) => value || true)
     .optional(),
+  join: z.array(z.string()).optional(),
+  "token-file": z.string().transform(userPath).optional(),
+  "tls-ca": z.string().transform(userPath).optional(),
   merge: z
     .array(
       z
@@ -49,7 +53,7 @@ export function readFlags(args: string[], defaultDataDir: string): DesktopFlags 
   const options = Object.fromEntries(
     Object.keys(flagsSchema.shape).map((name) => [
       name,
-      { type: "string", multiple: name === "merge" } as const,
+      { type: "string", multiple: name === "merge" || name === "join" } as const,
     ]),
   );
   // Not strict, because Chromium's own switches are among the arguments.
@@ -62,10 +66,17 @@ export function readFlags(args: string[], defaultDataDir: string): DesktopFlags 
       `--${where} has a value the lab does not know: see lightcone lab --help.`,
     );
   }
-  const { load, "data-dir": dataDir, "clock-store": clockStore, merge, ...others } = parsed.data;
+  const { join, "token-file": tokenFile, "tls-ca": tlsCa, ...starting } = parsed.data;
+  const senseless = join === undefined ? undefined : flagsAgainstJoin.find((name) => name in values);
+  if (senseless !== undefined)
+    throw new LabError(
+      "bad_input",
+      `--${senseless} is for a cluster that the lab starts: leave it out with --join.`,
+    );
+  const { load, "data-dir": dataDir, "clock-store": clockStore, merge, ...others } = starting;
   const { log, snapshots, sync, recovery, nodes, pace, ...cluster } = others;
   return {
-    ...withoutAbsent(cluster),
+    ...withoutAbsent({ ...cluster, join: joinParamsOf(join, { tokenFile, tlsCa }) }),
     nodes,
     pace,
     opsPerSecond: load,

@@ -7,13 +7,17 @@ import { TextError } from "../files/text.ts";
 export const tlsRules = { minVersion: "TLSv1.2", allowPartialTrustChain: true } as const;
 
 /** All certificates of a file, at least one. Throws TextError: TLS itself would skip a damaged one silently. */
-export function readCertificates(flag: string, path: string): X509Certificate[] {
-  const blocks = readSecretText(flag, path)
+export const readCertificates = (flag: string, path: string): X509Certificate[] =>
+  certificatesIn(readSecretText(flag, path), `${flag} ${path}`);
+
+/** The same for a text. `name` says where it comes from. */
+export function certificatesIn(pem: string, name: string): X509Certificate[] {
+  const blocks = pem
     .split(/(?=-----BEGIN )/)
     .filter((block) => block.startsWith("-----BEGIN CERTIFICATE-----"));
   if (blocks.length === 0) {
     throw new TextError(
-      `${flag} ${path} holds no certificate: give a PEM file with the line -----BEGIN CERTIFICATE-----.`,
+      `${name} holds no certificate: give a PEM file with the line -----BEGIN CERTIFICATE-----.`,
     );
   }
   return blocks.map((block, index) => {
@@ -21,7 +25,7 @@ export function readCertificates(flag: string, path: string): X509Certificate[] 
       return new X509Certificate(block.replaceAll(/^[ \t]+/gm, ""));
     } catch {
       throw new TextError(
-        `Certificate ${index + 1} in ${flag} ${path} is damaged or cut short: copy the file again.`,
+        `Certificate ${index + 1} in ${name} is damaged or cut short: copy the file again.`,
       );
     }
   });

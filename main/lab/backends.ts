@@ -1,18 +1,16 @@
 /** Puts the backends together: which one runs a kind of node, and the commands and flags that only the store has. */
 import type { KindSettings } from "../../shared/lab/kinds.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
-import type { NodeBackend } from "./backend.ts";
+import type { NodeBackend, NodeFinder } from "./backend.ts";
 import { WorkerBackend } from "./processes/worker-backend.ts";
 import { StoreBackend, storeSettingsOf } from "./store/backend.ts";
 
 export { clusterConsistencies, parseMergeFile, type ReplicationParams } from "./store/flags.ts";
 export { snapshotHandlers as backendHandlers } from "./store/snapshots/commands.ts";
 
-/** Throws LabError for an unknown kind. */
-export const backendFor = (settings: KindSettings, workerEntry: string): NodeBackend =>
-  settings.kind === undefined
-    ? new StoreBackend(settings, workerEntry)
-    : new WorkerBackend(settings, workerEntry);
+/** `from` is the node program to start, or a finder of nodes that run already. Throws LabError for an unknown kind. */
+export const backendFor = (settings: KindSettings, from: string | NodeFinder): NodeBackend =>
+  settings.kind === undefined ? new StoreBackend(settings, from) : new WorkerBackend(settings, from);
 
 export function kindSettingsOf(cluster: Scenario["cluster"]): KindSettings {
   const { kind = "store", settings = {} } = cluster;

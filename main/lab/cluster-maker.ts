@@ -1,5 +1,5 @@
 /**
- * Prepares a cluster: a new one, or one that is resumed from the data of an earlier lab.
+ * Prepares a cluster: a new one, one that is resumed from the data of an earlier lab, or one that runs elsewhere.
  *
  * The cluster gets its folder, its record and its session here, but no process is started. If that fails, because the
  * disk is full or the data is damaged, the running cluster goes on, and nothing of the attempt remains.
@@ -10,7 +10,7 @@ import type { StorageSettings } from "../../shared/contract/storage.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { Cluster, type ClusterOptions } from "./cluster.ts";
-import type { ClusterRecord, Roster } from "./cluster-record.ts";
+import type { ClusterRecord } from "./cluster-record.ts";
 import type { Clusters } from "./clusters.ts";
 import type { DataDir } from "./data-dir.ts";
 import { newSessionId, type Sessions } from "../sessions/sessions.ts";
@@ -18,12 +18,14 @@ import { newSecret } from "./processes/supervisor.ts";
 import type { CommandParams } from "../../shared/contract/contract.ts";
 import { type KindSettings, kindSettingsFor } from "../../shared/lab/kinds.ts";
 import type { NodeBackend } from "./backend.ts";
-import { withMerges } from "./backends.ts";
+import { backendFor, withMerges } from "./backends.ts";
+import { JoinedNodes } from "./joined/joined-nodes.ts";
+import { meet, type Meeting } from "./joined/meeting.ts";
 
-/** A cluster that is ready to start, and the nodes that it is to have. */
+/** A cluster that is ready to start. */
 export interface Prepared {
   readonly cluster: Cluster;
-  readonly nodes: number | Roster;
+  readonly start: () => Promise<void>;
 }
 
 export interface ClusterMakerOptions extends Pick<ClusterOptions, "opsPerSecond" | "onChange" | "onNotice"> {
@@ -43,6 +45,7 @@ export interface ClusterMakerOptions extends Pick<ClusterOptions, "opsPerSecond"
 export class ClusterMaker {
   readonly #options: ClusterMakerOptions;
   readonly #clusters: Clusters;
+  #abandonMeeting: ((error: LabError) => void) | null = null;
 
   constructor(options: ClusterMakerOptions) {
     this.#options = options;
@@ -64,7 +67,8 @@ export class ClusterMaker {
     this.#clusters.make(name);
     try {
       const record = { name, begunAt, startedAt: begunAt, sessions: [], settings, roster, isDeleted: false };
-      return { cluster: await this.#prepare(record), nodes };
+      const cluster = await this.#prepare(record);
+      return { cluster, start: () => cluster.start(nodes) };
     } catch (error) {
       this.#clusters.delete(name);
       throw error;
@@ -75,7 +79,44 @@ export class ClusterMaker {
   async prepareEarlier(name = this.#last()): Promise<Prepared> {
     const record = this.#clusters.read(name);
     await this.#clusters.untilFree(name);
-    return { cluster: await this.#prepare({ ...record, startedAt: Date.now() }), nodes: record.roster };
+    const cluster = await this.#prepare({ ...record, startedAt: Date.now() });
+    return { cluster, start: () => cluster.start(record.roster) };
+  }
+
+  /**
+   * A joined cluster gets no folder and no record, so no later lab can try to resume it. `own` is the name of the cluster
+   * whose nodes this lab runs now. Rejects with LabError.
+   */
+  async prepareJoined(params: CommandParams<"cluster.join">, own: string | undefined): Promise<Prepared> {
+    const meeting = await new Promise<Meeting>((resolve, reject) => {
+      this.#abandonMeeting = reject;
+      meet(params).then(resolve, reject);
+    });
+    const { cluster: name, settings, clockStore, storage } = meeting;
+    if (name === own)
+      throw new LabError(
+        "bad_input",
+        "These nodes are the lab's own, and joining would end them: give the address of another cluster.",
+      );
+    const finder = new JoinedNodes(meeting);
+    const { dataDir, sessions, onChange, onNotice, onRecorded } = this.#options;
+    const cluster: Cluster = new Cluster({
+      dataDir,
+      sessions,
+      onChange,
+      onNotice,
+      opsPerSecond: 0,
+      settings: { name, clockStore, storage },
+      backend: backendFor(settings, finder),
+      title: `Cluster at ${finder.addresses[0]}, joined ${timeOf(Date.now())}`,
+      onRecorded: (events) => onRecorded(cluster.recorder.file.meta.id, events),
+    });
+    return { cluster, start: () => cluster.join(finder) };
+  }
+
+  /** Makes `prepareJoined` reject if it still waits. Connections that open later are closed at once. */
+  cancelJoin(): void {
+    this.#abandonMeeting?.(new LabError("refused", "Joining was cancelled."));
   }
 
   #last(): string {
@@ -107,13 +148,13 @@ export class ClusterMaker {
   }
 
   #make(record: ClusterRecord): Cluster {
-    const { backendFor, merges, onRecorded, pace, ...options } = this.#options;
+    const { merges, onRecorded, pace, ...options } = this.#options;
     const { clockStore, storage, secret } = record.settings;
     const cluster: Cluster = new Cluster({
       ...options,
       pace: pace(),
       settings: { name: record.name, clockStore, storage: withoutAbsent(storage), secret },
-      backend: backendFor(withMerges(record.settings, merges)),
+      backend: options.backendFor(withMerges(record.settings, merges)),
       title: titleOf(record),
       onRoster: (roster) => this.#noting(() => this.#clusters.noteRoster(record.name, roster)),
       onRenewed: (before, after) => this.#noting(() => this.#clusters.sessionCopied(before, after)),
@@ -135,7 +176,9 @@ export class ClusterMaker {
   }
 }
 
+const timeOf = (at: number) => new Date(at).toLocaleString("en-GB", { timeZoneName: "short" });
+
 function titleOf({ begunAt, startedAt }: ClusterRecord): string {
-  const title = `Cluster of ${new Date(begunAt).toLocaleString("en-GB", { timeZoneName: "short" })}`;
+  const title = `Cluster of ${timeOf(begunAt)}`;
   return startedAt === begunAt ? title : `${title}, resumed`;
 }

@@ -6,9 +6,10 @@
  * records the effect of faults, and refreshes the counts.
  */
 import { setTimeout as wait } from "node:timers/promises";
-import { type LabState, type Pace, restingLink } from "../../shared/contract/state.ts";
+import { type LabState, type NodeState, type Pace, restingLink } from "../../shared/contract/state.ts";
 import { LinkTable } from "../../shared/lab/network/link-table.ts";
 import { Network } from "../../shared/lab/network/network.ts";
+import { refusalsOf } from "../../shared/lab/needs.ts";
 import { Pacer } from "../../shared/lab/pacer.ts";
 import { RuleTable } from "../../shared/lab/network/rule-table.ts";
 import { ContextCheck } from "../../shared/lab/contexts.ts";
@@ -25,7 +26,8 @@ import type { ManagedNode } from "./processes/managed-node.ts";
 import { Recorder } from "../sessions/recorder.ts";
 import type { Sessions } from "../sessions/sessions.ts";
 import { type ClusterSettings, Supervisor } from "./processes/supervisor.ts";
-import type { NodeBackend } from "./backend.ts";
+import type { NodeBackend, NodeFinder } from "./backend.ts";
+import { Follower } from "./joined/follower.ts";
 
 const beatMs = 1_000;
 /** A cluster that is not ready by then is shown as it is: somebody may want to see why. */
@@ -127,7 +129,7 @@ export class Cluster implements LabCluster {
       onUnexpectedEnd: (sentence, isBroken) => options.onNotice(isBroken ? "info" : "warning", sentence),
     });
     this.faults = new NodeFaults(this);
-    this.disks = new DiskFaults(this.supervisor, this.recorder);
+    this.disks = new DiskFaults(this.supervisor, this.recorder, backend.source);
     this.network = new Network({
       links: this.#links,
       rules: this.#rules,
@@ -171,17 +173,36 @@ export class Cluster implements LabCluster {
     await this.tempo.begin();
   }
 
+  /** Follows the nodes of the backend's finder. Resolves when each of them has been tried once. */
+  async join(finder: NodeFinder): Promise<void> {
+    for (const { id, address } of finder.members) this.supervisor.addFound(id, address);
+    this.#introduce();
+    this.#beat = setInterval(() => this.#onBeat(), beatMs);
+    await finder.follow(new Follower(this, this.#links, this.#rules, this.#options.onChange));
+  }
+
+  get isJoined(): boolean {
+    return this.backend.source.role === "finder";
+  }
+
   state(version: string): Omit<LabState, "studio"> {
+    const { backend } = this;
+    const { source } = backend;
     return {
       version,
       pace: this.tempo.pace,
       cluster: { ...this.backend.kind.state, name: this.settings.name },
-      nodes: this.supervisor.all().map(({ state }) => state),
+      nodes: this.supervisor
+        .all()
+        .map(({ state }) => (this.isJoined ? { ...state, refusals: refusalsOf(backend, state.id) } : state)),
       links: this.#links.list(),
       partition: this.#links.partition,
       load: this.tempo.load,
       session: this.recorder.file.info(),
       undo: this.undo.describe(),
+      ...(source.role === "finder" && {
+        joined: { addresses: source.addresses, refusals: refusalsOf(backend) },
+      }),
     };
   }
 
@@ -192,25 +213,31 @@ export class Cluster implements LabCluster {
   #introduce(): void {
     const { name, clockStore, storage = {} } = this.settings;
     const nodes = this.supervisor.all();
+    const { source } = this.backend;
     this.recorder.lab("cluster", {
       name,
       ...this.backend.kind.recorded,
       nodes: nodes.map((node) => node.id),
       clockStore,
       ...(Object.keys(storage).length > 0 && { storage }),
+      ...(source.role === "finder" && { joined: source.addresses }),
     });
     for (const { id, address } of nodes) this.recorder.lab("node-added", { node: id, address });
-    for (const { id, pid, life, clockStore: own, status } of nodes) {
-      if (pid === null || life === null) continue;
-      this.recorder.lab("node-started", { node: id, pid, life, clockStore: own });
-      if (status === "paused") this.recorder.lab("pause", { node: id, pid });
-    }
+    for (const { state } of nodes) this.#introduceNode(state);
     this.network.recordLinks();
     const { partition } = this.network;
     if (partition !== null) this.recorder.lab("partition", partition);
     if (this.#beat !== null && this.tempo.pace === "slow") this.recorder.lab("pace", { pace: "slow" });
     const { running, opsPerSecond } = this.tempo.load;
     if (running) this.recorder.lab("load", { running, opsPerSecond });
+  }
+
+  #introduceNode({ id: node, address, pid, life, clockStore, status, clockOffsetMs }: NodeState): void {
+    if (life === null) return;
+    if (pid !== null) this.recorder.lab("node-started", { node, pid, life, clockStore });
+    if (clockOffsetMs !== undefined)
+      this.recorder.lab("connected", { node, address, life, offsetMs: clockOffsetMs });
+    if (status === "paused") this.recorder.lab("pause", { node, ...(pid !== null && { pid }) });
   }
 
   /** Resolves when the events of the running nodes so far are in the recording. */
@@ -221,7 +248,8 @@ export class Cluster implements LabCluster {
 
   /** Rejects with LabError when the context belongs to another cluster. */
   async expectKnown(context: Readonly<Record<string, number>>): Promise<void> {
-    if (this.#contexts.aheadIn(context) === null) return;
+    // The recording of a joined cluster lacks the counters of nodes that the lab has not heard.
+    if (this.isJoined || this.#contexts.aheadIn(context) === null) return;
     // An answer of a moment ago may not have been recorded yet.
     await this.recordAll();
     if (this.recorder.file.trouble === null) this.#contexts.expectReached(context);
@@ -239,7 +267,7 @@ export class Cluster implements LabCluster {
     clearTimeout(late);
   }
 
-  /** Ends every process, records its last events, and makes the session one file. */
+  /** Ends every process that the lab has started, records its last events, and makes the session one file. */
   async close(): Promise<void> {
     this.#isClosed = true;
     this.#onProgress?.();
@@ -273,8 +301,10 @@ export class Cluster implements LabCluster {
   }
 
   #readTrace(node: string, life: number, after: number) {
+    const { source } = this.backend;
+    if (source.role === "finder") return [];
     try {
-      return this.backend.readTrace(this.#options.dataDir.node(this.settings.name, node), life, after);
+      return source.readTrace(this.#options.dataDir.node(this.settings.name, node), life, after);
     } catch (error) {
       this.#options.onNotice(
         "warning",

@@ -1,6 +1,5 @@
 /** The handlers of all commands of the contract. Those that a simulated cluster has too are in shared/lab. */
 import type { CommandParams } from "../../shared/contract/contract.ts";
-import { LabError } from "../../shared/contract/errors.ts";
 import type { Handlers } from "../../shared/contract/handlers.ts";
 import type { LabState } from "../../shared/contract/state.ts";
 import { asKey } from "../../shared/ids.ts";
@@ -22,6 +21,8 @@ export interface CommandContext {
   readonly state: () => LabState;
   readonly clusters: Clusters;
   readonly newCluster: (params: CommandParams<"cluster.new">) => Promise<void>;
+  readonly joinCluster: (params: CommandParams<"cluster.join">) => Promise<void>;
+  readonly cancelJoin: () => void;
   readonly resumeCluster: (name: string) => Promise<void>;
   readonly studio: Studio;
   readonly queries: SqlQueries;
@@ -35,9 +36,8 @@ export function createHandlers(context: CommandContext): Handlers {
   return {
     "lab.state": context.state,
     "cluster.new": context.newCluster,
-    "cluster.join": () => {
-      throw new LabError("refused", "This lab cannot join a cluster.");
-    },
+    "cluster.join": context.joinCluster,
+    "cluster.cancelJoin": context.cancelJoin,
     "cluster.list": () => ({ clusters: clusters.list() }),
     "cluster.resume": ({ cluster }) => context.resumeCluster(cluster),
     "cluster.delete": ({ cluster }) => clusters.delete(cluster),

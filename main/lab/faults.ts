@@ -9,13 +9,14 @@ import {
   checkWipe,
   notRemoved,
   pidOf,
-  pidToPause,
-  pidToResume,
+  checkPause,
+  checkResume,
   pidToStop,
 } from "../../shared/lab/node-checks.ts";
 import type { LabFaults, StoreChange } from "../../shared/lab/types.ts";
 import { storageDefaults } from "../../shared/scenario/schema/storage.ts";
 import type { ManagedNode } from "./processes/managed-node.ts";
+import { starterOf } from "./backend.ts";
 import type { Cluster } from "./cluster.ts";
 
 export class NodeFaults implements LabFaults {
@@ -44,15 +45,21 @@ export class NodeFaults implements LabFaults {
   }
 
   pause(id: string): Promise<void> {
-    return this.#supervisor.inTurn(id, (node) => {
-      this.#recorder.lab("pause", { node: id, pid: pidToPause(node) });
-      return node.pause();
+    return this.#supervisor.inTurn(id, async (node) => {
+      checkPause(node);
+      this.#recorder.lab("pause", named(node));
+      await node.pause().catch((error: unknown) => {
+        // A node of a joined cluster may refuse.
+        if (node.status === "running") this.#recorder.lab("resume", { ...named(node), expected: false });
+        throw error;
+      });
     });
   }
 
   resume(id: string): Promise<void> {
     return this.#supervisor.inTurn(id, (node) => {
-      this.#recorder.lab("resume", { node: id, pid: pidToResume(node) });
+      checkResume(node);
+      this.#recorder.lab("resume", named(node));
       return node.resume();
     });
   }
@@ -78,7 +85,7 @@ export class NodeFaults implements LabFaults {
         clock,
         ...(!isDeepStrictEqual(before, storage) && { storage }),
       });
-      if (clock === "lose") this.#cluster.backend.erase(node, "clock");
+      if (clock === "lose") starterOf(this.#cluster.backend).erase(node, "clock");
       await this.#supervisor.start(node);
     });
   }
@@ -88,7 +95,7 @@ export class NodeFaults implements LabFaults {
     const [node] = await this.#supervisor.addNodes(name === undefined ? 1 : [name]);
     if (node === undefined) throw new LabError("internal", "No node was made.");
     // An earlier node of that name may have left data, which must not be used by this one.
-    if (name !== undefined) this.#cluster.backend.erase(node, "all");
+    if (name !== undefined) starterOf(this.#cluster.backend).erase(node, "all");
     this.#recorder.lab("node-added", { node: node.id, address: node.address });
     this.#cluster.network.recordLinks(node.id);
     await node.inTurn(() => this.#supervisor.start(node));
@@ -112,7 +119,7 @@ export class NodeFaults implements LabFaults {
     return this.#supervisor.inTurn(id, async (node) => {
       checkWipe(node);
       this.#recorder.lab("wipe", { node: id });
-      this.#cluster.backend.erase(node, "all");
+      starterOf(this.#cluster.backend).erase(node, "all");
     });
   }
 
@@ -129,5 +136,7 @@ export class NodeFaults implements LabFaults {
     return node.stop(true);
   }
 }
+
+const named = ({ id, pid }: ManagedNode) => ({ node: id, ...(pid !== null && { pid }) });
 
 const isEmpty = (change: object | undefined) => Object.keys(change ?? {}).length === 0;

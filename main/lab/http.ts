@@ -2,17 +2,17 @@
  * Sends one HTTP request to a node, and says what a failure means: a refused connection had no effect, but after a
  * time-out or a broken connection the request may have had one.
  */
-import { type Agent, request as openRequest } from "node:http";
+import type { Agent } from "node:http";
 import { z } from "zod";
-import { LabError, type LabErrorCode } from "../../shared/contract/errors.ts";
+import { LabError } from "../../shared/contract/errors.ts";
 import { refusalOf } from "../../shared/lab/answers.ts";
 import type { DataRequest } from "../../shared/lab/types.ts";
 import { parseJson } from "../../shared/text/json.ts";
+import { CallError, type NodeClient } from "../http/node-client.ts";
 
 export interface HttpTarget {
   readonly id: string;
-  /** host:port. */
-  readonly address: string;
+  readonly client: NodeClient;
 }
 
 export interface HttpRequest {
@@ -28,7 +28,6 @@ export interface HttpRequest {
 
 /** Longer than a coordinator waits for its replicas, and than a strong request in slow motion (8 s), so that its own answer arrives. */
 const answerMs = 10_000;
-const answerBytesMax = 64 * 1024 * 1024;
 
 /** The body of an answer that refuses a request. */
 export const errorSchema = z.object({
@@ -43,70 +42,41 @@ export interface HttpResult {
   readonly ms: number;
 }
 
-/** Resolves with the node's answer, whatever its status. Rejects with LabError. */
-export function httpRequest(target: HttpTarget, request: HttpRequest, agent?: Agent): Promise<HttpResult> {
-  const [host, port] = target.address.split(":");
-  const body = request.body === undefined ? null : JSON.stringify(request.body);
+/** Resolves with the node's answer, unless that denies the permission. Rejects with LabError. */
+export async function httpRequest(
+  target: HttpTarget,
+  request: HttpRequest,
+  agent?: Agent,
+): Promise<HttpResult> {
+  const body = request.body === undefined ? undefined : JSON.stringify(request.body);
   const started = performance.now();
-  // A read has no effect, whether it fails or not.
-  const harmless = request.method === "GET";
-  return new Promise((resolve, reject) => {
-    let hasConnected = false;
-    const fail = (code: LabErrorCode, message: string, definite: boolean) =>
-      reject(new LabError(code, message, definite || harmless));
-    const outgoing = openRequest({
-      host,
-      port,
-      method: request.method,
-      path: request.path,
-      agent: agent ?? false,
-      signal: AbortSignal.timeout(answerMs),
-      headers: {
-        ...(body !== null && {
-          "Content-Type": "application/json",
-          "Content-Length": Buffer.byteLength(body),
-        }),
-        ...(request.isLoad === true && { "X-Lightcone-Load": "1" }),
-        ...request.headers,
-      },
-    });
-    const failed = (error: Error) => {
-      if (error.name === "AbortError" || error.name === "TimeoutError") {
-        fail("timed_out", `${target.id} did not answer within ${answerMs / 1000} s.`, false);
-      } else if (hasConnected) {
-        fail("unreachable", `The connection to ${target.id} broke before it answered.`, false);
-      } else {
-        fail(
-          "unreachable",
-          `${target.id} cannot be reached at ${target.address}: choose another node.`,
-          true,
-        );
-      }
-    };
-    outgoing.on("socket", (socket) => {
-      if (socket.connecting) socket.once("connect", () => (hasConnected = true));
-      else hasConnected = true;
-    });
-    outgoing.on("error", failed);
-    outgoing.on("response", (response) => {
-      const chunks: Buffer[] = [];
-      let size = 0;
-      response.on("error", failed);
-      response.on("data", (chunk: Buffer) => {
-        size += chunk.length;
-        if (size > answerBytesMax) response.destroy(new Error("too long"));
-        else chunks.push(chunk);
-      });
-      response.on("end", () =>
-        resolve({
-          body: parseJson(Buffer.concat(chunks).toString("utf8")),
-          headers: response.headers,
-          ms: performance.now() - started,
-        }),
+  const headers = {
+    ...(body !== undefined && { "Content-Type": "application/json" }),
+    ...(request.isLoad === true && { "X-Lightcone-Load": "1" }),
+    ...request.headers,
+  };
+  const { method, path } = request;
+  const answer = await target.client
+    .request({ method, path, headers, body, timeoutMs: answerMs, agent: agent ?? false })
+    .catch((error: unknown) => Promise.reject(error instanceof CallError ? failureOf(target, error) : error));
+  const ms = performance.now() - started;
+  return { body: parseJson(answer.body.toString("utf8")), headers: answer.headers, ms };
+}
+
+function failureOf({ id, client }: HttpTarget, { kind, message, definite }: CallError): LabError {
+  switch (kind) {
+    case "timed_out":
+      return new LabError("timed_out", `${id} did not answer within ${answerMs / 1000} s.`, definite);
+    case "broken":
+      return new LabError("unreachable", `The connection to ${id} broke before it answered.`, definite);
+    case "unreachable":
+      return new LabError(
+        "unreachable",
+        `${id} cannot be reached at ${client.address}: choose another node.`,
       );
-    });
-    outgoing.end(body ?? undefined);
-  });
+    default:
+      return new LabError("refused", message, definite);
+  }
 }
 
 const methods = { put: "PUT", get: "GET", delete: "DELETE" } as const;

@@ -70,6 +70,8 @@ export interface LabOptions extends Pick<
    * settings are used, and the ones given here are ignored.
    */
   readonly resume?: string | true;
+  /** Joins nodes that run already, instead of starting a cluster. */
+  readonly join?: CommandParams<"cluster.join"> | undefined;
   /** Provides scenarios and hunts; without it the lab has none. */
   readonly studio?: StudioMaker;
 }
@@ -89,7 +91,8 @@ export interface Lab {
 const statePushMs = 100;
 
 /** These commands do not need the cluster, so they do not wait for its start. */
-const besideCluster = /^(lab|kind|session|events|annotations|sql|transfer|scenario|hunt|speed)\./;
+const besideCluster =
+  /^(lab|kind|session|events|annotations|sql|transfer|scenario|hunt|speed)\.|^cluster\.cancelJoin$/;
 
 /** Opens a lab without a cluster. It has its recordings, scenarios and hunts. Throws LabError. */
 export function openLab(options: LabOptions): Lab {
@@ -131,6 +134,8 @@ class RunningLab implements Lab {
   /** The start of the first cluster, while it is under way. */
   #beginning: Promise<unknown> | null = null;
   #closing: Promise<void> | null = null;
+  /** The last cluster that the lab started itself. The next one takes over its pace. */
+  #started: Cluster | null = null;
   #pushTimer: NodeJS.Timeout | null = null;
   #pushedAt = 0;
 
@@ -145,7 +150,7 @@ class RunningLab implements Lab {
       sessions: this.#sessions,
       backendFor: options.backendFor ?? ((settings) => backendFor(settings, options.workerEntry)),
       opsPerSecond: options.opsPerSecond,
-      pace: () => this.#cluster?.tempo.pace ?? options.pace ?? "real",
+      pace: () => this.#started?.tempo.pace ?? options.pace ?? "real",
       clockStore: options.clockStore ?? "sqlite",
       storage: options.storage ?? {},
       merges: options.merges ?? {},
@@ -164,6 +169,8 @@ class RunningLab implements Lab {
       state: () => this.#state(),
       clusters: this.#dataDir.clusters,
       newCluster: (params) => this.#replaceCluster(() => this.#maker.prepareNew(params)),
+      joinCluster: (params) => this.#joinCluster(params),
+      cancelJoin: () => this.#maker.cancelJoin(),
       resumeCluster: (name) => this.#resumeCluster(name),
       studio: this.#studio,
       queries: this.#queries,
@@ -173,12 +180,12 @@ class RunningLab implements Lab {
   }
 
   begin(): Promise<void> {
-    const { resume } = this.#options;
-    const begun = this.#replaceCluster(() =>
-      resume === undefined
-        ? this.#maker.prepareNew(firstCluster(this.#options))
-        : this.#maker.prepareEarlier(resume === true ? undefined : resume),
-    );
+    const { resume, join: joined } = this.#options;
+    const begun = this.#replaceCluster(() => {
+      if (joined !== undefined) return this.#maker.prepareJoined(joined, undefined);
+      if (resume === undefined) return this.#maker.prepareNew(firstCluster(this.#options));
+      return this.#maker.prepareEarlier(resume === true ? undefined : resume);
+    });
     this.#beginning = Promise.allSettled([begun]).then(() => (this.#beginning = null));
     return begun;
   }
@@ -190,7 +197,7 @@ class RunningLab implements Lab {
       throw new LabError("bad_input", `There is no command "${name}".`);
     }
     const params = paramsOf(name as CommandName, rawParams);
-    if (this.#cluster !== null) checkCommand(this.#cluster.backend, name as CommandName);
+    if (this.#cluster !== null) checkCommand(this.#cluster.backend, name as CommandName, params as object);
     const handler = this.#handlers[name as CommandName] as (params: unknown) => unknown;
     try {
       return (await handler(params)) ?? {};
@@ -214,6 +221,7 @@ class RunningLab implements Lab {
   }
 
   async #close(): Promise<void> {
+    this.#maker.cancelJoin();
     // Whether that change succeeds or fails, the cluster is closed below.
     await this.#changing?.catch(() => undefined);
     await Promise.all([this.#queries.cancel(), this.#transfers.close()]);
@@ -223,6 +231,11 @@ class RunningLab implements Lab {
     this.#listeners.clear();
     this.#sessions.close();
     this.#dataDir.close();
+  }
+
+  #joinCluster(params: CommandParams<"cluster.join">): Promise<void> {
+    const own = this.#cluster?.isJoined === false ? this.#cluster.settings.name : undefined;
+    return this.#replaceCluster(() => this.#maker.prepareJoined(params, own));
   }
 
   async #resumeCluster(name: string): Promise<void> {
@@ -235,13 +248,14 @@ class RunningLab implements Lab {
   async #replaceCluster(prepare: () => Promise<Prepared>): Promise<void> {
     const old = this.#settled();
     const change = async () => {
-      const { cluster, nodes } = await prepare();
+      const { cluster, start } = await prepare();
       if (old !== null) {
         await old.close();
         this.#dataDir.clusters.end(old.settings.name);
       }
       this.#cluster = cluster;
-      await cluster.start(nodes);
+      if (!cluster.isJoined) this.#started = cluster;
+      await start();
     };
     this.#changing = change();
     try {

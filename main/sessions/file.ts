@@ -121,7 +121,7 @@ export class SessionFile {
     closeSync(openSync(path, "wx", ownMode));
     return SessionFile.#record(path, (db) => {
       db.exec(schema);
-      writeMeta(db, { version: String(traceVersion), ...meta, createdAt: String(meta.createdAt) });
+      writeMeta(db, { version: "1", ...meta, createdAt: String(meta.createdAt) });
       if (source !== null) writeMeta(db, { source: JSON.stringify(source) });
       return meta;
     });
@@ -291,6 +291,8 @@ export class SessionFile {
           event.detail === undefined ? null : JSON.stringify(event.detail),
         );
         recorded.push({ id, ...event });
+        if (event.name === "cluster" && event.detail?.["joined"] !== undefined)
+          writeMeta(this.#db, { version: String(traceVersion) });
       }
       this.#db.exec("COMMIT");
     } catch (error) {

@@ -11,7 +11,7 @@
  * begins, and both sessions say so.
  *
  * Guarantee: for each node and life, a session holds the events n, n + 1, n + 2 …; an event is pushed only after it is
- * in the file.
+ * in the file. Only a joined cluster has events missing between them, and the lab's event "gap" says where.
  */
 import { messageOf } from "../../shared/text/phrases.ts";
 import { labLane, type RecordedEvent, type TraceEvent } from "../../shared/trace/event.ts";

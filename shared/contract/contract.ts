@@ -124,6 +124,8 @@ export const commandSchemas = {
     /** The certificates of the authority that signed those of the nodes, as PEM text. */
     ca: z.string().min(1).max(1_000_000).optional(),
   }),
+  /** Makes a `cluster.join` fail that still waits for its addresses. This cluster goes on. */
+  "cluster.cancelJoin": empty,
   /** Lists the clusters whose data is kept, newest first, including the running one. */
   "cluster.list": empty,
   /** Ends this cluster and its session, and starts an earlier cluster again with its data, in a new session. */
@@ -331,6 +333,7 @@ export interface CommandResults
   "kind.list": { kinds: KindInfo[] };
   "cluster.new": Record<string, never>;
   "cluster.join": Record<string, never>;
+  "cluster.cancelJoin": Record<string, never>;
   "cluster.list": { clusters: ClusterInfo[] };
   "cluster.resume": Record<string, never>;
   "cluster.delete": Record<string, never>;

@@ -1,12 +1,15 @@
-/** Refuses a command or a scenario that needs a feature which the kind lacks, or a fault which the backend cannot cause. */
-import type { CommandName } from "../contract/contract.ts";
+/** Refuses a command or a scenario that needs a feature which the kind lacks, or something that the backend cannot do. */
+import { type CommandName, commandSchemas } from "../contract/contract.ts";
 import { LabError } from "../contract/errors.ts";
 import { featureNeededBy } from "../contract/needs.ts";
+import type { Refusals } from "../contract/state.ts";
 import { type Feature, featureNames } from "../node/features.ts";
 import { allActionsOf } from "../scenario/parse/names.ts";
 import { expand } from "../scenario/plan.ts";
 import type { ActionName, Scenario } from "../scenario/schema.ts";
 import type { DataRequest, LabBackend } from "./types.ts";
+
+type Use = CommandName | ActionName;
 
 /** The faults that a backend may offer, each with the commands and the actions of scenarios that cause it. */
 const faultUses = {
@@ -21,6 +24,7 @@ const faultUses = {
     "partition.make",
     "pace.set",
     "raft.isolateLeader",
+    "merkle.differ",
     "link",
     "partition",
     "isolate",
@@ -31,10 +35,57 @@ const faultUses = {
     "rule",
   ],
   clock: ["clock"],
-} satisfies Record<string, (CommandName | ActionName)[]>;
+} satisfies Record<string, Use[]>;
+
+/** What a backend has unless it names an obstacle, each with the commands that need it. */
+const accessUses = {
+  /** It starts nodes. */
+  start: ["node.add"],
+  /** It reads and writes the files of nodes. */
+  files: ["node.records", "disk.damage", "disk.copy", "disk.putBack"],
+  /** It reaches the node that the command names. */
+  reach: [
+    "data.put",
+    "data.get",
+    "data.delete",
+    "node.call",
+    "node.storage",
+    "node.pause",
+    "node.resume",
+    "disk.fault",
+    "merkle.compare",
+    "merkle.differ",
+    "raft.campaign",
+  ],
+  /** These two are rights of its token. */
+  write: ["data.put", "data.delete", "node.call", "load.set", "merkle.differ"],
+  operate: [
+    "merkle.compare",
+    "raft.transfer",
+    "raft.campaign",
+    "raft.voters",
+    "snapshot.take",
+    "snapshot.delete",
+    "snapshot.restore",
+    "snapshot.cancel",
+  ],
+} satisfies Record<string, CommandName[]>;
 
 export type Fault = keyof typeof faultUses;
 export const allFaults = Object.keys(faultUses) as readonly Fault[];
+export type Need = Fault | keyof typeof accessUses;
+
+const uses: Readonly<Record<Need, readonly Use[]>> = { ...accessUses, ...faultUses };
+const needsOf = (use: Use) => (Object.keys(uses) as Need[]).filter((need) => uses[need].includes(use));
+
+/** What no lab can do to nodes that it did not start, because it could not take it back. */
+export const joinedObstacles: Readonly<Partial<Record<Need, string>>> = {
+  start: "A joined lab cannot start nodes: start one where the cluster runs, and it appears here.",
+  kill: "A joined lab cannot kill or restart a node, because it cannot start one: do that where the node runs.",
+  stop: "A joined lab cannot stop or remove a node, because it cannot start one: do that where the node runs.",
+  wipe: "A joined lab cannot delete the data of a node: do that on the node's host.",
+  files: "A joined lab cannot read or change the files of a node: do that on the node's host.",
+};
 
 const optionFeatures = {
   context: "dots",
@@ -49,17 +100,37 @@ const optionFeatures = {
   forward: "raft",
 } satisfies Record<Exclude<keyof DataRequest, "op" | "key" | "value" | "isLoad">, Feature>;
 
-/** Throws LabError. */
-export function checkCommand(backend: LabBackend, command: CommandName): void {
-  checkFeature(backend, featureNeededBy(command), command);
-  checkFault(backend, command, command);
+/** Throws LabError. `params` are the command's. */
+export function checkCommand(backend: LabBackend, command: CommandName, params: object = {}): void {
+  const { node, from } = params as { node?: string; from?: string };
+  refuse(refusalOf(backend, command));
+  if (uses.reach.includes(command)) refuse(lackedNeed(backend, command, command, node ?? from));
 }
+
+/** The sentences of `checkCommand`: for the whole cluster, or those that only this node adds. */
+export function refusalsOf(backend: LabBackend, node?: string): Refusals {
+  const commands = (node === undefined ? Object.keys(commandSchemas) : uses.reach) as CommandName[];
+  const entries = commands.flatMap((command) => {
+    const general = refusalOf(backend, command);
+    if (node === undefined) return general === null ? [] : [[command, general]];
+    const own = general === null ? lackedNeed(backend, command, command, node) : null;
+    return own === null ? [] : [[command, own]];
+  });
+  return Object.fromEntries(entries) as Refusals;
+}
+
+/** Why the command cannot work on any node; null when it can. */
+export const refusalOf = (backend: LabBackend, command: CommandName): string | null =>
+  lackedFeature(backend, featureNeededBy(command), command) ?? lackedNeed(backend, command, command);
 
 /** Throws LabError. A storm counts with the actions that it has for this seed. Parsing has checked the features. */
 export function checkScenario(backend: LabBackend, scenario: Scenario, seed: number): void {
-  if (Object.keys(scenario.network ?? {}).length > 0) checkFault(backend, "link", 'The setting "network"');
+  if ((backend.obstacle?.("start") ?? null) !== null)
+    refuse("A scenario starts its own nodes, so it cannot be played on a joined cluster.");
+  if (Object.keys(scenario.network ?? {}).length > 0)
+    refuse(lackedNeed(backend, "link", 'The setting "network"'));
   for (const { action } of allActionsOf(expand(scenario, seed)))
-    checkFault(backend, action.name, `The action "${action.name}"`);
+    refuse(lackedNeed(backend, action.name, `The action "${action.name}"`));
 }
 
 /** Throws LabError. A kind without dots answers with an empty context, which clients may send back. */
@@ -67,20 +138,26 @@ export function checkOptions(backend: LabBackend, request: DataRequest): void {
   for (const [option, feature] of Object.entries(optionFeatures)) {
     const value = request[option as keyof typeof optionFeatures];
     const isEmpty = value === undefined || (typeof value === "object" && Object.keys(value).length === 0);
-    if (!isEmpty) checkFeature(backend, feature, `The option "${option}"`);
+    if (!isEmpty) refuse(lackedFeature(backend, feature, `The option "${option}"`));
   }
 }
 
-function checkFeature({ kind: { state } }: LabBackend, feature: Feature | undefined, subject: string): void {
-  if (feature === undefined || state.features.includes(feature)) return;
-  throw new LabError(
-    "refused",
-    `${subject} is not possible: a ${state.kind} has no ${featureNames[feature]}.`,
-  );
+function lackedFeature(backend: LabBackend, feature: Feature | undefined, subject: string): string | null {
+  const { kind, features } = backend.kind.state;
+  if (feature === undefined || features.includes(feature)) return null;
+  return `${subject} is not possible: a ${kind} has no ${featureNames[feature]}.`;
 }
 
-function checkFault({ faults }: LabBackend, use: CommandName | ActionName, subject: string): void {
-  const fault = allFaults.find((each) => faultUses[each].some((name) => name === use));
-  if (fault !== undefined && !faults.includes(fault))
-    throw new LabError("refused", `${subject} is not possible: this cluster allows no ${fault} faults.`);
+function lackedNeed(backend: LabBackend, use: Use, subject: string, node?: string): string | null {
+  for (const need of needsOf(use)) {
+    const obstacle = backend.obstacle?.(need, node) ?? null;
+    if (obstacle !== null) return obstacle;
+    if (need in faultUses && !backend.faults.includes(need as Fault))
+      return `${subject} is not possible: this cluster allows no ${need} faults.`;
+  }
+  return null;
+}
+
+function refuse(sentence: string | null): void {
+  if (sentence !== null) throw new LabError("refused", sentence);
 }

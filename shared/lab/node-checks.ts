@@ -9,28 +9,37 @@ export function nodeIn<Node>(nodes: ReadonlyMap<string, Node>, id: string): Node
   throw new LabError("unknown_node", `There is no node "${id}" here: the nodes are ${names}.`);
 }
 
+/** A node of a joined cluster runs without a process that the lab knows. */
+const isUp = ({ pid, status }: LabNode) => pid !== null || status === "running" || status === "paused";
+
+const notRunning = ({ id, status }: LabNode, advice: string) =>
+  new LabError("wrong_state", `${id} is not running (${status}): ${advice}.`);
+
 /** The node to which a request is sent. */
-export function runningNode({ supervisor }: LabCluster, node: string): string {
-  const { id, pid, status } = supervisor.get(node);
-  if (pid !== null) return id;
-  throw new LabError("wrong_state", `${id} is not running (${status}): choose another node.`);
+export function runningNode({ supervisor }: LabCluster, id: string): string {
+  const node = supervisor.get(id);
+  if (isUp(node)) return node.id;
+  throw notRunning(node, "choose another node");
 }
 
-export function pidOf({ id, pid, status }: LabNode): number {
-  if (pid === null) throw new LabError("wrong_state", `${id} is not running (${status}): restart it first.`);
-  return pid;
+export function checkUp(node: LabNode): void {
+  if (!isUp(node)) throw notRunning(node, "restart it first");
 }
 
-export function pidToPause(node: LabNode): number {
-  const pid = pidOf(node);
-  if (node.status === "running") return pid;
-  throw new LabError("wrong_state", `${node.id} is ${node.status}, not running.`);
+export function pidOf(node: LabNode): number {
+  if (node.pid === null) throw notRunning(node, "restart it first");
+  return node.pid;
 }
 
-export function pidToResume(node: LabNode): number {
-  const pid = pidOf(node);
-  if (node.status === "paused") return pid;
-  throw new LabError("wrong_state", `${node.id} is not paused.`);
+export function checkPause(node: LabNode): void {
+  checkUp(node);
+  if (node.status !== "running")
+    throw new LabError("wrong_state", `${node.id} is ${node.status}, not running.`);
+}
+
+export function checkResume(node: LabNode): void {
+  checkUp(node);
+  if (node.status !== "paused") throw new LabError("wrong_state", `${node.id} is not paused.`);
 }
 
 export function pidToStop(node: LabNode): number {

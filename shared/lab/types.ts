@@ -8,7 +8,7 @@ import type { LiveDiskFault, StorageSettings } from "../contract/storage.ts";
 import type { Feature } from "../node/features.ts";
 import type { NodeKind, Tagged } from "../node/types.ts";
 import type { LabEventDetails } from "../trace/names.ts";
-import type { Fault } from "./needs.ts";
+import type { Fault, Need } from "./needs.ts";
 import type { Network } from "./network/network.ts";
 import type { PaceTimers } from "./pacer.ts";
 import type { Tempo } from "./tempo.ts";
@@ -22,7 +22,7 @@ export interface LabRecorder {
 export interface LabNode {
   readonly id: string;
   readonly status: NodeStatus;
-  /** Null while it does not run. */
+  /** Null while it does not run, and in a joined cluster. */
   readonly pid: number | null;
   readonly life: number | null;
   /** Faults of its disk in this life since they were last healed, oldest first. */
@@ -81,6 +81,8 @@ export interface LabBackend {
   readonly kind: LabKind;
   /** The faults that it can cause. Commands and scenarios that need another one are refused. */
   readonly faults: readonly Fault[];
+  /** The sentence that says why it lacks something now, on every node or on this one. Null when it has it. */
+  obstacle?(need: Need, node?: string): string | null;
   /** For a kind with the feature "keys". */
   data(node: string, request: DataRequest): Promise<DataAnswer>;
   call(node: string, request: Tagged): Promise<unknown>;

@@ -8,8 +8,11 @@
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { Key, MessageId, NodeId, RequestId, TimeMs } from "../ids.ts";
 
-/** Written into every session file and every node's trace. Raise it when a reader of the old schema would be wrong. */
-export const traceVersion = 1;
+/**
+ * The newest format of a session file. Raise it when a reader of the old schema would be wrong. Format 2 is only for
+ * joined clusters, whose lanes have gaps. All other sessions are written in format 1, which earlier versions can open.
+ */
+export const traceVersion = 2;
 
 /** The lane of the lab's own acts: faults, steps, notes. */
 export const labLane = "lab" as NodeId;

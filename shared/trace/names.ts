@@ -264,7 +264,11 @@ export interface LabEventDetails {
    */
   connected: { node: string; address: string; life: number; offsetMs: number };
   /** In a joined cluster: the lab does not hear the node from now on. It may still run. `reason` is a sentence. */
-  disconnected: { node: string; reason: string };
+  disconnected: {
+    node: string;
+    reason: string;
+    /** The node has said that its process ends. */ ended?: true;
+  };
   /**
    * In a joined cluster: the lane lacks what the node did between the times `from` and `to`. It is recorded when the gap
    * ends. `events` is the number of missing events; null when it is not known, as at the end of a life.

@@ -38,13 +38,15 @@ export function turnOf(
   const node = text(detail?.["node"]) as NodeId | null;
   if (node === null) return null;
   if (name === "exited") return { node, status: exitOf(event, before(node)) };
-  if (name === "disconnected") return { node, status: silenceOf(before(node)) };
+  if (name === "disconnected") return { node, status: silenceOf(event, before(node)) };
   return Object.hasOwn(ofLab, name) ? { node, status: ofLab[name]! } : null;
 }
 
 /** A node that has reported its end is known to be down. Of any other, the lab knows only that it hears nothing. */
-const silenceOf = (before: ModelNodeStatus | undefined): ModelNodeStatus =>
-  before !== undefined && isDown(before) ? before : "unreachable";
+function silenceOf({ detail }: RecordedEvent, before: ModelNodeStatus | undefined): ModelNodeStatus {
+  if (before !== undefined && isDown(before)) return before;
+  return detail?.["ended"] === true ? "stopped" : "unreachable";
+}
 
 /** A removed node stays removed, and a failed leave stays failed, however the process ended. */
 function exitOf({ detail }: RecordedEvent, before: ModelNodeStatus | undefined): ModelNodeStatus {

@@ -1,4 +1,5 @@
 /** The commands for a node's storage: to look at it, and to break it on purpose. */
+import { LabError } from "../../../shared/contract/errors.ts";
 import type { Handlers } from "../../../shared/contract/handlers.ts";
 import { type NodeStorage, storageViewSchema } from "../../../shared/contract/storage.ts";
 import type { Cluster } from "../cluster.ts";
@@ -45,12 +46,23 @@ export function diskHandlers({ cluster }: CommandContext) {
 }
 
 /** A running node describes its storage itself. */
-async function storageOf({ supervisor }: Cluster, id: string): Promise<NodeStorage> {
+async function storageOf({ supervisor, backend }: Cluster, id: string): Promise<NodeStorage> {
   const node = supervisor.get(id);
+  const ask = async () => {
+    const target = { id, client: backend.source.clientOf(id) };
+    const { body } = await httpRequest(target, { method: "GET", path: "/api/v1/storage" });
+    return readBody(id, body, storageViewSchema);
+  };
+  if (backend.source.role === "finder") {
+    if (node.status === "running") return { ...(await ask()), copies: [] };
+    throw new LabError(
+      "wrong_state",
+      `${id} is ${node.status}, so it cannot describe its storage: resume it.`,
+    );
+  }
   const location = supervisor.locationOf(node);
   const copies = listCopies(node.dataDir);
   if (node.status !== "running") return { ...readStorage(location), copies };
-  const { body } = await httpRequest(node, { method: "GET", path: "/api/v1/storage" });
   // Quarantined tables belong to no store, so the node does not report them.
-  return { ...readBody(id, body, storageViewSchema), setAside: readQuarantined(location), copies };
+  return { ...(await ask()), setAside: readQuarantined(location), copies };
 }

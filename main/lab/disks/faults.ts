@@ -7,13 +7,16 @@ import { type PlannedDamage, planDamage } from "./file-damage.ts";
 import { planRecordDamage } from "./log-records.ts";
 import type { Recorder } from "../../sessions/recorder.ts";
 import { planRot } from "./rot.ts";
+import type { NodeBackend } from "../backend.ts";
 import type { Supervisor } from "../processes/supervisor.ts";
 
 export class DiskFaults {
   readonly #supervisor: Supervisor;
   readonly #recorder: Recorder;
+  readonly #source: NodeBackend["source"];
 
-  constructor(supervisor: Supervisor, recorder: Recorder) {
+  constructor(supervisor: Supervisor, recorder: Recorder, source: NodeBackend["source"]) {
+    this.#source = source;
     this.#supervisor = supervisor;
     this.#recorder = recorder;
   }
@@ -24,6 +27,7 @@ export class DiskFaults {
    */
   break(id: string, fault: LiveDiskFault): Promise<void> {
     return this.#supervisor.inTurn(id, (node) => {
+      if (this.#source.role === "finder") this.#source.checkDiskFault(fault);
       recordDiskFault(this.#recorder, node, fault);
       return node.breakDisk(fault);
     });

@@ -4,6 +4,8 @@
  * The status follows what the operating system reports, not what was requested: a node is "killed" when its process has
  * ended by SIGKILL, whoever sent it. `intent` only tells an expected end from an unexpected one.
  *
+ * A node of a joined cluster has no process here, and no files. It runs while the lab has a contact with it.
+ *
  * Guarantee: when an end is reported, everything that the node had written to its trace is recorded before the `exited`
  * event. So the lane of a killed node ends where its life ended.
  */
@@ -11,9 +13,9 @@ import { LabError } from "../../../shared/contract/errors.ts";
 import type { ClockStoreKind, NodeState, NodeStatus } from "../../../shared/contract/state.ts";
 import type { LiveDiskFault, StorageSettings } from "../../../shared/contract/storage.ts";
 import { withDiskFault } from "../../../shared/lab/disk-faults.ts";
-import { pidOf, pidToPause, pidToResume, pidToStop } from "../../../shared/lab/node-checks.ts";
+import { checkPause, checkResume, checkUp, pidOf, pidToStop } from "../../../shared/lab/node-checks.ts";
 import type { LabToNode, NodeToLab } from "../../worker/control.ts";
-import type { NodeExit, NodeListener, NodeProcess, NodeSetup } from "../backend.ts";
+import type { NodeContact, NodeExit, NodeLine, NodeListener, NodeProcess, NodeSetup } from "../backend.ts";
 import { loopback } from "./ports.ts";
 
 /** A starting node that is silent for this long has failed. */
@@ -36,7 +38,7 @@ export interface NodeOwner {
 export class ManagedNode implements NodeSetup {
   readonly id: string;
   readonly port: number;
-  readonly address: string;
+  address: string;
   readonly dataDir: string;
   /** Storage settings for the next process. */
   clockStore: ClockStoreKind;
@@ -48,6 +50,7 @@ export class ManagedNode implements NodeSetup {
   #status: NodeStatus = "stopped";
   #error: string | null = null;
   #process: NodeProcess | null = null;
+  #contact: NodeContact | null = null;
   #intent: "kill" | "stop" | null = null;
   #lastFailure: string | null = null;
   #lastMessageAt = 0;
@@ -92,6 +95,7 @@ export class ManagedNode implements NodeSetup {
       storage: this.storage,
       dataDir: this.dataDir,
       error: this.#error,
+      ...(this.#contact !== null && { clockOffsetMs: Math.round(this.#contact.clockOffsetMs()) }),
     };
   }
 
@@ -103,7 +107,7 @@ export class ManagedNode implements NodeSetup {
   }
 
   send(message: LabToNode): void {
-    this.#process?.send(message);
+    this.#line?.send(message);
   }
 
   /**
@@ -116,7 +120,7 @@ export class ManagedNode implements NodeSetup {
     const { promise, resolve } = Promise.withResolvers<void>();
     this.#fenced.set(number, resolve);
     this.send({ kind: "fence", number });
-    await within(fenceMs, Promise.race([promise, this.#ended]));
+    if (this.#line !== null) await within(fenceMs, promise);
     this.#fenced.delete(number);
   }
 
@@ -133,7 +137,7 @@ export class ManagedNode implements NodeSetup {
     const readyOrEnded = new Promise<void>((resolve) => (this.#readyOrEnded = resolve));
     this.#setStatus("starting");
     this.#process = spawn({
-      onMessage: (message) => this.#onMessage(message),
+      onMessage: (message) => this.receive(message),
       onExit: (exit) => {
         this.#onExit(exit);
         ended();
@@ -150,6 +154,35 @@ export class ManagedNode implements NodeSetup {
     }
   }
 
+  /** The lab has reached a node that it did not start. */
+  connect(contact: NodeContact): void {
+    ({
+      address: this.address,
+      life: this.life,
+      clockStore: this.clockStore,
+      storage: this.storage,
+    } = contact);
+    this.#contact = contact;
+    this.#error = null;
+    this.#setStatus("running");
+  }
+
+  /** The lab has no contact with a node that it did not start. `error` says why. */
+  disconnect(status: "unreachable" | "stopped", error: string | null): void {
+    this.#contact = null;
+    this.#error = error;
+    this.#lineClosed();
+    this.#setStatus(status);
+  }
+
+  /** Ends the pause of a joined node and the faults of its disk, unless it has done so by itself. */
+  endFaults(): void {
+    this.send({ kind: "thaw" });
+    this.send({ kind: "disk", fault: { kind: "heal" } });
+    this.#diskFaults = [];
+    if (this.#status === "paused") this.#setStatus("running");
+  }
+
   /** Waits for `done`; returns false after a silence of `ms`. Reading a large log, or a leave, may take long. */
   async #waitUnlessSilent(ms: number, done: Promise<void>): Promise<boolean> {
     this.#lastMessageAt = performance.now();
@@ -160,7 +193,7 @@ export class ManagedNode implements NodeSetup {
   }
 
   async kill(): Promise<void> {
-    this.#running();
+    pidOf(this);
     this.#intent = "kill";
     this.#process?.signal("SIGKILL");
     await this.#mustEnd(killMs);
@@ -181,10 +214,10 @@ export class ManagedNode implements NodeSetup {
   }
 
   async pause(): Promise<void> {
-    const process = this.#running();
-    pidToPause(this);
-    await process.freeze();
-    if (this.#process === process) this.#setStatus("paused");
+    checkPause(this);
+    const line = this.#line;
+    await line?.freeze();
+    if (this.#line === line) this.#setStatus("paused");
   }
 
   /** Pauses the process while `act` runs, if there is one. */
@@ -200,7 +233,7 @@ export class ManagedNode implements NodeSetup {
 
   /** Resolves when the fault is in force; for a power cut, when the process has ended. */
   async breakDisk(fault: LiveDiskFault): Promise<void> {
-    this.#running();
+    checkUp(this);
     if (fault.kind === "power-cut") this.#intent = "kill";
     this.#diskFaults = withDiskFault(this.#diskFaults, fault);
     this.send({ kind: "disk", fault });
@@ -209,10 +242,10 @@ export class ManagedNode implements NodeSetup {
   }
 
   async resume(): Promise<void> {
-    const process = this.#running();
-    pidToResume(this);
-    await process.thaw();
-    if (this.#process === process) this.#setStatus("running");
+    checkResume(this);
+    const line = this.#line;
+    await line?.thaw();
+    if (this.#line === line) this.#setStatus("running");
   }
 
   /** Whether somebody else has stopped or continued the process since the last poll; null when nothing has changed. */
@@ -226,9 +259,13 @@ export class ManagedNode implements NodeSetup {
     return seen;
   }
 
-  #running(): NodeProcess {
-    pidOf(this);
-    return this.#process!;
+  get #line(): NodeLine | null {
+    return this.#process ?? this.#contact?.line ?? null;
+  }
+
+  #lineClosed(): void {
+    this.#diskFaults = [];
+    for (const resolve of this.#fenced.values()) resolve();
   }
 
   async #mustEnd(ms: number): Promise<void> {
@@ -243,7 +280,8 @@ export class ManagedNode implements NodeSetup {
     );
   }
 
-  #onMessage(message: NodeToLab): void {
+  /** Takes a message of the node. */
+  receive(message: NodeToLab): void {
     this.#lastMessageAt = performance.now();
     if (message.kind === "ready") {
       this.life = message.life;
@@ -262,7 +300,7 @@ export class ManagedNode implements NodeSetup {
     const wasStarting = this.#status === "starting";
     this.#process = null;
     this.#owner.onExit(this, exit, this.#intent !== null);
-    this.#diskFaults = [];
+    this.#lineClosed();
     if (exit.signal === "SIGKILL" && this.#lastFailure === null) this.#setStatus("killed");
     else if (exit.code === 0 && !wasStarting) this.#setStatus("stopped");
     else {

@@ -1,5 +1,6 @@
 /**
- * Manages the processes of a cluster: starts them, talks to them, and ends them.
+ * Manages the processes of a cluster: starts them, talks to them, and ends them. In a joined cluster it only talks
+ * to the nodes.
  *
  * All nodes are started at once, each with the addresses of all others. Ports are chosen once and kept over restarts,
  * because the other nodes know a node by its address.
@@ -23,7 +24,7 @@ import { problemOfFolders } from "../../files/folder-names.ts";
 import type { Recorder } from "../../sessions/recorder.ts";
 import type { RuleTable } from "../../../shared/lab/network/rule-table.ts";
 import type { NodeStorageLocation } from "../disks/storage-files.ts";
-import type { NodeBackend, NodeExit, NodeSetup } from "../backend.ts";
+import { type NodeBackend, type NodeContact, type NodeExit, type NodeSetup, starterOf } from "../backend.ts";
 
 export interface ClusterSettings {
   readonly name: string;
@@ -44,7 +45,7 @@ export interface SupervisorOptions {
   readonly links: LinkTable;
   readonly rules: RuleTable;
   readonly recorder: Recorder;
-  /** A new process exists and can receive messages, but does not serve yet. */
+  /** A node can receive messages from now on. A new process does not serve yet. */
   readonly onSpawned: () => void;
   readonly dataDirOf: (node: string) => string;
   readonly onChange: () => void;
@@ -74,7 +75,8 @@ export class Supervisor implements NodeOwner {
   readonly #nodes = new Map<string, ManagedNode>();
   /** Ports of the nodes, kept while they are down. */
   readonly #ports = new Map<string, ReservedPort>();
-  readonly #guard: Guard;
+  /** Null in a joined cluster, whose nodes outlive the lab. */
+  readonly #guard: Guard | null;
   readonly #secret: string;
   /** Wrong wall clocks, which stay wrong over restarts. */
   readonly #walls = new Map<string, Wall>();
@@ -89,7 +91,8 @@ export class Supervisor implements NodeOwner {
 
   constructor(options: SupervisorOptions) {
     this.#options = options;
-    this.#guard = new Guard(options.settings.scratch ?? null);
+    this.#guard =
+      options.backend.source.role === "starter" ? new Guard(options.settings.scratch ?? null) : null;
     this.#secret = options.settings.secret ?? newSecret();
   }
 
@@ -162,6 +165,24 @@ export class Supervisor implements NodeOwner {
     return added;
   }
 
+  /** Adds a node that something else has started. It is unreachable until `connect`. */
+  addFound(id: string, address: string): void {
+    const { clockStore, storage } = this.#options.settings;
+    const setup = { id, port: 0, dataDir: "", clockStore, storage: { ...storageDefaults, ...storage } };
+    const node = new ManagedNode(setup, this);
+    node.address = address;
+    node.disconnect("unreachable", null);
+    this.#nodes.set(id, node);
+    this.#nodesChanged();
+  }
+
+  /** The node gets the faults that were set while it was away. */
+  connect(id: string, contact: NodeContact): void {
+    const node = this.get(id);
+    node.connect(contact);
+    this.onSpawned(node);
+  }
+
   forget(id: string): void {
     this.#removed = [...new Set([...this.#removed, id])];
     this.#nodes.delete(id);
@@ -185,7 +206,7 @@ export class Supervisor implements NodeOwner {
       secret: this.#secret,
       hasServed: this.#hasServed,
     };
-    await node.start((listener) => this.#options.backend.start(launch, listener));
+    await node.start((listener) => starterOf(this.#options.backend).start(launch, listener));
     this.#hasServed = true;
   }
 
@@ -230,7 +251,7 @@ export class Supervisor implements NodeOwner {
     );
     for (const port of this.#ports.values()) port.release();
     this.#ports.clear();
-    this.#guard.close();
+    this.#guard?.close();
   }
 
   onSpawned(node: ManagedNode): void {
@@ -258,7 +279,7 @@ export class Supervisor implements NodeOwner {
 
   onExit(node: ManagedNode, exit: NodeExit, expected: boolean): void {
     const { recorder, backend } = this.#options;
-    const life = node.life ?? backend.newestLife(node.dataDir);
+    const life = node.life ?? starterOf(backend).newestLife(node.dataDir);
     if (life !== null) recorder.catchUp(node.id, life);
     recorder.lab("exited", { node: node.id, code: exit.code, signal: exit.signal, expected });
     if (!expected) this.#options.onUnexpectedEnd(sentenceOf(node, exit), node.diskFaults.length > 0);
@@ -301,7 +322,7 @@ export class Supervisor implements NodeOwner {
   }
 
   #watch(): void {
-    this.#guard.watch(this.all().flatMap((node) => node.pid ?? []));
+    this.#guard?.watch(this.all().flatMap((node) => node.pid ?? []));
   }
 }
 

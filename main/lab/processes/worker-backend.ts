@@ -1,30 +1,20 @@
-/** The backend for Lightcone's own node program: a child process on this machine, reached over its HTTP API. */
+/** The backend for Lightcone's own node program: it reaches nodes of any kind over their HTTP API. */
 import { Agent } from "node:http";
+import { Agent as TlsAgent } from "node:https";
 import { z } from "zod";
 import type { DataAnswer } from "../../../shared/contract/contract.ts";
 import { LabError } from "../../../shared/contract/errors.ts";
-import { storageDefaults, type StorageSettings } from "../../../shared/contract/storage.ts";
 import { asRequestId } from "../../../shared/ids.ts";
 import { plainAnswer } from "../../../shared/lab/answers.ts";
 import { type KindSettings, labKindOf } from "../../../shared/lab/kinds.ts";
 import { inFlightMax } from "../../../shared/lab/load.ts";
-import { allFaults } from "../../../shared/lab/needs.ts";
+import type { Fault, Need } from "../../../shared/lab/needs.ts";
 import type { DataRequest, LabCluster, LabKind, LabNode } from "../../../shared/lab/types.ts";
 import type { Tagged } from "../../../shared/node/types.ts";
 import { callAnswered, failed } from "../../../shared/scenario/client-answers.ts";
 import type { CallAnswer, ClientCall } from "../../../shared/scenario/run.types.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
-import { readTraceAfter } from "../../storage/trace-blobs.ts";
-import { sharedTime } from "../../time.ts";
-import type {
-  KindAction,
-  NodeBackend,
-  NodeLaunch,
-  NodeListener,
-  NodeProcess,
-  NodeSetup,
-} from "../backend.ts";
-import { loseClock, newestLife, wipe } from "../disks/node-files.ts";
+import type { KindAction, NodeBackend, NodeLaunch, NodeFinder, NodeStarter } from "../backend.ts";
 import {
   dataRequest,
   errorSchema,
@@ -33,11 +23,11 @@ import {
   httpRequest,
   readBody,
 } from "../http.ts";
-import { loopback } from "./ports.ts";
-import { startProcess } from "./process-host.ts";
+import { ChildProcesses } from "./child-processes.ts";
 
 /** Long enough for slow motion, and shorter than the lab waits, so that a node reports its own time-out first. */
 const requestTimeoutMs = 8_000;
+const loadConnections = { keepAlive: true, maxSockets: inFlightMax };
 
 const resultSchema = z.object({ result: z.unknown(), request_id: z.string() });
 const viewSchema = z.object({ view: z.looseObject({}) });
@@ -50,38 +40,21 @@ const valuesSchema = z.union([
 
 export class WorkerBackend implements NodeBackend {
   readonly kind: LabKind;
-  readonly faults = allFaults;
-  readonly readTrace = readTraceAfter;
-  readonly newestLife = newestLife;
-  readonly #entry: string;
-  readonly #addresses = new Map<string, string>();
+  readonly source: NodeStarter | NodeFinder;
+  readonly faults: readonly Fault[];
   /** Only the load keeps its connections open. */
-  readonly #loadAgent = new Agent({ keepAlive: true, maxSockets: inFlightMax });
+  readonly #loadAgents = { http: new Agent(loadConnections), https: new TlsAgent(loadConnections) };
 
-  /** `entry` is the node program. */
-  constructor(settings: KindSettings, entry: string) {
+  /** `from` is the node program to start, or a finder of nodes that run already. */
+  constructor(settings: KindSettings, from: string | NodeFinder) {
     this.kind = labKindOf(settings);
-    this.#entry = entry;
+    this.source =
+      typeof from === "string" ? new ChildProcesses(from, (launch) => this.kindFlags(launch)) : from;
+    this.faults = this.source.faults;
   }
 
-  start(launch: NodeLaunch, listener: NodeListener): NodeProcess {
-    const { node, diskFaults, cluster, secret } = launch;
-    this.#addresses.set(node.id, `${loopback}:${node.port}`);
-    const args = [
-      `--node-id=${node.id}`,
-      `--host=${loopback}`,
-      `--port=${node.port}`,
-      `--data-dir=${node.dataDir}`,
-      `--cluster=${cluster}`,
-      `--clock-store=${node.clockStore}`,
-      ...storageFlags(node.storage),
-      ...diskFaults.map((fault) => `--disk-fault=${JSON.stringify(fault)}`),
-      ...this.kindFlags(launch),
-    ];
-    return startProcess(
-      { entry: this.#entry, args, env: { ...sharedTime, LIGHTCONE_SECRET: secret } },
-      listener,
-    );
+  obstacle(need: Need, node?: string): string | null {
+    return this.source.obstacle?.(need, node) ?? null;
   }
 
   observe(_events: readonly RecordedEvent[]): void {}
@@ -89,11 +62,6 @@ export class WorkerBackend implements NodeBackend {
   /** Nodes with fixed members need not find each other. */
   isReady(_nodes: readonly LabNode[]): boolean {
     return true;
-  }
-
-  erase({ id, dataDir }: NodeSetup, what: "all" | "clock"): void {
-    if (what === "all") wipe(dataDir);
-    else loseClock(id, dataDir);
   }
 
   async data(node: string, request: DataRequest): Promise<DataAnswer> {
@@ -126,7 +94,8 @@ export class WorkerBackend implements NodeBackend {
   }
 
   close(): void {
-    this.#loadAgent.destroy();
+    for (const agent of Object.values(this.#loadAgents)) agent.destroy();
+    if (this.source.role === "finder") this.source.close();
   }
 
   protected kindFlags({ peers }: NodeLaunch): string[] {
@@ -156,13 +125,8 @@ export class WorkerBackend implements NodeBackend {
   }
 
   protected async send(id: string, request: HttpRequest): Promise<HttpResult> {
-    const address = this.#addresses.get(id);
-    if (address === undefined) throw new LabError("unreachable", `${id} has not been started.`);
-    return httpRequest({ id, address }, request, request.isLoad === true ? this.#loadAgent : undefined);
+    const client = this.source.clientOf(id);
+    const agent = this.#loadAgents[client.isTls ? "https" : "http"];
+    return httpRequest({ id, client }, request, request.isLoad === true ? agent : undefined);
   }
 }
-
-const storageFlags = (storage: StorageSettings) =>
-  (Object.keys(storageDefaults) as (keyof StorageSettings)[])
-    .filter((name) => storage[name] !== storageDefaults[name])
-    .map((name) => `--${name}=${storage[name]}`);

@@ -11,7 +11,7 @@ import type { CallAnswer, ClientCall } from "../../../shared/scenario/run.types.
 import type { Scenario } from "../../../shared/scenario/schema.ts";
 import { quorumOf } from "../../../shared/scenario/store/quorum.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
-import type { KindAction, NodeLaunch } from "../backend.ts";
+import type { KindAction, NodeFinder, NodeLaunch } from "../backend.ts";
 import { errorSchema, type HttpRequest, readBody, throwIfRefused } from "../http.ts";
 import { WorkerBackend } from "../processes/worker-backend.ts";
 import { dataAnswerOf, storeDataRequest } from "./data.ts";
@@ -38,8 +38,8 @@ export class StoreBackend extends WorkerBackend implements StoreOperator {
   /** What a scenario has changed for later starts: by node, or null for all nodes. */
   readonly #changes = new Map<string | null, { n?: number; r?: number; w?: number; virtualNodes?: number }>();
 
-  constructor(settings: StoreSettings, workerEntry: string) {
-    super(settings, workerEntry);
+  constructor(settings: StoreSettings, from: string | NodeFinder) {
+    super(settings, from);
     this.#settings = settings;
     this.#readiness = new Readiness(settings.gossip ?? true);
   }

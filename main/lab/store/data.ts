@@ -1,16 +1,11 @@
 /** The store's put, get and delete over HTTP, with their options. */
 import { z } from "zod";
 import type { DataAnswer } from "../../../shared/contract/contract.ts";
+import type { NodeState } from "../../../shared/contract/state.ts";
 import { shownBeside } from "../../../shared/lab/answers.ts";
 import type { DataRequest } from "../../../shared/lab/types.ts";
-import {
-  dataRequest,
-  type HttpRequest,
-  type HttpResult,
-  type HttpTarget,
-  httpRequest,
-  readBody,
-} from "../http.ts";
+import { NodeClient } from "../../http/node-client.ts";
+import { dataRequest, type HttpRequest, type HttpResult, httpRequest, readBody } from "../http.ts";
 import { withoutAbsent } from "../../../shared/fields.ts";
 
 /** The part of a node's answer to a data request that is used here and by the clients of scenarios. */
@@ -37,8 +32,11 @@ export const answerSchema = z.object({
 const raftSchema = z.object({ group: z.number(), term: z.number(), index: z.number(), version: z.number() });
 
 /** For a node that no lab has started. Rejects with LabError. */
-export const sendData = async (target: HttpTarget, request: DataRequest): Promise<DataAnswer> =>
-  dataAnswerOf(target.id, await httpRequest(target, storeDataRequest(request)));
+export const sendData = async (
+  { id, address }: Pick<NodeState, "id" | "address">,
+  request: DataRequest,
+): Promise<DataAnswer> =>
+  dataAnswerOf(id, await httpRequest({ id, client: new NodeClient(address) }, storeDataRequest(request)));
 
 /** The answer in the form of the contract. Throws LabError. */
 export function dataAnswerOf(node: string, { body, headers, ms }: HttpResult): DataAnswer {

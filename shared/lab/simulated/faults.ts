@@ -8,8 +8,8 @@ import {
   checkWipe,
   notRemoved,
   pidOf,
-  pidToPause,
-  pidToResume,
+  checkPause,
+  checkResume,
   pidToStop,
 } from "../node-checks.ts";
 import type { LabFaults, LabNode, LabRecorder, StoreChange } from "../types.ts";
@@ -51,11 +51,11 @@ export class SimulatedFaults implements LabFaults {
   }
 
   pause(id: string): Promise<void> {
-    return this.#inTurn(id, () => this.#checked("pause", id, pidToPause));
+    return this.#inTurn(id, () => this.#checked("pause", id, checkPause));
   }
 
   resume(id: string): Promise<void> {
-    return this.#inTurn(id, () => this.#checked("resume", id, pidToResume));
+    return this.#inTurn(id, () => this.#checked("resume", id, checkResume));
   }
 
   stop(id: string): Promise<void> {

@@ -51,7 +51,7 @@ const notesMax = 5;
 /** The events of the lab that become steps, are named in a note, or do nothing to a cluster. */
 const knownActs: ReadonlySet<string> = new Set(
   `cluster load pace note node-added node-started node-removed exited kill stop pause resume restart wipe
-  disk disk-copy old-disk damage link partition heal rule end-rule call`.split(/\s+/),
+  disk disk-copy old-disk damage link partition heal rule end-rule call connected lease-ended`.split(/\s+/),
 );
 const onCommand =
   "Replicas are compared only where a step says so: a periodic comparison would repair them at another time in each run.";
@@ -108,7 +108,15 @@ function nothingToSave(notes: readonly string[]): LabError {
 }
 
 function clusterOf({ cluster: event, kept }: HandEvents): Scenario["cluster"] {
-  const { name, clockStore, storage, simulated: isByHand, features: _, ...settings } = event?.detail ?? {};
+  const {
+    name,
+    clockStore,
+    storage,
+    simulated: isByHand,
+    features: _,
+    joined: __,
+    ...settings
+  } = event?.detail ?? {};
   const chosen = Object.entries(isRecord(storage) ? storage : {});
   const stores = withoutAbsent({
     ...Object.fromEntries(chosen.filter(([kind, value]) => value !== (storageDefaults as Detail)[kind])),
@@ -162,6 +170,10 @@ function warnOfSession(
       shared.length === 0 ? "" : ` It also wrote ${listed(shared)}, so reads may find other values.`;
     warn(`The background load is left out.${wrote}`);
   }
+  if (hand.cluster?.detail?.["joined"] !== undefined)
+    warn(
+      "The lab had joined a cluster that ran already. The scenario begins with new nodes and without data.",
+    );
   if (!hand.hasOptions && keys.size + hand.loadSize > 0)
     warn(
       "Version 0.1.0 did not record the options of requests. R and W are taken from the answers, and the load is known by its keys.",

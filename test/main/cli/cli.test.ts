@@ -42,6 +42,8 @@ describe("lightcone", () => {
     [["lab", "--preset", "wan"], /Allowed choices are lab, lan, classroom/, 2],
     [["lab", "--port", "70000"], /whole number from 1 to 65535/, 2],
     [["lab", "--host", "desktop", "--port", "24010"], /--port is for the browser/, 2],
+    [["lab", "--join", "localhost:1", "--clock-store", "file"], /--join <address>' cannot be used with/, 2],
+    [["lab", "--tls-ca", "ca.crt"], /--tls-ca is for a cluster that runs already/, 1],
     [["snapshot", dir, "--url", "localhost:1", "--out", "x"], /cannot be used with/, 2],
     [["lab", "--frobnicate"], /unknown option '--frobnicate'/, 2],
     [["call", "node.explode"], /Allowed choices are/, 2],

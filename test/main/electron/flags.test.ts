@@ -10,3 +10,14 @@ it("the desktop application takes a kind of node with its settings, and adds non
 it("settings that are not a JSON object are refused", () => {
   expect(() => readFlags(["--kind=register", "--settings={"], "data")).toThrow("--settings has a value");
 });
+
+it("--join is repeated, and refuses the flags of a cluster that the lab starts", () => {
+  expect(readFlags(["--join=a:1", "--join", "b:2"], "data")).toMatchObject({
+    join: { addresses: ["a:1", "b:2"] },
+    namesCluster: true,
+  });
+  expect(() => readFlags(["--join=a:1", "--load=5"], "data")).toThrow(
+    "--load is for a cluster that the lab starts",
+  );
+  expect(() => readFlags(["--token-file=t"], "data")).toThrow("add --join");
+});

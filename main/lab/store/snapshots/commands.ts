@@ -12,7 +12,6 @@ import { newestFirst, summaryOf } from "../../../storage/store/cluster-snapshots
 import { SnapshotError } from "../../../storage/snapshots/snapshot-store.ts";
 import type { Cluster } from "../../cluster.ts";
 import type { CommandContext } from "../../commands.ts";
-import { NodeClient } from "../../../http/node-client.ts";
 import { SnapshotClient } from "./client.ts";
 
 /** The last restore of each cluster, with the client of the node that coordinates it. */
@@ -63,13 +62,13 @@ export function snapshotHandlers({
 }
 
 /** Chooses a running node. In a partition it is on the largest side, because a snapshot needs a majority. */
-function clientOf({ supervisor, network }: Cluster): SnapshotClient {
+function clientOf({ supervisor, network, backend }: Cluster): SnapshotClient {
   const sideSize = (id: string): number =>
     network.partition?.groups.find((side) => side.includes(id))?.length ?? 0;
   const running = supervisor.all().filter(({ status }) => status === "running");
   const [node] = running.sort((a, b) => sideSize(b.id) - sideSize(a.id));
   if (node === undefined) throw new LabError("wrong_state", "No node is running: start one first.");
-  return new SnapshotClient(new NodeClient(node.address));
+  return new SnapshotClient(backend.source.clientOf(node.id));
 }
 
 async function follow(cluster: Cluster, isCancelled: boolean): Promise<SnapshotResults["snapshot.progress"]> {
