@@ -123,7 +123,10 @@ describe("with one address", () => {
     );
     const meeting = await meet({ addresses: [tunnel.address], token });
     const backend = backendFor(meeting.settings, new JoinedNodes(meeting));
-    const scenario = parseScenario("name: x\ncluster: { nodes: 3 }\nsteps: [{ do: { pause: node-1 } }]", "x.yaml");
+    const scenario = parseScenario(
+      "name: x\ncluster: { nodes: 3 }\nsteps: [{ do: { pause: node-1 } }]",
+      "x.yaml",
+    );
     expect(() => checkScenario(backend, scenario, 1)).toThrow("cannot be played on a joined cluster");
   });
 
