@@ -164,9 +164,9 @@ export class Host<Request extends Tagged = Tagged, Command extends Tagged = Tagg
     return this.#seq;
   }
 
-  /** The number of inputs that wait for the end of a pause. */
+  /** The number of inputs and requests that wait for the end of a pause. */
   get pausedInputs(): number {
-    return this.#frozen?.length ?? 0;
+    return (this.#frozen?.length ?? 0) + this.#thawed.length;
   }
 
   /** Returns undefined unless the host is frozen; then a promise that resolves with the thaw. */

@@ -183,6 +183,7 @@ function assemble(start: Start): RunningNode {
     readyMetric(host.failure === null && readiness.obstacles.length === 0),
     flushMetric(parts),
     ...guard.metrics(),
+    ...labs.metrics(),
     ...(tls?.metrics() ?? []),
   ]);
   const routes = { ...extension.api.routes, ...metrics, ...storageRoutes(parts, options) };

@@ -60,7 +60,7 @@ export function foldCommon(state: CommonState, event: RecordedEvent): void {
   }
   if (event.node === labLane) foldLab(state, event, detail);
   else if (op === "put" || op === "get" || op === "delete") foldData(state, event, op, detail);
-  else if (isPresent(event)) state.beliefs.delete(event.node);
+  else if (isPresent(event)) foldPresent(state, event, detail);
   else if (op === "membership" && event.name === "member") foldMember(state, event, detail);
 }
 
@@ -107,6 +107,15 @@ function foldLab(state: CommonState, event: RecordedEvent, detail: Detail): void
 function forgetBeliefs({ beliefs }: CommonState, observer: NodeId, until: TimeMs): void {
   const known = [...(beliefs.get(observer) ?? [])].filter(([, { since }]) => since >= until);
   beliefs.set(observer, new Map(known));
+}
+
+/** The node restates its beliefs next. */
+function foldPresent(state: CommonState, { node, at, id }: RecordedEvent, { held }: Detail): void {
+  state.beliefs.delete(node);
+  for (const [key, ...dots] of Array.isArray(held) ? held.map(texts) : []) {
+    if (key !== undefined && !state.keys.has(key as Key))
+      state.keys.set(key as Key, { op: "found", at, node, event: id, siblings: dots.length });
+  }
 }
 
 function foldMember(state: CommonState, event: RecordedEvent, detail: Detail): void {

@@ -59,7 +59,8 @@ export interface ModelPartition {
 }
 
 export interface ModelKey {
-  readonly op: DataOperation;
+  /** "found": a node had the key when a lab joined it, and no operation on it is recorded. */
+  readonly op: DataOperation | "found";
   readonly at: TimeMs;
   readonly node: NodeId;
   readonly event: number;

@@ -2,9 +2,10 @@
  * The offset of a node's clock from the lab's, estimated from pings.
  *
  * The node read its clock somewhere between the ping and the pong, so half of the round trip bounds the error. Queues
- * only ever lengthen a trip, so the shortest of the recent trips is the best. Old ones are dropped, because clocks drift.
+ * only ever lengthen a trip, so the shortest trip is kept. Its error grows with its age, because clocks drift. So a
+ * connection whose pongs wait behind many events keeps a good estimate, and an idle one renews it often.
  *
- * Source: Cristian 1989, "Probabilistic clock synchronization"; the clock filter of NTP (RFC 5905, §10).
+ * Source: Cristian 1989, "Probabilistic clock synchronization"; the dispersion of NTP (RFC 5905, §10).
  */
 export interface ClockOffset {
   /** The node's time minus the lab's. */
@@ -13,23 +14,23 @@ export interface ClockOffset {
   readonly errorMs: number;
 }
 
-const samplesMax = 30;
+/** How fast two clocks may drift apart: 200 parts per million. */
+const driftMax = 2e-4;
 
 export class OffsetEstimate {
-  readonly #samples: ClockOffset[] = [];
-
-  get count(): number {
-    return this.#samples.length;
-  }
-
-  /** It needs at least one sample. */
-  get best(): ClockOffset {
-    return this.#samples.reduce((best, each) => (each.errorMs < best.errorMs ? each : best));
-  }
+  /** The number of pings so far. */
+  count = 0;
+  best: ClockOffset = { ms: 0, errorMs: Infinity };
+  #bestAt = 0;
 
   /** `sentAt` and `receivedAt` are times of the lab. */
   add(sentAt: number, nodeAt: number, receivedAt: number): void {
-    this.#samples.push({ ms: nodeAt - (sentAt + receivedAt) / 2, errorMs: (receivedAt - sentAt) / 2 });
-    if (this.#samples.length > samplesMax) this.#samples.shift();
+    const sample = { ms: nodeAt - (sentAt + receivedAt) / 2, errorMs: (receivedAt - sentAt) / 2 };
+    const aged = { ms: this.best.ms, errorMs: this.best.errorMs + (receivedAt - this.#bestAt) * driftMax };
+    // One of the clocks has stood still, as in a machine that was suspended.
+    const hasJumped = Math.abs(sample.ms - aged.ms) > sample.errorMs + aged.errorMs;
+    this.best = hasJumped || sample.errorMs <= aged.errorMs ? sample : aged;
+    this.#bestAt = receivedAt;
+    this.count += 1;
   }
 }

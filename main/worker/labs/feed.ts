@@ -4,6 +4,7 @@ import type { Duplex } from "node:stream";
 import type { Notice } from "../../terminal/notices.ts";
 import type { Grant } from "../access/rights.ts";
 import { HttpError } from "../http/http.ts";
+import { gauge, type Metric } from "../http/metrics.ts";
 import { targetOf } from "../http/router.ts";
 import type { RunningNode } from "../node.ts";
 import type { NodeOptions } from "../options.ts";
@@ -47,6 +48,18 @@ export class LabFeed {
       throw new HttpError("refused", message);
     }
     (await (this.#loading ??= this.#load())).accept(request, socket, head, grant);
+  }
+
+  metrics(): Metric[] {
+    const hasFaults = (this.#labs?.lease.holder ?? null) !== null;
+    return [
+      gauge("lightcone_labs_joined", "Labs that have joined this node.", this.#labs?.count ?? 0),
+      gauge(
+        "lightcone_lab_faults",
+        "1 while a lab that has joined has faults on this node, else 0.",
+        Number(hasFaults),
+      ),
+    ];
   }
 
   /** Passes on how many messages have matched each counting rule. */

@@ -13,8 +13,8 @@ import { beatMs, labMessageBytesMax } from "./terms.ts";
 import { Trace } from "./trace.ts";
 
 const labsMax = 16;
-/** A paused node keeps the messages that arrive. With this many, the pause ends before they fill its memory. */
-const pausedInputsMax = 100_000;
+/** A paused node keeps the messages and requests that arrive. With this many, the pause ends before they fill its memory. */
+const pausedInputsMax = 20_000;
 
 export class Labs {
   readonly lease: Lease;
@@ -33,6 +33,10 @@ export class Labs {
     this.#node = node;
     this.#trace = new Trace(node);
     this.lease = new Lease(node, () => this.#connections.forEach((lab) => lab.tellStanding()));
+  }
+
+  get count(): number {
+    return this.#connections.size;
   }
 
   get isTracing(): boolean {
@@ -74,7 +78,7 @@ export class Labs {
     for (const lab of this.#connections) lab.beat();
     const { holder } = this.lease;
     if (holder !== null && this.#node.running.host.pausedInputs > pausedInputsMax)
-      this.lease.end(holder, "too many messages waited for the end of the pause");
+      this.lease.end(holder, "too many messages and requests waited for the end of the pause");
   }
 }
 

@@ -14,7 +14,6 @@ import { type LiveDiskFault, liveDiskFaultSchema } from "../../../shared/contrac
 import { ruleSchema } from "../../../shared/scenario/schema/actions.ts";
 import { eventTypes, labLane, operations, type TraceEvent } from "../../../shared/trace/event.ts";
 import { isRecord } from "../../../shared/trace/detail.ts";
-import { isNodeId } from "../../../shared/ids.ts";
 import { slowDiskMsMax } from "./terms.ts";
 
 const whole = z.int().min(0);
@@ -60,7 +59,7 @@ export type FromLab = z.infer<typeof fromLabSchema>;
 /** What may change while a lab is connected. */
 const standing = {
   /** The other members. `status` is the node's belief; null where the members are fixed. */
-  members: z.array(z.object({ node: nodeIdSchema, address: word, status: word.nullable() })).max(10_000),
+  members: z.array(z.object({ node: nodeIdSchema, address: word, status: word.nullable() })).max(1_000),
   /** Among read, write and operate. */
   rights: z.array(word).max(20),
   /** Why this lab cannot make faults on this node now; null when it can. */
@@ -155,10 +154,11 @@ function readerOf<Message>(
   };
 }
 
+/** Its names need not be node ids: a node that has lost its data counts under a longer one. */
 function isClock(value: unknown): boolean {
   if (!isRecord(value as never)) return false;
   return Object.entries(value as object).every(
-    ([node, counter]) => isNodeId(node) && Number.isSafeInteger(counter) && counter >= 0,
+    ([node, counter]) => !(node in Object.prototype) && Number.isSafeInteger(counter) && counter >= 0,
   );
 }
 

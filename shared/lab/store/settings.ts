@@ -21,7 +21,7 @@ export const storeSettingsSchema = z.object({
   kind: z.undefined().optional(),
   preset: z.enum(presets),
   quorum: z.object({ n: whole, r: whole, w: whole }),
-  virtualNodes: whole,
+  virtualNodes: whole.max(10_000),
   replication: settingsSchema,
   /** Files of the custom merge functions, by name. */
   merges: z.record(z.string(), z.string()),

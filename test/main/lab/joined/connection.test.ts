@@ -29,7 +29,7 @@ const event = {
   type: "local",
   op: "internal",
   name: "x",
-  clock: { A: 1 },
+  clock: { A: 1, [`${"n".repeat(63)}~a`]: 1 },
 };
 const withEvent = (fields: object) => JSON.stringify({ kind: "events", events: [{ ...event, ...fields }] });
 const aheadMs = 600_000;

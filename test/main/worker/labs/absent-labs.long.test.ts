@@ -38,6 +38,10 @@ it.each([
 
 it("both sides notice a network that is cut, and slow motion ends", async () => {
   const node = await startNode("cut");
+  await eventually(
+    "Raft",
+    async () => (await node.put("x", "1", undefined, "?consistency=strong")).status === 200,
+  );
   const watcher = await TestLab.join(node.address);
   const timeout = () =>
     watcher.events.findLast(({ name }) => name === "raft-role")?.detail?.["timeout"] as number;

@@ -35,6 +35,7 @@ it("gives its faults to one lab at a time", async () => {
   const message = "Another lab has faults on node-1: end them in the lab at 127.0.0.1, or close that lab.";
   expect(second.connection.standing.faultsRefusal).toBe(message);
   expect(second.all("refused")).toEqual([{ kind: "refused", message }]);
+  expect((await one.request("GET", "/metrics")).body["text"]).toMatch(/^lightcone_lab_faults 1$/m);
   const { seq } = second;
   await eventually("a blocked message", () =>
     second.events.some((event) => event.seq > seq && event.detail?.["reason"] === "blocked"),

@@ -75,6 +75,12 @@ it("tells a late lab its present state, from which the views are right", async (
     "a strong write",
     async () => (await one.put("s", "1", undefined, "?consistency=strong")).status === 200,
   );
+  for (const node of nodes) {
+    await eventually(`${node.id} to have the entry`, async () => {
+      const { groups } = (await node.request("GET", "/api/v1/raft")).body as { groups: { keys: number }[] };
+      return groups[0]!.keys === 1;
+    });
+  }
   await one.put("plain", "1", undefined, "?w=3");
   for (const node of nodes.slice(0, 2)) await node.put("both", node.id, {}, "?w=3");
   const labs = await Promise.all(nodes.map(async ({ address }) => (await TestLab.join(address)).tell()));
@@ -86,6 +92,7 @@ it("tells a late lab its present state, from which the views are right", async (
   const history = historyOf(labs, ids);
   const model = modelAt(history, null);
   for (const id of ids) expect([...model.beliefs.get(id)!.keys()]).toEqual(ids);
+  expect([...model.keys.keys()].toSorted()).toEqual(["both", "plain"]);
   expect(placementIn(model)!.nodes).toEqual(ids);
   expect(model.conflicts.get(asKey("both"))!.holders.toSorted()).toEqual(ids);
   const held = ledgerOf(history).heldBy(asKey("plain"), ids, Infinity);
