@@ -153,6 +153,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/lab/pacer.ts",
     "shared/lab/store/settings.ts",
     "shared/scenario/schema/actions.ts",
+    "package.json",
     "main/time.ts",
     "main/files",
     "main/terminal",

@@ -1,7 +1,7 @@
 /**
  * The private connection between the lab and one of its nodes: length-prefixed MessagePack over file descriptor 3. A
- * node that was started by hand has none, but labs can join it (./labs).
- * When the connection closes, the lab is gone and the node ends itself.
+ * node that was started by hand has none, but labs can join it (./labs). When the connection closes, the lab is gone and
+ * the node ends itself.
  */
 import type { LinkCounts } from "../../shared/contract/state.ts";
 import type { LiveDiskFault } from "../../shared/contract/storage.ts";
