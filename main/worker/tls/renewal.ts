@@ -15,7 +15,7 @@ const dayMs = 86_400_000;
 const reviewEveryMs = 1_000;
 
 /** cert-manager renews when a third of the lifetime is left, so a sixth means that a renewal is overdue. */
-export const isNearItsEnd = ({ fromMs, untilMs }: Validity, nowMs: number): boolean =>
+const isNearItsEnd = ({ fromMs, untilMs }: Validity, nowMs: number): boolean =>
   untilMs - nowMs < Math.min(30 * dayMs, (untilMs - fromMs) / 6);
 
 export class Renewal {

@@ -26,9 +26,15 @@ it("forgets the messages that have left, although TLS reports no write as done a
     tls,
   });
   const received: Envelope[] = [];
-  const acceptor = { ...side("two"), received: (envelope: Envelope) => received.push(envelope), stranger: ignore };
+  const acceptor = {
+    ...side("two"),
+    received: (envelope: Envelope) => received.push(envelope),
+    stranger: ignore,
+  };
   const server = createServer((socket) =>
-    tls.accept(socket, (secured) => secured.once("data", () => acceptPeer(secured, Buffer.alloc(0), "test", acceptor))),
+    tls.accept(socket, (secured) =>
+      secured.once("data", () => acceptPeer(secured, Buffer.alloc(0), "test", acceptor)),
+    ),
   );
   onTestFinished(() => {
     server.close();
@@ -39,7 +45,11 @@ it("forgets the messages that have left, although TLS reports no write as done a
   const address = `127.0.0.1:${(server.address() as AddressInfo).port}`;
   const lost: OutgoingMessage[] = [];
   const silent = { connected: ignore, unreachable: ignore, refused: ignore, wrote: ignore };
-  const connection = new Outgoing(address, { ...side("one"), ...silent, failed: (_, all) => lost.push(...all) });
+  const connection = new Outgoing(address, {
+    ...side("one"),
+    ...silent,
+    failed: (_, all) => lost.push(...all),
+  });
 
   for (const count of [1, 2, 3]) {
     const body = { kind: "TELL" } as Envelope["body"];
