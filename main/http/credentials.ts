@@ -36,7 +36,7 @@ export function readCredentials(
 }
 
 /** Throws TextError unless the text can be sent as a token. `source` says where it comes from. */
-function checkedToken(written: string, source: string): string {
+export function checkedToken(written: string, source: string): string {
   const token = written.trim();
   if (/^[!-~]+$/.test(token)) return token;
   throw new TextError(
