@@ -19,7 +19,7 @@ x-settings: &settings
   LIGHTCONE_EXISTING_CLUSTER: "true"
   LIGHTCONE_SECRET_FILE: /run/secrets/secret
   LIGHTCONE_TOKENS_FILE: /run/secrets/tokens
-  # Remove this line if the data matters: it lets the lab cut links and make disks fail.
+  # Remove this line if the data matters: it lets the lab pause nodes and cut their links.
   LIGHTCONE_ALLOW_FAULTS: "true"
 
 services:
@@ -50,7 +50,6 @@ services:
       - --listen=0.0.0.0
       - --port=4747
       - --no-open
-      - --load=0
     depends_on:
       node-1: { condition: service_healthy }
       node-2: { condition: service_healthy }

@@ -12,8 +12,8 @@ const { values } = parseArgs({ args, options, strict: false });
 const setting = (name) => values[name] ?? process.env[`LIGHTCONE_${name.toUpperCase().replace("-", "_")}`];
 
 const { get } = await import(setting("tls-cert") ? "node:https" : "node:http");
-const host = ["0.0.0.0", "::"].includes(setting("host")) ? "127.0.0.1" : setting("host");
-// The probe sends no token and stays in the container, so it need not know the certificate's authority.
+const host = ["0.0.0.0", "::", ""].includes(setting("host")) ? "127.0.0.1" : setting("host");
+// The probe sends no token and stays in the container, so it need not know the CA.
 const probe = { host, port: setting("port") || 8081, path: "/readyz", rejectUnauthorized: false };
 get(probe, (response) => {
   process.exitCode = response.statusCode === 200 ? 0 : 1;

@@ -57,6 +57,9 @@ spec:
                 lightcone-2.lightcone.$(NAMESPACE).svc:8081"
             # A pod on an empty volume must not begin a second cluster while names are late.
             - { name: LIGHTCONE_EXISTING_CLUSTER, value: "true" }
+            # A flush to a network volume can outlast the default election timeout. A request should outlast an election.
+            - { name: LIGHTCONE_REPLICATION, value: '{"raft": {"electionTimeout": "1s"}}' }
+            - { name: LIGHTCONE_REQUEST_TIMEOUT, value: 5s }
             - { name: LIGHTCONE_LOG_FORMAT, value: json }
             - { name: LIGHTCONE_SECRET_FILE, value: /secrets/secret }
             - { name: LIGHTCONE_TOKENS_FILE, value: /secrets/tokens }
@@ -73,14 +76,12 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 12
+          # After SIGTERM a node serves on for its --shutdown-delay, until the service sends it no more clients.
           readinessProbe:
             httpGet: { path: /readyz, port: api }
             periodSeconds: 2
             timeoutSeconds: 5
             failureThreshold: 2
-          lifecycle:
-            # The node serves on until the service has stopped sending it clients.
-            preStop: { sleep: { seconds: 5 } }
           # The heap follows the memory limit. A limit on the processor would delay heartbeats.
           resources:
             requests: { cpu: 500m, memory: 2Gi }

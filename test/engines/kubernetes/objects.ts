@@ -45,7 +45,6 @@ export interface PodContainer {
     readonly readOnly?: boolean;
   }[];
   readonly resources: { readonly limits?: { readonly memory?: string } };
-  readonly lifecycle?: { readonly preStop?: { readonly sleep: { readonly seconds: number } } };
   readonly startupProbe?: Probe;
   readonly livenessProbe?: Probe;
   readonly readinessProbe?: Probe;

@@ -1,6 +1,5 @@
 /** One pod on the stand-in for the kubelet: its network, its one container, restarts in place, and its status. */
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import {
   addNetwork,
   type Container,
@@ -89,8 +88,7 @@ export class RunningPod {
   end(graceSeconds: number): void {
     if (this.#isEnding) return;
     this.#isEnding = true;
-    const delaySeconds = Math.min(this.#spec.lifecycle?.preStop?.sleep.seconds ?? 0, graceSeconds);
-    void this.#stopAfter(delaySeconds, graceSeconds - delaySeconds);
+    void this.#container?.stop(graceSeconds);
   }
 
   /**
@@ -111,11 +109,6 @@ export class RunningPod {
     this.#isEnding = true;
     await this.#container?.stop(0);
     await this.#network?.remove();
-  }
-
-  async #stopAfter(delaySeconds: number, graceSeconds: number): Promise<void> {
-    await Promise.race([sleep(delaySeconds * 1_000), this.#container?.exited]);
-    await this.#container?.stop(graceSeconds);
   }
 
   async #mounts(): Promise<NonNullable<ContainerSpec["mounts"]>> {
