@@ -38,3 +38,17 @@ jobs:
         with: { node-version: 24 }
       - run: npm ci
       - run: npm run -s hunt:broken
+
+  engines:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: { node-version: 24 }
+      - uses: mamba-org/setup-micromamba@v2
+        with: { init-shell: none }
+      # The base of the image is made from Debian's packages, whose keys Ubuntu does not have.
+      - run: sudo apt-get update && sudo apt-get install -y debian-archive-keyring
+      - run: npm ci
+      - run: sudo env "PATH=$PATH" npm run test:engines
