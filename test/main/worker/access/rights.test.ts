@@ -33,12 +33,17 @@ beforeAll(async () => {
   const flag = `--tokens-file=${file}`;
   [nodes.store, nodes.register] = await Promise.all([
     cluster.start("node-1", { flags: [flag, "--n=1", "--r=1", "--w=1", "--http-public"], env }),
-    cluster.start("A", { kind: "register", flags: [flag], env }),
+    cluster.start("A", { kind: "register", flags: [flag] }),
   ]);
   node = nodes.store;
   await node.untilReady();
 });
 afterAll(() => cluster.end());
+
+it("a node warns at its start of what its options leave open", () => {
+  expect(nodes.register.said).toContain("The cluster's secret is the well-known default");
+  expect(nodes.store.said).not.toContain("secret");
+});
 
 /** The manual's table: the right of each request that is not a GET. */
 const manual = new Map(

@@ -1,10 +1,11 @@
 /** Real nodes and commands with every kind of secret, used well and badly: no secret may appear in anything they put out. */
-import { execFile } from "node:child_process";
+import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, globSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
+import { connect } from "../../../../main/client/main.ts";
 import { TestAuthority, trust } from "../../../certificates.ts";
 import { cliEntry } from "../../../entries.ts";
 import { eventually, freePort, TestCluster, type TestNode } from "../cluster.ts";
@@ -51,7 +52,7 @@ beforeAll(async () => {
   writeFileSync(secretFile, secret);
   writeFileSync(tokenFile, tokenOf("admin"));
   const tokens = writeTokens(tokensFile, { admin: "write,operate", reader: "read" });
-  const flags = [...issued.flags, tokens, "--n=2", "--r=1", "--w=2"];
+  const flags = [...issued.flags, tokens, "--allow-faults", "--n=2", "--r=1", "--w=2"];
   const ports = [await freePort(), await freePort()] as const;
   const seed = `--seed-node=127.0.0.1:${ports[0]}`;
   nodes = await Promise.all([
@@ -113,6 +114,53 @@ it.concurrent.each<[string, string[], Record<string, string>?]>([
   const { code, output } = await lightcone(args, { ...node, ...variables });
   expect(code).toBe(what === "help" ? 0 : 2);
   expectClean(`the ${what}`, output);
+});
+
+it("a lab that joins has none in its output, state, recording and exports", async () => {
+  const dataDir = join(cluster.root, "lab");
+  const flags = [`--join=${nodes[0].address}`, `--token-file=${tokenFile}`, `--tls-ca=${authority.ca}`];
+  const child = spawn(process.execPath, [
+    cliEntry,
+    "lab",
+    "--no-open",
+    `--port=${await freePort()}`,
+    `--data-dir=${dataDir}`,
+    ...flags,
+  ]);
+  const ended = once(child, "close");
+  onTestFinished(() => void child.kill("SIGKILL"));
+  let output = "";
+  for (const stream of [child.stdout, child.stderr])
+    stream.on("data", (chunk: Buffer) => (output += chunk.toString()));
+  await eventually("the lab's address", () => output.includes("#token=") || child.exitCode !== null);
+  expect(output).toContain("#token=");
+  const lab = await connect({ dataDir });
+  let recorded = "";
+  lab.on("events", ({ events }) => (recorded += JSON.stringify(events)));
+  await eventually("a put through the lab", () =>
+    lab.call("data.put", { node: "node-2", key: "b", value: "plain to see" }),
+  );
+  await lab.call("node.pause", { node: "node-2" });
+  await lab.call("node.resume", { node: "node-2" });
+  await eventually("the put to be recorded", () => recorded.includes("plain to see"));
+  expectClean("the lab's state", JSON.stringify(await lab.call("lab.state", {})));
+  const refusal = await lab
+    .call("cluster.join", { addresses: [nodes[0].url], token: tokenOf("stranger"), ca: authority.pem })
+    .catch(String);
+  expect(refusal).toContain("does not accept this token");
+  expectClean("the refusal of a join", refusal as string);
+  lab.close();
+  child.kill("SIGTERM");
+  await ended;
+  expectClean("the lab's output", output);
+
+  // The next test searches these files.
+  const [session] = globSync(join(dataDir, "sessions", "*.lightcone"));
+  for (const name of ["events.jsonl", "page.html", "steps.yaml"]) {
+    const exported = await lightcone(["export", session!, `--output=${join(cluster.root, name)}`]);
+    expect(exported).toMatchObject({ code: 0 });
+  }
+  expect(readFileSync(join(cluster.root, "events.jsonl"), "utf8")).toContain("plain to see");
 });
 
 it("logs, command lines and stored files have none", async () => {
