@@ -1,0 +1,36 @@
+/** After a gap, the present state of a node replaces what its earlier events said. */
+import { expect, it } from "vitest";
+import { asKey, asNodeId } from "../../../shared/ids.ts";
+import type { Detail, Operation, RecordedEvent } from "../../../shared/trace/event.ts";
+import { History } from "../../../shared/trace/history.ts";
+import { modelAt } from "../../../shared/trace/model.ts";
+import { dottedVersionsAt } from "../../../shared/trace/store/copies.ts";
+import { placementIn } from "../../../shared/trace/store/divergence/placement.ts";
+
+const said: [node: string, op: Operation, name: string, detail: Detail, key?: string][] = [
+  ["lab", "lab", "cluster", { nodes: ["A", "B", "C"], n: 2, virtualNodes: 8 }],
+  ["A", "membership", "member", { about: "C", status: "alive" }],
+  ["B", "internal", "move", { about: "B", kind: "join", phase: "receiving", epoch: 3 }],
+  ["A", "put", "hint-kept", { target: "C", dots: ["A:1"] }, "x"],
+  ["A", "internal", "present", { held: [["x", "A:2"]], epoch: 9, onRing: ["A", "B"], offRing: ["C"] }],
+  ["A", "membership", "member", { about: "B", status: "suspect", restated: true }],
+];
+const history = new History();
+history.append(
+  said.map(([node, op, name, detail, key], index) => {
+    const place = { id: index + 1, life: 1, seq: index + 1, at: index + 1 };
+    return { ...place, node, type: "local", op, name, clock: null, detail, key } as RecordedEvent;
+  }),
+);
+
+function seenAt(at: number) {
+    const model = modelAt(history, at);
+    const { hints, newest } = dottedVersionsAt(history, asKey("x"), at);
+    const believed = [...model.beliefs.get(asNodeId("A"))!.keys()];
+    return { ring: placementIn(model)!.nodes, believed, hints: hints.length, newest };
+}
+
+it("replaces the ring, the beliefs, the copies and the hints", () => {
+  expect(seenAt(4)).toEqual({ ring: ["A", "C"], believed: ["C"], hints: 1, newest: ["A:1"] });
+  expect(seenAt(6)).toEqual({ ring: ["A", "B"], believed: ["B"], hints: 0, newest: ["A:2"] });
+});
