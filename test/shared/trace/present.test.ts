@@ -24,10 +24,10 @@ history.append(
 );
 
 function seenAt(at: number) {
-    const model = modelAt(history, at);
-    const { hints, newest } = dottedVersionsAt(history, asKey("x"), at);
-    const believed = [...model.beliefs.get(asNodeId("A"))!.keys()];
-    return { ring: placementIn(model)!.nodes, believed, hints: hints.length, newest };
+  const model = modelAt(history, at);
+  const { hints, newest } = dottedVersionsAt(history, asKey("x"), at);
+  const believed = [...model.beliefs.get(asNodeId("A"))!.keys()];
+  return { ring: placementIn(model)!.nodes, believed, hints: hints.length, newest };
 }
 
 it("replaces the ring, the beliefs, the copies and the hints", () => {
