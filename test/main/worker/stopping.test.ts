@@ -15,9 +15,9 @@ const leaderOf = async (node: TestNode) =>
 
 describe.skipIf(skipped(process.platform === "win32", "Windows has no SIGTERM"))("with stay, SIGTERM", () => {
   it("fails no write, hands the leadership over, and leaves the ring as it is", async () => {
-    // No election can begin by itself within the time of a request, and the fourth node forwards.
-    const raft = '--replication={"raft": {"electionTimeout": "10s"}}';
-    const flags = ["--on-terminate=stay", "--shutdown-delay=500ms", "--request-timeout=8s", patient, raft];
+    // No election begins by itself before the leader is checked. With four nodes, some writes are forwarded.
+    const raft = '--replication={"raft": {"electionTimeout": "3s"}}';
+    const flags = ["--on-terminate=stay", "--shutdown-delay=500ms", patient, raft];
     const nodes = await cluster.startMany(4, { flags });
     await eventually(
       "Raft groups",

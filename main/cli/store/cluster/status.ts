@@ -47,8 +47,10 @@ async function look(client: NodeClient) {
       }),
   );
   const groups = raft.groups.map(({ group, leader, voters }) => ({ group, leader, voters }));
+  // From behind a port forward, no other member can be asked, and that says nothing about them.
+  const reachesOthers = members.some(({ node_id, ready }) => node_id !== ring.node_id && ready !== null);
   const problems = [
-    ...members.flatMap(problemsOf),
+    ...members.flatMap((member) => problemsOf(member, reachesOthers)),
     ...groups
       .filter(({ leader }) => leader === null)
       .map(({ group }) => `Raft group ${group} has no leader.`),
@@ -77,10 +79,11 @@ async function readinessOf(client: NodeClient): Promise<Pick<Member, "ready" | "
   }
 }
 
-function problemsOf({ node_id: node, status, phase, ready, reasons }: Member): string[] {
+function problemsOf({ node_id: node, address, status, phase, ready, reasons }: Member, reachesOthers: boolean): string[] {
   if (status === "dead") return [`${node} is dead: start it again, or evict it if it will not come back.`];
   if (status === "suspected") return [`${node} is suspected: it does not answer.`];
   if (phase !== "serving") return [`${node} is ${phase ?? "joining"}: its keys are moving.`];
+  if (ready === null && reachesOthers) return [`${node} does not answer at ${address}, where it should be.`];
   return ready === false ? [`${node} is not ready. ${reasons.join(" ")}`] : [];
 }
 

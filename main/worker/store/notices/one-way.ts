@@ -10,6 +10,8 @@ import type { Notice } from "../../../terminal/notices.ts";
 /** How long to wait before reporting: a node may be starting, or its name may be new. */
 const patienceMs = 5_000;
 
+const lateName = "After a change of address, this lasts until the DNS caches have the new one.";
+
 interface Unreached {
   readonly address: string;
   why: string;
@@ -66,7 +68,7 @@ export class OneWay {
     if (known.failedAt - known.since < patienceMs) return;
     known.isReported = true;
     this.#notice(
-      `${node} reaches ${this.#node}, but cannot be reached at ${known.address} (${known.why}). Check the --advertise of ${node}, and the firewall.`,
+      `${node} reaches ${this.#node}, but cannot be reached at ${known.address} (${known.why}). Check the --advertise of ${node}, and the firewall. ${lateName}`,
     );
   }
 
@@ -76,7 +78,7 @@ export class OneWay {
     if (first === null || first.isReported || now - first.since < patienceMs) return;
     first.isReported = true;
     this.#notice(
-      `The node at ${first.address} answers, but no message arrives at ${this.#address}, which ${this.#node} advertises. Check --advertise, and the firewall.`,
+      `The node at ${first.address} answers, but no message arrives at ${this.#address}, which ${this.#node} advertises. Check --advertise, and the firewall. ${lateName}`,
     );
   }
 }
