@@ -79,7 +79,10 @@ async function readinessOf(client: NodeClient): Promise<Pick<Member, "ready" | "
   }
 }
 
-function problemsOf({ node_id: node, address, status, phase, ready, reasons }: Member, reachesOthers: boolean): string[] {
+function problemsOf(
+  { node_id: node, address, status, phase, ready, reasons }: Member,
+  reachesOthers: boolean,
+): string[] {
   if (status === "dead") return [`${node} is dead: start it again, or evict it if it will not come back.`];
   if (status === "suspected") return [`${node} is suspected: it does not answer.`];
   if (phase !== "serving") return [`${node} is ${phase ?? "joining"}: its keys are moving.`];
