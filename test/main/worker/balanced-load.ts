@@ -1,5 +1,6 @@
 /** Writes as they arrive behind a load balancer: through each node that was ready when it was last asked. */
 import { setTimeout as sleep } from "node:timers/promises";
+import { messageOf } from "../../../shared/text/phrases.ts";
 import { type Answer, eventually, type TestNode } from "./cluster.ts";
 
 export interface Served extends Pick<TestNode, "id" | "process"> {
@@ -62,7 +63,7 @@ export class BalancedLoad {
       if (!(answer instanceof Error) && answer.status === 200) this.acknowledged.push(path);
       else
         this.failures.push(
-          `${new Date().toISOString()} ${node.id} ${path}: ${answer instanceof Error ? String(answer.cause ?? answer) : JSON.stringify(answer.body)}`,
+          `${new Date().toISOString()} ${node.id} ${path}: ${answer instanceof Error ? messageOf(answer.cause ?? answer) : JSON.stringify(answer.body)}`,
         );
     }
   }

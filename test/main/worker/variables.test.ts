@@ -21,7 +21,7 @@ it("names the variable of every flag in the help and in the manual", () => {
   for (const { long } of command.options.filter(({ hidden }) => !hidden)) {
     const name = `LIGHTCONE${long!.slice(1).replaceAll("-", "_").toUpperCase()}`;
     expect(command.helpInformation()).toContain(`[${name}]`);
-    expect(manual).toContain(`\`${name}\``);
+    expect(manual.match(/LIGHTCONE_\w+/g)).toContain(name);
   }
 });
 

@@ -2,7 +2,8 @@
 import dns from "node:dns";
 import { once } from "node:events";
 import { createServer, type Server, type Socket } from "node:net";
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { setTimeout as sleep } from "node:timers/promises";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { frameBytesMax } from "../../../../main/worker/peers/frames.ts";
 import { acceptPeer } from "../../../../main/worker/peers/incoming.ts";
 import { Outgoing } from "../../../../main/worker/peers/outgoing.ts";
@@ -134,9 +135,12 @@ it("messages do not wait for a dial that no machine answers, and arrive again wh
   const { promise: answered, resolve: answer } = Promise.withResolvers<void>();
   const { lookup } = dns;
   const late = (...args: Parameters<typeof lookup>) => void answered.then(() => lookup(...args));
-  const spy = vi.spyOn(dns, "lookup").mockImplementation(late as typeof lookup);
+  const spy = vi.spyOn(dns, "lookup").mockImplementation(late);
+  onTestFinished(() => spy.mockRestore());
   connection.send(message("first", "x"));
   await eventually("the failure", () => unreachable.flat().includes("first"));
+  // After any dial that has failed, messages fail for a short time.
+  await sleep(100);
   connection.send(message("second", "x"));
   expect(lost).toEqual(["first", "second"]);
   spy.mockRestore();
