@@ -1,29 +1,41 @@
 /**
  * `lightcone hunt`: simulates a scenario under thousands of seeds, on all cores, and minimises and keeps the failures.
  */
-import { existsSync } from "node:fs";
-import { availableParallelism } from "node:os";
+import { existsSync, statSync } from "node:fs";
 import { basename, extname, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { Command, Option } from "commander";
+import { LabError } from "../../shared/contract/errors.ts";
 import { huntsRarePaths } from "../../shared/scenario/rare-paths.ts";
-import { hunt, type HuntProgress } from "../hunt/hunt.ts";
-import { moveOldHunt } from "../hunt/hunt-folder.ts";
-import { parseSeeds, parseShard } from "../hunt/seeds.ts";
+import { plural } from "../../shared/text/phrases.ts";
+import { autoShard, earlierArray, type FoundShard } from "../hunt/auto-shard.ts";
+import { usableCores } from "../hunt/cores.ts";
+import { hunt, type HuntOptions, type HuntProgress } from "../hunt/hunt.ts";
+import { lockName, moveOldHunt, shardFolder } from "../hunt/hunt-folder.ts";
+import { ledgerName } from "../hunt/ledger-file.ts";
+import { parseSeeds, parseShard, type Shard } from "../hunt/seeds.ts";
 import { readScenario } from "../scenario/read-scenario.ts";
 import { exitCodes } from "../scenario/verdict-lines.ts";
 import { onInterrupts } from "../worker/interrupts.ts";
 import { print, printJson, progressBar, StatusLine, tell } from "../terminal/print.ts";
-import { refusing } from "./refuse.ts";
+import { typedPath } from "./arguments.ts";
+import { mergeHelp, runMerge } from "./hunt-merge.ts";
+import { againLines, batchCodes, printedMax, type Verdict, verdictOf } from "./hunt-outcome.ts";
+import { refuse, refusing } from "./refuse.ts";
 import { scenarioArgument, scenarioPath } from "./scenario-path.ts";
 import { parsed, timeLimit, wholeNumber } from "./typed-values.ts";
 
+/** `auto` is the number of shards, or null when the engine is to tell it. */
+type ShardFlag = Shard | { readonly auto: number | null };
+
 interface HuntFlags {
   seeds: { from: number; to: number };
-  jobs: number;
+  jobs?: number;
   time?: number;
   collect?: boolean;
-  shard: { index: number; of: number };
+  shard: ShardFlag;
   resume?: boolean;
+  resumeOrBegin?: boolean;
   out?: string;
   force?: boolean;
   minimise: number;
@@ -33,12 +45,32 @@ interface HuntFlags {
 
 /** Without a terminal, a line of progress is printed this often. */
 const quietMs = 10_000;
-/** Number of failures that are printed; the ledger has all of them. */
-const printedMax = 20;
+const lockRetryMs = 1_000;
+
+const huntHelp = `
+Exit code 0: every run held. 1: a run violated an expectation. 2: some runs could not be judged, or the hunt was interrupted or could not start.
+
+--shard auto reads LIGHTCONE_SHARD (like 2/8), Slurm's SLURM_ARRAY_TASK_ID, or Kubernetes' JOB_COMPLETION_INDEX, for which you write auto/N. Each shard uses a folder of its own below --out.
+
+With --shard auto or --resume-or-begin, the exit codes are those for batch engines:
+  0  finished, and every run held
+  1  finished, and a run violated an expectation
+  2  a wrong flag or file, which no retry mends
+  3  not finished, whatever was found: run it again
+  4  finished, and some runs could not be judged`;
+
+function parseShardFlag(text: string): ShardFlag | null {
+  const [isAuto, count] = /^auto(?:\/(.*))?$/i.exec(text.trim()) ?? [];
+  if (isAuto === undefined) return parseShard(text);
+  if (count === undefined) return { auto: null };
+  const shard = parseShard(`1/${count}`);
+  return shard && { auto: shard.of };
+}
 
 export function huntCommand(version: string): Command {
   return new Command("hunt")
     .description("Simulate a scenario under many seeds, and minimise the failures")
+    .usage("[options] <scenario>")
     .argument("<scenario>", scenarioArgument)
     .addOption(
       new Option("--seeds <range>", "seeds to try, first and last")
@@ -47,18 +79,28 @@ export function huntCommand(version: string): Command {
     )
     .option(
       "--jobs <count>",
-      "runs at a time (default, and at most: one per core)",
-      (text) => Math.min(wholeNumber(1)(text), availableParallelism()),
-      availableParallelism(),
+      "runs at a time (default, and at most: one per core that the container or Slurm allows)",
+      wholeNumber(1),
     )
     .option("--time <duration>", "end after this long, like 10m", timeLimit(1))
     .option("--collect", "go on after a failure and collect them all")
     .addOption(
-      new Option("--shard <i/n>", "only the ith of every n seeds, for n machines side by side")
-        .argParser(parsed(parseShard, "a shard like 2/8, the first number from 1 to the second"))
+      new Option("--shard <i/n>", "only the ith of every n seeds; auto or auto/n asks the batch engine")
+        .argParser(
+          parsed(
+            parseShardFlag,
+            "a shard like 2/8, the first number from 1 to the second, or auto, or auto/8",
+          ),
+        )
         .default({ index: 1, of: 1 }, "1/1"),
     )
     .option("--resume", "go on with the hunt in the folder")
+    .addOption(
+      new Option(
+        "--resume-or-begin",
+        "go on with the hunt in the folder, or begin it if there is none",
+      ).conflicts(["resume", "force"]),
+    )
     .option("--out <folder>", "where the hunt is kept (default: hunt-<scenario>)")
     .option("--force", "start over in a folder that holds a hunt; the old hunt is set aside")
     .option(
@@ -69,68 +111,133 @@ export function huntCommand(version: string): Command {
     )
     .option("--budget <runs>", "runs to spend on minimising one failure", wholeNumber(1), 2_000)
     .option("--json", "print the outcome as one JSON object")
-    .addHelpText(
-      "after",
-      "\nExit code 0: every run held. 1: a run violated an expectation. 2: some runs could not be judged, or the hunt was interrupted or could not start.",
-    )
+    .addHelpText("after", huntHelp)
+    .addCommand(mergeCommand(version))
     .action(refusing((file: string, flags: HuntFlags) => runHunt(scenarioPath(file), flags, version)));
+}
+
+/** `hunt` parses all flags, also those after `merge`. Without folders, `merge` is the name of a scenario's file. */
+function mergeCommand(version: string): Command {
+  const merge = (folders: string[], _: unknown, { parent }: Command) => {
+    const flags = parent!.opts<HuntFlags>();
+    if (folders.length === 0) {
+      if (statSync("merge", { throwIfNoEntry: false })?.isDirectory() === false)
+        return runHunt("merge", flags, version);
+      throw new Error("hunt merge needs the folders of the shards, or the folder that holds them.");
+    }
+    const other = parent!.options.find(
+      (option) =>
+        !["--out", "--json"].includes(option.long!) &&
+        parent!.getOptionValueSource(option.attributeName()) === "cli",
+    );
+    if (other !== undefined) throw new Error(`${other.long} is not a flag of hunt merge: leave it out.`);
+    return runMerge(folders, flags, version);
+  };
+  return new Command("merge")
+    .description("Make one hunt of its shards: name the gaps, and group the failures")
+    .usage("[options] <folders...>")
+    .argument("[folders...]", "folders of shards, or folders that hold them", (text, before?: string[]) => [
+      ...(before ?? []),
+      typedPath(text),
+    ])
+    .option("--out <folder>", "where the merged hunt is kept (default: merged, beside the shards)")
+    .option("--json", "print the outcome as one JSON object")
+    .addHelpText("after", mergeHelp)
+    .action(refusing(merge));
 }
 
 type Ended = "interrupted" | "its time is up" | null;
 
-async function runHunt(file: string, flags: HuntFlags, version: string): Promise<number> {
-  const { text, scenario } = readScenario(file);
-  const { name, expect } = scenario;
-  if (expect.length === 0 && !flags.json) {
-    tell(`${file} expects nothing, so only a crash of the code can be found.`);
-  }
-  const folder = flags.out ?? `hunt-${basename(file, extname(file))}`;
-  if (flags.force === true && flags.resume === true) {
-    throw new Error("--force starts over and --resume goes on: use only one of them.");
-  }
-  const movedTo = flags.force === true ? moveOldHunt(folder) : null;
-  if (movedTo !== null) tell(`The hunt that was in ${folder} was moved to ${movedTo}.`);
+/** The flags that batch engines use are newer than the plain exit codes, so they may have others. */
+const isBatch = ({ shard, resumeOrBegin }: HuntFlags) => "auto" in shard || resumeOrBegin === true;
+
+/** This process's shard, and its folder. */
+function placeOf(file: string, flags: HuntFlags): Partial<FoundShard> & { shard: Shard; folder: string } {
+  const out = flags.out ?? `hunt-${basename(file, extname(file))}`;
+  if (!("auto" in flags.shard)) return { shard: flags.shard, folder: out };
+  const found = autoShard(process.env, flags.shard.auto, flags.force === true ? null : earlierArray(out));
+  return { ...found, folder: shardFolder(out, found.shard) };
+}
+
+/** A signal that an interrupt or `--time` aborts, with the reason. */
+function endingOf(flags: HuntFlags): AbortSignal {
   const ending = new AbortController();
-  let ended: Ended = null;
-  const end = (why: Ended) => {
-    ended ??= why;
-    ending.abort();
-  };
+  const end = (why: Ended) => ending.abort(why);
   onInterrupts(
     ["SIGINT", "SIGTERM", "SIGHUP"],
     () => end("interrupted"),
-    () => process.exit(130),
+    () => process.exit(isBatch(flags) ? batchCodes.unfinished : 130),
   );
-  const timer = flags.time === undefined ? undefined : setTimeout(() => end("its time is up"), flags.time);
+  if (flags.time !== undefined) setTimeout(() => end("its time is up"), flags.time).unref();
+  return ending.signal;
+}
+
+async function runHunt(file: string, flags: HuntFlags, version: string): Promise<number> {
+  const { text, scenario } = readScenario(file);
+  if (scenario.expect.length === 0 && !flags.json) {
+    tell(`${file} expects nothing, so only a crash of the code can be found.`);
+  }
+  if (flags.force === true && flags.resume === true) {
+    throw new Error("--force starts over and --resume goes on: use only one of them.");
+  }
+  const { source, ...place } = placeOf(file, flags);
+  const { shard, folder } = place;
+  const jobs = Math.min(flags.jobs ?? Infinity, usableCores());
+  if (source !== undefined && !flags.json)
+    tell(`Shard ${shard.index}/${shard.of} (${source}), ${plural(jobs, "job")}, in ${folder}.`);
+  const movedTo = flags.force === true ? moveOldHunt(folder) : null;
+  if (movedTo !== null) tell(`The hunt that was in ${folder} was moved to ${movedTo}.`);
+  const signal = endingOf(flags);
   const meter = new ProgressMeter(flags.json === true);
   let progress: HuntProgress;
   try {
-    progress = await hunt({
+    progress = await huntInTurn({
       ...flags.seeds,
-      shard: flags.shard,
+      ...place,
       text,
       file,
-      name,
+      name: scenario.name,
       version,
-      folder,
-      resume: flags.resume === true,
-      jobs: flags.jobs,
+      jobs,
+      signal,
+      resume: flags.resumeOrBegin === true ? "or begin" : flags.resume === true,
       stopAtFirst: flags.collect !== true,
       minimiseMax: flags.minimise,
+      minimisesGroupsFirst: isBatch(flags),
       minimiseBudget: flags.budget,
       workerEntry: workerEntry(),
-      signal: ending.signal,
       onProgress: (now) => meter.show(now),
-    });
-  } finally {
-    clearTimeout(timer);
-    meter.end();
+    }).finally(() => meter.end());
+  } catch (error) {
+    // A full disk, a thread without memory or a second process in the folder: the next try may succeed.
+    if (!isBatch(flags) || !(error instanceof LabError) || error.code === "bad_input") throw error;
+    refuse(error, flags.json);
+    return batchCodes.unfinished;
   }
-  const verdict = verdictOf(progress, ended);
-  const outcome: Outcome = { progress, verdict, ended, folder, file, rarePaths: huntsRarePaths(scenario) };
+  const ended = (signal.reason ?? null) as Ended;
+  const verdict = verdictOf(progress.failures, isCut(progress, ended, flags));
+  const outcome = { progress, verdict, ended, shard, folder, file, rarePaths: huntsRarePaths(scenario) };
   if (flags.json) printJson(asJson(outcome));
   else print(...outcomeLines(outcome, flags));
-  return exitCodes[verdict];
+  return isBatch(flags) ? batchCodes[progress.isFinished ? verdict : "unfinished"] : exitCodes[verdict];
+}
+
+/** An engine may start a shard twice. The second process then waits, and goes on where the first has ended. */
+async function huntInTurn(options: HuntOptions): Promise<HuntProgress> {
+  const { folder, resume, signal } = options;
+  for (let tries = 1; ; tries++) {
+    try {
+      return await hunt(options);
+    } catch (error) {
+      const isLocked = error instanceof LabError && error.code === "wrong_state";
+      if (!isLocked || resume !== "or begin" || signal.aborted) throw error;
+    }
+    if (tries === 1)
+      tell(
+        `Another hunt is at work in ${folder}: waiting for its end. If its machine is gone, delete ${join(folder, lockName)}.`,
+      );
+    await sleep(lockRetryMs);
+  }
 }
 
 /** The worker lies beside the built command, or in the sources. */
@@ -139,49 +246,38 @@ function workerEntry(): string {
   return existsSync(built) ? built : join(import.meta.dirname, "..", "hunt", "worker.ts");
 }
 
-type Verdict = "holds" | "violated" | "unknown";
-
 interface Outcome {
   readonly progress: HuntProgress;
   readonly verdict: Verdict;
   readonly ended: Ended;
+  readonly shard: Shard;
   readonly folder: string;
   readonly file: string;
   readonly rarePaths: boolean;
 }
 
-/** A hunt whose time is up has done what was asked; one that was interrupted has not. */
-function verdictOf({ failures, done, total }: HuntProgress, ended: Ended): Verdict {
-  if (failures.some(({ verdict }) => verdict === "violated")) return "violated";
-  const isCut = done < total && (ended === "interrupted" || done === 0);
-  return failures.length > 0 || isCut ? "unknown" : "holds";
+/** A plain hunt whose time is up has done what was asked; one that was interrupted has not. */
+function isCut({ done, total, isFinished }: HuntProgress, ended: Ended, flags: HuntFlags): boolean {
+  return isBatch(flags) ? !isFinished : done < total && (ended === "interrupted" || done === 0);
 }
 
-function asJson({ progress, verdict, ended, folder }: Outcome) {
-  const { total, done, failures, minimised, reached } = progress;
-  return { verdict, ended, folder, total, done, failures, minimised: [...minimised.values()], reached };
+function asJson({ progress, verdict, ended, shard, folder }: Outcome) {
+  const { total, done, failures, reached, isFinished: finished } = progress;
+  const minimised = [...progress.minimised.values()];
+  return { verdict, ended, finished, shard, folder, total, done, failures, minimised, reached };
 }
 
-function outcomeLines({ progress, ended, folder, file, rarePaths }: Outcome, { shard }: HuntFlags): string[] {
-  const flag = rarePaths ? " --rare-paths" : "";
+function outcomeLines(outcome: Outcome, { resumeOrBegin }: HuntFlags): string[] {
+  const { progress, ended, shard, folder, file, rarePaths } = outcome;
   const { done, total, failures, minimised, reached } = progress;
-  const lines: string[] = [];
-  for (const { seed, verdict, words, found } of failures.slice(0, printedMax)) {
-    lines.push(`seed ${seed}: ${verdict}: ${words}: ${found}`);
-    const small = minimised.get(seed);
-    if (small === undefined) {
-      lines.push(`  again: lightcone simulate ${file} --seed ${seed}${flag}`);
-      continue;
-    }
-    const { before, after, isMinimal } = small;
-    const sizes = `${before.nodes} → ${after.nodes} nodes, ${before.faults} → ${after.faults} faults, ${before.operations} → ${after.operations} operations`;
-    lines.push(
-      `  minimised: ${sizes}${isMinimal ? "" : " (the --budget was spent first)"}`,
-      `  again: lightcone simulate ${join(small.folder, "scenario.yaml")} --seed ${seed}${flag}`,
-    );
-  }
+  const lines = failures
+    .slice(0, printedMax)
+    .flatMap(({ seed, verdict, words, found }) => [
+      `seed ${seed}: ${verdict}: ${words}: ${found}`,
+      ...againLines(seed, minimised.get(seed) ?? null, file, rarePaths),
+    ]);
   if (failures.length > printedMax) {
-    lines.push(`and ${failures.length - printedMax} more seeds: ${join(folder, "ledger.jsonl")}`);
+    lines.push(`and ${failures.length - printedMax} more seeds: ${join(folder, ledgerName)}`);
   }
   const paths = Object.entries(reached).toSorted((a, b) => a[1] - b[1]);
   if (paths.length > 0) {
@@ -190,12 +286,13 @@ function outcomeLines({ progress, ended, folder, file, rarePaths }: Outcome, { s
   }
   const part = shard.of > 1 ? ` of shard ${shard.index}/${shard.of}` : "";
   lines.push(`${done} of ${total} seeds${part} run, ${failures.length} failed. Kept in ${folder}.`);
-  if (ended !== null && done < total)
+  if (ended !== null && !progress.isFinished)
     lines.push(
-      `Ended because ${ended === "interrupted" ? "it was interrupted" : ended}: go on with the same command and --resume.`,
+      `Ended because ${ended === "interrupted" ? "it was interrupted" : ended}: go on with the same command${resumeOrBegin === true ? "" : " and --resume"}.`,
     );
   return lines;
 }
+
 /** A rough time: people only want to know whether to wait. */
 function timeText(seconds: number): string {
   if (seconds < 90) return `${Math.ceil(seconds)} s`;

@@ -65,7 +65,7 @@ export function lightconeProgram(): Command {
     .hook("preAction", (_program, command) => refuseUnfitSystem(command))
     .showHelpAfterError("Run it with --help to see what it takes.");
 
-  for (const command of [program, ...program.commands]) {
+  for (const command of [program, ...program.commands.flatMap((each) => [each, ...each.commands])]) {
     addArgumentParsers(command);
     // The error message already contains the wrong word.
     command.configureOutput({ outputError: tellMistake });

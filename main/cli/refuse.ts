@@ -17,6 +17,6 @@ export const refusing = <Args extends unknown[]>(work: (...args: Args) => unknow
       const code = await work(...args);
       if (typeof code === "number") process.exitCode = code;
     } catch (error) {
-      process.exitCode = refuse(error, this.opts().json);
+      process.exitCode = refuse(error, this.optsWithGlobals().json);
     }
   };

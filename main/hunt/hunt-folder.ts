@@ -6,15 +6,41 @@ import { existsSync, lstatSync, readdirSync, readFileSync, rmdirSync, rmSync } f
 import { join } from "node:path";
 import { kindOfFolder, markFolder, markName } from "../files/mark.ts";
 import { rename } from "../files/rename.ts";
+import { namesIn } from "../files/size.ts";
 import { type Lock, takeLock } from "../lab/lock.ts";
 import { RunFiles } from "../scenario/run-files.ts";
 import { isDirectory } from "../storage/directory-contents.ts";
 import { RealDisk } from "../storage/disk/real-disk.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
 import { setAsideDirectory } from "../storage/set-aside.ts";
+import { ledgerName } from "./ledger-file.ts";
+import type { Shard } from "./seeds.ts";
 
-export const ledgerName = "ledger.jsonl";
-const lockName = "hunt.lock";
+export const lockName = "hunt.lock";
+
+/** The folder of one shard among the others. */
+export const shardFolder = (parent: string, { index, of }: Shard): string =>
+  join(parent, `shard-${index}-of-${of}`);
+
+export const isShardFolderName = (name: string): boolean => /^shard-\d+-of-\d+$/.test(name);
+
+/** The name of a writer's folder of drafts begins with this. */
+export const draftsPrefix = ".lightcone-drafts-";
+
+/** Deletes the chosen folders of drafts. One that cannot be deleted now is deleted by the next writer. */
+export function removeDrafts(folder: string, isChosen: (path: string) => boolean = () => true): void {
+  for (const name of namesIn(folder).filter((each) => each.startsWith(draftsPrefix))) {
+    const path = join(folder, name);
+    if (!isChosen(path)) continue;
+    try {
+      // The mark goes first, because its writer stops when it is gone.
+      rmSync(join(path, markName), { force: true });
+      rmSync(path, { recursive: true });
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === undefined) throw error;
+    }
+  }
+}
 
 /** Throws LabError when another hunt is running in the folder. */
 export const lockHunt = (folder: string): Lock =>
@@ -41,7 +67,7 @@ export function isHuntFolder(folder: string): boolean {
 }
 
 /** The folders of the hunt's failures. The name alone does not make a folder one of them. */
-function failuresIn(folder: string): string[] {
+export function failuresIn(folder: string): string[] {
   return readdirSync(folder)
     .filter((name) => /^seed-\d+$/.test(name) && isDirectory(join(folder, name)))
     .filter((name) => new RunFiles(join(folder, name), null).isRun);
@@ -66,13 +92,15 @@ export function nextHuntFolder(parent: string, at: Date): string {
 
 /** Deletes a hunt and its results. Files that somebody has added or changed stay, and then the folder stays too. */
 export function removeHunt(folder: string): void {
-  for (const name of failuresIn(folder)) {
-    const failure = join(folder, name);
-    new RunFiles(failure, null).clear();
-    removeIfEmpty(failure);
-  }
+  for (const name of failuresIn(folder)) removeRun(join(folder, name));
+  removeDrafts(folder);
   for (const name of [ledgerName, lockName, `${lockName}-journal`])
     rmSync(join(folder, name), { force: true });
+  removeIfEmpty(folder);
+}
+
+export function removeRun(folder: string): void {
+  new RunFiles(folder, null).clear();
   removeIfEmpty(folder);
 }
 
@@ -91,10 +119,16 @@ export function moveOldHunt(folder: string): string | null {
   if (names.length === 0) return null;
   const lock = lockHunt(folder);
   try {
-    const movedTo = join(folder, setAsideDirectory(new RealDisk(), folder, "before-hunt", Date.now()));
-    for (const name of names) rename(join(folder, name), join(movedTo, name));
-    return movedTo;
+    removeDrafts(folder);
+    return setAside(folder, names);
   } finally {
     lock.close();
   }
+}
+
+/** Moves these files of the folder out of the way. Returns where they are now. */
+export function setAside(folder: string, names: readonly string[]): string {
+  const movedTo = join(folder, setAsideDirectory(new RealDisk(), folder, "before-hunt", Date.now()));
+  for (const name of names) rename(join(folder, name), join(movedTo, name));
+  return movedTo;
 }

@@ -6,10 +6,11 @@
  * first failure still runs every lower seed: so the first failure does not depend on the number of cores, or on a kill.
  */
 import { createHash } from "node:crypto";
-import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { LabError } from "../../shared/contract/errors.ts";
-import { type FoundFailure, Ledger, type MinimisedFailure } from "./ledger.ts";
+import { likenessOf } from "./groups.ts";
+import type { FoundFailure, HuntOrigin, MinimisedFailure } from "./ledger-file.ts";
+import { Ledger, type Resume } from "./ledger.ts";
 import type { FromWorker, ToWorker, WorkerSetup } from "./messages.ts";
 import { SeedQueue, type SeedRange } from "./seeds.ts";
 
@@ -21,12 +22,16 @@ export interface HuntOptions extends SeedRange {
   readonly version: string;
   /** Folder for the ledger and for the failures. */
   readonly folder: string;
-  readonly resume: boolean;
+  readonly resume: Resume;
+  /** How a Slurm array numbers the shards. */
+  readonly array?: HuntOrigin["array"];
   readonly jobs: number;
   /** Ends at the lowest seed that violates an expectation, and minimises only that one. */
   readonly stopAtFirst: boolean;
   /** Number of failures to minimise at most; the others are only recorded. */
   readonly minimiseMax: number;
+  /** A failure that looks like a minimised one waits until all seeds are run, so that other groups get their turn. */
+  readonly minimisesGroupsFirst?: boolean;
   /** Number of runs to spend on minimising one failure. */
   readonly minimiseBudget: number;
   /** hunt-worker.js of a build, or main/hunt/worker.ts. */
@@ -48,6 +53,8 @@ export interface HuntProgress {
   readonly reached: Readonly<Record<string, number>>;
   /** Describes the failure that is being minimised; null when there is none. */
   readonly minimising: string | null;
+  /** True when no seed is left to run and no failure to minimise. */
+  readonly isFinished: boolean;
 }
 
 const batchMs = 500;
@@ -82,6 +89,8 @@ class Hunt {
   readonly #reached: Record<string, number> = {};
   /** Violations in the order in which they were found. */
   readonly #toMinimise: FoundFailure[] = [];
+  /** The first violation of each group that has no minimised run, by likeness. Null when it has one. */
+  readonly #firstOfGroup = new Map<string, FoundFailure | null>();
   /** Seeds that are minimised or being minimised. */
   readonly #minimisedSeeds: Set<number>;
   /** The failure with the lowest seed. */
@@ -90,6 +99,7 @@ class Hunt {
   #events = 0;
   #virtualMs = 0;
   #minimising: string | null = null;
+  #isFinished = false;
   #progressTimer: NodeJS.Timeout | null = null;
   #finish!: () => void;
   #fail!: (error: Error) => void;
@@ -97,13 +107,14 @@ class Hunt {
 
   constructor(options: HuntOptions) {
     this.#options = options;
-    const { name, version, from, to, shard } = options;
-    const scenario = createHash("sha256").update(options.text).digest("hex");
+    const { name, version, from, to, shard, file, text, array } = options;
+    const scenario = createHash("sha256").update(text).digest("hex");
     this.#ended = new Promise((resolve, reject) => {
       this.#finish = resolve;
       this.#fail = reject;
     });
-    this.#ledger = new Ledger(options.folder, { scenario, name, version, from, to, shard }, options.resume);
+    const identity = { scenario, name, version, from, to, shard };
+    this.#ledger = new Ledger(options.folder, identity, options.resume, { file, text, array });
     this.#queue = new SeedQueue(options, this.#ledger.batches);
     for (const { runs, reached } of this.#ledger.batches) this.#count(runs, reached);
     this.#minimisedSeeds = new Set(this.#ledger.minimised.keys());
@@ -116,7 +127,7 @@ class Hunt {
     if (!signal.aborted) {
       this.#scheduleProgress();
       for (let i = 0; i < jobs; i++) this.#startThread();
-      if (this.#isIdle) this.#finish();
+      this.#finishIfIdle();
       await this.#ended;
     }
     return this.#progress();
@@ -162,26 +173,33 @@ class Hunt {
   }
 
   #workOf(batch: number): ToWorker | null {
-    const { stopAtFirst } = this.#options;
+    const { stopAtFirst, minimisesGroupsFirst } = this.#options;
     if (!stopAtFirst) {
-      const failure = this.#toMinimise.find((each) => this.#isToMinimise(each));
-      if (failure !== undefined) return this.#minimise(failure);
+      const urgent = minimisesGroupsFirst === true ? this.#firstOfGroup.values() : this.#toMinimise;
+      return this.#minimiseOneOf(urgent) ?? this.#seeds(batch) ?? this.#minimiseOneOf(this.#toMinimise);
     }
-    const seeds = this.#queue.take(batch, stopAtFirst ? this.#first?.seed : undefined);
-    if (seeds.length > 0) return { kind: "run", seeds };
-    // Only when all lower seeds are done, this failure is certainly the first.
-    const isKnown = stopAtFirst && this.#first !== null && this.#isIdle;
-    return isKnown && this.#isToMinimise(this.#first!) ? this.#minimise(this.#first!) : null;
+    // Only when all lower seeds are done, a failure is certainly the first.
+    return (
+      this.#seeds(batch, this.#first?.seed) ?? (this.#isIdle ? this.#minimiseOneOf([this.#first]) : null)
+    );
   }
 
-  #isToMinimise({ seed }: FoundFailure): boolean {
-    return this.#minimisedSeeds.size < this.#options.minimiseMax && !this.#minimisedSeeds.has(seed);
+  #seeds(batch: number, to?: number): ToWorker | null {
+    const seeds = this.#queue.take(batch, to);
+    return seeds.length > 0 ? { kind: "run", seeds } : null;
+  }
+
+  #minimiseOneOf(failures: Iterable<FoundFailure | null>): ToWorker | null {
+    if (this.#minimisedSeeds.size >= this.#options.minimiseMax) return null;
+    for (const failure of failures)
+      if (failure !== null && !this.#minimisedSeeds.has(failure.seed)) return this.#minimise(failure);
+    return null;
   }
 
   #minimise({ seed, expectation }: FoundFailure): ToWorker {
     this.#minimisedSeeds.add(seed);
     this.#minimising = `seed ${seed}`;
-    const folder = join(this.#options.folder, `seed-${seed}`);
+    const folder = this.#ledger.draftOf(seed);
     return {
       kind: "minimise",
       seed,
@@ -240,7 +258,12 @@ class Hunt {
     thread.work = null;
     for (const other of this.#threads)
       if (other.work === null) this.#assign(other, this.#workOf(other.batch));
-    if (this.#isIdle) this.#finish();
+    this.#finishIfIdle();
+  }
+
+  #finishIfIdle(): void {
+    this.#isFinished = this.#isIdle;
+    if (this.#isFinished) this.#finish();
   }
 
   #threadDied({ work }: Thread, why: string): void {
@@ -257,6 +280,9 @@ class Hunt {
     if (failure.verdict !== "violated") return;
     if (this.#first === null || failure.seed < this.#first.seed) this.#first = failure;
     this.#toMinimise.push(failure);
+    const likeness = likenessOf(failure);
+    if (this.#minimisedSeeds.has(failure.seed)) this.#firstOfGroup.set(likeness, null);
+    else if (!this.#firstOfGroup.has(likeness)) this.#firstOfGroup.set(likeness, failure);
   }
 
   #count(runs: number, reached: Readonly<Record<string, number>>): void {
@@ -287,6 +313,7 @@ class Hunt {
       minimised: this.#ledger.minimised,
       reached: this.#reached,
       minimising: this.#minimising,
+      isFinished: this.#isFinished,
     };
   }
 }

@@ -1,7 +1,7 @@
 /** Messages between a hunt and its workers. */
 import type { Sizes } from "../../shared/simulation/minimise.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
-import type { FinishedBatch, FoundFailure, MinimisedFailure } from "./ledger.ts";
+import type { FinishedBatch, FoundFailure, MinimisedFailure } from "./ledger-file.ts";
 
 export interface WorkerSetup {
   readonly text: string;

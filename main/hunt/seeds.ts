@@ -2,11 +2,26 @@
  * Hands out the seeds that are still to be run, a few neighbours at a time. Only finished seeds are remembered, as
  * intervals, so even a range of billions costs nothing.
  */
+
+/** Takes the `index`th (from 1) of every `of` neighbouring seeds. */
+export interface Shard {
+  readonly index: number;
+  readonly of: number;
+}
+
+export const shardsMax = 1_000_000;
+
+/** The index of the shard that takes this seed. */
+export const shardOf = (seed: number, of: number): number => (seed % of) + 1;
+
+/** The shard's first seed from `from` on. */
+export const firstSeedOf = ({ index, of }: Shard, from: number): number =>
+  from + ((index - shardOf(from, of) + of) % of);
+
 export interface SeedRange {
   readonly from: number;
   readonly to: number;
-  /** This shard takes the `index`th (from 1) of every `of` neighbouring seeds. */
-  readonly shard: { readonly index: number; readonly of: number };
+  readonly shard: Shard;
 }
 
 /** Parses "1..10000" or "7"; null for anything else. */
@@ -19,11 +34,11 @@ export function parseSeeds(text: string): { readonly from: number; readonly to: 
 }
 
 /** Parses "2/8"; null when it is not a shard. */
-export function parseShard(text: string): { readonly index: number; readonly of: number } | null {
+export function parseShard(text: string): Shard | null {
   const match = /^(\d+)\/(\d+)$/.exec(text.trim());
   if (match === null) return null;
   const [index, of] = [Number(match[1]), Number(match[2])];
-  return of >= 1 && of <= 1_000_000 && index >= 1 && index <= of ? { index, of } : null;
+  return of >= 1 && of <= shardsMax && index >= 1 && index <= of ? { index, of } : null;
 }
 
 export class SeedQueue {
@@ -37,8 +52,7 @@ export class SeedQueue {
     this.#range = range;
     this.#done = joined(done, range.shard.of);
     const { from, to, shard } = range;
-    const lag = (shard.index - 1 - (from % shard.of) + shard.of) % shard.of;
-    this.#next = from + lag;
+    this.#next = firstSeedOf(shard, from);
     this.total = this.#next > to ? 0 : Math.floor((to - this.#next) / shard.of) + 1;
   }
 

@@ -15,7 +15,7 @@ import { Simulation } from "../../shared/simulation/simulation.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";
 import type { SimulationResult } from "../../shared/simulation/types.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
-import type { FoundFailure } from "./ledger.ts";
+import type { FoundFailure } from "./ledger-file.ts";
 import type { FromWorker, ToWorker, WorkerSetup } from "./messages.ts";
 import { nativeHasher } from "../scenario/native-hasher.ts";
 import { leaveRun, simulatedRun } from "../scenario/run-folder.ts";

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseDocument, type ParsedNode, type YAMLSeq } from "yaml";
 import { hunt, type HuntOptions } from "../../main/hunt/hunt.ts";
-import type { FoundFailure, MinimisedFailure } from "../../main/hunt/ledger.ts";
+import type { FoundFailure, MinimisedFailure } from "../../main/hunt/ledger-file.ts";
 import type { BrokenCore } from "./cores/types.ts";
 import { root } from "./edit.ts";
 

@@ -39,7 +39,7 @@ describe.each(pages.filter((page) => commandsIn(page).length > 0))("%s", (page) 
       expect(command, line).toBeDefined();
       if (words.length === 1 || words[1] === "--help") continue;
       let isUnderstood = false;
-      command!.action(() => void (isUnderstood = true));
+      for (const each of [command!, ...command!.commands]) each.action(() => void (isUnderstood = true));
       await program.parseAsync(words, { from: "user" });
       expect(isUnderstood, line).toBe(true);
     }

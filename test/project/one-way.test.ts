@@ -33,7 +33,6 @@ const ways: readonly Way[] = [
     instead: "readText or textOf of main/files/text.ts",
     except: {
       "main/files/": "the place for it, and marks that the product made",
-      "main/hunt/ledger.ts": "a file that the product wrote",
       "main/scenario/run-files.ts": "a file that the product wrote",
       "main/hunt/hunt-folder.ts": "a file that the product wrote",
       "main/electron/manual.ts": "files of the project",

@@ -1,8 +1,19 @@
-import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  appendFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { type HuntIdentity, Ledger } from "../../../main/hunt/ledger.ts";
+import type { HuntIdentity } from "../../../main/hunt/ledger-file.ts";
+import { Ledger } from "../../../main/hunt/ledger.ts";
+import { skipped } from "../../skipped.ts";
+import { ledgerOf } from "./sometimes.ts";
 
 const identity: HuntIdentity = {
   scenario: "abc",
@@ -59,6 +70,33 @@ describe("the ledger of a hunt", () => {
     ledger.close();
     expect(readFileSync(file(), "utf8").split("\n")[0]).toContain('"kind":"hunt"');
   });
+
+  it.skipIf(skipped(process.platform === "win32", "a held lock cannot be deleted"))(
+    "lets a writer change nothing after another has taken over, where the lock did not keep that one out",
+    () => {
+      const first = begin(false);
+      first.done(batch);
+      rmSync(join(folder, "hunt.lock"));
+      const second = begin(true);
+      const sizes = { nodes: 1, faults: 0, operations: 1 };
+      const draft = {
+        seed: 4,
+        folder: first.draftOf(4),
+        before: sizes,
+        after: sizes,
+        isMinimal: true,
+        proof: null,
+      };
+      mkdirSync(draft.folder, { recursive: true });
+      expect(() => first.failure(failure)).toThrow("Another process has taken over");
+      expect(() => first.smaller(draft)).toThrow("Another process has taken over");
+      first.close();
+      second.done({ first: 4, last: 9, runs: 6, reached: {} });
+      second.close();
+      expect(ledgerOf(folder)).toMatchObject({ batches: [{ last: 3 }, { last: 9 }], failures: [] });
+      expect(readdirSync(folder).filter((name) => /seed|drafts/.test(name))).toEqual([]);
+    },
+  );
 
   it.each(["milk, 3 bottles", '{"kind":"cake"}'])(
     "leaves a file that is not a ledger as it is: %s",

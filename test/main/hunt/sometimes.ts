@@ -1,7 +1,7 @@
 /** A scenario that fails under some seeds, and what a hunt of it must find: a run of every seed, one after the other. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { FinishedBatch, FoundFailure } from "../../../main/hunt/ledger.ts";
+import type { FinishedBatch, FoundFailure } from "../../../main/hunt/ledger-file.ts";
 import { nativeHasher } from "../../../main/scenario/native-hasher.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
@@ -15,6 +15,17 @@ end: 1s
 expect:
   - operations: { f: put, at-least: 0 }
   - operations: { f: put, outcome: unknown, count: 0 }
+`;
+
+/** Fails in two ways: a read misses a write, or the load has few reads. */
+export const twoWays = `name: Two ways to fail
+cluster: { nodes: [A, B, C], n: 3, r: 1, w: 1 }
+network: { loss: 0.01 }
+load: { clients: 2, rate: 10, for: 1s, keys: 2, mix: { put: 1, get: 1 } }
+end: 1s
+expect:
+  - fresh-reads: true
+  - operations: { f: get, at-least: 3 }
 `;
 
 /** The verdict of one run with rare paths. */

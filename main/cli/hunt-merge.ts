@@ -1,0 +1,135 @@
+/** `lightcone hunt merge`: makes one hunt of the folders of its shards, and says what was found and what is missing. */
+import { dirname, join } from "node:path";
+import { huntsRarePaths } from "../../shared/scenario/rare-paths.ts";
+import { plural } from "../../shared/text/phrases.ts";
+import { taskOf } from "../hunt/auto-shard.ts";
+import { fillCommand, gapSeedsText, unknownScenario } from "../hunt/describe-gap.ts";
+import type { FailureGroup } from "../hunt/groups.ts";
+import type { LedgerContents } from "../hunt/ledger-file.ts";
+import { type Gap, type MergedHunt, scenarioOf } from "../hunt/merge.ts";
+import { findLedgers, writeMerged } from "../hunt/merged-folder.ts";
+import { runFiles } from "../scenario/run-files.ts";
+import { print, printJson, tell } from "../terminal/print.ts";
+import { againLines, batchCodes, printedMax, verdictOf } from "./hunt-outcome.ts";
+
+export const mergeHelp = `
+Failures are grouped when they break the same expectation and their explanations
+differ only in names, values and numbers. That suggests one cause, but does not prove it.
+
+Exit codes:
+  0  every seed was run, and held
+  1  every seed was run, and some violated an expectation
+  2  a wrong flag or folder, or shards of different hunts
+  3  seeds are missing, whatever was found; the merged hunt is written all the same
+  4  every seed was run, and some could not be judged`;
+
+interface Report {
+  readonly merged: MergedHunt;
+  readonly folder: string;
+  /** The scenario's file, for commands. */
+  readonly file: string;
+  readonly sources: readonly string[];
+}
+
+/** Returns the exit code. */
+export function runMerge(
+  folders: readonly string[],
+  flags: { readonly out?: string; readonly json?: boolean },
+  version: string,
+): number {
+  const ledgers = findLedgers(folders);
+  const folder = flags.out ?? usualFolder(folders, ledgers);
+  const { merged, movedTo } = writeMerged(folder, ledgers);
+  if (movedTo !== null)
+    tell(`The merge that was in ${folder} has other results, and was moved to ${movedTo}.`);
+  const file = merged.origin === undefined ? unknownScenario : join(folder, runFiles.scenario);
+  const report = { merged, folder, file, sources: ledgers.map((ledger) => ledger.folder) };
+  if (flags.json) printJson(asJson(report));
+  else print(...groupLines(report), ...gapLines(report), ...summaryLines(report, version));
+  return batchCodes[merged.gaps.length > 0 ? "unfinished" : verdictOf(merged.failures, false)];
+}
+
+/** Beside the shards. */
+function usualFolder(folders: readonly string[], ledgers: readonly LedgerContents[]): string {
+  const first = ledgers[0]!;
+  if (folders.length > 1) return join(dirname(first.folder), "merged");
+  return first.head.kind === "merged" ? first.folder : join(folders[0]!, "merged");
+}
+
+function asJson({ merged, folder, file, sources }: Report) {
+  const { hunt, origin, total, done, repeated, failures, groups, gaps, reached } = merged;
+  const { name, version, from, to } = hunt;
+  const gapJson = (gap: Gap) => ({
+    shard: gap.shard,
+    missing: gap.missing,
+    seeds: gap.spans.map(([first, last]) => ({ first, last, step: gap.shard.of })),
+    folder: gap.folder,
+    command: fillCommand(merged, gap, file),
+    ...(hasTasks(merged) && { task: taskOf(gap.shard.index, origin!.array!) }),
+  });
+  return {
+    verdict: verdictOf(failures, gaps.length > 0),
+    complete: gaps.length === 0,
+    folder,
+    sources,
+    name,
+    version,
+    from,
+    to,
+    total,
+    done,
+    repeated,
+    failures,
+    groups,
+    gaps: gaps.map(gapJson),
+    reached,
+  };
+}
+
+const hasTasks = ({ origin, hunt }: MergedHunt) => origin?.array?.of === hunt.shard.of;
+
+function groupLines({ merged, file }: Report): string[] {
+  const scenario = scenarioOf(merged);
+  const rarePaths = scenario !== null && huntsRarePaths(scenario);
+  const linesOf = ({ seeds, example, minimised }: FailureGroup) => [
+    `${plural(seeds.length, "seed")}: ${example.verdict}: ${example.words}`,
+    `  seeds: ${seeds.slice(0, 10).join(", ")}${seeds.length > 10 ? ` and ${seeds.length - 10} more` : ""}`,
+    `  seed ${example.seed}: ${example.found}`,
+    ...againLines(example.seed, minimised, file, rarePaths),
+  ];
+  return [...merged.groups.slice(0, printedMax).flatMap(linesOf), ...more(merged.groups, "group")];
+}
+
+function gapLines({ merged, file }: Report): string[] {
+  const { gaps, origin } = merged;
+  const linesOf = (gap: Gap) => [
+    `shard ${gap.shard.index}/${gap.shard.of} lacks ${plural(gap.missing, "seed")}: ${gapSeedsText(gap)}`,
+    `  fill: ${fillCommand(merged, gap, file)}`,
+  ];
+  const lines = [...gaps.slice(0, printedMax).flatMap(linesOf), ...more(gaps, "shard")];
+  if (gaps.length === 0 || !hasTasks(merged)) return lines;
+  const tasks = gaps.map(({ shard }) => taskOf(shard.index, origin!.array!));
+  return [...lines, `On Slurm, submit the same script again with --array=${tasks.join(",")}.`];
+}
+
+const more = ({ length }: readonly unknown[], what: string) =>
+  length > printedMax ? [`and ${plural(length - printedMax, `more ${what}`)}: --json lists all`] : [];
+
+function summaryLines({ merged, folder, sources }: Report, version: string): string[] {
+  const { hunt, origin, total, done, repeated, failures, groups, gaps } = merged;
+  const failed = `${failures.length} failed${groups.length > 0 ? ` in ${plural(groups.length, "group")}` : ""}`;
+  const hasCommands = gaps.length > 0 || groups.length > 0;
+  const needsScenario = gaps.length > 0 || groups.some(({ minimised }) => minimised === null);
+  return [
+    groups.length > 0 &&
+      failures.length > 1 &&
+      "A group's failures look alike. They need not have one cause.",
+    origin === undefined && needsScenario && `Replace ${unknownScenario} by the file of "${hunt.name}".`,
+    hasCommands &&
+      hunt.version !== version &&
+      `Run these commands with Lightcone ${hunt.version}, which ran the hunt.`,
+    repeated > 0 && `${plural(repeated, "run")} repeated a seed. Each seed counts once.`,
+    `${done} of ${total} seeds run, ${failed}. Merged ${plural(sources.length, "ledger")} into ${folder}.`,
+    gaps.length > 0 && "The hunt is not complete: fill the gaps, and merge again with their folders.",
+  ].filter((line) => line !== false);
+}

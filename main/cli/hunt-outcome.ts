@@ -1,0 +1,36 @@
+/** What `lightcone hunt` and `lightcone hunt merge` have in common at their end: exit codes, and the lines of a failure. */
+import { join } from "node:path";
+import { shellWord } from "../hunt/describe-gap.ts";
+import type { FoundFailure, MinimisedFailure } from "../hunt/ledger-file.ts";
+
+export type Verdict = "holds" | "violated" | "unknown";
+
+/** A batch engine must tell apart what a plain hunt reports as 1 or 2. Code 2 is left for wrong flags and files. */
+export const batchCodes = { holds: 0, violated: 1, unfinished: 3, unknown: 4 } as const;
+
+/** A hunt that is not finished cannot hold. */
+export function verdictOf(failures: readonly FoundFailure[], isCut: boolean): Verdict {
+  if (failures.some(({ verdict }) => verdict === "violated")) return "violated";
+  return failures.length > 0 || isCut ? "unknown" : "holds";
+}
+
+/** Number of failures or groups that are printed; the ledger has all of them. */
+export const printedMax = 20;
+
+/** How small the run has become, and the command that shows the failure again. `file` is the whole scenario. */
+export function againLines(
+  seed: number,
+  small: MinimisedFailure | null,
+  file: string,
+  rarePaths: boolean,
+): string[] {
+  const again = (path: string) =>
+    `  again: lightcone simulate ${shellWord(path)} --seed ${seed}${rarePaths ? " --rare-paths" : ""}`;
+  if (small === null) return [again(file)];
+  const { before, after, isMinimal } = small;
+  const sizes = `${before.nodes} → ${after.nodes} nodes, ${before.faults} → ${after.faults} faults, ${before.operations} → ${after.operations} operations`;
+  return [
+    `  minimised: ${sizes}${isMinimal ? "" : " (the --budget was spent first)"}`,
+    again(join(small.folder, "scenario.yaml")),
+  ];
+}

@@ -1,0 +1,178 @@
+/**
+ * Finds the ledgers of shards on the disk, and writes a merged hunt: one ledger, the scenario, and the smallest run of
+ * each group. The shards are only read, so they can be merged while they run.
+ */
+import { closeSync, cpSync, existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { LabError } from "../../shared/contract/errors.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
+import { namesIn } from "../files/size.ts";
+import { runFiles } from "../scenario/run-files.ts";
+import { isDirectory } from "../storage/directory-contents.ts";
+import { setAsideFolder } from "../storage/set-aside.ts";
+import { FolderWriter } from "./folder-writer.ts";
+import { failuresIn, removeRun, setAside } from "./hunt-folder.ts";
+import {
+  type LedgerContents,
+  ledgerLines,
+  ledgerName,
+  LedgerProblem,
+  mergedFormat,
+  readLedger,
+  runFolderName,
+} from "./ledger-file.ts";
+import { type MergedHunt, mergeLedgers } from "./merge.ts";
+
+/** Shards are looked for this far down: a download puts each into a folder of its own. */
+const depthMax = 2;
+
+/** The ledgers in these folders and below them. A merged hunt counts only if it is named. Throws LabError. */
+export function findLedgers(folders: readonly string[]): LedgerContents[] {
+  const found = folders.flatMap((folder) => {
+    if (isFolder(folder)) return ledgersIn(folder, 0);
+    const why = existsSync(folder) ? "is not a folder" : "does not exist";
+    throw new LabError(
+      "bad_input",
+      `${folder} ${why}: name the folder of a hunt, or the one with its shards.`,
+    );
+  });
+  if (found.length === 0) {
+    throw new LabError(
+      "bad_input",
+      `There is no hunt in ${folders.join(", ")}: name a folder that has a ${ledgerName}, or the one with the shards.`,
+    );
+  }
+  return [...new Map(found.map((ledger) => [resolve(ledger.folder), ledger])).values()];
+}
+
+/** A link to a folder counts. */
+const isFolder = (path: string) => existsSync(path) && statSync(path).isDirectory();
+
+function ledgersIn(folder: string, depth: number): LedgerContents[] {
+  const own = read(folder);
+  if (own?.head.kind === "merged" && depth > 0) return [];
+  const below = (depth < depthMax ? namesIn(folder) : [])
+    .filter((name) => !/^(\.|seed-\d+$)/.test(name) && name !== setAsideFolder && name !== "lost+found")
+    .toSorted((a, b) => a.localeCompare(b, "en", { numeric: true }))
+    .map((name) => join(folder, name))
+    .filter(isFolder);
+  return [...(own === null ? [] : [own]), ...below.flatMap((path) => ledgersIn(path, depth + 1))];
+}
+
+function read(folder: string): LedgerContents | null {
+  try {
+    return readLedger(folder);
+  } catch (error) {
+    if (!(error instanceof LedgerProblem)) throw error;
+    throw error.advising(
+      error.line > 1 ? "delete that line and all after it, and resume the shard" : "leave that folder out",
+    );
+  }
+}
+
+export interface Written {
+  /** With the runs in the merged folder. */
+  readonly merged: MergedHunt;
+  /** Where an earlier merge was moved, because it had results that this one lacks. */
+  readonly movedTo: string | null;
+}
+
+/** Replaces an earlier merge in `folder`. Throws LabError. */
+export function writeMerged(folder: string, ledgers: readonly LedgerContents[]): Written {
+  const merged = mergeLedgers(ledgers);
+  earlierMerge(folder);
+  const writer = new FolderWriter(folder);
+  try {
+    writer.takeOver();
+    const names = draftFiles(writer, merged);
+    const movedTo = makeRoom(
+      folder,
+      ledgers,
+      merged,
+      (name) => names.includes(name) && isSame(writer, folder, name),
+    );
+    for (const name of names) if (!isSame(writer, folder, name)) writer.place(name);
+    const groups = merged.groups.map(({ minimised, ...group }) => ({
+      ...group,
+      minimised: minimised && { ...minimised, folder: join(folder, runFolderName(minimised.seed)) },
+    }));
+    const lines = ledgerLines({
+      head: { kind: "merged", format: mergedFormat, hunt: merged.hunt, origin: merged.origin },
+      batches: merged.batches,
+      failures: new Map(merged.failures.map((failure) => [failure.seed, failure])),
+      minimised: new Map(groups.flatMap(({ minimised }) => (minimised ? [[minimised.seed, minimised]] : []))),
+    });
+    closeSync(writer.replaceLedger(lines));
+    return { merged: { ...merged, groups }, movedTo };
+  } catch (error) {
+    if (error instanceof LabError) throw error;
+    throw new LabError(
+      "refused",
+      `${folder} cannot be written (${messageOf(error)}): name another with --out.`,
+    );
+  } finally {
+    writer.close();
+  }
+}
+
+/** Throws LabError when the folder holds another ledger than a merged one. */
+function earlierMerge(folder: string): LedgerContents | null {
+  const elsewhere = "name another folder with --out";
+  try {
+    const there = readLedger(folder);
+    if (there?.head.kind !== "hunt") return there;
+  } catch (error) {
+    throw error instanceof LedgerProblem ? error.advising(elsewhere) : error;
+  }
+  throw new LabError("bad_input", `${folder} holds a hunt that is not a merged one: ${elsewhere}.`);
+}
+
+/** Returns the names of the drafts. */
+function draftFiles(writer: FolderWriter, { groups, origin }: MergedHunt): string[] {
+  const runs = groups.flatMap(({ minimised }) => minimised ?? []);
+  for (const { seed, folder } of runs)
+    cpSync(folder, writer.draftOf(runFolderName(seed)), { recursive: true });
+  if (origin !== undefined) writeFileSync(writer.draftOf(runFiles.scenario), origin.text);
+  return [
+    ...runs.map(({ seed }) => runFolderName(seed)),
+    ...(origin === undefined ? [] : [runFiles.scenario]),
+  ];
+}
+
+/** Whether the folder has this draft already. A run is known by its run.json. */
+function isSame(writer: FolderWriter, folder: string, name: string): boolean {
+  const file = name === runFiles.scenario ? name : join(name, runFiles.run);
+  const [there, draft] = [join(folder, file), writer.draftOf(file)];
+  return existsSync(there) && existsSync(draft) && readFileSync(there).equals(readFileSync(draft));
+}
+
+/** Deletes the runs of an earlier merge that do not stay. If it has more than the new one, all of it is set aside. */
+function makeRoom(
+  folder: string,
+  ledgers: readonly LedgerContents[],
+  merged: MergedHunt,
+  stays: (name: string) => boolean,
+): string | null {
+  const earlier = earlierMerge(folder);
+  if (earlier === null) return null;
+  if (addsTo(merged, ledgers, earlier)) {
+    const scenario = existsSync(join(folder, runFiles.scenario)) ? [runFiles.scenario] : [];
+    return setAside(folder, [ledgerName, ...scenario, ...failuresIn(folder)]);
+  }
+  for (const name of [...earlier.minimised.keys()].map(runFolderName))
+    if (!stays(name) && isDirectory(join(folder, name))) removeRun(join(folder, name));
+  return null;
+}
+
+const runsOf = ({ groups }: MergedHunt) => groups.map(({ minimised }) => minimised?.seed).join();
+
+function addsTo(merged: MergedHunt, ledgers: readonly LedgerContents[], earlier: LedgerContents): boolean {
+  try {
+    const both = mergeLedgers([...ledgers, earlier]);
+    return both.done > merged.done || runsOf(both) !== runsOf(merged);
+  } catch (error) {
+    // It is another hunt.
+    if (error instanceof LabError) return true;
+    throw error;
+  }
+}

@@ -1,0 +1,53 @@
+import { expect, it } from "vitest";
+import { groupFailures } from "../../../main/hunt/groups.ts";
+import type { FoundFailure } from "../../../main/hunt/ledger-file.ts";
+
+const failure = (seed: number, found: string, rest: Partial<FoundFailure> = {}): FoundFailure => ({
+  seed,
+  verdict: "violated",
+  expectation: 0,
+  words: "w",
+  found,
+  ...rest,
+});
+
+const groupsOf = (...failures: FoundFailure[]) => groupFailures(failures, []).map(({ seeds }) => seeds);
+
+it.each([
+  ['c1 read "milk" from k1, as node-1:520.', "c2 read nothing from k2, as B:3."],
+  ["There was 1 among 1 put.", "There were 2 among 14 puts."],
+  ["A and B lack it.", "node-1, node-2 and node-3 lack it."],
+  [
+    "Error: term 3 (at vote (file:///app/w.js:10:2))",
+    "Error: term 12 (at vote (file:///home/ann/w.js:10:2))",
+  ],
+])("takes %s and %s for one group", (one, other) => {
+  expect(groupsOf(failure(2, one), failure(1, other))).toEqual([[1, 2]]);
+});
+
+it("keeps other expectations, verdicts, explanations and crashes apart, with violations first", () => {
+  expect(
+    groupsOf(
+      failure(1, "The write is lost.", { verdict: "unknown" }),
+      failure(2, "The write is lost.", { expectation: 1 }),
+      failure(3, "The write is lost."),
+      failure(4, "The write is lost."),
+      failure(5, "The read is stale."),
+      failure(6, "Error: no (at vote (w.js:1:1))", { expectation: null }),
+      failure(7, "Error: no (at append (w.js:2:1))", { expectation: null }),
+    ),
+  ).toEqual([[3, 4], [2], [5], [6], [7], [1]]);
+});
+
+const small = (seed: number, operations: number) => {
+  const sizes = { nodes: 3, faults: 1, operations };
+  return { seed, folder: "", before: sizes, after: sizes, isMinimal: true, proof: null };
+};
+
+it("keeps the smallest run of each group", () => {
+  const failures = [failure(1, "lost"), failure(2, "lost"), failure(3, "lost"), failure(4, "stale")];
+  expect(groupFailures(failures, [small(1, 9), small(3, 2), small(2, 2)])).toMatchObject([
+    { example: { seed: 2 }, minimised: { seed: 2 } },
+    { example: { seed: 4 }, minimised: null },
+  ]);
+});
