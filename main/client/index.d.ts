@@ -73,6 +73,8 @@ export type CommandName =
   | "events.page"
   | "events.piece"
   | "hunt.cancel"
+  | "hunt.list"
+  | "hunt.open"
   | "hunt.start"
   | "kind.list"
   | "lab.state"
@@ -339,6 +341,9 @@ export type CommandParams = {
    */
   "events.piece": { session: string; before?: number | undefined; at?: number | undefined };
   "hunt.cancel": Record<string, never>;
+  "hunt.list": Record<string, never>;
+  /** Puts a hunt from the disk into the state: a merged one, a plain one, or the folder with its shards. */
+  "hunt.open": { path: string };
   /** Tries every seed of the range on simulated clusters and collects failures, until it is cancelled. */
   "hunt.start": { scenario: string; from: number; to: number; stopAtFirst?: boolean | undefined };
   /** Lists the kinds of node that a new cluster can have. The first is the default. */
@@ -730,6 +735,8 @@ export interface StudioResults {
   "scenario.cancel": Record<string, never>;
   "hunt.start": Record<string, never>;
   "hunt.cancel": Record<string, never>;
+  "hunt.list": { hunts: KeptHunt[] };
+  "hunt.open": Record<string, never>;
   "speed.start": Record<string, never>;
   "speed.cancel": Record<string, never>;
 }
@@ -750,6 +757,14 @@ export interface ScenarioInfo {
   readonly predict: string | null;
   /** Why the file cannot be used, with the line; null when it can be used. */
   readonly error: string | null;
+}
+
+/** A hunt in the folder `hunts` of the lab's data directory. */
+export interface KeptHunt {
+  readonly path: string;
+  /** The names of its folder and of its scenario. */
+  readonly name: string;
+  readonly scenario: string;
 }
 
 export interface TransferResults {
@@ -848,6 +863,8 @@ export type LabState = {
               | "events.page"
               | "events.piece"
               | "hunt.cancel"
+              | "hunt.list"
+              | "hunt.open"
               | "hunt.start"
               | "kind.list"
               | "lab.state"
@@ -989,6 +1006,8 @@ export type LabState = {
           | "events.page"
           | "events.piece"
           | "hunt.cancel"
+          | "hunt.list"
+          | "hunt.open"
           | "hunt.start"
           | "kind.list"
           | "lab.state"
@@ -1137,6 +1156,8 @@ export interface HuntState {
   /** For each rare path, the number of runs that reached it. */
   readonly reached: Readonly<Record<string, number>>;
   readonly error: string | null;
+  /** Absent for a hunt that this lab runs. */
+  readonly opened?: OpenedHunt;
 }
 
 export interface HuntFailure {
@@ -1157,6 +1178,30 @@ export interface HuntFailure {
    */
   readonly session: string | null;
   readonly proof: number | null;
+  /** In an opened hunt, one failure stands for its group: the number of its failures, and their first seeds. */
+  readonly group?: { readonly count: number; readonly seeds: readonly number[] };
+  /** In an opened hunt, in place of `session`: the file of the minimised run, for `session.import`. */
+  readonly recording?: string;
+}
+
+/** What is known of a hunt that was read from the disk. */
+export interface OpenedHunt {
+  readonly folder: string;
+  /** The version that ran it. */
+  readonly version: string;
+  /** Id of its scenario; null when this lab cannot play its runs again. */
+  readonly scenario: string | null;
+  /** These count all, also those that are not listed. */
+  readonly failures: number;
+  readonly groups: number;
+  readonly shardsWithGaps: number;
+  readonly gaps: readonly {
+    readonly shard: { readonly index: number; readonly of: number };
+    readonly missing: number;
+    /** The missing seeds in words, and the command that runs them. */
+    readonly seeds: string;
+    readonly command: string;
+  }[];
 }
 
 export interface SpeedState {

@@ -41,6 +41,8 @@ export const noStudio: StudioMaker = () => ({
     "scenario.cancel": refuse,
     "hunt.start": refuse,
     "hunt.cancel": refuse,
+    "hunt.list": () => ({ hunts: [] }),
+    "hunt.open": refuse,
     "speed.start": refuse,
     "speed.cancel": refuse,
   },

@@ -1,13 +1,15 @@
 /** The window's hunt: one at a time, on the cores that the running cluster leaves free, until it is cancelled. */
-import { availableParallelism } from "node:os";
 import { join, resolve } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { LoadedScenario } from "../../shared/contract/runs.ts";
-import type { HuntFailure, HuntState } from "../../shared/contract/studio.ts";
+import type { HuntFailure, HuntState, KeptHunt } from "../../shared/contract/studio.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
+import { usableCores } from "../hunt/cores.ts";
 import { nextHuntFolder } from "../hunt/hunt-folder.ts";
 import { hunt, type HuntOptions, type HuntProgress } from "../hunt/hunt.ts";
 import type { StudioTools } from "../lab/studio.ts";
+import type { Library } from "./library.ts";
+import { keptHunts, openHunt, shownFailure } from "./opened-hunt.ts";
 
 /** Number of failures to minimise; the others are only listed with their seeds. */
 const minimiseMax = 5;
@@ -40,15 +42,34 @@ export class Hunts {
     this.#workerEntry = workerEntry;
   }
 
+  get #folder(): string {
+    return resolve(this.#tools.dataDir, "hunts");
+  }
+
+  #assertIdle(): void {
+    if (this.#running !== null) throw new LabError("wrong_state", "A hunt is running: cancel it first.");
+  }
+
+  list(): KeptHunt[] {
+    return keptHunts(this.#folder);
+  }
+
+  /** Shows a hunt from the disk in place of the last one. Throws LabError. */
+  open(path: string, library: Library): void {
+    this.#assertIdle();
+    this.state = openHunt(path, library, this.#version);
+    this.#tools.onChange();
+  }
+
   /** Throws LabError when a hunt is running already, or the range makes no sense. */
   start({ scenario, text, path }: LoadedScenario, { from, to, stopAtFirst }: HuntWish): void {
-    if (this.#running !== null) throw new LabError("wrong_state", "A hunt is running: cancel it first.");
+    this.#assertIdle();
     if (from > to)
       throw new LabError(
         "bad_input",
         `The seeds ${from} to ${to} are not a range: the first is larger than the last.`,
       );
-    const folder = nextHuntFolder(resolve(this.#tools.dataDir, "hunts"), new Date());
+    const folder = nextHuntFolder(this.#folder, new Date());
     const ending = new AbortController();
     this.#sessions.clear();
     this.state = {
@@ -73,7 +94,7 @@ export class Hunts {
       shard: { index: 1, of: 1 },
       folder,
       resume: false,
-      jobs: Math.max(1, availableParallelism() - 1),
+      jobs: Math.max(1, usableCores() - 1),
       stopAtFirst,
       minimiseMax,
       minimiseBudget,
@@ -122,23 +143,9 @@ export class Hunts {
     this.#tools.onChange();
   }
 
-  #failureOf({ seed, words, found }: HuntProgress["failures"][number], progress: HuntProgress): HuntFailure {
-    const small = progress.minimised.get(seed);
-    if (small === undefined) return { seed, words, found, minimised: null, session: null, proof: null };
-    const { before, after, folder, proof } = small;
-    return {
-      seed,
-      words,
-      found,
-      minimised: {
-        nodes: [before.nodes, after.nodes],
-        faults: [before.faults, after.faults],
-        operations: [before.operations, after.operations],
-        path: join(folder, "scenario.yaml"),
-      },
-      session: this.#sessionOf(seed, folder),
-      proof,
-    };
+  #failureOf(failure: HuntProgress["failures"][number], progress: HuntProgress): HuntFailure {
+    const small = progress.minimised.get(failure.seed) ?? null;
+    return { ...shownFailure(failure, small), session: small && this.#sessionOf(small.seed, small.folder) };
   }
 
   #sessionOf(seed: number, folder: string): string {

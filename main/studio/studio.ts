@@ -54,6 +54,8 @@ export function studio(options: StudioOptions): StudioMaker {
         "hunt.start": ({ scenario, from, to, stopAtFirst }) =>
           hunts.start(load(scenario), { from, to, stopAtFirst: stopAtFirst === true }),
         "hunt.cancel": () => hunts.cancel(),
+        "hunt.list": () => ({ hunts: hunts.list() }),
+        "hunt.open": ({ path }) => hunts.open(path, library),
         "speed.start": (plan) => speeds.start(plan),
         "speed.cancel": () => speeds.cancel(),
       },

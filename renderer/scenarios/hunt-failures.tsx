@@ -1,7 +1,8 @@
 import { Play, X } from "lucide-react";
 import type { HuntFailure, HuntState } from "../../shared/contract/studio.ts";
 import { Button } from "../base/ui/button.tsx";
-import { plural } from "../base/format.ts";
+import { groupedCount, plural } from "../base/format.ts";
+import { labStore } from "../base/store.ts";
 import { openSession, pointAt } from "./open.ts";
 import styles from "./hunt.module.css";
 import { ScrollPart } from "../base/ui/scroll-part.tsx";
@@ -16,10 +17,15 @@ export function HuntFailures({ hunt }: { readonly hunt: HuntState | null }) {
   const failures = hunt?.failures ?? [];
   return (
     <ScrollPart className={panel["part"]} label="Failures">
-      <h3 className={panel["title"]}>
-        {failures.length === 0 ? "Failures" : plural(failures.length, "failure")}
-      </h3>
-      {failures.length === 0 && (
+      <h3 className={panel["title"]}>{failures.length === 0 ? "Failures" : countText(hunt!)}</h3>
+      {hunt?.opened !== undefined && (
+        <p className={panel["note"]}>
+          {failures.length === 0
+            ? "No seed that was run has failed."
+            : "The failures of a group break the same expectation, and are explained in the same words. That suggests one cause, but does not prove it."}
+        </p>
+      )}
+      {failures.length === 0 && hunt?.opened === undefined && (
         <p className={panel["text"]}>
           A seed that violates an expectation appears here. It is minimised first: fewer nodes, faults and
           operations that still fail. A click then opens it at its proof.
@@ -32,14 +38,31 @@ export function HuntFailures({ hunt }: { readonly hunt: HuntState | null }) {
           </li>
         ))}
       </ul>
-      {failures.length > shownMax && <p className={panel["text"]}>The first {shownMax} are shown.</p>}
+      {(hunt?.opened?.groups ?? failures.length) > shownMax && (
+        <p className={panel["text"]}>The first {shownMax} are shown.</p>
+      )}
     </ScrollPart>
   );
 }
 
+const countText = ({ failures, opened }: HuntState) =>
+  opened === undefined
+    ? plural(failures.length, "failure")
+    : `${plural(opened.failures, "failure")} in ${plural(opened.groups, "group")}`;
+
+/** The run of an opened hunt becomes a recording of the lab only when somebody looks at it. */
+async function openAtProof({ session, recording, proof }: HuntFailure): Promise<void> {
+  const id =
+    session ?? (await labStore.getState().run("session.import", { path: recording!, reuse: true }))?.id;
+  if (id === undefined) return;
+  await openSession(id, () => {
+    if (proof !== null) pointAt([proof], proof);
+  });
+}
+
 function Failure({ failure, hunt }: { readonly failure: HuntFailure; readonly hunt: HuntState }) {
-  const { minimised, session, proof } = failure;
-  if (session === null) {
+  const { minimised } = failure;
+  if (minimised === null) {
     return (
       <div className={styles["failure"]}>
         <FailureSummary failure={failure} />
@@ -51,46 +74,52 @@ function Failure({ failure, hunt }: { readonly failure: HuntFailure; readonly hu
       </div>
     );
   }
-  const open = () =>
-    void openSession(session, () => {
-      if (proof !== null) pointAt([proof], proof);
-    });
+  const open = () => void openAtProof(failure);
   return (
     <button type="button" className={styles["failure"]} title="Open it at its proof" onClick={open}>
       <FailureSummary failure={failure} />
-      {minimised !== null && (
-        <span className={styles["small"]}>
-          Made small: {sizes("nodes", minimised.nodes)}, {sizes("faults", minimised.faults)},{" "}
-          {sizes("operations", minimised.operations)}
-        </span>
-      )}
+      <span className={styles["small"]}>
+        Made small: {sizes("nodes", minimised.nodes)}, {sizes("faults", minimised.faults)},{" "}
+        {sizes("operations", minimised.operations)}
+      </span>
     </button>
   );
 }
 
 const sizes = (what: string, [before, after]: readonly [number, number]) => `${before} → ${after} ${what}`;
 
-function FailureSummary({ failure: { seed, words, found } }: { readonly failure: HuntFailure }) {
+function FailureSummary({ failure: { seed, words, found, group } }: { readonly failure: HuntFailure }) {
+  const others = group?.seeds.filter((each) => each !== seed) ?? [];
   return (
     <>
       <span className={styles["seed"]}>
         <X className={styles["icon"]} aria-hidden />
         Seed {seed}
+        {others.length > 0 && `, and ${groupedCount(group!.count - 1)} more like it`}
       </span>
       <span>{words}</span>
       <span className={styles["found"]}>{found}</span>
+      {others.length > 0 && (
+        <span className={styles["small"]}>
+          Like it: {others.join(", ")}
+          {others.length < group!.count - 1 && ", …"}
+        </span>
+      )}
     </>
   );
 }
 
 /** Only the first few failures are minimised. The others can be replayed as they were. */
 function Whole({ failure, hunt }: { readonly failure: HuntFailure; readonly hunt: HuntState }) {
-  const scenario = useStudio((state) => state.scenarios?.find(({ name }) => name === hunt.scenario) ?? null);
-  if (scenario === null) return null;
+  const byName = useStudio(
+    (state) => state.scenarios?.find(({ name }) => name === hunt.scenario)?.id ?? null,
+  );
+  const scenario = hunt.opened === undefined ? byName : hunt.opened.scenario;
+  if (scenario === null) return <span className={styles["small"]}>It was not minimised.</span>;
   return (
     <span className={styles["small"]}>
       It was not minimised.{" "}
-      <Button icon={Play} onClick={() => void startRun(scenario.id, "simulated", failure.seed)}>
+      <Button icon={Play} onClick={() => void startRun(scenario, "simulated", failure.seed)}>
         Play the whole run
       </Button>
     </span>

@@ -5,6 +5,7 @@ import { EmptyState } from "../base/ui/empty-state.tsx";
 import { OwnFiles } from "./own-files.tsx";
 import { HuntFailures } from "./hunt-failures.tsx";
 import { HuntForm } from "./hunt-form.tsx";
+import { HuntOpen } from "./hunt-open.tsx";
 import { HuntProgress } from "./hunt-progress.tsx";
 import { ScrollPart } from "../base/ui/scroll-part.tsx";
 import styles from "./panel.module.css";
@@ -30,6 +31,7 @@ export function HuntPanel() {
     <div className={styles["panel"]}>
       <ScrollPart className={styles["part"]} label="What to hunt">
         <HuntForm scenarios={usable} hunt={hunt} />
+        <HuntOpen hunt={hunt} />
       </ScrollPart>
       {hunt === null ? (
         <ScrollPart className={styles["part"]} label="Progress of the hunt">

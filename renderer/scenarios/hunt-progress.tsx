@@ -2,6 +2,7 @@ import type { HuntState } from "../../shared/contract/studio.ts";
 import { groupedCount, plural } from "../base/format.ts";
 import { TableHead } from "../base/ui/table-head.tsx";
 import { Bar } from "./bar.tsx";
+import { HuntGaps } from "./hunt-gaps.tsx";
 import styles from "./hunt.module.css";
 import { ScrollPart } from "../base/ui/scroll-part.tsx";
 import panel from "./panel.module.css";
@@ -22,14 +23,25 @@ export function HuntProgress({ hunt }: { readonly hunt: HuntState }) {
       <output className={hunt.status === "failed" ? panel["error"] : panel["text"]}>
         {describeStatus(hunt)}
       </output>
+      {hunt.opened !== undefined && (
+        <>
+          <p className={panel["path"]}>{hunt.opened.folder}</p>
+          <HuntGaps opened={hunt.opened} />
+        </>
+      )}
       <RarePaths hunt={hunt} />
     </ScrollPart>
   );
 }
 
 /** The status for screen readers. They read it again with each change, so it must not change with every seed. */
-function describeStatus({ status, error, failures }: HuntState): string {
-  const found = failures.length === 0 ? "No failure" : plural(failures.length, "failure");
+function describeStatus({ status, error, failures, opened }: HuntState): string {
+  const count = opened?.failures ?? failures.length;
+  const found = count === 0 ? "No failure" : plural(count, "failure");
+  if (opened !== undefined)
+    return opened.gaps.length === 0
+      ? `Every seed was run. ${found}.`
+      : `The hunt is not complete. ${found} so far.`;
   switch (status) {
     case "running":
       return `${found} so far.`;

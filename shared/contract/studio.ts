@@ -82,6 +82,38 @@ export interface HuntFailure {
    */
   readonly session: string | null;
   readonly proof: number | null;
+  /** In an opened hunt, one failure stands for its group: the number of its failures, and their first seeds. */
+  readonly group?: { readonly count: number; readonly seeds: readonly number[] };
+  /** In an opened hunt, in place of `session`: the file of the minimised run, for `session.import`. */
+  readonly recording?: string;
+}
+
+/** What is known of a hunt that was read from the disk. */
+export interface OpenedHunt {
+  readonly folder: string;
+  /** The version that ran it. */
+  readonly version: string;
+  /** Id of its scenario; null when this lab cannot play its runs again. */
+  readonly scenario: string | null;
+  /** These count all, also those that are not listed. */
+  readonly failures: number;
+  readonly groups: number;
+  readonly shardsWithGaps: number;
+  readonly gaps: readonly {
+    readonly shard: { readonly index: number; readonly of: number };
+    readonly missing: number;
+    /** The missing seeds in words, and the command that runs them. */
+    readonly seeds: string;
+    readonly command: string;
+  }[];
+}
+
+/** A hunt in the folder `hunts` of the lab's data directory. */
+export interface KeptHunt {
+  readonly path: string;
+  /** The names of its folder and of its scenario. */
+  readonly name: string;
+  readonly scenario: string;
 }
 
 export interface HuntState {
@@ -95,6 +127,8 @@ export interface HuntState {
   /** For each rare path, the number of runs that reached it. */
   readonly reached: Readonly<Record<string, number>>;
   readonly error: string | null;
+  /** Absent for a hunt that this lab runs. */
+  readonly opened?: OpenedHunt;
 }
 
 const scenario = z.string().min(1).max(200);
@@ -115,6 +149,9 @@ export const studioSchemas = {
   /** Tries every seed of the range on simulated clusters and collects failures, until it is cancelled. */
   "hunt.start": z.object({ scenario, from: seed, to: seed, stopAtFirst: z.boolean().optional() }),
   "hunt.cancel": z.object({}),
+  "hunt.list": z.object({}),
+  /** Puts a hunt from the disk into the state: a merged one, a plain one, or the folder with its shards. */
+  "hunt.open": z.object({ path: z.string().min(1).max(10_000) }),
   /** Measures one node against several, on clusters of its own. Progress and results are in the state. */
   "speed.start": speedPlanSchema,
   "speed.cancel": z.object({}),
@@ -128,6 +165,8 @@ export interface StudioResults {
   "scenario.cancel": Record<string, never>;
   "hunt.start": Record<string, never>;
   "hunt.cancel": Record<string, never>;
+  "hunt.list": { hunts: KeptHunt[] };
+  "hunt.open": Record<string, never>;
   "speed.start": Record<string, never>;
   "speed.cancel": Record<string, never>;
 }

@@ -1,9 +1,11 @@
 /** Scenarios without slides and hunts in the window, over a real lab: started, played, revealed, and opened at their proof. */
-import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
+import { copyFileSync, cpSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { findLedgers, writeMerged } from "../../../main/hunt/merged-folder.ts";
 import type { RunningLab } from "../../main/lab/running-lab.ts";
+import { temporaryDir } from "../../main/lab/temporary.ts";
 import { useRealWindow } from "../shell/real-window.ts";
 
 /** Violated under every seed: the clock is in memory, so the numbers begin again after the restart. */
@@ -247,6 +249,39 @@ describe("scenarios in the window", () => {
     await expect.poll(() => page.evaluate(named)).toBe("minted");
     await selectedEvent("minted").waitFor();
     await strip().waitFor();
+    expect(complaints).toEqual([]);
+  });
+
+  it("opens a merged hunt from elsewhere, shows its groups and gaps, and opens a failure at its proof", async () => {
+    const old = join(import.meta.dirname, "../../main/hunt/old");
+    const merged = temporaryDir();
+    writeMerged(merged, findLedgers([join(old, "shards-0.3.0")]));
+    cpSync(join(old, "hunt"), join(running.dataDir, "hunts", "first release"), { recursive: true });
+    await real.showDetail("messages");
+    await real.goTo("Hunts");
+    const open = async (folder: string) => {
+      await page.getByLabel("Folder of a hunt").fill(folder);
+      await button("Open the hunt").click();
+    };
+    await open(join(merged, "nowhere"));
+    await panel("hunts").getByRole("alert").getByText("nowhere does not exist").waitFor();
+
+    await page
+      .getByRole("list", { name: "Kept hunts" })
+      .getByRole("button", { name: "first release" })
+      .click();
+    await page.getByRole("heading", { name: "2 failures in 1 group" }).waitFor();
+    await page.getByRole("button", { name: "Seed 1, and 1 more like it" }).click();
+    await page.getByText("Recorded session").waitFor();
+
+    await real.goTo("Hunts");
+    await open(merged);
+    await page.getByText("The hunt is not complete. 4 failures so far.").waitFor();
+    expect(await page.getByRole("list", { name: "Gaps" }).innerText()).toMatch(
+      /^Shard 3\/3 lacks 2 seeds\s+2, 5\s+lightcone hunt SCENARIO --seeds 1..6 --shard 3\/3 --collect --out /,
+    );
+    await page.getByRole("button", { name: /Seed 3, and 3 more like it.*Like it: 1, 4, 6/ }).click();
+    await selectedEvent("minted").waitFor();
     expect(complaints).toEqual([]);
   });
 
