@@ -1,11 +1,14 @@
 /** What is done in the window for each picture of the manual. */
-import { globSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Locator, Page } from "playwright-core";
 import type { connectToLab } from "../../../main/web/connect.ts";
 import { codeBlocks, guideText, textOfFile } from "../../docs/guides/guide.ts";
 import { follow, instructionsOf } from "../../docs/tutorial.ts";
+import { cliEntry } from "../../entries.ts";
+import { twoWays } from "../../main/hunt/sometimes.ts";
 import { command, enlarge, fillWrite, goTo, openView } from "../../renderer/shell/ways.ts";
 import { goOnTo, nextSlide, slideIn } from "../../renderer/slides/ways.ts";
 import { labelOf, pictureOf, writeOnBothSides } from "../../renderer/timeline/story/by-hand.ts";
@@ -232,6 +235,30 @@ const firstHunt: Scene = {
   },
 };
 
+/** Three of four shards have run. */
+const mergedHunt: Scene = {
+  pictures: ["hunt-merged"],
+  size: [1240, 720],
+  async play({ page, take }) {
+    const folder = mkdtempSync(join(tmpdir(), "hunt-"));
+    const lightcone = (line: string, env = {}) =>
+      spawnSync(process.execPath, [cliEntry, ...line.split(" ")], { cwd: folder, env });
+    try {
+      writeFileSync(join(folder, "two.yaml"), twoWays);
+      for (const shard of ["1/4", "2/4", "4/4"])
+        lightcone("hunt two.yaml --seeds 1..200 --shard auto --collect --out .", { LIGHTCONE_SHARD: shard });
+      lightcone("hunt merge .");
+      await goTo(page, "Hunts");
+      await page.getByLabel("Folder of a hunt").fill(join(folder, "merged"));
+      await button(page, "Open the hunt").click();
+      await sees(page, /The hunt is not complete/);
+      await take("hunt-merged", part(page, "hunts"));
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  },
+};
+
 const files: Scene = {
   pictures: ["import", "sketch", "sessions", "comparing"],
   size: [1100, 640],
@@ -262,5 +289,6 @@ export const scenes: readonly Scene[] = [
   writingLessons,
   firstLesson,
   firstHunt,
+  mergedHunt,
   files,
 ];
