@@ -1178,6 +1178,8 @@ export interface HuntFailure {
    */
   readonly session: string | null;
   readonly proof: number | null;
+  /** True when the run has no verdict: `found` then says why the expectation could not be judged. */
+  readonly isUnjudged?: boolean;
   /** In an opened hunt, one failure stands for its group: the number of its failures, and their first seeds. */
   readonly group?: { readonly count: number; readonly seeds: readonly number[] };
   /** In an opened hunt, in place of `session`: the file of the minimised run, for `session.import`. */

@@ -43,10 +43,17 @@ export function keptHunts(parent: string): KeptHunt[] {
 
 /** A failure without its session. */
 export function shownFailure(
-  { seed, words, found }: FoundFailure,
+  { seed, verdict, words, found }: FoundFailure,
   small: MinimisedFailure | null,
 ): HuntFailure {
-  const failure = { seed, words, found, session: null, proof: small?.proof ?? null };
+  const failure = {
+    seed,
+    words,
+    found,
+    ...(verdict === "unknown" && { isUnjudged: true }),
+    session: null,
+    proof: small?.proof ?? null,
+  };
   if (small === null) return { ...failure, minimised: null };
   const { before, after, folder } = small;
   return {

@@ -88,7 +88,11 @@ function Failure({ failure, hunt }: { readonly failure: HuntFailure; readonly hu
 
 const sizes = (what: string, [before, after]: readonly [number, number]) => `${before} → ${after} ${what}`;
 
-function FailureSummary({ failure: { seed, words, found, group } }: { readonly failure: HuntFailure }) {
+function FailureSummary({
+  failure: { seed, words, found, group, isUnjudged },
+}: {
+  readonly failure: HuntFailure;
+}) {
   const others = group?.seeds.filter((each) => each !== seed) ?? [];
   return (
     <>
@@ -97,7 +101,7 @@ function FailureSummary({ failure: { seed, words, found, group } }: { readonly f
         Seed {seed}
         {others.length > 0 && `, and ${groupedCount(group!.count - 1)} more like it`}
       </span>
-      <span>{words}</span>
+      <span>{isUnjudged === true ? `Could not be judged: ${words}` : words}</span>
       <span className={styles["found"]}>{found}</span>
       {others.length > 0 && (
         <span className={styles["small"]}>

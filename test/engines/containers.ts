@@ -25,6 +25,7 @@ export interface ContainerSpec {
   readonly tmpfs?: readonly string[] | undefined;
   readonly user?: string | undefined;
   readonly workingDir?: string | undefined;
+  readonly cpus?: number | undefined;
   readonly memoryBytes?: number | undefined;
   /** The file to which its output is appended. */
   readonly log: string;
@@ -97,6 +98,7 @@ export function startContainer(spec: ContainerSpec): Container {
     entrypoint === undefined ? [] : [`--entrypoint=${JSON.stringify(entrypoint)}`],
     user === undefined ? [] : [`--user=${user}`],
     workingDir === undefined ? [] : [`--workdir=${workingDir}`],
+    spec.cpus === undefined ? [] : [`--cpus=${spec.cpus}`],
     memoryBytes === undefined ? [] : [`--memory=${memoryBytes}`],
   ].flat();
   const { exited } = startServer("podman", ["run", ...options, image, ...spec.args], spec.log);

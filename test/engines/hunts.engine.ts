@@ -19,7 +19,7 @@ interface Outcome {
   readonly complete: boolean;
   readonly done: number;
   readonly repeated: number;
-  readonly groups: readonly { readonly minimised: object | null }[];
+  readonly groups: readonly { readonly example: { verdict: string }; readonly minimised: object | null }[];
 }
 
 const patiently = <Result>(check: () => Result | Promise<Result>) =>
@@ -47,9 +47,9 @@ beforeAll(async () => {
   expect(alone.failures.length).toBeGreaterThan(shards);
 });
 
-/** Waits until a shard has a finding, because an interrupt must not be taken for that. */
+/** Waits until a shard has findings, because an interrupt must not be taken for one. */
 const untilFinding = (folder: string) =>
-  patiently(() => expect(ledgerOf(folder).failures.length).toBeGreaterThan(0));
+  patiently(() => expect(ledgerOf(folder).failures.length).toBeGreaterThan(1));
 
 /** Returns the number of seeds that the shard had run when it was interrupted. */
 function seedsAtInterrupt(log: string): number {
@@ -63,7 +63,8 @@ async function expectAsAlone(reader: Reader, engine: string, cutAt: number): Pro
   expect(merged).toMatchObject({ complete: true, done: seeds });
   expect(merged.failures).toEqual(alone.failures);
   expect(merged.reached).toEqual(alone.reached);
-  expect(merged.groups.map(({ minimised }) => minimised)).not.toContain(null);
+  const violations = merged.groups.filter(({ example }) => example.verdict === "violated");
+  expect(violations.map(({ minimised }) => minimised !== null)).toEqual([true, true]);
   const ran = globSync(reader.path("hunt/shard-*")).flatMap((folder) => seedsDone(ledgerOf(folder), shards));
   expect(ran.toSorted((a, b) => a - b)).toEqual(Array.from({ length: seeds }, (_, index) => index + 1));
   console.log(
@@ -97,6 +98,7 @@ describe("on Kubernetes", () => {
     expect([await ofJob("failedIndexes"), await ofJob("failed")]).toEqual(["0-7", "8"]);
     await expect(reader.follow("Merge on the volume")).rejects.toThrow(/^This ended with 1:/);
     await reader.follow("Fetch the result");
+    expect(kubernetes.logOf(name)).toContain("Shard 3/8 (JOB_COMPLETION_INDEX=2), 1 job, ");
     await expectAsAlone(reader, "Kubernetes", seedsAtInterrupt(kubernetes.logOf(name)));
   });
 
@@ -113,11 +115,6 @@ describe("on Kubernetes", () => {
     edit(reader.path("hunt-job/job.yaml"), "completions: 8", "completions: 64");
     expect(await run("kubectl", ["kustomize", reader.path("hunt-job")])).toContain("- --shard=auto/64\n");
   });
-});
-
-it("a container's CPU limit sets the number of jobs", async () => {
-  const hunt = "-e LIGHTCONE_SHARD=1/2 lightcone hunt storm-ids --seeds 1 --shard auto";
-  expect(await new Reader(page).run(`docker run --rm --cpus 1.5 ${hunt}`)).toContain(", 1 job, ");
 });
 
 const untilIdle = () => patiently(async () => expect(await run("squeue", ["--noheader"])).toBe(""));

@@ -44,7 +44,7 @@ export interface PodContainer {
     readonly mountPath: string;
     readonly readOnly?: boolean;
   }[];
-  readonly resources: { readonly limits?: { readonly memory?: string } };
+  readonly resources: { readonly limits?: { readonly memory?: string; readonly cpu?: string } };
   readonly startupProbe?: Probe;
   readonly livenessProbe?: Probe;
   readonly readinessProbe?: Probe;

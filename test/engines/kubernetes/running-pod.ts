@@ -21,6 +21,7 @@ export interface Machine {
 }
 
 const units: Readonly<Record<string, number>> = { Mi: 2 ** 20, Gi: 2 ** 30 };
+const coresOf = (quantity: string) => Number.parseFloat(quantity) / (quantity.endsWith("m") ? 1_000 : 1);
 const bytesOf = (quantity: string) => Number.parseInt(quantity, 10) * units[quantity.slice(-2)]!;
 
 const readiness = (status: string) => ({ status: { conditions: [{ type: "Ready", status }] } });
@@ -146,6 +147,7 @@ export class RunningPod {
       mounts: await this.#mounts(),
       user: runAsUser === undefined ? undefined : `${runAsUser}:${runAsGroup ?? fsGroup ?? 0}`,
       workingDir,
+      cpus: resources.limits?.cpu === undefined ? undefined : coresOf(resources.limits.cpu),
       memoryBytes: resources.limits?.memory === undefined ? undefined : bytesOf(resources.limits.memory),
       log: join(this.#machine.dir, `${metadata.name}.log`),
     });
