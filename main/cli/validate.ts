@@ -16,7 +16,10 @@ const progressMs = 1_000;
 export function validateCommand(): Command {
   return new Command("validate")
     .description("Check a node's data for damage: exit code 0 sound, 1 damaged, 2 cannot tell")
-    .argument("<path>", "a data directory, its log, a log segment, a snapshot, a clock file or node.db")
+    .argument(
+      "<path>",
+      "a data directory, its log, a log segment, a snapshot, a clock file, node.db or a session",
+    )
     .option("--json", "print everything as one JSON object")
     .addHelpText("after", helpText)
     .action(

@@ -13,6 +13,7 @@ import { SnapshotError } from "../../storage/snapshots/snapshot-store.ts";
 import { checkClock } from "./check-clock.ts";
 import { checkDatabase } from "./check-database.ts";
 import { reportsOfLog } from "./check-log.ts";
+import { checkSessionFile } from "./check-session.ts";
 import { checkSnapshot } from "./check-snapshot.ts";
 import { checkTables } from "./check-tables.ts";
 import { scanLogFiles } from "./log-files.ts";
@@ -64,6 +65,7 @@ async function partsOf({ kind, path }: Target, inUse: boolean, hooks: CheckHooks
     case "segment":
       return [await logPart(path, kind === "log", hooks)];
     case "database":
+      if (path.endsWith(".lightcone")) return [ownerless(checkSessionFile(path))];
       return [await databasePart(path, basename(path), inUse, hooks)];
     case "snapshots":
     case "clocks":

@@ -30,7 +30,7 @@ export interface Finding {
 export interface FileReport {
   /** Path of the file, relative to the directory that was given. */
   readonly file: string;
-  readonly what: "log segment" | "log table" | "snapshot" | "clock" | "database";
+  readonly what: "log segment" | "log table" | "snapshot" | "clock" | "database" | "session";
   readonly verdict: Soundness;
   readonly bytes: number;
   /** A short description of the contents. */

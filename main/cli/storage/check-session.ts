@@ -1,0 +1,35 @@
+/** Checks a session file for `lightcone validate`: its checksum, its database and each event. */
+import { existsSync, statSync } from "node:fs";
+import { basename } from "node:path";
+import { LabError } from "../../../shared/contract/errors.ts";
+import { plural } from "../../../shared/text/phrases.ts";
+import { isDamage } from "../../sessions/check.ts";
+import { SessionFile } from "../../sessions/file.ts";
+import { type FileReport, fileReport, type Finding, unreadable, wholeFile } from "./report.ts";
+
+export function checkSessionFile(path: string): FileReport {
+  const about = { file: basename(path), what: "session", bytes: statSync(path).size } as const;
+  const finding = (kind: Finding["kind"], message: string): Finding => ({
+    kind,
+    file: about.file,
+    ...wholeFile,
+    message,
+    meaning: "The file does not hold what was recorded.",
+    advice: "Copy it again from its source, or export it again from its lab.",
+  });
+  // Opening it would move that log into the file.
+  if (existsSync(`${path}-wal`))
+    return unreadable(about, "it is being recorded, or was not closed: check an export of it");
+  try {
+    const session = SessionFile.open(path, true);
+    const { last, note, isChecksumValid } = session;
+    session.close();
+    const contents = `a session with ${plural(last, "event")}`;
+    if (!isChecksumValid) return fileReport(about, contents, [finding("checksum", note!)]);
+    return { ...fileReport(about, contents), remarks: note === null ? [] : [note] };
+  } catch (error) {
+    if (!(error instanceof LabError)) throw error;
+    if (!isDamage(error)) return unreadable(about, error.message);
+    return fileReport(about, "not a readable session", [finding("database", error.message)]);
+  }
+}
