@@ -82,6 +82,7 @@ export class NodeClient {
     this.#host = authority.name;
     this.#credentials = credentials;
     this.address = `${this.#host.includes(":") ? `[${this.#host}]` : this.#host}:${this.#port}`;
+    if (!URL.canParse(this.url)) throw notAnAddress(written);
     if (!this.isTls && credentials.ca !== undefined) {
       throw new CallError("address", `${this.url} has no TLS: write https://, or leave out --tls-ca.`);
     }

@@ -19,11 +19,13 @@ import type { LabEventDetails } from "../../trace/names.ts";
 
 export const waitMsMax = 10_000;
 
+/** Sends that come too late are spread over many batches. One gap covers them, unless they are this far apart. */
+const gapQuietMs = 1_000;
+
 export type Gap = LabEventDetails["gap"];
 
 export interface MergeOutput {
   readonly onEvent: (event: TraceEvent) => void;
-  /** Comes before the event that ends the gap. */
   readonly onGap: (gap: Gap) => void;
 }
 
@@ -42,7 +44,7 @@ class Lane {
   /** All sends that happened before this time have arrived, unless they never will. */
   heardUpTo: TimeMs = Number.POSITIVE_INFINITY;
   /** A gap that has not been reported yet. `to` is null until an event follows it. */
-  gap: { from: TimeMs; to: TimeMs | null; events: number | null } | null = null;
+  gap: { from: TimeMs; to: TimeMs | null; events: number | null; quietSince?: TimeMs } | null = null;
   readonly waitingSends = new Set<MessageId>();
   /** The times of its sends that have left. */
   readonly sent: Recent;
@@ -130,14 +132,17 @@ export class CausalMerge {
       if (late === null || now - late.since < waitMsMax) break;
       this.#advance(late.lane, true);
     }
-    for (const lane of lanes) if (lane.gap?.to != null) this.#report(lane, lane.gap.to);
+    for (const lane of lanes) {
+      const { gap } = lane;
+      if (gap?.to != null && now - (gap.quietSince ??= now) >= gapQuietMs) this.#report(lane, gap.to);
+    }
   }
 
   /** Passes on everything, for the end of the recording. */
   finish(now: TimeMs): void {
     for (const lane of this.#lanes.values()) this.close(lane.node);
     this.release(Number.POSITIVE_INFINITY);
-    for (const lane of this.#lanes.values()) if (lane.gap !== null) this.#report(lane, now);
+    for (const lane of this.#lanes.values()) if (lane.gap !== null) this.#report(lane, lane.gap.to ?? now);
   }
 
   /** With `isForced`, the first event leaves even without its send. Returns whether any has left. */

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import Database from "better-sqlite3";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { checkFile } from "../../../../main/cli/check.ts";
+import { checkSessionFile } from "../../../../main/cli/storage/check-session.ts";
 import { backendFor } from "../../../../main/lab/backends.ts";
 import { JoinedNodes } from "../../../../main/lab/joined/joined-nodes.ts";
 import { meet } from "../../../../main/lab/joined/meeting.ts";
@@ -166,7 +167,8 @@ describe("bad input is one sentence, and the cluster goes on", () => {
     const server = createServer((_, response) => response.end("<html>")).listen(port, "127.0.0.1");
     onTestFinished(() => void server.close());
     expect(await refusal([`127.0.0.1:${port}`])).toMatch(/is not a Lightcone node/);
-    expect(await refusal(["two words"])).toMatch(/is not an address/);
+    for (const text of ["two words", "127.0.0.256:1"])
+      expect(await refusal([text])).toMatch(/is not an address/);
     expect(await refusal([`https://${nodes[1]!.address}`], token)).toMatch(/does not use TLS/);
     expect(await lab.refusal("cluster.join", { addresses: [tunnel.address], ca: "x" })).toMatch(
       /holds no certificate/,
@@ -252,6 +254,7 @@ describe("afterwards", () => {
     const { id } = await lab.call("session.import", { path });
     const { events } = await lab.call("events.page", { session: id, after: 0, limit: 20_000 });
     expect(events.find(({ name }) => name === "gap")?.detail).toMatchObject({ node: "node-1", events: null });
+    expect(checkSessionFile(path)).toMatchObject({ verdict: "sound" });
     const db = new Database(path, { readonly: true });
     expect(db.prepare("SELECT value FROM meta WHERE key = 'version'").pluck().get()).toBe("2");
     db.close();

@@ -72,14 +72,17 @@ describe("a receipt", () => {
     expect(seen()).toEqual(["B1 at 90"]);
   });
 
-  it("gives up on a silent sender, whose late send becomes a gap", () => {
+  it("gives up on a silent sender, whose late sends become one gap", () => {
     const { merge, arrive, seen, gaps } = merging(["A", "B"]);
     arrive(100, event("B", 1, 90, receive("m", "A")));
+    arrive(100, event("B", 2, 95, receive("n", "A")));
     merge.release(100 + waitMsMax);
     arrive(20_000, event("A", 1, 80, send("m")));
-    arrive(20_000, event("A", 2, 85));
-    expect(seen()).toEqual(["B1 at 90", "A2 at 85"]);
-    expect(gaps).toEqual([{ node: "A", from: 0, to: 80, events: 1 }]);
+    arrive(20_100, event("A", 2, 85));
+    arrive(20_200, event("A", 3, 88, send("n")));
+    merge.release(22_000);
+    expect(seen()).toEqual(["B1 at 90", "B2 at 95", "A2 at 85"]);
+    expect(gaps).toEqual([{ node: "A", from: 0, to: 88, events: 2 }]);
   });
 
   it("is the only one to give up when others wait behind it", () => {
