@@ -117,7 +117,7 @@ describe("with one address", () => {
     ] as const;
     for (const name of refused) {
       expect(refusalIn(state, name)).toMatch(/^A joined lab cannot /);
-      expect(await lab.refusal(name, { node: "node-1" } as never)).toBe(refusalIn(state, name));
+      expect(await lab.refusal(name, { node: "node-1" })).toBe(refusalIn(state, name));
     }
     expect(await lab.refusal("disk.fault", { node: "node-1", fault: { kind: "power-cut" } })).toMatch(
       /would end the node/,
