@@ -8,7 +8,7 @@ import { messageOf } from "../../shared/text/phrases.ts";
 
 const written = (lines: readonly string[]) => lines.map((line) => `${lineOf(line)}\n`).join("");
 
-export type Level = "info" | "warn" | "error";
+type Level = "info" | "warn" | "error";
 
 /** What a line has in a log of JSON, besides its time and its message. */
 export interface LineFields {
