@@ -5,11 +5,10 @@
  * second of work. Results are written to the ledger before anything else is done with them. A hunt that stops at the
  * first failure still runs every lower seed: so the first failure does not depend on the number of cores, or on a kill.
  */
-import { createHash } from "node:crypto";
 import { Worker } from "node:worker_threads";
 import { LabError } from "../../shared/contract/errors.ts";
 import { likenessOf } from "./groups.ts";
-import type { FoundFailure, HuntOrigin, MinimisedFailure } from "./ledger-file.ts";
+import { type FoundFailure, type HuntOrigin, type MinimisedFailure, scenarioHash } from "./ledger-file.ts";
 import { Ledger, type Resume } from "./ledger.ts";
 import type { FromWorker, ToWorker, WorkerSetup } from "./messages.ts";
 import { SeedQueue, type SeedRange } from "./seeds.ts";
@@ -108,7 +107,7 @@ class Hunt {
   constructor(options: HuntOptions) {
     this.#options = options;
     const { name, version, from, to, shard, file, text, array } = options;
-    const scenario = createHash("sha256").update(text).digest("hex");
+    const scenario = scenarioHash(text);
     this.#ended = new Promise((resolve, reject) => {
       this.#finish = resolve;
       this.#fail = reject;

@@ -1,10 +1,11 @@
 /**
  * The format of a hunt's ledger: lines of JSON, and how they are read.
  *
- * The first line identifies the hunt. Then come finished seeds, failures and minimised runs. A last line without its
- * line end was torn by a kill, and does not count. A merged ledger begins with a line of another kind, so that no
+ * The first line identifies the hunt. Then come finished seeds, failures and minimised runs. A last line that a kill
+ * has torn does not count. A merged ledger begins with a line of another kind, so that no
  * version takes it for the ledger of one shard.
  */
+import { createHash } from "node:crypto";
 import { readSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { z } from "zod";
@@ -89,7 +90,7 @@ const entrySchema = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("failure"), failure: failureSchema }),
   z.object({ kind: z.literal("minimised"), minimised: minimisedSchema }),
 ]);
-export type LedgerHead = z.infer<typeof headSchema>;
+type LedgerHead = z.infer<typeof headSchema>;
 export type LedgerLine = LedgerHead | z.infer<typeof entrySchema>;
 
 export interface LedgerContents {
@@ -100,6 +101,8 @@ export interface LedgerContents {
   /** With the folders where the runs are now: the hunt may have been moved. */
   readonly minimised: Map<number, MinimisedFailure>;
 }
+
+export const scenarioHash = (text: string): string => createHash("sha256").update(text).digest("hex");
 
 export const runFolderName = (seed: number): string => `seed-${seed}`;
 
@@ -151,6 +154,8 @@ function* linesOf(file: number): Generator<string> {
 }
 
 const beginning = '{"kind":"hunt","hunt":{';
+const isTornHead = (text: string) =>
+  beginning.startsWith(text) || (text.startsWith(beginning) && !text.includes("\r"));
 
 function parse(path: string, lines: Iterable<string>, headOnly: boolean): LedgerContents | null {
   let ledger: LedgerContents | null = null;
@@ -160,16 +165,16 @@ function parse(path: string, lines: Iterable<string>, headOnly: boolean): Ledger
     number += 1;
     // This also removes a byte order mark.
     const text = line.trim();
-    if (!line.endsWith("\n")) {
-      if (ledger === null && !text.startsWith(beginning) && !beginning.startsWith(text)) throw foreign();
-    } else if (text === "") {
-      continue;
+    if (text === "") continue;
+    const json = parseJson(text);
+    if (json === undefined && !line.endsWith("\n")) {
+      if (ledger === null && !isTornHead(text)) throw foreign();
     } else if (ledger === null) {
-      const head = headOf(path, parseJson(text));
+      const head = headOf(path, json);
       if (head === undefined) throw foreign();
       ledger = { folder: dirname(path), head, batches: [], failures: new Map(), minimised: new Map() };
       if (headOnly) break;
-    } else if (!addEntry(ledger, parseJson(text))) throw foreign();
+    } else if (!addEntry(ledger, json)) throw foreign();
   }
   return ledger;
 }

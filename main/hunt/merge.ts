@@ -11,7 +11,14 @@ import { runFiles } from "../scenario/run-files.ts";
 import { Coverage, type Span } from "./coverage.ts";
 import { type FailureGroup, groupFailures } from "./groups.ts";
 import { shardFolder } from "./hunt-folder.ts";
-import type { FinishedBatch, FoundFailure, HuntIdentity, HuntOrigin, LedgerContents } from "./ledger-file.ts";
+import {
+  type FinishedBatch,
+  type FoundFailure,
+  type HuntIdentity,
+  type HuntOrigin,
+  type LedgerContents,
+  scenarioHash,
+} from "./ledger-file.ts";
 import { type Shard, shardsMax } from "./seeds.ts";
 
 /** The seeds of one shard that no ledger has. */
@@ -57,7 +64,9 @@ export function mergeLedgers(ledgers: readonly LedgerContents[]): MergedHunt {
   const minimised = ledgers
     .flatMap((ledger) => [...ledger.minimised.values()])
     .filter(({ folder }) => existsSync(join(folder, runFiles.session)));
-  const origins = ledgers.flatMap(({ head }) => head.origin ?? []);
+  const origins = ledgers
+    .flatMap(({ head }) => head.origin ?? [])
+    .filter(({ text }) => scenarioHash(text) === hunt.scenario);
   const done = runsOf(batches);
   return {
     hunt,

@@ -12,7 +12,7 @@ import { join } from "node:path";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { fillCommand, gapSeedsText } from "../../../main/hunt/describe-gap.ts";
-import type { HuntIdentity, LedgerContents } from "../../../main/hunt/ledger-file.ts";
+import { type HuntIdentity, type LedgerContents, scenarioHash } from "../../../main/hunt/ledger-file.ts";
 import { Ledger } from "../../../main/hunt/ledger.ts";
 import { mergeLedgers } from "../../../main/hunt/merge.ts";
 import { findLedgers, writeMerged } from "../../../main/hunt/merged-folder.ts";
@@ -70,6 +70,13 @@ describe("merging ledgers", () => {
         expect(sorted(missing)).toEqual(every(3, 40).filter((seed) => !done.has(seed)));
       }),
     );
+  });
+
+  it("does not hand on a scenario that was changed in the ledger", () => {
+    const one = ledger({ scenario: scenarioHash("name: a") });
+    const originOf = (text: string) =>
+      mergeLedgers([{ ...one, head: { ...one.head, origin: { file: "a.yaml", text } } }]).origin;
+    expect([originOf("name: a")?.text, originOf("name: b")]).toEqual(["name: a", undefined]);
   });
 
   it("names a gap of billions at once", () => {
@@ -147,6 +154,16 @@ describe("a merged folder", () => {
     expect(() => merge(folder)).toThrow("ledger.jsonl:6: this is not a line of a hunt; delete that line");
     writeFileSync(file, '{"kind":"merged","format":2}\n');
     expect(() => merge(folder)).toThrow("by a newer version");
+  });
+
+  it("reads a ledger that an editor has saved, and refuses one whose lines it cannot tell apart", () => {
+    const folder = old("shards-0.3.0");
+    const file = join(folder, "shard-2", "ledger.jsonl");
+    const text = readFileSync(file, "utf8");
+    writeFileSync(file, `\uFEFF${text.trim().replaceAll("\n", "\r\n")}`);
+    expect(merge(folder).merged.done).toBe(4);
+    writeFileSync(file, text.replaceAll("\n", "\r"));
+    expect(() => merge(folder)).toThrow("ledger.jsonl:1: this is not a line");
   });
 
   it("is not made of nothing", () => {
