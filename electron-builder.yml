@@ -34,7 +34,7 @@ asar: true
 asarUnpack:
   - package.json
   - dist/main/!(electron).js
-  - dist/main/worker-bundle.cjs
+  - dist/main/worker-bundle.cjs.zst
   - dist/main/better-sqlite3/**
   - dist/renderer/**
   - assets/scenarios/**

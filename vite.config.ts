@@ -1,6 +1,7 @@
 import react from "@vitejs/plugin-react";
 import { globSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { zstdCompressSync } from "node:zlib";
 import { build, minifySync, defineConfig, type Plugin, type Rolldown, type UserConfig } from "vite";
 import { packedFiles } from "./main/transfer/packed-plugin.ts";
 import { sitePlugins } from "./main/site/plugins.ts";
@@ -22,7 +23,10 @@ const sqlite: Plugin = {
 
 const sqlitePaths = { "better-sqlite3": "./better-sqlite3/lib/index.js" };
 
-/** The node once more, as one CommonJS file: only the bytecode of such a file can be cached whole (main/worker/main.ts). */
+/**
+ * The node once more, as one CommonJS file: only the bytecode of such a file can be cached whole (main/worker/main.ts).
+ * It is compressed, because this second copy would add 2 MB to the package.
+ */
 const workerBundle: Plugin = {
   name: "worker-bundle",
   async generateBundle() {
@@ -47,7 +51,11 @@ const workerBundle: Plugin = {
         },
       },
     })) as Rolldown.RolldownOutput;
-    this.emitFile({ type: "asset", fileName: "worker-bundle.cjs", source: output[0].code });
+    this.emitFile({
+      type: "asset",
+      fileName: "worker-bundle.cjs.zst",
+      source: zstdCompressSync(output[0].code),
+    });
   },
 };
 

@@ -22,9 +22,11 @@ import {
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { Script } from "node:vm";
-import { crc32 } from "node:zlib";
+import { crc32, zstdDecompressSync } from "node:zlib";
 
 const checksumBytes = 4;
+/** Room for the whole source, so that it is not put together from pieces. */
+const sourceBytesUsual = 2 ** 22;
 /** Each build has a cache of its own. Only so many are kept. */
 const cachesMax = 8;
 
@@ -36,12 +38,13 @@ export interface LoadedBundle {
   save(): void;
 }
 
-/** Without a folder nothing is cached. */
+/** `path` is compressed with zstd. Without a folder nothing is cached. */
 export function loadBundle(path: string, cacheFolder: string | undefined): LoadedBundle {
-  const source = readFileSync(path);
-  const seed = crc32(source);
+  const compressed = readFileSync(path);
+  const seed = crc32(compressed);
   const file = cacheFolder === undefined ? null : join(cacheFolder, `lightcone-${seed}`);
   const cachedData = file === null ? undefined : readCache(file, seed);
+  const source = zstdDecompressSync(compressed, { chunkSize: sourceBytesUsual });
   const wrapped = `(function (exports, require, __filename, __dirname) {${source.toString()}\n})`;
   const script = new Script(wrapped, { filename: path, cachedData });
   const run = script.runInThisContext() as (...parameters: unknown[]) => void;

@@ -23,7 +23,7 @@ chooseLogFormat(process.argv.slice(2));
 await nodeCommand().name("lightcone node").parseAsync(process.argv, { from: "node" });
 
 function loadBuilt(): typeof Command {
-  const bundle = loadBundle(join(import.meta.dirname, "worker-bundle.cjs"), getCompileCacheDir());
+  const bundle = loadBundle(join(import.meta.dirname, "worker-bundle.cjs.zst"), getCompileCacheDir());
   if (!bundle.isCached) {
     setTimeout(() => {
       bundle.save();

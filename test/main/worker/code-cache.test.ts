@@ -11,6 +11,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { zstdCompressSync } from "node:zlib";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { skipped } from "../../skipped.ts";
 
@@ -21,7 +22,8 @@ const program = `
   bundle.save();`;
 
 let dir: string;
-const build = (word: string) => writeFileSync(join(dir, "bundle.cjs"), `exports.word = () => "${word}";`);
+const build = (word: string) =>
+  writeFileSync(join(dir, "bundle.cjs"), zstdCompressSync(`exports.word = () => "${word}";`));
 const cacheFile = () => join(dir, globSync("lightcone-*", { cwd: dir })[0]!);
 
 /** In a new process, because V8 remembers what it has compiled. */
