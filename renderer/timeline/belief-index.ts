@@ -52,7 +52,7 @@ export class BeliefIndex {
   #take(event: RecordedEvent): void {
     const turn = turnOf(event, () => undefined);
     if (turn !== null && isDown(turn.status)) return this.#ended(turn.node, event.at);
-    if (event.node === labLane && (event.name === "gap" || event.name === "disconnected"))
+    if (event.node === labLane && event.name === "gap")
       return this.#ended(text(event.detail?.["node"]) as NodeId, number(event.detail?.["from"]) ?? event.at);
     if (event.op !== "membership" || event.name !== "member") return;
     const about = text(event.detail?.["about"]);

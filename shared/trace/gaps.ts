@@ -8,7 +8,7 @@
  * nothing follows from an event that is missing. So whoever says "it did not arrive", "it holds nothing" or "they are
  * concurrent" asks here first.
  */
-import type { TimeMs } from "../ids.ts";
+import type { NodeId, TimeMs } from "../ids.ts";
 import { memoise } from "../memoise.ts";
 import { listed } from "../text/listed.ts";
 import { plural } from "../text/phrases.ts";
@@ -39,7 +39,8 @@ export const gapOf = (history: History, { id }: RecordedEvent): Gap | undefined 
 function heardFrom(history: History, node: string): TimeMs {
   if (!isJoined(history)) return -Infinity;
   const isFirst = ({ name, detail }: RecordedEvent) => name === "connected" && detail?.["node"] === node;
-  return (history.lasting.find(isFirst) ?? history.lab.find(isFirst))?.at ?? Infinity;
+  const connected = history.lasting.find(isFirst) ?? history.lab.find(isFirst);
+  return Math.min(connected?.at ?? Infinity, history.lane(node as NodeId)[0]?.at ?? Infinity);
 }
 
 /** Why the recording may lack events of a node between two times; null when it has them all. */

@@ -12,6 +12,7 @@ import type { RecordedEvent } from "./event.ts";
 import type { History } from "./history.ts";
 import type { Belief } from "./model.ts";
 import type { MemberStatus } from "./names.ts";
+import { isRestated } from "./present.ts";
 import { eventsOfMember } from "./subjects.ts";
 
 export interface News {
@@ -35,7 +36,7 @@ function claimOf({ detail }: RecordedEvent): Claim {
 const compare = (a: Claim, b: Claim) =>
   a.incarnation - b.incarnation || severity[a.status] - severity[b.status];
 
-/** Returns null while no node has said anything about the member. */
+/** Returns null while no node has said anything about the member, and when the news spread unrecorded. */
 export function newsOf(history: History, about: NodeId, at: TimeMs | null): News | null {
   const changes = eventsOfMember(history, about).filter(
     (event) => event.node !== about && (at === null || event.at <= at),
@@ -46,6 +47,8 @@ export function newsOf(history: History, about: NodeId, at: TimeMs | null): News
     if (newest === null || compare(claim, newest) > 0) newest = claim;
   }
   if (newest === null) return null;
+  // Nobody knows when a node heard what it only restates.
+  if (changes.some((event) => isRestated(event) && compare(claimOf(event), newest) === 0)) return null;
   const heard = new Map<NodeId, TimeMs>();
   for (const event of changes)
     if (compare(claimOf(event), newest) === 0 && !heard.has(event.node)) heard.set(event.node, event.at);

@@ -10,6 +10,7 @@ import { labSentence } from "./lab-sentences.ts";
 import { isSimulatedLab } from "./simulated.ts";
 import { duration } from "../text/time.ts";
 import { gapOf, gapSentence, hiddenEnd } from "./gaps.ts";
+import { isRestated } from "./present.ts";
 import { isSketched, sketchSentence } from "./sketched.ts";
 import { versionOf } from "./versions.ts";
 import { writtenSentence } from "./written.ts";
@@ -36,7 +37,7 @@ export function sentenceOf(event: RecordedEvent, history: History): string {
     case "lost":
       return `${event.name}${about} from ${event.node} to ${peer} was lost: ${reasonOf(event)}.`;
     case "local":
-      return ownSentence(event, history) ?? localSentence(event);
+      return `${isRestated(event) ? "At an earlier time, which is not recorded: " : ""}${ownSentence(event, history) ?? localSentence(event)}`;
     default:
       return event.type satisfies never;
   }

@@ -16,6 +16,7 @@ import { isSketched, opensSketch, sketchedLanes } from "../../trace/sketched.ts"
 import { eventsOfKey, eventsOfRequest } from "../../trace/subjects.ts";
 import { listOf } from "../../trace/event-list.ts";
 import { isWritten } from "../../trace/imported.ts";
+import { isRestated } from "../../trace/present.ts";
 import { type Trace, tracesOf } from "../../trace/traces.ts";
 import { isForeign } from "./steps.ts";
 
@@ -165,6 +166,7 @@ export function choose(history: History, subject: Subject): Chosen {
   const ofRaft = main.filter(beginsStrong).flatMap((event) => eventsOfRequest(history, requestOf(event)!));
   const events = [...new Set([...main, ...ofRaft, ...context, ...starts, ...joinsOf(history), ...asked])]
     .filter(({ at, node, type }) => at >= from && at <= bounds.to && node !== labLane && type !== "lost")
+    .filter((event) => !isRestated(event) || asked.includes(event))
     .sort(timeOrder);
   const { to, hasEarlier, hasLater } = bounds;
   const ids = new Set(asked.map(({ id }) => id));

@@ -87,7 +87,9 @@ describe("a gap", () => {
     expect(gapsDuring(withGap(milk, Infinity, "still lost").history)).toMatchObject([
       { from: milk, to: null },
     ]);
-    expect(gapsDuring(recorded(history.all.filter(({ name }) => name !== "gap")).history)).toEqual([]);
+    const filled = recorded(history.all.filter(({ name }) => name !== "gap")).history;
+    expect(gapsDuring(filled)).toEqual([]);
+    expect(ledgerOf(filled).heldAt(cart, B, filled.last)).not.toBeNull();
   });
 
   it("says whether the connection was lost or the node dropped events", () => {

@@ -5,6 +5,7 @@ import type { Question } from "../../causes/question.ts";
 import { describeVersion } from "../../describe-version.ts";
 import { text, texts } from "../../detail.ts";
 import type { RecordedEvent } from "../../event.ts";
+import { isRestated } from "../../present.ts";
 import { beginsStrong, isReply, requestOf } from "../../requests.ts";
 import { eventsOfRequest } from "../../subjects.ts";
 import { pairsOf, proofOf } from "../conflict.ts";
@@ -24,6 +25,7 @@ import { explainSuspicion, isSuspicion, rumourFor } from "./suspicion.ts";
 
 /** Names what an event finds, so that what several nodes report is listed once. Null when it finds nothing new. */
 export function findingOf(inquiry: Inquiry, event: RecordedEvent): string | null {
+  if (isRestated(event)) return null;
   const isConflict = event.name === "conflict" || event.name === "discarded";
   if (!isConflict && (!isSuspicion(event) || rumourFor(inquiry, event) !== undefined)) return null;
   const { about, incarnation } = event.detail ?? {};
@@ -33,6 +35,7 @@ export function findingOf(inquiry: Inquiry, event: RecordedEvent): string | null
 export function storeQuestions(inquiry: Inquiry, event: RecordedEvent): Question[] {
   const { key, name, type, detail, request } = event;
   const ask = (kind: Question["kind"], explain: () => Explanation): Question[] => [{ kind, event, explain }];
+  if (isRestated(event)) return [];
   if (isSuspicion(event)) return ask("suspicion", () => explainSuspicion(inquiry, event));
   const strong = strongQuestions(inquiry, event);
   if (strong !== null) return strong;

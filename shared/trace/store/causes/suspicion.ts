@@ -9,6 +9,7 @@ import type { RecordedEvent } from "../../event.ts";
 import { distinct, type Explanation, type Inquiry, say, type Sentence } from "../../causes/explanation.ts";
 import { faultOn, faultSentences, silenceOf } from "../../causes/hindrance.ts";
 import { blindSpot } from "../../gaps.ts";
+import { isRestated } from "../../present.ts";
 
 const statusOf = ({ detail }: RecordedEvent) => text(detail?.["status"]);
 const aboutOf = ({ detail }: RecordedEvent) => text(detail?.["about"]) ?? "a node";
@@ -23,6 +24,7 @@ export function explainSuspicion(inquiry: Inquiry, belief: RecordedEvent): Expla
   // An imported trace may have cycles.
   const visited = new Set<number>();
   for (let step: RecordedEvent | undefined = belief; step !== undefined && !visited.has(step.id);) {
+    if (isRestated(step)) break;
     visited.add(step.id);
     const rumour = rumourFor(inquiry, step);
     if (rumour === undefined && statusOf(step) === "suspect") {

@@ -222,6 +222,7 @@ export class Ledger {
     else if (node !== labLane) this.#fileLocal(event);
     else if (name === "gap" || name === "disconnected")
       this.#report({ ...event, at: number(detail?.["from"]) ?? event.at }, new Map(), false, true);
+    else if (name === "connected") this.#heardAgain(event);
     else if (name === "cluster" && isRecord(detail?.["replication"]))
       this.#hasTombstones = detail["replication"]["tombstones"] !== false;
   }
@@ -241,6 +242,15 @@ export class Ledger {
       insertSorted(ends, { event }, inTime);
       this.#touch(event);
     }
+  }
+
+  /** The node sends what the lab has missed. If it cannot, an event "gap" says so. */
+  #heardAgain(event: RecordedEvent): void {
+    const node = holderOf(event);
+    const isOver = ({ event: { name, at } }: Report) => name === "disconnected" && at <= event.at;
+    this.#reports.set(node, this.#reports.get(node)?.filter((report) => !isOver(report)) ?? []);
+    this.#wake();
+    this.#touch(event);
   }
 
   #stored(event: RecordedEvent, key: Key): void {
