@@ -7,6 +7,7 @@ import { numbers, text } from "../../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { failureOf, isExtraEnd, isWritten } from "../../../shared/trace/imported.ts";
 import { ownLanes } from "../../../shared/trace/kinds/lanes.ts";
+import { isPresent, isRestated } from "../../../shared/trace/present.ts";
 import { valuesFound } from "../../../shared/trace/sentences.ts";
 import { prepareHalo } from "./canvas.ts";
 import type { FaultStrip } from "./paint-faults.ts";
@@ -59,6 +60,7 @@ const writtenMax = 48;
 export function shortName(event: RecordedEvent): string {
   const { name, op, key, detail } = event;
   if (isWritten(event)) return shortened(writtenText(event), writtenMax);
+  if (isPresent(event) || isRestated(event)) return "state for the lab";
   if (name === "request" && key !== undefined) {
     const value = op === "put" ? text(detail?.["value"]) : null;
     return value === null ? `${op} ${key}` : `${op} ${key} = ${shortened(value)}`;

@@ -13,6 +13,7 @@ import { command, enlarge, fillWrite, goTo, openView } from "../../renderer/shel
 import { goOnTo, nextSlide, slideIn } from "../../renderer/slides/ways.ts";
 import { labelOf, pictureOf, writeOnBothSides } from "../../renderer/timeline/story/by-hand.ts";
 import { dropFile } from "../../renderer/transfer/ways.ts";
+import { joined } from "./joined.ts";
 
 interface Stage {
   readonly page: Page;
@@ -291,4 +292,5 @@ export const scenes: readonly Scene[] = [
   firstHunt,
   mergedHunt,
   files,
+  joined,
 ];

@@ -1,8 +1,9 @@
 /** The spans of time in which each node was a leader, a candidate or a pre-candidate, by its own belief. */
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
-import type { RecordedEvent } from "../../event.ts";
+import { labLane, type RecordedEvent } from "../../event.ts";
 import { Following, type History, insertSorted, timeOrder } from "../../history.ts";
+import { holderOf } from "../../holdings.ts";
 import { isDown, turnOf } from "../../processes.ts";
 import { numberIn, type RaftRole, roleIn } from "./state.ts";
 
@@ -62,9 +63,15 @@ class Roles {
   }
 
   #take(event: RecordedEvent): void {
+    // A role ends where a gap begins. The node restates it afterwards.
+    if (event.node === labLane && event.name === "gap")
+      return this.#add(holderOf(event), { ...event, at: numberIn(event, "from") });
     const turn = turnOf(event, () => undefined);
     const node = turn !== null && isDown(turn.status) ? turn.node : changesRole(event) ? event.node : null;
-    if (node === null) return;
+    if (node !== null) this.#add(node, event);
+  }
+
+  #add(node: NodeId, event: RecordedEvent): void {
     if (!this.#events.has(node)) this.#events.set(node, []);
     insertSorted(this.#events.get(node)!, event, timeOrder);
     this.#spans.delete(node);
