@@ -1,0 +1,104 @@
+/** The window on three nodes that were started by hand, allow no faults, and had data before the lab came. */
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { freePort } from "../../main/worker/cluster.ts";
+import { Axe } from "../shell/axe.ts";
+import { RealWindow } from "../shell/real-window.ts";
+import { liveSign, statusInCluster } from "../shell/ways.ts";
+import { labelOf } from "../timeline/story/by-hand.ts";
+import { type ByHand, startByHand } from "./by-hand.ts";
+
+const real = new RealWindow(2);
+let outside: ByHand;
+const control = (name: string) =>
+  real.page.getByRole("region", { name: "Lab controls" }).getByRole("button", { name, exact: true });
+const sees = (text: string | RegExp) => real.page.getByText(text).first().waitFor();
+
+beforeAll(async () => {
+  [outside] = await Promise.all([startByHand(), real.start()]);
+  await real.open();
+});
+afterAll(async () => {
+  await real.end();
+  await outside?.end();
+});
+
+// Each case goes on where the one before has ended.
+describe("a joined cluster", () => {
+  it("is joined in a dialog that says what is wrong, and keeps the token out of the page", async () => {
+    const { page } = real;
+    const dialog = page.getByRole("dialog", { name: "Join a cluster" });
+    await liveSign(page).click();
+    await page.getByRole("menuitem", { name: "Join a cluster…" }).click();
+    const file = { name: "tls.key", mimeType: "text/plain", buffer: Buffer.from("not a certificate") };
+    await dialog.getByLabel("CA file").setInputFiles(file);
+    await dialog.getByRole("alert").getByText("tls.key holds no certificate").waitFor();
+    await dialog.getByLabel("CA file").setInputFiles([]);
+    const nobody = `127.0.0.1:${await freePort()}`;
+    await dialog.getByLabel("Address").fill(nobody);
+    await dialog.getByLabel("Token").fill("a-token-".repeat(5));
+    await page.keyboard.press("Enter");
+    await dialog.getByRole("alert").getByText(nobody).waitFor();
+    expect(await page.content()).not.toContain("a-token-");
+    const axe = new Axe(real);
+    await axe.look("join", "dialog");
+    await dialog.getByLabel("Token").fill("");
+    await dialog.getByLabel("Address").fill(outside.nodes[0].address);
+    await page.keyboard.press("Enter");
+    await sees("Watching a cluster of 3 nodes");
+    await control(`Joined ${outside.nodes[0].address}`).waitFor();
+    await axe.look("joined", '[data-part="inspector"]');
+    expect(axe.found).toEqual([]);
+  });
+
+  it("shows the data from before, and follows a write of another client", async () => {
+    await real.panel("merkle").getByText("All 30 keys are equal.").waitFor();
+    await outside.nodes[2].put("cart", "milk");
+    await labelOf(real.page, "write milk").waitFor();
+    await real.panel("ring").getByText("cart belongs to").waitFor();
+  });
+
+  it("has controls that say why they cannot work, before they are used", async () => {
+    const { page } = real;
+    const { refusals } = (await real.running.state()).joined!;
+    for (const name of ["Kill", "Pause", "Restart", "Partition", "Heal"])
+      expect(await control(name).getAttribute("aria-description"), name).toMatch(/\.$/);
+    await control("Partition").hover();
+    await page.getByRole("tooltip").getByText("--allow-faults").waitFor({ state: "attached" });
+    await page.keyboard.press("k");
+    await sees(refusals["node.kill"]!);
+    await liveSign(page).click();
+    for (const name of ["Add a node", "Remove a node", "Block or slow a link"])
+      expect(await page.getByRole("menuitem", { name }).getAttribute("aria-description"), name).toMatch(/\.$/);
+    await page.keyboard.press("Escape");
+    await page.getByRole("menu").waitFor({ state: "detached" });
+    await page.keyboard.press("ControlOrMeta+Shift+P");
+    await page.keyboard.type("Add a node");
+    await page.getByRole("option", { name: refusals["node.add"]! }).first().waitFor();
+    await page.keyboard.press("Escape");
+  });
+
+  it("asks before a card writes into it", async () => {
+    const { page } = real;
+    await real.command("Write a value and follow it");
+    await page.getByRole("button", { name: "Write lightcone-card/drink = tea" }).click();
+    await page.getByText("Write into the joined cluster?").waitFor();
+    await real.button("Cancel").click();
+    await real.button("Close the card").click();
+    expect((await outside.nodes[0].get("lightcone-card/drink")).status).toBe(404);
+  });
+
+  it("draws a node that the lab cannot reach as a gap, until the node has sent what was missed", async () => {
+    const { page } = real;
+    const gap = real.panel("timeline").getByText(/^not recorded/);
+    outside.gate.shut();
+    await statusInCluster(page, "lab not connected").waitFor();
+    await outside.nodes[0].put("cart", "eggs", undefined, "?w=3");
+    await labelOf(page, "write eggs").waitFor();
+    await gap.click();
+    await real.panel("inspector").getByText("A gap in the recording").waitFor();
+    expect(await real.panel("timeline").getByText(/: lost|killed|crashed/).count()).toBe(0);
+    outside.gate.open();
+    await gap.waitFor({ state: "detached" });
+    expect(real.complaints).toEqual([]);
+  });
+});
