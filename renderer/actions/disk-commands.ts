@@ -1,8 +1,7 @@
 /** The actions on the disks of nodes, for the palette, the menus and the lab bar. */
-import type { CommandName } from "../../shared/contract/contract.ts";
 import { confirm } from "../base/ask.ts";
 import type { WindowCommand } from "../base/commands.ts";
-import { refusalOf } from "../base/joined.ts";
+import { refusalOf, refusalOfDiskFault } from "../base/joined.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { type DiskGesture, diskGestures, healDisk, powerCut, powerQuestion } from "./disk-faults.ts";
@@ -62,8 +61,8 @@ interface DiskAction {
   /** True for faults, because only the disk of a running process can fail. */
   readonly needsProcess: boolean;
   readonly group: "fault" | "power" | "keep";
-  /** The command of the lab that it leads to; absent when it only shows something. */
-  readonly command?: CommandName;
+  /** Why a joined cluster would refuse it. */
+  readonly refusal: (state: LabStore) => string | null;
   readonly run: () => void | Promise<void>;
 }
 
@@ -76,7 +75,7 @@ export function diskActions(node: string): readonly DiskAction[] {
     keywords: `disk storage ${each.keywords}`,
     needsProcess: true,
     group,
-    command: "disk.fault",
+    refusal: ({ lab }) => refusalOfDiskFault(lab, node, each.fault),
     run: () => breakDisk(node, each),
   });
   const faults: DiskAction[] = [
@@ -88,7 +87,7 @@ export function diskActions(node: string): readonly DiskAction[] {
       keywords: "disk fault storage nth write flush rename",
       needsProcess: true,
       group: "fault",
-      command: "disk.fault",
+      refusal: ({ lab }) => refusalOf(lab, ["disk.fault"], node),
       run: () => openForm(node, "disk"),
     },
     gesture(healDisk),
@@ -107,7 +106,7 @@ function fileActions(node: string): readonly DiskAction[] {
       keywords: "disk storage backup",
       needsProcess: false,
       group: "keep",
-      command: "disk.copy",
+      refusal: ({ lab }) => refusalOf(lab, ["disk.copy"], node),
       run: () => copyDisk(node),
     },
     {
@@ -117,7 +116,7 @@ function fileActions(node: string): readonly DiskAction[] {
       keywords: "storage strict truncate salvage rebuild log snapshots",
       needsProcess: false,
       group: "keep",
-      command: "node.restart",
+      refusal: ({ lab }) => refusalOf(lab, ["node.restart"], node),
       run: () => openForm(node, "restart"),
     },
     {
@@ -127,6 +126,7 @@ function fileActions(node: string): readonly DiskAction[] {
       keywords: "log records snapshots disk",
       needsProcess: false,
       group: "keep",
+      refusal: () => null,
       run: () => showStorage(node),
     },
   ];
@@ -136,14 +136,14 @@ function fileActions(node: string): readonly DiskAction[] {
  * The same actions for the palette. Showing a node's storage changes nothing, so it is also possible in a recording.
  */
 export function storageOfNode(node: string): readonly WindowCommand[] {
-  return diskActions(node).map(({ id, title, keywords, needsProcess, command, run }) => ({
+  return diskActions(node).map(({ id, title, keywords, needsProcess, refusal, run }) => ({
     id: `${id}.${node}`,
     title,
     group: id === "show.storage" ? "View" : "Faults",
     keywords,
     needs: ["storage"],
     ...(id === "show.storage" ? {} : { live: true }),
-    refusal: ({ lab }) => refusalOf(lab, command === undefined ? [] : [command], node),
+    refusal,
     ...(needsProcess ? { enabled: isRunning(node) } : {}),
     run,
   }));

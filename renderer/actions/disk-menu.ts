@@ -1,5 +1,4 @@
 import type { NodeStatus } from "../../shared/contract/state.ts";
-import { refusalOf } from "../base/joined.ts";
 import { labStore } from "../base/store.ts";
 import type { MenuEntry } from "../base/ui/menu.tsx";
 import { diskActions } from "./disk-commands.ts";
@@ -7,11 +6,11 @@ import { diskActions } from "./disk-commands.ts";
 /** The actions on the disk of a node as menu entries, with a line between groups. */
 export function diskEntries(node: string, status: NodeStatus): MenuEntry[] {
   const actions = diskActions(node);
-  return actions.flatMap(({ label, group, needsProcess, command, run }, index): MenuEntry[] => {
+  return actions.flatMap(({ label, group, needsProcess, refusal, run }, index): MenuEntry[] => {
     const item = {
       label,
       disabled: needsProcess && status !== "running",
-      problem: refusalOf(labStore.getState().lab, command === undefined ? [] : [command], node),
+      problem: refusal(labStore.getState()),
       danger: group === "power",
       run: () => void run(),
     };

@@ -1,7 +1,8 @@
 /** What the window must know when the lab has joined a cluster: what it refuses, and that the data is somebody's own. */
 import type { CommandName } from "../../shared/contract/contract.ts";
-import { refusalIn } from "../../shared/contract/needs.ts";
+import { diskRefusal, refusalIn } from "../../shared/contract/needs.ts";
 import type { LabState } from "../../shared/contract/state.ts";
+import type { LiveDiskFault } from "../../shared/contract/storage.ts";
 import { confirm } from "./ask.ts";
 import { labStore, useLab } from "./store.ts";
 
@@ -14,6 +15,10 @@ export function refusalOf(
   if (lab?.joined === undefined) return null;
   return commands.flatMap((command) => refusalIn(lab, command, node) ?? [])[0] ?? null;
 }
+
+/** A joined cluster allows only some faults of a disk. */
+export const refusalOfDiskFault = (lab: LabState | null, node: string, fault: LiveDiskFault): string | null =>
+  lab?.joined === undefined ? null : (refusalOf(lab, ["disk.fault"], node) ?? diskRefusal(fault));
 
 export const useRefusal = (command: CommandName, node?: string): string | null =>
   useLab(({ lab }) => refusalOf(lab, [command], node));

@@ -10,7 +10,7 @@ import { Button } from "../base/ui/button.tsx";
 import { commonProblem, Menu, type MenuEntry } from "../base/ui/menu.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
 import { actionOnEachNode, forEachNode } from "../actions/node-entries.ts";
-import { refusalOf } from "../base/joined.ts";
+import { refusalOf, useRefusal } from "../base/joined.ts";
 
 function ActOrChoose(props: {
   readonly label: string;
@@ -92,13 +92,14 @@ export function HealButton() {
     standingFaults(history, null).some(({ kind }) => kind === "disk"),
   );
   useLab((state) => state.lab);
+  const noFaults = useRefusal("partition.make");
   const heal = actionOf(network, "fault.heal");
   const all = actionOf(network, "partition.heal-all");
   return (
     <ActOrChoose
       label="Heal"
       action={hasBrokenDisk ? null : heal}
-      refusal={hasBrokenDisk ? null : (heal.refusal ?? null)}
+      refusal={hasBrokenDisk || heal.problem === null ? null : noFaults}
       entries={() => [
         {
           label: heal.label,

@@ -114,6 +114,11 @@ function SlowMotion() {
       />
     </span>
   );
-  if (refusal !== null) return <ProblemTip problem={refusal}>{toggle}</ProblemTip>;
+  if (refusal !== null)
+    return (
+      <ProblemTip problem={refusal} label={paceTitles.slow}>
+        {toggle}
+      </ProblemTip>
+    );
   return <Tooltip text={texts[pace ?? "slow"]}>{toggle}</Tooltip>;
 }

@@ -75,6 +75,7 @@ export function JoinCluster() {
     setBusy((isJoining.current = false));
   };
   const cancel = useCallback(() => {
+    if (isJoining.current) void labStore.getState().run("cluster.cancelJoin", {});
     closeOverlay();
   }, []);
   return (

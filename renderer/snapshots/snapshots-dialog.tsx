@@ -9,6 +9,7 @@ import { cx } from "../base/ui/cx.ts";
 import { Dialog } from "../base/ui/dialog.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { bytesText, dateText, plural } from "../base/format.ts";
+import { useRefusal } from "../base/joined.ts";
 import styles from "./snapshots.module.css";
 import { collect, refresh, remove, restoreFrom, take, useSnapshots, verify } from "./snapshots.ts";
 
@@ -17,6 +18,7 @@ export function SnapshotsDialog(): ReactNode {
   const { list, isBusy, message, isError, restore } = useSnapshots();
   const run = useLab((state) => state.run);
   useEffect(() => void refresh(), []);
+  const refusal = useRefusal("snapshot.take");
   const undo = isBusy ? null : (restore?.undo ?? null);
   return (
     <Dialog
@@ -25,12 +27,20 @@ export function SnapshotsDialog(): ReactNode {
       onClose={closeOverlay}
       actions={
         <>
-          <output className={cx(styles["message"], isError && styles["problem"])}>{message}</output>
+          <output className={cx(styles["message"], isError && styles["problem"])}>
+            {message || refusal}
+          </output>
           {isRestoring(restore) && (
             <Button onClick={() => void run("snapshot.cancel", {})}>Cancel the restore</Button>
           )}
           {undo !== null && <Button onClick={() => void restoreFrom(undo)}>Undo the restore…</Button>}
-          <Button variant="primary" icon={Camera} disabled={isBusy} onClick={() => void take()}>
+          <Button
+            variant="primary"
+            icon={Camera}
+            disabled={isBusy}
+            problem={refusal}
+            onClick={() => void take()}
+          >
             Take a snapshot
           </Button>
         </>
@@ -66,6 +76,7 @@ function Item({
     folder !== undefined && "collected",
     note,
   ];
+  const refusals = { restore: useRefusal("snapshot.restore"), delete: useRefusal("snapshot.delete") };
   const isUsable = !isBusy && problem === null;
   return (
     <li className={styles["item"]} aria-label={`Snapshot ${id}`}>
@@ -81,10 +92,10 @@ function Item({
       <Button disabled={!isUsable} onClick={() => void collect(id)}>
         Collect
       </Button>
-      <Button disabled={!isUsable} onClick={() => void restoreFrom(id)}>
+      <Button disabled={!isUsable} problem={refusals.restore} onClick={() => void restoreFrom(id)}>
         Restore…
       </Button>
-      <Button disabled={isBusy} onClick={() => void remove(snapshot)}>
+      <Button disabled={isBusy} problem={refusals.delete} onClick={() => void remove(snapshot)}>
         Delete…
       </Button>
     </li>

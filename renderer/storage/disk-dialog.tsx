@@ -14,6 +14,7 @@ import {
   faultProblem,
   describeFault,
 } from "../actions/disk-faults.ts";
+import { refusalOfDiskFault } from "../base/joined.ts";
 import styles from "./forms.module.css";
 
 const operations: readonly { readonly name: FaultForm["operation"]; readonly label: string }[] = [
@@ -28,7 +29,8 @@ export function DiskDialog() {
   const hasFiles = !useLab(isSimulated);
   const [form, setForm] = useState(firstFault);
   const set = (part: Partial<FaultForm>) => setForm({ ...form, ...part });
-  const problem = faultProblem(form);
+  const lab = useLab((state) => state.lab);
+  const problem = faultProblem(form) ?? (node && refusalOfDiskFault(lab, node.id, faultFrom(form)));
   if (node === null || node.status !== "running")
     return (
       <Dialog title="Break a disk" onClose={closeOverlay}>

@@ -15,6 +15,7 @@ import { questionOf } from "./breaking.ts";
 import { copyDisk, openForm, putBack } from "../actions/disk-commands.ts";
 import { diskEntries } from "../actions/disk-menu.ts";
 import { undoInLab, undoTitle } from "../actions/fault-commands.ts";
+import { useRefusal } from "../base/joined.ts";
 import { Legend, LogDrawing } from "./log-drawing.tsx";
 import { RecordDetails } from "./record-details.tsx";
 import { RecordList } from "./record-list.tsx";
@@ -131,6 +132,7 @@ function Bar(props: {
   readonly view: NodeStorage | null;
 }) {
   const { node, nodes, view } = props;
+  const refusal = useRefusal("node.restart", node.id);
   return (
     <div className={styles["bar"]}>
       <Select
@@ -149,8 +151,8 @@ function Bar(props: {
       <Menu entries={diskEntries(node.id, node.status)}>
         <Button icon={Zap}>Disk faults</Button>
       </Menu>
-      <Button icon={RotateCcw} onClick={() => openForm(node.id, "restart")}>
-        {node.pid === null ? "Start and watch…" : "Restart and watch…"}
+      <Button icon={RotateCcw} problem={refusal} onClick={() => openForm(node.id, "restart")}>
+        {node.pid === null && refusal === null ? "Start and watch…" : "Restart and watch…"}
       </Button>
     </div>
   );

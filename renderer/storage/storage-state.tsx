@@ -2,6 +2,7 @@ import type { ComponentProps, ReactNode } from "react";
 import type { DiskCopy, NodeStorage } from "../../shared/contract/storage.ts";
 import { Button } from "../base/ui/button.tsx";
 import { bytesText, dateText, plural } from "../base/format.ts";
+import { useRefusal } from "../base/joined.ts";
 import styles from "./storage.module.css";
 import { clockText, snapshotLabels } from "./describe.ts";
 
@@ -89,6 +90,7 @@ function Clock({ view }: { readonly view: NodeStorage }) {
 }
 
 function Copies({ view, onCopy, onPutBack }: ComponentProps<typeof StorageState>) {
+  const refusal = useRefusal("disk.copy");
   return (
     <Part title="Copies of its directory">
       {view.copies.length === 0 && (
@@ -106,7 +108,9 @@ function Copies({ view, onCopy, onPutBack }: ComponentProps<typeof StorageState>
           </li>
         ))}
       </ul>
-      <Button onClick={onCopy}>Keep a copy now</Button>
+      <Button problem={refusal} onClick={onCopy}>
+        Keep a copy now
+      </Button>
     </Part>
   );
 }

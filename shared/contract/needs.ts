@@ -2,6 +2,7 @@
 import type { Feature } from "../node/features.ts";
 import type { CommandName } from "./contract.ts";
 import type { LabState } from "./state.ts";
+import type { LiveDiskFault } from "./storage.ts";
 
 type Group = CommandName extends infer Name ? (Name extends `${infer Head}.${string}` ? Head : never) : never;
 
@@ -29,3 +30,14 @@ export const refusalIn = (
   node?: string,
 ): string | undefined =>
   state.joined?.refusals[command] ?? state.nodes.find(({ id }) => id === node)?.refusals?.[command];
+
+const slowDiskMsMax = 200;
+
+/** Why a node of a joined cluster cannot have this fault of the disk; null when it can. */
+export function diskRefusal(fault: LiveDiskFault): string | null {
+  if (fault.kind === "heal") return null;
+  if (fault.kind !== "slow")
+    return "This fault of the disk would end the node, and a joined lab cannot start it again. Make the disk slow instead.";
+  if (fault.ms <= slowDiskMsMax) return null;
+  return `A joined node's disk can be slowed by at most ${slowDiskMsMax} ms, because the node answers no probe while it waits for the disk.`;
+}

@@ -9,6 +9,7 @@
  * given address uses TLS, all advertised ones do.
  */
 import { LabError } from "../../../shared/contract/errors.ts";
+import { diskRefusal } from "../../../shared/contract/needs.ts";
 import type { LiveDiskFault } from "../../../shared/contract/storage.ts";
 import { CausalMerge } from "../../../shared/lab/joined/causal-merge.ts";
 import {
@@ -23,7 +24,6 @@ import { naturalOrder } from "../../../shared/trace/history.ts";
 import { labLane } from "../../../shared/trace/event.ts";
 import { CallError, type NodeClient } from "../../http/node-client.ts";
 import { now } from "../../time.ts";
-import { diskRefusal } from "../../worker/labs/protocol.ts";
 import type { FinderListener, NodeFinder } from "../backend.ts";
 import type { NodeConnection } from "./connection.ts";
 import { Dialer } from "./dialer.ts";

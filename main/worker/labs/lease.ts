@@ -5,13 +5,14 @@
  * When the lease ends in any other way, the node ends the faults itself. So it accepts only faults that it can take back.
  */
 import { isDeepStrictEqual } from "node:util";
+import { diskRefusal } from "../../../shared/contract/needs.ts";
 import { restingLink } from "../../../shared/contract/state.ts";
 import type { LastingDiskFault, LiveDiskFault } from "../../../shared/contract/storage.ts";
 import { travelMsMax } from "../../../shared/lab/pacer.ts";
 import { listed } from "../../../shared/text/listed.ts";
 import { type Answers, type Fault, makeFault } from "../control-handler.ts";
 import type { JoinedNode } from "./joined-node.ts";
-import { diskRefusal, type FaultMessage, type FromNode } from "./protocol.ts";
+import type { FaultMessage, FromNode } from "./protocol.ts";
 
 export interface Holder {
   /** Like "the lab at 10.0.0.7". */

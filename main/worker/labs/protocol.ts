@@ -10,11 +10,10 @@
  */
 import { z } from "zod";
 import { linkCountsSchema, linkSettingsSchema, nodeIdSchema, paces } from "../../../shared/contract/state.ts";
-import { type LiveDiskFault, liveDiskFaultSchema } from "../../../shared/contract/storage.ts";
+import { liveDiskFaultSchema } from "../../../shared/contract/storage.ts";
 import { ruleSchema } from "../../../shared/scenario/schema/actions.ts";
 import { eventTypes, labLane, operations, type TraceEvent } from "../../../shared/trace/event.ts";
 import { isRecord } from "../../../shared/trace/detail.ts";
-import { slowDiskMsMax } from "./terms.ts";
 
 const whole = z.int().min(0);
 const sentence = z.string().max(2_000);
@@ -166,13 +165,4 @@ function isClock(value: unknown): boolean {
 function isShallow(value: unknown, levels = 32): boolean {
   if (typeof value !== "object" || value === null) return true;
   return levels > 0 && Object.values(value).every((each) => isShallow(each, levels - 1));
-}
-
-/** Why a lease cannot have this fault of the disk; null when it can. */
-export function diskRefusal(fault: LiveDiskFault): string | null {
-  if (fault.kind === "heal") return null;
-  if (fault.kind !== "slow")
-    return "This fault of the disk would end the node, and a joined lab cannot start it again. Make the disk slow instead.";
-  if (fault.ms <= slowDiskMsMax) return null;
-  return `A joined node's disk can be slowed by at most ${slowDiskMsMax} ms, because the node answers no probe while it waits for the disk.`;
 }

@@ -15,5 +15,3 @@ export const nodeSilentBeatsMax = 8;
 
 export const labMessageBytesMax = 256 * 1024;
 export const nodeMessageBytesMax = 16 * 1024 * 1024;
-
-export const slowDiskMsMax = 200;

@@ -31,7 +31,13 @@ export function Button(props: ButtonProps) {
       {children}
     </button>
   );
-  return problem === null ? button : <ProblemTip problem={problem}>{button}</ProblemTip>;
+  return problem === null ? (
+    button
+  ) : (
+    <ProblemTip problem={problem} label={children}>
+      {button}
+    </ProblemTip>
+  );
 }
 
 export interface IconButtonProps extends NativeProps {

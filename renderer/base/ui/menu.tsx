@@ -77,7 +77,7 @@ function Item({ parts: Parts, item }: { readonly parts: Parts; readonly item: Me
     );
   if (problem === null) return element;
   return (
-    <ProblemTip problem={problem} side="right">
+    <ProblemTip problem={problem} label={item.label} side="right">
       {element}
     </ProblemTip>
   );

@@ -1,6 +1,6 @@
 /** How a control that cannot work says why: beside it for the pointer and the focus, and as a message when pressed. */
 import { Ban } from "lucide-react";
-import type { ReactElement, SyntheticEvent } from "react";
+import type { ReactElement, ReactNode, SyntheticEvent } from "react";
 import { showToast } from "../toasts.ts";
 import styles from "./tooltip.module.css";
 import { Tooltip } from "./tooltip.tsx";
@@ -19,13 +19,20 @@ export const refusing = (problem: string) => ({
 
 export function ProblemTip(props: {
   readonly problem: string;
+  /** The label of the control, if it is text. */
+  readonly label?: ReactNode;
   readonly side?: "bottom" | "right";
   readonly children: ReactElement;
 }) {
   const text = (
     <span className={styles["problem"]}>
       <Ban aria-hidden />
-      {props.problem}
+      <span>
+        <b>
+          {typeof props.label === "string" ? `“${props.label.replace(/…$/, "")}” is` : "This is"} not possible
+        </b>
+        {props.problem}
+      </span>
     </span>
   );
   return (

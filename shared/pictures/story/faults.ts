@@ -44,7 +44,9 @@ export function faultsOf(history: History, chosen: Chosen): readonly TimedFault[
       return timed({ kind: band.kind, event, text: "paused", node: band.node }, band);
     if (band.kind === "gap") {
       const labels = gapLabels(band);
-      return timed({ kind: band.kind, event, text: labels[0]!, labels, node: band.node }, band);
+      const gap = timed({ kind: band.kind, event, text: labels[0]!, labels, node: band.node }, band);
+      // A gap of a single event has no length in time.
+      return band.to === band.from ? { ...gap, end: { at: band.to, id: event + 0.5 } } : gap;
     }
     if (band.kind !== "down") return [];
     return timed({ kind: band.kind, event, text: downLabels[band.how] ?? band.how, node: band.node }, band);

@@ -15,7 +15,11 @@ export const joined: Scene = {
   async play({ page, take }) {
     const shoot = async (name: string) => {
       await page.evaluate("window.__lightcone.idle()");
-      if (process.env.SHOTS !== undefined) await page.screenshot({ path: join(process.env.SHOTS, `${name}.png`) });
+      if (process.env.SHOTS !== undefined)
+        await page.screenshot({ path: join(process.env.SHOTS, `${name}.png`) });
+    };
+    const noMessages = async () => {
+      for (const close of await page.getByRole("button", { name: /^Dismiss/ }).all()) await close.click();
     };
     const outside = await startByHand();
     const { nodes, gate } = outside;
@@ -27,20 +31,31 @@ export const joined: Scene = {
       await joinInWindow(page, nodes[0].address);
       await shoot("join-first");
       await write("bread");
-      await page.getByRole("region", { name: "Lab controls" }).getByRole("button", { name: "Partition" }).hover();
+      await noMessages();
+      await page
+        .getByRole("region", { name: "Lab controls" })
+        .getByRole("button", { name: "Partition" })
+        .hover();
       await page.getByRole("tooltip").waitFor({ state: "attached" });
       await shoot("join-control");
-      await page.mouse.move(0, 0);
+      await page.keyboard.press("Escape");
       gate.shut();
       await page.getByText("The lab cannot reach node-2.").waitFor();
       await write("milk");
       await shoot("join-lost");
       await setTimeout(outageMs);
       gate.open();
-      await page.getByText(/^not recorded for/).waitFor();
+      await page
+        .getByText(/^not recorded for/)
+        .first()
+        .waitFor();
       await write("eggs");
-      await page.getByText(/^not recorded for/).click();
+      await page
+        .getByText(/^not recorded/)
+        .first()
+        .click();
       await page.mouse.move(0, 0);
+      await noMessages();
       await shoot("join-gap");
       await take("join", page.locator('[data-part="timeline"]'));
       await showDetail(page, "messages");

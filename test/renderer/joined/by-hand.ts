@@ -58,7 +58,12 @@ export interface ByHand {
 /** Three nodes, each of which holds the keys item-0 … item-29. */
 export async function startByHand(flags: readonly string[] = []): Promise<ByHand> {
   const cluster = new TestCluster();
-  const [first, second, third, gated] = [await freePort(), await freePort(), await freePort(), await freePort()];
+  const [first, second, third, gated] = [
+    await freePort(),
+    await freePort(),
+    await freePort(),
+    await freePort(),
+  ];
   const gate = new Gate(gated, second);
   const end = () => cluster.end().finally(() => gate.close());
   const seed = `--seed-node=127.0.0.1:${first}`;
@@ -72,7 +77,9 @@ export async function startByHand(flags: readonly string[] = []): Promise<ByHand
     ] as const;
     await Promise.all(nodes.map((node) => node.ready()));
     await cluster.allAlive(nodes);
-    await Promise.all(Array.from({ length: 30 }, (_, index) => nodes[0].put(`item-${index}`, "x", undefined, "?w=3")));
+    await Promise.all(
+      Array.from({ length: 30 }, (_, index) => nodes[0].put(`item-${index}`, "x", undefined, "?w=3")),
+    );
     return { cluster, nodes, gate, end };
   } catch (error) {
     await end();

@@ -68,7 +68,9 @@ describe("a joined cluster", () => {
     await sees(refusals["node.kill"]!);
     await liveSign(page).click();
     for (const name of ["Add a node", "Remove a node", "Block or slow a link"])
-      expect(await page.getByRole("menuitem", { name }).getAttribute("aria-description"), name).toMatch(/\.$/);
+      expect(await page.getByRole("menuitem", { name }).getAttribute("aria-description"), name).toMatch(
+        /\.$/,
+      );
     await page.keyboard.press("Escape");
     await page.getByRole("menu").waitFor({ state: "detached" });
     await page.keyboard.press("ControlOrMeta+Shift+P");
@@ -96,7 +98,12 @@ describe("a joined cluster", () => {
     await labelOf(page, "write eggs").waitFor();
     await gap.click();
     await real.panel("inspector").getByText("A gap in the recording").waitFor();
-    expect(await real.panel("timeline").getByText(/: lost|killed|crashed/).count()).toBe(0);
+    expect(
+      await real
+        .panel("timeline")
+        .getByText(/: lost|killed|crashed/)
+        .count(),
+    ).toBe(0);
     outside.gate.open();
     await gap.waitFor({ state: "detached" });
     expect(real.complaints).toEqual([]);

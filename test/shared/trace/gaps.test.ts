@@ -173,7 +173,11 @@ describe("the pictures", () => {
       "A part of B is not recorded for 203 ms: the lab lost its connection.",
     );
     const { shapes } = drawn(story, {}, undefined, { width: 2_400, height: 400 });
-    expect(textsIn(shapes).map(({ text }) => text)).toContain(gap!.text);
+    expect(
+      textsIn(shapes)
+        .map(({ text }) => text)
+        .join(" "),
+    ).toContain(gap!.text);
     expect(shapes.filter(({ stroke }) => stroke === "cut" || stroke === "danger")).toEqual([]);
   });
 

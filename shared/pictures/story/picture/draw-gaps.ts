@@ -33,24 +33,24 @@ const gapNear = ({ story }: Sheet, node: NodeId, x: number): Gap | undefined =>
     (fault): fault is Gap =>
       fault.kind === "gap" &&
       fault.node === node &&
-      fault.from - reach <= x &&
-      x <= (fault.to ?? Infinity) + reach,
+      fault.from - nearness <= x &&
+      x <= (fault.to ?? Infinity) + nearness,
   );
 
 /** How far from a gap a mark can be that has a message in it, in units of the axis. */
-const reach = 3;
+const nearness = 3;
 
 function boxOf(sheet: Sheet, gap: Gap): Box | null {
   const [row, span] = [sheet.rows.rowOf.get(gap.node), sheet.spanOf(gap)];
   if (row === undefined || span === null) return null;
-  const half = Math.min(sheet.half * 1.45, sheet.rows.pitch * 0.42);
+  const half = Math.min(sheet.em * 1.85, sheet.rows.pitch * 0.36);
   return { left: span[0], right: span[1], top: row.y - half, bottom: row.y + half };
 }
 
 function drawGap(sheet: Sheet, gap: Gap): void {
   const box = boxOf(sheet, gap);
   if (box === null) return;
-  const { em, frame, layers, thin } = sheet;
+  const { em, layers, thin } = sheet;
   const { left, right, top, bottom } = box;
   const target = { kind: "event", id: gap.event } as const;
   const edge = (x: number, isTorn: boolean, inwards: number): Point[] =>
@@ -66,36 +66,40 @@ function drawGap(sheet: Sheet, gap: Gap): void {
   );
   layers.bands.push({ kind: "path", points: outline, isClosed: true, stroke: "text-3", width: thin * 0.8 });
 
-  const font = sheet.font(Math.min(1.15, (bottom - top) / em / 1.4), 650);
-  const fitting = gap.labels.slice(0, -2).find((text) => frame.measure(text, font) < right - left - em * 2);
-  const middle: Point = [(left + right) / 2, (top + bottom) / 2];
-  if (fitting === undefined) {
-    const above: Places = (width, height) => [[middle[0] - width / 2, top - height - em * 0.1]];
-    const lines = [{ text: gap.labels.at(-3)!, fill: "text", font }];
+  drawLabel(sheet, gap, box);
+}
+
+/** The longest label that fits stands in the gap, in two lines if there is room. Otherwise a short one stands beside it. */
+function drawLabel(sheet: Sheet, gap: Gap, box: Box): void {
+  const { em, frame, layers } = sheet;
+  const [width, height] = [box.right - box.left, box.bottom - box.top];
+  const [x, y] = [box.left + width / 2, box.top + height / 2];
+  const target = { kind: "event", id: gap.event } as const;
+  const font = sheet.font(Math.min(1.2, height / em / 1.4), 650);
+  const pitch = font.size * 1.22;
+  const widthOf = (lines: readonly string[]) => Math.max(...lines.map((text) => frame.measure(text, font)));
+  const lines = gap.labels
+    .slice(0, -2)
+    .map((label) => (height > pitch * 2.3 ? label.split(/(?<=:) /) : [label]))
+    .find((each) => widthOf(each) < width - em * 1.6);
+  if (lines === undefined) {
+    const above: Places = (wide, high) => [[x - wide / 2, box.top - high - em * 0.1]];
+    const places = either(above, beside([x, y], height / 2));
     sheet.labels.push({
-      lines,
+      lines: [{ text: gap.labels.at(-3)!, fill: "text", font }],
       importance: 86,
-      places: either(above, beside(middle, middle[1] - top)),
+      places,
       target,
     });
     return;
   }
-  const half = frame.measure(fitting, font) / 2;
-  const plate = {
-    left: middle[0] - half - em * 0.4,
-    right: middle[0] + half + em * 0.4,
-    top: middle[1] - font.size * 0.7,
-    bottom: middle[1] + font.size * 0.7,
-  };
+  const [reach, rise] = [widthOf(lines) / 2 + em * 0.4, (pitch * lines.length) / 2];
+  const plate = { left: x - reach, right: x + reach, top: y - rise, bottom: y + rise };
   layers.rings.push({ kind: "box", box: plate, radius: em * 0.25, fill: "surface", target });
-  layers.marks.push({
-    kind: "text",
-    at: [middle[0] - half, middle[1]],
-    text: fitting,
-    font,
-    fill: "text",
-    target,
-  });
+  for (const [index, text] of lines.entries()) {
+    const at: Point = [x - frame.measure(text, font) / 2, plate.top + pitch * (index + 0.5)];
+    layers.marks.push({ kind: "text", at, text, font, fill: "text", target });
+  }
   sheet.taken.push(box);
 }
 
@@ -116,7 +120,10 @@ function drawHalfKnown(sheet: Sheet, mark: Mark, node: NodeId, direction: 1 | -1
   const gap = gapNear(sheet, node, mark.x);
   const [box, known] = [gap && boxOf(sheet, gap), sheet.pointOf(mark)];
   if (box == null || known === null || !sheet.sees(mark.x)) return;
-  const x = Math.min(box.right - em * 0.5, Math.max(box.left + em * 0.5, sheet.px(mark.x + direction * 0.7)));
+  const x = Math.min(
+    box.right - em * 0.5,
+    Math.max(box.left + em * 0.5, sheet.px(mark.x + direction * 0.12)),
+  );
   const hidden: Point = [x, known[1] < box.top ? box.top : box.bottom];
   const length = Math.hypot(hidden[0] - known[0], hidden[1] - known[1]);
   const beforeMark = between(hidden, known, 1 - (radiusOf(sheet, mark) + 1.5) / length);
