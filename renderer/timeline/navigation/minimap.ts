@@ -134,7 +134,9 @@ function paintFaults(
       fillRect(ctx, tokens.cut, [left, 0, right - left, 3], 0.8);
     } else if (band.kind === "gap") {
       setStroke(ctx, tokens.text3, 1);
-      hatch(ctx, [left, 0, right - left, height], left - height, 4);
+      ctx.globalAlpha = 0.4;
+      hatch(ctx, [left, 0, right - left, height], left - height, 6);
+      ctx.globalAlpha = 1;
     } else {
       const usual = band.kind === "restart" && band.clock === "restored" ? tokens.ok : tokens.warning;
       const colour = band.kind === "down" ? tokens.dead : band.kind === "paused" ? tokens.suspect : usual;

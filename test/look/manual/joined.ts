@@ -19,7 +19,7 @@ export const joined: Scene = {
         await page.screenshot({ path: join(process.env.SHOTS, `${name}.png`) });
     };
     const noMessages = async () => {
-      for (const close of await page.getByRole("button", { name: /^Dismiss/ }).all()) await close.click();
+      await page.getByRole("button", { name: "Close", exact: true }).first().waitFor({ state: "detached" });
     };
     const outside = await startByHand();
     const { nodes, gate } = outside;
@@ -29,9 +29,9 @@ export const joined: Scene = {
     };
     try {
       await joinInWindow(page, nodes[0].address);
+      await noMessages();
       await shoot("join-first");
       await write("bread");
-      await noMessages();
       await page
         .getByRole("region", { name: "Lab controls" })
         .getByRole("button", { name: "Partition" })
@@ -49,7 +49,6 @@ export const joined: Scene = {
         .getByText(/^not recorded for/)
         .first()
         .waitFor();
-      await write("eggs");
       await page
         .getByText(/^not recorded/)
         .first()

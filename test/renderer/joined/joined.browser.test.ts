@@ -4,7 +4,7 @@ import { freePort } from "../../main/worker/cluster.ts";
 import { Axe } from "../shell/axe.ts";
 import { RealWindow } from "../shell/real-window.ts";
 import { liveSign, statusInCluster } from "../shell/ways.ts";
-import { labelOf } from "../timeline/story/by-hand.ts";
+import { labelOf, pictureOf } from "../timeline/story/by-hand.ts";
 import { type ByHand, startByHand } from "./by-hand.ts";
 
 const real = new RealWindow(2);
@@ -54,7 +54,7 @@ describe("a joined cluster", () => {
     await real.panel("merkle").getByText("All 30 keys are equal.").waitFor();
     await outside.nodes[2].put("cart", "milk");
     await labelOf(real.page, "write milk").waitFor();
-    await real.panel("ring").getByText("cart belongs to").waitFor();
+    await real.panel("ring").getByText("cart belongs to nodes 1, 2, 3").waitFor();
   });
 
   it("has controls that say why they cannot work, before they are used", async () => {
@@ -95,8 +95,8 @@ describe("a joined cluster", () => {
     outside.gate.shut();
     await statusInCluster(page, "lab not connected").waitFor();
     await outside.nodes[0].put("cart", "eggs", undefined, "?w=3");
-    await labelOf(page, "write eggs").waitFor();
-    await gap.click();
+    await pictureOf(page).getByText(/^write .*eggs: ok/).waitFor();
+    await gap.first().click();
     await real.panel("inspector").getByText("A gap in the recording").waitFor();
     expect(
       await real
@@ -105,7 +105,7 @@ describe("a joined cluster", () => {
         .count(),
     ).toBe(0);
     outside.gate.open();
-    await gap.waitFor({ state: "detached" });
+    await gap.first().waitFor({ state: "detached" });
     expect(real.complaints).toEqual([]);
   });
 });

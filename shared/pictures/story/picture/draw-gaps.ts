@@ -6,7 +6,7 @@ import type { NodeId } from "../../../ids.ts";
 import type { Fault, Mark } from "../types.ts";
 import { drawHead, drawLine } from "./draw-messages.ts";
 import { radiusOf } from "./draw-marks.ts";
-import { beside, either, type Places } from "./labels.ts";
+import { beside, either, level, type Places } from "./labels.ts";
 import { between, type Box, type Point, type Shape } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
@@ -131,4 +131,12 @@ function drawHalfKnown(sheet: Sheet, mark: Mark, node: NodeId, direction: 1 | -1
   const pen = tone === "value-old" ? { colour: "text-3", isLoud: false } : { colour: tone, isLoud: true };
   drawLine(sheet, [start, tip], pen, [em * 0.3, em * 0.35]);
   drawHead(sheet, start, tip, pen);
+  if (direction === 1 && !pen.isLoud) return;
+  const text = direction === 1 ? "may have arrived" : `from ${sheet.story.nameOf(node)}`;
+  sheet.labels.push({
+    lines: [{ text, fill: pen.colour, font: sheet.font(1, pen.isLoud ? 600 : 450) }],
+    importance: pen.isLoud ? 58 : 14,
+    places: level([between(start, tip, 0.6), between(start, tip, 0.5)], em * 0.6),
+    isOptional: true,
+  });
 }
