@@ -1,6 +1,7 @@
 /** The keys that cluster and ring show, and their versions on each node. */
 import { useEffect, useMemo, useReducer } from "react";
 import { asKey, type NodeId, type TimeMs } from "../../shared/ids.ts";
+import { gapsDuring } from "../../shared/trace/gaps.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
 import { copiesAt, strongCopiesAt } from "../../shared/trace/kinds/readers.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
@@ -84,6 +85,7 @@ function cachedCopies(
   const key = asKey(name);
   const stamp = [eventsOfKey(history, key), holdingsOf(history)]
     .map((events) => lowerBound(events, ({ at }) => cursor === null || at <= cursor))
+    .concat(gapsDuring(history, -Infinity, cursor ?? Infinity).map(({ event }) => event))
     .join();
   const known = kept.get(history) ?? new Map<string, Kept>();
   kept.set(history, known);

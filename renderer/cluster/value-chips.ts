@@ -21,7 +21,8 @@ const nothing: ValueChip = { kind: "nothing", text: "nothing", tone: "value-old"
 export function chipsOf(node: NodeId, copies: KeyCopies, owners: readonly NodeId[]): readonly ValueChip[] {
   const { writes } = copies;
   const copy = copies.copies.find((each) => each.node === node);
-  if (copy?.isUnknown === true) return [{ ...nothing, text: "not known" }];
+  const isExpected = copy !== undefined || owners.includes(node);
+  if (isExpected && copies.unknownAt?.includes(node) === true) return [{ ...nothing, text: "not known" }];
   const own = copy?.versions.map(({ dot }) => dot) ?? [];
   // Versions that a node keeps for others are shown only when it has none of its own.
   const hints = own.length > 0 ? [] : copies.hints.filter(({ holder }) => holder === node);

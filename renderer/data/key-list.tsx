@@ -1,4 +1,5 @@
 import { useMemo, useState } from "react";
+import { isJoined } from "../../shared/trace/cluster.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { naturalOrder } from "../../shared/trace/history.ts";
 import { select, useLab } from "../base/store.ts";
@@ -16,6 +17,7 @@ export function KeyList(props: { readonly model: SessionModel; readonly isLive: 
   const { model, isLive } = props;
   const [filter, setFilter] = useState("");
   const selected = useLab((state) => (state.selection?.kind === "key" ? state.selection.key : null));
+  const isPartial = useLab(({ history }) => isJoined(history));
   const count = model.keys.size;
   const names = useMemo(
     () => [...model.keys.keys()].filter((key) => key.includes(filter)).sort(naturalOrder),
@@ -37,6 +39,9 @@ export function KeyList(props: { readonly model: SessionModel; readonly isLive: 
           }}
         />
       </div>
+      {isPartial && (
+        <p className={styles["hint"]}>Only keys that were used since the lab joined are listed.</p>
+      )}
       {names.length === 0 && filter !== "" && (
         <p className={styles["hint"]}>No key contains “{filter}”. Enter shows where it would be stored.</p>
       )}

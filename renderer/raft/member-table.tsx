@@ -72,7 +72,7 @@ function Member(
   const isRunning = status === "running";
   const hasTimer = isRunning && role !== "leader" && member.violation === null && isVoter(member);
   return (
-    <tr data-role={isRunning ? role : "down"}>
+    <tr data-role={isRunning ? role : status === "unreachable" ? status : "down"}>
       <th scope="row" title={`Member ${member.name}`}>
         {hasControls ? (
           <Menu

@@ -114,6 +114,7 @@ export function NodeStorageView({
 
 function Teaching({ view }: { readonly view: NodeStorage }) {
   const isMemory = view.kinds.log === "memory";
+  if (useRefusal("node.records") !== null) return null;
   return (
     <ScrollPart className={styles["details"]} label="No record is chosen">
       <EmptyState title={isMemory ? "Kept in memory only: a restart loses it" : "Choose a record"}>

@@ -62,6 +62,8 @@ export interface KeyCopies {
   readonly newest: readonly string[];
   readonly hints: readonly KeptHint[];
   readonly losses: readonly Loss[];
+  /** In a joined cluster: all nodes of which the recording does not show what they hold, owners or not. */
+  readonly unknownAt?: readonly NodeId[];
 }
 
 /** What a node has of the key, from an event on. */

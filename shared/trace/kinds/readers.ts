@@ -27,13 +27,14 @@ export function copiesAt(
   const versions = versionsAt(history, key, at);
   const all = copiesOf(versions, owners);
   if (!isJoined(history)) return all;
-  const copies = all.copies.map((copy): Copy => {
-    const { node } = copy;
+  const unknownAt = history.lanes.filter((node) => {
     const since = versions.stored.get(node)?.at(-1)?.event.at ?? -Infinity;
-    const isKnown = blindSpot(history, node, since, at ?? Infinity) === null;
-    return isKnown ? copy : { node, versions: [], missing: [], isUnknown: true };
+    return blindSpot(history, node, since, at ?? Infinity) !== null;
   });
-  return { ...all, copies };
+  const copies = all.copies.map((copy): Copy =>
+    unknownAt.includes(copy.node) ? { node: copy.node, versions: [], missing: [], isUnknown: true } : copy,
+  );
+  return { ...all, copies, unknownAt };
 }
 
 /** The copies of a key that a consensus protocol keeps; null for any other key. `model` is that of the moment `at`. */

@@ -95,7 +95,9 @@ describe("a joined cluster", () => {
     outside.gate.shut();
     await statusInCluster(page, "lab not connected").waitFor();
     await outside.nodes[0].put("cart", "eggs", undefined, "?w=3");
-    await pictureOf(page).getByText(/^write .*eggs: ok/).waitFor();
+    await pictureOf(page)
+      .getByText(/^write .*eggs: ok/)
+      .waitFor();
     await gap.first().click();
     await real.panel("inspector").getByText("A gap in the recording").waitFor();
     expect(
