@@ -3,6 +3,7 @@
  * happened in the cluster. Messages with one end in a gap are dashed, and never crossed out.
  */
 import type { NodeId } from "../../../ids.ts";
+import { errandLabel } from "../labels.ts";
 import type { Fault, Mark } from "../types.ts";
 import { drawHead, drawLine } from "./draw-messages.ts";
 import { radiusOf } from "./draw-marks.ts";
@@ -132,7 +133,7 @@ function drawHalfKnown(sheet: Sheet, mark: Mark, node: NodeId, direction: 1 | -1
   drawLine(sheet, [start, tip], pen, [em * 0.3, em * 0.35]);
   drawHead(sheet, start, tip, pen);
   if (direction === 1 && !pen.isLoud) return;
-  const text = direction === 1 ? "may have arrived" : `from ${sheet.story.nameOf(node)}`;
+  const text = direction === 1 ? "arrival not recorded" : `${errandLabel(mark.events[0]!) ?? "message"} from ${sheet.story.nameOf(node)}`;
   sheet.labels.push({
     lines: [{ text, fill: pen.colour, font: sheet.font(1, pen.isLoud ? 600 : 450) }],
     importance: pen.isLoud ? 58 : 14,
