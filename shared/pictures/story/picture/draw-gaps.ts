@@ -133,7 +133,10 @@ function drawHalfKnown(sheet: Sheet, mark: Mark, node: NodeId, direction: 1 | -1
   drawLine(sheet, [start, tip], pen, [em * 0.3, em * 0.35]);
   drawHead(sheet, start, tip, pen);
   if (direction === 1 && !pen.isLoud) return;
-  const text = direction === 1 ? "arrival not recorded" : `${errandLabel(mark.events[0]!) ?? "message"} from ${sheet.story.nameOf(node)}`;
+  const text =
+    direction === 1
+      ? "arrival not recorded"
+      : `${errandLabel(mark.events[0]!) ?? "message"} from ${sheet.story.nameOf(node)}`;
   sheet.labels.push({
     lines: [{ text, fill: pen.colour, font: sheet.font(1, pen.isLoud ? 600 : 450) }],
     importance: pen.isLoud ? 58 : 14,
