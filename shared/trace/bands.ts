@@ -84,15 +84,19 @@ const followerOf = memoise((history: History) => {
   again();
   return () => {
     following.catchUp();
-    return (folded ??= new Fold().over(turns));
+    return (folded ??= new Fold(history).over(turns));
   };
 });
 
 /** The band of an event begins with it. */
 const begunBy = ({ at, id }: RecordedEvent) => ({ from: at, to: null, event: id });
 
+/** The lab notices within this time that a connection has fallen silent. */
+const silenceMsMax = 10_000;
+
 /** Follows the state of network and processes, and begins and ends bands where that changes. */
 class Fold {
+  readonly #history: History;
   readonly #bands: Band[] = [];
   readonly #network: NetworkState = { partition: null, links: new Map() };
   readonly #statuses = new Map<NodeId, ModelNodeStatus>();
@@ -105,6 +109,10 @@ class Fold {
   readonly #unheard = new Map<NodeId, Of<"gap">>();
   /** The latest event "disconnected" of each node. */
   readonly #disconnected = new Map<NodeId, RecordedEvent>();
+
+  constructor(history: History) {
+    this.#history = history;
+  }
 
   over(turns: readonly RecordedEvent[]): readonly Band[] {
     for (const event of turns) {
@@ -143,11 +151,17 @@ class Fold {
     this.#insert({ kind: "gap", node, from, to, event: id, disconnected, events: number(detail["events"]) });
   }
 
+  /** The gap begins after the last event that arrived, and not when the lab noticed. */
+  #openGap(node: NodeId, { id, at }: RecordedEvent): Of<"gap"> {
+    const [start, end] = this.#history.span(node, at - silenceMsMax, at);
+    const from = start < end ? this.#history.lane(node)[end - 1]!.at : at;
+    return { kind: "gap", node, from, to: null, event: id, disconnected: id, events: null };
+  }
+
   #followConnection({ node, status }: ProcessTurn, event: RecordedEvent): void {
     if (status === "unreachable" && this.#unheard.has(node)) return;
     if (event.name === "disconnected") this.#disconnected.set(node, event);
-    if (status === "unreachable")
-      this.#unheard.set(node, { kind: "gap", node, disconnected: event.id, events: null, ...begunBy(event) });
+    if (status === "unreachable") this.#unheard.set(node, this.#openGap(node, event));
     else if (event.name === "connected" || isDown(status)) this.#unheard.delete(node);
   }
 

@@ -4,7 +4,7 @@ import { freePort } from "../../main/worker/cluster.ts";
 import { Axe } from "../shell/axe.ts";
 import { RealWindow } from "../shell/real-window.ts";
 import { liveSign, statusInCluster } from "../shell/ways.ts";
-import { labelOf, pictureOf } from "../timeline/story/by-hand.ts";
+import { labelOf } from "../timeline/story/by-hand.ts";
 import { type ByHand, startByHand } from "./by-hand.ts";
 
 const real = new RealWindow(2);
@@ -95,9 +95,7 @@ describe("a joined cluster", () => {
     outside.gate.shut();
     await statusInCluster(page, "lab not connected").waitFor();
     await outside.nodes[0].put("cart", "eggs", undefined, "?w=3");
-    await pictureOf(page)
-      .getByText(/^write .*eggs: ok/)
-      .waitFor();
+    await labelOf(page, "write cart = eggs").waitFor();
     await gap.first().click();
     await real.panel("inspector").getByText("A gap in the recording").waitFor();
     expect(

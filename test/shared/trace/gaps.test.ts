@@ -84,9 +84,8 @@ describe("a gap", () => {
   });
 
   it("lasts while the lab has no connection, and goes when the node sends all that was missing", () => {
-    expect(gapsDuring(withGap(milk, Infinity, "still lost").history)).toMatchObject([
-      { from: milk, to: null },
-    ]);
+    const lost = withGap(milk, Infinity, "still lost").history;
+    expect(gapsDuring(lost)).toMatchObject([{ from: lost.lane(B).at(-1)!.at, to: null }]);
     const filled = recorded(history.all.filter(({ name }) => name !== "gap")).history;
     expect(gapsDuring(filled)).toEqual([]);
     expect(ledgerOf(filled).heldAt(cart, B, filled.last)).not.toBeNull();
