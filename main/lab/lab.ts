@@ -133,6 +133,8 @@ class RunningLab implements Lab {
   #changing: Promise<void> | null = null;
   /** The start of the first cluster, while it is under way. */
   #beginning: Promise<unknown> | null = null;
+  /** How often joining was cancelled. A join that waits for `#beginning` must notice that. */
+  #cancels = 0;
   #closing: Promise<void> | null = null;
   /** The last cluster that the lab started itself. The next one takes over its pace. */
   #started: Cluster | null = null;
@@ -191,7 +193,10 @@ class RunningLab implements Lab {
   }
 
   async dispatch(name: string, rawParams: unknown): Promise<unknown> {
+    const cancels = name === "cluster.cancelJoin" ? ++this.#cancels : this.#cancels;
     if (this.#beginning !== null && !besideCluster.test(name)) await this.#beginning;
+    if (name === "cluster.join" && cancels !== this.#cancels)
+      throw new LabError("refused", "Joining was cancelled.");
     if (this.#closing !== null) throw new LabError("wrong_state", "The lab is closing.");
     if (!Object.hasOwn(commandSchemas, name)) {
       throw new LabError("bad_input", `There is no command "${name}".`);

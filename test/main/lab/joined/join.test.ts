@@ -207,6 +207,16 @@ describe("bad input is one sentence, and the cluster goes on", () => {
     expect(await refusal([`127.0.0.1:${port}`])).toBe("Joining was cancelled.");
     await lab.until(allRunning);
   });
+
+  it("a join is also cancelled while it waits for the lab's first cluster", async () => {
+    const [other, port] = [new Watcher(), await freePort()];
+    onTestFinished(() => other.close());
+    const begun = other.lab.begin();
+    const refused = other.refusal("cluster.join", { addresses: [`127.0.0.1:${port}`] });
+    await other.call("cluster.cancelJoin", {});
+    expect(await refused).toBe("Joining was cancelled.");
+    await begun;
+  });
 });
 
 describe("when the first node is killed", () => {
