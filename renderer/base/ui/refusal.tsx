@@ -5,7 +5,7 @@ import { showToast } from "../toasts.ts";
 import styles from "./tooltip.module.css";
 import { Tooltip } from "./tooltip.tsx";
 
-export const tellProblem = (problem: string): void => void showToast({ level: "info", text: problem });
+export const tellProblem = (problem: string): void => showToast({ level: "info", text: problem });
 
 /** The attributes of such a control. `disabled` would hide it from the keyboard, and its reason with it. */
 export const refusing = (problem: string) => ({
