@@ -38,10 +38,12 @@ export class Reader {
   /** The variables of the reader's shell. */
   readonly env: NodeJS.ProcessEnv;
   readonly #page: string;
+  readonly #sections: readonly string[];
 
   /** `page` is a path such as docs/kubernetes.md. */
   constructor(page: string) {
     this.#page = page;
+    this.#sections = textOfFile(page).split(/^#{2,} (?:\d+\. )?/m);
     const bin = this.path(".bin");
     mkdirSync(bin);
     for (const [name, script] of Object.entries(standIns()))
@@ -101,8 +103,7 @@ export class Reader {
   }
 
   #blocksOf(heading: string): RegExpExecArray[] {
-    const sections = textOfFile(this.#page).split(/^#{2,} (?:\d+\. )?/m);
-    const found = [...(sections.find((text) => text.startsWith(`${heading}\n`)) ?? "").matchAll(blocks)];
+    const found = [...(this.#sections.find((text) => text.startsWith(`${heading}\n`)) ?? "").matchAll(blocks)];
     if (found.length === 0) throw new Error(`${this.#page} has no commands under "${heading}".`);
     return found;
   }

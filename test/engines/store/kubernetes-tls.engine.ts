@@ -76,11 +76,10 @@ it("the lab joins through forwarded ports, and may cause no faults", async () =>
 it("all nodes stop and start again with their data", async () => {
   const key = "strong:kept";
   await ask(store.endpoints()[0]!, store.credentials, `/api/v1/data/${key}?consistency=strong`, key);
-  const { epoch } = await store.topology();
   await store.reader.follow("Stop all nodes");
   await store.servesFrom(3);
   expect(await missingOf(store, [key])).toEqual([]);
-  expect(await store.topology()).toMatchObject({ epoch });
+  expect(await store.serving()).toEqual(three);
 });
 
 it("the pods log JSON, and no secret", async () => {

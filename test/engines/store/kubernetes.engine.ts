@@ -56,12 +56,11 @@ it("so does a machine that vanishes, once its replacement is ready", async () =>
   const verdict = await store.underLoad("lost-machine", async (clients) => {
     await lost.vanish();
     await store.servesFrom(2);
-    const procedure = store.reader.follow("Replace a machine");
-    await store.servesFrom(3);
-    console.log(
-      `lost-machine: ${clients.forgiveRefusals()} requests refused before the replacement was ready`,
-    );
-    await procedure;
+    const [forgiven] = await Promise.all([
+      store.servesFrom(3).then(() => clients.forgiveRefusals()),
+      store.reader.follow("Replace a machine"),
+    ]);
+    console.log(`lost-machine: ${forgiven} requests refused before the replacement was ready`);
   });
   expect(kubernetes.pod("lightcone-1").pod.spec.nodeName).not.toBe(lost.pod.spec.nodeName);
   expect(verdict).toMatchObject({ ...nothingWrong, movedKeys: 0, epochs: 1 });
