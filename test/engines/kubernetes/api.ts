@@ -5,7 +5,7 @@ import { Agent, request } from "node:https";
 import { json } from "node:stream/consumers";
 
 /** The object does not exist, exists already, or has changed: the usual races with the controllers. */
-export class RaceError extends Error {}
+class RaceError extends Error {}
 
 export class Api {
   readonly #url: string;

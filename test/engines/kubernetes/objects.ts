@@ -1,5 +1,5 @@
 /** The fields of Kubernetes' objects that the stand-in for the kubelet reads. */
-export interface Metadata {
+interface Metadata {
   readonly name: string;
   readonly namespace: string;
   readonly uid: string;

@@ -46,7 +46,7 @@ it("an upgrade with new addresses and late names loses nothing, refuses nothing 
   delayNames();
   const verdict = await store.underLoad("upgrade", () => store.reader.follow("Upgrade"));
   expect(addresses().filter((address) => addressesBefore.includes(address))).toEqual([]);
-  // A node announces each start, which is one epoch. A leave and a join would take six.
+  // A node announces each start, which is one epoch. With "leave", the three restarts take 24.
   expect(verdict).toMatchObject({ ...nothingWrong, movedKeys: 0, epochs: 3 });
 });
 
