@@ -103,7 +103,9 @@ export class Reader {
   }
 
   #blocksOf(heading: string): RegExpExecArray[] {
-    const found = [...(this.#sections.find((text) => text.startsWith(`${heading}\n`)) ?? "").matchAll(blocks)];
+    const found = [
+      ...(this.#sections.find((text) => text.startsWith(`${heading}\n`)) ?? "").matchAll(blocks),
+    ];
     if (found.length === 0) throw new Error(`${this.#page} has no commands under "${heading}".`);
     return found;
   }
