@@ -1,5 +1,5 @@
 /** `lightcone hunt merge`: makes one hunt of the folders of its shards, and says what was found and what is missing. */
-import { dirname, join } from "node:path";
+import { join, resolve } from "node:path";
 import { huntsRarePaths } from "../../shared/scenario/rare-paths.ts";
 import { plural } from "../../shared/text/phrases.ts";
 import { taskOf } from "../hunt/auto-shard.ts";
@@ -49,11 +49,13 @@ export function runMerge(
   return batchCodes[merged.gaps.length > 0 ? "unfinished" : verdictOf(merged.failures, false)];
 }
 
-/** Beside the shards. */
+/** Beside the shards. A hunt that is not divided keeps its merge in its own folder. */
 function usualFolder(folders: readonly string[], ledgers: readonly LedgerContents[]): string {
-  const first = ledgers[0]!;
-  if (folders.length > 1) return join(dirname(first.folder), "merged");
-  return first.head.kind === "merged" ? first.folder : join(folders[0]!, "merged");
+  const { folder, head } = ledgers[0]!;
+  const isOneShard =
+    resolve(folder) === resolve(folders[0]!) && head.kind === "hunt" && head.hunt.shard.of > 1;
+  if (folders.length > 1 || isOneShard) return join(folder, "..", "merged");
+  return head.kind === "merged" ? folder : join(folders[0]!, "merged");
 }
 
 function asJson({ merged, folder, file, sources }: Report) {

@@ -13,8 +13,9 @@ import { messageOf } from "../../shared/text/phrases.ts";
 import { markFolder, markName } from "../files/mark.ts";
 import { rename } from "../files/rename.ts";
 import type { Lock } from "../lab/lock.ts";
+import { isForbidden, isFull } from "../storage/refused-access.ts";
 import { draftsPrefix, lockHunt, makeHuntFolder, removeDrafts, setAside } from "./hunt-folder.ts";
-import { type LedgerLine, ledgerName, lineText } from "./ledger-file.ts";
+import { type LedgerLine, ledgerName, lineText, permissionAdvice } from "./ledger-file.ts";
 
 export class FolderWriter {
   readonly #folder: string;
@@ -27,7 +28,7 @@ export class FolderWriter {
     try {
       makeHuntFolder(folder);
     } catch (error) {
-      throw new LabError("bad_input", this.#cannotWrite(error));
+      throw new LabError(isFull(error) ? "refused" : "bad_input", this.#cannotWrite(error));
     }
     this.#lock = lockHunt(folder);
   }
@@ -103,6 +104,9 @@ export class FolderWriter {
   }
 
   #cannotWrite(error: unknown): string {
-    return `${join(this.#folder, ledgerName)} cannot be written (${messageOf(error)}): make room for it, or name another folder with --out.`;
+    const advice = isForbidden(error)
+      ? permissionAdvice
+      : "make room for it, or name another folder with --out";
+    return `${join(this.#folder, ledgerName)} cannot be written (${messageOf(error)}): ${advice}.`;
   }
 }

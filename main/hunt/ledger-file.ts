@@ -13,6 +13,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import { parseJson } from "../../shared/text/json.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { withFile } from "../files/with-file.ts";
+import { isForbidden } from "../storage/refused-access.ts";
 import { shardOf, shardsMax } from "./seeds.ts";
 
 export const ledgerName = "ledger.jsonl";
@@ -113,15 +114,21 @@ export class LedgerProblem extends Error {
   /** Number of the wrong line; 0 when the problem is the whole file. */
   readonly line: number;
 
-  constructor(message: string, line = 0) {
-    super(message);
+  constructor(message: string, line = 0, cause?: unknown) {
+    super(message, { cause });
     this.line = line;
   }
 
   advising(advice: string): LabError {
-    return new LabError("bad_input", `${this.message}; ${advice}.`);
+    return new LabError(
+      "bad_input",
+      `${this.message}; ${isForbidden(this.cause) ? permissionAdvice : advice}.`,
+    );
   }
 }
+
+/** A hunt makes its folders for its own user only, so a colleague or another container meets this. */
+export const permissionAdvice = "run the command as the folder's owner, or change its permissions";
 
 /** The ledger in `folder`; null when there is none, or only a torn first line. Throws LedgerProblem. */
 export function readLedger(folder: string, { headOnly = false } = {}): LedgerContents | null {
@@ -131,7 +138,7 @@ export function readLedger(folder: string, { headOnly = false } = {}): LedgerCon
   } catch (error) {
     if (error instanceof LedgerProblem) throw error;
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return null;
-    throw new LedgerProblem(`${path} cannot be read (${messageOf(error)})`);
+    throw new LedgerProblem(`${path} cannot be read (${messageOf(error)})`, 0, error);
   }
 }
 

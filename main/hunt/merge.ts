@@ -3,7 +3,7 @@
  * status does not. A seed that several ledgers have counts once, also when they divide the range differently.
  */
 import { existsSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
@@ -148,12 +148,13 @@ function gapsOf(ledgers: readonly LedgerContents[], hunt: HuntIdentity, coverage
       .filter(({ head }) => head.kind === "hunt" && head.hunt.shard.of === of)
       .map(({ head, folder }) => [head.hunt.shard.index, folder]),
   );
+  const neighbour = ledgers.find(({ head }) => head.kind === "hunt") ?? ledgers[0]!;
   const gaps: Gap[] = [];
   for (let index = 1; index <= of; index++) {
     const shard = { index, of };
     const spans = coverage.missing(shard, hunt.from, hunt.to);
     if (spans.length === 0) continue;
-    const folder = begun.get(index) ?? shardFolder(dirname(ledgers[0]!.folder), shard);
+    const folder = begun.get(index) ?? shardFolder(join(neighbour.folder, ".."), shard);
     gaps.push({ shard, missing: coverage.countOf(spans), spans, folder, isBegun: begun.has(index) });
   }
   return gaps;

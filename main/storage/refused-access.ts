@@ -38,6 +38,12 @@ export function isFull(error: unknown): boolean {
   return code === "ENOSPC" || code === "EDQUOT" || code === "SQLITE_FULL";
 }
 
+/** Whether the error means that this user lacks a permission. */
+export function isForbidden(error: unknown): boolean {
+  const code = codeOf(error);
+  return code === "EACCES" || code === "EPERM" || code === "SQLITE_PERM";
+}
+
 export const outOfFiles =
   "There are too many open files: raise the limit (ulimit -n, or LimitNOFILE of systemd), then start the node again.";
 
@@ -72,7 +78,7 @@ function causeOf(path: string, error: unknown): Cause {
   const code = codeOf(error);
   if (isFull(error)) return "full";
   if (code === "EROFS") return "read-only";
-  if (code === "EACCES" || code === "EPERM" || code === "SQLITE_PERM") return "forbidden";
+  if (isForbidden(error)) return "forbidden";
   if (isLocked(error)) return "busy";
   const asked = askPlace(path);
   if (asked !== "unknown") return asked;
@@ -88,6 +94,6 @@ function askPlace(path: string): Cause {
   } catch (error) {
     const code = codeOf(error);
     if (code === "EROFS") return "read-only";
-    return code === "EACCES" || code === "EPERM" ? "forbidden" : "unknown";
+    return isForbidden(error) ? "forbidden" : "unknown";
   }
 }

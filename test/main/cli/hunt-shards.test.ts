@@ -1,7 +1,7 @@
 /** Shards as a batch engine starts them, interrupts them and starts them twice; and their merge. */
-import { type ChildProcess, spawn } from "node:child_process";
+import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
@@ -19,9 +19,10 @@ afterAll(() => {
 });
 writeFileSync(join(dir, "two.yaml"), twoWays);
 
-/** `line` is the command line after `lightcone`. */
-function start(line: string, env: Record<string, string> = {}) {
-  const child = spawn(process.execPath, [cliEntry, ...wordsOf(line)], {
+/** `line` is the command line after `lightcone`, and `before` is a program that starts it. */
+function start(line: string, env: Record<string, string> = {}, before: readonly string[] = []) {
+  const [program = "", ...words] = [...before, process.execPath, cliEntry, ...wordsOf(line)];
+  const child = spawn(program, words, {
     cwd: dir,
     env: { ...process.env, ...env },
   });
@@ -50,7 +51,8 @@ describe("shards and their merge", () => {
       "hunt two.yaml --seeds 1..40 --shard auto/2 --collect --resume-or-begin --minimise 2 --budget 9";
     const shard = await lightcone(`${same} --jobs 1 --out 'my hunt'`, { JOB_COMPLETION_INDEX: "1" });
     expect(shard).toMatchObject({ status: 1, stderr: expect.stringContaining("Shard 2/2 (JOB_") as string });
-    const half = await lightcone("hunt merge 'my hunt'");
+    const half = await lightcone("hunt merge 'my hunt/shard-2-of-2'");
+    expect(half.stdout).toContain(`Merged 1 ledger into ${join("my hunt", "merged")}.`);
     expect(half.status).toBe(3);
     expect(half.stdout).toContain("\nshard 1/2 lacks 20 seeds: 2, 4, …, 40\n");
     const fill = /fill: lightcone (.*)/.exec(half.stdout)![1]!;
@@ -91,6 +93,36 @@ describe("shards and their merge", () => {
     const { status, stdout } = await lightcone("hunt merge --seeds 2");
     expect(stdout).toMatch(/1 of 1 seeds run, 0 failed\. Kept in hunt-merge\.\n$/);
     expect(status).toBe(0);
+  });
+});
+
+const asUser = ["unshare", "--user"];
+const asRoot = [...asUser, "--map-root-user", "--mount"];
+const hasNamespaces = !skipped(
+  spawnSync(asRoot[0]!, [...asRoot.slice(1), "mount", "-t", "tmpfs", "tmpfs", dir]).status !== 0,
+  "this user cannot mount a file system",
+);
+
+describe.runIf(hasNamespaces)("a folder that cannot be used", () => {
+  const shard = "hunt two.yaml --seeds 2 --resume-or-begin --out";
+
+  it("ends a shard with 3 when the disk is full before it begins", async () => {
+    mkdirSync(join(dir, "full"));
+    const full = [...asRoot, "sh", "-c", 'mount -t tmpfs -o nr_inodes=1 tmpfs full && exec "$@"', "sh"];
+    const { status, stderr } = await start(`${shard} full/shard`, {}, full).ended;
+    expect(stderr).toMatch(/cannot be written \(ENOSPC.*\): make room for it/);
+    expect(status).toBe(3);
+  });
+
+  it("ends a shard and a merge with 2 when the permission is missing, and says so", async () => {
+    mkdirSync(join(dir, "closed"), { mode: 0 });
+    const lines = [`${shard} closed/shard`, "hunt merge closed"];
+    const ends = await Promise.all(lines.map((line) => start(line, {}, asUser).ended));
+    chmodSync(join(dir, "closed"), 0o700);
+    for (const { status, stderr } of ends) {
+      expect(stderr).toMatch(/^closed.*\(EACCES.*run the command as the folder's owner.*\n$/);
+      expect(status).toBe(2);
+    }
   });
 });
 

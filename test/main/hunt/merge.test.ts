@@ -8,7 +8,7 @@ import {
   rmSync,
   writeFileSync,
 } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { fillCommand, gapSeedsText } from "../../../main/hunt/describe-gap.ts";
@@ -136,6 +136,14 @@ describe("a merged folder", () => {
       done: 4,
       groups: [{ minimised: { seed: 3 } }],
     });
+  });
+
+  it("has its gaps filled beside the shards, also when it lies above them", () => {
+    const folder = old("shards-0.3.0");
+    rmSync(join(folder, "shard-1"), { recursive: true });
+    writeMerged(folder, findLedgers([folder]));
+    const { gaps } = mergeLedgers(findLedgers([folder]));
+    expect(new Set(gaps.map((gap) => dirname(gap.folder)))).toEqual(new Set([folder]));
   });
 
   it("does not replace a shard", () => {
