@@ -62,11 +62,13 @@ export function sceneOf({ diff, lead, mended }: Focus, setting: Setting): Scene 
   return { levels, values, isPast: false, sentences: describeRest(diff, isBusy) };
 }
 
-const shareOf = (count: number, { keys }: PairDiff) =>
-  `${groupedCount(count)} of ${plural(Math.max(count, keys.length), "key")}`;
+const shareOf = (count: number, { keys, isCounted }: PairDiff) =>
+  isCounted
+    ? `${groupedCount(count)} of ${plural(Math.max(count, keys.length), "key")}`
+    : plural(count, "key");
 
 function describeRest(
-  { keys, ranges, unknown, underWay, isListed }: PairDiff,
+  { keys, ranges, unknown, underWay, isListed, isCounted }: PairDiff,
   isBusy: boolean,
 ): [string, string] {
   if (ranges.length === 0) return ["These two own no keys together.", "Choose two others."];
@@ -75,9 +77,11 @@ function describeRest(
     const first = known === 0 ? "Not known yet." : `No difference in ${plural(known, "key")}.`;
     return [first, `Their next comparison will tell about ${known === 0 ? "their" : "the older"} keys.`];
   }
+  const proof = isBusy || underWay > 0 ? "Writes under way do not count." : "One hash proves it.";
+  if (!isCounted) return ["All their keys are equal.", proof];
   if (keys.length === 0) return ["No keys yet.", "Equal roots mean equal data."];
   const equal = keys.length === 1 ? "Their one key is equal" : `All ${plural(keys.length, "key")} are equal`;
-  return [`${equal}.`, isBusy || underWay > 0 ? "Writes under way do not count." : "One hash proves it."];
+  return [`${equal}.`, proof];
 }
 
 /** Why the two cannot compare, and what helps; null when they can. */

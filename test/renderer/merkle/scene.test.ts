@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { describeCost, describeMessage, describeOutcome } from "../../../renderer/merkle/describe.ts";
 import { descentOf, describeLevel, type Scene, sceneOf } from "../../../renderer/merkle/scene.ts";
-import type { Focus } from "../../../shared/trace/store/divergence/focus.ts";
+import { type Focus, focusAt } from "../../../shared/trace/store/divergence/focus.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
 import { exchangesAt } from "../../../shared/trace/store/exchange.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
@@ -46,6 +46,29 @@ describe("the scene of the Merkle diff", () => {
     expect(said(watched)).toBe("1 of 3 keys differed. Repaired by a hint.");
     watched.lab.run(15_000);
     expect(said(watched)).toBe("All 3 keys are equal. One hash proves it.");
+  });
+
+  it("names no total when the nodes hold keys that the recording does not know", () => {
+    const watched = Watched.of(nodes, onlyComparisons);
+    watched.fill(5);
+    const joined = watched.history.last;
+    const saidAfter = (act: () => void) => {
+      act();
+      watched.lab.run(20_000);
+      watched.lab.get("A", "key-0");
+      const history = watched.joinedAt(joined);
+      const model = modelAt(history, null);
+      const focus = focusAt(history, model, null, {
+        followed: null,
+        pair: [A, C],
+        exchange: null,
+        before: null,
+      })!;
+      return sceneOf(focus, { history, model, followed: null, canAct: true }).sentences[0];
+    };
+    expect(saidAfter(() => watched.compare("A", "C"))).toBe("All their keys are equal.");
+    expect(saidAfter(() => watched.lab.put("A", "key-1", "new"))).toBe("All their keys are equal.");
+    expect(saidAfter(() => watched.writeWithout("C", ["key-2"]))).toBe("1 key differs.");
   });
 
   it("leads to the followed key, and otherwise stays where it was", () => {

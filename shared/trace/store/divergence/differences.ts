@@ -9,6 +9,7 @@
 import type { Key, NodeId, TimeMs } from "../../../ids.ts";
 import { text, texts } from "../../detail.ts";
 import type { RecordedEvent } from "../../event.ts";
+import { blindSpot } from "../../gaps.ts";
 import type { History } from "../../history.ts";
 import { eventsOfRequest, exchangeEvents } from "../../subjects.ts";
 import { type Change, type StoredDots, type Ledger, ledgerOf } from "./ledger.ts";
@@ -30,8 +31,10 @@ export interface PairDiff {
   readonly differing: readonly LeafPosition[];
   readonly underWay: number;
   readonly unknown: number;
-  /** False when the nodes may hold keys that are not in `keys`. */
+  /** False when the nodes may differ in keys that are not in `keys`. */
   readonly isListed: boolean;
+  /** False when the nodes may hold keys that are not in `keys`, even if a comparison has found them equal. */
+  readonly isCounted: boolean;
 }
 
 export interface Difference {
@@ -92,6 +95,7 @@ export class Survey {
       if (shared.held[0] !== "" || shared.held[1] !== "") keys.push(shared);
     }
     const those = (verdict: KeyVerdict) => keys.filter((each) => each.verdict === verdict);
+    const isCounted = pair.every((node) => this.#ledger.isListed(node, this.#at));
     const diff = {
       pair,
       ranges: this.placement.sharedBy(pair),
@@ -99,7 +103,8 @@ export class Survey {
       differing: those("differs").map(({ place }) => place),
       underWay: those("under way").length,
       unknown: those("unknown").length,
-      isListed: pair.every((node) => this.#ledger.isListed(node, this.#at)) || this.#proofOf(pair) !== null,
+      isListed: isCounted || this.#proofOf(pair) !== null,
+      isCounted,
     };
     this.#diffs.set(pair.join(), diff);
     return diff;
@@ -135,15 +140,22 @@ export class Survey {
     return Math.max(this.#history.lane(node).at(-1)?.at ?? this.#at, this.#at - lagMsMax);
   }
 
-  /** A copy is unknown only if it has not changed in the events that are here. So it lacks every write among them. */
+  /** The verdict when one copy is unknown, or both are. */
   #infer({ key, range }: LeafPosition, pair: Pair, held: readonly [StoredDots, StoredDots]): KeyVerdict {
     const known = pair.find((_node, side) => held[side] !== null);
     const change = known === undefined ? undefined : this.#ledger.changeAt(key, known, this.#at);
-    if (this.#requestOf(change) !== undefined) return "differs";
+    const request = this.#requestOf(change);
+    if (request !== undefined && this.#lacks(pair[known === pair[0] ? 1 : 0], key, request)) return "differs";
     const proof = this.#proofOf(pair);
     if (proof === null || !proof.ranges.includes(range.name)) return "unknown";
     const limit = change?.by === "comparison" ? proof.ended : proof.began;
     return change === undefined || change.event.at <= limit ? "equal" : "unknown";
+  }
+
+  /** A node certainly lacks a write only if all its events since then are here, and none changes the key. */
+  #lacks(node: NodeId, key: Key, request: RecordedEvent): boolean {
+    const changedAt = this.#ledger.changeAt(key, node, this.#at)?.event.at ?? Number.NEGATIVE_INFINITY;
+    return changedAt < request.at && blindSpot(this.#history, node, request.at, this.#at) === null;
   }
 
   /** The client's request that made this change; undefined for a repair, and when that event is not here. */

@@ -220,7 +220,7 @@ export class Ledger {
     } else if (type !== "local") return;
     else if (isEmptying(event)) this.#report(event, new Map(), true);
     else if (node !== labLane) this.#fileLocal(event);
-    else if (name === "gap" || name === "disconnected")
+    else if (name === "gap" || (name === "disconnected" && detail?.["ended"] !== true))
       this.#report({ ...event, at: number(detail?.["from"]) ?? event.at }, new Map(), false, true);
     else if (name === "connected") this.#heardAgain(event);
     else if (name === "cluster" && isRecord(detail?.["replication"]))

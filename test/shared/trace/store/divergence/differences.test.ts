@@ -6,7 +6,7 @@ import { History } from "../../../../../shared/trace/history.ts";
 import { Keyframes } from "../../../../../shared/trace/keyframes.ts";
 import { storm } from "../../../simulation/storm.ts";
 import { replicaOf } from "../../../../../shared/simulation/store/adapter.ts";
-import { onlyComparisons, pair, surveyOf, Watched } from "./watched.ts";
+import { type Act, onlyComparisons, pair, surveyOf, Watched } from "./watched.ts";
 
 /** The newest part of a history, as a page holds it of a long session. */
 function partOf({ all }: History, from: number): History {
@@ -139,5 +139,47 @@ describe("the differences between replicas", () => {
     watched.compare("C", "A");
     watched.lab.run(2_000);
     expect(diffNow()).toMatchObject({ differing: [], unknown: 0, isListed: true, keys: { length: 11 } });
+  });
+});
+
+describe("the differences in a joined cluster", () => {
+  const watched = Watched.of(["A", "B", "C"], onlyComparisons);
+  const step = (act: () => void) => {
+    act();
+    watched.lab.run(5_000);
+    return watched.lab.events.at(-1)!.at + 0.001;
+  };
+  const joined = step(() => undefined);
+  const from = step(() => watched.fill(3));
+  const to = step(() => watched.lab.put("A", "hidden", "new"));
+  const end = step(() => watched.writeWithout("C", ["missed"]));
+  const verdictsWith = (acts: readonly Act[], until: number) => {
+    const history = watched.joinedAt(joined, acts, ({ node, at }) => node === "C" && at > from && at < until);
+    const { keys } = surveyOf(history).diffOf(pair("A", "C"));
+    const those = Object.entries(Object.groupBy(keys, ({ verdict }) => verdict));
+    return Object.fromEntries(
+      those.map(([verdict, each]) => [verdict, each.map(({ place }) => place.key).sort()]),
+    );
+  };
+  const filled = ["key-0", "key-1", "key-2"];
+
+  it("are unknown while the lab does not hear a node", () => {
+    expect(verdictsWith([[from, "disconnected", { node: "C" }]], end)).toEqual({
+      unknown: ["hidden", ...filled, "missed"],
+    });
+  });
+
+  it("are known after a gap only for later writes, if the node does not list its keys", () => {
+    expect(verdictsWith([[to, "gap", { node: "C", from, to, events: null }]], to)).toEqual({
+      unknown: ["hidden", ...filled],
+      differs: ["missed"],
+    });
+  });
+
+  it("are the writes since its end for a node that has stopped", () => {
+    expect(verdictsWith([[from, "disconnected", { node: "C", ended: true }]], end)).toEqual({
+      equal: filled,
+      differs: ["hidden", "missed"],
+    });
   });
 });

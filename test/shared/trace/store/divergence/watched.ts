@@ -5,11 +5,14 @@ import { type Focus, focusAt, type Wishes } from "../../../../../shared/trace/st
 import { type Pair, placementIn } from "../../../../../shared/trace/store/divergence/placement.ts";
 import { asNodeId, type NodeId, type TimeMs } from "../../../../../shared/ids.ts";
 import type { ScenarioSource } from "../../../../../shared/scenario/schema.ts";
+import { type Detail, labLane, type TraceEvent } from "../../../../../shared/trace/event.ts";
 import { History } from "../../../../../shared/trace/history.ts";
 import { modelAt } from "../../../../../shared/trace/model.ts";
 import { SimulatedLab } from "../../../simulation/lab.ts";
 
 type Replication = NonNullable<NonNullable<ScenarioSource["cluster"]>["replication"]>;
+
+export type Act = readonly [at: TimeMs, name: string, detail: Detail];
 
 export const onlyComparisons: Replication = { hints: false, readRepair: "off", antiEntropyInterval: 0 };
 export const pair = (a: string, b: string): Pair => [asNodeId(a), asNodeId(b)];
@@ -38,6 +41,25 @@ export class Watched {
       this.lab.events.slice(size).map((event, index) => ({ ...event, id: size + index + 1 })),
     );
     return this.#history;
+  }
+
+  /** The history of a lab that joined at `from`, if the nodes list no keys. It has these events of the lab too. */
+  joinedAt(from: TimeMs, acts: readonly Act[] = [], isHidden = (_event: TraceEvent) => false): History {
+    const { all, lab, lanes } = this.history;
+    const cluster = lab.find(({ name }) => name === "cluster")!;
+    const opening: Act[] = [
+      [from, "cluster", { ...cluster.detail, joined: ["a:1"] }],
+      ...lanes
+        .filter((node) => node !== labLane)
+        .map((node): Act => [from, "connected", { node, address: "", life: 1, offsetMs: 0 }]),
+    ];
+    const events = [
+      ...[...opening, ...acts].map(([at, name, detail], seq) => ({ ...cluster, seq, at, name, detail })),
+      ...all.filter((event) => event.node !== labLane && event.at > from && !isHidden(event)),
+    ].sort((a, b) => a.at - b.at);
+    const history = new History();
+    history.append(events.map((event, index) => ({ ...event, id: index + 1 })));
+    return history;
   }
 
   focus(wishes: Partial<Wishes> = {}, at: TimeMs | null = null): Focus {
