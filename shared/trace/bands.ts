@@ -43,7 +43,9 @@ export type Band = {
   | {
       readonly kind: "gap";
       readonly node: NodeId;
-      /** The event at which the lab lost its connection; null when the node dropped events. */
+      /** "unmet": the node is new or has come back, and the lab had no connection to it yet. */
+      readonly cause: "lost" | "unmet" | "overflow";
+      /** The event at which the lab lost its connection; null for the other causes. */
       readonly disconnected: number | null;
       /** How many events are missing, if that is known. */
       readonly events: number | null;
@@ -109,6 +111,8 @@ class Fold {
   readonly #unheard = new Map<NodeId, Of<"gap">>();
   /** The latest event "disconnected" of each node. */
   readonly #disconnected = new Map<NodeId, RecordedEvent>();
+  /** When the lab connected to each node, if no gap was reported since. */
+  readonly #connectedAt = new Map<NodeId, TimeMs>();
 
   constructor(history: History) {
     this.#history = history;
@@ -142,25 +146,38 @@ class Fold {
     const last = this.#disconnected.get(node);
     this.#disconnected.delete(node);
     const disconnected = last !== undefined && last.at >= from ? last.id : null;
+    const isUnmet = (this.#connectedAt.get(node) ?? -Infinity) >= from;
+    this.#connectedAt.delete(node);
+    const cause = disconnected !== null ? "lost" : isUnmet ? "unmet" : "overflow";
     // A node that had stopped has started again at some time in the gap.
     const down = this.#bands.findLast((band) => band.kind === "down" && band.node === node);
     if (down !== undefined && (down.to ?? Infinity) > from && down.from < to) {
       (down as Of<"down">).to = Math.max(down.from, from);
       this.#down.delete(node);
     }
-    this.#insert({ kind: "gap", node, from, to, event: id, disconnected, events: number(detail["events"]) });
+    this.#insert({
+      kind: "gap",
+      node,
+      from,
+      to,
+      event: id,
+      cause,
+      disconnected,
+      events: number(detail["events"]),
+    });
   }
 
   /** The gap begins after the last event that arrived, and not when the lab noticed. */
   #openGap(node: NodeId, { id, at }: RecordedEvent): Of<"gap"> {
     const [start, end] = this.#history.span(node, at - silenceMsMax, at);
     const from = start < end ? this.#history.lane(node)[end - 1]!.at : at;
-    return { kind: "gap", node, from, to: null, event: id, disconnected: id, events: null };
+    return { kind: "gap", node, from, to: null, event: id, cause: "lost", disconnected: id, events: null };
   }
 
   #followConnection({ node, status }: ProcessTurn, event: RecordedEvent): void {
     if (status === "unreachable" && this.#unheard.has(node)) return;
     if (event.name === "disconnected") this.#disconnected.set(node, event);
+    if (event.name === "connected") this.#connectedAt.set(node, event.at);
     if (status === "unreachable") this.#unheard.set(node, this.#openGap(node, event));
     else if (event.name === "connected" || isDown(status)) this.#unheard.delete(node);
   }

@@ -66,19 +66,24 @@ export function hiddenEnd(history: History, { type, message, peer, at }: Recorde
   return spot === "before" ? `before the lab heard ${peer}` : `in a gap of ${peer}`;
 }
 
+const causes = {
+  lost: ["the lab lost its connection", "lab not connected"],
+  unmet: ["the lab was not connected yet", "lab not connected"],
+  overflow: ["too many events for the lab", "too many events"],
+} as const;
+
 /** The label of a gap in a picture, and ever shorter ones. */
-export function gapLabels({ disconnected, from, to }: Gap): readonly string[] {
-  const why = disconnected === null ? "too many events for the lab" : "the lab lost its connection";
-  const short = disconnected === null ? "too many events" : "lab not connected";
+export function gapLabels({ cause, from, to }: Gap): readonly string[] {
+  const [why, short] = causes[cause];
   const length = to === null ? [] : [`not recorded for ${duration(to - from)}: ${why}`];
   return [...length, `not recorded: ${why}`, `not recorded: ${short}`, "not recorded", "?"];
 }
 
-export function gapSentence({ node, disconnected, events, from, to }: Gap): string {
+export function gapSentence({ node, cause, events, from, to }: Gap): string {
   if (to === null)
     return `The lab has lost its connection to ${node}, and does not know what it does. It may still run.`;
   const why =
-    disconnected === null
+    cause === "overflow"
       ? `The lab could not keep up with the events of ${node}`
       : `The lab had no connection to ${node}`;
   const missing = events === null ? "what it did" : `${plural(events, "event")} of it`;

@@ -12,7 +12,7 @@ import { explainCheck } from "../../../shared/trace/causes/verdict.ts";
 import { finish } from "../../../shared/trace/causes/work.ts";
 import { type Detail, labLane, type TraceEvent } from "../../../shared/trace/event.ts";
 import { standingFaults } from "../../../shared/trace/faults.ts";
-import { gapsDuring } from "../../../shared/trace/gaps.ts";
+import { gapLabels, gapSentence, gapsDuring } from "../../../shared/trace/gaps.ts";
 import { copiesAt } from "../../../shared/trace/kinds/readers.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
 import { sentenceOf } from "../../../shared/trace/sentences.ts";
@@ -99,6 +99,16 @@ describe("a gap", () => {
     expect(sentenceOf(overflowed.lab.at(-1)!, overflowed)).toMatch(
       /^The lab could not keep up with the events of B/,
     );
+  });
+
+  it("blames no overflow for the start of a node that is new, or had left", () => {
+    const trace = new TraceBuilder();
+    const from = trace.lab("node-added", { node: "B" }).at;
+    const to = trace.lab("connected", { node: "B", address: "", life: 1, offsetMs: 0 }).at;
+    trace.lab("gap", { node: "B", from, to, events: null });
+    const [gap] = gapsDuring(recorded(trace.events).history);
+    expect(gapSentence(gap!)).toMatch(/^The lab had no connection to B/);
+    expect(gapLabels(gap!)).toContain("not recorded: the lab was not connected yet");
   });
 
   it("does not open after a node has reported its own end", () => {
