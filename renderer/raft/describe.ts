@@ -7,12 +7,24 @@ import { plural } from "../base/format.ts";
 const majority = (voters: readonly string[]): number => Math.floor(voters.length / 2) + 1;
 const names = (members: readonly string[]): string => listed(members.map(nodeOf).sort());
 
-export function describeGroup({ leader, members, configuration: { voters, outgoing } }: RaftGroup): string {
+function describeLead({ leader, unheard }: RaftGroup): string {
+  if (leader === null)
+    return unheard.length === 0
+      ? "Nobody leads, so strong requests wait."
+      : "None of the nodes that the lab hears leads.";
+  const { node, term } = leader;
+  return unheard.includes(node)
+    ? `${node} led term ${term} when the lab last heard it.`
+    : `${node} leads term ${term}.`;
+}
+
+export function describeGroup(group: RaftGroup): string {
+  const { leader, members, configuration } = group;
+  const { voters, outgoing } = configuration;
   const leaders = members.filter(({ role, term }) => role === "leader" && term === leader?.term);
   if (leaders.length > 1)
     return `Election safety is broken: ${listed(leaders.map(({ node }) => node))} lead the same term.`;
-  const lead =
-    leader === null ? "Nobody leads, so strong requests wait." : `${leader.node} leads term ${leader.term}.`;
+  const lead = describeLead(group);
   if (outgoing.length > 0)
     return `${lead} Joint consensus: it takes a majority of ${names(outgoing)}, and one of ${names(voters)}.`;
   return voters.length === 0

@@ -14,6 +14,7 @@ const nobody: RaftGroup = {
   number: 0,
   members: [],
   leader: null,
+  unheard: [],
   configuration: { voters: [], outgoing: [], learners: [] },
 };
 

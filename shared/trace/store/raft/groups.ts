@@ -11,6 +11,8 @@ export interface RaftGroup {
   readonly leader: RaftMember | null;
   /** That of the leader, or else of the member with the highest commit index. */
   readonly configuration: RaftConfiguration;
+  /** The nodes of a joined cluster that the lab cannot reach. Each may have any role by now. */
+  readonly unheard: readonly string[];
 }
 
 export const groupOfKey = ({ splits }: RaftState, key: string): number =>
@@ -22,13 +24,14 @@ export function groupsOf({ raft, nodes }: Pick<SessionModel, "raft" | "nodes">):
     const { status } = nodes.get(node)!;
     return violation === null && status !== "starting" && !isDown(status);
   };
+  const unheard = [...nodes].flatMap(([node, { status }]) => (status === "unreachable" ? node : []));
   const groups = Array.from(
     Map.groupBy(inOrder, ({ group }) => group),
     ([number, members]) => {
       const [newest] = members.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term);
       const leader = newest !== undefined && takesPart(newest) ? newest : null;
       const { configuration } = leader ?? members.toSorted((a, b) => b.commit - a.commit)[0]!;
-      return { number, members, leader, configuration };
+      return { number, members, leader, configuration, unheard };
     },
   );
   return groups.sort((a, b) => a.number - b.number);
