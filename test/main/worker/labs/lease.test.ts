@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
 import { restingLink } from "../../../../shared/contract/state.ts";
 import { labKindOf } from "../../../../shared/lab/kinds.ts";
+import type { Stamp } from "../../../../shared/store/broadcast/types.ts";
 import { tokenOf, writeTokens } from "../access/tokens.ts";
 import { eventually, patient, TestCluster, type TestNode } from "../cluster.ts";
 import { closeLabs, cutTo, relayTo, TestLab } from "./test-lab.ts";
@@ -94,6 +95,27 @@ it("takes only faults of the disk that it can end, and ends only those of the la
   await eventually("the fault of --disk-fault alone", async () =>
     (await faults()).includes("takes 1 ms longer"),
   );
+});
+
+it("sets a wrong wall clock right when the lab has gone", async () => {
+  const hoursAhead = async () => {
+    const { body } = await one.request("POST", "/api/v1/act", { kind: "local", text: "now" });
+    return Math.round(Math.abs((body["stamp"] as Stamp).wall - Date.now()) / 3_600_000);
+  };
+  const lab = await joinWhenFree(one.address);
+  await lab.tell({ kind: "wall", offset: 3_600_000, driftPpm: 0 });
+  expect(await hoursAhead()).toBe(1);
+  lab.connection.close();
+  await eventually("the notice", () => one.said.includes("the lab has left: a wrong wall clock."));
+  expect(await hoursAhead()).toBe(0);
+});
+
+it("takes 16 labs, and another when one has left", async () => {
+  const { address } = await cluster.start("crowded");
+  const labs = await Promise.all(Array.from({ length: 16 }, () => TestLab.join(address)));
+  await expect(TestLab.join(address)).rejects.toThrow("16 labs have joined this node");
+  labs[0]!.connection.close();
+  await eventually("a free place", () => TestLab.join(address).then(Boolean, () => false));
 });
 
 it("needs the right operate, and ends the faults when the token loses it or is removed", async () => {
