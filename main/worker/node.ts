@@ -253,7 +253,7 @@ function peersOwner(start: Start, running: () => RunningNode): PeersOwner {
     },
     skewed: (sentence) => callbacks.notice(sentence, { event: "clock-skew" }),
     namesake: (address, isOlder) => running().extension.namesake?.(address, isOlder),
-    silent: (to, why) => running().extension.silent(to, why),
+    silent: (to, why, wasRefused) => running().extension.silent(to, why, wasRefused),
     answered: (address, node) => running().extension.answered(address, node),
   };
 }

@@ -82,7 +82,7 @@ export function genericSetup(kind: NodeKind, flags: TypedFlags): NodeSetup {
           presentDetail: () => heldDetail(parts.core),
           restated: () => [],
         }),
-        silent: ({ address }, why) => seeds.failed(address, why, performance.now()),
+        silent: ({ address }, why, wasRefused) => seeds.failed(address, why, performance.now(), wasRefused),
         answered: (address) => seeds.answered(address),
       };
     },

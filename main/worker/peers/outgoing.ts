@@ -66,6 +66,8 @@ const connectPatienceMs = 500;
 const confirmTimeoutMs = 5_000;
 const responseHeadBytesMax = 4096;
 
+const notANode = "what answers there is not a Lightcone node";
+
 const troubles: Readonly<Record<string, string>> = {
   ECONNREFUSED: "nothing listens there",
   ENOTFOUND: "there is no host of that name",
@@ -84,6 +86,8 @@ export class Outgoing {
   node: NodeId | null = null;
   /** Why the last attempt to reach the address failed. */
   trouble = "it does not answer";
+  /** Whether that attempt was refused, by either side. */
+  wasRefused = false;
   readonly #owner: OutgoingOwner;
   /** The process at the other end; null unless the connection is ready. */
   #peer: Introduction | null = null;
@@ -162,10 +166,12 @@ export class Outgoing {
     this.#socket = socket;
     const timeout = setTimeout(() => socket.destroy(), handshakeTimeoutMs);
     this.trouble = "it does not answer";
+    this.wasRefused = false;
     this.#awaitMachine(socket);
     socket.on("error", (error: NodeJS.ErrnoException) => {
       const reason = tls?.reasonOf(error) ?? null;
       this.trouble = reason ?? troubles[error.code ?? ""] ?? error.message.trim();
+      this.wasRefused = reason !== null;
       if (reason !== null) this.#owner.refused(this, new HandshakeError(reason));
       socket.destroy();
     });
@@ -260,6 +266,7 @@ export class Outgoing {
         for (const frame of decoder.push(rest)) onFrame(frame);
       } catch (error) {
         this.trouble = messageOf(error);
+        this.wasRefused = error instanceof HandshakeError && error.message !== notANode;
         this.#owner.refused(this, error);
         socket.destroy();
       }
@@ -374,7 +381,7 @@ function readResponseHead(bytes: Buffer): Buffer | null {
   const end = bytes.indexOf("\r\n\r\n");
   if (end === -1 && bytes.length < responseHeadBytesMax) return null;
   if (!bytes.toString("latin1", 0, 12).startsWith("HTTP/1.1 101")) {
-    throw new HandshakeError("what answers there is not a Lightcone node");
+    throw new HandshakeError(notANode);
   }
   return bytes.subarray(end + 4);
 }

@@ -38,7 +38,7 @@ export interface PeersOwner {
   counted(seen: Readonly<Record<number, number>>): void;
   stranger(from: string, reason: string): void;
   /** An attempt to reach this destination has failed. `answered`: a node answers at this address now. */
-  silent(to: Destination, why: string): void;
+  silent(to: Destination, why: string, wasRefused: boolean): void;
   answered(address: string, node: NodeId): void;
   /** A peer refused this node; `reason` is for people to read. */
   refused(address: string, reason: string): void;
@@ -218,7 +218,7 @@ export class Peers {
           if (this.#closed || this.#isOwn({ address, node })) return;
           // A connection that is open to this node again has only been too slow, or was broken for a moment.
           if (connection.instance === undefined || connection.node !== node)
-            this.#owner.silent({ address, node }, connection.trouble);
+            this.#owner.silent({ address, node }, connection.trouble, connection.wasRefused);
           this.#owner.unreachable({ address, node }, undelivered);
         },
         refused: ({ address }, error) => this.#refused(address, error),

@@ -11,6 +11,7 @@ const patienceMs = 5_000;
 
 interface Silence {
   readonly since: number;
+  readonly wasRefused: boolean;
   isReported: boolean;
 }
 
@@ -30,15 +31,15 @@ export class Seeds {
     if (!this.#addresses.has(address)) this.#addresses.set(address, null);
   }
 
-  /** An attempt ended without reaching a node; `why` says how. */
-  failed(address: string, why: string, now: number): void {
+  /** An attempt ended without reaching a node; `why` says how. A refusal has a notice of its own, elsewhere. */
+  failed(address: string, why: string, now: number, wasRefused = false): void {
     const silence = this.#addresses.get(address);
     if (silence === undefined) return;
-    if (silence === null) {
-      this.#addresses.set(address, { since: now, isReported: false });
+    if (silence?.wasRefused !== wasRefused) {
+      this.#addresses.set(address, { since: now, wasRefused, isReported: silence?.isReported ?? false });
       return;
     }
-    if (silence.isReported || now - silence.since < patienceMs) return;
+    if (wasRefused || silence.isReported || now - silence.since < patienceMs) return;
     silence.isReported = true;
     this.#notice(
       `No node answers at ${address} (${why}): ${this.#node} keeps trying. Check the address, and that a node runs there.`,
@@ -56,6 +57,9 @@ export class Seeds {
   get trouble(): string {
     const silent = [...this.#addresses].filter(([, silence]) => silence !== null).map(([address]) => address);
     if (silent.length === 0) return "";
-    return ` ${this.#node} is to join through ${silent.join(" and ")}, where no node answers: check the address.`;
+    const refusing = silent.filter((address) => this.#addresses.get(address)!.wasRefused);
+    return refusing.length > 0
+      ? ` ${this.#node} is to join through ${refusing.join(" and ")}, but the connection is refused: its log says why.`
+      : ` ${this.#node} is to join through ${silent.join(" and ")}, where no node answers: check the address.`;
   }
 }

@@ -75,8 +75,8 @@ export function extendStore(parts: NodeParts, own: StoreParts): Extension {
     },
     unreachable: (to) => snapshots.messenger.unreachable(to.node),
     namesake: (at, isOlder) => host.command({ kind: "namesake", address: at, isOlder }),
-    silent(to, why) {
-      if (to.node === null) seeds.failed(to.address, why, performance.now());
+    silent(to, why, wasRefused) {
+      if (to.node === null) seeds.failed(to.address, why, performance.now(), wasRefused);
       else oneWay.failed(to.node, to.address, why, now());
     },
     answered(at, peer) {

@@ -62,3 +62,20 @@ it("says each thing once, after a moment, and nothing of other addresses", () =>
   expect(told).toHaveLength(2);
   expect(seeds.trouble).toBe("");
 });
+
+it("a seed that refuses the node is not called silent", async () => {
+  const seed = await cluster.start("node-1", { flags: ["--cluster=other"] });
+  const node = await cluster.start("node-2", {
+    flags: [`--seed-node=localhost:${seed.port}`, "--request-timeout=100"],
+  });
+  await eventually("the refusal", async () =>
+    JSON.stringify((await node.put("k", "v")).body).includes("but the connection is refused"),
+  );
+  const told: string[] = [];
+  const seeds = new Seeds("node-2", ["a:1"], (sentence) => told.push(sentence));
+  for (const now of [0, 6_000]) seeds.failed("a:1", "its secret differs", now, true);
+  expect(told).toEqual([]);
+  expect(seeds.trouble).not.toContain("no node answers");
+  for (const now of [7_000, 13_000]) seeds.failed("a:1", "nothing listens there", now);
+  expect(told).toHaveLength(1);
+});
