@@ -2,6 +2,7 @@
  * One thread of a hunt: runs seeds one after the other, and minimises failures. It reports everything at once, and
  * keeps nothing that the hunt needs.
  */
+import { setFlagsFromString } from "node:v8";
 import { parentPort, workerData } from "node:worker_threads";
 import { stepAt } from "../../shared/contract/runs.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
@@ -22,6 +23,10 @@ import { leaveRun, simulatedRun } from "../scenario/run-folder.ts";
 
 /** Virtual time between two checks whether a run is over. */
 const strideMs = 60_000;
+
+// V8 would soon make a run's objects in the old generation, because they live as long as the run. There they would keep
+// each finished run alive, and the collector would take a tenth of the time.
+setFlagsFromString("--no-allocation-site-pretenuring");
 
 const { text, file, version } = workerData as WorkerSetup;
 const scenario = parseScenario(text, file);

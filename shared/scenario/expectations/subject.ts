@@ -35,6 +35,8 @@ export class Subject<View extends NodeView = NodeView> {
   readonly record: RunRecord;
   readonly limits: Limits;
   readonly dialect: Dialect;
+  /** The results of `perSubject`. */
+  readonly derived = new Map<unknown, unknown>();
   #history: History | null = null;
   #causality: Causality | null = null;
   #inTime: readonly RecordedEvent[] | null = null;
@@ -107,6 +109,19 @@ export class Subject<View extends NodeView = NodeView> {
     }
     return events;
   }
+}
+
+/**
+ * Computes a value once for all judges of a run. It is kept in the subject, not in a WeakMap: V8's collection of young
+ * objects keeps the values of a WeakMap, so a hunt would copy each finished run twice.
+ */
+export function perSubject<View extends NodeView, Value>(
+  compute: (subject: Subject<View>) => Value,
+): typeof compute {
+  return (subject) => {
+    if (!subject.derived.has(compute)) subject.derived.set(compute, compute(subject));
+    return subject.derived.get(compute) as Value;
+  };
 }
 
 /** A result without events, for the many cases without a proof. */

@@ -1,6 +1,9 @@
 /**
  * The effects that each part of a node may have. Each part gets its own small interface to the common outbox, so that
  * all its effects are stamped, traced and kept in order.
+ *
+ * Getters stand in classes. V8 keeps an object literal with getters as a hash table, and the getters keep all that they
+ * reach alive until a full collection, so a hunt would copy each finished run twice.
  */
 import type { BroadcastEffects } from "../broadcast/broadcast.ts";
 import type { RarePaths } from "../../buggify.ts";
@@ -28,7 +31,7 @@ import type { Parts } from "./parts.ts";
 import { createRandom } from "../../random.ts";
 import type { About, Destination } from "../../node/types.ts";
 import { internal } from "../../node/outbox.ts";
-import type { Topology } from "./topology.ts";
+import type { Ring } from "../ring/ring.ts";
 import type { ReplicaConfig } from "./types.ts";
 
 /** `gone` is called for each node that was found dead or has left. */
@@ -44,7 +47,6 @@ export function membershipEffects(out: StoreOutbox, gone: (node: NodeId) => void
   };
 }
 
-/** A class, because V8 keeps an object literal with getters as a hash table, and every step uses these effects. */
 export class OutboxEffects implements ReplicationEffects {
   readonly rare: RarePaths;
   readonly #out: StoreOutbox;
@@ -113,24 +115,57 @@ export class OutboxEffects implements ReplicationEffects {
   }
 }
 
+/** What the broadcast and the strong keys may read of their node. */
+class Surroundings {
+  readonly #node: NodeId;
+  readonly #out: StoreOutbox;
+  readonly #parts: Parts;
+
+  constructor(node: NodeId, out: StoreOutbox, parts: Parts) {
+    this.#node = node;
+    this.#out = out;
+    this.#parts = parts;
+  }
+
+  get now(): TimeMs {
+    return this.#out.now;
+  }
+
+  get wall(): TimeMs {
+    return this.#out.wall;
+  }
+
+  get members(): readonly NodeId[] {
+    return this.#parts.topology.present;
+  }
+
+  get ring(): Ring {
+    return this.#parts.placements.everybody;
+  }
+
+  get isServing(): boolean {
+    const own = this.#parts.records.get(this.#node);
+    return own !== undefined && isCounted(own);
+  }
+
+  get unplaced(): readonly NodeId[] {
+    return this.members.filter((member) => this.#parts.records.get(member) === undefined);
+  }
+}
+
 export function applicationEffects(
+  node: NodeId,
   out: StoreOutbox,
   rare: RarePaths,
-  topology: Topology,
+  parts: Parts,
   destination: (node: NodeId) => Destination,
 ): BroadcastEffects {
-  return {
-    get wall() {
-      return out.wall;
-    },
-    get members() {
-      return topology.present;
-    },
+  return Object.assign(new Surroundings(node, out, parts), {
     local: (name, detail) => out.local(name, internal, detail),
     send: (to, message) => out.send(destination(to), message, internal),
     keep: (state) => out.record({ kind: "broadcast", state }),
     reached: (path) => rare.reached(path),
-  };
+  } satisfies Partial<BroadcastEffects>);
 }
 
 export function cutterEffects(
@@ -155,31 +190,15 @@ export function strongEffects(
   { node, life, seed, dataBytesMax = Infinity }: ReplicaConfig,
   out: StoreOutbox,
   rare: RarePaths,
-  { placements, records, seeds, topology }: Parts,
+  parts: Parts,
   destination: (node: NodeId) => Destination | undefined,
 ): StrongEffects {
-  return {
+  return Object.assign(new Surroundings(node, out, parts), {
     node,
     life,
     rare,
     dataBytesMax,
-    get now() {
-      return out.now;
-    },
-    get wall() {
-      return out.wall;
-    },
-    get ring() {
-      return placements.everybody;
-    },
-    get isServing() {
-      const own = records.get(node);
-      return own !== undefined && isCounted(own);
-    },
-    get unplaced() {
-      return topology.present.filter((member) => records.get(member) === undefined);
-    },
-    seeds,
+    seeds: parts.seeds,
     // Its own sequence, and another one in each life, because names of members are drawn from it.
     random: createRandom(seed + 3 * life),
     send: (to, message) => {
@@ -189,5 +208,5 @@ export function strongEffects(
     },
     save: (mutations, isUnclaimed = false) => out.saveAll(mutations, !isUnclaimed),
     note: (name, detail) => out.local(name, aboutConsensus, detail),
-  };
+  } satisfies Partial<StrongEffects>);
 }

@@ -122,14 +122,14 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
       this.#raftRows,
       cutterEffects(node, this.#out, this.#parts, this.#strong.store),
     );
-    const { coordinator, store, topology } = this.#parts;
+    const { coordinator, store } = this.#parts;
     const destination = (to: NodeId) => this.#destination(to);
     this.#replicationEffects = new OutboxEffects(this.#out, rare, destination, this.#strong.store);
     this.#membershipEffects = membershipEffects(this.#out, (gone) => {
       // A dead verdict does not say which messages arrived: a node that was only paused may have received them all.
       if (gone !== node) coordinator.unreachable(this.#replicationEffects, gone, []);
     });
-    this.#applicationEffects = applicationEffects(this.#out, rare, topology, destination);
+    this.#applicationEffects = applicationEffects(node, this.#out, rare, this.#parts, destination);
     this.#start = startDetail(config, restored, store.all.size);
   }
 

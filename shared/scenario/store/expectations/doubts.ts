@@ -11,10 +11,10 @@ import type { Access } from "../../../checks/invariants/fresh-reads.ts";
 import type { Operation } from "../../../checks/types.ts";
 import { did } from "../../../checks/describe.ts";
 import { parseDot } from "../../../clock/dotted.ts";
-import { memoise } from "../../../memoise.ts";
 import { asSentence } from "../../../text/phrases.ts";
 import type { CallRecord } from "../../run.types.ts";
 import { isStrongCall } from "../strong.ts";
+import { perSubject } from "../../expectations/subject.ts";
 import { judgeStoreHistory } from "./checkers.ts";
 import type { Subject } from "./subject.ts";
 import { operationsIn } from "./explained-reads.ts";
@@ -63,7 +63,7 @@ function contradiction({ summary, why, proof, isLoss = false }: Unexplained): Do
   return { isLoss, found: [lead, summary, ...why].join(" "), proof };
 }
 
-const dotsUsedAgain = memoise((subject: Subject): Doubt[] => {
+const dotsUsedAgain = perSubject((subject: Subject): Doubt[] => {
   // The answer to a repeated write has the dot of the first attempt.
   const firsts = accessesOf(
     subject,

@@ -22,7 +22,7 @@ import type { StoreView } from "../requests.ts";
 import { quorumOf } from "../quorum.ts";
 import { isStrongCall } from "../strong.ts";
 import { lostKeys } from "./lost-keys.ts";
-import { asResult, result } from "../../expectations/subject.ts";
+import { asResult, perSubject, result } from "../../expectations/subject.ts";
 import type { Judge, Subject } from "./subject.ts";
 import { dataCallsOf } from "./writes.ts";
 
@@ -42,7 +42,7 @@ interface RunOperations {
 }
 
 /** Only eventual keys. */
-export const operationsIn = memoise((subject: Subject): RunOperations => {
+export const operationsIn = perSubject((subject: Subject): RunOperations => {
   const { scenario, running } = subject;
   const strategies = new Strategies(scenario.cluster.replication?.conflicts ?? {});
   const calls = dataCallsOf(subject).filter(({ record }) => !isStrongCall(record, scenario.cluster));

@@ -12,16 +12,16 @@ import type { Access } from "../../../checks/invariants/fresh-reads.ts";
 import { isNameOf, parseDot } from "../../../clock/dotted.ts";
 import { emptyClock, merge, type VectorClock } from "../../../clock/vector-clock.ts";
 import type { NodeId } from "../../../ids.ts";
-import { memoise } from "../../../memoise.ts";
 import { text, texts } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { storeHistoryOf } from "../history.ts";
 import type { CallRecord } from "../../run.types.ts";
 import { isWrite } from "../../expectations/clients.ts";
+import { perSubject } from "../../expectations/subject.ts";
 import type { Subject } from "./subject.ts";
 
 /** The puts, gets and deletes in the order of invocation, each with its operation in the history. */
-export const dataCallsOf = memoise(({ record }: Subject) => {
+export const dataCallsOf = perSubject(({ record }: Subject) => {
   const calls = record.calls.filter(({ call }) => call.request.kind === "data");
   calls.sort((a, b) => a.invoked - b.invoked);
   const history = storeHistoryOf({ calls, events: record.events });
@@ -101,7 +101,7 @@ class Holdings {
 }
 
 /** Every version that a coordinator wrote, with everything of its key that it had stored or got from others before. */
-const tracedWrites = memoise(({ inTime }: Subject): WrittenVersion[] => {
+const tracedWrites = perSubject(({ inTime }: Subject): WrittenVersion[] => {
   const writes: WrittenVersion[] = [];
   const holdings = new Holdings();
   for (const event of inTime) {
