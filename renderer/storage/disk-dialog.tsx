@@ -14,7 +14,7 @@ import {
   faultProblem,
   describeFault,
 } from "../actions/disk-faults.ts";
-import styles from "./forms.module.css";
+import styles from "./storage.module.css";
 
 const operations: readonly { readonly name: FaultForm["operation"]; readonly label: string }[] = [
   { name: "write", label: "Write" },

@@ -1,6 +1,6 @@
 import { useId } from "react";
 import { type RecoveryMode, recoveryModes } from "../../shared/contract/storage.ts";
-import styles from "./forms.module.css";
+import styles from "./storage.module.css";
 import { recoveryLabels } from "./describe.ts";
 
 /** Chooses what a start does when the log is damaged in the middle. */

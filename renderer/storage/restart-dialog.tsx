@@ -8,7 +8,7 @@ import { Toggle } from "../base/ui/toggle.tsx";
 import { selectedNode } from "../actions/fault-commands.ts";
 import { RecoveryChoice } from "./recovery-choice.tsx";
 import { KindFields, type StorageForm } from "./storage-fields.tsx";
-import styles from "./forms.module.css";
+import styles from "./storage.module.css";
 
 /** Starts the selected node with the chosen settings and shows the result. */
 export function RestartDialog() {

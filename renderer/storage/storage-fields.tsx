@@ -8,7 +8,7 @@ import {
 import { SelectField } from "../base/ui/field.tsx";
 import { Disclosure } from "../base/ui/form.tsx";
 import { RecoveryChoice } from "./recovery-choice.tsx";
-import styles from "./forms.module.css";
+import styles from "./storage.module.css";
 import { clockLabels, logLabels, snapshotLabels, syncLabels } from "./describe.ts";
 
 export type StorageForm = StorageSettings & { readonly clockStore: ClockStoreKind };

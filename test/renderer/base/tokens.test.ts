@@ -74,7 +74,7 @@ const statuses = ["alive", "suspect", "dead", "left"];
 const onSurfaces = ["text", "text-2", "text-3", "accent", "danger", "warning", "ok", "cut", "lab"];
 
 describe.each(["light", "dark", "projector"])("theme %s", (theme) => {
-  const tokens = tokensOf(theme);
+  const tokens = { ...(theme === "projector" && tokensOf("light")), ...tokensOf(theme) };
 
   it.each([...onSurfaces, ...operations, ...statuses])("%s is readable as text on every surface", (name) => {
     for (const surface of ["surface", "surface-2"]) {
