@@ -24,6 +24,7 @@ import type { RunRecord, RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { SimulationResult } from "../../shared/simulation/types.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { markFolder } from "../files/mark.ts";
+import { closing } from "../files/with-file.ts";
 import { takeLock } from "../lab/lock.ts";
 import { SessionFile, type SessionMeta } from "../sessions/file.ts";
 import { RealDisk } from "../storage/disk/real-disk.ts";
@@ -143,12 +144,7 @@ export function openRunFolder(folder: string, options: RunFolderOptions): RunFol
 
 /** Leaves a run that has ended already in the folder. */
 export function leaveRun(folder: string, run: FinishedRun, options: Omit<RunFolderOptions, "text">): void {
-  const opened = openRunFolder(folder, { ...options, text: run.text });
-  try {
-    opened.write(run);
-  } finally {
-    opened.close();
-  }
+  closing(openRunFolder(folder, { ...options, text: run.text }), (opened) => opened.write(run));
 }
 
 /** Sets aside files that have a name which the run needs, but were not left by a run. */
@@ -240,25 +236,20 @@ export function readRunFolder(folder: string): {
     const why = error instanceof z.ZodError ? "it is not what a run writes" : (error as Error).message;
     throw new LabError("bad_input", `${path} cannot be read (${why}): name a folder that a run has left.`);
   }
-  const session = SessionFile.open(join(folder, runFiles.session), true);
-  try {
-    return { ...run, events: [...session.pages()].flat() };
-  } finally {
-    session.close();
-  }
+  return closing(SessionFile.open(join(folder, runFiles.session), true), (session) => ({
+    ...run,
+    events: [...session.pages()].flat(),
+  }));
 }
 
 /** Returns the nodes for which a file was written. */
 function writeLanes(folder: string, events: readonly RecordedEvent[]): string[] {
-  const lanes = new Map<string, string[]>();
-  for (const { id: _, ...event } of events) {
-    if (event.op === "lab") continue;
-    const lane = lanes.get(event.node);
-    const line = `${JSON.stringify(event)}\n`;
-    if (lane === undefined) lanes.set(event.node, [line]);
-    else lane.push(line);
+  const ofNodes = events.filter(({ op }) => op !== "lab");
+  const lanes = Map.groupBy(ofNodes, ({ node }) => node);
+  for (const [node, lane] of lanes) {
+    const lines = lane.map((event) => `${JSON.stringify({ ...event, id: undefined })}\n`);
+    writeFileSync(join(folder, `${node}.jsonl`), lines.join(""));
   }
-  for (const [node, lines] of lanes) writeFileSync(join(folder, `${node}.jsonl`), lines.join(""));
   return [...lanes.keys()];
 }
 
@@ -268,12 +259,9 @@ function writeSession(
   source: Source,
   events: readonly RecordedEvent[],
 ): void {
-  const session = SessionFile.create(path, meta, source);
-  try {
+  closing(SessionFile.create(path, meta, source), (session) => {
     for (let from = 0; from < events.length; from += batchEvents) {
       session.append(events.slice(from, from + batchEvents));
     }
-  } finally {
-    session.close();
-  }
+  });
 }

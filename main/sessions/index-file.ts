@@ -15,6 +15,7 @@ import type { Opening } from "../../shared/trace/history.ts";
 import type { Keyframe, Keyframes } from "../../shared/trace/keyframes.ts";
 import { stateVersion } from "../../shared/trace/kinds/state.ts";
 import { idsOfKey, type SessionIndex } from "../../shared/trace/session-index.ts";
+import { closing } from "../files/with-file.ts";
 import type { SessionFile } from "./file.ts";
 
 export const indexSuffix = "-index";
@@ -80,13 +81,10 @@ export function storeIndex(file: SessionFile, index: SessionIndex, version: stri
 
 /** The file is opened for each part, so that it can be deleted at any time. */
 function readPart(path: string, name: string): unknown {
-  const db = new Database(path, { readonly: true });
-  try {
+  return closing(new Database(path, { readonly: true }), (db) => {
     const value = db.prepare<[string], Buffer>("SELECT value FROM parts WHERE name = ?").pluck().get(name);
     return value === undefined ? undefined : JSON.parse(inflateSync(value).toString());
-  } finally {
-    db.close();
-  }
+  });
 }
 
 export class IndexFile {

@@ -19,6 +19,7 @@ import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { TimeMs } from "../../shared/ids.ts";
 import type { Tables } from "../../shared/node/tables/tables.ts";
 import type { SchemaVersions } from "../../shared/node/tables/types.ts";
+import { closing } from "../files/with-file.ts";
 import type { TransactionLog } from "./log/transaction-log.ts";
 import { type StartKinds, type StoreContext, type Stores, storesOf } from "./node-kinds.ts";
 import type { SnapshotStore } from "./snapshots/snapshot-store.ts";
@@ -80,8 +81,7 @@ export function changeKinds(change: KindChange): ChangedKind {
 }
 
 function writeSnapshot({ tables, log, clock, old, versions }: KindChange, snapshots: SnapshotStore): void {
-  const picture = tables.picture();
-  try {
+  closing(tables.picture(), (picture) => {
     const writer = snapshots.begin({
       position: log.last,
       clock,
@@ -92,9 +92,7 @@ function writeSnapshot({ tables, log, clock, old, versions }: KindChange, snapsh
     for (let rows = picture.take(rowsAtOnce); rows.length > 0; rows = picture.take(rowsAtOnce))
       writer.add(rows);
     writer.finish();
-  } finally {
-    picture.close();
-  }
+  });
 }
 
 /** Time of the newest transaction, or of the snapshot without one. */

@@ -10,6 +10,7 @@ import { constants, copyFileSync, existsSync, mkdtempSync, rmSync, statSync } fr
 import { join } from "node:path";
 import Database from "better-sqlite3";
 import { scratchDir } from "../files/scratch.ts";
+import { closing } from "../files/with-file.ts";
 
 export interface QuietDatabase {
   readonly database: Database.Database;
@@ -49,12 +50,7 @@ export function readQuietly<Result>(
   inUse: boolean,
   read: (opened: QuietDatabase) => Result,
 ): Result {
-  const opened = openQuietly(path, inUse);
-  try {
-    return read(opened);
-  } finally {
-    opened.close();
-  }
+  return closing(openQuietly(path, inUse), read);
 }
 
 const openToRead = (path: string) =>

@@ -18,6 +18,7 @@
 import { dirname, join } from "node:path";
 import { crc32 } from "node:zlib";
 import type { Position } from "../../shared/node/tables/types.ts";
+import { closing } from "../files/with-file.ts";
 import type { DiskFile } from "./disk/disk.ts";
 import { RealDisk } from "./disk/real-disk.ts";
 
@@ -89,17 +90,14 @@ export class ReachedFile {
 
   #read(): Position {
     if (!this.#disk.exists(this.#path)) return 0;
-    const file = this.#disk.open(this.#path, "read");
-    try {
+    return closing(this.#disk.open(this.#path, "read"), (file) => {
       const bytes = Buffer.alloc(fileBytes);
       const isWhole = file.size() === fileBytes && file.read(bytes, 0) === fileBytes;
       if (!isWhole || !bytes.subarray(0, magic.length).equals(magic)) return 0;
       if (crc32(bytes.subarray(0, crcAt)) !== bytes.readUInt32LE(crcAt)) return 0;
       const position = Number(bytes.readBigUInt64LE(magic.length));
       return Number.isSafeInteger(position) ? position : 0;
-    } finally {
-      file.close();
-    }
+    });
   }
 
   /** Throws when the file belongs to another program. */

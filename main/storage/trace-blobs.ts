@@ -9,6 +9,7 @@ import { Packr } from "msgpackr";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { Key, MessageId, NodeId, RequestId, TimeMs } from "../../shared/ids.ts";
 import type { Detail, TraceEvent } from "../../shared/trace/event.ts";
+import { closing } from "../files/with-file.ts";
 import { openNodeDatabaseForReading } from "./node-database.ts";
 import { hasTable } from "./has-table.ts";
 import { NodeMeta } from "./node-meta.ts";
@@ -102,11 +103,9 @@ export function traceReader(database: Database.Database, node: NodeId): TraceRea
 export function readTraceAfter(dataDir: string, life: number, seq: number): TraceEvent[] {
   const database = openNodeDatabaseForReading(dataDir);
   if (database === null) return [];
-  try {
+  return closing(database, () => {
     if (!hasTable(database, "meta")) return [];
     const node = new NodeMeta(database).get("node") as NodeId;
     return traceReader(database, node)(life, seq, Number.POSITIVE_INFINITY);
-  } finally {
-    database.close();
-  }
+  });
 }

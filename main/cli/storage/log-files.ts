@@ -3,9 +3,10 @@ import { basename, dirname } from "node:path";
 import type { RecordView } from "../../../shared/contract/storage.ts";
 import type { DiskFile } from "../../storage/disk/disk.ts";
 import { RealDisk } from "../../storage/disk/real-disk.ts";
+import { readWhole } from "../../storage/disk/whole-file.ts";
 import { type FileScan, scanSteps } from "../../storage/log/file-scan.ts";
 import { segmentRecords } from "../../storage/log/inspect.ts";
-import { readSegment, segmentFile, segmentName } from "../../storage/log/segment-files.ts";
+import { segmentFile, segmentName } from "../../storage/log/segment-files.ts";
 import { decodeHead, headBytes } from "../../storage/log/segment-head.ts";
 import type { LogOwner } from "../../storage/log/transaction-log.ts";
 
@@ -57,7 +58,7 @@ class OneSegment extends RealDisk {
   constructor(path: string) {
     super();
     this.#path = path;
-    const head = decodeHead(readSegment(this, path, headBytes));
+    const head = decodeHead(readWhole(this, path, headBytes));
     this.#name = typeof head === "string" ? nameOr(path) : segmentName(head.number);
   }
 

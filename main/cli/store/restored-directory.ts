@@ -20,6 +20,7 @@ import type { NodeId } from "../../../shared/ids.ts";
 import type { Mutation } from "../../../shared/node/tables/types.ts";
 import { isMemberName } from "../../../shared/store/strong/rows.ts";
 import { kindOfFolder, markFolder, markName } from "../../files/mark.ts";
+import { closing } from "../../files/with-file.ts";
 import { FileClockStore } from "../../storage/clocks/file-clock-store.ts";
 import { SqliteClockStore } from "../../storage/clocks/sqlite-clock-store.ts";
 import { lockDirectory } from "../../storage/directory-lock.ts";
@@ -61,8 +62,7 @@ export interface Restored {
 /** The snapshot must have been checked completely before. When this refuses, nothing was changed. */
 export function restore(options: RestoreOptions, formerOwner: LogOwner | null): Restored {
   const { file, dataDir, force } = options;
-  const source = openSnapshotFile(file);
-  try {
+  return closing(openSnapshotFile(file), (source) => {
     const from = { owner: ownerIn(source.head), head: source.head.head };
     const owner = ownerFor(options, from.owner, formerOwner);
     if (contentsOf(dataDir).length > 0 && !force) {
@@ -84,9 +84,7 @@ export function restore(options: RestoreOptions, formerOwner: LogOwner | null): 
     } finally {
       lock.release();
     }
-  } finally {
-    source.close();
-  }
+  });
 }
 
 function ownerFor(
@@ -194,8 +192,7 @@ function* restoredRows(rows: Iterable<Mutation>, isSameNode: boolean): Generator
 
 /** Writes into the database, the usual place; a start with other kinds of store moves the data. */
 function write(dataDir: string, owner: LogOwner, head: SnapshotHead, rows: Iterable<Mutation>): SnapshotInfo {
-  const stores = openStores(dataDir, owner);
-  try {
+  return closing(openStores(dataDir, owner), (stores) => {
     const { database } = stores.sql;
     const clocks = new SqliteClockStore(database);
     // The clock is saved before the rows: a kill in between leaves a clock that is ahead of its data, but never data
@@ -205,17 +202,10 @@ function write(dataDir: string, owner: LogOwner, head: SnapshotHead, rows: Itera
       clocks.save(owner.node, head.clock);
     });
     return writeRows(stores.snapshots.begin(head), rows);
-  } finally {
-    stores.close();
-  }
+  });
 }
 
 /** Writes the clock as a file too, for a node that keeps it there: without it, the node would count from zero. */
 function writeClockFile(dataDir: string, node: NodeId, clock: VectorClock): void {
-  const clocks = new FileClockStore(join(dataDir, "clocks"));
-  try {
-    clocks.save(node, clock);
-  } finally {
-    clocks.close();
-  }
+  closing(new FileClockStore(join(dataDir, "clocks")), (clocks) => clocks.save(node, clock));
 }

@@ -9,6 +9,7 @@
 import { crc32 } from "node:zlib";
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import { isNodeId } from "../../../shared/ids.ts";
+import { parseJson } from "../../../shared/text/json.ts";
 
 /** `problem` follows a subject: "is empty", "does not fit its checksum". */
 export type DecodedClock = { readonly clock: VectorClock } | { readonly problem: string };
@@ -23,12 +24,8 @@ export function encodeClock(clock: VectorClock): string {
 
 export function decodeClock(text: string): DecodedClock {
   if (text.trim() === "") return { problem: "is empty" };
-  let parsed: unknown;
-  try {
-    parsed = JSON.parse(text);
-  } catch {
-    return { problem: "is not JSON" };
-  }
+  const parsed = parseJson(text);
+  if (parsed === undefined) return { problem: "is not JSON" };
   if (typeof parsed !== "object" || parsed === null || Array.isArray(parsed)) {
     return { problem: "is not an object of nodes and counters" };
   }

@@ -27,6 +27,7 @@ import {
 } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { rename } from "../../files/rename.ts";
+import { withFile } from "../../files/with-file.ts";
 import { makeDirectory } from "../make-directory.ts";
 import type { Disk, DiskFile } from "./disk.ts";
 import { diskError } from "./disk-error.ts";
@@ -94,12 +95,7 @@ export class RealDisk implements Disk {
 
   syncDirectory(dir: string): void {
     if (process.platform === "win32") return;
-    const handle = openSync(dir, "r");
-    try {
-      fsyncSync(handle);
-    } finally {
-      closeSync(handle);
-    }
+    withFile(dir, "r", fsyncSync);
   }
 
   /** Writers that bypass this interface use the machine's disk directly. */

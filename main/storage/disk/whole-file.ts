@@ -9,18 +9,25 @@
  * opening. Source: Pillai et al. 2014, "All File Systems Are Not Created Equal", §4 (atomic replace via rename).
  */
 import { dirname } from "node:path";
+import { closing } from "../../files/with-file.ts";
 import type { Disk, DiskFile } from "./disk.ts";
 
 export const temporarySuffix = ".tmp";
 
-export function readWhole(disk: Disk, path: string): Uint8Array {
-  const file = disk.open(path, "read");
-  try {
-    const bytes = new Uint8Array(file.size());
+/** Reads the file as a whole, or up to `bytesMax`. */
+export function readWhole(disk: Disk, path: string, bytesMax = Number.POSITIVE_INFINITY): Buffer {
+  return closing(disk.open(path, "read"), (file) => {
+    const bytes = Buffer.allocUnsafe(Math.min(file.size(), bytesMax));
     return bytes.subarray(0, file.read(bytes, 0));
-  } finally {
-    file.close();
-  }
+  });
+}
+
+/** Writes the bytes, flushes the file and closes it. */
+export function writeAndClose(file: DiskFile, bytes: Uint8Array, at: number): void {
+  closing(file, () => {
+    file.write(bytes, at);
+    file.sync();
+  });
 }
 
 /**
@@ -30,13 +37,7 @@ export function readWhole(disk: Disk, path: string): Uint8Array {
 export function replaceWhole(disk: Disk, path: string, bytes: Uint8Array): void {
   const temporary = path + temporarySuffix;
   try {
-    const file = openFresh(disk, temporary);
-    try {
-      file.write(bytes, 0);
-      file.sync();
-    } finally {
-      file.close();
-    }
+    writeAndClose(openFresh(disk, temporary), bytes, 0);
     disk.rename(temporary, path);
   } catch (error) {
     tidy(disk, temporary);

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import type { Committed, Position } from "../../../shared/node/tables/types.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
 import type { Disk } from "../disk/disk.ts";
-import { replaceWhole } from "../disk/whole-file.ts";
+import { readWhole, replaceWhole, writeAndClose } from "../disk/whole-file.ts";
 import { isFull } from "../refused-access.ts";
 import { setAsideDirectory } from "../set-aside.ts";
 import { refuseDamaged } from "./damage.ts";
@@ -18,7 +18,6 @@ import { type FileScan, type LogEnd, scanFiles, scanFilesThrough, type ScanOptio
 import {
   logFolder,
   makeSegment,
-  readSegment,
   removeUnfinished,
   segmentFile,
   segmentName,
@@ -145,14 +144,8 @@ export class FileLogSource implements LogSource {
     const { disk } = this.#log;
     const aside = setAsideDirectory(disk, this.#dataDir, "log-tail", this.#now());
     const copy = `${aside}/${segmentName(place.number)}.from-${at}`;
-    replaceWhole(disk, join(this.#dataDir, copy), readSegment(disk, place.path).subarray(at, dataEnd));
-    const file = disk.open(place.path, "write");
-    try {
-      file.write(Buffer.alloc(dataEnd - at), at);
-      file.sync();
-    } finally {
-      file.close();
-    }
+    replaceWhole(disk, join(this.#dataDir, copy), readWhole(disk, place.path).subarray(at, dataEnd));
+    writeAndClose(disk.open(place.path, "write"), Buffer.alloc(dataEnd - at), at);
     return `The last append to ${segmentFile(place.number)} was not finished and was never acknowledged: ${dataEnd - at} bytes after transaction ${last} were cut off, and a copy was kept as ${copy}.`;
   }
 
@@ -162,14 +155,8 @@ export class FileLogSource implements LogSource {
    */
   #writeAgain({ place, flushed, at }: LogEnd): void {
     const { disk } = this.#log;
-    const bytes = readSegment(disk, place.path, at).subarray(flushed);
-    const file = disk.open(place.path, "write");
-    try {
-      file.write(bytes, flushed);
-      file.sync();
-    } finally {
-      file.close();
-    }
+    const bytes = readWhole(disk, place.path, at).subarray(flushed);
+    writeAndClose(disk.open(place.path, "write"), bytes, flushed);
   }
 
   /**

@@ -7,6 +7,7 @@
 import { basename, join } from "node:path";
 import type { Committed, Position, SchemaVersions } from "../../../shared/node/tables/types.ts";
 import type { Disk } from "../disk/disk.ts";
+import { readWhole } from "../disk/whole-file.ts";
 import { finished } from "../steps.ts";
 import {
   badHead,
@@ -23,7 +24,7 @@ import {
 } from "./damage.ts";
 import { readRecords, type Reading, saltFound, tornStretch, transactionsIn } from "./reading.ts";
 import { RecordReader } from "./record-read.ts";
-import { checkHead, readSegment, segmentFile, segmentName, segmentNumbers } from "./segment-files.ts";
+import { checkHead, segmentFile, segmentName, segmentNumbers } from "./segment-files.ts";
 import { headBytes, type SegmentHead } from "./segment-head.ts";
 import { LogError, type LogOwner, type LogScan, type SegmentInfo } from "./transaction-log.ts";
 import { Walk } from "./walk.ts";
@@ -125,7 +126,7 @@ export function cannotRead(path: string, error: unknown): LogError {
 export function segmentPlaces({ disk, dir, owner }: ScanOptions): SegmentPlace[] {
   return segmentNumbers(disk, dir).map((number) => {
     const path = join(dir, segmentName(number));
-    return { number, path, head: checkHead(readSegment(disk, path, headBytes), path, number, owner) };
+    return { number, path, head: checkHead(readWhole(disk, path, headBytes), path, number, owner) };
   });
 }
 
@@ -297,14 +298,14 @@ class Scanner {
   #read(place: SegmentPlace, isLast: boolean): SegmentReading {
     const { disk } = this.#options;
     const { head, path } = place;
-    let bytes = readSegment(disk, path);
+    let bytes = readWhole(disk, path);
     for (let left = isLast ? rereadsMax : 0; ; left--) {
       const salt = head?.salt ?? saltFound(bytes) ?? 0;
       const from = Math.max(this.#position, head === null ? firstIn(bytes, salt) - 1 : head.first - 1);
       const reading = readRecords(bytes, salt, from, this.#versions);
       const wrong = reading.stretches[0];
       if (wrong === undefined || left === 0) return { bytes, salt, from, reading };
-      const again = readSegment(disk, path);
+      const again = readWhole(disk, path);
       if (again.subarray(wrong.at).equals(bytes.subarray(wrong.at))) return { bytes, salt, from, reading };
       bytes = again;
     }
@@ -326,7 +327,7 @@ function* soundOf(disk: Disk, parts: readonly ReadPart[], after: Position): Gene
 
 function readPart(disk: Disk, path: string, end: number): Buffer {
   try {
-    return readSegment(disk, path, end);
+    return readWhole(disk, path, end);
   } catch (error) {
     throw cannotRead(path, error);
   }

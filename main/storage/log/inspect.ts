@@ -8,10 +8,11 @@
 import type Database from "better-sqlite3";
 import type { RecordView } from "../../../shared/contract/storage.ts";
 import type { Disk } from "../disk/disk.ts";
+import { readWhole } from "../disk/whole-file.ts";
 import { saltFound } from "./reading.ts";
 import { ordinalAt, positionAt, RecordReader, type SharedFields, typeAt } from "./record-read.ts";
 import { recordType } from "./record.ts";
-import { checkHead, readSegment } from "./segment-files.ts";
+import { checkHead } from "./segment-files.ts";
 import { headBytes } from "./segment-head.ts";
 import { recordsIn, rowsAfter } from "./sqlite-rows.ts";
 import { hasLogTables, logTable, prepareLog } from "./sqlite-tables.ts";
@@ -62,7 +63,7 @@ export function* segmentRecords(
   file: string,
   after: RecordPlace | null = null,
 ): Generator<RecordView> {
-  const bytes = readSegment(disk, path);
+  const bytes = readWhole(disk, path);
   const head = checkHead(bytes, path, null, null);
   const salt = head?.salt ?? saltFound(bytes) ?? 0;
   const start = startBefore(bytes, salt, after?.offset ?? 0);

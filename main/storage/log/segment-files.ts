@@ -8,6 +8,7 @@
  * segments only get their length.
  */
 import { join } from "node:path";
+import { closing } from "../../files/with-file.ts";
 import type { Disk, DiskFile } from "../disk/disk.ts";
 import { temporarySuffix } from "../disk/whole-file.ts";
 import { decodeHead, encodeHead, headBytes, logFormat, type SegmentHead } from "./segment-head.ts";
@@ -50,15 +51,12 @@ export function makeSegment(
   const path = join(dir, segmentName(head.number));
   const temporary = path + temporarySuffix;
   disk.remove(temporary);
-  const file = disk.open(temporary, "create");
-  try {
+  closing(disk.open(temporary, "create"), (file) => {
     file.write(Buffer.concat([encodeHead(head), records]), 0);
     if (appends === "synced") fillWithZeros(file, headBytes + records.length, head.bytes);
     else file.truncate(head.bytes);
     file.sync();
-  } finally {
-    file.close();
-  }
+  });
   disk.rename(temporary, path);
   disk.syncDirectory(dir);
 }
@@ -67,17 +65,6 @@ function fillWithZeros(file: DiskFile, from: number, to: number): void {
   const zeros = Buffer.alloc(Math.min(zerosBytes, to));
   for (let at = from; at < to; at += zeros.length) {
     file.write(zeros.subarray(0, Math.min(zeros.length, to - at)), at);
-  }
-}
-
-/** Reads a segment as a whole, or up to `bytesMax`. */
-export function readSegment(disk: Disk, path: string, bytesMax = Number.POSITIVE_INFINITY): Buffer {
-  const file = disk.open(path, "read");
-  try {
-    const bytes = Buffer.allocUnsafe(Math.min(file.size(), bytesMax));
-    return bytes.subarray(0, file.read(bytes, 0));
-  } finally {
-    file.close();
   }
 }
 

@@ -3,6 +3,7 @@
  * dropped.
  */
 import type { Committed, Position } from "../../../shared/node/tables/types.ts";
+import { closing } from "../../files/with-file.ts";
 import type { Disk } from "../disk/disk.ts";
 import { type FoundDamage, unsound } from "./damage.ts";
 import { cannotRead } from "./file-scan.ts";
@@ -85,13 +86,10 @@ function stretchAt({ at, next, position }: Walk, offset: number, file: string): 
 
 function readBytes(disk: Disk, path: string, from: number, to: number): Buffer {
   try {
-    const file = disk.open(path, "read");
-    try {
+    return closing(disk.open(path, "read"), (file) => {
       const bytes = Buffer.allocUnsafe(to - from);
       return bytes.subarray(0, file.read(bytes, from));
-    } finally {
-      file.close();
-    }
+    });
   } catch (error) {
     throw cannotRead(path, error);
   }

@@ -2,8 +2,7 @@
 import type { Committed, Position, SchemaVersions } from "../../../shared/node/tables/types.ts";
 import { damageIn, type FoundDamage } from "./damage.ts";
 import { positionAt, RecordReader, seedAt } from "./record-read.ts";
-import type { LogRow, LogStatements } from "./sqlite-tables.ts";
-import { logTable } from "./sqlite-tables.ts";
+import { type LogRow, type LogStatements, logTable } from "./sqlite-tables.ts";
 import { compacted, VersionHistory } from "./log-state.ts";
 import { LogError } from "./transaction-log.ts";
 import { Walk } from "./walk.ts";

@@ -9,6 +9,7 @@
  */
 import { join } from "node:path";
 import type { TimeMs } from "../../../shared/ids.ts";
+import { closing } from "../../files/with-file.ts";
 import type { Disk } from "../disk/disk.ts";
 import type { LogOwner } from "../log/transaction-log.ts";
 import { setAsideDirectory } from "../set-aside.ts";
@@ -67,12 +68,7 @@ export class FileSnapshotStore extends FramedStore implements SnapshotStore {
     const name = nameOf(position);
     if (!this.#options.disk.exists(this.#path(name))) throw missing(String(position));
     const open = () => this.#open(name);
-    const bytes = open();
-    try {
-      return snapshotOf(infoOf(bytes, this.#options.owner), open);
-    } finally {
-      bytes.close();
-    }
+    return closing(open(), (bytes) => snapshotOf(infoOf(bytes, this.#options.owner), open));
   }
 
   prune(count: number): void {
