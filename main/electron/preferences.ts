@@ -23,7 +23,7 @@ type Values = z.infer<typeof schema>;
 
 export class Preferences {
   readonly #file = join(app.getPath("userData"), "preferences.json");
-  #values = this.#read();
+  #values: Values = readJsonFile(this.#file, schema) ?? schema.parse({});
 
   get values(): Readonly<Values> {
     return this.#values;
@@ -37,9 +37,5 @@ export class Preferences {
     } catch (error) {
       tell(`The preferences were not saved: ${(error as Error).message}`);
     }
-  }
-
-  #read(): Values {
-    return readJsonFile(this.#file, schema) ?? schema.parse({});
   }
 }

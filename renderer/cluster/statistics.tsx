@@ -1,7 +1,6 @@
 import { ChartNoAxesColumn } from "lucide-react";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
-import { labLane } from "../../shared/trace/event.ts";
 import { useFeature } from "../base/features.ts";
 import { plural } from "../base/format.ts";
 import { labStore } from "../base/store.ts";

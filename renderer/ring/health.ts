@@ -1,14 +1,9 @@
 /** Checks whether keys have enough copies, and whether enough owners can be reached to read and write them. */
 import type { Key } from "../../shared/ids.ts";
+import type { Quorum } from "../../shared/store/replication/types.ts";
 import type { Ring } from "../../shared/store/ring/ring.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { shownNodes } from "../base/nodes.ts";
-
-export interface QuorumSize {
-  readonly n: number;
-  readonly r: number;
-  readonly w: number;
-}
 
 /** The health of one side of a partition, or of all nodes without a partition. */
 export interface SideHealth {
@@ -26,7 +21,7 @@ export function reachingGroups(model: SessionModel): readonly (readonly string[]
 export function healthOn(
   keys: readonly Key[],
   ring: Ring,
-  { n, r, w }: QuorumSize,
+  { n, r, w }: Quorum,
   isRunning: (node: string) => boolean,
   sides: readonly (readonly string[])[],
 ): SideHealth[] {

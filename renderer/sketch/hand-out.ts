@@ -1,8 +1,7 @@
 /** Presents and exports what the place shows: the sketch, or the exercise. */
 import type { SessionInfo } from "../../shared/contract/state.ts";
-import type { ExportFormatName } from "../../shared/contract/transfer.ts";
+import type { ExportFormatName, PictureFormatName } from "../../shared/contract/transfer.ts";
 import { formats } from "../../shared/formats/export/formats.ts";
-import type { PictureFormatName } from "../../shared/contract/transfer.ts";
 import { isError, parseSketch } from "../../shared/pictures/sketch/parse.ts";
 import { sketchDeck } from "../../shared/pictures/slides/sketch/deck.ts";
 import { runOf, type SketchRun } from "../../shared/pictures/slides/sketch/diagram.ts";

@@ -5,9 +5,9 @@ import { type Lettering, textSvg } from "../../shared/pictures/handouts/drawing.
 import type { Handout } from "../../shared/pictures/handouts/handout.ts";
 import { pngOf } from "../../shared/pictures/handouts/png.ts";
 import type { Sheet } from "../../shared/pictures/handouts/sheet.ts";
-import type { TimeMs } from "../../shared/ids.ts";
 import type { Story } from "../../shared/pictures/story/types.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
+import type { TimeRange } from "../base/session/session-pager.ts";
 import { labStore } from "../base/store.ts";
 import style from "../base/tokens.css?raw";
 import { arranged } from "../timeline/lanes/lanes.ts";
@@ -17,13 +17,8 @@ import { readTokens } from "../timeline/paint/tokens.ts";
 import { sessionName } from "./export.ts";
 import { rasterise } from "./rasterise.ts";
 
-interface Span {
-  readonly from: TimeMs;
-  readonly to: TimeMs;
-}
-
 /** The visible time, and of its keys those that the story is about. */
-function sourceOf(story: Story, span: Span = { from: -Infinity, to: Infinity }): DiagramSource {
+function sourceOf(story: Story, span: TimeRange = { from: -Infinity, to: Infinity }): DiagramSource {
   const { history, cursor } = labStore.getState();
   const { notes, lanes } = useAnnotations.getState();
   const keys = new Set(story.marks.flatMap(({ lead }) => lead.key ?? []));
@@ -68,7 +63,11 @@ function letteringOfPage(): Lettering {
 }
 
 /** `span` is null while the story has no step. */
-export async function shownDiagram(story: Story, span: Span | null, format: "svg" | "png"): Promise<Handout> {
+export async function shownDiagram(
+  story: Story,
+  span: TimeRange | null,
+  format: "svg" | "png",
+): Promise<Handout> {
   const [source, name] = [sourceOf(story, span ?? undefined), "diagram"];
   if (!labStore.getState().isPage) return (await import("./press.ts")).printDiagram(source, { format, name });
   const lettering = letteringOfPage();

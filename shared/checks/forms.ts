@@ -6,15 +6,10 @@
  * error can name its line.
  */
 import { HistoryError } from "./history-error.ts";
+import type { Line } from "./lines.ts";
 import { depthMax } from "./value.ts";
 
 const formCharsMax = 64 * 1024 * 1024;
-
-interface Form {
-  readonly text: string;
-  /** The line on which the map begins, from 1. */
-  readonly line: number;
-}
 
 interface Bracket {
   readonly close: string;
@@ -49,9 +44,9 @@ export class Forms {
     this.#syntax = syntax;
   }
 
-  /** Returns the forms that end in this chunk. Throws HistoryError. */
-  push(chunk: string): Form[] {
-    const forms: Form[] = [];
+  /** Returns the forms that end in this chunk, each with the line on which it begins. Throws HistoryError. */
+  push(chunk: string): Line[] {
+    const forms: Line[] = [];
     let start = 0;
     const keep = (end: number) => {
       if (this.#formLine > 0 && end > start) this.#parts.push(chunk.slice(start, end));

@@ -10,8 +10,7 @@
  * With `repliesEarly`, the process behaves like a node without a lab: a reply that `mayOvertake` leaves before the flush
  * of its turn. After a crash, the client then has an answer whose event is not in the trace.
  */
-import type { NodeId, RequestId } from "../ids.ts";
-import { asRequestId } from "../ids.ts";
+import { asRequestId, type NodeId, type RequestId } from "../ids.ts";
 import { none } from "../lists.ts";
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { Agreement } from "../node/agreement.ts";

@@ -22,7 +22,7 @@ export interface Readings {
   readonly showPart: (reading: Reading, changes?: Partial<Pick<LabStore, "cursor" | "following">>) => void;
 }
 
-interface TimeRange {
+export interface TimeRange {
   readonly from: TimeMs;
   readonly to: TimeMs;
 }

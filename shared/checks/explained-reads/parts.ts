@@ -12,6 +12,7 @@ import type { Operation } from "../types.ts";
 import { canonical, isList, parseJson, type Value } from "../value.ts";
 import { did } from "../describe.ts";
 import {
+  isDelete,
   isInTime,
   isPut,
   type KeyHistory,
@@ -41,7 +42,8 @@ export function unexplainedSum(history: KeyHistory): Unexplained | "unsaid" | nu
     parts.push({ write, added: Number(write.operation.input) - before });
   }
   for (const read of history.reads) {
-    const fates = parts.map((part) => fateOf(history, read, part, removes));
+    // A put changes a counter but does not clear it.
+    const fates = parts.map((part) => fateOf(history, read, part, isDelete));
     const amounts = (fate: Fate) =>
       parts.filter((_, index) => fates[index] === fate).map(({ added }) => added);
     const certain = amounts("there").reduce((sum, amount) => sum + amount, 0);
@@ -51,9 +53,6 @@ export function unexplainedSum(history: KeyHistory): Unexplained | "unsaid" | nu
   }
   return null;
 }
-
-/** A put changes a counter but does not clear it. */
-const removes = ({ operation }: ClientOperation) => operation.f === "delete";
 
 /** Whether some of the amounts add up to `wanted`. */
 function isSum(wanted: number, amounts: readonly number[]): boolean {

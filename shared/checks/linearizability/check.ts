@@ -116,9 +116,6 @@ function violation(
 }
 
 function eventsOf(operations: readonly Operation[]): readonly EventRef[] {
-  const events = new Map<string, EventRef>();
-  for (const event of operations.flatMap((operation) => operation.events ?? [])) {
-    events.set(`${event.node}/${event.life}/${event.seq}`, event);
-  }
-  return [...events.values()];
+  const events = operations.flatMap((operation) => operation.events ?? []);
+  return [...new Map(events.map((event) => [`${event.node}/${event.life}/${event.seq}`, event])).values()];
 }

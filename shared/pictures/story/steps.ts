@@ -2,8 +2,7 @@
  * Finds the step of a node that an event belongs to. A node receives a message, stores a value and acknowledges it in
  * one step. The events of a step follow each other in their lane and have the same time.
  */
-import type { RecordedEvent } from "../../trace/event.ts";
-import { labLane } from "../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { type History, lowerBound, programOrder } from "../../trace/history.ts";
 import { isExtraEnd } from "../../trace/imported.ts";
 import { stepEventOf } from "../../trace/traces.ts";

@@ -2,6 +2,7 @@
 import type { NodeId, TimeMs } from "../../ids.ts";
 import { text, texts } from "../../trace/detail.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
+import { partsOf } from "../../trace/store/copies.ts";
 
 export interface Request {
   readonly op: "put" | "get" | "delete";
@@ -71,9 +72,4 @@ export function sourceOf(context: readonly string[], earlier: readonly Request[]
   const matches = ({ dots }: Request) => dots.filter((dot) => context.includes(dot)).length;
   const possible = earlier.filter((request) => matches(request) > 0 && request.dots.every(isCovered));
   return possible.toSorted((a, b) => matches(a) - matches(b)).at(-1);
-}
-
-function partsOf(dot: string): readonly [node: string, counter: number] {
-  const colon = dot.lastIndexOf(":");
-  return [dot.slice(0, colon), Number(dot.slice(colon + 1))];
 }

@@ -6,8 +6,7 @@
  * These rows belong to the node that was called. Calls on the replicated tables go through ./strong-requests.
  */
 import type { NodeId, RequestId } from "../../ids.ts";
-import type { Call } from "../tables/runtime.ts";
-import { Runtime } from "../tables/runtime.ts";
+import { type Call, Runtime } from "../tables/runtime.ts";
 import type { Mutation } from "../../node/tables/types.ts";
 import { deletionOf } from "../strong/rows.ts";
 import type { StoreOutbox } from "./outbox.ts";

@@ -3,8 +3,9 @@ import { format, type VectorClock } from "../../../clock/vector-clock.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { applicationIn, lamportOf, vectorOf, wallOf } from "./application.ts";
 import { plural } from "../../../text/phrases.ts";
-import { amountOf, isSingular, rangeOf, verdictOn } from "../../expectations/ranges.ts";
+import { amountOf, isSingular, type Range, rangeOf, verdictOn } from "../../expectations/ranges.ts";
 import { result } from "../../expectations/subject.ts";
+import type { ExpectationResult } from "../../run.types.ts";
 import type { Judge, Subject } from "./subject.ts";
 
 const sumOf = (clock: VectorClock) => Object.values(clock).reduce((sum, counter) => sum + counter, 0);
@@ -73,65 +74,59 @@ const clockLabels = { wall: "wall clock", lamport: "Lamport clock", vector: "vec
 export const judgeSortedBy: Judge<"sorted-by"> = ({ clock, reversals }, subject) => {
   const range = rangeOf(reversals);
   const text = `sorted by ${clockLabels[clock]}, ${amountOf(range, "pair")} of cause and effect ${isSingular(range) ? "stands" : "stand"} the wrong way round`;
-  const pairs = pairsWhere(
+  return judgePairs(
     subject,
+    { text, range },
     keysOf[clock],
     (earlier, later) => applicationIn(subject.history).causality.relation(later.id, earlier.id) === "before",
   );
-  if (typeof pairs === "string") return result(text, "unknown", pairs);
-  const found = `${plural(pairs.count, "pair")} of ${plural(pairs.examined, "pair")} of events.`;
-  return result(text, verdictOn(range, pairs.count), found, pairs.proof);
 };
 
 export const judgeLamportWithoutCause: Judge<"lamport-without-cause"> = (numbers, subject) => {
   const range = rangeOf(numbers);
   const text = `${amountOf(range, "pair")} with L(a) < L(b) although a is not a cause of b`;
-  const pairs = pairsWhere(
+  return judgePairs(
     subject,
+    { text, range },
     lamportOf,
     (lower, higher) =>
       applicationIn(subject.history).causality.relation(lower.id, higher.id) === "concurrent",
   );
-  if (typeof pairs === "string") return result(text, "unknown", pairs);
-  const found = `${plural(pairs.count, "pair")} of ${plural(pairs.examined, "pair")} of events.`;
-  return result(text, verdictOn(range, pairs.count), found, pairs.proof);
 };
-
-interface Pairs {
-  readonly count: number;
-  readonly examined: number;
-  /** The first pair that was found. */
-  readonly proof: readonly RecordedEvent[];
-}
 
 /**
  * Counts pairs of application events with different keys for which `isMeant(smaller key, larger key)` is true. O(n²).
- * Returns a sentence when events have no key, or when it takes too long.
+ * The verdict is unknown when events have no key, or when it takes too long. The proof is the first pair.
  */
-function pairsWhere(
+function judgePairs(
   { history, limits }: Subject,
+  { text, range }: { readonly text: string; readonly range: Range },
   keyOf: (event: RecordedEvent) => number | null,
   isMeant: (smaller: RecordedEvent, larger: RecordedEvent) => boolean,
-): Pairs | string {
+): ExpectationResult {
+  const unknown = (why: string) => result(text, "unknown", why);
   const keyed: { event: RecordedEvent; key: number }[] = [];
   for (const event of applicationIn(history).events) {
     const key = keyOf(event);
-    if (key === null) return `Event ${event.id} (${event.name} on ${event.node}) bears no such stamp.`;
+    if (key === null)
+      return unknown(`Event ${event.id} (${event.name} on ${event.node}) bears no such stamp.`);
     keyed.push({ event, key });
   }
-  if (keyed.length < 2) return `The application did nothing that could be compared.`;
+  if (keyed.length < 2) return unknown(`The application did nothing that could be compared.`);
   const examined = (keyed.length * (keyed.length - 1)) / 2;
-  if (examined > limits.states) return `${keyed.length} events make ${examined} pairs, too many to compare.`;
+  if (examined > limits.states)
+    return unknown(`${keyed.length} events make ${examined} pairs, too many to compare.`);
   keyed.sort((a, b) => a.key - b.key);
   let count = 0;
   let proof: readonly RecordedEvent[] = [];
   for (const [index, smaller] of keyed.entries()) {
-    if (limits.isTimeUp()) return `Comparing ${plural(examined, "pair")} of events takes too long.`;
+    if (limits.isTimeUp()) return unknown(`Comparing ${plural(examined, "pair")} of events takes too long.`);
     for (const larger of keyed.slice(index + 1)) {
       if (larger.key === smaller.key || !isMeant(smaller.event, larger.event)) continue;
       if (count === 0) proof = [smaller.event, larger.event];
       count += 1;
     }
   }
-  return { count, examined, proof };
+  const found = `${plural(count, "pair")} of ${plural(examined, "pair")} of events.`;
+  return result(text, verdictOn(range, count), found, proof);
 }

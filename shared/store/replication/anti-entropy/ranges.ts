@@ -4,8 +4,7 @@
  * Two nodes with different rings divide the keys into different ranges. They would find a difference in every range
  * with a key that only one of them counts. So each comparison names its ring, and a node with another ring declines it.
  */
-import type { Key, NodeId } from "../../../ids.ts";
-import { asKey } from "../../../ids.ts";
+import { asKey, type Key, type NodeId } from "../../../ids.ts";
 import { MerkleForest, type KeyPosition } from "../../merkle/forest.ts";
 import { emptyHash, hashOfHashes } from "../../merkle/tree.ts";
 import type { PartOptions } from "../types.ts";
