@@ -11,8 +11,8 @@ export const logWritingStores: readonly BrokenStore[] = [
     edits: [
       log(
         "file-log-source",
-        "replaceWhole(disk, join(this.#dataDir, copy), readSegment(disk, place.path).subarray(at, dataEnd));",
-        "void readSegment; void replaceWhole;",
+        "replaceWhole(disk, join(this.#dataDir, copy), readWhole(disk, place.path).subarray(at, dataEnd));",
+        "void readWhole; void replaceWhole;",
       ),
     ],
     foundBy: at("tail"),
@@ -24,8 +24,8 @@ export const logWritingStores: readonly BrokenStore[] = [
     edits: [
       log(
         "file-log-source",
-        "file.write(bytes, flushed);\n      file.sync();",
-        "file.write(bytes, flushed);",
+        'writeAndClose(disk.open(place.path, "write"), bytes, flushed);',
+        'const file = disk.open(place.path, "write"); file.write(bytes, flushed); file.close();',
       ),
       log(
         "file-log",
@@ -39,14 +39,16 @@ export const logWritingStores: readonly BrokenStore[] = [
   {
     name: "found-not-written-again",
     rule: "what a failed flush may have dropped is written again before anybody builds on it",
-    edits: [log("file-log-source", "file.write(bytes, flushed);", "void bytes;")],
+    edits: [
+      log("file-log-source", 'writeAndClose(disk.open(place.path, "write"), bytes, flushed);', "void bytes;"),
+    ],
     foundBy: at("file-log"),
     breaks: "are made durable by a start that finds them after a flush that failed",
   },
   {
     name: "tail-not-cut",
     rule: "what is left of an unfinished end is overwritten with zeros",
-    edits: [log("file-log-source", "file.write(Buffer.alloc(dataEnd - at), at);", "")],
+    edits: [log("file-log-source", "Buffer.alloc(dataEnd - at), at);", "Buffer.alloc(0), at);")],
     foundBy: at("tail"),
     breaks: "takes a last record that lacks a sector for an unfinished append, and cuts it with a copy",
   },
@@ -79,7 +81,7 @@ export const logWritingStores: readonly BrokenStore[] = [
   {
     name: "segment-not-flushed",
     rule: "a segment is on the disk before it gets its name",
-    edits: [log("segment-files", "    file.sync();\n  } finally {", "  } finally {")],
+    edits: [log("segment-files", "    file.sync();\n  });", "  });")],
     foundBy: at("tail"),
     breaks: "survives any loss of power: what was flushed is there, what is there was written",
   },

@@ -118,7 +118,7 @@ describe.each(["light", "dark", "projector"])("theme %s", (theme) => {
 
 describe("the projector theme", () => {
   it("is larger, thicker and stronger in contrast than the others", () => {
-    const projector = tokensOf("projector");
+    const projector = { ...tokensOf("light"), ...tokensOf("projector") };
     expect(projector["size"]).toBe("18px");
     expect(projector["stroke"]).toBe("3px");
     expect(contrast(projector["text"]!, projector["surface"]!)).toBe(21);
