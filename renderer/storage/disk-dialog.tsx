@@ -15,7 +15,7 @@ import {
   describeFault,
 } from "../actions/disk-faults.ts";
 import { refusalOfDiskFault } from "../base/joined.ts";
-import styles from "./forms.module.css";
+import styles from "./storage.module.css";
 
 const operations: readonly { readonly name: FaultForm["operation"]; readonly label: string }[] = [
   { name: "write", label: "Write" },

@@ -74,7 +74,7 @@ const statuses = ["alive", "suspect", "dead", "left"];
 const onSurfaces = ["text", "text-2", "text-3", "accent", "danger", "warning", "ok", "cut", "lab"];
 
 describe.each(["light", "dark", "projector"])("theme %s", (theme) => {
-  const tokens = tokensOf(theme);
+  const tokens = { ...(theme === "projector" && tokensOf("light")), ...tokensOf(theme) };
 
   it.each([...onSurfaces, ...operations, ...statuses])("%s is readable as text on every surface", (name) => {
     for (const surface of ["surface", "surface-2"]) {
@@ -118,7 +118,7 @@ describe.each(["light", "dark", "projector"])("theme %s", (theme) => {
 
 describe("the projector theme", () => {
   it("is larger, thicker and stronger in contrast than the others", () => {
-    const projector = tokensOf("projector");
+    const projector = { ...tokensOf("light"), ...tokensOf("projector") };
     expect(projector["size"]).toBe("18px");
     expect(projector["stroke"]).toBe("3px");
     expect(contrast(projector["text"]!, projector["surface"]!)).toBe(21);
