@@ -79,7 +79,7 @@ function Failure({ failure, hunt }: { readonly failure: HuntFailure; readonly hu
     <button type="button" className={styles["failure"]} title="Open it at its proof" onClick={open}>
       <FailureSummary failure={failure} />
       <span className={styles["small"]}>
-        Made small: {sizes("nodes", minimised.nodes)}, {sizes("faults", minimised.faults)},{" "}
+        Minimised: {sizes("nodes", minimised.nodes)}, {sizes("faults", minimised.faults)},{" "}
         {sizes("operations", minimised.operations)}
       </span>
     </button>

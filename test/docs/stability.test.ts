@@ -1,5 +1,7 @@
 import { expect, it } from "vitest";
 import { clusterFormatMax } from "../../main/lab/cluster-record.ts";
+import { mergedFormat } from "../../main/hunt/ledger-file.ts";
+import { labProtocol } from "../../main/worker/labs/terms.ts";
 import { logFormat } from "../../main/storage/log/segment-head.ts";
 import { nodeFormatVersion } from "../../main/storage/node-database.ts";
 import { snapshotFormatVersion } from "../../main/storage/snapshots/frames.ts";
@@ -19,6 +21,8 @@ it("docs/stability.md has the present number of each format", () => {
     "source of a session": sourceSchema.shape.format.value,
     "[exported page](export.md)": pageVersion,
     "protocol between nodes": protocolVersion,
+    "protocol between a node and a lab that joins it": labProtocol,
+    "ledger of a [merged hunt](hunts-at-scale.md#merge)": mergedFormat,
     "`cluster.json` of a lab": clusterFormatMax,
   });
 });

@@ -34,7 +34,10 @@ function obstacleAt({ id, standing }: NodeStanding, need: Need): string | null {
 
 /** Each sender makes the faults of its own links. If one did not, the lab would show a partition that does not exist. */
 function obstacleToLinks({ id, standing, isAbsent }: NodeStanding): string | null {
-  if (standing !== null) return standing.faultsRefusal;
+  if (standing !== null)
+    return (
+      standing.faultsRefusal && `Faults of the network need every running node. ${standing.faultsRefusal}`
+    );
   return isAbsent
     ? null
     : `Faults of the network need every running node, and the lab has no connection to ${id}.`;

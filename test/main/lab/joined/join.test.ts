@@ -251,7 +251,9 @@ describe("when the first node is killed", () => {
       sentence,
       undefined,
     ]);
-    expect(await lab.refusal("partition.make", { kind: "halves" })).toBe(sentence);
+    expect(await lab.refusal("partition.make", { kind: "halves" })).toBe(
+      `Faults of the network need every running node. ${sentence}`,
+    );
   });
 });
 
