@@ -6,6 +6,7 @@ import { dotsOf, ledgerOf } from "../../shared/trace/store/divergence/ledger.ts"
 import type { Key, NodeId, TimeMs } from "../../shared/ids.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
 import { dottedCopiesAt } from "../../shared/trace/store/copies.ts";
+import { isJoined } from "../../shared/trace/cluster.ts";
 import { lowerBound } from "../../shared/trace/history.ts";
 import { eventsOfKey } from "../../shared/trace/subjects.ts";
 import type { KeyCopies } from "../../shared/trace/versions.ts";
@@ -46,7 +47,9 @@ export function KeyValues(props: {
   const [left = null, right = null] = pair.map((node) => {
     const held = ledgerOf(history).heldAt(keyName, node, focus.at);
     const traced = then.copies.find((copy) => copy.node === node)?.versions.map(({ dot }) => dot);
-    return held === null ? (isKnown ? (traced ?? null) : null) : dotsOf(held);
+    if (held !== null) return dotsOf(held);
+    // In a joined cluster, the last recorded copy may have changed in a gap.
+    return isKnown && !isJoined(history) ? (traced ?? null) : null;
   });
   const isRepair = relation === "travels" || relation === "repaired";
   const gives = (own: readonly string[] | null, other: readonly string[] | null) =>

@@ -108,4 +108,15 @@ describe("a joined cluster", () => {
     await gap.first().waitFor({ state: "detached" });
     expect(real.complaints).toEqual([]);
   });
+
+  it("does not show the last value of a node that the lab cannot reach in the Merkle diff", async () => {
+    const { page } = real;
+    await real.enlarge("merkle");
+    await page.getByLabel("Replica", { exact: true }).selectOption("node-1");
+    await page.getByLabel("against", { exact: true }).selectOption("node-2");
+    await sees("node-2: eggs");
+    outside.gate.shut();
+    await sees("node-2: not known");
+    expect(real.complaints).toEqual([]);
+  });
 });
