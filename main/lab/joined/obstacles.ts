@@ -20,7 +20,10 @@ export function obstacleOf(nodes: readonly NodeStanding[], need: Need, node?: st
     return found === undefined ? null : obstacleAt(found, need);
   }
   const obstacles = nodes.filter(({ standing }) => standing !== null).map((each) => obstacleAt(each, need));
-  return obstacles.includes(null) ? null : (obstacles[0] ?? null);
+  const [first, ...others] = new Set(obstacles);
+  if (first === undefined || obstacles.includes(null)) return null;
+  // Only refusals of faults differ by node. The command may be meant for another node than the first.
+  return others.length === 0 ? first : `No node takes faults from this lab. ${first}`;
 }
 
 function obstacleAt({ id, standing }: NodeStanding, need: Need): string | null {
