@@ -8,7 +8,7 @@ import type { ShownKey } from "./use-copies.ts";
 
 export interface NodeFacts extends ShownNode {
   readonly doubt: Doubt;
-  /** Which Raft groups it leads, in words; null for none. */
+  /** Which Raft groups it leads, in words; null for none, and when the lab cannot know. */
   readonly leads: string | null;
   readonly diskFaults: readonly string[];
   /** Only keys that it holds or should hold. */
@@ -23,7 +23,7 @@ export function factsOf(
   return shownNodes(model).map((shown) => ({
     ...shown,
     doubt: doubtsAbout(model, shown.node),
-    leads: describeLead(model, shown.node),
+    leads: shown.status === "unreachable" ? null : describeLead(model, shown.node),
     diskFaults: diskFaults.get(shown.node) ?? [],
     holds: keys
       .map(({ key, copies, owners }) => ({ key, values: chipsOf(shown.node, copies, owners) }))

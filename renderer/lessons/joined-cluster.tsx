@@ -17,6 +17,9 @@ export function JoinedCluster({ children }: { readonly children: ReactNode }) {
   const hasKeys = useFeature("keys");
   if (lab?.joined === undefined) return null;
   const { nodes, joined } = lab;
+  const writes = nodes.some(({ status }) => status === "running" || status === "paused")
+    ? "Possible. They change real data."
+    : "Not possible until the lab reaches a node.";
   return (
     <section className={parts["inspector"]} aria-label="Joined cluster">
       <header>
@@ -34,9 +37,7 @@ export function JoinedCluster({ children }: { readonly children: ReactNode }) {
           ))}
       </header>
       <dl className={parts["facts"]}>
-        {hasKeys && (
-          <Fact name="Writes">{refusalOf(lab, ["data.put"]) ?? "Possible. They change real data."}</Fact>
-        )}
+        {hasKeys && <Fact name="Writes">{refusalOf(lab, ["data.put"]) ?? writes}</Fact>}
         <Fact name="Faults">
           {refusalOf(lab, ["partition.make"]) ??
             "Pauses, cuts and slow links are possible. They end when the lab goes away."}

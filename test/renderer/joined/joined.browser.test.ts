@@ -119,4 +119,11 @@ describe("a joined cluster", () => {
     await sees("node-2: not known");
     expect(real.complaints).toEqual([]);
   });
+
+  it("does not call writes possible when the lab reaches no node", async () => {
+    await real.page.reload();
+    await sees("Possible. They change real data.");
+    await Promise.all(outside.nodes.map((node) => node.signal("SIGKILL")));
+    await sees("Not possible until the lab reaches a node.");
+  });
 });

@@ -1,5 +1,6 @@
-/** What the Raft view says of a group whose nodes the lab does not all hear. */
+/** What the window says of a group whose nodes the lab does not all hear. */
 import { expect, it } from "vitest";
+import { factsOf } from "../../../renderer/cluster/node-facts.ts";
 import { describeGroup } from "../../../renderer/raft/describe.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
 import { groupsOf } from "../../../shared/trace/store/raft/groups.ts";
@@ -11,11 +12,21 @@ watched.lab.put("A", "key", "value");
 watched.lab.run(1_000);
 const { node, term } = groupsOf(modelAt(watched.history, null))[0]!.leader!;
 
-function saidWithoutLeader(from: number): string {
+function withoutLeader(from: number) {
   const lost = [from, "disconnected", { node }] as const;
   const history = watched.joinedAt(joined, [lost], (event) => event.node === node && event.at > from);
-  return describeGroup(groupsOf(modelAt(history, null))[0]!);
+  return modelAt(history, null);
 }
+
+const saidWithoutLeader = (from: number) => describeGroup(groupsOf(withoutLeader(from))[0]!);
+
+it("gives no crown in the cluster view to a leader that the lab has lost", () => {
+  const models = [modelAt(watched.history, null), withoutLeader(watched.history.last)];
+  const leads = models.map(
+    (model) => factsOf(model, [], new Map()).find((each) => each.node === node)!.leads,
+  );
+  expect(leads).toEqual([expect.stringMatching(/^lead/), null]);
+});
 
 it("does not say that a node still leads when the lab has lost it", () => {
   expect(saidWithoutLeader(watched.history.last)).toContain(
