@@ -63,9 +63,10 @@ export class Labs {
   }
 
   async end(failure: string | null): Promise<void> {
-    const { node } = this.#node.running;
+    const { node, storage } = this.#node.running;
+    const ending = storage.store.decommission?.phase === "done" ? "is decommissioned" : "has stopped";
     const message =
-      failure === null ? `${node} has stopped.` : `${node} has failed: ${shortened(failure, 1_000)}`;
+      failure === null ? `${node} ${ending}.` : `${node} has failed: ${shortened(failure, 1_000)}`;
     for (const lab of this.#connections) lab.finish(message, failure === null);
     await Promise.all(Array.from(this.#connections, ({ closed }) => closed));
   }

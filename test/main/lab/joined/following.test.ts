@@ -92,6 +92,19 @@ it("a node that joins gets a lane, one that stops ends slow motion, and one that
   ]);
 });
 
+it("a node that is decommissioned is not said to have stopped", async () => {
+  const flags = [patient, "--shutdown-delay=0", "--n=1", "--r=1", "--w=1"];
+  const first = await cluster.start("node-1", { flags });
+  const second = await cluster.start("node-2", { flags: [...flags, `--seed-node=${first.address}`] });
+  await cluster.allAlive([first, second]);
+  await second.untilReady();
+  await lab.call("cluster.join", { addresses: [first.address] });
+  await lab.until({ "node-1": "running", "node-2": "running" });
+  await second.request("POST", "/api/v1/decommission");
+  await lab.until({ "node-1": "running" });
+  expect(lab.notices).toEqual(["node-2 is decommissioned."]);
+});
+
 it("lightcone lab --join watches without a load, and leaves the node running", async () => {
   const node = await cluster.start("node-1");
   const dataDir = temporaryDir();
