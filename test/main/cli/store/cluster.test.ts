@@ -1,7 +1,10 @@
 /** `lightcone cluster` against real nodes. The cases share one cluster, and each goes on where the last has ended. */
 import { execFile } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { cliEntry } from "../../../entries.ts";
+import { bearer, tokenOf, writeTokens } from "../../worker/access/tokens.ts";
 import { metricOf } from "../../worker/balanced-load.ts";
 import { eventually, freePort, TestCluster, type TestNode } from "../../worker/cluster.ts";
 
@@ -103,4 +106,24 @@ it("names a dead node, and evicts it", async () => {
     stdout: expect.stringMatching(/^node-2 is evicted/),
   });
   expect(await one.ring()).toEqual(["node-1", "node-3"]);
+});
+
+it("evicts no stopped node for a token without the right to operate, and says so in one sentence", async () => {
+  const tokens = writeTokens(join(cluster.root, "tokens"), { app: "read,write" });
+  const tokenFile = join(cluster.root, "token");
+  writeFileSync(tokenFile, tokenOf("app"));
+  await one.signal("SIGKILL");
+  one = await cluster.restart(one, { flags: [...settings.flags, tokens] });
+  await three.signal("SIGTERM");
+  const belief = async () => {
+    const { body } = await one.request("GET", "/gossip/members", undefined, bearer("app"));
+    return (body["cluster_members"] as Record<string, { status: string }>)["node-3"]?.status;
+  };
+  await eventually("node-3 to be dead", async () => (await belief()) === "dead");
+  expect(await lightcone(one, "evict", "node-3", `--token-file=${tokenFile}`)).toEqual({
+    code: 2,
+    stdout: "",
+    stderr: `The node at http://localhost:${one.port} refused: The access token "app" lacks the right "operate"; use a token that has it.\n`,
+  });
+  expect(await belief()).toBe("dead");
 });
