@@ -76,8 +76,9 @@ export function extendStore(parts: NodeParts, own: StoreParts): Extension {
     unreachable: (to) => snapshots.messenger.unreachable(to.node),
     namesake: (at, isOlder) => host.command({ kind: "namesake", address: at, isOlder }),
     silent(to, why, wasRefused) {
-      if (to.node === null) seeds.failed(to.address, why, performance.now(), wasRefused);
-      else oneWay.failed(to.node, to.address, why, now());
+      if (to.node !== null) return oneWay.failed(to.node, to.address, why, now());
+      seeds.failed(to.address, why, performance.now(), wasRefused);
+      host.command({ kind: "unanswered", address: to.address, wasRefused });
     },
     answered(at, peer) {
       seeds.answered(at);

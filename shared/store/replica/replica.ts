@@ -436,6 +436,9 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
       case "join":
         if (gossip) membership.join(this.#out.now, command.addresses, this.#membershipEffects);
         break;
+      case "unanswered":
+        seeds.unanswered(command.address, command.wasRefused);
+        break;
       case "answered":
         seeds.answered(command.address, command.node);
         rebalancer.tick(this.#replicationEffects);

@@ -116,6 +116,8 @@ export type StoreCommand =
   | { readonly kind: "join"; readonly addresses: readonly string[] }
   /** This node, or another one, has answered at an address. A host whose addresses have one spelling need not say so. */
   | { readonly kind: "answered"; readonly address: string; readonly node: NodeId }
+  /** An attempt at an address has reached no node. It changes only what the node says about its seeds. */
+  | { readonly kind: "unanswered"; readonly address: string; readonly wasRefused: boolean }
   /** A process with this node's name answered at an address. `isOlder`: it was started before this one. */
   | { readonly kind: "namesake"; readonly address: string; readonly isOlder: boolean };
 

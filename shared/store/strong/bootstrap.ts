@@ -11,7 +11,7 @@
  */
 import type { MemberId } from "../raft/types.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
-import { itsSeeds, seedAdvice } from "../replication/rebalance/seeds.ts";
+import { silenceOf } from "../replication/rebalance/seeds.ts";
 import type { StrongSettings } from "../replication/strong-settings.ts";
 import { listed } from "../../text/listed.ts";
 import { type GroupCharter, preferenceOf } from "./charter.ts";
@@ -55,10 +55,9 @@ export class GroupBootstrap {
   get obstacle(): string {
     const { fx, nodesMin } = this.#options;
     const { nodes } = fx.ring;
-    const [unsure, seeds = []] =
-      fx.seeds.silent.length > 0 ? [fx.node, fx.seeds.silent] : ([...this.#unsure][0] ?? []);
-    if (unsure !== undefined)
-      return `${unsure} has no answer from ${itsSeeds(seeds)}, where groups may exist already. ${seedAdvice(unsure)}`;
+    const [unsure] = this.#unsure;
+    const trouble = fx.seeds.silent.length > 0 ? fx.seeds.troubleOf(fx.node) : unsure && silenceOf(...unsure);
+    if (trouble !== undefined) return `${trouble.problem}, where groups may exist already. ${trouble.advice}`;
     if (!fx.isServing) return `${fx.node} has not taken its place on the ring yet.`;
     if (nodes.length < nodesMin)
       return `They need ${nodesMin} nodes, and ${fx.node} knows ${nodes.length}. Start more nodes, or use --n=1 --r=1 --w=1 for a single node.`;

@@ -114,7 +114,7 @@ export interface StrongEffects {
   readonly dataBytesMax?: number;
   /** Members that gossip has named, but of which the ring knows nothing yet. */
   readonly unplaced: readonly NodeId[];
-  readonly seeds: Pick<Seeds, "silent" | "ask">;
+  readonly seeds: Pick<Seeds, "silent" | "ask" | "troubleOf">;
   random(): number;
   /** A message for a node without a known address is dropped. */
   send(to: NodeId, message: StrongMessage): void;

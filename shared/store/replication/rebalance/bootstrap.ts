@@ -17,7 +17,6 @@ import type { TimeMs } from "../../../ids.ts";
 import type { ReplicationEffects } from "../types.ts";
 import type { RebalanceOptions } from "./options.ts";
 import { canRefill, hasData, isCounted, isReturning, type TopologyRecord } from "./records.ts";
-import { itsSeeds, seedAdvice } from "./seeds.ts";
 import type { TopologyBroadcast } from "./topology-broadcast.ts";
 import type { Transition } from "./transitions.ts";
 
@@ -61,13 +60,13 @@ export class Bootstrap {
   get waitsFor(): readonly string[] {
     const { node, seeds, isClusterExisting } = this.#options;
     if (!this.#isLate || !this.#missesSeeds()) return [];
-    const silence = `${node} has no answer from ${itsSeeds(seeds.silent)}.`;
+    const { problem, advice } = seeds.troubleOf(node);
     const meanwhile = this.#hasBegunEarly
       ? "It serves eventual keys as a new cluster, so its reads miss what an existing cluster holds."
       : isClusterExisting
         ? "It has no data and was started with --existing-cluster, so it answers no reads."
         : `If it finds no node with data within ${searchTime / 1_000} seconds of its start, it serves without them.`;
-    return [`${silence} ${meanwhile} ${seedAdvice(node)}`];
+    return [`${problem}. ${meanwhile} ${advice}`];
   }
 
   /** Called in the first step of a life. */

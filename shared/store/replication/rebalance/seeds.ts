@@ -14,6 +14,8 @@ const askInterval: TimeMs = 500;
 export class Seeds {
   /** The node that has answered at each address; null while none has. */
   readonly #nodes: Map<string, NodeId | null>;
+  /** The addresses at which the last attempt was refused, by either side. Only a real host reports that. */
+  readonly #refused = new Set<string>();
   readonly #records: Records;
   readonly #ping: (address: string) => void;
   #silent: readonly string[] = [];
@@ -38,7 +40,23 @@ export class Seeds {
 
   answered(address: string, node: NodeId): void {
     if (this.#nodes.has(address)) this.#nodes.set(address, node);
+    this.#refused.delete(address);
     this.#revision = -1;
+  }
+
+  unanswered(address: string, wasRefused: boolean): void {
+    if (wasRefused && this.#nodes.has(address)) this.#refused.add(address);
+    else this.#refused.delete(address);
+  }
+
+  /** What is wrong with the silent seeds of this node. A refusal comes first, because waiting does not end it. */
+  troubleOf(node: NodeId): SeedTrouble {
+    const refused = this.silent.filter((seed) => this.#refused.has(seed));
+    if (refused.length === 0) return silenceOf(node, this.silent);
+    return {
+      problem: `${node} is refused a connection with ${itsSeeds(refused)}`,
+      advice: `The log of ${node} says why: correct that setting.`,
+    };
   }
 
   /** Tries the silent seeds. Membership does that only rarely once it has found any node. */
@@ -50,9 +68,17 @@ export class Seeds {
 }
 
 /** "its seed a:1", or "its seeds a:1 and b:1". */
-export const itsSeeds = (seeds: readonly string[]): string =>
+const itsSeeds = (seeds: readonly string[]): string =>
   `its ${seeds.length === 1 ? "seed" : "seeds"} ${listed(seeds)}`;
 
-/** What an operator can do about a silent seed of `node`. */
-export const seedAdvice = (node: NodeId): string =>
-  `Start the missing nodes. If a seed is gone for good, restart ${node} without that --seed-node.`;
+interface SeedTrouble {
+  /** A sentence without its full stop. */
+  readonly problem: string;
+  /** What an operator can do. */
+  readonly advice: string;
+}
+
+export const silenceOf = (node: NodeId, seeds: readonly string[]): SeedTrouble => ({
+  problem: `${node} has no answer from ${itsSeeds(seeds)}`,
+  advice: `Start the missing nodes. If a seed is gone for good, restart ${node} without that --seed-node.`,
+});

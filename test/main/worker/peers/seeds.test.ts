@@ -71,6 +71,12 @@ it("a seed that refuses the node is not called silent", async () => {
   await eventually("the refusal", async () =>
     JSON.stringify((await node.put("k", "v")).body).includes("but the connection is refused"),
   );
+  await eventually("the advice", () =>
+    node.stderr.includes(`node-2 is refused a connection with its seed localhost:${seed.port}.`),
+  );
+  expect(node.stderr).not.toContain("Start the missing nodes");
+  await seed.signal("SIGKILL");
+  await eventually("the other advice", () => node.stderr.includes("Start the missing nodes"));
   const told: string[] = [];
   const seeds = new Seeds("node-2", ["a:1"], (sentence) => told.push(sentence));
   for (const now of [0, 6_000]) seeds.failed("a:1", "its secret differs", now, true);

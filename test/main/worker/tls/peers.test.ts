@@ -83,6 +83,7 @@ it("refuses a node whose certificate is not for the host that it advertises", as
 it("does not dial on when it does not know the seed's CA", async () => {
   const node = await joining("outsider", foreign.issue("outsider").flags);
   await says(node, "was refused: its certificate is signed by a CA that outsider does not know");
+  await says(node, "outsider is refused a connection with its seed");
   await expectOutside(node);
 });
 
@@ -90,6 +91,7 @@ it("still asks for the secret", async () => {
   const flags = [...good.flags, `--seed-node=${seed.address}`];
   const node = await cluster.start("guesser", { flags, env: { LIGHTCONE_SECRET: "another" } });
   await says(node, "it does not know the cluster's secret");
+  await says(node, "guesser is refused a connection with its seed");
   await expectOutside(node);
 });
 
