@@ -13,7 +13,8 @@ const root = join(import.meta.dirname, "..", "..");
 const examplesIn = (text: string) =>
   [...text.matchAll(/^```\w*\n(.*?)^```/gms)]
     .flatMap(([, code]) => code!.split("\n"))
-    .filter((line) => /^curl .*localhost:808\d/.test(line));
+    // Those with TLS need a node with TLS (tls.test.ts).
+    .filter((line) => /^curl .*localhost:808\d/.test(line) && !line.includes("https://"));
 
 const takesOut = ({ examples }: { readonly examples: readonly string[] }) =>
   examples.some((example) => example.includes("/gossip/leave"));

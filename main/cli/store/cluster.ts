@@ -65,7 +65,8 @@ rejoin        lets a decommissioned node join again.
 evict         takes out a node that will not come back. The others make new copies of its keys.
 
 Each waits for its end, and is safe to repeat. Ctrl+C ends only the waiting.
-Exit codes: 0 healthy or done, 1 not healthy, refused, failed or not done in time, 2 the node cannot be asked.
+Exit codes: 0 healthy or done, 1 not healthy, not possible now, failed or not done in time,
+2 the node cannot be reached, or refuses the token.
 
 Examples:
   lightcone cluster status --wait 2m

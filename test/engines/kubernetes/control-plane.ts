@@ -1,5 +1,5 @@
 /** Kubernetes' real API server, controllers and scheduler, with etcd. */
-import { generateKeyPairSync, randomBytes } from "node:crypto";
+import { generateKeyPairSync } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { eventually } from "../../eventually.ts";
@@ -12,7 +12,8 @@ const apiUrl = "https://127.0.0.1:6443";
 
 /** Writes the credentials, and points kubectl to them. Returns the administrator's token. */
 function writeCredentials(at: (name: string) => string): string {
-  const token = randomBytes(16).toString("hex");
+  // Only the sandbox reaches the API server.
+  const token = "administrator-of-the-tests";
   const { privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048 });
   writeFileSync(at("accounts.key"), privateKey.export({ type: "pkcs1", format: "pem" }));
   writeFileSync(at("tokens.csv"), `${token},admin,admin,system:masters\n`);

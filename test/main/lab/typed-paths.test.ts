@@ -29,9 +29,10 @@ afterAll(async () => {
   rmSync(home, { recursive: true, force: true });
 });
 
+// hunt.open needs a lab with scenarios, and is tried in ../studio/studio.test.ts.
 it("are these", () => {
   const named = Object.entries(commandSchemas).filter(([, { shape }]) => "path" in shape);
-  expect(named.map(([name]) => name)).toEqual(["session.import", "session.export"]);
+  expect(named.map(([name]) => name)).toEqual(["session.import", "session.export", "hunt.open"]);
 });
 
 it("writes a session into the home folder, and takes it from there", async () => {

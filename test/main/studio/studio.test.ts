@@ -1,6 +1,6 @@
 /** Scenarios and hunts in a real lab, beside its running cluster. */
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { homedir, tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { studio } from "../../../main/studio/studio.ts";
@@ -211,6 +211,11 @@ describe("a scenario in a lab", () => {
 });
 
 describe("a hunt in a lab", () => {
+  it("is looked for in the home folder when its path begins with ~", async () => {
+    const name = "no-such-hunt-of-lightcone";
+    await expect(lab.call("hunt.open", { path: `~/${name}` })).rejects.toThrow(join(homedir(), name));
+  });
+
   it("opens shards without writing there, and plays a failure that was not minimised", async () => {
     const folder = join(lab.dataDir, "elsewhere");
     const [seed] = violatedSeeds(sometimes, 1, 30);
