@@ -2,7 +2,8 @@
  * Finds the most likely reason for a wrong "invalid": most recordings begin with a store that already holds something,
  * but a checker that is not told so assumes that the store was empty.
  */
-import { checkModel, models } from "./check-model.ts";
+import { checkAnswers } from "./check-answers.ts";
+import { models } from "./model-table.ts";
 import type { History, Limits, Operation, Verdict } from "./types.ts";
 import { canonical, type Value } from "./value.ts";
 
@@ -43,7 +44,7 @@ export function likelyInitial(
   const explains = (value: Value) => {
     try {
       const allowed = { ...limits, states: limits.states * share };
-      return checkModel(name, history, allowed, { initial: value }).verdict === "valid";
+      return checkAnswers(name, history, allowed, { initial: value }).verdict === "valid";
     } catch {
       return false;
     }

@@ -10,10 +10,10 @@ import { did, verdictsOf } from "./describe.ts";
 import { checkLinearizable } from "./linearizability/check.ts";
 import { objectName } from "./linearizability/explain.ts";
 import { registerCas } from "./models/register.ts";
-import type { Anomaly, History, Limits, Operation, Refutation, Verdict } from "./types.ts";
+import type { Anomaly, History, Limits, ModelOptions, Operation, Refutation, Verdict } from "./types.ts";
 import { identityOf, inShort, isList, type Value } from "./value.ts";
 
-export function checkLinKv(history: History, limits: Limits): Verdict {
+export function checkLinKv(history: History, limits: Limits, options: ModelOptions = {}): Verdict {
   const possible = history.filter(({ outcome }) => outcome !== "fail");
   const keys = [...Map.groupBy(possible, ({ key }) => key).values()];
   // Throws for a value of the wrong shape.
@@ -22,7 +22,7 @@ export function checkLinKv(history: History, limits: Limits): Verdict {
     const found = plainMistakeIn(operations);
     if (found !== null) return verdictsOf("lin-kv", history.length).refuted(found);
   }
-  const verdict = { ...checkLinearizable(history, registerCas, limits), checker: "lin-kv" };
+  const verdict = { ...checkLinearizable(history, registerCas, limits, options), checker: "lin-kv" };
   const { counterExample } = verdict;
   if (counterExample === undefined) return verdict;
   return { ...verdict, counterExample: { ...counterExample, anomaly: unordered(counterExample.operations) } };

@@ -7,7 +7,7 @@ import type { HistoryParser } from "./history-parser.ts";
 import { JepsenLogReader, JepsenReader, JepsenTextReader, logPrefix, textLine } from "./jepsen.ts";
 import { JsonFormsReader, JsonLinesReader } from "./json-lines.ts";
 import type { LineOrder } from "./line-order.ts";
-import type { History } from "./types.ts";
+import type { Fault, History } from "./types.ts";
 
 const parsers = {
   lines: JsonLinesReader,
@@ -64,6 +64,11 @@ export class HistoryReader {
   /** Number of lines of the file that were left out of the history because they belong to the nemesis. */
   get nemesisLines(): number {
     return this.#parser?.nemesisLines ?? 0;
+  }
+
+  /** The faults that the lines of the nemesis tell of, once the history has ended. */
+  get faults(): readonly Fault[] {
+    return [];
   }
 
   #begin(format: Format): void {

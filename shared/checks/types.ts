@@ -56,6 +56,8 @@ export interface Operation {
   readonly if?: Condition | "unrecorded";
   /** Marks a write that failed because its condition did not hold. */
   readonly isMismatch?: true;
+  /** The name of the error, if the operation did not succeed and the history has it: "key-does-not-exist". */
+  readonly error?: string;
   /** The version of the value that was written or read, if the answer has one. */
   readonly version?: number;
   /** For a transaction that succeeded: its comparisons. */
@@ -67,12 +69,42 @@ export interface Operation {
 
 export type History = readonly Operation[];
 
+/** A fault, placed among the operations of a history. */
+export interface Fault {
+  /** For people: "partition A | B C", "kill B". */
+  readonly name: string;
+  /**
+   * "network": messages were cut off, lost or late. "pause": a node stood still. "crash": a node ended, or lost data.
+   * "other": anything else, and a fault whose kind a file does not say.
+   */
+  readonly kind: "network" | "pause" | "crash" | "other";
+  /** Positions, as `invoked` and `returned` of an operation, but they may be fractions. Infinity: it never ended. */
+  readonly from: number;
+  readonly to: number;
+}
+
 /**
  * `states`: how many search states a check may visit before it answers "unknown". `isTimeUp` is called now and then.
  */
 export interface Limits {
   readonly states: number;
   isTimeUp(): boolean;
+}
+
+export interface ModelOptions {
+  /** The value of every object before the first operation. When it is absent, the model decides. */
+  readonly initial?: Value | undefined;
+  /** For `bank`: the sum of all balances. */
+  readonly total?: Value | undefined;
+  /**
+   * The consistency models that transactions must satisfy. When there are none, it is strict serializability. Models
+   * without transactions ignore them, as Maelstrom does.
+   */
+  readonly consistency?: readonly string[] | undefined;
+  /** Leaves out each check that Maelstrom does not make. */
+  readonly maelstromRules?: boolean | undefined;
+  /** Gets the summary of an invalid verdict before a long search for its smallest proof begins. */
+  readonly onInvalid?: ((summary: string) => void) | undefined;
 }
 
 /**

@@ -7,8 +7,7 @@
  */
 import { plural } from "../../text/phrases.ts";
 import { beginningWith, type Model } from "../models/model.ts";
-import type { EventRef, History, Limits, Operation, Verdict } from "../types.ts";
-import type { Value } from "../value.ts";
+import type { EventRef, History, Limits, ModelOptions, Operation, Verdict } from "../types.ts";
 import { Budget, type Shortage } from "./budget.ts";
 import { smallestInvalid, type Violation } from "./counter-example.ts";
 import { decide } from "./decide.ts";
@@ -25,7 +24,12 @@ import { failuresSeen } from "./failures.ts";
  * Throws an Error with one sentence when the model does not understand an operation. The verdict is "unknown" when
  * `limits` are too small. Memory stays bounded whatever the limits are.
  */
-export function checkLinearizable(history: History, usual: Model, limits: Limits, initial?: Value): Verdict {
+export function checkLinearizable(
+  history: History,
+  usual: Model,
+  limits: Limits,
+  { initial }: ModelOptions = {},
+): Verdict {
   const model = beginningWith(usual, initial);
   const objects = objectsOf(history);
   const budget = new Budget(limits);

@@ -1,6 +1,6 @@
 /** Checks histories of transactions, for the models that can judge them. */
 import type { LinearizableModelName } from "../models/model.ts";
-import type { History, Limits, Verdict } from "../types.ts";
+import type { History, Limits, ModelOptions, Verdict } from "../types.ts";
 import { checkIsolation } from "./isolation.ts";
 import { asPlainOperations, isTransaction } from "./steps.ts";
 
@@ -16,8 +16,11 @@ export function checkTransactions(
   history: History,
   model: LinearizableModelName,
   limits: Limits,
-  consistency?: readonly string[],
+  options: ModelOptions,
 ): Verdict | History | null {
+  if (options.initial !== undefined) {
+    throw new Error("A history of transactions takes no initial value: its lists are empty at first.");
+  }
   const isOfValues = ofValues.includes(model);
   if (model !== "list-append" && !isOfValues) return null;
   const strange = history.find((operation) => !isTransaction(operation));
@@ -26,7 +29,7 @@ export function checkTransactions(
       `A history holds transactions or single operations, not both: there is a ${strange.f} among them.`,
     );
   }
-  if (model === "list-append") return checkIsolation(model, "lists", history, limits, consistency);
+  if (model === "list-append") return checkIsolation(model, "lists", history, limits, options);
   const plain = asPlainOperations(history);
   if (plain !== null) return plain;
   throw new Error(

@@ -10,7 +10,7 @@
 import { listed } from "../../text/listed.ts";
 import { capitalised, plural } from "../../text/phrases.ts";
 import { stricter, verdictsOf, withNotes } from "../describe.ts";
-import type { History, Limits, Refutation, Verdict } from "../types.ts";
+import type { History, Limits, ModelOptions, Refutation, Verdict } from "../types.ts";
 import { consistencyModelNamed, type Rules, rulesOf } from "./consistency.ts";
 import { cycleRefutation, forbiddenCycle } from "./cycles.ts";
 import { intermediate } from "./flaws.ts";
@@ -41,7 +41,7 @@ export function checkIsolation(
   kind: keyof typeof objects,
   history: History,
   limits: Limits,
-  consistency: readonly string[] = [],
+  { consistency = [] }: ModelOptions = {},
 ): Verdict {
   const verdicts = verdictsOf(checker, history.length);
   const models = new Set(

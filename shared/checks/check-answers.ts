@@ -1,0 +1,48 @@
+/** Checks whether a model explains every answer of a history. ./check-model.ts also asks whether that proves anything. */
+import { plural } from "../text/phrases.ts";
+import { oneWritePerToken } from "./attempts.ts";
+import { type Converted, isConditional, withConditionsAsCas } from "./conditions.ts";
+import { did, verdictsOf } from "./describe.ts";
+import { type ModelName, models } from "./model-table.ts";
+import { linearizableModels } from "./models/all.ts";
+import type { History, Limits, ModelOptions, Operation, Verdict } from "./types.ts";
+import type { Value } from "./value.ts";
+
+/** Only `kv` can judge the condition of a write. The models that do not ask for linearizability do not depend on it. */
+function asModelSees(name: ModelName, given: History, initial: Value | undefined): Converted {
+  if (!given.some(isConditional)) return { history: oneWritePerToken(given), unjudged: [] };
+  if (name === "kv") return withConditionsAsCas(given, initial === undefined);
+  const history = oneWritePerToken(given);
+  return { history, unjudged: name in linearizableModels ? history.filter(isConditional) : [] };
+}
+
+function notJudged(name: ModelName, unjudged: readonly Operation[]): string {
+  const why =
+    name !== "kv"
+      ? "only the model kv judges conditions"
+      : unjudged[0]!.if === "unrecorded"
+        ? "the session does not record conditions"
+        : "the answers do not show which write has the expected version";
+  return `The condition of ${plural(unjudged.length, "write")} was not judged, because ${why}: ${did(unjudged[0]!)}. All other answers are explained.`;
+}
+
+/**
+ * The verdict is "unknown" when the condition of a write could not be judged. Throws an Error with one sentence when
+ * the model does not understand an operation of the history, or takes no initial value.
+ */
+export function checkAnswers(
+  name: ModelName,
+  history: History,
+  limits: Limits,
+  options: ModelOptions = {},
+): Verdict {
+  const { initial } = options;
+  const model = models[name];
+  if (initial !== undefined && !model.takesInitial) {
+    throw new Error(`The model "${name}" takes no initial value.`);
+  }
+  const { history: seen, unjudged } = asModelSees(name, history, initial);
+  const verdict = model.check(seen, limits, options);
+  if (verdict.verdict !== "valid" || unjudged.length === 0) return verdict;
+  return verdictsOf(name, history.length).unknown(notJudged(name, unjudged));
+}

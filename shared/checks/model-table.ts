@@ -1,0 +1,168 @@
+/** Every model that `--model` accepts, with its checker. */
+import { accessFunctions } from "./accesses.ts";
+import { bankFunctions, checkBank } from "./bank.ts";
+import { checkCausal } from "./causal.ts";
+import { checkEcho } from "./echo.ts";
+import { checkEventualCounter, eventualCounterFunctions } from "./eventual-counter.ts";
+import { checkGrowOnlySet } from "./grow-only-set.ts";
+import { checkKafka, kafkaFunctions } from "./kafka/check.ts";
+import { checkLinKv } from "./lin-kv.ts";
+import { checkLinearizable } from "./linearizability/check.ts";
+import { linearizableModels } from "./models/all.ts";
+import { type LinearizableModelName, unknownFunction } from "./models/model.ts";
+import { checkSession } from "./session.ts";
+import { checkSetFull, setFullFunctions } from "./set-full.ts";
+import { checkTransactions } from "./transactions/check.ts";
+import { checkIsolation } from "./transactions/isolation.ts";
+import { isTransaction } from "./transactions/steps.ts";
+import type { History, Limits, ModelOptions, Verdict } from "./types.ts";
+import { checkUniqueIds, uniqueIdsFunctions } from "./unique-ids.ts";
+
+type Check = (history: History, limits: Limits, options: ModelOptions) => Verdict;
+
+interface NamedModel {
+  /** One sentence for the help. */
+  readonly description: string;
+  /**
+   * True when the check needs the order of operations within a process. The history must then say which client made
+   * each operation.
+   */
+  readonly needsSessions: boolean;
+  /** False when the initial value of the model cannot be changed. */
+  readonly takesInitial: boolean;
+  readonly check: Check;
+}
+
+/** Each of Maelstrom's workloads has a model of its own name. */
+type WorkloadModelName =
+  | "echo"
+  | "unique-ids"
+  | "broadcast"
+  | "g-set"
+  | "g-counter"
+  | "pn-counter"
+  | "lin-kv"
+  | "txn-list-append"
+  | "txn-rw-register"
+  | "kafka";
+type OtherModelName = "session" | "causal" | "bank" | "set-full" | WorkloadModelName;
+export type ModelName = LinearizableModelName | OtherModelName;
+
+/** A model with a checker of this folder. The checker gets only operations that it understands. */
+function other(
+  name: OtherModelName,
+  functions: readonly string[],
+  description: string,
+  check: Check,
+): NamedModel {
+  const isOfAccesses = name === "session" || name === "causal";
+  return {
+    description,
+    needsSessions: isOfAccesses,
+    takesInitial: isOfAccesses,
+    check: (history, limits, options) => {
+      const strange = history.find(({ f }) => !functions.includes(f));
+      if (strange !== undefined) throw unknownFunction(name, functions, strange);
+      return check(history, limits, options);
+    },
+  };
+}
+
+const eventualCounter = (name: OtherModelName, description: string): NamedModel =>
+  other(name, eventualCounterFunctions, description, (history, limits) =>
+    checkEventualCounter(name, history, limits),
+  );
+
+const linearizable = Object.fromEntries(
+  Object.values(linearizableModels).map((model): [string, NamedModel] => [
+    model.name,
+    {
+      description: model.description,
+      needsSessions: false,
+      takesInitial: model.name !== "queue",
+      check: (history, limits, options) => {
+        const judged = history.some(isTransaction)
+          ? checkTransactions(history, model.name, limits, options)
+          : null;
+        if (judged !== null && "verdict" in judged) return judged;
+        return checkLinearizable(judged ?? history, model, limits, options);
+      },
+    },
+  ]),
+) as Record<LinearizableModelName, NamedModel>;
+
+const growOnlySet = (name: OtherModelName, adding: string, description: string): NamedModel =>
+  other(name, [adding, "read"], description, (history, limits) => checkGrowOnlySet(name, history, limits));
+
+const transactions = (name: OtherModelName, kind: "lists" | "registers", description: string): NamedModel =>
+  other(name, ["txn"], description, (history, limits, options) =>
+    checkIsolation(name, kind, history, limits, options),
+  );
+
+/** Models by the name after `--model`. */
+export const models: Readonly<Record<ModelName, NamedModel>> = {
+  ...linearizable,
+  session: other(
+    "session",
+    accessFunctions,
+    "Read your writes, monotonic reads, monotonic writes, writes follow reads; every value written once to a key.",
+    (history, limits, { initial }) => checkSession(history, limits, initial),
+  ),
+  causal: other(
+    "causal",
+    accessFunctions,
+    "Causal consistency of reads and writes; every value written once to a key.",
+    (history, limits, { initial }) => checkCausal(history, limits, initial),
+  ),
+  bank: other(
+    "bank",
+    bankFunctions,
+    "Transfers between accounts; every read of all balances has the same total, none is below zero.",
+    checkBank,
+  ),
+  "set-full": other(
+    "set-full",
+    setFullFunctions,
+    "A set that may be stale for a while: no acknowledged element lost, none back after its removal, none twice.",
+    checkSetFull,
+  ),
+  "g-counter": eventualCounter(
+    "g-counter",
+    "A counter that may be stale for a while: every final read is the sum of the additions.",
+  ),
+  "pn-counter": eventualCounter(
+    "pn-counter",
+    "The same, under Maelstrom's name for a counter that also goes down.",
+  ),
+  "unique-ids": other(
+    "unique-ids",
+    uniqueIdsFunctions,
+    "Ids that are handed out: none twice.",
+    checkUniqueIds,
+  ),
+  echo: other("echo", ["echo"], "Every answer repeats its request.", checkEcho),
+  broadcast: growOnlySet("broadcast", "broadcast", "Every message reaches every node in the end."),
+  "g-set": growOnlySet("g-set", "add", "A set that only grows: every element reaches every node in the end."),
+  "lin-kv": other(
+    "lin-kv",
+    ["read", "write", "cas"],
+    "Linearizable read, write and cas of keys.",
+    checkLinKv,
+  ),
+  "txn-list-append": transactions(
+    "txn-list-append",
+    "lists",
+    "Transactions that append to lists and read them, under --consistency-models.",
+  ),
+  "txn-rw-register": transactions(
+    "txn-rw-register",
+    "registers",
+    "Transactions that write and read registers, under --consistency-models.",
+  ),
+  kafka: other(
+    "kafka",
+    kafkaFunctions,
+    "Logs by key: no message lost, doubled, skipped or out of order.",
+    checkKafka,
+  ),
+};
