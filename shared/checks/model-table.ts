@@ -28,7 +28,7 @@ interface NamedModel {
    * each operation.
    */
   readonly needsSessions: boolean;
-  /** False when the initial value of the model cannot be changed. */
+  /** False when the model has no state that a value could describe. */
   readonly takesInitial: boolean;
   readonly check: Check;
 }
@@ -55,11 +55,10 @@ function other(
   description: string,
   check: Check,
 ): NamedModel {
-  const isOfAccesses = name === "session" || name === "causal";
   return {
     description,
-    needsSessions: isOfAccesses,
-    takesInitial: isOfAccesses,
+    needsSessions: name === "session" || name === "causal",
+    takesInitial: name !== "echo" && name !== "unique-ids" && name !== "kafka",
     check: (history, limits, options) => {
       const strange = history.find(({ f }) => !functions.includes(f));
       if (strange !== undefined) throw unknownFunction(name, functions, strange);
@@ -79,7 +78,7 @@ const linearizable = Object.fromEntries(
     {
       description: model.description,
       needsSessions: false,
-      takesInitial: model.name !== "queue",
+      takesInitial: true,
       check: (history, limits, options) => {
         const judged = history.some(isTransaction)
           ? checkTransactions(history, model.name, limits, options)
