@@ -3,6 +3,7 @@ import { plural } from "../text/phrases.ts";
 import { oneWritePerToken } from "./attempts.ts";
 import { type Converted, isConditional, withConditionsAsCas } from "./conditions.ts";
 import { did, verdictsOf } from "./describe.ts";
+import { asRecorded, errorsAsReads } from "./errors.ts";
 import { type ModelName, models } from "./model-table.ts";
 import { linearizableModels } from "./models/all.ts";
 import type { History, Limits, ModelOptions, Operation, Verdict } from "./types.ts";
@@ -26,6 +27,14 @@ function notJudged(name: ModelName, unjudged: readonly Operation[]): string {
   return `The condition of ${plural(unjudged.length, "write")} was not judged, because ${why}: ${did(unjudged[0]!)}. All other answers are explained.`;
 }
 
+/** A proof shows a failure as the history has it, not as the answer that it stands for. */
+function withRecordedProof(verdict: Verdict): Verdict {
+  const { counterExample } = verdict;
+  if (counterExample === undefined) return verdict;
+  const operations = counterExample.operations.map(asRecorded);
+  return { ...verdict, counterExample: { ...counterExample, operations } };
+}
+
 /**
  * The verdict is "unknown" when the condition of a write could not be judged. Throws an Error with one sentence when
  * the model does not understand an operation of the history, or takes no initial value.
@@ -41,8 +50,9 @@ export function checkAnswers(
   if (initial !== undefined && !model.takesInitial) {
     throw new Error(`The model "${name}" takes no initial value.`);
   }
-  const { history: seen, unjudged } = asModelSees(name, history, initial);
-  const verdict = model.check(seen, limits, options);
+  const answers = options.maelstromRules === true ? history : errorsAsReads(history, name);
+  const { history: seen, unjudged } = asModelSees(name, answers, initial);
+  const verdict = withRecordedProof(model.check(seen, limits, options));
   if (verdict.verdict !== "valid" || unjudged.length === 0) return verdict;
   return verdictsOf(name, history.length).unknown(notJudged(name, unjudged));
 }

@@ -1,21 +1,32 @@
 /** Words for operations and verdicts, the same in every checker. */
+import { asRecorded, errorName, noSuchKey, preconditionFailed } from "./errors.ts";
 import { inShort } from "./value.ts";
 import type { EventRef, History, Operation, Refutation, Verdict } from "./types.ts";
 
 /** The request in a few words: "write 1 to x". */
-export function asked({ f, key, input }: Operation): string {
+export function asked(operation: Operation): string {
+  const { f, key, input } = asRecorded(operation);
   if (f === "write" || f === "put") return `${f} ${inShort(input)}${key === null ? "" : ` to ${key}`}`;
   return `${f}${key === null ? "" : ` ${key}`}${input === null ? "" : ` ${inShort(input)}`}`;
 }
 
 /** The answer in a few words. */
-export function answered({ f, outcome, output }: Operation): string {
+export function answered(operation: Operation): string {
+  const { f, outcome, output, error } = asRecorded(operation);
   if (outcome === "unknown") return "no answer";
-  if (outcome === "fail") return "failed";
+  if (outcome === "fail") return error === undefined ? "failed" : `failed: ${shortError(error)}`;
   if (f === "read" || f === "get") return output === null ? "nothing" : inShort(output);
   // Many clients answer a write by repeating the value.
   return output === null || f === "write" || f === "put" ? "ok" : inShort(output);
 }
+
+const shortError = (error: string): string => inShort(error, 40).replaceAll(/^"|"$/g, "");
+
+/** What a failure says about the key, by the name of its error. */
+const findings = new Map([
+  [noSuchKey, "was told that the key does not exist"],
+  [preconditionFailed, "was told that the precondition failed"],
+]);
 
 /** A clause with the process: "process 0 wrote 1 to x (line 3)". */
 export const did = (operation: Operation) => `process ${operation.process} ${deed(operation)}`;
@@ -27,8 +38,10 @@ export function deed(operation: Operation): string {
 }
 
 function describeCall(operation: Operation): string {
-  const { f, key, input, output, outcome } = operation;
-  if (f === "read" || f === "get") {
+  const { f, key, input, output, outcome, error } = asRecorded(operation);
+  const finding = outcome === "fail" && error !== undefined ? findings.get(errorName(error)) : undefined;
+  if (finding !== undefined) return `asked to ${asked(operation)} and ${finding}`;
+  if (outcome === "ok" && (f === "read" || f === "get")) {
     return `read ${output === null ? "nothing" : inShort(output)}${key === null ? "" : ` from ${key}`}`;
   }
   if (outcome === "unknown") return `asked to ${asked(operation)} and got no answer`;

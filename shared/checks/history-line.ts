@@ -1,7 +1,9 @@
 /** Converts one map of a history file, in EDN or JSON, to a line of the history. */
 import { conditionIn } from "./conditions.ts";
 import { nameOf } from "./edn.ts";
+import { errorName } from "./errors.ts";
 import { HistoryError } from "./history-error.ts";
+import { faultKinds } from "./nemesis.ts";
 import { type HistoryLine, lineTypes } from "./pairing.ts";
 import type { EventRef } from "./types.ts";
 import { depthMax, isList, isMap, isNumber, isShallow, Numeral, type Value } from "./value.ts";
@@ -13,8 +15,6 @@ export interface Notation {
   /** The notation's word for an operation. */
   readonly map: string;
 }
-
-export const nemesis = "nemesis";
 
 /** Throws HistoryError, which names what is wrong in the map. */
 export function historyLine(file: string, line: number, value: Value, notation: Notation): HistoryLine {
@@ -57,7 +57,11 @@ export function historyLine(file: string, line: number, value: Value, notation: 
     ...((value["final?"] === true || value["seek-to-beginning?"] === true) && { isFinal: true }),
     ...((typeof token === "string" || typeof token === "number") && { token: String(token) }),
     ...(condition !== undefined && { if: condition }),
-    ...(value["error"] === "compare_failed" && { isMismatch: true }),
+    ...((value["error"] ?? null) !== null && { error: errorName(value["error"]!) }),
+    ...(name === "nemesis" && {
+      kind: faultKinds.find((kind) => kind === value["kind"]),
+      isIdle: value["idle"] === true,
+    }),
     ...(typeof version === "number" && { version }),
     ...(typeof node === "string" && { node }),
     ...(events !== undefined && notation === json && { events: eventsIn(events, error) }),

@@ -1,14 +1,12 @@
-/** What the readers of all formats share: they leave out the nemesis, and pair the other lines. */
+/** What the readers of all formats share: they pair the lines of the clients, and keep those of the nemesis. */
 import { HistoryError } from "./history-error.ts";
-import { nemesis } from "./history-line.ts";
 import type { LineOrder } from "./line-order.ts";
-import { type HistoryLine, Pairing } from "./pairing.ts";
+import type { NemesisLine } from "./nemesis.ts";
+import { Pairing } from "./pairing.ts";
 import type { History } from "./types.ts";
 
 /** Reads a history in pieces: call `push` as the file arrives, then `end`. Both throw HistoryError. */
 export abstract class HistoryParser {
-  /** Number of nemesis lines so far. They are left out of the history, because the nemesis is not a client. */
-  nemesisLines = 0;
   protected readonly file: string;
   protected readonly pairing: Pairing;
 
@@ -20,9 +18,8 @@ export abstract class HistoryParser {
   abstract push(chunk: string): void;
   abstract end(): History;
 
-  protected add(line: HistoryLine): void {
-    if (line.process === nemesis) this.nemesisLines += 1;
-    else this.pairing.add(line);
+  get nemesisLines(): readonly NemesisLine[] {
+    return this.pairing.nemesisLines;
   }
 
   protected error(line: number, problem: string): HistoryError {

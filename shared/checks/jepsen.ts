@@ -14,10 +14,11 @@
  */
 import { nameOf, parseEdn, parseEdnStart } from "./edn.ts";
 import { Forms } from "./forms.ts";
-import { edn, historyLine, nemesis } from "./history-line.ts";
+import { edn, historyLine } from "./history-line.ts";
 import { HistoryParser } from "./history-parser.ts";
 import type { LineOrder } from "./line-order.ts";
 import { isRemark, type Line, Lines } from "./lines.ts";
+import { nemesis } from "./nemesis.ts";
 import type { History, Operation } from "./types.ts";
 import { isList, isNumber, type Value } from "./value.ts";
 
@@ -37,7 +38,7 @@ abstract class JepsenOperations extends HistoryParser {
     const found = historyLine(this.file, line, map, edn);
     const { process, type, f, value } = found;
     if (process !== nemesis && type === "invoke" && !isTuple(f, value)) this.#hasTuples = false;
-    this.add(found);
+    this.pairing.add(found);
   }
 
   protected parsed<Result>(parse: (text: string) => Result, { text, line }: Line): Result {
@@ -79,6 +80,19 @@ export const textLine = /^\s*:?([\w.-]+)\s+:(invoke|ok|fail|info)\s(.*)/s;
 /** What stands before such a line in `jepsen.log`. */
 export const logPrefix = /\bjepsen\.util[ :-]+(?=(?:\d+|:nemesis)\s+:)/;
 
+/** Errors and the values of the nemesis are printed as they are: as EDN, or as any text. Null for no text. */
+function loosely(text: string): Value {
+  const trimmed = text.trim();
+  if (trimmed === "") return null;
+  if (!/^(?:[:[({"]|nil$)/.test(trimmed)) return trimmed;
+  try {
+    return parseEdnStart(trimmed, 1).values[0] ?? null;
+  } catch {
+    // Its message goes on in the next line, so only the name at its head is known.
+    return /^\[:([^\s\]]+)/.exec(trimmed)?.[1] ?? trimmed;
+  }
+}
+
 /** Reads `history.txt`. */
 export class JepsenTextReader extends JepsenOperations {
   readonly #lines = new Lines(this.file);
@@ -113,9 +127,9 @@ export class JepsenTextReader extends JepsenOperations {
       throw wrong();
     }
     if (process === nemesis) {
-      this.nemesisLines += 1;
       this.#isInError = true;
-      return;
+      const [, f = "?", value = ""] = /^\s*:?(\S+)(.*)/s.exec(call) ?? [];
+      return this.take({ process, type, f, value: loosely(value) }, line);
     }
     const { values, rest } = this.parsed((both) => parseEdnStart(both, 2), { text: call, line });
     const [f, value] = values;
@@ -127,7 +141,7 @@ export class JepsenTextReader extends JepsenOperations {
         line,
         "something stands behind the value; a text needs quotes, and an error a tab before it",
       );
-    this.take({ process, type, f, value }, line);
+    this.take({ process, type, f, value, error: loosely(rest) }, line);
   }
 }
 

@@ -16,7 +16,8 @@ import { historyLine, json } from "./history-line.ts";
 import { HistoryParser } from "./history-parser.ts";
 import { nameTwice } from "./json-names.ts";
 import { isRemark, type Line, Lines } from "./lines.ts";
-import type { History, Operation } from "./types.ts";
+import { nemesis } from "./nemesis.ts";
+import type { Fault, History, Operation } from "./types.ts";
 import { parseJson, type Value } from "./value.ts";
 
 const notJson = `this is not JSON; each line is one object such as ${json.example}`;
@@ -41,7 +42,7 @@ abstract class JsonOperations extends HistoryParser {
     }
     const twice = nameTwice(text, value);
     if (twice !== null) throw this.error(line, `"${twice}" stands twice in one object; keep one`);
-    this.add(historyLine(this.file, line, value, json));
+    this.pairing.add(historyLine(this.file, line, value, json));
   }
 }
 
@@ -92,15 +93,39 @@ interface Written {
  *
  * Programs read this file in run folders, so it keeps the names of the clients. Jepsen's tools get ./conventions.
  */
-export function historyToJsonLines(history: History): string {
-  return [...inOrder(history)]
-    .map((written, index) => `${JSON.stringify(lineOf(written, index))}\n`)
-    .join("");
+export function historyToJsonLines(history: History, faults: readonly Fault[] = []): string {
+  const changes = changesOf(faults);
+  const lines: object[] = [];
+  let [next, time] = [0, 0];
+  const writeChangesBefore = (position: number) => {
+    for (; next < changes.length && changes[next]!.at < position; next += 1) {
+      lines.push({ process: nemesis, type: "info", ...changes[next]!.fields, time, index: lines.length });
+    }
+  };
+  for (const written of inOrder(history)) {
+    const { type, operation } = written;
+    if (type !== "info") writeChangesBefore(type === "invoke" ? operation.invoked : operation.returned);
+    const line = lineOf(written, lines.length);
+    time = line.time ?? time;
+    lines.push(line);
+  }
+  writeChangesBefore(Infinity);
+  return lines.map((line) => `${JSON.stringify(line)}\n`).join("");
 }
+
+/** The beginnings and ends of the faults, in the order of their positions. */
+const changesOf = (faults: readonly (Fault & { readonly isIdle?: boolean })[]) =>
+  faults
+    .flatMap(({ name, kind, from, to, isIdle }) => [
+      { at: from, fields: { f: "start", value: name, kind, ...(isIdle && { idle: true }) } },
+      ...(to === Infinity ? [] : [{ at: to, fields: { f: "stop", value: name, kind } }]),
+    ])
+    .sort((a, b) => a.at - b.at);
 
 function lineOf({ type, operation }: Written, index: number) {
   const { process, f, key, input, output, invokedNs, returnedNs, token, node, events } = operation;
   const isInvoke = type === "invoke";
+  const error = operation.isMismatch ? "compare_failed" : operation.error;
   const time = isInvoke ? invokedNs : returnedNs;
   return {
     process: /^(0|[1-9]\d{0,14})$/.test(process) ? Number(process) : process,
@@ -112,7 +137,7 @@ function lineOf({ type, operation }: Written, index: number) {
     index,
     ...(isInvoke && token !== undefined && { token }),
     ...(isInvoke && typeof operation.if === "object" && { if: operation.if }),
-    ...(type === "fail" && operation.isMismatch && { error: "compare_failed" }),
+    ...(!isInvoke && error !== undefined && { error }),
     ...(type === "ok" && operation.version !== undefined && { version: operation.version }),
     ...(isInvoke && operation.isFinal && { "final?": true }),
     ...(isInvoke && node !== undefined && { node }),

@@ -8,9 +8,11 @@
  * Source: the shape of a history, and the meaning of ok, fail and info, after Jepsen.
  */
 import type { Mutable } from "../mutable.ts";
+import { preconditionFailed } from "./errors.ts";
 import { HistoryError } from "./history-error.ts";
 import { inOrderOf, type LineOrder } from "./line-order.ts";
-import type { Condition, EventRef, History, Operation } from "./types.ts";
+import { nemesis, type NemesisLine } from "./nemesis.ts";
+import type { Condition, EventRef, Fault, History, Operation } from "./types.ts";
 import type { Value } from "./value.ts";
 
 export const lineTypes = ["invoke", "ok", "fail", "info"] as const;
@@ -34,10 +36,13 @@ export interface HistoryLine {
   readonly isFinal?: boolean;
   readonly token?: string;
   readonly if?: Condition;
-  readonly isMismatch?: boolean;
+  readonly error?: string;
   readonly version?: number;
   readonly node?: string;
   readonly events?: readonly EventRef[];
+  /** On a line of the nemesis that names the kind of its fault. */
+  readonly kind?: Fault["kind"] | undefined;
+  readonly isIdle?: boolean;
 }
 
 export interface PairingRules {
@@ -51,6 +56,8 @@ export interface PairingRules {
 }
 
 export class Pairing {
+  /** The nemesis is not a client, so its lines are no operations. They are complete after `finish`. */
+  readonly nemesisLines: NemesisLine[] = [];
   readonly #file: string;
   readonly #rules: PairingRules;
   /** Lines that wait until all lines are known and can be sorted. */
@@ -71,10 +78,10 @@ export class Pairing {
   add(line: HistoryLine): void {
     const { order } = this.#rules;
     if (order === "time" || order === "index") {
-      if (line[order] === null) {
-        throw this.#error(line.line, `there is no ${order} to order this line by`);
-      }
-      this.#waiting.push(line);
+      if (line[order] !== null) this.#waiting.push(line);
+      else if (line.process === nemesis)
+        this.#waiting.push({ ...line, [order]: this.#waiting.at(-1)?.[order] ?? 0 });
+      else throw this.#error(line.line, `there is no ${order} to order this line by`);
       return;
     }
     if (order === undefined) this.#checkOrder(line);
@@ -95,13 +102,19 @@ export class Pairing {
   }
 
   #take(line: HistoryLine): void {
+    if (line.process === nemesis) {
+      const { f, value, kind, isIdle } = line;
+      this.nemesisLines.push({ f, value, kind, isIdle, at: this.#position - 0.5 });
+      return;
+    }
     this.#time = Math.max(this.#time, line.time ?? 0);
     if (line.type === "invoke") this.#invoke(line);
     else this.#return(line);
   }
 
   /** Checks the order of the file against the index of a line, or against its time when it has no index. */
-  #checkOrder({ line, time, index }: HistoryLine): void {
+  #checkOrder({ line, process, time, index }: HistoryLine): void {
+    if (process === nemesis) return;
     if (index !== null) {
       if (index === this.#index) throw this.#error(line, `index ${index} is given twice`);
       if (index < this.#index) {
@@ -154,7 +167,7 @@ export class Pairing {
   }
 
   #return(ending: HistoryLine): void {
-    const { line, process, type, f, key, value, time, isMismatch, version, node, events } = ending;
+    const { line, process, type, f, key, value, time, error, version, node, events } = ending;
     const operation = this.#underWay.get(process);
     if (operation === undefined) {
       throw this.#error(
@@ -174,12 +187,14 @@ export class Pairing {
     operation.returnedNs = time;
     if (node !== undefined) operation.node = node;
     if (events !== undefined) operation.events = [...(operation.events ?? []), ...events];
+    if (type !== "ok" && error !== undefined) operation.error = error;
     if (type !== "ok" && type !== "fail") return;
     operation.outcome = type;
     operation.returned = this.#position++;
     if (type === "ok") operation.output = value;
     if (type === "ok" && version !== undefined) operation.version = version;
-    if (type === "fail" && isMismatch === true && operation.if !== undefined) operation.isMismatch = true;
+    if (type === "fail" && error === preconditionFailed && operation.if !== undefined)
+      operation.isMismatch = true;
   }
 
   #error(line: number, problem: string): HistoryError {

@@ -7,6 +7,7 @@ import type { HistoryParser } from "./history-parser.ts";
 import { JepsenLogReader, JepsenReader, JepsenTextReader, logPrefix, textLine } from "./jepsen.ts";
 import { JsonFormsReader, JsonLinesReader } from "./json-lines.ts";
 import type { LineOrder } from "./line-order.ts";
+import { faultsOf } from "./nemesis.ts";
 import type { Fault, History } from "./types.ts";
 
 const parsers = {
@@ -63,11 +64,16 @@ export class HistoryReader {
 
   /** Number of lines of the file that were left out of the history because they belong to the nemesis. */
   get nemesisLines(): number {
-    return this.#parser?.nemesisLines ?? 0;
+    return this.#parser?.nemesisLines.length ?? 0;
   }
 
   /** The faults that the lines of the nemesis tell of, once the history has ended. */
   get faults(): readonly Fault[] {
+    return faultsOf(this.#parser?.nemesisLines ?? []);
+  }
+
+  /** What the reader did not use, or could have read in another way, once the history has ended. One sentence each. */
+  get notes(): readonly string[] {
     return [];
   }
 

@@ -1,6 +1,7 @@
 /** A write that a client repeats under one name is one write, wherever the history comes from. */
 import { describe, expect, it } from "vitest";
-import { checkModel } from "../../../shared/checks/check-model.ts";
+import { checkAnswers } from "../../../shared/checks/check-answers.ts";
+import type { ModelName } from "../../../shared/checks/model-table.ts";
 import { SessionHistory } from "../../../shared/checks/session-history.ts";
 import type { History } from "../../../shared/checks/types.ts";
 import { asKey, asNodeId, asRequestId } from "../../../shared/ids.ts";
@@ -11,7 +12,8 @@ import { failed } from "../scenario/scripted-world.ts";
 import { noLimits } from "./histories.ts";
 import { read } from "./history-files.ts";
 
-const verdictOf = (history: History, model = "kv") => checkModel(model, history, noLimits).verdict;
+const verdictOf = (history: History, model: ModelName = "kv") =>
+  checkAnswers(model, history, noLimits).verdict;
 
 /** `A put red t` begins under the token t; `A ok`, `A info` and `A fail` end it, `A ok red` answers a get. */
 const lines = (text: string) => {
@@ -64,7 +66,8 @@ describe("a write repeated under its token", () => {
   it("tells sessions no order that the client did not make", () => {
     const text =
       "A put red t; A info; A put blue; A ok; A put red t; A ok; A get; A ok blue; A get; A ok red";
-    for (const model of ["session", "causal"]) expect(verdictOf(read(lines(text)), model)).toBe("valid");
+    for (const model of ["session", "causal"] as const)
+      expect(verdictOf(read(lines(text)), model)).toBe("valid");
   });
 
   it("is one in the calls of a run", () => {

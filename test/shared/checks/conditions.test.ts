@@ -1,6 +1,6 @@
 /** Conditional writes are judged alike in a run, in its history file and in its session. */
 import { describe, expect, it } from "vitest";
-import { checkModel } from "../../../shared/checks/check-model.ts";
+import { checkAnswers } from "../../../shared/checks/check-answers.ts";
 import { historyToJsonLines } from "../../../shared/checks/json-lines.ts";
 import { SessionHistory } from "../../../shared/checks/session-history.ts";
 import type { History } from "../../../shared/checks/types.ts";
@@ -117,7 +117,7 @@ describe("a write that expects a version", () => {
   ])("%s: %s", (_, verdict, calls) => {
     const history = storeHistoryOf({ calls, events: [] });
     for (const each of [history, readFile(historyToJsonLines(history))]) {
-      const found = checkModel("kv", each, limits);
+      const found = checkAnswers("kv", each, limits);
       expect(found.verdict, found.summary).toBe(verdict);
       expect(found.summary.includes("was not judged")).toBe(verdict === "unknown");
     }
@@ -128,7 +128,7 @@ describe("a write that expects a version", () => {
       calls: [write("ann", 5, at(0)), write("bob", 6, at(0)), read("bob", 6)],
       events: [],
     });
-    expect(checkModel("kv-append", history, limits)).toMatchObject({
+    expect(checkAnswers("kv-append", history, limits)).toMatchObject({
       verdict: "unknown",
       summary: expect.stringContaining("only the model kv"),
     });
@@ -148,7 +148,7 @@ const check = (...calls: CallRecord[]) => judged({ check: { model: "kv" } }, { c
 
 describe("the comparison of a transaction", () => {
   it("is the condition of its write", () => {
-    expect(check(taking("ann", 5), write("bob", 6, at(5))).verdict).toBe("holds");
+    expect(check(taking("ann", 5), write("bob", 6, at(5)), read("bob", 6)).verdict).toBe("holds");
     expect(check(taking("ann", 5), taking("bob", 6), read("bob", 6)).verdict).toBe("violated");
   });
 
@@ -181,9 +181,9 @@ expect:
       { if: { version: 0 }, isMismatch: true },
       { if: { value: "ann" } },
     ]);
-    expect(checkModel("kv", history, limits).verdict).toBe("valid");
+    expect(checkAnswers("kv", history, limits).verdict).toBe("valid");
     const twice = history.with(2, { ...history[2]!, if: { version: 0 } });
-    expect(checkModel("kv", twice, limits).verdict).toBe("invalid");
+    expect(checkAnswers("kv", twice, limits).verdict).toBe("invalid");
   });
 
   it.each<[string, string, Detail, Detail]>([
@@ -200,7 +200,7 @@ expect:
       trace.local("A", "request", { ...about, detail: request });
       trace.local("A", "reply", { ...about, detail: reply });
     }
-    const found = checkModel("kv", sessionOf(trace.events), limits);
+    const found = checkAnswers("kv", sessionOf(trace.events), limits);
     expect(found.verdict).toBe(verdict);
     expect(found.summary.includes("does not record conditions")).toBe(verdict === "unknown");
   });

@@ -1,6 +1,6 @@
 /** Numbers that JavaScript would round, and values that only EDN has: read, compared and added exactly. */
 import { describe, expect, it } from "vitest";
-import { checkModel } from "../../../shared/checks/check-model.ts";
+import { checkAnswers } from "../../../shared/checks/check-answers.ts";
 import { givenValue, parseEdn } from "../../../shared/checks/edn.ts";
 import { fractionOf, sumOf, valueOfFraction } from "../../../shared/checks/exact.ts";
 import { canonical, exactNumber, inShort, Numeral, parseJson } from "../../../shared/checks/value.ts";
@@ -107,8 +107,8 @@ describe("a register", () => {
     ["1/3", "0.3333333333333333", "invalid"],
     ["1.0M", "1.00M", "valid"],
   ])("%s written and %s read is %s", (put, got, verdict) => {
-    for (const model of ["register", "register-cas"]) {
-      expect(checkModel(model, writeAndRead(put, got), noLimits)).toMatchObject({ verdict });
+    for (const model of ["register", "register-cas"] as const) {
+      expect(checkAnswers(model, writeAndRead(put, got), noLimits)).toMatchObject({ verdict });
     }
   });
 });
@@ -120,7 +120,7 @@ const counted = (added: readonly string[], sum: string) => {
       `{"process":0,"type":"ok","f":"${f}","value":${output}}`,
     ],
   );
-  return checkModel("counter", read(lines.join("\n")), noLimits);
+  return checkAnswers("counter", read(lines.join("\n")), noLimits);
 };
 
 describe("a counter", () => {
