@@ -2,8 +2,8 @@
 /** Workload broadcast: passes each new message on to the neighbours, and repeats it until they acknowledge it. */
 import { deliver, node, on, reply } from "./node.mjs";
 
-const messages = new Set();
-let neighbours = [];
+export const messages = new Set();
+export let neighbours = [];
 
 on("topology", ({ topology }, request) => {
   neighbours = topology[node.id];

@@ -2,7 +2,7 @@
 /** Workload g-set: each node sends its whole set to all others twice a second, and keeps the union. */
 import { node, on, reply, send } from "./node.mjs";
 
-const elements = new Set();
+export const elements = new Set();
 
 on("add", ({ element }, request) => {
   elements.add(element);

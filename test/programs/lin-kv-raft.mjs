@@ -24,9 +24,9 @@ let committed = 0;
 /** Only for the leader: `{ next, match }` of each follower. */
 let followers = new Map();
 let electionTimer;
-const values = new Map();
+export const values = new Map();
 
-const isLeader = () => leader === node.id;
+export const isLeader = () => leader === node.id;
 const isMajority = (count) => count > node.ids.length / 2;
 
 // Elections
@@ -135,7 +135,7 @@ function commitUpTo(index) {
 
 // The key-value store
 
-function apply({ type, key, value, from, to }) {
+export function apply({ type, key, value, from, to }) {
   if (type !== "write" && !values.has(key)) return { type: "error", code: codes.noKey, text: "no such key" };
   if (type === "read") return { value: values.get(key) };
   if (type === "cas" && values.get(key) !== from) {

@@ -29,8 +29,10 @@ let lastMsgId = 0;
 /** Calls `handler(body, message)` for each message of this type. */
 export const on = (type, handler) => handlers.set(type, handler);
 
-export const send = (dest, body, src = node.id) =>
-  process.stdout.write(`${JSON.stringify({ src, dest, body })}\n`);
+/** Every message passes through here, so that a wrong program can change it. */
+export const wire = { receive, send: (message) => process.stdout.write(`${JSON.stringify(message)}\n`) };
+
+export const send = (dest, body, src = node.id) => wire.send({ src, dest, body });
 
 /** Answers a request. The type of the reply is that of the request with `_ok`, unless `fields` has another. */
 export const reply = ({ src, body }, fields = {}) =>
@@ -104,5 +106,5 @@ async function receive(message) {
 }
 
 createInterface({ input: process.stdin })
-  .on("line", (line) => void receive(JSON.parse(line)))
+  .on("line", (line) => void wire.receive(JSON.parse(line)))
   .on("close", () => process.exit());

@@ -1,0 +1,64 @@
+/** A case: a system, perhaps with a mistake, and what the command line must say about it. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import { cliEntry } from "../../entries.ts";
+
+export type Verdict = "valid" | "invalid" | "unknown";
+
+export interface Case {
+  readonly title: string;
+  /** The arguments of `lightcone maelstrom test`, or a scenario for `lightcone run`. */
+  readonly input: { readonly flags: readonly string[] } | { readonly scenario: object };
+  readonly verdict: Verdict;
+  /** What the reasons for the verdict must have. */
+  readonly says: RegExp | undefined;
+}
+
+export interface Outcome {
+  readonly status: number | null;
+  readonly output: string;
+}
+
+/** Runs mostly wait, so this many fit on two cores. */
+export const sideBySide = 8;
+
+const limitMs = 150_000;
+
+const verdicts = {
+  valid: { status: 0, line: /^verdict: (valid|holds)$/m },
+  invalid: { status: 1, line: /^verdict: (invalid|violated)$/m },
+  unknown: { status: 2, line: /^verdict: unknown$/m },
+};
+
+/** Runs the built command line in `cwd`, and leaves the run in its folder `run`. */
+export async function play({ input }: Case, cwd: string, seed = 1): Promise<Outcome> {
+  if ("scenario" in input) writeFileSync(join(cwd, "scenario.yaml"), JSON.stringify(input.scenario, null, 2));
+  const common = ["--seed", String(seed), "--out", "run"];
+  const words =
+    "flags" in input ? ["maelstrom", "test", ...input.flags] : ["run", "scenario.yaml", "--allow-code"];
+  const child = spawn(process.execPath, [cliEntry, ...words, ...common], { cwd, timeout: limitMs });
+  const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
+  return { status: child.exitCode, output: stderr + stdout };
+}
+
+/** The indented lines below the verdict, as one line. Tables of figures name every node, so they do not count. */
+function reasonsIn(output: string): string {
+  return output
+    .replace(/^operations +count[^]*?^verdict: /m, "")
+    .split("\n")
+    .filter((line) => /^(\s|note|holds|violated|unknown)/.test(line))
+    .join(" ")
+    .replaceAll(/\s+/g, " ");
+}
+
+/** How an outcome differs from what its case wants, if it does. */
+export function complaintAbout({ verdict, says }: Case, { status, output }: Outcome): string | undefined {
+  const wanted = verdicts[verdict];
+  if (status !== wanted.status || !wanted.line.test(output)) {
+    return `The verdict must be ${verdict}, but the exit code is ${status}.`;
+  }
+  if (says !== undefined && !says.test(reasonsIn(output))) return `The reasons must match ${says}.`;
+}

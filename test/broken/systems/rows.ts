@@ -1,0 +1,83 @@
+/** Turns the rows of the table into cases. */
+import { join } from "node:path";
+import type { Case, Verdict } from "./case.ts";
+
+/** The mistake with its arguments, or "none"; the verdict; what its reasons must have; what else the run needs. */
+type Row<Extra> = readonly [mistake: string, verdict: Verdict, says?: RegExp | undefined, extra?: Extra];
+
+/** Faults at chosen nodes and moments. */
+export interface Script {
+  readonly name: string;
+  readonly loadFor: string;
+  readonly steps: readonly object[];
+}
+
+interface ProgramRun {
+  /** Come after the flags of the group, and so replace them. */
+  readonly flags?: string;
+  /** The verdict with `--maelstrom-rules`, which is a further case. */
+  readonly maelstrom?: Verdict;
+  /** Plays a scenario on a line of three nodes, instead of the flags. */
+  readonly script?: Script;
+}
+
+interface ServerRun {
+  readonly script?: Script;
+  /** The models that the scenario expects. Without them, it has no `expect`. */
+  readonly models?: readonly string[];
+  readonly storm?: object;
+  readonly loadFor?: string;
+}
+
+const programs = join(import.meta.dirname, "../../programs");
+
+const titleOf = (...parts: (string | undefined)[]): string => parts.filter(Boolean).join(", ");
+
+function commandOf(program: string, mistake: string): string[] {
+  if (mistake === "none") return [process.execPath, join(programs, `${program}.mjs`)];
+  return [process.execPath, join(programs, "wrong", `${program}.mjs`), ...mistake.split(" ")];
+}
+
+/** A file of test/programs under a workload. */
+export function program(
+  workload: string,
+  name: string,
+  flags: string,
+  rows: readonly Row<ProgramRun>[],
+): Case[] {
+  return rows.flatMap(([mistake, verdict, says, { flags: more, maelstrom, script } = {}]): Case[] => {
+    const title = titleOf(`${workload}: ${name}`, mistake, more, script?.name);
+    const command = commandOf(name, mistake);
+    if (script !== undefined) {
+      const cluster = { kind: "program", nodes: 3, settings: { command, workload, topology: "line" } };
+      const load = { for: script.loadFor, rate: 60 };
+      const scenario = { name: title, cluster, load, steps: script.steps, calm: "2s" };
+      return [{ title, input: { scenario }, verdict, says }];
+    }
+    const bin = command.map((word) => `'${word}'`).join(" ");
+    const words = ["-w", workload, "--bin", bin, ...`${flags} ${more ?? ""}`.trim().split(" ")];
+    const strict = { title, input: { flags: words }, verdict, says };
+    if (maelstrom === undefined) return [strict];
+    const input = { flags: [...words, "--maelstrom-rules"] };
+    return [strict, { title: `${title}, --maelstrom-rules`, input, verdict: maelstrom, says: undefined }];
+  });
+}
+
+/** The server of this folder under a workload, or under a mix of its operations. */
+export function server(load: string | Record<string, number>, rows: readonly Row<ServerRun>[]): Case[] {
+  const [name, requests] =
+    typeof load === "string" ? [load, { workload: load }] : [Object.keys(load).join("+"), { mix: load }];
+  return rows.map(([mistake, verdict, says, { script, models, storm, loadFor = "2s" } = {}]) => {
+    const title = titleOf(`${name}: server`, mistake, script?.name, storm && "storm", models?.join("+"));
+    const scenario = {
+      name: title,
+      cluster: { kind: join(import.meta.dirname, "server/system.yaml"), settings: { mistake } },
+      load: { for: script?.loadFor ?? loadFor, rate: 40, ...requests },
+      steps: script?.steps,
+      storm,
+      calm: "1s",
+      expect: models?.map((model) => ({ check: { model } })),
+    };
+    return { title, input: { scenario }, verdict, says };
+  });
+}
