@@ -3,16 +3,18 @@
  *
  * Tries to remove one item at a time, from the last to the first. That is fast enough for the lists here, which are the
  * few operations of one anomaly. The result is minimal in the sense that removing any single item breaks the property.
- * A smaller part with the property may still exist.
+ * A smaller part with the property may still exist. When the time is up, the smallest part so far is returned.
  */
 export function shrink<Item>(
   items: readonly Item[],
   stillShows: (items: readonly Item[]) => boolean,
+  isTimeUp: () => boolean = () => false,
 ): readonly Item[] {
   let kept = items;
   for (let hasShrunk = true; hasShrunk;) {
     hasShrunk = false;
     for (let index = kept.length - 1; index >= 0; index--) {
+      if (isTimeUp()) return kept;
       const fewer = kept.filter((_, other) => other !== index);
       if (!stillShows(fewer)) continue;
       kept = fewer;

@@ -1,44 +1,54 @@
-/** The budget of a check, counted in search states. The clock is read now and then. */
+/**
+ * The budget of a check: search states, and time.
+ *
+ * A search that runs out of states answers "unknown", and the check goes on with another question. When the time is up,
+ * nothing can go on, so that is an exception, which leaves every loop at once.
+ */
+import type { Pace } from "../models/model.ts";
 import type { Limits } from "../types.ts";
 
-export type Shortage = "states" | "time";
+/** The work between two readings of the clock: about a millisecond. */
+const clockEvery = 4096;
 
-/** Number of states between two readings of the clock. */
-const clockEvery = 256;
+class TimeIsUp extends Error {}
 
 export class Budget {
   readonly #limits: Limits;
   #spent = 0;
-  #shortage: Shortage | null = null;
-  readonly #whole: Budget | null;
+  #untilClock = 0;
 
-  constructor(limits: Limits, whole: Budget | null = null) {
+  constructor(limits: Limits) {
     this.#limits = limits;
-    this.#whole = whole;
-  }
-
-  /** What ran out: states or time. Null while the budget lasts. */
-  get shortage(): Shortage | null {
-    return this.#shortage;
   }
 
   get spent(): number {
     return this.#spent;
   }
 
-  /** Spends one state. Returns false when no state is left or the time is up. */
-  spend(): boolean {
-    if (this.#shortage !== null) return false;
-    if (this.#spent >= this.#limits.states) this.#shortage = "states";
-    else if (this.#whole === null && this.#spent % clockEvery === 0 && this.#limits.isTimeUp())
-      this.#shortage = "time";
-    else if (this.#whole?.spend() === false) this.#shortage = this.#whole.shortage;
-    else this.#spent++;
-    return this.#shortage === null;
+  /** The number of states that are left. */
+  get left(): number {
+    return Math.max(0, this.#limits.states - this.#spent);
   }
 
-  /** A budget of at most `states` for a part of the work. States that it spends are also spent here. */
-  part(states: number): Budget {
-    return new Budget({ states, isTimeUp: () => this.#limits.isTimeUp() }, this);
+  spend(states: number): void {
+    this.#spent += states;
+  }
+
+  /** Call it only within {@link inTime}. */
+  readonly pace: Pace = (work) => {
+    this.#untilClock -= work;
+    if (this.#untilClock > 0) return;
+    if (this.#limits.isTimeUp()) throw new TimeIsUp();
+    this.#untilClock = clockEvery;
+  };
+}
+
+/** The result of the work, or "late" when the time was up before. */
+export function inTime<Result>(work: () => Result): Result | "late" {
+  try {
+    return work();
+  } catch (error) {
+    if (error instanceof TimeIsUp) return "late";
+    throw error;
   }
 }

@@ -16,13 +16,14 @@ const entryWordsMax = 1 << 24;
 /** Limit for the characters of all stored states together. A character takes at most two bytes. */
 const stateCharactersMax = 1 << 26;
 const stateOverhead = 48;
+const entriesAtFirst = 64;
 
 export class Configurations {
   readonly #stride: number;
   readonly #bitWords: number;
   #entries: Int32Array;
   /** Hash table with open addressing. A slot holds the entry number + 1, and 0 is a free slot. */
-  #table = new Int32Array(64);
+  #table = new Int32Array(4 * entriesAtFirst);
   #count = 0;
   readonly #stateIds = new Map<string, number>([[lost, 0]]);
   #characters = 0;
@@ -30,7 +31,7 @@ export class Configurations {
   constructor(bitWords: number) {
     this.#bitWords = bitWords;
     this.#stride = bitWords + 2;
-    this.#entries = new Int32Array(32 * this.#stride);
+    this.#entries = new Int32Array(entriesAtFirst * this.#stride);
   }
 
   /** Returns false when the configuration was visited before. Otherwise stores it, if there is room. */

@@ -2,156 +2,263 @@
  * Finds the smallest part of a history that cannot be explained.
  *
  * Removing operations from a history can break it in a trivial way: without the write, the read that saw it has no
- * explanation. So an operation is not removed but forgotten: it may have taken effect at any time, or never, and its
- * answer is not known. If the rest is still impossible, it is impossible whatever the forgotten operations did.
+ * explanation. So an operation is not removed but forgotten: it may or may not have taken effect between its invocation
+ * and its return, and its answer is not known. If the rest is still impossible, it is impossible whatever the forgotten
+ * operations did. They keep their times, because otherwise every earlier write of a value would be needed to show that
+ * a read of it is wrong.
+ *
  * Forgetting more only allows more, so the property is monotone. QuickXplain then finds a set from which nothing more
  * can be forgotten, in about k log(n/k) checks for k operations of n. The operations whose effect is visible in the
  * answers of that set are added to it.
  *
  * Source: Junker 2004, "QuickXplain: Preferred Explanations and Relaxations for Over-Constrained Problems".
  */
-import type { Model } from "../models/model.ts";
+import { lowerBound } from "../../trace/history.ts";
+import { type Model, type Pace, workOn } from "../models/model.ts";
 import type { Operation } from "../types.ts";
-import { canonical } from "../value.ts";
-import type { Budget } from "./budget.ts";
-import { decide } from "./decide.ts";
+import { isList } from "../value.ts";
+import { type Budget, inTime } from "./budget.ts";
+import type { Decision } from "./call.ts";
+import { decide, decideParts, type Problem, problemOf, type Violation } from "./decide.ts";
 
-/**
- * Fewest and most search states for one question. An operation whose question needs more states counts as "cannot be
- * forgotten".
- */
-const statesPerCheckMin = 20_000;
-const statesPerCheckMax = 200_000;
+/** The search states for one question. An operation whose question needs more counts as "cannot be forgotten". */
+const statesPerCheck = 20_000;
 /** The same limit for questions about the whole object, when the violation was found on a part of it. */
 const statesPerCheckOfWhole = 2000;
 
+/** Nobody reads a longer example. */
+const operationsMax = 20;
 /** If an answer shows more operations than this, they are not added to the example. */
 const sourcesMax = 3;
 
-export interface Smallest {
+export interface Example {
   readonly operations: readonly Operation[];
   /** False when some answers show more operations than this example holds, because they would have been too many. */
   readonly isWhole: boolean;
-  /** False when a question could not be decided, so that perhaps one more operation could be forgotten. */
-  readonly isMinimal: boolean;
 }
 
-/** The operation with nothing known but its request. */
-const forgotten = (operation: Operation): Operation => ({
-  ...operation,
-  outcome: "unknown",
-  output: null,
-  invoked: Number.NEGATIVE_INFINITY,
-  returned: Number.POSITIVE_INFINITY,
-});
+export interface Smallest {
+  /** Null when no short example was found. */
+  readonly example: Example | null;
+  /** What ran out, so that perhaps more operations could be forgotten. */
+  readonly shortage: "states" | "time" | null;
+}
 
-/** A violation as it was found: operations that are invalid together, and indices of likely culprits among them. */
-export interface Violation {
-  /** All operations of one object in the order of invocation, or of a part of the object as the model defines it. */
-  readonly operations: readonly Operation[];
-  readonly witness: readonly number[];
-  /** Number of search states that it took to find the violation. */
-  readonly statesSpent: number;
+/** The last return among the answered operations. */
+export const endOf = (operations: readonly Operation[]): number =>
+  operations.reduce(
+    (last, { outcome, returned }) => (outcome === "ok" ? Math.max(last, returned) : last),
+    Number.NEGATIVE_INFINITY,
+  );
+
+/**
+ * Decides the problem with all but the `kept` operations forgotten. `added` is a further optional operation. What began
+ * after the kept ones had ended, and what changed nothing, cannot help and is left out.
+ */
+export function decideKept(
+  model: Model,
+  { calls, operations }: Problem,
+  kept: readonly Operation[],
+  budget: Budget,
+  { states = statesPerCheck, added }: { readonly states?: number; readonly added?: Operation } = {},
+): Decision["verdict"] {
+  if (budget.left === 0) return "unknown";
+  const ids = new Set(kept.map(({ id }) => id));
+  const end = endOf(kept);
+  const mixed: Operation[] = [];
+  for (const { operation, action } of calls) {
+    budget.pace(1);
+    if (operation.invoked > end) break;
+    if (ids.has(operation.id)) mixed.push(operation);
+    else if (!action.isRead) mixed.push({ ...operation, outcome: "unknown", output: null });
+  }
+  if (added !== undefined)
+    mixed.splice(
+      lowerBound(mixed, ({ invoked }) => invoked < added.invoked),
+      0,
+      added,
+    );
+  // Without this, only the time would limit the number of questions that need no search.
+  budget.spend(operations.length >>> 2);
+  return decide(problemOf(model, mixed, budget.pace), budget, states).verdict;
+}
+
+/** `model.shownBy`, which may have to go through a long answer for each writer. */
+export function pacedShownBy(
+  model: Model,
+  reader: Operation,
+  pace: Pace,
+): (writer: Operation) => string | null {
+  const { output } = reader;
+  pace(isList(output) ? output.length : 1);
+  const shownOf = model.shownBy(reader);
+  return (writer) => {
+    pace(typeof output === "string" ? workOn(output) : 1);
+    return shownOf(writer);
+  };
 }
 
 /**
  * The fewest operations that are invalid whatever the other operations of the object (`whole`) did. Forgetting any of
  * them makes the rest possible, or removes the source of another operation's answer.
  */
-export function smallestInvalid(
-  model: Model,
-  whole: readonly Operation[],
-  { operations, witness, statesSpent }: Violation,
-  budget: Budget,
-): Smallest {
-  const statesPerCheck = Math.min(statesPerCheckMax, Math.max(statesPerCheckMin, 2 * statesSpent));
-  let isMinimal = true;
-  const verdictOf = (
-    among: readonly Operation[],
-    isKept: (operation: Operation) => boolean,
-    states: number,
-  ) => {
-    const mixed = among.map((operation) => (isKept(operation) ? operation : forgotten(operation)));
-    mixed.sort((a, b) => (a.invoked < b.invoked ? -1 : a.invoked > b.invoked ? 1 : 0));
-    return decide(mixed, model.compile(mixed), budget.part(states)).verdict;
+export function smallestInvalid(model: Model, whole: Problem, found: Violation, budget: Budget): Smallest {
+  const shrinking = new Shrinking(model, whole, budget);
+  const isLate = inTime(() => shrinking.run(found)) === "late";
+  const { best, isWhole, isMinimal } = shrinking;
+  const ids = new Set(best?.map(({ id }) => id));
+  return {
+    example: best && { operations: whole.operations.filter(({ id }) => ids.has(id)), isWhole },
+    shortage: isLate ? "time" : isMinimal ? null : "states",
   };
-  const isInvalid = (kept: ReadonlySet<number>): boolean => {
-    const keptOperations = new Set([...kept].map((index) => operations[index]!));
-    const verdict = verdictOf(operations, (operation) => keptOperations.has(operation), statesPerCheck);
-    if (verdict === "unknown") isMinimal = false;
+}
+
+class Shrinking {
+  /** The best short example so far. */
+  best: readonly Operation[] | null = null;
+  isWhole = false;
+  isMinimal = true;
+  readonly #model: Model;
+  readonly #whole: Problem;
+  readonly #budget: Budget;
+  /** The whole object, or the part of it that has the violation. */
+  #problem: Problem;
+  #necessaryCount = 0;
+
+  constructor(model: Model, whole: Problem, budget: Budget) {
+    this.#model = model;
+    this.#whole = this.#problem = whole;
+    this.#budget = budget;
+  }
+
+  run(found: Violation): void {
+    const violation = this.#narrowed(found);
+    this.#problem = violation;
+    const suspects = this.#suspects(violation.witness.map((index) => violation.calls[index]!.operation));
+    const core = suspects && this.#necessary([], false, suspects);
+    if (core === null || core.length > operationsMax) return;
+    this.best = core;
+    const { sources, isWhole } = this.#sourcesOf(core);
+    const fits = core.length + sources.length <= operationsMax;
+    this.best = fits ? [...core, ...sources] : core;
+    this.isWhole = isWhole && fits;
+    if (sources.length > 0 || this.#isOfPart) this.#dropSuperfluous();
+  }
+
+  get #isOfPart(): boolean {
+    return this.#problem.operations !== this.#whole.operations;
+  }
+
+  /** A violation in a part is quicker to shrink, and easier to understand. */
+  #narrowed(found: Violation): Violation {
+    if (found.operations !== this.#whole.operations || this.#model.parts === undefined) return found;
+    const { parts } = this.#model.parts(found.operations, this.#budget.pace);
+    const ofPart = decideParts(this.#model, parts, this.#budget, statesPerCheck);
+    return typeof ofPart === "object" ? ofPart : found;
+  }
+
+  #isInvalid(kept: readonly Operation[]): boolean {
+    const verdict = decideKept(this.#model, this.#problem, kept, this.#budget);
+    if (verdict === "unknown") this.isMinimal = false;
+    const isBetter = kept.length <= (this.best?.length ?? operationsMax);
+    if (verdict === "invalid" && isBetter) this.best = kept;
     return verdict === "invalid";
-  };
-  /** Fewer operations may be enough when the whole object is checked, because a part of it shows less. */
-  const isInvalidInWhole = (kept: readonly number[]): boolean => {
-    const ids = new Set(kept.map((index) => operations[index]!.id));
-    return verdictOf(whole, ({ id }) => ids.has(id), statesPerCheckOfWhole) === "invalid";
-  };
+  }
+
+  /** Operations that are invalid together. Most causes lie near the end of the witness, so its end is tried first. */
+  #suspects(witness: readonly Operation[]): readonly Operation[] | null {
+    const byReturn = witness
+      .filter(({ outcome }) => outcome === "ok")
+      .sort((a, b) => a.returned - b.returned);
+    for (let count = 16; ; count *= 8) {
+      const last = byReturn.slice(-count).sort((a, b) => a.invoked - b.invoked);
+      if (this.#isInvalid(last)) return last;
+      if (count >= byReturn.length) break;
+    }
+    const all = this.#problem.operations.filter(({ outcome }) => outcome === "ok");
+    return all.length > byReturn.length && this.#isInvalid(all) ? all : null;
+  }
 
   /**
    * The operations of `among` that must be kept besides `background`. Without them `background` is not enough. `isNew`:
-   * `background` has grown, so it must be checked again.
+   * `background` has grown, so it must be checked again. It stops shrinking once the result is sure to be too long.
    */
-  const necessary = (
-    background: readonly number[],
+  #necessary(
+    background: readonly Operation[],
     isNew: boolean,
-    among: readonly number[],
-  ): readonly number[] => {
-    if (isNew && isInvalid(new Set(background))) return [];
-    if (among.length === 1) return among;
+    among: readonly Operation[],
+  ): readonly Operation[] {
+    if (this.#necessaryCount > operationsMax) return among;
+    if (isNew && this.#isInvalid(background)) return [];
+    if (among.length === 1) {
+      this.#necessaryCount++;
+      return among;
+    }
     const first = among.slice(0, among.length >>> 1);
     const second = among.slice(among.length >>> 1);
-    const ofSecond = necessary([...background, ...first], first.length > 0, second);
-    const ofFirst = necessary([...background, ...ofSecond], ofSecond.length > 0, first);
+    const ofSecond = this.#necessary([...background, ...first], first.length > 0, second);
+    const ofFirst = this.#necessary([...background, ...ofSecond], ofSecond.length > 0, first);
     return [...ofFirst, ...ofSecond];
-  };
+  }
 
-  const everything = operations.map((_, index) => index);
-  const suspects = isInvalid(new Set(witness)) ? witness : everything;
-  isMinimal = true;
-  const core = necessary([], false, suspects);
-  const { sources, isWhole } = sourcesOf(model, operations, core);
-  const kept = new Set([...core, ...sources]);
-  const isPart = operations !== whole;
   /**
-   * An operation that is not needed any more now that the sources are included. Without it, its own source may not be
-   * needed either.
+   * The other operations whose effect is visible in the answers of `core`, if they are few. The proof does not need
+   * them, but readers do not understand that a value vanished if they have not seen it being written. If several
+   * operations wrote the same value, the one that returns last is used.
    */
-  const superfluous = () =>
-    [...kept].find((index) => {
-      const others = [...kept].filter((other) => other !== index);
-      if (others.some((reader) => model.shows(operations[reader]!, operations[index]!))) return false;
-      return isInvalid(new Set(others)) || (isPart && isInvalidInWhole(others));
-    });
-  if (isPart || sources.size > 0) {
-    for (let index = superfluous(); index !== undefined; index = superfluous()) kept.delete(index);
+  #sourcesOf(core: readonly Operation[]): {
+    readonly sources: readonly Operation[];
+    readonly isWhole: boolean;
+  } {
+    const readers = [...core];
+    const shown = new Set(core);
+    const end = endOf(core);
+    let isWhole = true;
+    for (const reader of readers) {
+      const shownOf = pacedShownBy(this.#model, reader, this.#budget.pace);
+      const byValue = new Map<string, Operation>();
+      for (const writer of this.#problem.operations) {
+        if (writer.invoked > Math.min(reader.returned, end) || byValue.size > sourcesMax) break;
+        const value = writer === reader ? null : shownOf(writer);
+        if (value === null) continue;
+        const known = byValue.get(value);
+        if (
+          known === undefined ||
+          core.includes(writer) ||
+          (!core.includes(known) && writer.returned >= known.returned)
+        )
+          byValue.set(value, writer);
+      }
+      isWhole &&= byValue.size <= sourcesMax;
+      for (const source of byValue.size <= sourcesMax ? byValue.values() : []) {
+        // A compare-and-set without an answer is a source only after the write of the value that it expects.
+        if (!shown.has(source) && source.outcome !== "ok" && core.includes(reader)) readers.push(source);
+        shown.add(source);
+      }
+    }
+    return { sources: [...shown].slice(core.length), isWhole };
   }
-  const ids = new Set([...kept].map((index) => operations[index]!.id));
-  return { operations: whole.filter(({ id }) => ids.has(id)), isWhole, isMinimal };
-}
 
-/**
- * The operations whose effect is visible in the answers of `core`, if they are few. The proof does not need them, but
- * readers do not understand that a value vanished if they have not seen it being written. If several operations wrote
- * the same value, the last one before the answer is used.
- */
-function sourcesOf(
-  model: Model,
-  operations: readonly Operation[],
-  core: readonly number[],
-): { readonly sources: ReadonlySet<number>; readonly isWhole: boolean } {
-  const sources = new Set<number>();
-  let isWhole = true;
-  for (const index of core) {
-    const reader = operations[index]!;
-    const byValue = new Map<string, number>();
-    operations.forEach((writer, at) => {
-      if (at === index || writer.invoked > reader.returned || !model.shows(reader, writer)) return;
-      const value = canonical(writer.input);
-      const known = byValue.get(value);
-      if (known === undefined || !core.includes(known)) byValue.set(value, at);
-    });
-    if (byValue.size > sourcesMax) isWhole = false;
-    else for (const source of byValue.values()) sources.add(source);
+  /**
+   * Drops operations that are not needed any more now that the sources are included. Without them, their own sources
+   * may not be needed either. Fewer may also be enough in the whole object, because a part of it shows less.
+   */
+  #dropSuperfluous(): void {
+    const isEnough = (fewer: readonly Operation[]) =>
+      this.#isInvalid(fewer) ||
+      (this.#isOfPart &&
+        decideKept(this.#model, this.#whole, fewer, this.#budget, { states: statesPerCheckOfWhole }) ===
+          "invalid");
+    for (let at = 0; at < this.best!.length; at++) {
+      const dropped = this.best![at]!;
+      const fewer = this.best!.toSpliced(at, 1);
+      if (
+        fewer.some((reader) => pacedShownBy(this.#model, reader, this.#budget.pace)(dropped) !== null) ||
+        !isEnough(fewer)
+      )
+        continue;
+      this.best = fewer;
+      at = -1;
+    }
   }
-  return { sources, isWhole };
 }

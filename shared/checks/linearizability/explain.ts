@@ -3,16 +3,26 @@
  * fails. The explanation is meant for a small counter-example. For a large one it leaves out these details.
  */
 import { asSentence } from "../../text/phrases.ts";
-import type { Action, CompiledObject, LinearizableModelName, Model } from "../models/model.ts";
-import { shortened } from "../models/model.ts";
+import {
+  type CompiledObject,
+  type LinearizableModelName,
+  lost,
+  type Model,
+  shortened,
+  workOn,
+} from "../models/model.ts";
+import { asRecorded } from "../errors.ts";
 import type { Operation } from "../types.ts";
 import { listed } from "../../text/listed.ts";
 import { canonical } from "../value.ts";
-import type { Smallest } from "./counter-example.ts";
+import type { DeadEnd } from "./call.ts";
+import type { Example } from "./counter-example.ts";
+import type { Problem } from "./decide.ts";
 
 const describedMax = 8;
 const endsMax = 4;
-const stepsMax = 20_000;
+/** The explanation is made even when the time is up, so its work has a limit of its own. */
+const workMax = 50_000;
 
 /** The name of a key in a sentence. A number alone would be read as a value. */
 const keyName = (key: string) => (/^\d/.test(key) ? `key ${key}` : key);
@@ -21,10 +31,13 @@ const keyName = (key: string) => (/^\d/.test(key) ? `key ${key}` : key);
 export const objectName = (key: string | null, model: LinearizableModelName) =>
   key === null ? `the ${model.split("-")[0]}` : keyName(key);
 
+/** The request of these says nothing. Some histories repeat the answer in it. */
+const reads = ["read", "get", "dequeue"];
+
 /** "write of 2 to x by process 1". */
 export function nameOf(operation: Operation): string {
-  const { f, key, process } = operation;
-  const input = operation.input === null ? "" : ` of ${shortened(canonical(operation.input))}`;
+  const { f, key, process, input: request } = asRecorded(operation);
+  const input = request === null || reads.includes(f) ? "" : ` of ${shortened(canonical(request))}`;
   const links: Readonly<Record<string, string>> = { remove: "from", contains: "in", cas: "on" };
   const link = links[f] ?? (input === "" ? "of" : "to");
   return `${f}${input}${key === null ? "" : ` ${link} ${keyName(key)}`} by process ${process}`;
@@ -72,84 +85,119 @@ interface End {
   readonly stuck: readonly number[];
 }
 
-function endsOf(operations: readonly Operation[], compiled: CompiledObject): readonly End[] | null {
+/** The longest first. Null when there are too many orders, or when one of them explains every answer. */
+function endsOf(operations: readonly Operation[], { actions }: CompiledObject, start: string): End[] | null {
   const ends: End[] = [];
-  let steps = 0;
+  let work = 0;
   const walk = (taken: readonly number[], state: string): boolean => {
-    if (++steps > stepsMax) return false;
+    work += operations.length + workOn(state);
     const left = operations.flatMap((_, index) => (taken.includes(index) ? [] : [index]));
+    if (work > workMax || left.every((index) => operations[index]!.outcome !== "ok")) return false;
     const possible = left.filter((b) => !left.some((a) => precedes(operations[a]!, operations[b]!)));
     const next = possible.flatMap((index) => {
-      const action: Action | null | undefined = compiled.actions[index];
-      const after = action?.apply(state) ?? null;
+      const after = actions[index]?.apply(state) ?? null;
       return after === null ? [] : [{ index, after }];
     });
-    const stuck = possible.filter(
-      (index) => operations[index]!.outcome === "ok" && !next.some((step) => step.index === index),
-    );
-    if (next.length === 0 && stuck.length > 0) ends.push({ taken, state, stuck });
+    const stuck = possible.filter((index) => operations[index]!.outcome === "ok");
+    if (next.length === 0) ends.push({ taken, state, stuck });
     return next.every(({ index, after }) => walk([...taken, index], after));
   };
-  return walk([], compiled.initial) ? ends : null;
+  return walk([], start) ? ends.sort((a, b) => b.taken.length - a.taken.length) : null;
 }
 
-function answerOf(operation: Operation): string {
-  return operation.output === null && operation.f !== "dequeue"
-    ? "found nothing"
-    : `answered ${shortened(canonical(operation.output))}`;
-}
-
-function endSentence(
-  end: End,
+/**
+ * The state to begin with, and where the orders end from there. Operations before the example may have changed the
+ * initial state. An explanation that fails only for lack of them would mislead, so the state that gets furthest is used.
+ */
+function bestStart(
   operations: readonly Operation[],
-  names: readonly string[],
-  object: string,
   compiled: CompiledObject,
-  alone: string,
-): string {
-  const when =
-    end.taken.length === 0
-      ? `${alone}at the start`
-      : `${alone}after ${end.taken.map((index) => names[index]!).join(", then ")},`;
-  const stuck = end.stuck.map((index) => {
-    const operation = operations[index]!;
-    // A write or a cas shows the state that it found by its success, not by its answer.
-    return operation.output === null && !["read", "get", "dequeue"].includes(operation.f)
-      ? `${names[index]!} could not have succeeded`
-      : `${names[index]!} ${answerOf(operation)}`;
-  });
-  return asSentence(`${when} ${object} ${compiled.show(end.state)}, but ${listed(stuck, "and")}`);
+  hasOthers: boolean,
+): { readonly start: string; readonly ends: readonly End[] } {
+  const needed = hasOthers ? compiled.actions.flatMap((action) => action?.needs ?? []) : [];
+  const tried = [...new Set([compiled.initial, ...needed])].map((start) => ({
+    start,
+    ends: endsOf(operations, compiled, start) ?? [],
+  }));
+  const reach = ({ ends }: (typeof tried)[number]) => ends[0]?.taken.length ?? -1;
+  return tried.reduce((best, each) => (reach(each) > reach(best) ? each : best));
 }
+
+/** What the operation did that does not fit. */
+function misfitOf({ f, output }: Operation): string {
+  if (f === "cas" && output === false) return "found another value";
+  if (f === "cas" || f === "acquire" || f === "release") return "could not have succeeded";
+  return output === null && f !== "dequeue" ? "found nothing" : `answered ${shortened(canonical(output))}`;
+}
+
+function stepByStep(
+  model: Model,
+  { operations, isWhole }: Example,
+  hasOthers: boolean,
+  object: string,
+): string[] {
+  const names = namesOf(operations);
+  if (operations.length === 1 && hasOthers)
+    return [
+      asSentence(
+        `${names[0]!} ${misfitOf(operations[0]!)}: it fits no state that ${object} can have had by then`,
+      ),
+    ];
+  const compiled = model.compile(operations, () => {}, true);
+  const { start, ends } = bestStart(operations, compiled, hasOthers);
+  const endSentence = ({ taken, state, stuck }: End) => {
+    const when =
+      taken.length === 0 ? "at the start" : `after ${taken.map((index) => names[index]!).join(", then ")},`;
+    const misfits = stuck.map((index) => `${names[index]!} ${misfitOf(operations[index]!)}`);
+    return asSentence(
+      `${isWhole ? "" : "of these operations alone, "}${when} ${object} ${compiled.show(state)}, but ${listed(misfits)}`,
+    );
+  };
+  return [
+    ...orderSentences(operations, names),
+    ...(start === compiled.initial
+      ? []
+      : [`Suppose that ${object} ${compiled.show(start)} before these operations.`]),
+    ...ends.slice(0, endsMax).map(endSentence),
+    ...(ends.length > endsMax ? [`${ends.length - endsMax} more orders end in the same way.`] : []),
+    ...(ends.length === 0 ? [noOrderOf(operations)] : []),
+  ];
+}
+
+const noOrderOf = ({ length }: readonly Operation[]) =>
+  `None of the orders of these ${length} operations that their times allow explains every answer.`;
 
 /** The explanation in short sentences. `others` is the number of other operations on this object. */
-export function explain(
-  model: Model,
-  { operations, isWhole }: Smallest,
-  others: number,
+export function explain(model: Model, example: Example, others: number, object: string): readonly string[] {
+  const { operations } = example;
+  const why =
+    operations.length <= describedMax
+      ? stepByStep(model, example, others > 0, object)
+      : [noOrderOf(operations)];
+  if (others === 0) return why;
+  return [
+    ...why,
+    others === 1
+      ? `The one other operation on ${object} does not help, whether or not it took effect.`
+      : `The ${others} other operations on ${object} do not help, whichever of them took effect.`,
+  ];
+}
+
+/** Where the search got stuck. This needs no further search, so it serves when there is no small example. */
+export function explainDeadEnd(
+  { calls, compiled }: Problem,
+  { last, state, stuck }: DeadEnd,
   object: string,
 ): readonly string[] {
+  const operations = [...last, stuck].map((index) => calls[index]!.operation);
   const names = namesOf(operations);
-  const alone = isWhole ? "" : "of these operations alone, ";
-  const why: string[] = [];
-  if (operations.length <= describedMax) {
-    const compiled = model.compile(operations, true);
-    why.push(...orderSentences(operations, names));
-    const ends = [...(endsOf(operations, compiled) ?? [])].sort((a, b) => b.taken.length - a.taken.length);
-    why.push(
-      ...ends.slice(0, endsMax).map((end) => endSentence(end, operations, names, object, compiled, alone)),
-    );
-    if (ends.length > endsMax) why.push(`${ends.length - endsMax} more orders end in the same way.`);
-  } else {
-    why.push(
-      `None of the orders of these ${operations.length} operations that their times allow explains every answer.`,
-    );
-  }
-  if (others > 0) {
-    why.push(
-      others === 1
-        ? `The one other operation on ${object} does not help, even if it took effect at any time, or never.`
-        : `The ${others} other operations on ${object} do not help, even if each took effect at any time, or never.`,
-    );
-  }
-  return why;
+  const holds = state === lost ? "holds a value that no answer shows" : compiled.show(state);
+  const misfit = `${names.at(-1)!} ${misfitOf(operations.at(-1)!)}`;
+  if (last.length === 0)
+    return [`At the start ${object} ${holds}, but ${misfit}.`, "No other order explains that answer."];
+  return [
+    `No order of the operations on ${object} gets past the return of ${names.at(-1)!}.`,
+    `One of the orders that get furthest ends with ${names.slice(0, -1).join(", then ")}.`,
+    `After that, ${object} ${holds}, but ${misfit}.`,
+  ];
 }

@@ -2,42 +2,77 @@
  * Finds operations that were recorded as failed although their effect was seen.
  *
  * The most common mistake of a recorder is to call a time-out a failure. The history is then rightly invalid, but the
- * cause is an operation that cannot be in the counter-example, because it is recorded as never having happened. So each
- * failed operation is tried: would it explain the answers if it had taken effect?
+ * cause is an operation that cannot be in the counter-example, because it is recorded as never having happened.
+ *
+ * Where values repeat, almost any failure would explain a wrong answer if it could take effect at any later time. So
+ * that is allowed only for an answer that no other operation can explain. Otherwise the failure must explain all answers
+ * up to the violation by taking effect before it returned.
  */
 import { type Model, placeOf } from "../models/model.ts";
 import type { Operation } from "../types.ts";
-import { Budget } from "./budget.ts";
-import { decide } from "./decide.ts";
+import type { Budget } from "./budget.ts";
+import { decideKept, endOf, pacedShownBy } from "./counter-example.ts";
+import type { Problem } from "./decide.ts";
 import { nameOf } from "./explain.ts";
 
-const triedMax = 1000;
+const triedMax = 20;
 const namedMax = 3;
-const statesPerTry = 2000;
+const states = 2000;
 
 /**
- * One sentence for each such operation. `kept` are the operations that cannot be explained, and `failed` are the failed
+ * One sentence for each such operation. `shown` are the operations of the counter-example, and `failed` are the failed
  * operations on the same object.
  */
 export function failuresSeen(
   model: Model,
-  kept: readonly Operation[],
+  whole: Problem,
+  shown: readonly Operation[],
   failed: readonly Operation[],
+  budget: Budget,
 ): readonly string[] {
-  const end = Math.max(...kept.map(({ returned }) => returned));
-  const budget = new Budget({ states: triedMax * statesPerTry, isTimeUp: () => false });
+  const answered = shown.filter(({ outcome }) => outcome === "ok");
+  const end = endOf(answered);
+  const suspects = suspectsAmong(
+    model,
+    failed.filter(({ invoked }) => invoked < end),
+    answered,
+    budget,
+  );
+  if (suspects.length === 0) return [];
+  const alone = answered.find((each) => decideKept(model, whole, [each], budget, { states }) === "invalid");
+  const kept = alone ? [alone] : whole.operations.filter(({ returned }) => returned <= end);
   const explains = (failure: Operation) => {
-    const happened: Operation = { ...failure, outcome: "unknown", returned: Number.POSITIVE_INFINITY };
-    const operations = [...kept, happened].sort((a, b) => a.invoked - b.invoked);
-    return decide(operations, model.compile(operations), budget.part(statesPerTry)).verdict === "valid";
+    const added: Operation = {
+      ...failure,
+      outcome: "unknown",
+      returned: alone ? Infinity : failure.returned,
+    };
+    return decideKept(model, whole, kept, budget, { states, added }) === "valid";
   };
-  return failed
-    .filter(({ invoked }) => invoked < end)
-    .slice(-triedMax)
+  const but = alone ? "and yet its effect is seen" : "but its effect would explain these answers";
+  return suspects
     .filter(explains)
-    .slice(-namedMax)
+    .slice(alone ? -namedMax : -1)
     .map(
       (failure) =>
-        `The ${nameOf(failure)} (${placeOf(failure)}) was recorded as failed, and yet its effect is seen: if it only got no answer in time, record it as info.`,
+        `The ${nameOf(failure)} (${placeOf(failure)}) was recorded as failed, ${but}: if it only got no answer in time, record it as info.`,
     );
+}
+
+const lastOf = (some: readonly Operation[]) =>
+  [...new Set(some)].sort((a, b) => a.invoked - b.invoked).slice(-triedMax);
+
+/** The last failures that could have changed the object, and the last ones whose value is in an answer. */
+function suspectsAmong(
+  model: Model,
+  failed: readonly Operation[],
+  answered: readonly Operation[],
+  { pace }: Budget,
+): readonly Operation[] {
+  const writes = failed.filter(({ f }) => f !== "read" && f !== "get" && f !== "contains");
+  const seen = answered.flatMap((reader) => {
+    const shownOf = pacedShownBy(model, reader, pace);
+    return writes.filter((failure) => shownOf(failure) !== null);
+  });
+  return [...new Set([...lastOf(seen), ...lastOf(writes)])].sort((a, b) => a.invoked - b.invoked);
 }

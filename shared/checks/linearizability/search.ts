@@ -16,30 +16,16 @@
  * In the worst case, time is exponential in the number of operations under way at once: deciding linearizability is
  * NP-complete (Gibbons and Korach 1997). So there is a budget.
  */
-import { type Action, lost } from "../models/model.ts";
-import type { Budget, Shortage } from "./budget.ts";
+import { type CompiledObject, lost, type Pace, workOn } from "../models/model.ts";
+import type { Budget } from "./budget.ts";
+import { type Call, type DeadEnd, type Decision, inOrderOfReturn } from "./call.ts";
 import { Configurations } from "./configurations.ts";
 
-/**
- * An operation that may have happened. It took effect between the two times, or perhaps never when `returned` is
- * Infinity.
- */
-export interface Call {
-  readonly action: Action;
-  readonly invoked: number;
-  readonly returned: number;
-}
-
-/** `witness`: indices of calls that are invalid even without all others. It is not the smallest such set. */
-export type Decision =
-  | { readonly verdict: "valid" }
-  | { readonly verdict: "invalid"; readonly witness: readonly number[] }
-  | { readonly verdict: "unknown"; readonly shortage: Shortage };
-
-export const invalid = (...calls: readonly (number | null)[]): Decision => ({
-  verdict: "invalid",
-  witness: [...new Set(calls)].filter((index) => index !== null).sort((a, b) => a - b),
-});
+/** The candidate that leaves out the optional call that returns next. */
+const leaveOut = -1;
+/** So many candidates take the memory of one state. */
+const candidatesPerState = 16;
+const lastCallsMax = 3;
 
 /** A place in the search: the state, and the candidates from `next` to `end` that are still to be tried there. */
 interface Frame {
@@ -57,88 +43,93 @@ interface Frame {
   next: number;
 }
 
-/** `calls` in the order of their invocation. */
+/** `calls` are in the order of their invocation. The verdict is "unknown" after `statesMax` states. */
 export function search(
   calls: readonly Call[],
-  initial: string,
-  isLostLast: boolean,
+  { initial, isLostLast = false }: Pick<CompiledObject, "initial" | "isLostLast">,
   budget: Budget,
+  statesMax: number,
 ): Decision {
-  return new Search(calls, isLostLast, budget).run(initial);
+  const searching = new Search(calls, isLostLast, budget.pace);
+  const decision = searching.run(initial, Math.min(statesMax, budget.left));
+  budget.spend(searching.states);
+  return decision;
 }
 
+/** Typed arrays take longer to make than a search of a hundred calls takes. */
+const filled = (length: number, value: number) => Array<number>(length).fill(value);
+
 class Search {
+  states = 0;
   readonly #calls: readonly Call[];
   readonly #isLostLast: boolean;
-  readonly #budget: Budget;
-  /** Calls with an answer, in the order of their returns. The first `#frontier` of them are taken. */
+  readonly #pace: Pace;
+  /** Calls that have ended, in the order of their returns. The first `#frontier` of them are taken. */
   readonly #byReturn: readonly number[];
-  /** Position of each call in `#byReturn`. Calls without an answer come after all others. */
-  readonly #rank: Int32Array;
+  /** Position of each call in `#byReturn`. Calls without an end come after all others. */
+  readonly #rank: number[];
   #frontier = 0;
-  #deepest = 0;
+  #deepest = -1;
+  #deadEnd: DeadEnd | null = null;
   /** The calls that are not taken, in the order of their invocation: a doubly linked list with its ends at index n. */
-  readonly #next: Int32Array;
-  readonly #previous: Int32Array;
-  readonly #isTaken: Uint8Array;
+  readonly #next: number[];
+  readonly #previous: number[];
+  readonly #isTaken: number[];
   /** The taken calls, in the order in which they were taken. */
   readonly #trail: number[] = [];
   /** The bit of each call under way at the frontier. Calls that never overlap may share a bit. */
-  readonly #slot: Int32Array;
+  readonly #slot: readonly number[];
   readonly #bits: Int32Array;
   readonly #been: Configurations;
   /**
    * `#effect`: the effect of each call as a number. `#bestOfEffect`: the best candidate for each effect in the frame
    * that is being made.
    */
-  readonly #effect: Int32Array;
-  readonly #bestOfEffect: Int32Array;
+  readonly #effect: readonly number[];
+  readonly #bestOfEffect: number[];
   readonly #candidates: number[] = [];
 
-  constructor(calls: readonly Call[], isLostLast: boolean, budget: Budget) {
+  constructor(calls: readonly Call[], isLostLast: boolean, pace: Pace) {
     const n = calls.length;
     this.#calls = calls;
     this.#isLostLast = isLostLast;
-    this.#budget = budget;
-    this.#byReturn = calls
-      .map((_, index) => index)
-      .filter((index) => calls[index]!.returned !== Number.POSITIVE_INFINITY)
-      .sort((a, b) => calls[a]!.returned - calls[b]!.returned);
-    this.#rank = new Int32Array(n).fill(n);
-    this.#byReturn.forEach((call, rank) => (this.#rank[call] = rank));
-    this.#next = Int32Array.from({ length: n + 1 }, (_, index) => (index + 1) % (n + 1));
-    this.#previous = Int32Array.from({ length: n + 1 }, (_, index) => (index + n) % (n + 1));
-    this.#isTaken = new Uint8Array(n);
+    this.#pace = pace;
+    this.#byReturn = inOrderOfReturn(calls);
+    this.#rank = filled(n, n);
+    for (let rank = 0; rank < this.#byReturn.length; rank++) this.#rank[this.#byReturn[rank]!] = rank;
+    this.#next = filled(n + 1, 0);
+    this.#previous = filled(n + 1, n);
+    for (let index = 0; index < n; index++) {
+      this.#next[index] = index + 1;
+      this.#previous[index + 1] = index;
+    }
+    this.#isTaken = filled(n, 0);
     const { slot, count } = slotsOf(calls, this.#byReturn);
     this.#slot = slot;
     const words = (count + 31) >>> 5;
     this.#bits = new Int32Array(words);
     this.#been = new Configurations(words);
-    const effects = new Map<string, number>();
-    this.#effect = Int32Array.from(calls, ({ action }) => {
-      const known = effects.get(action.effect) ?? effects.size;
-      effects.set(action.effect, known);
-      return known;
-    });
-    this.#bestOfEffect = new Int32Array(effects.size).fill(-1);
+    this.#effect = effectsOf(calls, pace);
+    this.#bestOfEffect = filled(2 * n, -1);
   }
 
-  run(initial: string): Decision {
+  run(initial: string, statesMax: number): Decision {
     this.#takeReads(initial);
     if (this.#isDone()) return { verdict: "valid" };
     const stack: Frame[] = [this.#frame(initial, null, 0, 0)];
-    for (let frame = stack.at(-1); frame; frame = stack.at(-1)) {
+    while (stack.length > 0) {
+      const frame = stack[stack.length - 1]!;
       if (frame.next === frame.end) {
         stack.pop();
-        this.#candidates.length = frame.start;
-        this.#goBack(frame.frontier, frame.trail);
+        this.#leave(frame);
         continue;
       }
-      const index = this.#candidates[frame.next++]!;
-      const { action, returned } = this.#calls[index]!;
-      const state = action.apply(frame.state);
-      if (state === null || (frame.without !== null && action.apply(frame.without) === state)) continue;
-      if (!this.#budget.spend()) return { verdict: "unknown", shortage: this.#budget.shortage! };
+      const candidate = this.#candidates[frame.next++]!;
+      const index = candidate === leaveOut ? this.#byReturn[this.#frontier]! : candidate;
+      const state = candidate === leaveOut ? frame.state : this.#stateAfter(this.#calls[index]!, frame);
+      if (state === null) continue;
+      if (this.states >= statesMax) return { verdict: "unknown" };
+      this.states++;
       const frontier = this.#frontier;
       const trail = this.#trail.length;
       this.#take(index);
@@ -148,10 +139,32 @@ class Search {
         this.#goBack(frontier, trail);
         continue;
       }
-      const isIdle = returned === Number.POSITIVE_INFINITY && this.#trail.length === trail + 1;
+      const isIdle = this.#rank[index] === this.#calls.length && this.#trail.length === trail + 1;
       stack.push(this.#frame(state, isIdle ? frame.state : null, frontier, trail));
     }
-    return { verdict: "invalid", witness: this.#witness() };
+    return { verdict: "invalid", witness: this.#witness(), deadEnd: this.#deadEnd! };
+  }
+
+  /** Null when the call does not fit here, or is of no use. */
+  #stateAfter({ action, isOptional }: Call, { state, without }: Frame): string | null {
+    this.#pace(workOn(state));
+    const after = action.apply(state);
+    if (after === null || (isOptional && after === state)) return null;
+    return without !== null && action.apply(without) === after ? null : after;
+  }
+
+  /** Goes back from a frame whose candidates have all been tried. */
+  #leave({ state, start, frontier, trail }: Frame): void {
+    if (this.#frontier > this.#deepest) {
+      this.#deepest = this.#frontier;
+      this.#deadEnd = {
+        last: this.#trail.slice(-lastCallsMax),
+        state,
+        stuck: this.#byReturn[this.#frontier]!,
+      };
+    }
+    while (this.#candidates.length > start) this.#candidates.pop();
+    this.#goBack(frontier, trail);
   }
 
   #isDone(): boolean {
@@ -167,19 +180,22 @@ class Search {
   /** All calls that began before the first return that no order could pass. */
   #witness(): number[] {
     const horizon = this.#calls[this.#byReturn[this.#deepest]!]!.returned;
-    return this.#calls.flatMap((call, index) => (call.invoked <= horizon ? [index] : []));
+    return this.#calls.filter(({ invoked }) => invoked <= horizon).map((_, index) => index);
   }
 
   #takeReads(state: string): void {
     const end = this.#calls.length;
     let horizon = this.#horizon();
+    let seen = 0;
     for (let index = this.#next[end]!; index !== end; index = this.#next[index]!) {
       const { action, invoked } = this.#calls[index]!;
-      if (invoked > horizon) return;
+      if (invoked > horizon) break;
+      seen++;
       if (!action.isRead || action.apply(state) === null) continue;
       this.#take(index);
       horizon = this.#horizon();
     }
+    this.#pace(seen * workOn(state));
   }
 
   #take(index: number): void {
@@ -195,7 +211,6 @@ class Search {
       this.#clearBit(byReturn[this.#frontier]!);
       this.#frontier++;
     }
-    if (this.#frontier > this.#deepest) this.#deepest = this.#frontier;
   }
 
   /**
@@ -233,6 +248,8 @@ class Search {
   #frame(state: string, without: string | null, frontier: number, trail: number): Frame {
     const candidates = this.#candidates;
     const start = candidates.length;
+    if (this.#calls[this.#byReturn[this.#frontier]!]!.isOptional) candidates.push(leaveOut);
+    const first = candidates.length;
     const end = this.#calls.length;
     const horizon = this.#horizon();
     for (let index = this.#next[end]!; index !== end; index = this.#next[index]!) {
@@ -245,14 +262,16 @@ class Search {
         candidates.push(index);
       } else if (this.#rank[index]! < this.#rank[candidates[best]!]!) candidates[best] = index;
     }
-    for (let at = start; at < candidates.length; at++)
+    for (let at = first; at < candidates.length; at++)
       this.#bestOfEffect[this.#effect[candidates[at]!]!] = -1;
-    this.#sort(start, state);
+    this.#sort(first);
+    if (this.#isLostLast && state !== lost) this.#putLosingLast(first, state);
+    this.states += Math.floor((candidates.length - start) / candidatesPerState);
     return { state, without, frontier, trail, start, end: candidates.length, next: start };
   }
 
   /** Insertion sort, because there are few candidates. */
-  #sort(start: number, state: string): void {
+  #sort(start: number): void {
     const candidates = this.#candidates;
     for (let at = start + 1; at < candidates.length; at++) {
       const index = candidates[at]!;
@@ -261,26 +280,42 @@ class Search {
       for (; to > start && this.#rank[candidates[to - 1]!]! > rank; to--)
         candidates[to] = candidates[to - 1]!;
       candidates[to] = index;
+      if (at - to > candidatesPerState) this.#pace(at - to);
     }
-    if (!this.#isLostLast || state === lost) return;
-    const found = candidates.slice(start);
-    const isLosing = (index: number) => this.#calls[index]!.action.apply(state) === lost;
-    candidates.length = start;
+  }
+
+  #putLosingLast(start: number, state: string): void {
+    const candidates = this.#candidates;
     const losing: number[] = [];
-    for (const index of found) {
-      if (isLosing(index)) losing.push(index);
+    for (const index of candidates.splice(start)) {
+      this.#pace(workOn(state));
+      if (this.#calls[index]!.action.apply(state) === lost) losing.push(index);
       else candidates.push(index);
     }
     for (const index of losing) candidates.push(index);
   }
 }
 
+/**
+ * A number below 2n for the effect of each call. An optional call that ends cannot be swapped with one that must take
+ * effect, so it counts as another effect.
+ */
+function effectsOf(calls: readonly Call[], pace: Pace): readonly number[] {
+  const numbers = new Map<string, number>();
+  return calls.map(({ action: { effect, isRead }, isOptional, returned }) => {
+    if (isRead) return 0;
+    pace(workOn(effect));
+    const number = numbers.get(effect) ?? numbers.set(effect, numbers.size).size - 1;
+    return 2 * number + (isOptional && returned !== Number.POSITIVE_INFINITY ? 1 : 0);
+  });
+}
+
 /** Gives each call its own bit while it is under way. When a call has returned, its bit is used again. */
 function slotsOf(
   calls: readonly Call[],
   byReturn: readonly number[],
-): { readonly slot: Int32Array; readonly count: number } {
-  const slot = new Int32Array(calls.length);
+): { readonly slot: readonly number[]; readonly count: number } {
+  const slot = filled(calls.length, 0);
   const free: number[] = [];
   let count = 0;
   let returned = 0;

@@ -2,6 +2,7 @@
 import { kvAppend, listAppend } from "./append.ts";
 import { counter } from "./counter.ts";
 import type { LinearizableModelName, Model } from "./model.ts";
+import { mutex } from "./mutex.ts";
 import { queue } from "./queue.ts";
 import { kv, register, registerCas } from "./register.ts";
 import { set } from "./set.ts";
@@ -15,4 +16,5 @@ export const linearizableModels: Readonly<Record<LinearizableModelName, Model>> 
   queue,
   set,
   "list-append": listAppend,
+  mutex,
 };

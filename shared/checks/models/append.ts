@@ -7,152 +7,181 @@
  */
 import { lowerBound } from "../../trace/history.ts";
 import type { Operation } from "../types.ts";
-import { canonical, isList, type Value } from "../value.ts";
+import { isList, type Value } from "../value.ts";
 import {
   type Action,
+  amongElements,
   type CompiledObject,
   isUnknown,
   keyMissing,
   lost,
   type Model,
+  type Pace,
   shortened,
+  showsNothing,
+  textOf,
   unknownFunction,
+  verifyAcknowledgement,
+  workOn,
   wrongInitial,
   wrongShape,
 } from "./model.ts";
 
-type Request =
-  | { readonly kind: "read"; readonly value: string }
-  | { readonly kind: "put" | "append"; readonly value: string };
+type Request = NonNullable<Action["text"]>;
 
-/**
- * Returns a function that finds a text at the beginning of some answer, by binary search in the sorted answers. It
- * returns the text as a slice of that answer, which takes no memory of its own, or null when no answer begins with the
- * text.
- */
-function beginningsOf(answers: readonly string[]): (text: string) => string | null {
-  const sorted = [...new Set(answers)].sort((a, b) => (a < b ? -1 : 1));
-  return (text) => {
-    const found = sorted[lowerBound(sorted, (answer) => answer < text)];
-    return found?.startsWith(text) === true ? found.slice(0, text.length) : null;
-  };
+/** The answers of one object. They are sorted only when a question needs it, which the fast way never asks. */
+class Answers {
+  readonly #texts: readonly string[];
+  readonly #pace: Pace;
+  #sorted: readonly string[] | null = null;
+  readonly longest: string;
+
+  constructor(texts: readonly string[], pace: Pace) {
+    this.#texts = texts;
+    this.#pace = pace;
+    this.longest = texts.reduce((best, text) => (text.length > best.length ? text : best), "");
+  }
+
+  /** In order, and without those that are only the beginning of another. */
+  get #distinct(): readonly string[] {
+    const compare = (a: string, b: string) => {
+      this.#pace(workOn(a));
+      return a < b ? -1 : 1;
+    };
+    return (this.#sorted ??= this.#texts
+      .toSorted(compare)
+      .filter((text, index, all) => all[index + 1]?.slice(0, text.length) !== text));
+  }
+
+  /** The text as a slice of an answer, which takes no memory of its own. Null when no answer begins with the text. */
+  beginning(text: string): string | null {
+    const answers = this.#distinct;
+    const found = answers[lowerBound(answers, (answer) => answer < text)]?.slice(0, text.length);
+    return found === text ? found : null;
+  }
+
+  contain(text: string): boolean {
+    return this.#distinct.some((answer) => {
+      this.#pace(workOn(answer));
+      return answer.includes(text);
+    });
+  }
 }
 
 function compile(
   requests: readonly Request[],
   operations: readonly Operation[],
+  pace: Pace,
   isExact: boolean,
   initial: string,
-  show: (state: string) => string,
-): CompiledObject {
-  const answers = requests.flatMap((request, index) =>
-    request.kind === "read" && !isUnknown(operations[index]!) ? [request.value] : [],
+): Omit<CompiledObject, "show"> {
+  const reads = requests.filter(({ kind }, index) => kind === "read" && !isUnknown(operations[index]!));
+  const answers = new Answers(
+    reads.map(({ value }) => value),
+    pace,
   );
-  const beginning = isExact ? (text: string) => text : beginningsOf(answers);
-  const longest = answers.reduce((best, answer) => (answer.length > best.length ? answer : best), "");
   const isPut = requests.some((request) => request.kind === "put");
   const after = (state: string): string | null => {
-    const found = beginning(state);
+    const found = isExact ? state : answers.beginning(state);
     if (found !== null) return found;
-    return isPut || state.startsWith(longest) ? lost : null;
+    return isPut || state.startsWith(answers.longest) ? lost : null;
   };
-  const isUseless = (request: Request, operation: Operation) => {
-    if (!isUnknown(operation)) return false;
-    if (request.kind === "read") return true;
-    if (isExact || request.value === "") return false;
-    const { kind, value } = request;
-    return !answers.some((answer) => (kind === "put" ? answer.startsWith(value) : answer.includes(value)));
+  const isUseless = ({ kind, value }: Request) => {
+    if (kind === "read") return true;
+    if (isExact || value === "") return false;
+    return kind === "put" ? answers.beginning(value) === null : !answers.contain(value);
   };
-  const actionOf = ({ kind, value }: Request): Action => {
+  const actionOf = (text: Request): Action => {
+    const { kind, value } = text;
     const effect = `${kind} ${value}`;
-    if (kind === "read") return { effect, isRead: true, apply: (state) => (state === value ? state : null) };
-    if (kind === "put") {
-      const put = after(value);
-      return { effect: `put ${put}`, isRead: false, apply: () => put };
-    }
-    return { effect, isRead: false, apply: (state) => (state === lost ? lost : after(state + value)) };
+    if (kind === "read")
+      return { effect, isRead: true, apply: (state) => (state === value ? state : null), text };
+    if (kind === "put") return { effect, isRead: false, apply: () => after(value), text };
+    return { effect, isRead: false, apply: (state) => (state === lost ? lost : after(state + value)), text };
   };
   return {
-    initial: after(initial) ?? lost,
-    actions: requests.map((request, index) =>
-      isUseless(request, operations[index]!) ? null : actionOf(request),
-    ),
+    initial,
+    actions: requests.map((request, index) => {
+      pace(1);
+      return isUnknown(operations[index]!) && isUseless(request) ? null : actionOf(request);
+    }),
     isLostLast: true,
-    show,
   };
 }
 
-function textOf(operation: Operation, what: "input" | "output"): string {
-  const value = operation[what];
-  if (what === "output" && value === null) return "";
-  if (typeof value !== "string") throw wrongShape(operation, what, "a string");
-  return value;
-}
-
-function kvRequest(operation: Operation): Request {
-  if (!["put", "append", "get", "write", "read"].includes(operation.f)) {
+function verifyText(operation: Operation): void {
+  const { f, key, input, output } = operation;
+  const isRead = f === "get" || f === "read";
+  if (!isRead && f !== "append" && f !== "put" && f !== "write") {
     throw unknownFunction("kv-append", ["put", "append", "get"], operation);
   }
-  if (operation.key === null) throw keyMissing("kv-append", operation);
-  if (operation.f === "append") return { kind: "append", value: textOf(operation, "input") };
-  if (operation.f === "put" || operation.f === "write") {
-    return { kind: "put", value: textOf(operation, "input") };
-  }
-  return { kind: "read", value: textOf(operation, "output") };
+  if (key === null) throw keyMissing("kv-append", operation);
+  if (isRead) {
+    if (output !== null && typeof output !== "string") throw wrongShape(operation, "output", "a string");
+  } else if (typeof input !== "string") throw wrongShape(operation, "input", "a string");
+  else if (output !== "") verifyAcknowledgement(operation);
+}
+
+function textRequest({ f, input, output }: Operation): Request {
+  if (f === "get" || f === "read") return { kind: "read", value: (output ?? "") as string };
+  return { kind: f === "append" ? "append" : "put", value: input as string };
 }
 
 export const kvAppend: Model = {
   name: "kv-append",
   description:
     'Strings by key, "" at first (null means the same): put(key, text), append(key, text), get(key) → text.',
-  compile: (operations, isExact = false, initial = "") => {
+  verify: verifyText,
+  compile: (operations, pace, isExact = false, initial = "") => {
     if (typeof initial !== "string") throw wrongInitial("a string", initial);
-    return compile(operations.map(kvRequest), operations, isExact, initial, (state) =>
-      state === "" ? "is empty" : `holds ${shortened(JSON.stringify(state))}`,
-    );
+    return {
+      ...compile(operations.map(textRequest), operations, pace, isExact, initial),
+      show: (state) => (state === "" ? "is empty" : `holds ${shortened(JSON.stringify(state))}`),
+    };
   },
-  shows: (reader, writer) => {
-    if (
-      isUnknown(reader) ||
-      !["get", "read"].includes(reader.f) ||
-      !["append", "put", "write"].includes(writer.f)
-    )
-      return false;
-    const { kind, value } = kvRequest(writer);
-    const answer = textOf(reader, "output");
-    return value !== "" && (kind === "put" ? answer.startsWith(value) : answer.includes(value));
+  shownBy: (reader) => {
+    const { kind: reading, value: answer } = textRequest(reader);
+    if (reading !== "read") return showsNothing;
+    return (writer) => {
+      const { kind, value } = textRequest(writer);
+      if (kind === "read" || value === "") return null;
+      return (kind === "put" ? answer.startsWith(value) : answer.includes(value)) ? value : null;
+    };
   },
 };
 
 /** Each element of a list is ended by a line break, which no canonical text contains. */
 const elementEnd = "\n";
 
-function listRequest(operation: Operation): Request {
-  if (operation.f === "append") return { kind: "append", value: canonical(operation.input) + elementEnd };
-  if (operation.f !== "read") throw unknownFunction("list-append", ["append", "read"], operation);
-  const { output } = operation;
-  if (output === null) return { kind: "read", value: "" };
-  if (!isList(output)) throw wrongShape(operation, "output", "a list");
-  return { kind: "read", value: listText(output) };
+function verifyList(operation: Operation): void {
+  const { f, output } = operation;
+  if (f === "append") return verifyAcknowledgement(operation);
+  if (f !== "read") throw unknownFunction("list-append", ["append", "read"], operation);
+  if (output !== null && !isList(output)) throw wrongShape(operation, "output", "a list");
 }
 
-const listText = (list: readonly Value[]) => list.map((element) => canonical(element) + elementEnd).join("");
+const listText = (list: readonly Value[]) => list.map((element) => textOf(element) + elementEnd).join("");
 
 export const listAppend: Model = {
   name: "list-append",
   description:
     "Lists by key, empty at first (null means the same): append(value) and read() → the whole list.",
-  compile: (operations, isExact = false, initial = []) => {
+  verify: verifyList,
+  compile: (operations, pace, isExact = false, initial = []) => {
     if (!isList(initial)) throw wrongInitial("a list", initial);
-    return compile(operations.map(listRequest), operations, isExact, listText(initial), (state) =>
-      state === ""
-        ? "is empty"
-        : `holds ${shortened(`[${state.slice(0, -1).replaceAll(elementEnd, ", ")}]`)}`,
-    );
+    const requests = operations.map(({ f, input, output }): Request => {
+      const list = f === "append" ? [input] : ((output ?? []) as readonly Value[]);
+      pace(1 + list.length);
+      return { kind: f === "append" ? f : "read", value: listText(list) };
+    });
+    return {
+      ...compile(requests, operations, pace, isExact, listText(initial)),
+      show: (state) =>
+        state === ""
+          ? "is empty"
+          : `holds ${shortened(`[${state.slice(0, -1).replaceAll(elementEnd, ", ")}]`)}`,
+    };
   },
-  shows: (reader, writer) =>
-    reader.f === "read" &&
-    writer.f === "append" &&
-    isList(reader.output) &&
-    reader.output.some((element) => canonical(element) === canonical(writer.input)),
+  shownBy: ({ f, output }) =>
+    f === "read" && isList(output) ? amongElements(output, "append") : showsNothing,
 };

@@ -7,8 +7,18 @@
  * before b. Source of the pattern: Henzinger, Sezgin and Vafeiadis 2013, "Aspect-Oriented Linearizability Proofs".
  */
 import type { Operation } from "../types.ts";
-import { canonical } from "../value.ts";
-import { type Action, isUnknown, type Model, shortened, unknownFunction, wrongShape } from "./model.ts";
+import { canonical, isList } from "../value.ts";
+import {
+  type Action,
+  isUnknown,
+  type Model,
+  type Pace,
+  shortened,
+  unknownFunction,
+  verifyAcknowledgement,
+  wrongInitial,
+  wrongShape,
+} from "./model.ts";
 
 /** An element takes two code units of the state, so that the head can be cut off without a search. */
 const digitsMax = 0x7fff;
@@ -30,32 +40,45 @@ interface Elements {
   readonly isTaken: (value: string) => boolean;
 }
 
+function verify(operation: Operation): void {
+  if (operation.f === "dequeue") return;
+  if (operation.f !== "enqueue") throw unknownFunction("queue", ["enqueue", "dequeue"], operation);
+  if (operation.input === null) throw wrongShape(operation, "input", "a value (null means an empty queue)");
+  verifyAcknowledgement(operation);
+}
+
 function valueOf(operation: Operation): string | null {
-  if (operation.f === "enqueue") {
-    if (operation.input === null) throw wrongShape(operation, "input", "a value (null means an empty queue)");
-    return canonical(operation.input);
-  }
-  if (operation.f !== "dequeue") throw unknownFunction("queue", ["enqueue", "dequeue"], operation);
+  if (operation.f === "enqueue") return canonical(operation.input);
   return isUnknown(operation) || operation.output === null ? null : canonical(operation.output);
 }
 
-/** All values that nobody took out share element 0, unless `isExact`. */
-function elementsOf(operations: readonly Operation[], isExact: boolean): Elements {
+/** All values that nobody took out share element 0, unless `isExact`. `queued` are in the queue at first. */
+function elementsOf(
+  operations: readonly Operation[],
+  queued: readonly string[],
+  pace: Pace,
+  isExact: boolean,
+): Elements {
   const enqueued = new Map<string, number>();
-  const takers = new Map<string, Operation[]>();
+  const count = (value: string) => enqueued.set(value, (enqueued.get(value) ?? 0) + 1);
+  for (const value of queued) count(value);
+  /** The dequeue that got each value. Null when several did. */
+  const takers = new Map<string, Operation | null>();
   /** The start of the earliest dequeue without an answer, which may have taken any value. */
   let anythingFrom = Number.POSITIVE_INFINITY;
   for (const operation of operations) {
+    pace(1);
     const value = valueOf(operation);
-    if (operation.f === "enqueue") enqueued.set(value!, (enqueued.get(value!) ?? 0) + 1);
-    else if (value !== null) takers.set(value, [...(takers.get(value) ?? []), operation]);
+    if (operation.f === "enqueue") count(value!);
+    else if (value !== null) takers.set(value, takers.has(value) ? null : operation);
     else if (isUnknown(operation)) anythingFrom = Math.min(anythingFrom, operation.invoked);
   }
   const values = ["…", ...new Set([...takers.keys(), ...(isExact ? enqueued.keys() : [])])];
   const indices = new Map(values.map((value, index) => [value, index]));
   const leavingOf = (value: string): Leaving => {
-    const [taker, ...others] = takers.get(value) ?? [];
-    const isUnique = taker !== undefined && others.length === 0 && (enqueued.get(value) ?? 0) <= 1;
+    pace(1);
+    const taker = takers.get(value) ?? null;
+    const isUnique = taker !== null && (enqueued.get(value) ?? 0) <= 1;
     return isUnique && !isExact ? { from: taker.invoked, until: taker.returned } : anyTime;
   };
   const leaving = values.map(leavingOf);
@@ -106,18 +129,21 @@ function dequeue(operation: Operation, indexOf: (value: string) => number): Acti
   };
 }
 
-const isAnswered = (operation: Operation) => operation.f === "dequeue" && valueOf(operation) !== null;
-
 export const queue: Model = {
   name: "queue",
   description:
     "First in, first out, empty at first: enqueue(value), dequeue() → value, or null when it was empty.",
-  compile: (operations, isExact = false, initial) => {
-    if (initial !== undefined) throw new Error("A queue is empty at first; it takes no initial value.");
-    const { values, indexOf, leaving, isTaken } = elementsOf(operations, isExact);
+  verify,
+  compile: (operations, pace, isExact = false, initial = []) => {
+    if (!isList(initial) || initial.includes(null))
+      throw wrongInitial("a list of values without null, the oldest first", initial);
+    const queued = initial.map(canonical);
+    const { values, indexOf, leaving, isTaken } = elementsOf(operations, queued, pace, isExact);
     return {
-      initial: "",
+      initial: queued.map((value) => codeOf(indexOf(value))).join(""),
+      queued,
       actions: operations.map((operation) => {
+        pace(1);
         if (operation.f === "dequeue") return dequeue(operation, indexOf);
         const value = valueOf(operation)!;
         // This enqueue has no answer and nobody took its value, so it can be left out without changing the verdict.
@@ -131,6 +157,8 @@ export const queue: Model = {
       },
     };
   },
-  shows: (reader, writer) =>
-    isAnswered(reader) && writer.f === "enqueue" && valueOf(reader) === valueOf(writer),
+  shownBy: (reader) => {
+    const taken = reader.f === "dequeue" ? valueOf(reader) : null;
+    return (writer) => (writer.f === "enqueue" && valueOf(writer) === taken ? taken : null);
+  },
 };

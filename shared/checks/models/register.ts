@@ -1,140 +1,162 @@
 /** Models of objects with one value: a register, a register with compare-and-set, and a store of registers by key. */
 import type { Operation } from "../types.ts";
-import { canonical, isList, type Value } from "../value.ts";
+import { isList, type Value } from "../value.ts";
 import {
   type Action,
   type CompiledObject,
+  isAcknowledgement,
   isUnknown,
   keyMissing,
   lost,
   type LinearizableModelName,
   type Model,
-  reading,
+  type Pace,
+  type RegisterAccess,
   shortened,
+  showsNothing,
+  textOf,
   unknownFunction,
+  verifyAcknowledgement,
+  workOn,
   wrongShape,
 } from "./model.ts";
 
-const nothing = "null";
+const isRead = ({ f }: Operation) => f === "read" || f === "get";
 
-/** The request to the register, independent of the name that the model gives it. */
-type Request =
-  | { readonly kind: "read"; readonly value: string }
-  | { readonly kind: "write"; readonly value: string }
-  | { readonly kind: "cas"; readonly from: string; readonly to: string; readonly swapped: boolean };
-
-function casRequest(operation: Operation): Request {
-  const { input, output } = operation;
-  if (!isList(input) || input.length !== 2) {
-    throw wrongShape(operation, "input", "a pair [from, to]");
-  }
-  const [from, to] = input as readonly [Value, Value];
-  return { kind: "cas", from: canonical(from), to: canonical(to), swapped: output !== false };
+/** The value that an operation found, if its answer shows one. */
+export function foundBy(operation: Operation): Value | undefined {
+  const { f, input, output, outcome } = operation;
+  if (outcome !== "ok") return undefined;
+  if (isRead(operation)) return output;
+  return f === "cas" && output !== false && isList(input) ? input[0] : undefined;
 }
 
-/** The value that a request must find to succeed, if any. Only these values have to be distinguished. */
-function neededBy(request: Request): string | null {
-  if (request.kind === "read") return request.value;
-  return request.kind === "cas" ? request.from : null;
+/** The value that an operation has written, or may have. A delete writes null. */
+export function writtenBy(operation: Operation): Value | undefined {
+  const { f, input, output } = operation;
+  if (f !== "cas") return isRead(operation) ? undefined : input;
+  return output !== false && isList(input) ? input[1] : undefined;
 }
 
-function actionOf(request: Request, seen: ReadonlySet<string>): Action {
-  const kept = (value: string) => (seen.has(value) ? value : lost);
-  if (request.kind === "read") return { ...reading(request.value), register: request };
-  if (request.kind === "write") {
-    const after = kept(request.value);
-    return { effect: `write ${after}`, isRead: false, apply: () => after, register: request };
+function accessOf(operation: Operation): RegisterAccess {
+  const { f, input, output } = operation;
+  if (isRead(operation)) return { kind: "read", found: textOf(output), wrote: null };
+  if (f !== "cas") return { kind: "write", found: null, wrote: textOf(input) };
+  const pair = input as readonly [Value, Value];
+  const found = textOf(pair[0]);
+  return output === false
+    ? { kind: "mismatch", found, wrote: null }
+    : { kind: "cas", found, wrote: textOf(pair[1]) };
+}
+
+/** `after` is the state that stands for the written value. */
+function actionOf(register: RegisterAccess, after: string): Action {
+  const { kind, found } = register;
+  switch (kind) {
+    case "read":
+      return { effect: kind, isRead: true, apply: (state) => (state === found ? state : null), register };
+    case "mismatch":
+      return { effect: kind, isRead: true, apply: (state) => (state === found ? null : state), register };
+    case "write":
+      return { effect: after, isRead: false, apply: () => after, register };
+    case "cas": {
+      const apply = (state: string) => (state === found ? after : null);
+      return { effect: `${found}\n${after}`, isRead: false, apply, register };
+    }
   }
-  const { from, swapped } = request;
-  const after = kept(request.to);
-  if (!swapped)
-    return { effect: `not ${from}`, isRead: true, apply: (state) => (state === from ? null : state) };
-  return { effect: `cas ${from} ${after}`, isRead: false, apply: (state) => (state === from ? after : null) };
 }
 
 function compile(
-  requests: readonly Request[],
   operations: readonly Operation[],
+  pace: Pace,
   isExact: boolean,
   initial: string,
 ): CompiledObject {
-  const seen = new Set<string>();
-  requests.forEach((request, index) => {
-    const value = neededBy(request);
-    if (isExact && request.kind !== "read") seen.add(request.kind === "write" ? request.value : request.to);
-    const isRead = request.kind === "read" || (request.kind === "cas" && !request.swapped);
-    if (value !== null && !(isRead && isUnknown(operations[index]!))) seen.add(value);
+  /** Only the values that some operation must find have to be distinguished. */
+  const needed = new Set<string>();
+  let hasMismatch = false;
+  const accesses = operations.map((operation) => {
+    if (isUnknown(operation) && isRead(operation)) return null;
+    const access = accessOf(operation);
+    pace(workOn(access.found ?? access.wrote));
+    if (access.found !== null) needed.add(access.found);
+    if (access.kind === "mismatch") hasMismatch = true;
+    return access;
   });
-  const hasMismatch = requests.some((request) => request.kind === "cas" && !request.swapped);
+  const stateOf = (value: string | null) => (value !== null && (isExact || needed.has(value)) ? value : lost);
   return {
-    initial: isExact || seen.has(initial) ? initial : lost,
-    actions: requests.map((request, index) => {
-      if (isUnknown(operations[index]!)) {
-        if (request.kind === "read") return null;
-        // A write without an answer can be left out when nobody found its value. But if some compare-and-set failed,
-        // this write may be the reason.
-        const written = request.kind === "write" ? request.value : request.to;
-        if (!isExact && !seen.has(written) && !hasMismatch) return null;
-      }
-      return actionOf(request, seen);
+    initial: stateOf(initial),
+    actions: accesses.map((access, index) => {
+      if (access === null) return null;
+      pace(1);
+      const after = stateOf(access.wrote);
+      // A write without an answer can be left out when nobody found its value. But if some compare-and-set failed,
+      // this write may be the reason.
+      if (after === lost && !hasMismatch && isUnknown(operations[index]!)) return null;
+      const action = actionOf(access, after);
+      return isExact && access.found !== null ? { ...action, needs: access.found } : action;
     }),
-    show: (state) => `holds ${state === nothing ? "nothing" : shortened(state)}`,
+    show: (state) => `holds ${state === "null" ? "nothing" : shortened(state)}`,
   };
 }
 
-/** `names`: the model's names for reading, writing, deleting and compare-and-set. Other names are not understood. */
+function verifyValues(operation: Operation): void {
+  const { f, input, output } = operation;
+  if (f === "cas") {
+    if (!isList(input) || input.length !== 2) throw wrongShape(operation, "input", "a pair [from, to]");
+    if (output !== false && !isAcknowledgement(operation))
+      throw wrongShape(operation, "output", "true, false or its own pair");
+  } else if (f === "delete" && input !== null) throw wrongShape(operation, "input", "no value");
+  else if (!isRead(operation)) verifyAcknowledgement(operation);
+}
+
+function shownBy(reader: Operation): (writer: Operation) => string | null {
+  const found = foundBy(reader.f === "cas" ? { ...reader, outcome: "ok" } : reader);
+  if (found === undefined) return showsNothing;
+  const text = textOf(found);
+  return (writer) => {
+    const written = writtenBy(writer);
+    return written !== undefined && textOf(written) === text ? text : null;
+  };
+}
+
 function registerModel(
   name: LinearizableModelName,
   description: string,
-  names: Readonly<Record<string, "read" | "write" | "delete" | "cas">>,
+  functions: readonly string[],
   needsKey: boolean,
 ): Model {
-  const requestOf = (operation: Operation): Request => {
-    const kind = Object.hasOwn(names, operation.f) ? names[operation.f] : undefined;
-    if (kind === undefined) throw unknownFunction(name, Object.keys(names), operation);
-    if (needsKey && operation.key === null) throw keyMissing(name, operation);
-    switch (kind) {
-      case "read":
-        return { kind, value: canonical(operation.output) };
-      case "write":
-        return { kind, value: canonical(operation.input) };
-      case "delete":
-        return { kind: "write", value: nothing };
-      case "cas":
-        return casRequest(operation);
-    }
-  };
   return {
     name,
     description,
-    compile: (operations, isExact = false, initial = null) =>
-      compile(operations.map(requestOf), operations, isExact, canonical(initial)),
-    shows: (reader, writer) => {
-      const written = requestOf(writer);
-      if (isUnknown(reader) || written.kind === "read") return false;
-      const value = written.kind === "write" ? written.value : written.to;
-      return value === neededBy(requestOf(reader));
+    verify: (operation) => {
+      if (!functions.includes(operation.f)) throw unknownFunction(name, functions, operation);
+      if (needsKey && operation.key === null) throw keyMissing(name, operation);
+      verifyValues(operation);
     },
+    compile: (operations, pace, isExact = false, initial = null) =>
+      compile(operations, pace, isExact, textOf(initial)),
+    shownBy,
   };
 }
 
 export const register = registerModel(
   "register",
   "One value, null at first: write(value) and read() → value.",
-  { read: "read", write: "write" },
+  ["read", "write"],
   false,
 );
 
 export const registerCas = registerModel(
   "register-cas",
   "One value, null at first: write(value), read() → value, cas([from, to]), which answers false when it found another value.",
-  { read: "read", write: "write", cas: "cas" },
+  ["read", "write", "cas"],
   false,
 );
 
 export const kv = registerModel(
   "kv",
   "Values by key, null where there is none: put(key, value), get(key) → value, delete(key), cas(key, [from, to]); read and write mean the same.",
-  { put: "write", get: "read", delete: "delete", cas: "cas", write: "write", read: "read" },
+  ["put", "get", "delete", "cas", "write", "read"],
   true,
 );

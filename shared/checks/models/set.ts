@@ -4,128 +4,151 @@
  * is checked alone.
  */
 import type { Operation } from "../types.ts";
-import { canonical, isList, type Value } from "../value.ts";
+import { isList, type Value } from "../value.ts";
 import {
   type Action,
+  amongElements,
   isUnknown,
   type Model,
+  type Pace,
   reading,
   shortened,
+  showsNothing,
+  textOf,
   unknownFunction,
+  verifyAcknowledgement,
   wrongInitial,
   wrongShape,
 } from "./model.ts";
 
 const functions = ["add", "remove", "contains", "read"];
 
-function elementsOf(operation: Operation): readonly string[] {
-  if (operation.f !== "read") return [canonical(operation.input)];
-  if (isUnknown(operation)) return [];
-  if (!isList(operation.output)) throw wrongShape(operation, "output", "a list");
-  return operation.output.map(canonical);
+function verify(operation: Operation): void {
+  const { f, output, outcome } = operation;
+  if (!functions.includes(f)) throw unknownFunction("set", functions, operation);
+  if (outcome !== "ok") return;
+  if (f === "read") {
+    if (!isList(output)) throw wrongShape(operation, "output", "a list");
+  } else if (f !== "contains") verifyAcknowledgement(operation);
+  else if (typeof output !== "boolean") throw wrongShape(operation, "output", "true or false");
+}
+
+/** The elements that an operation names, or that a read returned. */
+function elementsOf({ f, input, output }: Operation, pace: Pace): readonly string[] {
+  const elements = f === "read" ? ((output ?? []) as readonly Value[]) : [input];
+  pace(1 + elements.length);
+  return elements.map(textOf);
 }
 
 const withDigit = (state: string, index: number, digit: string) =>
   state[index] === digit ? state : state.slice(0, index) + digit + state.slice(index + 1);
 
-function readOf(operation: Operation, indexOf: ReadonlyMap<string, number>): Action {
-  const elements = elementsOf(operation);
-  const digits = Array.from({ length: indexOf.size }, () => "0");
-  for (const element of elements) digits[indexOf.get(element)!] = "1";
-  // An answer that shows an element twice is not a set, so no state explains it.
-  return reading(new Set(elements).size === elements.length ? digits.join("") : null);
-}
-
-function actionOf(operation: Operation, indexOf: ReadonlyMap<string, number>): Action | null {
-  const { f, output } = operation;
-  if (f === "read") return isUnknown(operation) ? null : readOf(operation, indexOf);
-  const index = indexOf.get(canonical(operation.input))!;
-  if (f === "contains") {
-    if (isUnknown(operation)) return null;
-    if (typeof output !== "boolean") throw wrongShape(operation, "output", "true or false");
-    const digit = output ? "1" : "0";
-    return {
-      effect: `${digit} at ${index}`,
-      isRead: true,
-      apply: (state) => (state[index] === digit ? state : null),
-    };
+/** `indices` are those of the operation's elements, among `size` elements. */
+function actionOf({ f, output }: Operation, indices: readonly number[], size: number): Action {
+  if (f === "read") {
+    const digits = Array.from({ length: size }, () => "0");
+    for (const index of indices) digits[index] = "1";
+    // An answer that shows an element twice is not a set, so no state explains it.
+    return reading(new Set(indices).size === indices.length ? digits.join("") : null);
   }
-  const digit = f === "add" ? "1" : "0";
-  return { effect: `${f} ${index}`, isRead: false, apply: (state) => withDigit(state, index, digit) };
+  const index = indices[0]!;
+  const digit = (f === "contains" ? output === true : f === "add") ? "1" : "0";
+  const effect = `${f} ${index}`;
+  return f === "contains"
+    ? { effect, isRead: true, apply: (state) => (state[index] === digit ? state : null) }
+    : { effect, isRead: false, apply: (state) => withDigit(state, index, digit) };
 }
 
 /**
- * Checks each element alone: a read says for each element whether it was in the set. That is enough when no operation
- * reads the whole set.
+ * Each element alone: a read says for each element whether it was in the set. The parts are made one by one, because
+ * each holds all reads.
  */
-function parts(operations: readonly Operation[]): ReturnType<NonNullable<Model["parts"]>> {
-  const reads = operations.filter(({ f, outcome }) => f === "read" && outcome === "ok");
-  const inside = reads.map((read) => new Set(elementsOf(read)));
-  const byElement = new Map<string, { element: Value; operations: Operation[] }>();
-  const partOf = (element: Value) => {
-    const text = canonical(element);
-    if (!byElement.has(text)) byElement.set(text, { element, operations: [] });
-    return byElement.get(text)!;
-  };
+function* byElement(operations: readonly Operation[], pace: Pace): Generator<readonly Operation[]> {
+  const reads: (readonly [Operation, ReadonlySet<string>])[] = [];
+  const parts = new Map<string, { readonly element: Value; readonly own: Operation[] }>();
   for (const operation of operations) {
-    if (operation.f !== "read") partOf(operation.input).operations.push(operation);
-    else if (operation.outcome === "ok")
-      for (const element of operation.output as readonly Value[]) partOf(element);
-  }
-  for (const [text, { element, operations: part }] of byElement) {
-    reads.forEach((read, index) => {
-      part.push({ ...read, f: "contains", input: element, output: inside[index]!.has(text) });
+    const { f, input, output } = operation;
+    const texts = elementsOf(operation, pace);
+    texts.forEach((text, at) => {
+      const element = f === "read" ? (output as readonly Value[])[at]! : input;
+      if (!parts.has(text)) parts.set(text, { element, own: [] });
     });
-    part.sort((a, b) => a.invoked - b.invoked);
+    if (f !== "read") parts.get(texts[0]!)!.own.push(operation);
+    else if (!isUnknown(operation)) reads.push([operation, new Set(texts)]);
   }
-  return { parts: [...byElement.values()].map((part) => part.operations), areEnough: reads.length === 0 };
+  for (const [text, { element, own }] of parts) {
+    pace(own.length + reads.length);
+    const asked = reads.map(([read, inside]) => ({
+      ...read,
+      f: "contains",
+      input: element,
+      output: inside.has(text),
+    }));
+    yield [...own, ...asked].sort((a, b) => a.invoked - b.invoked);
+  }
 }
 
 /**
- * True for an operation without an answer that can be left out: an addition that nobody saw, or a removal of an element
- * that nobody missed.
+ * Returns a function that says whether some answer could show the effect of an operation: an addition that somebody
+ * saw, or a removal of an element that somebody missed.
  */
-function isUnseen(operation: Operation, operations: readonly Operation[]): boolean {
-  if (!isUnknown(operation) || (operation.f !== "add" && operation.f !== "remove")) return false;
-  const element = canonical(operation.input);
-  const wanted = operation.f === "add";
-  return !operations.some((other) => {
-    if (isUnknown(other)) return false;
-    if (other.f === "contains") return other.output === wanted && canonical(other.input) === element;
-    return other.f === "read" && elementsOf(other).includes(element) === wanted;
+function visibility(
+  operations: readonly Operation[],
+  indices: readonly (readonly number[])[],
+  pace: Pace,
+): (f: string, index: number) => boolean {
+  const [seen, missed] = [new Set<number>(), new Set<number>()];
+  const readsWith = new Map<number, number>();
+  let reads = 0;
+  operations.forEach((operation, at) => {
+    const { f, output } = operation;
+    pace(1 + indices[at]!.length);
+    if (isUnknown(operation)) return;
+    if (f === "contains") (output === true ? seen : missed).add(indices[at]![0]!);
+    if (f !== "read") return;
+    reads++;
+    for (const index of indices[at]!) readsWith.set(index, (readsWith.get(index) ?? 0) + 1);
   });
+  return (f, index) => {
+    if (f === "add") return seen.has(index) || readsWith.has(index);
+    return missed.has(index) || (readsWith.get(index) ?? 0) !== reads;
+  };
 }
 
 export const set: Model = {
-  parts,
   name: "set",
   description:
     "A set, empty at first: add(value), remove(value), contains(value) → true or false, read() → its elements in any order.",
-  compile: (operations, isExact = false, initial = []) => {
+  verify,
+  compile: (operations, pace, isExact = false, initial = []) => {
     if (!isList(initial)) throw wrongInitial("a list of elements", initial);
-    const held = new Set(initial.map(canonical));
-    const indexOf = new Map([...held].map((element, index) => [element, index]));
-    for (const operation of operations) {
-      if (!functions.includes(operation.f)) throw unknownFunction("set", functions, operation);
-      for (const element of elementsOf(operation)) {
-        if (!indexOf.has(element)) indexOf.set(element, indexOf.size);
-      }
-    }
-    const elements = [...indexOf.keys()];
+    const numbers = new Map<string, number>();
+    const indexOf = (element: string) => numbers.get(element) ?? numbers.set(element, numbers.size).size - 1;
+    pace(initial.length);
+    for (const element of initial) indexOf(textOf(element));
+    const held = numbers.size;
+    const indices = operations.map((operation) => elementsOf(operation, pace).map(indexOf));
+    const isVisible = visibility(operations, indices, pace);
     return {
-      initial: "1".repeat(held.size).padEnd(indexOf.size, "0"),
-      actions: operations.map((operation) =>
-        !isExact && isUnseen(operation, operations) ? null : actionOf(operation, indexOf),
-      ),
+      initial: "1".repeat(held).padEnd(numbers.size, "0"),
+      actions: operations.map((operation, at) => {
+        const { f } = operation;
+        pace(f === "read" ? numbers.size : 1);
+        const matters = () => (f === "add" || f === "remove") && (isExact || isVisible(f, indices[at]![0]!));
+        return isUnknown(operation) && !matters() ? null : actionOf(operation, indices[at]!, numbers.size);
+      }),
       show: (state) => {
-        const inside = elements.filter((_, index) => state[index] === "1");
+        const inside = [...numbers.keys()].filter((_, index) => state[index] === "1");
         return inside.length === 0 ? "is empty" : `holds ${shortened(`{${inside.join(", ")}}`)}`;
       },
     };
   },
-  shows: (reader, writer) =>
-    writer.f === "add" &&
-    !isUnknown(reader) &&
-    (reader.f === "read" || (reader.f === "contains" && reader.output === true)) &&
-    elementsOf(reader).includes(canonical(writer.input)),
+  parts: (operations, pace) => ({
+    parts: byElement(operations, pace),
+    areEnough: !operations.some(({ f, outcome }) => f === "read" && outcome === "ok"),
+  }),
+  shownBy: ({ f, input, output }) => {
+    if (f === "read" && isList(output)) return amongElements(output, "add");
+    return f === "contains" && output === true ? amongElements([input], "add") : showsNothing;
+  },
 };

@@ -4,6 +4,7 @@ import { checkLinearizable } from "../../../../shared/checks/linearizability/che
 import { linearizableModels } from "../../../../shared/checks/models/all.ts";
 import type { LinearizableModelName } from "../../../../shared/checks/models/model.ts";
 import type { Limits } from "../../../../shared/checks/types.ts";
+import type { Value } from "../../../../shared/checks/value.ts";
 import { historyOf } from "./histories.ts";
 
 const enough: Limits = { states: 100_000, isTimeUp: () => false };
@@ -36,7 +37,7 @@ describe("a register", () => {
     const lines = ["A write 200", "B read", "B ok 200", "C read", "C ok null", "A ok"];
     const verdict = check("register", lines);
     expect(verdict.summary).toBe(
-      "Not linearizable: no order explains the answers of 3 of the 3 operations on the register.",
+      "Not linearizable: no order of the operations on the register explains their answers.",
     );
     expect(verdict.counterExample!.why).toEqual([
       "The read by process B had returned before the read by process C began.",
@@ -49,22 +50,21 @@ describe("a register", () => {
       "A write 1; A ok; B write 2; B ok; C write 3; C ok",
       "A read; A ok 3; C read; C ok 1; B read; B ok 3",
     ];
-    expect(blamed("register", lines)).toEqual(["A write 1", "B write 2", "C read 1"]);
+    expect(blamed("register", lines)).toEqual(["A write 1", "C write 3", "C read 1"]);
     expect(check("register", lines).counterExample!.why).toEqual([
-      "The write of 1 by process A had returned before the write of 2 by process B began.",
-      "The write of 2 by process B had returned before the read by process C began.",
-      "After the write of 1 by process A, then the write of 2 by process B, the register holds 2, but the read by process C answered 1.",
-      "The 3 other operations on the register do not help, even if each took effect at any time, or never.",
+      "Process A wrote 1.",
+      "After that, process C wrote 3.",
+      "After that, process C read 1.",
+      "No other write of 1 can have come in between.",
     ]);
   });
 
   it("may not answer with what nobody wrote, nor with what was written later", () => {
     expect(blamed("register", ["A write 1", "A ok", "B read", "B ok 7"])).toEqual(["B read 7"]);
     const later = ["B read", "B ok 1", "A write 1", "A ok"];
-    expect(blamed("register", later)).toEqual(["B read 1", "A write 1"]);
     expect(check("register", later).counterExample!.why).toEqual([
-      "The read by process B had returned before the write of 1 by process A began.",
-      "At the start the register holds nothing, but the read by process B answered 1.",
+      "Process B read 1.",
+      "No write of 1 had begun when it returned, except for any that failed.",
     ]);
   });
 
@@ -73,8 +73,8 @@ describe("a register", () => {
     expect(check("register", ["A write 1", "A info", twoReads("null", "null")]).verdict).toBe("valid");
     expect(check("register", ["A write 1", "A info", twoReads("1", "null")]).verdict).toBe("invalid");
     expect(check("register", ["A write 1", "A fail", twoReads("1", "1")]).verdict).toBe("invalid");
-    const early = ["B read", "B ok 1", "A write 1", "A info"];
-    expect(check("register", early).counterExample!.why[1]).toBe(
+    const back = ["A write 1", "A info", twoReads("1", "null")];
+    expect(check("register", back).counterExample!.why[1]).toBe(
       "The write of 1 by process A got no answer: it may take effect at any time after it began, or never.",
     );
   });
@@ -94,12 +94,7 @@ describe("keys", () => {
   it("each key is decided by itself and the guilty one is named", () => {
     const lines = ["A put@x 1; B put@7 1; A ok; B ok; A put@7 2; A ok; A get@x; A ok 1"];
     const verdict = check("kv", [...lines, "B get@7; B ok 1"]);
-    expect(verdict.summary).toBe(
-      "Not linearizable: no order explains the answers of 3 of the 3 operations on key 7.",
-    );
-    expect(verdict.counterExample!.why.at(-1)).toBe(
-      "After the put of 1 to key 7 by process B, then the put of 2 to key 7 by process A, key 7 holds 2, but the get of key 7 by process B answered 1.",
-    );
+    expect(verdict.summary).toBe("Not linearizable: a get found 1 in key 7, after 2 had been written.");
     expect(check("kv", lines).summary).toBe(
       "Linearizable: 4 operations on 2 keys can be put in an order that explains every answer.",
     );
@@ -154,7 +149,7 @@ describe("other objects", () => {
     expect(check("counter", [...lines, "C ok 1"]).counterExample!.why).toEqual([
       "The add of 5 by process A had returned before the read by process C began.",
       "After the add of 5 by process A, the counter is 5, but the read by process C answered 1.",
-      "The one other operation on the counter does not help, even if it took effect at any time, or never.",
+      "The one other operation on the counter does not help, whether or not it took effect.",
     ]);
   });
 
@@ -172,12 +167,58 @@ describe("other objects", () => {
   });
 });
 
+describe("a mutex", () => {
+  it("is held by one at a time, on each key", () => {
+    expect(check("mutex", ["A acquire; B acquire; A ok; A release; B ok; A ok"]).verdict).toBe("valid");
+    expect(check("mutex", ["A acquire@x; A ok; B acquire@y; B ok"]).verdict).toBe("valid");
+    expect(check("mutex", ["A acquire; A ok; B acquire; B ok"]).counterExample!.why).toEqual([
+      "The acquire by process A had returned before the acquire by process B began.",
+      "After the acquire by process A, the mutex is held, but the acquire by process B could not have succeeded.",
+    ]);
+  });
+
+  it("cannot be released when it is free, unless it was held at first", () => {
+    const history = historyOf("A release; A ok");
+    const from = (initial: Value) =>
+      checkLinearizable(history, linearizableModels.mutex, enough, { initial });
+    expect(from(false).verdict).toBe("invalid");
+    expect(from(true).verdict).toBe("valid");
+    expect(() => from(1)).toThrow("What this model holds at first is true (held) or false (free), not 1.");
+  });
+});
+
+describe("the answers of additions", () => {
+  it.each([
+    ["repeat the request", "A add 2; A ok 2; A add 2; A ok 2; A inc; A ok; A read; A ok 5", "valid"],
+    ["are the new value", "A add 2; A ok 2; A add 2; A ok 4; A inc; A ok 5", "valid"],
+    ["are the old value", "A add 2; A ok 0; A add 2; A ok 2; A inc; A ok 4", "valid"],
+    ["are values for inc and repetitions for add", "A inc; A ok 1; A add 2; A ok 2; A inc; A ok 4", "valid"],
+    ["are the same twice", "A inc; A ok 1; B inc; B ok 1; B read; B ok 2", "invalid"],
+    [
+      "are the same twice, and at first the request",
+      "A add 1; A ok 1; B add 1; B ok 1; B add 1; B ok 3",
+      "invalid",
+    ],
+    ["are new on one key and old on another", "A inc@x; A ok 1; A inc@y; A ok 0", "invalid"],
+  ])("that %s", (_, text, verdict) => {
+    expect(check("counter", [text]).verdict).toBe(verdict);
+  });
+
+  it("are explained by the convention that fits longest", () => {
+    const lines = ["A inc; A ok 0; A inc; A ok 1; B inc; B ok 1"];
+    expect(blamed("counter", lines)).toEqual(["A inc 1", "B inc 1"]);
+    expect(check("counter", lines).counterExample!.why).toContain(
+      "The answers of inc are taken as the old value of the counter. No order explains them as the new value either.",
+    );
+  });
+});
+
 describe("limits", () => {
   /** Every subset of the amounts makes another sum, and no subset makes the one that was read. */
   const explosive = [
     ...Array.from({ length: 24 }, (_, index) => `c${index} add ${2 ** (index + 1)}`),
-    ...Array.from({ length: 24 }, (_, index) => `c${index} ok`),
     "r read; r ok 1",
+    ...Array.from({ length: 24 }, (_, index) => `c${index} ok`),
   ];
 
   it("says unknown when the states run out", () => {
@@ -203,9 +244,10 @@ describe("limits", () => {
       "Not decided: 5000 search states did not suffice. Undecided: 1 of 2 keys, the first is sums.",
     );
     expect(check("counter", ["A read@y", "A ok 9", ...onKey], limits).verdict).toBe("invalid");
+    expect(check("counter", [...onKey, "A read@y", "A ok 9"], limits).verdict).toBe("invalid");
   });
 
-  it("says so when there was no time to make the counter-example small", () => {
+  it("says so when there were too few states to make the counter-example small", () => {
     const lines = ["a add 1; b add 2; c add 4; d add 8; a ok; b ok; c ok; d ok", "r read; r ok 14"];
     expect(check("counter", lines).counterExample!.operations).toHaveLength(2);
     const { counterExample } = check("counter", lines, { ...enough, states: 40 });
@@ -214,7 +256,7 @@ describe("limits", () => {
 });
 
 it("shows the events of the operations it blames", () => {
-  const history = historyOf(["A write 1", "A ok", "B read", "B ok 2", "C write 2", "C ok"].join("\n")).map(
+  const history = historyOf(["A write 1", "A ok", "C write 2", "C ok", "B read", "B ok null"].join("\n")).map(
     (operation, index) => ({ ...operation, events: eventsFrom(index + 1) }),
   );
   const { counterExample } = checkLinearizable(history, linearizableModels.register, enough);

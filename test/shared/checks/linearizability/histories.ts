@@ -64,7 +64,7 @@ export function historyOf(text: string): History {
 /** An object as a person would write it first: plain values, no cleverness. */
 export interface Spec {
   readonly initial: Value;
-  /** Next state and answer; undefined when it cannot be done in this state (a failed compare-and-set). */
+  /** Next state and answer; undefined when it cannot be done in this state (acquiring a lock that is held). */
   readonly act: (state: Value, f: string, input: Value) => readonly [state: Value, answer: Value] | undefined;
   /** Whether an answer is looked at, and in which form. */
   readonly answers: (f: string) => ((answer: Value) => string) | null;
@@ -132,23 +132,27 @@ export function histories(
         draft.returned = position;
         return;
       }
+      const isWrong = !isSound && step.truth === 0;
       if (!isDone && step.fate !== 2) {
         const result = spec.act(states.get(draft.key)!, draft.f, draft.input);
         if (result) states.set(draft.key, result[0]);
+        else if (!isWrong) return void Object.assign(draft, { outcome: "fail", returned: position });
         answer = result?.[1] ?? null;
       }
       if (step.fate <= 2) return;
       const wrong = spec.wrong(draft.f);
       draft.outcome = "ok";
       draft.returned = position;
-      draft.output =
-        !isSound && step.truth === 0 && wrong.length > 0 ? wrong[step.wrong % wrong.length]! : answer;
+      draft.output = isWrong && wrong.length > 0 ? wrong[step.wrong % wrong.length]! : answer;
     });
     return drafts.map(asOperation);
   });
 }
 
-/** Tries every order of every choice of unknown operations, over all keys at once. */
+/**
+ * Tries every order of every choice of unknown operations, over all keys at once. An unknown operation that has returned
+ * cannot come after one that began later.
+ */
 export function isExplainable(history: History, spec: Spec): boolean {
   const operations = history.filter((operation) => operation.outcome !== "fail");
   const walk = (left: readonly Operation[], state: State): boolean => {
@@ -156,13 +160,13 @@ export function isExplainable(history: History, spec: Spec): boolean {
     return left.some((operation) => {
       if (left.some((other) => other.outcome === "ok" && other.returned < operation.invoked)) return false;
       const name = String(operation.key);
-      const result = spec.act(state[name] ?? spec.initial, operation.f, operation.input);
+      const result = spec.act(name in state ? state[name]! : spec.initial, operation.f, operation.input);
       if (!result) return false;
       const form = spec.answers(operation.f);
       const isRight = operation.outcome !== "ok" || !form || form(result[1]) === form(operation.output);
       if (!isRight) return false;
       return walk(
-        left.filter((other) => other !== operation),
+        left.filter((other) => other !== operation && other.returned >= operation.invoked),
         { ...state, [name]: result[0] },
       );
     });
@@ -170,11 +174,9 @@ export function isExplainable(history: History, spec: Spec): boolean {
   return walk(operations, {});
 }
 
-/** Known only to have been asked for: it may have been done at any time, or never. */
+/** Known only to have been asked for: it may have been done before it returned, or never. */
 export const forgotten = (operation: Operation): Operation => ({
   ...operation,
   outcome: "unknown",
   output: null,
-  invoked: -1,
-  returned: Infinity,
 });

@@ -22,14 +22,20 @@ function exchanged(history: History, first: number, second: number): History {
   });
 }
 
-it("the order of the values says what the twin says", () => {
+it.each([[[]], [["a", "b"]]])("the order of the values says what the twin says, from %j", (initial) => {
+  const twin = { ...spec, initial };
   const verdicts = { valid: 0, invalid: 0, unknown: 0 };
-  const sound = histories(spec, [null], 8, { isSound: true, isLong: true });
+  const sound = histories(twin, [null], 8, { isSound: true, isLong: true });
   fc.assert(
     fc.property(sound, fc.nat(), fc.nat(), (history, first, second) => {
       const spoilt = exchanged(history, first, second);
-      const { verdict } = checkLinearizable(spoilt, queue, { states: 1e5, isTimeUp: () => false });
-      expect(verdict).toBe(isExplainable(spoilt, spec) ? "valid" : "invalid");
+      const { verdict } = checkLinearizable(
+        spoilt,
+        queue,
+        { states: 1e5, isTimeUp: () => false },
+        { initial },
+      );
+      expect(verdict).toBe(isExplainable(spoilt, twin) ? "valid" : "invalid");
       verdicts[verdict]++;
     }),
     { numRuns: 1000 },

@@ -4,16 +4,21 @@ import { describe, expect, it } from "vitest";
 import { checkLinearizable } from "../../../../shared/checks/linearizability/check.ts";
 import { linearizableModels } from "../../../../shared/checks/models/all.ts";
 import type { LinearizableModelName } from "../../../../shared/checks/models/model.ts";
+import type { Operation } from "../../../../shared/checks/types.ts";
 import { forgotten, histories, isExplainable } from "./histories.ts";
-import { specs } from "./specs.ts";
+import { answeringCounter, initials, specs } from "./specs.ts";
 
 const limits = { states: 1_000_000, isTimeUp: () => false };
 const names = Object.keys(linearizableModels) as LinearizableModelName[];
+const isMismatch = ({ f, output }: Operation) => f === "cas" && output === false;
 const isKeyed = (name: LinearizableModelName) => name.startsWith("kv");
 
-describe.each(names)("%s", (name) => {
-  const spec = specs[name];
+const cases = names.flatMap((name) => [undefined, initials[name]].map((initial) => ({ name, initial })));
+
+describe.each(cases)("$name with the initial value $initial", ({ name, initial }) => {
+  const spec = { ...specs[name], ...(initial !== undefined && { initial }) };
   const model = linearizableModels[name];
+  const options = { initial };
 
   it("agrees with the twin, on one object and on several", () => {
     const verdicts = { valid: 0, invalid: 0, unknown: 0 };
@@ -21,11 +26,11 @@ describe.each(names)("%s", (name) => {
     const twoObjects = histories(spec, ["x", "y"], 7);
     fc.assert(
       fc.property(fc.oneof(oneObject, twoObjects), (history) => {
-        const { verdict } = checkLinearizable(history, model, limits);
+        const { verdict } = checkLinearizable(history, model, limits, options);
         verdicts[verdict]++;
         expect(verdict).toBe(isExplainable(history, spec) ? "valid" : "invalid");
       }),
-      { numRuns: 800 },
+      { numRuns: 500 },
     );
     expect(verdicts.valid).toBeGreaterThan(20);
     expect(verdicts.invalid).toBeGreaterThan(20);
@@ -36,11 +41,11 @@ describe.each(names)("%s", (name) => {
     let decided = 0;
     fc.assert(
       fc.property(sound, (history) => {
-        const { verdict } = checkLinearizable(history, model, { ...limits, states: 3000 });
+        const { verdict } = checkLinearizable(history, model, { ...limits, states: 3000 }, options);
         expect(verdict).not.toBe("invalid");
         if (verdict === "valid") decided++;
       }),
-      { numRuns: 60 },
+      { numRuns: 30 },
     );
     expect(decided).toBeGreaterThan(5);
   });
@@ -48,24 +53,51 @@ describe.each(names)("%s", (name) => {
   it("finds a counter-example from which nothing more can be forgotten", () => {
     fc.assert(
       fc.property(histories(spec, [isKeyed(name) ? "x" : null], 6), (history) => {
-        const { counterExample } = checkLinearizable(history, model, limits);
+        const { counterExample } = checkLinearizable(history, model, limits, options);
         fc.pre(counterExample !== undefined);
         const kept = new Set(counterExample.operations);
         expect(isExplainable([...kept], spec), "alone").toBe(false);
         const others = (without?: unknown) =>
           history
-            .filter((operation) => operation.outcome !== "fail")
+            .filter(
+              (operation) => operation.outcome !== "fail" && (kept.has(operation) || !isMismatch(operation)),
+            )
+            .filter((operation) => operation !== without || !isMismatch(operation))
             .map((operation) =>
               kept.has(operation) && operation !== without ? operation : forgotten(operation),
             );
         expect(isExplainable(others(), spec), "whatever the others did").toBe(false);
-        for (const operation of kept) {
-          const isShown = [...kept].some((reader) => reader !== operation && model.shows(reader, operation));
+        // A plain mistake is always told with its three operations.
+        for (const operation of counterExample.anomaly ? [] : kept) {
+          const isShown = [...kept].some(
+            (reader) => reader !== operation && model.shownBy(reader)(operation) !== null,
+          );
           if (!isShown) expect(isExplainable(others(operation), spec), operation.f).toBe(true);
         }
         expect(counterExample.why.length).toBeGreaterThan(0);
       }),
-      { numRuns: 150 },
+      { numRuns: 100 },
     );
   });
 });
+
+it.each([undefined, 2])(
+  "a counter that answers its inc, with the initial value %s, agrees with the twins",
+  (initial) => {
+    const twins = (["new", "old"] as const).map((value) => ({
+      ...answeringCounter(value),
+      initial: initial ?? 0,
+    }));
+    const verdicts = { valid: 0, invalid: 0, unknown: 0 };
+    fc.assert(
+      fc.property(fc.oneof(...twins.map((twin) => histories(twin, ["x", "y"], 7))), (history) => {
+        const { verdict } = checkLinearizable(history, linearizableModels.counter, limits, { initial });
+        verdicts[verdict]++;
+        expect(verdict).toBe(twins.some((twin) => isExplainable(history, twin)) ? "valid" : "invalid");
+      }),
+      { numRuns: 500 },
+    );
+    expect(verdicts.valid).toBeGreaterThan(20);
+    expect(verdicts.invalid).toBeGreaterThan(20);
+  },
+);

@@ -54,10 +54,11 @@ const kv: Spec = {
   initial: null,
   act: (state, f, input) => {
     if (f === "get" || f === "read") return [state, state];
-    return f === "delete" ? [null, null] : [input, null];
+    return f === "delete" ? [null, null] : registerCas.act(state, f === "cas" ? f : "write", input);
   },
   // The fields of an object have no order: they are written in this one.
-  answers: (f) => (["get", "read"].includes(f) ? (answer) => JSON.stringify(answer, ["a", "b"]) : null),
+  answers: (f) =>
+    ["get", "read"].includes(f) ? (answer) => JSON.stringify(answer, ["a", "b"]) : registerCas.answers(f),
   requests: [
     ["get", null],
     ["read", null],
@@ -65,6 +66,7 @@ const kv: Spec = {
     ["put", 2],
     ["write", { a: 1, b: [2] }],
     ["delete", null],
+    ["cas", [null, 2]],
   ],
   wrong: wrongFor(["get", "read"], null, 1, 2, { b: [2], a: 1 }),
 };
@@ -164,6 +166,42 @@ const listAppend: Spec = {
   wrong: wrongFor(["read"], null, [1], [2], [1, 2], [2, 1], [1, 1], [11]),
 };
 
+const mutex: Spec = {
+  initial: false,
+  act: (state, f) => (state === (f === "release") ? [f === "acquire", null] : undefined),
+  answers: () => null,
+  requests: [
+    ["acquire", null],
+    ["release", null],
+  ],
+  wrong: () => [null],
+};
+
+/** A counter whose `inc` answers the new value, or the old one. Its `add` is only acknowledged. */
+export const answeringCounter = (value: "new" | "old"): Spec => ({
+  ...counter,
+  act: (state, f, input) => {
+    const [after, answer] = counter.act(state, f, input)!;
+    return [after, f !== "inc" ? answer : value === "new" ? after : state];
+  },
+  answers: only("read", "inc"),
+  requests: [...counter.requests.filter(([f]) => f !== "inc"), ["inc", null], ["inc", null]],
+  wrong: wrongFor(["read", "inc"], 0, 1, 2, 3, 4, 5),
+});
+
+/** A value that each model may begin with. */
+export const initials: Readonly<Record<LinearizableModelName, Value>> = {
+  register: 2,
+  "register-cas": 2,
+  kv: 1,
+  "kv-append": "a",
+  counter: 2,
+  queue: [2, "b"],
+  set: [1, 4],
+  "list-append": [2],
+  mutex: true,
+};
+
 export const specs: Readonly<Record<LinearizableModelName, Spec>> = {
   register,
   "register-cas": registerCas,
@@ -173,4 +211,5 @@ export const specs: Readonly<Record<LinearizableModelName, Spec>> = {
   queue,
   set,
   "list-append": listAppend,
+  mutex,
 };

@@ -2,6 +2,7 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { Budget } from "../../../../shared/checks/linearizability/budget.ts";
+import { problemOf } from "../../../../shared/checks/linearizability/decide.ts";
 import { search } from "../../../../shared/checks/linearizability/search.ts";
 import { decideUniqueWrites } from "../../../../shared/checks/linearizability/unique-writes.ts";
 import { kv } from "../../../../shared/checks/models/register.ts";
@@ -30,20 +31,15 @@ it("the zones of the values say what the search says", () => {
   fc.assert(
     fc.property(unique, (history) => {
       const operations = history.filter(({ outcome }) => outcome !== "fail");
-      const { initial, actions } = kv.compile(
-        operations.map((operation) => ({ ...operation, key: "x", f: operation.f })),
-      );
-      const calls = operations.flatMap(({ invoked, returned, outcome }, index) => {
-        const action = actions[index];
-        return action ? [{ action, invoked, returned: outcome === "ok" ? returned : Infinity }] : [];
-      });
-      const fast = decideUniqueWrites(calls, initial);
-      const slow = search(calls, initial, false, new Budget({ states: 1e5, isTimeUp: () => false }));
+      const budget = new Budget({ states: 1e6, isTimeUp: () => false });
+      const { calls, compiled } = problemOf(kv, operations, budget.pace);
+      const fast = decideUniqueWrites(calls, compiled.initial, budget.pace);
+      const slow = search(calls, compiled, budget, 1e5);
       expect(fast?.verdict).toBe(slow.verdict);
       verdicts[slow.verdict]++;
       if (fast?.verdict !== "invalid") return;
       const witness = fast.witness.map((index) => calls[index]!);
-      const alone = search(witness, initial, false, new Budget({ states: 1e5, isTimeUp: () => false }));
+      const alone = search(witness, compiled, budget, 1e5);
       expect(alone.verdict, "the witness alone").toBe("invalid");
       expect(witness.length).toBeLessThanOrEqual(6);
     }),
