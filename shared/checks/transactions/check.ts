@@ -1,8 +1,10 @@
 /** Checks histories of transactions, for the models that can judge them. */
+import { verdictsOf } from "../describe.ts";
 import type { LinearizableModelName } from "../models/model.ts";
 import type { History, Limits, ModelOptions, Verdict } from "../types.ts";
+import { Effort, LimitReached } from "./effort.ts";
 import { checkIsolation } from "./isolation.ts";
-import { asPlainOperations, isTransaction } from "./steps.ts";
+import { asPlainOperations, isTransaction, otherStepsIn } from "./steps.ts";
 
 /** Models for which a transaction with one step is a plain read or write. */
 const ofValues: readonly LinearizableModelName[] = ["register", "register-cas", "kv"];
@@ -18,9 +20,6 @@ export function checkTransactions(
   limits: Limits,
   options: ModelOptions,
 ): Verdict | History | null {
-  if (options.initial !== undefined) {
-    throw new Error("A history of transactions takes no initial value: its lists are empty at first.");
-  }
   const isOfValues = ofValues.includes(model);
   if (model !== "list-append" && !isOfValues) return null;
   const strange = history.find((operation) => !isTransaction(operation));
@@ -30,6 +29,14 @@ export function checkTransactions(
     );
   }
   if (model === "list-append") return checkIsolation(model, "lists", history, limits, options);
+  const verdicts = verdictsOf(model, history.length);
+  try {
+    const otherSteps = options.maelstromRules === true ? null : otherStepsIn(history, new Effort(limits));
+    if (otherSteps !== null) return verdicts.refuted(otherSteps);
+  } catch (error) {
+    if (error instanceof LimitReached) return verdicts.outOfTime();
+    throw error;
+  }
   const plain = asPlainOperations(history);
   if (plain !== null) return plain;
   throw new Error(

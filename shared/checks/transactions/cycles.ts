@@ -1,114 +1,83 @@
-/**
- * Finds transactions of which each must come before the next, and the last before the first, and says why.
- *
- * Under snapshot isolation a transaction is two nodes, its start and its commit. A miss leads from the start of the
- * reader to the commit of the writer, and every other edge from a commit to a start. So two misses in a row, as in
- * write skew, make no cycle.
- */
+/** Finds transactions of which each must come before the next, and the last before the first, and says why. */
 import { asSentence, plural } from "../../text/phrases.ts";
 import type { Anomaly, Dependency, Refutation } from "../types.ts";
 import { inShort } from "../value.ts";
 import type { Rules } from "./consistency.ts";
+import { closed, type Link, Nodes } from "./dependencies.ts";
+import { LimitReached } from "./effort.ts";
 import { Graph } from "./graph.ts";
-import { type Edge, keyName, named, operationsOf, type Transaction, type Versions } from "./transaction.ts";
+import {
+  type Edge,
+  keyName,
+  named,
+  operationsOf,
+  type Question,
+  type Transaction,
+  type Versions,
+} from "./transaction.ts";
 
 /** The cycle that is easiest to understand, as far as a short search finds it. Null when the rules forbid none. */
 export function forbiddenCycle(
   transactions: readonly Transaction[],
   edges: readonly Edge[],
-  rules: Rules,
+  { rules, kind, effort }: Question,
 ): readonly Edge[] | null {
-  const any = cycleIn(transactions, edges, rules, rules.order);
+  const nodes = new Nodes(transactions, rules);
+  const cycleIn = (some: readonly Edge[], order: Rules["order"]) => {
+    const graph = new Graph<Link>(nodes.count, effort);
+    nodes.connect(graph, some, order);
+    const cycle = graph.shortCycle();
+    return cycle && closed(kind === "lists" ? withoutDetours(cycle) : cycle);
+  };
+  const any = cycleIn(edges, rules.order);
   if (any === null) return null;
-  const plain = edges.filter(({ depth }) => depth === undefined);
-  const untimed = cycleIn(transactions, plain, rules, undefined);
-  if (untimed !== null) return untimed;
-  const timed = rules.order === undefined ? null : cycleIn(transactions, plain, rules, rules.order);
-  if (timed !== null || plain.length === edges.length) return timed ?? any;
-  return (
-    cycleIn(
-      transactions,
-      edges.filter(({ depth }) => depth !== 2),
-      rules,
-      rules.order,
-    ) ?? any
-  );
-}
-
-function cycleIn(
-  transactions: readonly Transaction[],
-  edges: readonly Edge[],
-  { misses }: Rules,
-  order: Rules["order"],
-): readonly Edge[] | null {
-  const count = transactions.length;
-  const commitShift = misses === "apart" ? count : 0;
-  const graph = new Graph<Omit<Edge, "to">>(count + commitShift);
-  for (let start = 0; start < commitShift; start++) graph.add(start, start + commitShift);
-  // The graph tries the edges of a node from the last to the first.
-  for (const edge of edges.toReversed()) {
-    const { from, to, why } = edge;
-    if (why === "missed") graph.add(from.index, to.index + commitShift, edge);
-    else graph.add(from.index + commitShift, to.index, edge);
-  }
-  const committed = transactions.filter(({ isCommitted }) => isCommitted);
-  if (order !== undefined) {
-    const sessions = Map.groupBy(committed, ({ operation }) =>
-      order === "session" ? operation.process : "",
+  try {
+    const plain = edges.filter(({ depth }) => depth === undefined);
+    const found = cycleIn(plain, undefined) ?? (rules.order && cycleIn(plain, rules.order));
+    if (found || plain.length === edges.length) return found ?? any;
+    return (
+      cycleIn(
+        edges.filter(({ depth }) => depth !== 2),
+        rules.order,
+      ) ?? any
     );
-    for (const session of sessions.values()) addTimes(graph, session, order, commitShift);
-  }
-  return (
-    graph.shortCycle()?.map((edge, at, cycle) => ({ ...edge, to: cycle[(at + 1) % cycle.length]!.from })) ??
-    null
-  );
-}
-
-/**
- * Adds the edges that follow from the times. They go through a chain of moments, one for each return, so that the
- * number of edges grows with the number of transactions and not with its square.
- */
-function addTimes(
-  graph: Graph<Omit<Edge, "to">>,
-  transactions: readonly Transaction[],
-  why: "time" | "session",
-  commitShift: number,
-): void {
-  const returns = transactions
-    .filter(({ operation }) => operation.outcome === "ok")
-    .sort((a, b) => a.operation.returned - b.operation.returned);
-  const moments = returns.map((from) => {
-    const moment = graph.addNode();
-    graph.add(from.index + commitShift, moment, { from, why });
-    return moment;
-  });
-  for (let at = 1; at < moments.length; at++) graph.add(moments[at - 1]!, moments[at]!);
-  let returned = 0;
-  for (const { index, operation } of transactions.toSorted(
-    (a, b) => a.operation.invoked - b.operation.invoked,
-  )) {
-    while (returned < returns.length && returns[returned]!.operation.returned < operation.invoked)
-      returned += 1;
-    if (returned > 0) graph.add(moments[returned - 1]!, index);
+  } catch (error) {
+    if (error instanceof LimitReached) return any;
+    throw error;
   }
 }
 
-const isOfOrder = ({ why }: Edge) => why === "time" || why === "session";
+/** A list shows the order of any two of its elements, so those between them are not needed. */
+function withoutDetours(cycle: readonly Link[]): readonly Link[] {
+  const kept: Link[] = [];
+  for (const [at, link] of cycle.entries()) {
+    const last = kept.at(-1);
+    const isOnward =
+      last?.why === "overwrote" && link.why === "overwrote" && last.write!.key === link.write!.key;
+    if (isOnward && cycle[(at + 1) % cycle.length]!.from !== last.from)
+      kept[kept.length - 1] = { ...link, from: last.from };
+    else kept.push(link);
+  }
+  return kept;
+}
 
-/** Adya's name for the cycle. */
-function nameOf(cycle: readonly Edge[]): string {
-  const misses = cycle.filter(({ why }) => why === "missed").length;
-  const name =
-    misses > 1
-      ? "G2-item"
-      : misses === 1
-        ? "G-single"
-        : cycle.some(({ why }) => why === "read")
-          ? "G1c"
-          : "G0";
+export const isOfOrder = ({ why }: Edge): boolean => why === "time" || why === "session";
+
+const isMiss = ({ why }: Edge) => why === "missed";
+
+/** The name of the cycle in Adya's thesis, or in Elle: snapshot isolation forbids G-nonadjacent, and allows G2-item. */
+export function nameOf(cycle: readonly Edge[]): string {
+  const misses = cycle.filter(isMiss).length;
+  const areAdjacent = cycle.some((edge, at) => isMiss(edge) && isMiss(cycle.at(at - 1)!));
+  const withoutMiss = cycle.some(({ why }) => why === "read") ? "G1c" : "G0";
+  const name = [withoutMiss, "G-single"][misses] ?? (areAdjacent ? "G2-item" : "G-nonadjacent");
   const order = cycle.find(isOfOrder)?.why;
   return order === undefined ? name : `${name}-${order === "time" ? "realtime" : "process"}`;
 }
+
+/** Two readers each see one of two writers and miss the other. */
+const isLongFork = (cycle: readonly Edge[]) =>
+  /^(read,missed,read,missed|missed,read,missed,read)$/.test(cycle.map(({ why }) => why).join());
 
 /** `count`: the transactions of the history. */
 export function cycleRefutation(
@@ -123,18 +92,19 @@ export function cycleRefutation(
     ...new Set([...cycle.map(({ from }) => from), ...bases.flatMap((basis) => basis?.proof ?? [])]),
   ];
   const those = `${proof.length} of the ${plural(count, "transaction")}`;
+  const called = isLongFork(cycle) ? `${name}, a long fork` : name;
   const isPlain = cycle.every(({ depth }) => depth === undefined);
   const order = cycle.find(isOfOrder)?.why === "time" ? "times" : "sessions";
   return {
     summary: !cycle.some(isOfOrder)
-      ? `Not ${(isPlain ? rules.untimedLabel : undefined) ?? rules.label}: no order explains the answers of ${those} (${name}).`
-      : isPlain && verb === "appended"
-        ? `Not ${rules.label}: an order explains the answers, but it contradicts the ${order} of ${those} (${name}).`
-        : `Not ${rules.label}: no order explains both the answers and the ${order} of ${those} (${name}).`,
+      ? `Not ${(isPlain ? rules.untimedLabel : undefined) ?? rules.label}: no order explains the answers of ${those} (${called}).`
+      : isPlain && verb === "appended" && rules.misses === "all"
+        ? `Not ${rules.label}: an order explains the answers, but it contradicts the ${order} of ${those} (${called}).`
+        : `Not ${rules.label}: no order explains both the answers and the ${order} of ${those} (${called}).`,
     proof: operationsOf(...proof),
     why: [
       ...cycle.flatMap((edge, at) => [
-        ...(bases[at] ? [bases[at].sentence] : []),
+        ...(bases[at]?.sentence ? [bases[at].sentence] : []),
         asSentence(becauseOf(edge, verb)),
       ]),
       name === "lost update"
@@ -167,7 +137,7 @@ const dependencyOf = ({ from, to, why, write }: Edge): Dependency => ({
   ...(write && { key: write.key, value: write.value }),
 });
 
-function becauseOf({ from, to, why, write }: Edge, verb: Versions["verb"]): string {
+export function becauseOf({ from, to, why, write }: Edge, verb: Versions["verb"]): string {
   if (write === undefined) return `${named(from)} had returned before ${named(to)} began`;
   const [key, value] = [keyName(write.key), inShort(write.value)];
   if (why === "read") return `${named(to)} read ${value} in ${key}, which ${named(from)} ${verb}`;

@@ -2,15 +2,7 @@
 import { asSentence } from "../../text/phrases.ts";
 import type { Anomaly, AnomalyKind, Refutation } from "../types.ts";
 import { inShort, type Value } from "../value.ts";
-import {
-  keyName,
-  lastWrite,
-  named,
-  operationsOf,
-  type Transaction,
-  type Versions,
-  type Write,
-} from "./transaction.ts";
+import { keyName, named, operationsOf, type Transaction, type Versions, type Write } from "./transaction.ts";
 
 const reading = (reader: Transaction, key: string, value: Value) =>
   asSentence(`${named(reader)} read ${inShort(value)} in ${keyName(key)}`);
@@ -55,7 +47,7 @@ export function intermediate(
   label: string,
 ): Refutation {
   const { by, key, value } = write;
-  const last = lastWrite(by, key)!.value;
+  const last = by.lastWrites.get(key)!.value;
   return {
     summary: `Not ${label}: a read shows ${inShort(value)} in ${keyName(key)}, from the middle of another transaction (G1b).`,
     proof: operationsOf(by, reader),

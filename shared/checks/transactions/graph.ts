@@ -1,4 +1,5 @@
 /** A directed graph of what must come before what. It finds a short cycle. */
+import type { Effort } from "./effort.ts";
 
 /** Any cycle is a proof, but a short one is easier to read. The search for one ends after visiting so many edges. */
 const visitsMax = 1_000_000;
@@ -11,9 +12,11 @@ export class Graph<Label> {
   readonly #from: number[] = [];
   readonly #to: number[] = [];
   readonly #labels: (Label | null)[] = [];
+  readonly #effort: Effort;
   #visits = 0;
 
-  constructor(nodes: number) {
+  constructor(nodes: number, effort: Effort) {
+    this.#effort = effort;
     this.#first = Array.from({ length: nodes }, () => -1);
   }
 
@@ -22,6 +25,7 @@ export class Graph<Label> {
   }
 
   add(from: number, to: number, label: Label | null = null): void {
+    this.#effort.step();
     this.#next.push(this.#first[from]!);
     this.#first[from] = this.#to.push(to) - 1;
     this.#from.push(from);
@@ -31,9 +35,12 @@ export class Graph<Label> {
   /** The labels along the shortest cycle that was found. Null when there is no cycle. */
   shortCycle(): readonly Label[] | null {
     const components = this.#components();
+    const sizes = new Int32Array(components.length + 1);
+    for (const component of components) sizes[component]! += 1;
     let shortest: readonly Label[] | null = null;
     let bound = Infinity;
     for (let start = 0; start < components.length && bound > 2; start++) {
+      if (sizes[components[start]!] === 1) continue;
       if (shortest !== null && this.#visits > visitsMax + this.#to.length) break;
       shortest = this.#cycleThrough(start, components, bound) ?? shortest;
       bound = shortest?.length ?? bound;
@@ -51,6 +58,7 @@ export class Graph<Label> {
     for (let root = 0; root < size; root++) {
       const path = found[root] === 0 ? [root] : [];
       while (path.length > 0) {
+        this.#effort.step();
         const node = path.at(-1)!;
         if (found[node] === 0) {
           found[node] = low[node] = ++count;
@@ -82,6 +90,7 @@ export class Graph<Label> {
     const leave = (node: number) => {
       for (let edge = this.#first[node]!; edge !== -1; edge = this.#next[edge]!) {
         this.#visits += 1;
+        this.#effort.step();
         if (components[this.#to[edge]!] === components[start])
           (this.#labels[edge] === null ? edges : further).push(edge);
       }

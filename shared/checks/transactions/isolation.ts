@@ -1,161 +1,118 @@
-/**
- * Checks transactions on lists or registers against consistency models.
- *
- * Some anomalies show in one read. The others are cycles among the pairs of transactions whose order is fixed: a writer
- * comes before its readers and before the next writer, and a reader before the writer that it missed. A model says which
- * of these pairs count. A verdict "invalid" is always certain; docs/histories.md says what "valid" can miss.
- *
- * Source: Adya 1999, "Weak Consistency", §3 and §4; Kingsbury and Alvaro 2020, "Elle".
- */
+/** Checks transactions on lists or registers against consistency models. ./anomalies.ts says how. */
 import { listed } from "../../text/listed.ts";
 import { capitalised, plural } from "../../text/phrases.ts";
-import { stricter, verdictsOf, withNotes } from "../describe.ts";
+import { verdictsOf, withNotes } from "../describe.ts";
 import type { History, Limits, ModelOptions, Refutation, Verdict } from "../types.ts";
+import { inShort, isList } from "../value.ts";
+import { plainAnomaly, searchedAnomaly, versionsOf } from "./anomalies.ts";
+import { casesRefutation, noOrder } from "./cases.ts";
 import { consistencyModelNamed, type Rules, rulesOf } from "./consistency.ts";
-import { cycleRefutation, forbiddenCycle } from "./cycles.ts";
-import { intermediate } from "./flaws.ts";
-import { Lists } from "./lists.ts";
-import { depthOf, Registers } from "./registers.ts";
-import {
-  dueWrites,
-  type Edge,
-  lastWrite,
-  type Transaction,
-  transactionsOf,
-  type Versions,
-  type Write,
-  Writes,
-} from "./transaction.ts";
+import { Effort, LimitReached } from "./effort.ts";
+import { otherStepsIn } from "./steps.ts";
+import { type Question, type Transaction, transactionsOf, withSteps } from "./transaction.ts";
+import { standInOf, unsharedNote, withoutAmbiguousReads } from "./values.ts";
 
-/** About 500 MB. */
-const edgesMax = 4_000_000;
+/** What became of one consistency model. */
+interface Finding {
+  readonly refutation?: Refutation;
+  /** Why the verdict is "unknown". */
+  readonly doubt?: string;
+  readonly notes: readonly string[];
+}
 
-const objects = {
-  lists: { writing: "append", Order: Lists },
-  registers: { writing: "w", Order: Registers },
-} as const;
-
-/** `checker` is the name of the model. Without a consistency model, the question is strict serializability. */
+/**
+ * `checker` is the name of the model. Without a consistency model, the question is strict serializability. Throws an
+ * Error with one sentence for a transaction or an initial value that does not fit the kind.
+ */
 export function checkIsolation(
   checker: string,
-  kind: keyof typeof objects,
+  kind: Question["kind"],
   history: History,
   limits: Limits,
-  { consistency = [] }: ModelOptions = {},
+  options: ModelOptions = {},
 ): Verdict {
+  const { consistency = [], initial, maelstromRules: isMaelstrom = false, onInvalid } = options;
   const verdicts = verdictsOf(checker, history.length);
-  const models = new Set(
-    consistency.length === 0 ? ["strict-serializable" as const] : consistency.map(consistencyModelNamed),
+  const all = (consistency.length === 0 ? ["strict-serializable"] : [...new Set(consistency)]).map((name) =>
+    rulesOf(consistencyModelNamed(name)),
   );
-  const all = [...models].map(rulesOf);
-  const { writing, Order } = objects[kind];
-  const notes = new Set<string>();
-  for (const rules of all) {
-    const transactions = transactionsOf(history, checker, writing);
-    const writes = new Writes(transactions);
-    if (writes.twice !== null) return verdicts.unknown(writes.twice);
-    const versions = new Order(transactions, writes, rules);
-    const found = flawIn(transactions, versions, rules) ?? cycleAmong(transactions, versions, rules, limits);
-    if (found === "limit") return verdicts.outOfTime();
-    if (found !== null) return withNotes(verdicts.refuted(found), versions.notes);
-    for (const note of versions.notes) notes.add(note);
-    if (versions.internal !== null)
-      notes.add(`${versions.internal.why.join(" ")} Read atomic and stronger models forbid that.`);
+  if (kind === "lists" && !isList(initial ?? [])) {
+    throw new Error(
+      `The initial value of the model "${checker}" is a list such as [1,2], not ${inShort(initial!)}.`,
+    );
   }
+  try {
+    const effort = new Effort(limits);
+    const otherSteps = isMaelstrom ? null : otherStepsIn(history, effort);
+    if (otherSteps !== null) return verdicts.refuted(otherSteps);
+    const given = transactionsOf(history, checker, kind, effort);
+    const standIn = kind === "registers" && initial === undefined ? standInOf(given, effort) : null;
+    const asked = { kind, initial: standIn?.value ?? initial ?? null, isMaelstrom, effort };
+    const { transactions, doubt } = withoutAmbiguousReads(given, asked);
+    const notes = new Set([standIn?.note, unsharedNote(given, asked)].filter((note) => note !== undefined));
+    const doubts = doubt === null ? [] : [doubt];
+    for (const [at, rules] of all.entries()) {
+      const question = { ...asked, rules, effort: new Effort(limits) };
+      const fresh = at === 0 ? transactions : withSteps(transactions, (step) => step, question);
+      const finding = judge(fresh, question, onInvalid);
+      for (const note of finding.notes) notes.add(note);
+      if (finding.refutation !== undefined)
+        return withNotes(verdicts.refuted(finding.refutation), [...notes]);
+      if (finding.doubt !== undefined) doubts.push(finding.doubt);
+    }
+    const [first] = doubts;
+    const verdict =
+      first === undefined
+        ? verdicts.valid(validSummary(all, history.length, asked))
+        : verdicts.unknown(first);
+    return withNotes(verdict, [...notes]);
+  } catch (error) {
+    if (error instanceof LimitReached) return verdicts.outOfTime();
+    throw error;
+  }
+}
+
+function judge(
+  transactions: readonly Transaction[],
+  question: Question,
+  onInvalid: ModelOptions["onInvalid"],
+): Finding {
+  const versions = versionsOf(transactions, question);
+  const plain = plainAnomaly(transactions, versions, question);
+  if (plain !== null) return { refutation: plain, notes: versions.notes };
+  const allowed = versions.ownWriteMissed ?? versions.changedRead;
+  const notes = [
+    ...versions.notes,
+    ...(allowed === null ? [] : [`${allowed.why.join(" ")} Read atomic and stronger models forbid that.`]),
+  ];
+  try {
+    const cases = searchedAnomaly(transactions, versions, question);
+    if (cases === null) return { notes };
+    onInvalid?.(noOrder(question));
+    return { refutation: casesRefutation(cases, transactions, versions, question), notes };
+  } catch (error) {
+    if (!(error instanceof LimitReached)) throw error;
+    return { doubt: tooOpen(question, error), notes };
+  }
+}
+
+function tooOpen({ rules, kind }: Question, { limit }: LimitReached): string {
+  const clearer = kind === "lists" ? "read the lists more often" : "read each key before writing it";
+  return `No anomaly was found, but the limits were reached before an order of the writes was found that ${rules.label.endsWith("isolation") || rules.label.endsWith("read") ? "satisfies" : "is"} ${rules.label}; allow the check more ${limit === "time" ? "time" : "memory"}, use fewer clients or fewer writes for each key, or ${clearer}.`;
+}
+
+function validSummary(
+  all: readonly Rules[],
+  count: number,
+  { kind, isMaelstrom }: Omit<Question, "rules">,
+): string {
   const label = capitalised(listed([...new Set(all.map((rules) => rules.label))]));
-  const count = plural(history.length, "transaction");
-  const summary =
-    kind === "lists" && all.some(({ misses }) => misses === "all")
-      ? `${label}: ${count} can be put in an order that explains every answer.`
-      : `${label}: no forbidden anomaly was found among ${count}.`;
-  return withNotes(verdicts.valid(summary), [...notes]);
-}
-
-function flawIn(transactions: readonly Transaction[], versions: Versions, rules: Rules): Refutation | null {
-  const flaw = (rules.isIsolated ? versions.internal : null) ?? versions.flaw;
-  if (flaw !== null || !rules.readsCommitted) return flaw;
-  for (const reader of transactions) {
-    const half = reader.reads.find(({ from }) => from?.isLast === false)?.from;
-    if (half) return intermediate(reader, half, versions.verb, rules.untimedLabel ?? rules.label);
-  }
-  if (rules.misses !== undefined) {
-    const cycle = lostUpdateIn(transactions);
-    return cycle && cycleRefutation(cycle, rules, versions.verb, transactions.length, "lost update");
-  }
-  const cycle = fracturedReadIn(transactions, versions, rules);
-  const notes = [stricter("does not look for fractured reads under this model")];
-  return (
-    cycle && { ...cycleRefutation(cycle, rules, versions.verb, transactions.length, "fractured read"), notes }
-  );
-}
-
-/** Two transactions that read the same value of a key, and both write the key. */
-function lostUpdateIn(transactions: readonly Transaction[]): Edge[] | null {
-  /** By the write that was read, or by the key if it was empty. */
-  const updates = new Map<Write | string, Write>();
-  for (const reader of transactions) {
-    for (const { key, from } of reader.reads) {
-      const write = lastWrite(reader, key);
-      if (write === undefined) continue;
-      const other = updates.get(from ?? key) ?? write;
-      updates.set(from ?? key, write);
-      if (other === write) continue;
-      return [
-        { from: reader, to: other.by, why: "missed", write: other },
-        { from: other.by, to: reader, why: "missed", write },
-      ];
-    }
-  }
-  return null;
-}
-
-/** A transaction that sees one write of another, and misses a second. */
-function fracturedReadIn(
-  transactions: readonly Transaction[],
-  versions: Versions,
-  rules: Rules,
-): Edge[] | null {
-  for (const reader of transactions) {
-    for (const { read, due, seen } of dueWrites(reader, rules)) {
-      if (!versions.lacks(read, due)) continue;
-      return [
-        { from: seen.by, to: reader, why: "read", write: seen },
-        { from: reader, to: due.by, why: "missed", write: due },
-      ];
-    }
-  }
-  return null;
-}
-
-function cycleAmong(
-  transactions: readonly Transaction[],
-  versions: Versions,
-  rules: Rules,
-  limits: Limits,
-): Refutation | "limit" | null {
-  const edges: Edge[] = [];
-  for (const to of rules.readsCommitted ? transactions : []) {
-    for (const read of to.reads) {
-      const depth = versions.verb === "wrote" ? depthOf(to, read) : undefined;
-      if (read.from !== null) edges.push({ from: read.from.by, to, why: "read", write: read.from, depth });
-    }
-  }
-  for (const edge of versions.edges()) {
-    if (edge.from === edge.to || !edge.from.isCommitted || !edge.to.isCommitted) continue;
-    if (edges.push(edge) > edgesMax || (edges.length % 4096 === 0 && limits.isTimeUp())) return "limit";
-  }
-  if (limits.isTimeUp()) return "limit";
-  const cycle = forbiddenCycle(transactions, edges, rules);
-  if (cycle === null) return null;
-  const isStricter = cycle.some(({ depth }) => depth !== undefined);
-  return {
-    ...cycleRefutation(cycle, rules, versions.verb, transactions.length),
-    notes: isStricter
-      ? [
-          stricter(
-            "orders the values of a register only by the first read and the last write of each transaction",
-          ),
-        ]
-      : [],
-  };
+  const transactions = plural(count, "transaction");
+  const isSerial = all.some(({ misses }) => misses === "all");
+  if (isMaelstrom && !(isSerial && kind === "lists"))
+    return `${label}: no forbidden anomaly was found among ${transactions}.`;
+  if (isSerial) return `${label}: ${transactions} can be put in an order that explains every answer.`;
+  return all.some(({ misses }) => misses === "apart")
+    ? `${label}: ${transactions} can be given snapshots and an order of commits that explain every answer.`
+    : `${label}: ${transactions} can be put in an order that has no forbidden anomaly.`;
 }

@@ -1,8 +1,9 @@
 /**
  * The order of appends to lists.
  *
- * A read of a list shows who appended before it, and in which order. So the order of the appends does not have to be
- * searched for: it is known, except for appends that no read shows, and those come last. Of two neighbours in a list,
+ * A read of a list shows who appended before it, and in which order. So the order of the appends is
+ * known, except among those that no read shows. They come last, and ./search.ts tries their orders.
+ * Of two neighbours in a list,
  * the first one's transaction comes before the second one's. A reader comes before the transaction that appended the
  * next element.
  *
@@ -11,24 +12,27 @@
 import { asSentence } from "../../text/phrases.ts";
 import type { Refutation } from "../types.ts";
 import { identityOf, inShort, isList, type Value } from "../value.ts";
-import type { Rules } from "./consistency.ts";
 import { aborted, anomalyOf, internal, unwritten } from "./flaws.ts";
+import type { MicroOperation } from "./steps.ts";
 import {
   type Edge,
   keyName,
   markSeen,
   named,
+  neighboursMax,
   operationsOf,
+  type Question,
   type Read,
   type Transaction,
   type Versions,
   type Write,
-  type Writes,
+  Writes,
 } from "./transaction.ts";
 
 interface Reading {
   readonly reader: Transaction;
   readonly key: string;
+  /** The whole answer, with the initial elements. */
   readonly list: readonly Value[];
 }
 
@@ -45,22 +49,30 @@ const differenceOf = (list: readonly Value[], other: readonly Value[]) =>
       at >= other.length || (element !== other[at] && identityOf(element) !== identityOf(other[at]!)),
   );
 
+const areEqual = (list: readonly Value[], other: readonly Value[]) =>
+  list.length === other.length && differenceOf(list, other) === -1;
+
 export class Lists implements Versions {
   readonly verb = "appended";
   flaw: Refutation | null = null;
-  internal: Refutation | null = null;
+  ownWriteMissed: Refutation | null = null;
+  changedRead: Refutation | null = null;
   readonly notes: string[] = [];
+  readonly writes: Writes;
   readonly #transactions: readonly Transaction[];
-  readonly #writes: Writes;
-  readonly #rules: Rules;
-  /** For each key, the appends in the longest list that was read. */
-  readonly #orders = new Map<string, readonly Write[]>();
+  readonly #question: Question;
+  readonly #initial: readonly Value[];
+  /** For each key, the longest list that was read, and its appends. */
+  readonly #orders = new Map<string, { readonly reader: Transaction; readonly order: readonly Write[] }>();
   readonly #positions = new Map<Write, number>();
+  /** For keys whose reads disagree: each committed append, with those that some read shows directly after it. */
+  readonly #forks = new Map<Write, Set<Write>>();
 
-  constructor(transactions: readonly Transaction[], writes: Writes, rules: Rules) {
+  constructor(transactions: readonly Transaction[], question: Question) {
     this.#transactions = transactions;
-    this.#writes = writes;
-    this.#rules = rules;
+    this.#question = question;
+    this.#initial = isList(question.initial) ? question.initial : [];
+    this.writes = new Writes(transactions, question.effort);
     const readings = transactions.flatMap((reader) =>
       reader.operation.outcome === "ok" ? this.#read(reader) : [],
     );
@@ -71,24 +83,43 @@ export class Lists implements Versions {
     return from === null || this.#positions.get(from)! < (this.#positions.get(write) ?? Infinity);
   }
 
+  shownOrder(key: string): readonly Write[] {
+    return [...new Set(this.#orders.get(key)?.order.map(({ by }) => by.lastWrites.get(key)!))];
+  }
+
+  witnessesOf(write: Write): readonly Transaction[] {
+    return this.#positions.has(write) ? [this.#orders.get(write.key)!.reader] : [];
+  }
+
+  among(step: MicroOperation, kept: ReadonlySet<Transaction>): MicroOperation {
+    const { kind, key, value } = step;
+    if (kind !== "r" || !isList(value)) return step;
+    this.#question.effort.step(value.length);
+    const isKept = (element: Value, at: number) =>
+      at < this.#initial.length || kept.has(this.writes.find(key, element)!.by);
+    return { kind, key, value: value.filter(isKept) };
+  }
+
   *edges(): Generator<Edge> {
+    const { rules, isMaelstrom } = this.#question;
     const unseen = new Map<string, readonly Write[]>();
-    for (const [key, writes] of this.#writes.committed()) {
-      const order = this.#orders.get(key)?.filter(({ by }) => by.isCommitted) ?? [];
-      unseen.set(
-        key,
-        writes.filter((write) => !this.#positions.has(write)),
-      );
+    for (const [key, writes] of this.writes.committed()) {
+      const order = this.#orders.get(key)?.order.filter(({ by }) => by.isCommitted) ?? [];
+      const last = writes.filter((write) => !this.#positions.has(write));
+      unseen.set(key, isMaelstrom ? last : last.slice(0, neighboursMax));
       for (const [at, { by }] of order.entries()) {
-        for (const write of at + 1 < order.length ? [order[at + 1]!] : unseen.get(key)!) {
+        for (const write of at + 1 < order.length ? [order[at + 1]!] : last) {
           yield { from: by, to: write.by, why: "overwrote", write };
         }
       }
     }
-    if (this.#rules.misses === undefined) return;
+    for (const [{ by }, later] of this.#forks) {
+      for (const write of later) yield { from: by, to: write.by, why: "overwrote", write };
+    }
+    if (rules.misses === undefined) return;
     for (const reader of this.#transactions) {
       for (const { key, from } of reader.reads) {
-        const next = this.#orders.get(key)![from === null ? 0 : this.#positions.get(from)! + 1];
+        const next = this.#orders.get(key)!.order[from === null ? 0 : this.#positions.get(from)! + 1];
         for (const write of next === undefined ? (unseen.get(key) ?? []) : [next]) {
           yield { from: reader, to: write.by, why: "missed", write };
         }
@@ -99,88 +130,107 @@ export class Lists implements Versions {
   /** Finds the reads of one transaction, and compares each with the steps before it. */
   #read(reader: Transaction): Reading[] {
     const readings: Reading[] = [];
-    /** For each key: the list that was last read, and the appends since. */
-    const views = new Map<string, { list?: readonly Value[]; readonly appended: Value[] }>();
+    /** For each key: what the last read showed of other transactions, and the appends so far. */
+    const views = new Map<string, { others?: readonly Value[]; readonly own: Value[] }>();
     for (const [step, { kind, key, value }] of reader.steps.entries()) {
-      if (!views.has(key)) views.set(key, { appended: [] });
-      const { list: before, appended } = views.get(key)!;
+      const isFirst = !views.has(key);
+      if (isFirst) views.set(key, { own: [] });
+      const view = views.get(key)!;
       if (kind !== "r") {
-        appended.push(value);
+        view.own.push(value);
         continue;
       }
       const list = value ?? [];
       if (!isList(list))
-        throw new Error(`A transaction reads a list, not ${inShort(value)} (${named(reader)}).`);
-      const isOwn = (element: Value) => this.#writes.find(key, element)?.by === reader;
-      const start = before ?? list.slice(0, Math.max(0, list.length - appended.length));
-      const expected = [...start, ...appended];
-      if (expected.length !== list.length || differenceOf(list, expected) !== -1) {
-        this.internal ??= internal(
-          reader,
-          key,
-          list,
-          before === undefined ? [...list.filter((element) => !isOwn(element)), ...appended] : expected,
-        );
-      } else if (
-        before === undefined &&
-        reader.writes.some((write) => write.key === key) &&
-        start.some(isOwn)
-      ) {
-        this.internal ??= internal(reader, key, list);
-      }
-      views.set(key, { list, appended: [] });
-      const newest = list.findLast((element) => !isOwn(element));
-      reader.reads.push({
-        key,
-        step,
-        from: newest === undefined ? null : (this.#writes.find(key, newest) ?? null),
-      });
-      readings.push({ reader, key, list });
+        throw new Error(`A transaction reads a list, not ${inShort(list)} (${named(reader)}).`);
+      this.#question.effort.step(1 + list.length + view.own.length);
+      const reading = { reader, key, list };
+      if (differenceOf(this.#initial, list) !== -1) this.flaw ??= withoutInitial(reading, this.#initial);
+      const added = list.slice(this.#initial.length);
+      const isOwn = (element: Value) => this.writes.find(key, element)?.by === reader;
+      const [own, others] = reader.lastWrites.has(key)
+        ? [added.filter(isOwn), added.filter((element) => !isOwn(element))]
+        : [[], added];
+      const expected = [...this.#initial, ...(view.others ?? others), ...view.own];
+      if (!areEqual(own, view.own)) {
+        const isEarly = own.length > view.own.length && differenceOf(view.own, own) === -1;
+        this.ownWriteMissed ??= internal(reader, key, list, isEarly ? undefined : expected);
+      } else if (!areEqual(added, expected.slice(this.#initial.length)))
+        this.changedRead ??= internal(reader, key, list, expected);
+      view.others = others;
+      const from = others.length === 0 ? null : (this.writes.find(key, others.at(-1)!) ?? null);
+      reader.reads.push({ key, step, isFirst, from });
+      readings.push(reading);
     }
     return readings;
   }
 
   /** Finds the order of one key from all its readings. */
   #order(readings: readonly Reading[]): void {
+    const { rules, isMaelstrom, effort } = this.#question;
     const longest = readings.reduce((a, b) => (b.list.length > a.list.length ? b : a));
     const order = this.#appendsIn(longest);
-    const others = readings.filter(({ list }) => differenceOf(list, longest.list) !== -1);
-    for (const other of others) this.#appendsIn(other);
+    const others = readings.filter(({ list }) => {
+      effort.step(1 + list.length);
+      return differenceOf(list, longest.list) !== -1;
+    });
     if (others.length === 0) {
-      this.#orders.set(longest.key, order);
+      this.#orders.set(longest.key, { reader: longest.reader, order });
       order.forEach((write, at) => this.#positions.set(write, at));
-    } else if (this.#rules.readsCommitted) this.flaw ??= conflict(others[0]!, longest);
+      return;
+    }
+    for (const reading of [longest, ...others]) {
+      const appends = this.#appendsIn(reading);
+      if (!rules.readsCommitted && !isMaelstrom) this.#addFork(appends);
+    }
+    if (rules.readsCommitted) this.flaw ??= conflict(others[0]!, longest);
     else if (this.notes.length === 0) {
-      this.notes.push(
-        `${conflict(others[0]!, longest).summary} Read uncommitted allows that, so such keys were not judged.`,
-      );
+      const judged = isMaelstrom ? "such keys were not judged" : "only the order within each read was judged";
+      this.notes.push(`${conflict(others[0]!, longest).summary} Read uncommitted allows that, so ${judged}.`);
     }
   }
 
-  #appendsIn({ reader, key, list }: Reading): Write[] {
+  #addFork(appends: readonly Write[]): void {
+    const committed = appends.filter(({ by }) => by.isCommitted);
+    for (const [at, write] of committed.slice(1).entries()) {
+      const earlier = committed[at]!;
+      this.#forks.set(earlier, (this.#forks.get(earlier) ?? new Set<Write>()).add(write));
+    }
+  }
+
+  #appendsIn(reading: Reading): Write[] {
+    const { reader, key, list } = reading;
+    const { rules, isMaelstrom, effort } = this.#question;
     const appends = new Set<Write>();
-    const latest = new Map<Transaction, Write>();
-    for (const element of list) {
-      const write = this.#writes.find(key, element);
+    for (const element of list.slice(this.#initial.length)) {
+      effort.step();
+      const write = this.writes.find(key, element);
       if (write === undefined) {
         this.flaw ??= unwritten(reader, key, element, this.verb);
         continue;
       }
-      const { by } = write;
-      const before = latest.get(by);
-      if (appends.has(write)) this.flaw ??= misplaced("doubled", { reader, key, list }, write);
-      else if (this.#rules.readsCommitted && by.operation.outcome === "fail")
+      const { by, previous } = write;
+      if (appends.has(write)) this.flaw ??= misplaced("doubled", reading, write);
+      else if (rules.readsCommitted && by.operation.outcome === "fail")
         this.flaw ??= aborted(reader, write, this.verb);
-      else if (before !== undefined && by.writes.indexOf(before) > by.writes.indexOf(write)) {
-        this.internal ??= misplaced("reordered", { reader, key, list }, write);
-      }
-      markSeen(write, this.#rules);
+      else if (previous !== undefined && !appends.has(previous) && (rules.isIsolated || !isMaelstrom))
+        this.flaw ??= misplaced("reordered", reading, previous);
+      markSeen(write, rules);
       appends.add(write);
-      latest.set(by, write);
     }
     return [...appends];
   }
 }
+
+const withoutInitial = ({ reader, key, list }: Reading, initial: readonly Value[]): Refutation => ({
+  summary: `A read of ${keyName(key)} does not begin with the initial elements.`,
+  proof: operationsOf(reader),
+  why: [
+    asSentence(`${named(reader)} read ${keyName(key)} as ${shown(list)}`),
+    `A list only grows, and this one was ${shown(initial)} at first.`,
+  ],
+  anomaly: { kind: "lost", key, value: initial[differenceOf(initial, list)]!, saw: reader.operation.id },
+});
 
 function misplaced(kind: "doubled" | "reordered", { reader, key, list }: Reading, write: Write): Refutation {
   const element = inShort(write.value);
@@ -188,7 +238,7 @@ function misplaced(kind: "doubled" | "reordered", { reader, key, list }: Reading
   return {
     summary: isDoubled
       ? `A read shows ${element} twice.`
-      : `A read shows the appends of one transaction to ${keyName(key)} in the wrong order.`,
+      : `A read shows the appends of one transaction to ${keyName(key)} in the wrong order, or without an earlier one.`,
     proof: operationsOf(write.by, reader),
     why: [
       asSentence(`${named(reader)} read ${keyName(key)} as ${shown(list)}`),

@@ -9,40 +9,33 @@
  * - With an atomic view, a transaction that has seen one write of another reads nothing older than its other writes.
  * - Only where the model follows sessions or real time: a later transaction reads or writes a later value.
  *
- * Nothing follows from a read that misses the transaction's own write, since programs that keep writes back until the
- * commit answer so. A program that runs each transaction at once on one replica, and copies its writes later, passes
- * read committed whatever the replicas do with conflicts: each edge then leads forward in time.
+ * A program that runs each transaction at once on one replica, and copies its writes later, passes read committed
+ * whatever the replicas do with conflicts: each edge then leads forward in time.
  *
- * A violation that needs more of the order is missed. Deciding serializability is NP-complete (Papadimitriou 1979).
+ * The rest of the order is left to ./search.ts.
  *
  * Source: Kingsbury and Alvaro 2020, "Elle", §5; Biswas and Enea 2019, "On the Complexity of Checking Transactional
  * Consistency".
  */
 import { asSentence } from "../../text/phrases.ts";
-import { stricter } from "../describe.ts";
 import type { Refutation } from "../types.ts";
-import { identityOf, inShort, type Value } from "../value.ts";
-import type { Rules } from "./consistency.ts";
+import { identityOf, inShort } from "../value.ts";
 import { aborted, internal, unwritten } from "./flaws.ts";
+import type { MicroOperation } from "./steps.ts";
 import {
   dueWrites,
   type Edge,
   keyName,
-  lastWrite,
   markSeen,
   named,
+  neighboursMax,
+  type Question,
   type Read,
   type Transaction,
   type Versions,
   type Write,
-  type Writes,
+  Writes,
 } from "./transaction.ts";
-
-/** What programs answer for a missing key where their language has no null for numbers. Maelstrom passes them. */
-const standIns: readonly Value[] = [0, -1];
-
-/** A value is compared with at most so many others in each way, so that one busy key does not take quadratic time. */
-const neighboursMax = 16;
 
 /** `newer` is a later value of its key than `older`. */
 interface Succession extends Pick<Edge, "depth" | "basis"> {
@@ -59,17 +52,18 @@ interface Use {
 export class Registers implements Versions {
   readonly verb = "wrote";
   flaw: Refutation | null = null;
-  internal: Refutation | null = null;
+  ownWriteMissed: Refutation | null = null;
+  changedRead: Refutation | null = null;
   readonly notes: string[] = [];
+  readonly writes: Writes;
   readonly #transactions: readonly Transaction[];
-  readonly #writes: Writes;
-  readonly #rules: Rules;
+  readonly #question: Question;
   readonly #readers = new Map<Write, Transaction[]>();
 
-  constructor(transactions: readonly Transaction[], writes: Writes, rules: Rules) {
+  constructor(transactions: readonly Transaction[], question: Question) {
     this.#transactions = transactions;
-    this.#writes = writes;
-    this.#rules = rules;
+    this.#question = question;
+    this.writes = new Writes(transactions, question.effort);
     for (const reader of transactions) if (reader.operation.outcome === "ok") this.#read(reader);
   }
 
@@ -77,10 +71,23 @@ export class Registers implements Versions {
     return from === null;
   }
 
+  shownOrder(): readonly Write[] {
+    return [];
+  }
+
+  witnessesOf(write: Write): readonly Transaction[] {
+    return write.by.operation.outcome === "ok" ? [] : (this.#readers.get(write)?.slice(0, 1) ?? []);
+  }
+
+  among(step: MicroOperation, kept: ReadonlySet<Transaction>): MicroOperation | null {
+    const from = step.kind === "r" ? this.#sourceOf(step) : undefined;
+    return from && !kept.has(from.by) ? null : step;
+  }
+
   *edges(): Generator<Edge> {
-    const { misses, order } = this.#rules;
+    const { misses, order } = this.#question.rules;
     const versions = new Map(
-      this.#writes.committed().map(([key, writes]) => [key, writes.filter(({ isLast }) => isLast)]),
+      this.writes.committed().map(([key, writes]) => [key, writes.filter(({ isLast }) => isLast)]),
     );
     const ordered =
       order === "time" ? this.#byTime(versions.values()) : order === "session" ? this.#bySession() : [];
@@ -105,53 +112,56 @@ export class Registers implements Versions {
     }
   }
 
+  /** Null for the initial value, and undefined for a value that nobody wrote. */
+  #sourceOf({ key, value }: MicroOperation): Write | null | undefined {
+    return identityOf(value) === identityOf(this.#question.initial) ? null : this.writes.find(key, value);
+  }
+
   #read(reader: Transaction): void {
-    const view = new Map<string, Value>();
-    for (const [step, { kind, key, value: said }] of reader.steps.entries()) {
-      const from = kind === "r" && said !== null ? (this.#writes.find(key, said) ?? null) : null;
-      const value = kind === "r" && from === null ? this.#nothing(reader, key, said) : said;
-      const expected = view.get(key);
-      view.set(key, value);
+    const { rules, isMaelstrom, effort } = this.#question;
+    /** For each key, the transaction's latest write, or else its latest read. */
+    const view = new Map<string, MicroOperation>();
+    for (const [step, now] of reader.steps.entries()) {
+      effort.step();
+      const { kind, key, value } = now;
+      const before = view.get(key);
+      if (kind !== "r" || before?.kind !== "w") view.set(key, now);
       if (kind !== "r") continue;
-      if (expected === undefined ? from?.by === reader : identityOf(expected) !== identityOf(value)) {
-        this.internal ??= internal(reader, key, said, expected);
+      const from = this.#sourceOf(now);
+      if (before !== undefined && identityOf(before.value) !== identityOf(value))
+        this[before.kind === "w" ? "ownWriteMissed" : "changedRead"] ??= internal(
+          reader,
+          key,
+          value,
+          before.value,
+        );
+      if (from?.by === reader) {
+        if (from.step > step) this.ownWriteMissed ??= internal(reader, key, value);
+        continue;
       }
-      if (from?.by === reader) continue;
-      reader.reads.push({ key, step, from });
+      if (from === undefined) {
+        if (!isMaelstrom) this.flaw ??= unwritten(reader, key, value, this.verb);
+        continue;
+      }
+      reader.reads.push({ key, step, isFirst: before === undefined, from });
       if (from === null) continue;
-      if (this.#rules.readsCommitted && from.by.operation.outcome === "fail")
+      if (rules.readsCommitted && from.by.operation.outcome === "fail")
         this.flaw ??= aborted(reader, from, this.verb);
-      markSeen(from, this.#rules);
+      markSeen(from, rules);
       if (!this.#readers.has(from)) this.#readers.set(from, []);
       this.#readers.get(from)!.push(reader);
     }
-  }
-
-  /** Takes a value that nobody wrote for the empty register, or reports it. */
-  #nothing(reader: Transaction, key: string, value: Value): null {
-    if (value === null) return null;
-    if (!standIns.includes(value)) {
-      this.flaw ??= {
-        ...unwritten(reader, key, value, this.verb),
-        notes: [stricter("ignores values that nobody wrote")],
-      };
-    } else if (this.notes.length === 0) {
-      this.notes.push(
-        `A read answered ${inShort(value)} for ${keyName(key)}, which nobody wrote. It was taken for a missing key, for which the answer should be null.`,
-      );
-    }
-    return null;
   }
 
   *#byReads(): Generator<Succession> {
     for (const reader of this.#transactions) {
       for (const read of reader.reads) {
         const { key, step, from: older } = read;
-        const writtenAt = reader.steps.findLastIndex((other) => other.kind === "w" && other.key === key);
-        if (older === null || writtenAt < step) continue;
-        yield { older, newer: lastWrite(reader, key)!, depth: depthOf(reader, read) };
+        const newer = reader.lastWrites.get(key);
+        if (older !== null && newer !== undefined && newer.step > step)
+          yield { older, newer, depth: depthOf(read) };
       }
-      for (const { read, due: older, seen } of dueWrites(reader, this.#rules)) {
+      for (const { read, due: older, seen } of dueWrites(reader, this.#question)) {
         const newer = read.from;
         if (newer === null) continue;
         const clause = () =>
@@ -168,7 +178,11 @@ export class Registers implements Versions {
         const read = by.reads.flatMap(({ from }) => from ?? []);
         for (const write of [...read, ...by.writes.filter(({ isLast }) => isLast)]) {
           const before = latest.get(write.key);
-          if (before !== undefined && before.by !== by && before.write !== write)
+          if (
+            before !== undefined &&
+            before.by.operation.returned < by.operation.invoked &&
+            before.write !== write
+          )
             yield following(before, { write, by });
           latest.set(write.key, { write, by });
         }
@@ -187,6 +201,7 @@ export class Registers implements Versions {
         }))
         .sort((a, b) => a.by.operation.returned - b.by.operation.returned);
       for (const [at, write] of versions.entries()) {
+        this.#question.effort.step(neighboursMax);
         const last = users[at]!.reduce((a, b) => (b.operation.invoked > a.operation.invoked ? b : a));
         let start = 0;
         for (const by of [write.by, last]) {
@@ -202,8 +217,8 @@ export class Registers implements Versions {
 }
 
 /** Maelstrom follows only a read that is the first step on its key, and shows the last write of its writer. */
-export const depthOf = ({ steps }: Transaction, { key, step, from }: Read): 1 | undefined =>
-  from?.isLast === true && steps.findIndex((other) => other.key === key) === step ? undefined : 1;
+export const depthOf = ({ isFirst, from }: Read): 1 | undefined =>
+  isFirst && from?.isLast === true ? undefined : 1;
 
 /** Leaves out the values that are older than another of them, since their order follows from its. */
 function nearest(uses: readonly Use[]): Use[] {

@@ -2,10 +2,12 @@
  * Transactions as Jepsen writes them: an operation `txn` whose value is a list of steps, `[:append k v]`, `[:r k nil]`
  * or `[:w k v]`. The answer repeats the steps, with the values that were read.
  */
+import { plural } from "../../text/phrases.ts";
 import { nameOf } from "../edn.ts";
 import { placeOf } from "../models/model.ts";
-import type { History, Operation } from "../types.ts";
-import { inShort, isList, type Value } from "../value.ts";
+import type { History, Operation, Refutation } from "../types.ts";
+import { canonical, inShort, isList, type Value } from "../value.ts";
+import type { Effort } from "./effort.ts";
 
 export interface MicroOperation {
   readonly kind: "append" | "r" | "w";
@@ -21,18 +23,75 @@ export const isTransaction = ({ f }: Operation) => f === "txn";
  * value is not a list of steps.
  */
 export function stepsOf(operation: Operation): readonly MicroOperation[] {
-  const { outcome, input, output } = operation;
-  const steps = outcome === "ok" ? (output ?? input) : input;
+  const { outcome, input, output, key } = operation;
+  if (key !== null) {
+    throw new Error(
+      `A transaction names its keys in its steps, so leave out the key ${key} (${placeOf(operation)}).`,
+    );
+  }
+  return stepsIn(outcome === "ok" ? (output ?? input) : input, operation);
+}
+
+function stepsIn(steps: Value, operation: Operation): readonly MicroOperation[] {
   const wrong = (found: Value) =>
     new Error(
       `A transaction is a list of steps such as ["append","x",1], ["r","x",null] or ["w","x",1], not ${inShort(found)} (${placeOf(operation)}).`,
     );
   if (!isList(steps)) throw wrong(steps);
   return steps.map((step): MicroOperation => {
-    const [kind, key, value = null] = isList(step) ? step : [];
-    if ((kind !== "append" && kind !== "r" && kind !== "w") || key === undefined) throw wrong(step);
-    return { kind, key: nameOf(key), value };
+    const [kind, key, value, more] = isList(step) ? step : [];
+    if (kind !== "r" && ((kind !== "append" && kind !== "w") || value === undefined)) throw wrong(step);
+    if (key === undefined || more !== undefined) throw wrong(step);
+    return { kind, key: nameOf(key), value: value ?? null };
   });
+}
+
+const isSame = (a: Value = null, b: Value = null) => a === b || canonical(a) === canonical(b);
+
+/** Whether a step of an answer repeats that of the request, apart from the value of a read. */
+function repeats(asked: Value, answered: Value | undefined): boolean {
+  if (!isList(asked) || answered === undefined || !isList(answered)) return false;
+  // A read that comes back without a value says nothing, not even that the key is missing.
+  if (asked[0] === "r" && answered.length < 3) return false;
+  return asked.every((part, at) => (asked[0] === "r" && at === 2) || isSame(part, answered[at]));
+}
+
+/** How an answer differs from its request. Null when it does not. */
+function differenceOf(operation: Operation): string | null {
+  const { input, output } = operation;
+  // Some histories record the steps only once, in the answer.
+  if (input === null) return null;
+  const hasReads = stepsIn(input, operation).some(({ kind }) => kind === "r");
+  if (output === null)
+    return hasReads ? "The answer has no steps, so the values of the reads are missing." : null;
+  if (!isList(input) || !isList(output)) return "The answer is not a list of steps.";
+  if (output.length !== input.length)
+    return `The answer has ${plural(output.length, "step")}, and the request has ${input.length}.`;
+  const at = input.findIndex((step, index) => !repeats(step, output[index]));
+  return at === -1
+    ? null
+    : `Step ${at + 1} was ${inShort(input[at]!)}, and came back as ${inShort(output[at]!)}.`;
+}
+
+/** The first transaction whose answer is not that of its request. Throws as {@link stepsOf} does. */
+export function otherStepsIn(history: History, effort: Effort): Refutation | null {
+  for (const operation of history) {
+    const { id, process, input, output, outcome } = operation;
+    effort.step(isList(input) ? 1 + input.length : 1);
+    const difference = outcome === "ok" ? differenceOf(operation) : null;
+    if (difference === null) continue;
+    return {
+      summary: `The transaction ${inShort(input)} was answered with other steps: ${inShort(output)}.`,
+      proof: [operation],
+      why: [
+        `Process ${process} asked for ${inShort(input)} (${placeOf(operation)}).`,
+        difference,
+        "An answer must have all steps in their order, with only the values of the reads filled in.",
+      ],
+      anomaly: { kind: "unexpected", key: null, value: output, expected: input, saw: id },
+    };
+  }
+  return null;
 }
 
 const plain = { append: "append", r: "read", w: "write" } as const;

@@ -1,16 +1,35 @@
 /** Transactions with their writes and reads. A value is written once to a key, so a read shows whose write it saw. */
 import { placeOf } from "../models/model.ts";
 import type { Dependency, History, Operation, Refutation } from "../types.ts";
-import { identityOf, inShort, type Value } from "../value.ts";
+import { identityOf, type Value } from "../value.ts";
 import type { Rules } from "./consistency.ts";
+import type { Effort } from "./effort.ts";
 import { type MicroOperation, stepsOf } from "./steps.ts";
+
+/** What is asked of the transactions of a history. */
+export interface Question {
+  readonly kind: "lists" | "registers";
+  readonly rules: Rules;
+  /** What each key holds at first. Null is also the empty list. */
+  readonly initial: Value;
+  /** Leaves out each check that Maelstrom does not make. */
+  readonly isMaelstrom: boolean;
+  readonly effort: Effort;
+}
+
+/**
+ * A value is compared with at most so many others in each way, so that one busy key does not take quadratic time. The
+ * search finds what that leaves out.
+ */
+export const neighboursMax = 16;
 
 export interface Transaction {
   /** The position in the history. */
   readonly index: number;
   readonly operation: Operation;
   readonly steps: readonly MicroOperation[];
-  readonly writes: Write[];
+  readonly writes: readonly Write[];
+  readonly lastWrites: ReadonlyMap<string, Write>;
   readonly reads: Read[];
   /** A transaction without an answer counts only when one of its writes was read: otherwise it may never have happened. */
   isCommitted: boolean;
@@ -20,8 +39,12 @@ export interface Write {
   readonly by: Transaction;
   readonly key: string;
   readonly value: Value;
+  /** The position among the steps. */
+  readonly step: number;
+  /** The transaction's write to the key before this one. */
+  readonly previous: Write | undefined;
   /** False when the transaction writes the key again. */
-  readonly isLast: boolean;
+  isLast: boolean;
 }
 
 /** What a read shows of the other transactions. */
@@ -29,6 +52,8 @@ export interface Read {
   readonly key: string;
   /** The position among the steps. */
   readonly step: number;
+  /** True when no step before it has its key. */
+  readonly isFirst: boolean;
   /** The newest write of another transaction that it shows. Null when it shows none. */
   readonly from: Write | null;
 }
@@ -49,15 +74,24 @@ export interface Edge {
 export interface Versions {
   /** The past tense of a write. */
   readonly verb: "appended" | "wrote";
+  readonly writes: Writes;
   /** A read that no order of the writes explains. */
   readonly flaw: Refutation | null;
-  /** A transaction that contradicts its own steps. */
-  readonly internal: Refutation | null;
+  /** A read that lacks a write of its own transaction, or shows one that is still to come. */
+  readonly ownWriteMissed: Refutation | null;
+  /** A transaction that sees a key change while it runs. */
+  readonly changedRead: Refutation | null;
   readonly notes: readonly string[];
   /** True when the read certainly shows the key as it was before this write. */
   lacks(read: Read, write: Write): boolean;
   /** The edges "overwrote", and "missed" where the rules need them. */
   edges(): Iterable<Edge>;
+  /** The first writes of a key, as far as one read shows them: the last one of each transaction. */
+  shownOrder(key: string): readonly Write[];
+  /** Transactions whose answers show where the write stands, or that it has committed. */
+  witnessesOf(write: Write): readonly Transaction[];
+  /** The step without what it shows of transactions that are not kept. Null when nothing is left of it. */
+  among(step: MicroOperation, kept: ReadonlySet<Transaction>): MicroOperation | null;
 }
 
 export const named = ({ operation }: Transaction): string =>
@@ -69,66 +103,86 @@ export const keyName = (key: string): string => (/^\d/.test(key) ? `key ${key}` 
 export const operationsOf = (...transactions: readonly Transaction[]): Operation[] =>
   transactions.map(({ operation }) => operation);
 
-export const lastWrite = ({ writes }: Transaction, key: string): Write | undefined =>
-  writes.findLast((write) => write.key === key);
+function transactionOf(operation: Operation, steps: readonly MicroOperation[], index: number): Transaction {
+  const writes: Write[] = [];
+  const lastWrites = new Map<string, Write>();
+  const isCommitted = operation.outcome === "ok";
+  const by: Transaction = { index, operation, steps, writes, lastWrites, reads: [], isCommitted };
+  for (const [step, { kind, key, value }] of steps.entries()) {
+    if (kind === "r") continue;
+    const previous = lastWrites.get(key);
+    if (previous !== undefined) previous.isLast = false;
+    writes.push({ by, key, value, step, previous, isLast: true });
+    lastWrites.set(key, writes.at(-1)!);
+  }
+  return by;
+}
 
 /** The transactions, still without reads. Throws an Error with one sentence for a step that `model` does not know. */
-export function transactionsOf(history: History, model: string, writing: "append" | "w"): Transaction[] {
+export function transactionsOf(
+  history: History,
+  model: string,
+  kind: Question["kind"],
+  effort: Effort,
+): Transaction[] {
+  const writing = kind === "lists" ? "append" : "w";
   return history.map((operation, index) => {
     const steps = stepsOf(operation);
-    const by: Transaction = {
-      index,
-      operation,
-      steps,
-      writes: [],
-      reads: [],
-      isCommitted: operation.outcome === "ok",
-    };
-    const written = new Set<string>();
-    for (const { kind, key, value } of steps.toReversed()) {
-      if (kind === "r") continue;
-      if (kind !== writing) {
-        throw new Error(
-          `The model "${model}" understands ${writing} and r in a transaction, not ${kind} (${placeOf(operation)}).`,
-        );
-      }
-      by.writes.push({ by, key, value, isLast: !written.has(key) });
-      written.add(key);
-    }
-    by.writes.reverse();
-    return by;
+    effort.step(1 + steps.length);
+    const strange = steps.find((step) => step.kind !== "r" && step.kind !== writing);
+    if (strange === undefined) return transactionOf(operation, steps, index);
+    throw new Error(
+      `The model "${model}" understands ${writing} and r in a transaction, not ${strange.kind} (${placeOf(operation)}).`,
+    );
   });
 }
 
+/** The same transactions anew, still without reads, and with each step changed or left out. */
+export const withSteps = (
+  transactions: readonly Transaction[],
+  changed: (step: MicroOperation) => MicroOperation | null,
+  { effort }: Pick<Question, "effort">,
+): Transaction[] =>
+  transactions.map(({ operation, steps }, index) => {
+    effort.step(1 + steps.length);
+    return transactionOf(
+      operation,
+      steps.flatMap((step) => changed(step) ?? []),
+      index,
+    );
+  });
+
 /** All writes by key and value. */
 export class Writes {
-  readonly #byKey = new Map<string, Map<number | string, Write>>();
-  /** Why the history cannot be judged: a value was written twice. Otherwise null. */
-  readonly twice: string | null = null;
+  /** Writes whose value another write to the key has too, where neither has failed. */
+  readonly repeated = new Set<Write>();
+  readonly #byKey = new Map<
+    string,
+    { readonly all: Write[]; readonly byValue: Map<number | string, Write> }
+  >();
 
-  constructor(transactions: readonly Transaction[]) {
+  constructor(transactions: readonly Transaction[], effort: Effort) {
     for (const { writes, operation } of transactions) {
       for (const write of writes) {
-        const { key, value } = write;
-        if (!this.#byKey.has(key)) this.#byKey.set(key, new Map());
-        const other = this.find(key, value);
-        if (other === undefined || other.by.operation.outcome === "fail")
-          this.#byKey.get(key)!.set(identityOf(value), write);
-        else if (operation.outcome !== "fail") {
-          this.twice ??= `${inShort(value)} was written to ${keyName(key)} twice, so it is not certain which one a read shows; write every value once to a key.`;
-        }
+        effort.step();
+        if (!this.#byKey.has(write.key)) this.#byKey.set(write.key, { all: [], byValue: new Map() });
+        const { all, byValue } = this.#byKey.get(write.key)!;
+        const identity = identityOf(write.value);
+        const other = byValue.get(identity);
+        all.push(write);
+        if (other === undefined || other.by.operation.outcome === "fail") byValue.set(identity, write);
+        else if (operation.outcome !== "fail") this.repeated.add(other);
       }
     }
   }
 
   find(key: string, value: Value): Write | undefined {
-    return this.#byKey.get(key)?.get(identityOf(value));
+    return this.#byKey.get(key)?.byValue.get(identityOf(value));
   }
 
   /** The writes of committed transactions to each key, in the order of invocation. */
   *committed(): Generator<readonly [key: string, writes: readonly Write[]]> {
-    for (const [key, writes] of this.#byKey)
-      yield [key, [...writes.values()].filter(({ by }) => by.isCommitted)];
+    for (const [key, { all }] of this.#byKey) yield [key, all.filter(({ by }) => by.isCommitted)];
   }
 }
 
@@ -143,15 +197,23 @@ export function markSeen({ by }: Write, rules: Rules): void {
  */
 export function* dueWrites(
   { reads }: Transaction,
-  { atomicView }: Rules,
+  { rules: { atomicView }, effort }: Question,
 ): Generator<{ read: Read; due: Write; seen: Write }> {
-  if (atomicView === undefined) return;
+  if (atomicView === undefined || reads.length < 2) return;
+  const byKey = Map.groupBy(reads, ({ key }) => key);
+  const writers = new Set<Transaction>();
   for (const { from: seen, step } of reads) {
-    if (seen === null) continue;
-    for (const read of reads) {
-      if (read.from?.by === seen.by || (atomicView === "later" && read.step < step)) continue;
-      const due = lastWrite(seen.by, read.key);
-      if (due !== undefined) yield { read, due, seen };
+    if (seen === null || writers.has(seen.by)) continue;
+    writers.add(seen.by);
+    const { lastWrites } = seen.by;
+    for (const key of (lastWrites.size < byKey.size ? lastWrites : byKey).keys()) {
+      const due = lastWrites.get(key);
+      const ofKey = byKey.get(key) ?? [];
+      effort.step(1 + ofKey.length);
+      for (const read of ofKey) {
+        if (due !== undefined && read.from?.by !== seen.by && (atomicView === "all" || read.step > step))
+          yield { read, due, seen };
+      }
     }
   }
 }

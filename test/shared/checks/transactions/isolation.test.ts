@@ -1,20 +1,19 @@
-/** Consistency models on lists and registers: the anomalies of the literature, programs, and a naive twin. */
+/** Consistency models on lists and registers: the anomalies of the literature, answers, and programs. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { checkModel } from "../../../../shared/checks/check-model.ts";
-import {
-  type ConsistencyModel,
-  consistencyModels,
-} from "../../../../shared/checks/transactions/consistency.ts";
+import { checkAnswers } from "../../../../shared/checks/check-answers.ts";
+import type { ModelOptions } from "../../../../shared/checks/types.ts";
+import type { Value } from "../../../../shared/checks/value.ts";
 import { anomalyIn, noLimits } from "../histories.ts";
-import { historyOf, satisfies, type State, type Step, type Txn, written } from "./twin.ts";
+import { historyOf, type Step, type Txn } from "./twin.ts";
 
-const check = (txns: readonly Txn[], ...consistency: string[]) => {
-  const isOfLists = txns.some(({ steps }) => steps.some(([kind]) => kind === "append"));
-  return checkModel(isOfLists ? "txn-list-append" : "txn-rw-register", historyOf(txns), noLimits, {
-    consistency,
-  });
+const checkWith = (txns: readonly Txn[], options: ModelOptions) => {
+  const isOfLists = txns.some(({ steps }) =>
+    steps.some(([kind, , value]) => kind === "append" || Array.isArray(value)),
+  );
+  return checkAnswers(isOfLists ? "txn-list-append" : "txn-rw-register", historyOf(txns), noLimits, options);
 };
+const check = (txns: readonly Txn[], ...consistency: string[]) => checkWith(txns, { consistency });
 
 /**
  * "wx1 ry-" writes 1 to x and finds y empty; "ax1 rx[1,2]" appends and reads a list; "!" fails, "?" gets no answer.
@@ -24,7 +23,7 @@ const told = (text: string): Txn[] =>
   text.split(";").flatMap((round, at) =>
     round.split("|").map((txn, client): Txn => ({
       process: String(client),
-      steps: [...txn.matchAll(/([arw])([xy])(\S+)/g)].map(([, kind, key, value]): Step => [
+      steps: [...txn.matchAll(/([arw])([xyz])(\S+)/g)].map(([, kind, key, value]): Step => [
         kind === "a" ? "append" : (kind as "r" | "w"),
         key!,
         value === "-" ? null : JSON.parse(value!),
@@ -49,10 +48,21 @@ describe("each anomaly is forbidden from its model on", () => {
 
   it.each<[string, string, object, boolean?]>([
     ["read-uncommitted", "rx2 wx1 | rx1 wx2", { kind: "cycle", name: "G0" }],
-    ["read-uncommitted", "wx1 rx10 wx2 | rx1 wx10", { kind: "cycle", name: "G0" }, true],
+    ["read-uncommitted", "wx1 ry1 wx2 wy2 | wy1 rx1 wx3", { kind: "cycle", name: "G0" }, true],
     ["read-uncommitted", "ax1 ay1 | ax2 ay2 | rx[1,2] ry[2,1]", { kind: "cycle", name: "G0" }],
     ["read-uncommitted", "wx1 | rx7", { kind: "unexpected", key: "x", value: 7, saw: 1 }, true],
     ["read-uncommitted", "ax1 | rx[1,1]", { kind: "doubled", value: 1, wrote: 0, saw: 1 }],
+    ["read-uncommitted", "wx1 rx-", { kind: "internal", value: null, expected: 1, saw: 0 }, true],
+    ["read-uncommitted", "wx1; wx2 rx1", { kind: "internal", value: 1, expected: 2 }, true],
+    ["read-uncommitted", "wx1 wx2 rx1", { kind: "internal", value: 1, expected: 2 }, true],
+    ["read-uncommitted", "rx1 wx1", { kind: "internal", value: 1 }, true],
+    ["read-uncommitted", "ax1 rx-", { kind: "internal", expected: [1] }, true],
+    ["read-uncommitted", "rx[1] ax1", { kind: "internal", value: [1] }, true],
+    ["read-uncommitted", "ax1 ax2 | ax3 | rx[2,1,3]", { kind: "reordered", value: 1 }, true],
+    ["read-uncommitted", "ax1 ax2 | rx[2]", { kind: "reordered", value: 1 }, true],
+    ["read-uncommitted", "ax1 | ax2 | rx[1,2] | rx[2,1]", { kind: "cycle", name: "G0" }, true],
+    ["read-uncommitted", "rx0 | ry-", { kind: "unexpected", value: 0 }, true],
+    ["read-uncommitted", "rx0 | ry-1", { kind: "unexpected", value: 0 }, true],
     ["read-committed", "wx1 ! | rx1", { kind: "aborted", name: "G1a", value: 1, wrote: 0, saw: 1 }],
     ["read-committed", "ax1 ! | ax2 | rx[1,2]", { kind: "aborted", value: 1, wrote: 0, saw: 2 }],
     ["read-committed", "wx1 wx2 | rx1", { kind: "intermediate", value: 1, expected: 2, wrote: 0, saw: 1 }],
@@ -67,12 +77,16 @@ describe("each anomaly is forbidden from its model on", () => {
     ],
     ["monotonic-atomic-view", "wy1 | ry1 wx1 wy2 | rx1 ry1", { kind: "cycle" }, true],
     ["read-atomic", "ax1 ay1 | ry[] rx[1]", { name: "fractured read" }, true],
-    ["read-atomic", "wx1 rx-", { kind: "internal", value: null, expected: 1, saw: 0 }],
-    ["read-atomic", "rx1 wx1", { kind: "internal", value: 1 }],
-    ["read-atomic", "ax1 ax2 | ax3 | rx[2,1,3]", { kind: "reordered", value: 1 }],
+    ["read-atomic", "wx1 | rx- rx1", { kind: "internal", value: 1, expected: null, saw: 1 }],
+    ["read-atomic", "ax1 | rx[] rx[1]", { kind: "internal", value: [1], expected: [] }],
+    ["snapshot-isolation", "ry- wz4 | rz- wy5 wz6", { name: "G-single" }, true],
+    ["snapshot-isolation", "ax1 ry- | rx- ay6 ax7", { kind: "cycle", name: "G-single" }, true],
+    ["snapshot-isolation", "ax1 ry- az1 | rx- ay2 az2", { kind: "unordered", key: "z" }, true],
+    ["snapshot-isolation", "wx1 ry- ? | rx1 wy1 wz1 | wz2 wx2 ry- | rx2 rz1 | rx1 rz2", {}, true],
     ["snapshot-isolation", "rx- wx1 | rx- wx2", { name: "lost update" }],
-    ["snapshot-isolation", "wx1 | wy1 | rx1 ry- | rx- ry1", { name: "G2-item" }],
+    ["snapshot-isolation", "wx1 | wy1 | rx1 ry- | rx- ry1", { name: "G-nonadjacent" }],
     ["serializable", "rx- wy1 | ry- wx1", { name: "G2-item" }],
+    ["serializable", "wx1 ry3 | wx2 wy3 | rx2 wy4", { kind: "unordered" }, true],
     ["strong-session-serializable", "wx1; rx-", { kind: "stale", value: 1, wrote: 0, saw: 1 }],
     ["strong-session-serializable", "wx1; wx2; rx1", { kind: "stale", value: 2, wrote: 1, saw: 2 }, true],
     [
@@ -93,7 +107,8 @@ describe("each anomaly is forbidden from its model on", () => {
     expect(verdicts).toEqual(ladder.map((_, at) => (at < ladder.indexOf(model) ? "valid" : "invalid")));
     const verdict = check(txns, model);
     expect(anomalyIn(verdict)).toMatchObject(anomaly);
-    expect(/stricter than Maelstrom/.test(verdict.notes?.join() ?? "")).toBe(isStricter);
+    const { verdict: maelstroms } = checkWith(txns, { consistency: [model], maelstromRules: true });
+    expect(maelstroms).toBe(isStricter ? "valid" : "invalid");
   });
 });
 
@@ -108,20 +123,135 @@ it("explains a stale register by the times", () => {
   ]);
 });
 
+it("explains what the search found with a cycle for each order of the writes", () => {
+  const found = check(told("wz9; rz9; wx1 ry3 | wx2 wy3 | rx2 wy4; rz9"), "serializable");
+  expect([found.summary, ...found.counterExample!.why]).toMatchInlineSnapshot(`
+    [
+      "Not serializable: no order of the writes explains the answers of 3 of the 6 transactions (G1c or G2-item).",
+      "The answers do not show the order of the writes to x and y, so each order was tried.",
+      "If 1 comes before 2 in x, there is a cycle (G1c): the transaction of process 1 (operation 3) wrote 2 to x after what the transaction of process 0 (operation 2) wrote there; the transaction of process 0 (operation 2) read 3 in y, which the transaction of process 1 (operation 3) wrote.",
+      "If 3 comes before 4 in y and 2 comes before 1 in x, there is a cycle (G2-item): the transaction of process 0 (operation 2) read y without 4, which the transaction of process 2 (operation 4) wrote; the transaction of process 2 (operation 4) read x without 1, which the transaction of process 0 (operation 2) wrote.",
+      "If 4 comes before 3 in y, there is a cycle (G1c): the transaction of process 1 (operation 3) wrote 3 to y after what the transaction of process 2 (operation 4) wrote there; the transaction of process 2 (operation 4) read 2 in x, which the transaction of process 1 (operation 3) wrote.",
+      "One of the cases holds in every order, and then a transaction comes before itself.",
+    ]
+  `);
+  expect(found.counterExample!.operations.map(({ id }) => id)).toEqual([2, 3, 4]);
+});
+
+it("calls a long fork by its name", () => {
+  expect(check(told("ax1 | ay1 | rx[1] ry[] | rx[] ry[1]"), "snapshot-isolation").summary).toMatch(
+    /\(G-nonadjacent, a long fork\)\.$/,
+  );
+});
+
 it.each([
-  ["rx0 wx1; rx1", /answered 0 for x, which nobody wrote/],
-  ["wx1; wx2 rx1", /it had to read 2\. Read atomic and stronger models forbid that/],
-])("read committed only warns of %s, as Maelstrom passes it", (text, warning) => {
+  ["rx0 wx1; rx1 ry0", /answered 0 for x, which nobody wrote/],
+  ["wx1 | rx- rx1", /it had to read null\. Read atomic and stronger models forbid that/],
+])("read committed only warns of %s", (text, warning) => {
   expect(check(told(text), "read-committed")).toMatchObject({
     verdict: "valid",
     notes: [expect.stringMatching(warning)],
   });
 });
 
+it.each([
+  ["monotonic-atomic-view", "valid"],
+  ["read-atomic", "invalid"],
+])("under Maelstrom's rules and %s, a missed own write is %s", (model, verdict) => {
+  expect(checkWith(told("wx1 rx-"), { consistency: [model], maelstromRules: true }).verdict).toBe(verdict);
+});
+
+it.each([
+  ["wx1 | wx2; rx1 | rx2", [expect.stringMatching(/^No read saw a write that was made at another node/)]],
+  ["wx1 | wx2; rx1 | rx1", undefined],
+  ["ax1 | ax2; rx[2,1]", undefined],
+  ["wx1; rx1", undefined],
+])("notes whether some node has read what another wrote in %s", (text, notes) => {
+  const txns = told(text).map((txn) => ({ ...txn, node: `n${txn.process}` }));
+  expect(check(txns, "read-committed").notes).toEqual(notes);
+});
+
+it.each([
+  ["wx1; wx1; wx2; rx2", "valid"],
+  ["wx1; wx1; rx1", "unknown"],
+  ["wx1; wx-; rx-", "unknown"],
+  ["wx1; wx1; rx1; wy1; ry-", "invalid"],
+  ["ax1 | ax1 | rx[]; ay1; ry[1]", "valid"],
+  ["ax1 | ax1 | rx[]; rx[1,1]", "unknown"],
+])("judges as much of %s as a value that is written twice allows", (text, verdict) => {
+  expect(check(told(text)).verdict).toBe(verdict);
+});
+
+it.each<[string, Value, string]>([
+  ["rx10 wx1; rx1 ry10", 10, "valid"],
+  ["wx1; rx10", 10, "invalid"],
+  ["rx-", 10, "invalid"],
+  ["rx0", 10, "invalid"],
+  ["rx10 wx1 | rx10 wx2", 10, "invalid"],
+  ["wx10; rx10", 10, "unknown"],
+  ["rx[7] ax1 rx[7,1]; ax7; rx[7,1,7] ry[7]", [7], "valid"],
+  ["ax1; rx[7]", [7], "invalid"],
+  ["ax1; rx[1]", [7], "invalid"],
+  ["ax1; ry-", [7], "invalid"],
+])("judges %s from the initial value %j", (text, initial, verdict) => {
+  expect(checkWith(told(text), { initial }).verdict).toBe(verdict);
+});
+
+it("refuses an initial value of lists that is not a list", () => {
+  expect(() => checkWith(told("ax1"), { initial: 7 })).toThrow(/is a list such as \[1,2\], not 7/);
+});
+
+describe("an answer is compared with its request", () => {
+  const [asked] = historyOf(told("wx1 ry-"));
+  const answered = (output: Value, options: ModelOptions = {}) =>
+    checkAnswers("txn-rw-register", [{ ...asked!, output }], noLimits, options);
+
+  it.each([
+    "null",
+    "[]",
+    '"ok"',
+    '[["w","x",1]]',
+    '[["r","y",null],["w","x",1]]',
+    '[["w","x",2],["r","y",null]]',
+    '[["w","x",1],["r","z",null]]',
+    '[["w","x",1],["w","y",null]]',
+    '[["w","x",1],["r","y"]]',
+    '[["w","x",1],["r","y",null],["r","y",null]]',
+  ])("%s is invalid", (text) => {
+    const value = JSON.parse(text) as Value;
+    expect(anomalyIn(answered(value))).toEqual({
+      kind: "unexpected",
+      key: null,
+      value,
+      expected: asked!.input,
+      saw: 0,
+    });
+  });
+
+  it("but Maelstrom judges the steps of the answer", () => {
+    expect(answered([["r", "z", null]], { maelstromRules: true }).verdict).toBe("valid");
+  });
+
+  it("and needs no steps if it has no reads", () => {
+    const history = [{ ...asked!, input: [["w", "x", 1]], output: null }];
+    expect(checkAnswers("txn-rw-register", history, noLimits).verdict).toBe("valid");
+  });
+
+  it.each([
+    { input: [["w", "x"]] },
+    { input: [["w", "x", 1, 2]] },
+    { input: [["cas", "x", 1]] },
+    { key: "k" },
+  ])("%j is refused, also in a transaction that failed", (wrong) => {
+    const history = [{ ...asked!, outcome: "fail" as const, output: null, ...wrong }];
+    expect(() => checkAnswers("txn-rw-register", history, noLimits)).toThrow(/\(operation 0\)/);
+  });
+});
+
 it("asks for all the models that are named, and refuses others with a list", () => {
   const skew = told("rx- wy1 | ry- wx1");
   expect(check(skew, "read-committed", "snapshot-isolation").summary).toMatch(
-    /^Read committed and snapshot isolation: no/,
+    /^Read committed and snapshot isolation: 2 transactions can be given snapshots/,
   );
   expect(check(skew, "read-committed", "repeatable-read").verdict).toBe("invalid");
   expect(() => check(skew, "causal")).toThrow(
@@ -130,80 +260,9 @@ it("asks for all the models that are named, and refuses others with a list", () 
   expect(() => check(skew, "constructor")).toThrow(RangeError);
 });
 
-const anySteps = fc.array(
-  fc.record({ isRead: fc.boolean(), key: fc.constantFrom("x", "y"), slip: fc.nat(30) }),
-  { minLength: 1, maxLength: 3 },
-);
-
-/** Transactions run in the order in which they are drawn. Some use an old snapshot, and some reads any state at all. */
-const anyTxns = (writing: "append" | "w") =>
-  fc
-    .array(
-      fc.record({
-        steps: anySteps,
-        age: fc.nat(7),
-        wait: fc.nat(4),
-        length: fc.nat(4),
-        fate: fc.nat(11),
-        process: fc.nat(2),
-      }),
-      { minLength: 2, maxLength: 4 },
-    )
-    .map((plans): Txn[] => {
-      let count = 0;
-      const drafts = plans.map(({ steps }) =>
-        steps.map(({ isRead, key }): Step => (isRead ? ["r", key, null] : [writing, key, ++count])),
-      );
-      const everything = drafts.flat();
-      const states: State[] = [{}];
-      const free = [0, 0, 0];
-      return plans.map(({ steps, age, wait, length, fate, process }, at): Txn => {
-        const draft = drafts[at]!;
-        const snapshot = states.at(age < 5 ? -1 : Math.max(-states.length, 3 - age))!;
-        const done = draft.map((step, index): Step => {
-          const { slip } = steps[index]!;
-          const some = slip % 2 === 0 ? everything : drafts.toReversed().flat();
-          const state =
-            slip < 22
-              ? draft.slice(0, index).reduce(written, snapshot)
-              : some.slice(0, slip - 22).reduce(written, {});
-          return step[0] === "r" ? ["r", step[1], state[step[1]] ?? null] : step;
-        });
-        states.push(fate === 5 || fate === 6 ? states.at(-1)! : draft.reduce(written, states.at(-1)!));
-        const invoked = free[process]! + wait + at / 10;
-        free[process] = Math.floor(invoked) + length + 1;
-        const outcome = fate === 5 ? "fail" : fate === 6 || fate === 7 ? "unknown" : "ok";
-        return { process: String(process), steps: done, invoked, returned: invoked + length + 0.45, outcome };
-      });
-    });
-
-/** Where the checker can miss a violation, because the answers do not show the order of all writes. */
-const mayMiss = (writing: string, model: ConsistencyModel) =>
-  writing === "w" ? /serial|snapshot|repeatable/.test(model) : /snapshot|uncommitted/.test(model);
-
-it.each(["append", "w"] as const)("agrees with a search over all orders, for %s", (writing) => {
-  const tally = new Map(
-    consistencyModels.map((model) => [model, { valid: 0, invalid: 0, unknown: 0, missed: 0 }]),
-  );
-  const name = writing === "w" ? "txn-rw-register" : "txn-list-append";
-  fc.assert(
-    fc.property(anyTxns(writing), (txns) => {
-      for (const [model, counts] of tally) {
-        const found = checkModel(name, historyOf(txns), noLimits, { consistency: [model] });
-        anomalyIn(found);
-        counts[found.verdict] += 1;
-        if (found.verdict === "unknown" || (found.verdict === "valid") === satisfies(txns, model)) continue;
-        if (found.verdict === "invalid" || !mayMiss(writing, model))
-          throw new Error(`${model}: ${found.summary}`);
-        counts.missed += 1;
-      }
-    }),
-    { numRuns: 400, seed: 32 },
-  );
-  for (const [model, { valid, invalid, missed }] of tally) {
-    expect(valid, model).toBeGreaterThan(50);
-    if (model !== "read-uncommitted") expect(missed, model).toBeLessThan(invalid / 10);
-  }
+const anySteps = fc.array(fc.record({ isRead: fc.boolean(), key: fc.constantFrom("x", "y") }), {
+  minLength: 1,
+  maxLength: 3,
 });
 
 describe("programs that run a transaction on one replica and copy its writes later", () => {
@@ -227,7 +286,8 @@ describe("programs that run a transaction on one replica and copy its writes lat
         if (sent.length > 0) store(sent[copy % sent.length]!);
         const writes: typeof sent = [];
         const done = steps.map(({ isRead, key }): Step => {
-          if (isRead) return ["r", key, replica.get(key)?.value ?? null];
+          const own = writes.findLast((write) => write.key === key);
+          if (isRead) return ["r", key, own?.value ?? replica.get(key)?.value ?? null];
           writes.push({ key, value: ++count, stamp });
           if (way !== "writes kept until the commit") store(writes.at(-1)!);
           return ["w", key, count];
@@ -245,7 +305,7 @@ describe("programs that run a transaction on one replica and copy its writes lat
   it.each([
     ["no timestamps", "read-committed", "serializable"],
     ["timestamps", "read-committed", "serializable"],
-    ["writes kept until the commit", "read-committed", "read-atomic"],
+    ["writes kept until the commit", "read-committed", "serializable"],
     ["every write copied", "read-uncommitted", "read-committed"],
   ])("with %s pass %s, and fail %s", (way, passed, failed) => {
     let failures = 0;

@@ -1,4 +1,7 @@
-/** The consistency models by their definitions: every order of a few transactions is tried. */
+/**
+ * The consistency models by their definitions: every order of a few transactions is tried, with and without each one
+ * that got no answer. It shares no code with the checker.
+ */
 import type { ConsistencyModel } from "../../../../shared/checks/transactions/consistency.ts";
 import type { History, Outcome } from "../../../../shared/checks/types.ts";
 import { timed } from "../histories.ts";
@@ -13,6 +16,7 @@ export interface Txn {
   readonly invoked: number;
   readonly returned: number;
   readonly outcome: Outcome;
+  readonly node?: string;
 }
 
 export const historyOf = (txns: readonly Txn[]): History =>
@@ -57,7 +61,7 @@ function runsOnSnapshots(order: readonly Txn[], model: ConsistencyModel): boolea
     model.startsWith("str") &&
     (!model.includes("session") || a.process === b.process);
   const conflict = (a: Txn, b: Txn) =>
-    ["x", "y"].some((key) => writesTo(a, key).length * writesTo(b, key).length > 0);
+    a.steps.some(([kind, key]) => kind !== "r" && writesTo(b, key).length > 0);
   return order.every((txn, at) =>
     order.slice(0, at + 1).some((_, cut) => {
       const missed = order.slice(cut, at);
@@ -88,7 +92,22 @@ function readsOf(txn: Txn, all: readonly Txn[]) {
   });
 }
 
-/** The models up to read atomic. `order` is that of the commits, and so that of the writes to each key. */
+const isPrefix = (list: readonly number[], of: readonly number[]) =>
+  list.every((each, at) => each === of[at]);
+
+/** Whether two reads of the key show lists of which neither is the beginning of the other. */
+function isForked(key: string, all: readonly Txn[]): boolean {
+  const lists = all
+    .flatMap((txn) => readsOf(txn, all))
+    .filter((read) => read.key === key)
+    .map(({ value }) => elementsOf(value));
+  return lists.some((a) => lists.some((b) => !isPrefix(a, b) && !isPrefix(b, a)));
+}
+
+/**
+ * The models up to read atomic. `order` is that of the commits, and so that of the writes to each key. A read of a list
+ * shows its beginning. Under read uncommitted replicas may disagree, and then each shows some elements in their order.
+ */
 function readsInOrder(order: readonly Txn[], all: readonly Txn[], model: ConsistencyModel): boolean {
   const final = order.flatMap(({ steps }) => steps).reduce(written, {});
   const place = (txn: Txn | undefined) => (txn === undefined ? -1 : order.indexOf(txn));
@@ -97,8 +116,9 @@ function readsInOrder(order: readonly Txn[], all: readonly Txn[], model: Consist
     return reads.every(({ key, value, step, newest, from, writerOf }) => {
       const isDirty = model === "read-uncommitted";
       const list = elementsOf(value).filter((element) => !isDirty || place(writerOf(element)) >= 0);
-      if (typeof value !== "number" && list.some((element, at) => element !== elementsOf(final[key])[at]))
-        return false;
+      const whole = elementsOf(final[key]);
+      const due = isDirty && isForked(key, all) ? whole.filter((element) => list.includes(element)) : whole;
+      if (typeof value !== "number" && !isPrefix(list, due)) return false;
       if (isDirty) {
         const isOverwritten = txn.steps.slice(step).some((other) => other[0] === "w" && other[1] === key);
         return !isOverwritten || place(from) < place(txn);
@@ -122,10 +142,30 @@ function isConsistent(txn: Txn): boolean {
     const first = txn.steps.findIndex((step) => step[0] === "r" && step[1] === key);
     return elementsOf(txn.steps[first]?.[2]).filter((element) => !writesTo(txn, key).includes(element));
   };
-  return fits(txn, { x: start("x"), y: start("y") });
+  return fits(txn, Object.fromEntries(txn.steps.map(([, key]) => [key, start(key)])));
+}
+
+/**
+ * What every model demands (Adya 1999, §3.1): a read shows only values that were written, each writer's appends from its
+ * first on and once, and exactly those writes of its own transaction that came before it.
+ */
+function isWellFormed(txn: Txn, all: readonly Txn[]): boolean {
+  return txn.steps.every(([kind, key, value], at) => {
+    if (kind !== "r" || txn.outcome !== "ok") return true;
+    const shown = elementsOf(value);
+    const of = (writer: Txn) => shown.filter((element) => writesTo(writer, key).includes(element));
+    const before = writesTo({ ...txn, steps: txn.steps.slice(0, at) }, key);
+    if (all.flatMap(of).length < shown.length) return false;
+    if (typeof value === "number") return of(txn).join() === before.slice(-1).join();
+    return (
+      of(txn).join() === before.join() &&
+      all.every((writer) => isPrefix(of(writer), writesTo(writer, key) as number[]))
+    );
+  });
 }
 
 export function satisfies(txns: readonly Txn[], model: ConsistencyModel): boolean {
+  if (!txns.every((txn) => isWellFormed(txn, txns))) return false;
   const possible = txns.filter(({ outcome }) => outcome !== "fail");
   if (/serial|snapshot|repeatable/.test(model))
     return orders(possible).some((order) => runsOnSnapshots(order, model));
