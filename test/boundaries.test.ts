@@ -9,6 +9,7 @@ const root = resolve(import.meta.dirname, "..");
 const basics = [
   "shared/allowance.ts",
   "shared/buggify.ts",
+  "shared/draw.ts",
   "shared/fields.ts",
   "shared/ids.ts",
   "shared/lists.ts",
@@ -26,7 +27,8 @@ const allowed: Record<string, readonly string[]> = {
   // What every kind of node has in common.
   "shared/node": ["shared/trace"],
   "shared/algorithm": ["shared/node", "shared/trace", "assets/algorithms"],
-  "shared/program": ["shared/trace", "shared/checks"],
+  "shared/workloads": ["shared/trace", "shared/checks"],
+  "shared/program": ["shared/trace", "shared/checks", "shared/workloads"],
   "shared/system": ["shared/trace", "shared/checks", "shared/contract/errors.ts"],
   "shared/kinds.ts": ["shared/node", "shared/algorithm", "shared/store"],
   // The store.
@@ -73,8 +75,10 @@ const allowed: Record<string, readonly string[]> = {
     "shared/kinds.ts",
     "shared/trace",
     "shared/checks",
+    "shared/workloads",
   ],
   "shared/scenario/store": [
+    "shared/workloads",
     "shared/node",
     "shared/store",
     "shared/trace",

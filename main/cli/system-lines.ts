@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import type { ExpectationResult, RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
-import { describeFaultEffect, type FaultEffect } from "../../shared/scenario/system/effects.ts";
+import { describeFaultEffect, type FaultEffect } from "../../shared/scenario/effects.ts";
 import { shellWord } from "../hunt/describe-gap.ts";
 import type { RealRunResult } from "../scenario/real-run.ts";
 import { runFiles } from "../scenario/run-files.ts";

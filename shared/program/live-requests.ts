@@ -9,7 +9,7 @@ import { canonicalText } from "../text/canonical.ts";
 import type { Json } from "../trace/event.ts";
 import type { WorkloadName } from "./settings.ts";
 import type { ProgramRequest, WorkloadContext } from "./types.ts";
-import { workloadNamed } from "./workloads/all.ts";
+import { workloadNamed } from "./protocols/all.ts";
 
 /** The kinds of request that have a button. */
 export const kindsByHand: Readonly<Record<WorkloadName, readonly string[]>> = {

@@ -14,7 +14,7 @@ import type { Judge, Subject } from "./expectations/subject.ts";
 import type { Request } from "./from-session/requests.ts";
 import type { KindRequest } from "./kinds.ts";
 import type { Names } from "./parse/names.ts";
-import type { Draw } from "./plan/draw.ts";
+import type { Draw } from "../draw.ts";
 import type { LoadWriter } from "./plan/load.ts";
 import type { Fault } from "./plan/storm.ts";
 import type { ClientCall, DataRequest, ExpectationResult, RunRecord } from "./run.types.ts";

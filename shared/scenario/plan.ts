@@ -10,7 +10,7 @@ import { createRandom } from "../random.ts";
 import type { Plan, Scenario } from "./schema.ts";
 import { actionsLoad, betrayals } from "./algorithm/plan.ts";
 import { dialectOf } from "./kinds.ts";
-import { type Draw, drawFrom } from "./plan/draw.ts";
+import { type Draw, drawFrom } from "../draw.ts";
 import { loadOf } from "./plan/load.ts";
 import { stormOf } from "./plan/storm.ts";
 

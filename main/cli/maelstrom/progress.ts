@@ -1,5 +1,5 @@
 /** What the terminal shows while programs run: one line of progress, warnings, and the logs that flags ask for. */
-import { workloadNamed } from "../../../shared/program/workloads/all.ts";
+import { workloadNamed } from "../../../shared/program/protocols/all.ts";
 import { plural } from "../../../shared/text/phrases.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import type { ProgramEventDetails } from "../../../shared/trace/program/names.ts";

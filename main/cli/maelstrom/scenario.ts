@@ -3,7 +3,7 @@ import { basename } from "node:path";
 import { LabError } from "../../../shared/contract/errors.ts";
 import { withoutAbsent } from "../../../shared/fields.ts";
 import { programKind, programNodes } from "../../../shared/program/settings.ts";
-import { workloadNamed } from "../../../shared/program/workloads/all.ts";
+import { workloadNamed } from "../../../shared/program/protocols/all.ts";
 import { parseScenario, ScenarioError } from "../../../shared/scenario/parse.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
 import { scenarioToYaml } from "../../../shared/scenario/write.ts";

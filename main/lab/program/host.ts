@@ -4,7 +4,7 @@ import type { ProgramCounts } from "../../../shared/program/counts.ts";
 import { KeptLog } from "../../../shared/text/log.ts";
 import type { ProgramSettings } from "../../../shared/program/settings.ts";
 import type { Body, Client, ClientLine } from "../../../shared/program/types.ts";
-import { workloadNamed } from "../../../shared/program/workloads/all.ts";
+import { workloadNamed } from "../../../shared/program/protocols/all.ts";
 import type { NodeToLab } from "../../worker/control.ts";
 import { Clients } from "./clients.ts";
 import { Misbehaviours } from "../hosting/misbehaviours.ts";

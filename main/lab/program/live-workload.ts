@@ -5,7 +5,7 @@ import type { LabSupervisor, LabWorkload } from "../../../shared/lab/types.ts";
 import type { Tagged } from "../../../shared/node/types.ts";
 import { kindsByHand, LiveRequests } from "../../../shared/program/live-requests.ts";
 import type { ProgramRequest } from "../../../shared/program/types.ts";
-import { workloadNamed } from "../../../shared/program/workloads/all.ts";
+import { workloadNamed } from "../../../shared/program/protocols/all.ts";
 import type { ProgramBackend } from "./backend.ts";
 
 /** A node gets further clients only while its first ones wait, as at a high rate or in a partition. */

@@ -2,7 +2,7 @@
 import type { KindInfo } from "../../../shared/contract/state.ts";
 import { fieldsOf, type KindSettings, programOf } from "../../../shared/lab/kinds.ts";
 import { programKind, programTraits, workloadNames } from "../../../shared/program/settings.ts";
-import { workloadNamed } from "../../../shared/program/workloads/all.ts";
+import { workloadNamed } from "../../../shared/program/protocols/all.ts";
 import { commandOf, resolveCommand } from "./command.ts";
 
 export const programInfo = (): KindInfo => ({

@@ -12,7 +12,7 @@ import {
   failedStart,
 } from "../../../shared/program/host/sentences.ts";
 import type { Body, ClientLine, Completion, ProgramRequest } from "../../../shared/program/types.ts";
-import { call } from "../../../shared/program/workloads/rpc.ts";
+import { call } from "../../../shared/program/protocols/rpc.ts";
 import type { LabToNode, NodeToLab } from "../../worker/control.ts";
 import type { NodeListener, NodeProcess } from "../backend.ts";
 import { isFrozen, untilFrozen } from "../processes/process-host.ts";

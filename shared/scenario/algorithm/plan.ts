@@ -1,6 +1,6 @@
 /** The parts of a plan that only algorithms have: their actions, traitors, and crashes between two sends. */
 import type { NodeId } from "../../ids.ts";
-import type { Draw } from "../plan/draw.ts";
+import type { Draw } from "../../draw.ts";
 import { restart } from "../plan/stops.ts";
 import type { Fault } from "../plan/storm.ts";
 import type { Plan, Scenario } from "../schema.ts";

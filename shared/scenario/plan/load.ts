@@ -5,7 +5,7 @@
 import type { NodeId, TimeMs } from "../../ids.ts";
 import { dialectOf } from "../kinds.ts";
 import type { Action, Plan, Scenario } from "../schema.ts";
-import type { Draw } from "./draw.ts";
+import type { Draw } from "../../draw.ts";
 
 type Mix = NonNullable<Scenario["load"]>["mix"];
 

@@ -1,7 +1,7 @@
 /** Faults in which nodes stop gracefully. They get time to hand their data over, if their kind does that. */
 import type { NodeId } from "../../ids.ts";
 import type { Action } from "../schema.ts";
-import type { Draw } from "./draw.ts";
+import type { Draw } from "../../draw.ts";
 import type { Fault } from "./storm.ts";
 
 /** Time for a leave. A node can only come back after it has left. */

@@ -11,7 +11,7 @@ import type { KindStorm } from "../dialect.ts";
 import { dialectOf } from "../kinds.ts";
 import type { Action, FaultKind, KindFault, Plan, Scenario } from "../schema.ts";
 import type { SystemFault } from "../system/format.ts";
-import type { Draw } from "./draw.ts";
+import type { Draw } from "../../draw.ts";
 import { stopFault } from "./stops.ts";
 
 /** A fault begins with `begin` and is over after `end`. No other fault may have any of its places meanwhile. */

@@ -1,7 +1,7 @@
 /** What a scenario of programs has where its file says nothing. It differs from the schema's defaults. */
 import type { NodeId } from "../../ids.ts";
 import { programNodes, programSettingsSchema } from "../../program/settings.ts";
-import { workloadNamed } from "../../program/workloads/all.ts";
+import { workloadNamed } from "../../program/protocols/all.ts";
 import type { Scenario, ScenarioSource } from "../schema.ts";
 
 export function withProgramDefaults(scenario: Scenario, source: ScenarioSource): Scenario {

@@ -1,7 +1,7 @@
 /** The history of a run of programs. It comes from the calls, so a limit of the recording never changes it. */
 import type { History } from "../../checks/types.ts";
 import type { Completion, ProgramRequest } from "../../program/types.ts";
-import { workloadNamed } from "../../program/workloads/all.ts";
+import { workloadNamed } from "../../program/protocols/all.ts";
 import { historyOf } from "../history.ts";
 import type { CallAnswer, RunRecord } from "../run.types.ts";
 import { programSettingsOf } from "./cluster.ts";

@@ -8,7 +8,7 @@
  * Source: Kingsbury, Jepsen, `jepsen.nemesis.combined`, for the alternation and the shapes of partitions.
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
-import type { Draw } from "../plan/draw.ts";
+import type { Draw } from "../../draw.ts";
 import type { Action, Plan, Scenario } from "../schema.ts";
 import { cutFaults, type NemesisFault, processFaults } from "./format.ts";
 

@@ -3,7 +3,7 @@
  * final request gets a cluster without faults, time to catch up, and then that request from every client.
  */
 import type { ProgramRequest } from "../../program/types.ts";
-import { workloadNamed } from "../../program/workloads/all.ts";
+import { workloadNamed } from "../../program/protocols/all.ts";
 import { createRandom } from "../../random.ts";
 import type { KindPlay, PlayParts } from "../dialect.ts";
 import { formatDuration } from "../phrases.ts";

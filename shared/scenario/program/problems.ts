@@ -1,6 +1,6 @@
 /** Checks what only a scenario of programs must satisfy. */
 import { serviceNames } from "../../program/settings.ts";
-import { workloadNamed } from "../../program/workloads/all.ts";
+import { workloadNamed } from "../../program/protocols/all.ts";
 import { listed } from "../../text/listed.ts";
 import type { Problem } from "../../text/settings/problem.ts";
 import { hasSlides } from "../has-slides.ts";

@@ -2,7 +2,7 @@
 import type { Verdict } from "../../checks/types.ts";
 import { explainFailure, resultFieldsOf } from "../../program/explain/explain.ts";
 import type { Failure } from "../../program/explain/types.ts";
-import { workloadNamed } from "../../program/workloads/all.ts";
+import { workloadNamed } from "../../program/protocols/all.ts";
 import { messageOf } from "../../text/phrases.ts";
 import { type Judge, perSubject, result, withNotes } from "../expectations/subject.ts";
 import { fatalIn } from "../misbehaviour.ts";

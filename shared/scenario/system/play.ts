@@ -10,7 +10,7 @@ import { createRandom } from "../../random.ts";
 import { listed } from "../../text/listed.ts";
 import type { KindPlay, PlayParts } from "../dialect.ts";
 import { formatDuration } from "../phrases.ts";
-import { drawFrom } from "../plan/draw.ts";
+import { drawFrom } from "../../draw.ts";
 import type { NodeView } from "../run.types.ts";
 import { FreeLoad } from "../run/free-load.ts";
 import { finalClientAt } from "./history.ts";

@@ -1,6 +1,6 @@
 /** The requests of a load on real servers. Every value is written only once, so a read shows which write it found. */
 import type { Key } from "../../ids.ts";
-import type { Draw } from "../plan/draw.ts";
+import type { Draw } from "../../draw.ts";
 import type { CallAnswer, ClientCall } from "../run.types.ts";
 import type { Scenario } from "../schema.ts";
 import { operationOf, outputOf } from "./history.ts";

@@ -1,7 +1,7 @@
 /** What a storm of real servers has besides the general faults. */
 import type { NodeId } from "../../ids.ts";
 import type { KindStorm } from "../dialect.ts";
-import type { Draw } from "../plan/draw.ts";
+import type { Draw } from "../../draw.ts";
 import { restart } from "../plan/stops.ts";
 import type { Fault } from "../plan/storm.ts";
 import { isLeaderFault } from "../run/leader-faults.ts";

@@ -4,7 +4,7 @@ import { asNodeId } from "../../../shared/ids.ts";
 import { kindsByHand, LiveRequests } from "../../../shared/program/live-requests.ts";
 import { programSettingsSchema, type WorkloadName, workloadNames } from "../../../shared/program/settings.ts";
 import type { ProgramRequest } from "../../../shared/program/types.ts";
-import { workloadNamed } from "../../../shared/program/workloads/all.ts";
+import { workloadNamed } from "../../../shared/program/protocols/all.ts";
 import { createRandom } from "../../../shared/random.ts";
 
 const contextOf = (workload: WorkloadName) => ({

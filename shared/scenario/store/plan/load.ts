@@ -10,7 +10,7 @@ import type { Consistency, Quorum } from "../../../store/replication/types.ts";
 import { quorumOf } from "../quorum.ts";
 import type { Action, DataAction, Scenario } from "../../schema.ts";
 import { isStrong } from "../strong.ts";
-import type { Draw } from "../../plan/draw.ts";
+import type { Draw } from "../../../draw.ts";
 import type { LoadWriter } from "../../plan/load.ts";
 
 type Load = NonNullable<Scenario["load"]>;

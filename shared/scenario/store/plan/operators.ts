@@ -6,7 +6,7 @@ import type { NodeId } from "../../../ids.ts";
 import { asksForRaft } from "../../../store/replication/strong-settings.ts";
 import { quorumOf } from "../quorum.ts";
 import type { Action, KindFault, Scenario } from "../../schema.ts";
-import type { Draw } from "../../plan/draw.ts";
+import type { Draw } from "../../../draw.ts";
 import type { Fault } from "../../plan/storm.ts";
 import { moveMs, restart, ringFault, ringRestMs, stopTogether } from "../../plan/stops.ts";
 import type { RaftFault } from "./raft.ts";

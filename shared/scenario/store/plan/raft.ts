@@ -2,7 +2,7 @@
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import { strongSettingsOf } from "../../../store/replication/strong-settings.ts";
 import type { Scenario } from "../../schema.ts";
-import type { Draw } from "../../plan/draw.ts";
+import type { Draw } from "../../../draw.ts";
 import type { Fault } from "../../plan/storm.ts";
 
 const raftFaults = [

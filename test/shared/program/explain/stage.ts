@@ -5,7 +5,7 @@ import { explainFailure } from "../../../../shared/program/explain/explain.ts";
 import type { Failure } from "../../../../shared/program/explain/types.ts";
 import { programNodes, type WorkloadName } from "../../../../shared/program/settings.ts";
 import type { Completion, ProgramRequest } from "../../../../shared/program/types.ts";
-import { workloadNamed } from "../../../../shared/program/workloads/all.ts";
+import { workloadNamed } from "../../../../shared/program/protocols/all.ts";
 import type { Detail, Json, RecordedEvent } from "../../../../shared/trace/event.ts";
 import type { Proof } from "../../../../shared/trace/program/proof.ts";
 import { ProgramRun } from "../../pictures/story/program-run.ts";

@@ -5,7 +5,7 @@
  * write. The time to check a key grows exponentially with its unanswered writes, so each key is used only briefly.
  */
 import { nameOf } from "../../checks/edn.ts";
-import { below } from "./draws.ts";
+import { below } from "../../workloads/key-pool.ts";
 import { type Definition, plainWorkload } from "./plain.ts";
 import { asHarmless, call, isWellFormed, operationOf, type Rpcs } from "./rpc.ts";
 import { anything } from "./shapes.ts";

@@ -1,17 +1,17 @@
 /** What the faults of a run of real servers did. A cut that met no traffic says nothing about partitions. */
-import type { TimeMs } from "../../ids.ts";
-import { listed } from "../../text/listed.ts";
-import { plural } from "../../text/phrases.ts";
-import { bytesText } from "../../text/size.ts";
-import { type Band, bands } from "../../trace/bands.ts";
-import { number, text } from "../../trace/detail.ts";
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
-import { History } from "../../trace/history.ts";
-import { bytesOf, heldBy } from "../../trace/system/held.ts";
-import { blindnessOf } from "../../trace/system/reach.ts";
-import { isHeld } from "../../trace/system/session.ts";
-import { roughDuration } from "../phrases.ts";
-import type { RunRecord } from "../run.types.ts";
+import type { TimeMs } from "../ids.ts";
+import { listed } from "../text/listed.ts";
+import { plural } from "../text/phrases.ts";
+import { bytesText } from "../text/size.ts";
+import { type Band, bands } from "../trace/bands.ts";
+import { number, text } from "../trace/detail.ts";
+import { labLane, type RecordedEvent } from "../trace/event.ts";
+import { History } from "../trace/history.ts";
+import { bytesOf, heldBy } from "../trace/system/held.ts";
+import { blindnessOf } from "../trace/system/reach.ts";
+import { isHeld } from "../trace/system/session.ts";
+import { roughDuration } from "./phrases.ts";
+import type { RunRecord } from "./run.types.ts";
 
 /** All cases of one fault. */
 export interface FaultEffect {

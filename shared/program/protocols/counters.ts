@@ -1,5 +1,5 @@
 /** The workloads g-counter and pn-counter: clients add to one counter, and in the end each node has the sum. */
-import { below } from "./draws.ts";
+import { below } from "../../workloads/key-pool.ts";
 import { type Definition, plainWorkload } from "./plain.ts";
 import { asIndefinite, isWellFormed, operationOf, type Rpcs } from "./rpc.ts";
 import { integer } from "./shapes.ts";

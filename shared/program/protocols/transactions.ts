@@ -6,7 +6,7 @@
  */
 import { canonical, inShort, type Value } from "../../checks/value.ts";
 import type { ClientLine, Completion } from "../types.ts";
-import { below, keyCountDefault, KeyPool } from "./draws.ts";
+import { below, keyCountDefault, KeyPool } from "../../workloads/key-pool.ts";
 import { type Definition, plainWorkload } from "./plain.ts";
 import { call, isWellFormed, operationOf, type Rpcs } from "./rpc.ts";
 import { anything, itemsOf, listOf, type Shape, tuple } from "./shapes.ts";

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { canonical, parseJson } from "../../../../shared/checks/value.ts";
 import type { Body, ProgramRequest } from "../../../../shared/program/types.ts";
-import { workloadNamed } from "../../../../shared/program/workloads/all.ts";
+import { workloadNamed } from "../../../../shared/program/protocols/all.ts";
 import { clientsOf } from "./lines.ts";
 
 const poll = { kind: "poll" };

@@ -6,7 +6,7 @@ import {
   type WorkloadName,
 } from "../../../../shared/program/settings.ts";
 import type { Body, WorkloadContext } from "../../../../shared/program/types.ts";
-import { workloadNamed } from "../../../../shared/program/workloads/all.ts";
+import { workloadNamed } from "../../../../shared/program/protocols/all.ts";
 
 export const contextOf = (workload: WorkloadName, settings: object = {}, nodes = 2): WorkloadContext => ({
   settings: programSettingsSchema.parse({ command: ["node"], workload, ...settings }),

@@ -5,7 +5,7 @@
  * replaces the client, so that it later reads from the beginning; a history calls that "crash".
  */
 import type { OperationMeaning, ProgramRequest } from "../types.ts";
-import { below, keyCountDefault, KeyPool } from "./draws.ts";
+import { below, keyCountDefault, KeyPool } from "../../workloads/key-pool.ts";
 import { isReplacement, kafkaClients, kafkaRpcs } from "./kafka-client.ts";
 import { type Definition, plainWorkload } from "./plain.ts";
 import { isWellFormed, operationOf } from "./rpc.ts";

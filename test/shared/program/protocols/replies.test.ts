@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { canonical, parseJson } from "../../../../shared/checks/value.ts";
 import { type WorkloadName, workloadNames } from "../../../../shared/program/settings.ts";
 import type { Body, ProgramRequest } from "../../../../shared/program/types.ts";
-import { workloadNamed } from "../../../../shared/program/workloads/all.ts";
+import { workloadNamed } from "../../../../shared/program/protocols/all.ts";
 import { clientsOf } from "./lines.ts";
 
 async function exchange(name: WorkloadName, request: ProgramRequest, reply: string | null, settings = {}) {

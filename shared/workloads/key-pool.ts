@@ -1,5 +1,5 @@
 /** Random choices that the workloads share. */
-import type { Random } from "../../random.ts";
+import type { Random } from "../random.ts";
 
 /** A whole number from 0 to `count` - 1. */
 export const below = (random: Random, count: number): number => Math.floor(random() * count);

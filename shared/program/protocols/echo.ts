@@ -1,5 +1,5 @@
 /** The workload echo: a node returns the text that it was sent. */
-import { below } from "./draws.ts";
+import { below } from "../../workloads/key-pool.ts";
 import { type Definition, plainWorkload } from "./plain.ts";
 import { isWellFormed, operationOf, type Rpcs } from "./rpc.ts";
 import { anything } from "./shapes.ts";

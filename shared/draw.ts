@@ -1,6 +1,6 @@
 /** Draws random values from one random source. */
-import { memoise } from "../../memoise.ts";
-import { createRandom } from "../../random.ts";
+import { memoise } from "./memoise.ts";
+import { createRandom } from "./random.ts";
 
 export interface Draw {
   /** A whole number from 0 up to, but not including, `end`. */
