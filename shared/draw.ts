@@ -1,6 +1,6 @@
 /** Draws random values from one random source. */
 import { memoise } from "./memoise.ts";
-import { createRandom } from "./random.ts";
+import { createRandom, type Random } from "./random.ts";
 
 export interface Draw {
   /** A whole number from 0 up to, but not including, `end`. */
@@ -9,6 +9,8 @@ export interface Draw {
   between(low: number, high: number): number;
   /** A share from `low` to `high` in whole hundredths, so that it is short in a file. */
   share(low: number, high: number): number;
+  /** True with this probability. */
+  chance(probability: number): boolean;
   exponential(mean: number): number;
   one<Item>(items: readonly Item[]): Item;
   /** Two different items. */
@@ -22,8 +24,9 @@ const weightsAboveZero = memoise((weights: Readonly<Record<string, number>>) =>
   Object.entries(weights).filter(([, weight]) => weight > 0),
 );
 
-export function drawFrom(seed: number): Draw {
-  const random = createRandom(seed);
+export const drawFrom = (seed: number): Draw => drawOf(createRandom(seed));
+
+export function drawOf(random: Random): Draw {
   const below = (end: number) => Math.floor(random() * end);
   const between = (low: number, high: number) => {
     const least = Math.ceil(low);
@@ -33,6 +36,7 @@ export function drawFrom(seed: number): Draw {
     below,
     between,
     share: (low, high) => between(Math.round(low * 100), Math.round(high * 100)) / 100,
+    chance: (probability) => random() < probability,
     exponential: (mean) => -mean * Math.log(1 - random()),
     one: (items) => items[below(items.length)]!,
     two: (items) => {

@@ -10,7 +10,12 @@ import { basename } from "node:path";
 import { getHeapStatistics } from "node:v8";
 import { Argument, Command, Option } from "commander";
 import { stateBytes } from "../../shared/checks/causal-order.ts";
-import { checkModel, models } from "../../shared/checks/check-model.ts";
+import {
+  checkModel,
+  models,
+  passesMaelstrom,
+  stricterThanMaelstrom,
+} from "../../shared/checks/check-model.ts";
 import { givenValue } from "../../shared/checks/edn.ts";
 import { type LikelyInitial, likelyInitial } from "../../shared/checks/initial.ts";
 import { type LineOrder, lineOrders } from "../../shared/checks/line-order.ts";
@@ -18,19 +23,22 @@ import { HistoryReader } from "../../shared/checks/read-history.ts";
 import { SessionHistory } from "../../shared/checks/session-history.ts";
 import { consistencyModels } from "../../shared/checks/transactions/consistency.ts";
 import { isTransaction } from "../../shared/checks/transactions/steps.ts";
-import type { History, Limits, Operation, Verdict } from "../../shared/checks/types.ts";
+import type { Fault, History, Limits, Operation, Verdict } from "../../shared/checks/types.ts";
 import { canonical, inShort, type Value } from "../../shared/checks/value.ts";
-import { answered, asked } from "../../shared/checks/describe.ts";
+import { answered, asked, verdictsOf } from "../../shared/checks/describe.ts";
 import { lineOf } from "../../shared/text/escape.ts";
 import { LookAlikes } from "../../shared/text/look-alikes.ts";
 import { messageOf, plural } from "../../shared/text/phrases.ts";
 import { parseBytes } from "../../shared/text/size.ts";
 import { isSqlite, textOf } from "../files/text.ts";
 import { aligned, print, printJson } from "../terminal/print.ts";
-import { consistencyModelsOption } from "./maelstrom/program-options.ts";
+import { consistencyModelsOption, maelstromRulesOption } from "./maelstrom/program-options.ts";
 import { withSession } from "./recorded.ts";
 import { refusing } from "./refuse.ts";
 import { parsed, timeLimit } from "./typed-values.ts";
+import { checkAnswers } from "../../shared/checks/check-answers.ts";
+import { evidenceLines } from "../scenario/verdict-lines.ts";
+import { workloads } from "../../shared/workloads/all.ts";
 
 /** Measured: a history takes about this many bytes of memory for each byte of its file. */
 const bytesPerFileByte = 3;
@@ -42,7 +50,11 @@ interface CheckOptions {
   readonly memory: number;
   readonly initial?: Value;
   readonly consistencyModels?: readonly string[];
+  readonly total?: Value;
+  readonly maelstromRules?: boolean;
   readonly order?: LineOrder;
+  /** Gets the summary of an invalid verdict before the search for its proof. */
+  readonly onInvalid?: (summary: string) => void;
 }
 
 export function checkCommand(): Command {
@@ -57,6 +69,7 @@ export function checkCommand(): Command {
     )
     .addOption(new Option("--model <name>", "what to check").choices(names).makeOptionMandatory())
     .addOption(consistencyModelsOption())
+    .addOption(maelstromRulesOption())
     .addOption(
       new Option("--time <duration>", "give up after this long: 500ms, 30s, 10m")
         .argParser(timeLimit(0))
@@ -73,6 +86,7 @@ export function checkCommand(): Command {
         "what each object held before the first operation: 0, red, [1,2], '\"0\"' for a text",
       ).argParser(givenValue),
     )
+    .addOption(new Option("--total <amount>", "for bank: the sum of all balances").argParser(givenValue))
     .addOption(
       new Option(
         "--order <by>",
@@ -83,9 +97,11 @@ export function checkCommand(): Command {
     .addHelpText("after", helpText)
     .action(
       refusing(async (path: string, flags: CheckOptions & { json?: boolean }) => {
-        const verdict = await checkFile(path, flags);
+        let told: string | undefined;
+        const onInvalid = (summary: string) => void (flags.json || print((told = `invalid: ${summary}`)));
+        const verdict = await checkFile(path, { ...flags, onInvalid });
         if (flags.json) printJson(verdict);
-        else print(...readable(verdict));
+        else print(...readable(verdict).filter((line, index) => index > 0 || line !== told));
         process.exitCode = exitCodes[verdict.verdict];
       }),
     );
@@ -116,24 +132,36 @@ const memorySize = parsed((text) => parseBytes(text, 1024), "a size like 512M or
 
 /** `memory` is in bytes, `time` in ms. Throws Error with one sentence when the file or the model cannot be used. */
 export async function checkFile(path: string, options: CheckOptions): Promise<Verdict> {
-  const { time, memory, initial, consistencyModels: consistency } = options;
+  const { time, memory, initial, total, maelstromRules, consistencyModels: consistency } = options;
   const model = options.model as keyof typeof models;
   const name = basename(path);
-  const {
-    history,
-    notes,
-    leftOut = [],
-    limit = (found: Verdict) => found,
-  } = isSession(path) ? readSession(path, model) : await readHistory(path, name, options);
+  if (total !== undefined && model !== "bank") throw new Error("--total is for the model bank.");
   const deadline = performance.now() + time;
-  const limits = {
-    states: Math.floor(memory / stateBytes),
-    isTimeUp: () => performance.now() >= deadline,
+  const limits = { states: Math.floor(memory / stateBytes), isTimeUp: () => performance.now() >= deadline };
+  const read = isSession(path) ? readSession(path, model) : await readHistory(path, name, options, limits);
+  if (read === null)
+    return verdictsOf(model, 0).unknown(`The time was up before ${name} had been read: raise --time.`);
+  const { history, notes, faults, leftOut = [], limit } = read;
+  // A recording with gaps may take the verdict back.
+  const given = {
+    initial,
+    total,
+    consistency,
+    maelstromRules,
+    faults,
+    onInvalid: limit ? undefined : options.onInvalid,
   };
   try {
-    const verdict = withoutKeys(limit(checkModel(model, history, limits, { initial, consistency })), leftOut);
+    const found = checkModel(model, history, limits, given);
+    const verdict = withoutKeys(limit?.(found) ?? found, leftOut);
+    const isStricter =
+      found.verdict !== "valid" &&
+      !maelstromRules &&
+      Object.hasOwn(workloads, model) &&
+      passesMaelstrom(model, history, limits, given);
     const likely = initial === undefined ? likelyInitial(model, history, verdict, limits) : null;
     const hints = [
+      ...(isStricter ? [stricterThanMaelstrom] : []),
       ...(likely === null ? [] : [adviseInitial(likely)]),
       ...(initial === undefined ? weakerModel(model, history, verdict, limits) : []),
       ...(consistency === undefined || takesConsistency(model, history) ? [] : [consistencyIgnored]),
@@ -154,6 +182,7 @@ const consistencyIgnored =
 interface Read {
   readonly history: History;
   readonly notes: readonly string[];
+  readonly faults?: readonly Fault[];
   /** Keys that could not be read. */
   readonly leftOut?: readonly string[];
   /** Takes back what a recording with gaps cannot prove. */
@@ -165,7 +194,7 @@ function withoutKeys(verdict: Verdict, keys: readonly string[]): Verdict {
   if (keys.length === 0) return verdict;
   const named = keys.length > 3 ? plural(keys.length, "key") : keys.join(", ");
   const why = `${named} could not be checked, because this session was recorded without the long values there.`;
-  if (verdict.verdict !== "valid") return { ...verdict, notes: [why] };
+  if (verdict.verdict !== "valid") return { ...verdict, notes: [...(verdict.notes ?? []), why] };
   return { ...verdict, verdict: "unknown", summary: `All other keys hold, but ${why} ${verdict.summary}` };
 }
 
@@ -184,7 +213,7 @@ function weakerModel(
   const weaker = weakerModels[model];
   if (verdict !== "invalid" || weaker === undefined) return [];
   try {
-    if (checkModel(weaker, history, limits).verdict !== "valid") return [];
+    if (checkAnswers(weaker, history, limits).verdict !== "valid") return [];
   } catch {
     // The weaker model does not understand every operation of the other one.
     return [];
@@ -233,20 +262,25 @@ function readSession(path: string, model: keyof typeof models): Read {
   });
 }
 
-async function readHistory(path: string, name: string, { memory, order }: CheckOptions): Promise<Read> {
+/** Null when the time is up. */
+async function readHistory(
+  path: string,
+  name: string,
+  { memory, order }: CheckOptions,
+  limits: Limits,
+): Promise<Read | null> {
   refuseTooLarge(name, statSync(path).size, memory);
   const reader = new HistoryReader(name, order);
   let size = 0;
   for await (const chunk of textOf(path, name)) {
+    if (size > 0 && limits.isTimeUp()) return null;
     size += chunk.length;
     // The size of packed data is known only after unpacking.
     refuseTooLarge(name, size, memory);
     reader.push(chunk);
   }
   const history = reader.end();
-  const { nemesisLines } = reader;
-  const left = `${plural(nemesisLines, "line")} of the nemesis ${nemesisLines === 1 ? "was" : "were"} left out.`;
-  return { history, notes: [...(nemesisLines === 0 ? [] : [left]), ...lookAlikesIn(history)] };
+  return { history, faults: reader.faults, notes: [...reader.notes, ...lookAlikesIn(history)] };
 }
 
 /** Reports texts that look the same but differ, because the verdict may depend on a difference that nobody can see. */
@@ -274,7 +308,15 @@ function refuseTooLarge(name: string, size: number, memory: number): void {
   );
 }
 
-function readable({ verdict, checker, summary, operations, counterExample, notes }: Verdict): string[] {
+function readable({
+  verdict,
+  checker,
+  summary,
+  operations,
+  counterExample,
+  notes,
+  evidence,
+}: Verdict): string[] {
   const lines = [`${verdict}: ${summary}`, `Model ${checker}, ${plural(operations, "operation")}.`];
   if (counterExample !== undefined) {
     const { operations, why, events } = counterExample;
@@ -287,6 +329,7 @@ function readable({ verdict, checker, summary, operations, counterExample, notes
       lines.push("", `On the timeline (node life/event): ${refs}`);
     }
   }
+  if (evidence !== undefined) lines.push("", "Evidence:", ...evidenceLines([{ evidence }], "  "));
   if (notes !== undefined) lines.push("", ...notes);
   return lines;
 }

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { Command } from "commander";
 import { isSystem } from "../../shared/scenario/system/cluster.ts";
-import { faultEffectsOf } from "../../shared/scenario/effects.ts";
+import { faultEffectsOf } from "../../shared/scenario/system/fault-figures.ts";
 import { assertPlayable, type RealRunResult, runScenario } from "../scenario/real-run.ts";
 import { realRun } from "../scenario/run-folder.ts";
 import { exitCodes, verdictLines } from "../scenario/verdict-lines.ts";

@@ -2,11 +2,12 @@
 import { join } from "node:path";
 import type { ExpectationResult, RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
-import { describeFaultEffect, type FaultEffect } from "../../shared/scenario/effects.ts";
+import { describeFaultEffect, type FaultEffect } from "../../shared/scenario/system/fault-figures.ts";
 import { shellWord } from "../hunt/describe-gap.ts";
 import type { RealRunResult } from "../scenario/real-run.ts";
 import { runFiles } from "../scenario/run-files.ts";
 import { oneSentenceALine, wrapped } from "../terminal/wrap.ts";
+import { evidenceLines } from "../scenario/verdict-lines.ts";
 
 export const aboutSeeds =
   "A seed repeats the faults, not the run: the timing of real processes differs each time.";
@@ -34,6 +35,7 @@ export function systemLines(outcome: SystemOutcome): string[] {
       ...reasonsOf(scenario, verdict).flatMap((text) => wrapped(oneSentenceALine(text), columns, "  ", "  ")),
     ],
     expectationLines(scenario, verdict),
+    evidenceLines(verdict.results, "evidence".padEnd(margin.length)),
     faultLines(outcome),
     fileLines(outcome),
   ];
@@ -67,7 +69,8 @@ function expectationLines({ expect }: Scenario, { results, broken }: RunVerdict)
 
 function faultLines({ scenario, seed, verdict, effects, warnings }: SystemOutcome): string[] {
   const more = effects.length - faultsShown;
-  const isStormEmpty = scenario.storm !== undefined && effects.length === 0 && verdict.broken === null;
+  // A check says so itself.
+  const isStormEmpty = scenario.storm !== undefined && effects.length === 0 && verdict.verdict === "holds";
   const told = [
     ...(isStormEmpty ? ["No fault took place: give the storm more time."] : []),
     ...warnings.filter((warning) => warning !== verdict.broken),

@@ -4,10 +4,11 @@ import { checkModel, type ModelName } from "../../shared/checks/check-model.ts";
 import type { LineOrder } from "../../shared/checks/line-order.ts";
 import { HistoryReader } from "../../shared/checks/read-history.ts";
 import type { ConsistencyModel } from "../../shared/checks/transactions/consistency.ts";
-import type { History, Verdict } from "../../shared/checks/types.ts";
+import type { Fault, History, Verdict } from "../../shared/checks/types.ts";
 import type { Value } from "../../shared/checks/value.ts";
 
 export type { ModelName } from "../../shared/checks/check-model.ts";
+export type { Evidence } from "../../shared/checks/evidence/types.ts";
 export { HistoryError } from "../../shared/checks/history-error.ts";
 export type { ConsistencyModel } from "../../shared/checks/transactions/consistency.ts";
 export type { Anomaly, History, Operation, Verdict } from "../../shared/checks/types.ts";
@@ -31,11 +32,20 @@ export interface HistoryEntry {
   readonly [field: string]: unknown;
 }
 
+/** What the lines of the nemesis said. A history is a plain array, so this is kept beside it. */
+const faultsOf = new WeakMap<History, readonly Fault[]>();
+
+function ended(reader: HistoryReader): History {
+  const history = reader.end();
+  faultsOf.set(history, reader.faults);
+  return history;
+}
+
 /** Pairs invocations and returns, given in the order in which they happened. Throws HistoryError. */
 export function historyOf(entries: Iterable<HistoryEntry>): History {
   const reader = new HistoryReader("The history", "lines");
   for (const entry of entries) reader.push(`${JSON.stringify(entry)}\n`);
-  return reader.end();
+  return ended(reader);
 }
 
 /**
@@ -48,7 +58,7 @@ export function parseHistory(
 ): History {
   const reader = new HistoryReader(options.name ?? "The history", options.order);
   reader.push(text);
-  return reader.end();
+  return ended(reader);
 }
 
 export interface CheckOptions {
@@ -57,6 +67,10 @@ export interface CheckOptions {
   readonly initial?: Value;
   /** What transactions must satisfy. By default strict serializability. */
   readonly consistency?: readonly ConsistencyModel[];
+  /** For `bank`: the sum of all balances. */
+  readonly total?: Value;
+  /** Judges by Maelstrom's rules, which ask for less evidence and pass more. */
+  readonly maelstromRules?: boolean;
   /** After this time the verdict is "unknown". By default 30 seconds. */
   readonly timeMs?: number;
   /** The same for the memory of the search. By default 512 MiB. */
@@ -64,11 +78,19 @@ export interface CheckOptions {
 }
 
 /**
- * Checks whether the model explains every answer in the history. It blocks until it has a verdict. Throws an Error when
+ * Checks whether the model explains every answer in the history, and whether the answers prove that. It blocks until it has a verdict. Throws an Error when
  * there is no such model, or when the model does not know an operation.
  */
 export function checkHistory(history: History, options: CheckOptions): Verdict {
-  const { model, initial, consistency, timeMs = 30_000, memoryBytes = 512 * 2 ** 20 } = options;
+  const {
+    model,
+    initial,
+    total,
+    consistency,
+    maelstromRules,
+    timeMs = 30_000,
+    memoryBytes = 512 * 2 ** 20,
+  } = options;
   if (!Array.isArray(history) || history.some((operation) => operation?.outcome === undefined))
     throw new TypeError("This is not a history: make one with historyOf or parseHistory.");
   const deadline = performance.now() + timeMs;
@@ -77,6 +99,6 @@ export function checkHistory(history: History, options: CheckOptions): Verdict {
     model,
     history,
     { states, isTimeUp: () => performance.now() >= deadline },
-    { initial, consistency },
+    { initial, total, consistency, maelstromRules, faults: faultsOf.get(history) },
   );
 }

@@ -216,6 +216,7 @@ class Player {
 
   constructor(run: ScenarioRun, world: RealWorld, options: RealRunOptions, slowdown: number) {
     this.#slowdown = slowdown;
+    run.startedAt = now() - (performance.now() - this.#readyAt);
     this.#run = run;
     this.#world = world;
     this.#options = options;
@@ -261,9 +262,7 @@ class Player {
 
   #tellPhase(): void {
     const { doing } = this.#run;
-    const { step, of } = this.#run.progress;
-    const isOfSteps = isSystem(this.#options.scenario.cluster) ? step < of : of > 0;
-    if (doing === undefined || doing === this.#told || isOfSteps) return;
+    if (doing === undefined || doing === this.#told) return;
     this.#told = doing;
     this.#options.onProgress?.({ step: 0, of: 0, words: doing });
   }

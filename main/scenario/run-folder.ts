@@ -25,10 +25,8 @@ import { historyToJsonLines } from "../../shared/checks/json-lines.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { Source } from "../../shared/contract/source.ts";
 import type { World } from "../../shared/contract/studio.ts";
-import { runHistory } from "../../shared/scenario/kinds.ts";
 import { isOnlyReal } from "../../shared/scenario/only-real.ts";
 import { isSystem } from "../../shared/scenario/system/cluster.ts";
-import { setHistoryBeside } from "../../shared/scenario/system/history.ts";
 import type { RunRecord, RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { SimulationResult } from "../../shared/simulation/types.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
@@ -51,6 +49,9 @@ import {
   sqliteCompanions,
 } from "./run-files.ts";
 import { violationPage } from "./violation-page.ts";
+import { clientOf } from "../../shared/scenario/kinds.ts";
+import { placedFaults } from "../../shared/scenario/workload/faults.ts";
+import { historiesOf } from "../../shared/scenario/workload/history.ts";
 
 export interface FinishedRun {
   /** The scenario's name, and its text as it was run. */
@@ -206,7 +207,9 @@ function writeRun(folder: string, run: FinishedRun, options: RunFolderOptions): 
   const events = withVerdicts(record, verdict);
   writeFileSync(join(folder, runFiles.scenario), text);
   writeFileSync(join(folder, runFiles.verdict), `${JSON.stringify(verdict, null, 2)}\n`);
-  writeFileSync(join(folder, runFiles.history), historyToJsonLines(runHistory(record)));
+  const [first, ...further] = historiesOf(record, clientOf(record));
+  const faults = placedFaults(record);
+  writeFileSync(join(folder, runFiles.history), first ? historyToJsonLines(first[1], faults) : "");
   const nodes = writeLanes(join(folder, runFiles.nodes), events);
   // Simulated events bear virtual times, and people look for a recording by the day on which they made it.
   const createdAt = world === "simulated" ? Date.now() : Math.floor(events[0]?.at ?? 0);
@@ -221,9 +224,9 @@ function writeRun(folder: string, run: FinishedRun, options: RunFolderOptions): 
     writeFileSync(join(folder, file), printed);
     left.push(file);
   }
-  const ofSet = isSystem(record) ? setHistoryBeside(record) : [];
-  if (ofSet.length > 0) {
-    writeFileSync(join(folder, setHistory), historyToJsonLines(ofSet));
+  const ofSet = further.find(([type]) => type === "set");
+  if (ofSet !== undefined) {
+    writeFileSync(join(folder, setHistory), historyToJsonLines(ofSet[1], faults));
     left.push(setHistory);
   }
   if (run.figures !== undefined) {

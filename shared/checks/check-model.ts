@@ -1,47 +1,55 @@
-/** The verdict on a history under the model with a given name. */
+/** The verdict on a history: the model must explain every answer, and the answers must prove something. */
 import { checkAnswers } from "./check-answers.ts";
-import { verdictsOf } from "./describe.ts";
+import { withNotes } from "./describe.ts";
+import { evidenceOf } from "./evidence/evidence.ts";
+import { hasAnsweredRead } from "./evidence/missing.ts";
+import type { Circumstances } from "./evidence/types.ts";
 import { type ModelName, models } from "./model-table.ts";
-import { isTransaction, stepsOf } from "./transactions/steps.ts";
-import type { History, Limits, ModelOptions, Operation, Verdict } from "./types.ts";
+import type { History, Limits, ModelOptions, Verdict } from "./types.ts";
 
 export { type ModelName, models };
 
 const isModelName = (name: string): name is ModelName => Object.hasOwn(models, name);
 
-/** Operations whose answer says nothing about the content of the store. */
-const blind = new Set([
-  "write",
-  "put",
-  "delete",
-  "append",
-  "add",
-  "broadcast",
-  "inc",
-  "enqueue",
-  "remove",
-  "transfer",
-]);
+export const stricterThanMaelstrom =
+  "This verdict is stricter than Maelstrom's, whose rules would pass it. --maelstrom-rules judges by those.";
 
-/** True when the answer could have been wrong, so that it says something about the store. */
-const isEvidence = (operation: Operation) =>
-  operation.outcome === "ok" &&
-  (isTransaction(operation) ? stepsOf(operation).some(({ kind }) => kind === "r") : !blind.has(operation.f));
-
+/**
+ * Checks a history under the model with this name. Where the evidence does not suffice, "valid" becomes "unknown".
+ *
+ * Throws a RangeError when there is no such model. Throws an Error when the model does not understand an operation of
+ * the history or takes no initial value. Each has one sentence.
+ */
 export function checkModel(
   name: string,
   history: History,
   limits: Limits,
-  options: ModelOptions = {},
+  options: ModelOptions & Circumstances = {},
 ): Verdict {
   if (!isModelName(name)) {
     throw new RangeError(`There is no model "${name}"; choose one of ${Object.keys(models).join(", ")}.`);
   }
   const verdict = checkAnswers(name, history, limits, options);
-  if (verdict.verdict !== "valid" || history.some(isEvidence)) return verdict;
-  return verdictsOf(name, history.length).unknown(
-    name === "unique-ids"
-      ? "No id was handed out, so there is nothing to compare."
-      : "No read was answered, so nothing shows what became of the writes; let a client read at the end.",
+  const found = evidenceOf(name, history, options);
+  const isExcused = options.maelstromRules === true && hasAnsweredRead(history);
+  const evidence = isExcused ? { ...found, missing: [] } : found;
+  if (verdict.verdict === "invalid" || evidence.missing.length === 0) return { ...verdict, evidence };
+  const unknown = { ...verdict, verdict: "unknown" as const, summary: evidence.missing.join(" "), evidence };
+  // A checker that gave up has a reason of its own.
+  return verdict.verdict === "valid" ? unknown : withNotes(unknown, [verdict.summary]);
+}
+
+/** Whether a history that has not passed is valid by Maelstrom's rules. It makes no proof. */
+export function passesMaelstrom(
+  name: ModelName,
+  history: History,
+  limits: Limits,
+  options: ModelOptions,
+): boolean {
+  let isInvalid = false;
+  const brief = { states: limits.states, isTimeUp: () => isInvalid || limits.isTimeUp() };
+  const onInvalid = () => void (isInvalid = true);
+  return (
+    checkModel(name, history, brief, { ...options, maelstromRules: true, onInvalid }).verdict === "valid"
   );
 }

@@ -13,7 +13,8 @@ import { text, texts } from "../trace/detail.ts";
 import { labLane, type TraceEvent } from "../trace/event.ts";
 import { conditionIn } from "./conditions.ts";
 import { HistoryError } from "./history-error.ts";
-import { partOf, systemMeaningOf, systemModels } from "./system-operations.ts";
+import { withFinalReads } from "./final-reads.ts";
+import { setModels, systemFunctions, systemMeaningOf } from "./system-operations.ts";
 import { isList, isMap } from "./value.ts";
 import type { EventRef, History, Operation, Verdict } from "./types.ts";
 
@@ -155,7 +156,7 @@ export class SessionHistory {
       );
     }
     this.#leftOut = [...silentKeys];
-    return inOrder(recorded, this.#repeated, this.#isOfSystem ? meaningOf : () => null);
+    return withFinalReads(inOrder(recorded, this.#repeated, this.#isOfSystem ? meaningOf : () => null));
   }
 }
 
@@ -179,6 +180,8 @@ const isCut = ({ request, reply }: Call) =>
 
 const functionOf = ({ request }: Call) => text(request.detail?.["f"]) ?? request.op;
 
+const partOf = (f: string): "keys" | "set" => (Object.hasOwn(systemFunctions.set, f) ? "set" : "keys");
+
 /** A call to a real server. Null for an operation that no checker knows. */
 function meaningOf(call: Call) {
   const { request, reply } = call;
@@ -194,12 +197,14 @@ function meaningOf(call: Call) {
 }
 
 /** No model takes keys and a set together. Without a model, the keys come first. */
-function ofSystemModel(calls: readonly Call[], model = ""): Call[] {
+function ofSystemModel(calls: readonly Call[], model: string | undefined): Call[] {
   const parts = Map.groupBy(
     calls.filter((call) => meaningOf(call) !== null),
     (call) => partOf(functionOf(call)),
   );
-  return parts.get(systemModels[model] ?? (parts.has("keys") ? "keys" : "set")) ?? [];
+  return (
+    parts.get((model === undefined ? parts.has("keys") : !setModels.includes(model)) ? "keys" : "set") ?? []
+  );
 }
 
 /** `ownMeaningOf` replaces the store's reading of a call. */

@@ -3,44 +3,41 @@ import type { Json } from "../trace/event.ts";
 import type { Operation, Outcome } from "./types.ts";
 import type { Value } from "./value.ts";
 
-/** The models that fit, each with the part of the history that it checks. */
-export const systemModels: Readonly<Record<string, "keys" | "set">> = {
-  register: "keys",
-  "register-cas": "keys",
-  kv: "keys",
-  session: "keys",
-  causal: "keys",
-  set: "set",
-  "set-full": "set",
-};
+/** For each type of data: the function in a history, by the name of the driver's operation. */
+export const systemFunctions = {
+  // All models of keys know "write" and "read", so `lightcone check` takes the history with any of them.
+  keys: { put: "write", get: "read", delete: "delete", cas: "cas" },
+  set: { add: "add", read: "read" },
+  counter: { increment: "add", count: "read" },
+  ids: { generate: "generate" },
+  echo: { echo: "echo" },
+  lists: { txn: "txn" },
+  registers: { txn: "txn" },
+} as const;
+export type SystemType = keyof typeof systemFunctions;
 
-/** All models of keys know "write" and "read", so `lightcone check` takes the history with any of them. */
-const namesInHistory: Readonly<Record<string, string>> = {
-  put: "write",
-  get: "read",
-  delete: "delete",
-  cas: "cas",
-  add: "add",
-  read: "read",
-};
+/** The models that take the set of a session, and not its keys. */
+export const setModels: readonly string[] = ["set", "set-full", "g-set"];
 
-export const partOf = (f: string): "keys" | "set" => (f === "add" || f === "read" ? "set" : "keys");
+/** Functions whose result is an answer. What a driver returns for the others means nothing. */
+const answering = new Set(["read", "generate", "echo", "txn"]);
 
-/** `answered` is null without an answer. Returns null for an operation that this part of the history leaves out. */
+/** `answered` is null without an answer. Returns null for an operation that is not of this type. */
 export function systemMeaningOf(
   {
-    f,
+    f: name,
     key,
     value = null,
   }: { readonly f: string; readonly key?: string | undefined; readonly value?: Json | undefined },
   answered: Outcome | null,
   result: Value,
-  part: "keys" | "set",
+  type: SystemType,
 ): Pick<Operation, "f" | "key" | "input" | "output" | "outcome"> | null {
-  if (!Object.hasOwn(namesInHistory, f) || partOf(f) !== part) return null;
-  const isRead = namesInHistory[f] === "read";
+  const names: Readonly<Record<string, string>> = systemFunctions[type];
+  if (!Object.hasOwn(names, name)) return null;
+  const f = names[name]!;
   // A read changes nothing, so one that has failed certainly had no effect.
-  const outcome = isRead && answered === "unknown" ? "fail" : (answered ?? "unknown");
-  const output = outcome !== "ok" ? null : isRead ? result : f === "cas" ? result !== false : null;
-  return { f: namesInHistory[f]!, key: key ?? null, input: value as Value, output, outcome };
+  const outcome = f === "read" && answered === "unknown" ? "fail" : (answered ?? "unknown");
+  const output = outcome !== "ok" ? null : answering.has(f) ? result : f === "cas" ? result !== false : null;
+  return { f, key: key ?? null, input: value as Value, output, outcome };
 }

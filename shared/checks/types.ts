@@ -7,6 +7,7 @@
  * out may have happened at any later time, or never.
  */
 import type { Value } from "./value.ts";
+import type { Evidence } from "./evidence/types.ts";
 
 export type Outcome = "ok" | "fail" | "unknown";
 
@@ -58,6 +59,8 @@ export interface Operation {
   readonly isMismatch?: true;
   /** The name of the error, if the operation did not succeed and the history has it: "key-does-not-exist". */
   readonly error?: string;
+  /** For an operation of a run that did not succeed: the sentence that its client got. */
+  readonly reason?: string;
   /** The version of the value that was written or read, if the answer has one. */
   readonly version?: number;
   /** For a transaction that succeeded: its comparisons. */
@@ -81,6 +84,8 @@ export interface Fault {
   /** Positions, as `invoked` and `returned` of an operation, but they may be fractions. Infinity: it never ended. */
   readonly from: number;
   readonly to: number;
+  /** Marks a cut that stopped no message, although the nodes talk to each other. */
+  readonly isIdle?: true;
 }
 
 /**
@@ -199,6 +204,8 @@ export interface Verdict {
   readonly counterExample?: CounterExample;
   /** Warnings, what was left out of the check, and other possible causes, one sentence each. */
   readonly notes?: readonly string[];
+  /** What the clients did, and what is missing for a pass. */
+  readonly evidence?: Evidence;
 }
 
 /** A read that cannot be explained, with the operations that prove it. */

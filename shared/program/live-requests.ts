@@ -7,9 +7,10 @@
 import type { Random } from "../random.ts";
 import { canonicalText } from "../text/canonical.ts";
 import type { Json } from "../trace/event.ts";
-import type { WorkloadName } from "./settings.ts";
 import type { ProgramRequest, WorkloadContext } from "./types.ts";
-import { workloadNamed } from "./protocols/all.ts";
+import { drawOf } from "../draw.ts";
+import { type WorkloadName, workloads } from "../workloads/all.ts";
+import { protocols } from "./protocols/all.ts";
 
 /** The kinds of request that have a button. */
 export const kindsByHand: Readonly<Record<WorkloadName, readonly string[]>> = {
@@ -40,9 +41,13 @@ export class LiveRequests {
   #sentKeys: readonly string[] = [];
 
   constructor(context: WorkloadContext, random: Random) {
-    const workload = workloadNamed(context.settings.workload);
-    this.#workload = workload.name;
-    this.#draw = workload.requests(context, workload.clientsPerNode * context.nodes.length, random);
+    const { workload: name, ...settings } = context.settings;
+    const workload = workloads[name];
+    const nodes = context.nodes.length;
+    const clients = (workload.clientsPerNode ?? 1) * nodes;
+    const generator = workload.generator({ ...settings, nodes, clients, draw: drawOf(random) });
+    this.#workload = name;
+    this.#draw = (client) => protocols[name].requestOf(generator.next(client));
   }
 
   /** The next request of the load's client with this number. */

@@ -1,22 +1,10 @@
 /** The settings of the kind "program": a user's executable that speaks Maelstrom's protocol on stdin and stdout. */
 import { z } from "zod";
 import { duration } from "../text/duration.ts";
+import { workloadNames } from "../workloads/all.ts";
+import { keyDefaults } from "../workloads/key-pool.ts";
 
 export const programKind = "program";
-
-export const workloadNames = [
-  "echo",
-  "unique-ids",
-  "broadcast",
-  "g-set",
-  "g-counter",
-  "pn-counter",
-  "lin-kv",
-  "txn-list-append",
-  "txn-rw-register",
-  "kafka",
-] as const;
-export type WorkloadName = (typeof workloadNames)[number];
 
 export const serviceNames = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"] as const;
 export type ServiceName = (typeof serviceNames)[number];
@@ -38,8 +26,10 @@ export const programSettingsSchema = z.strictObject({
   latency: duration.default(0).describe("The mean latency of messages that have no client at either end."),
   latencyDist: z.enum(latencyDistributions).default("constant").describe("The distribution of the latency."),
   keyCount: positive.optional().describe("How many keys are in use at once."),
-  maxTxnLength: positive.default(4).describe("The most steps of a transaction."),
-  maxWritesPerKey: positive.default(16).describe("After so many writes, a new key replaces a key."),
+  maxTxnLength: positive.default(keyDefaults.maxTxnLength).describe("The most steps of a transaction."),
+  maxWritesPerKey: positive
+    .default(keyDefaults.maxWritesPerKey)
+    .describe("After so many writes, a new key replaces a key."),
 });
 export type ProgramSettings = z.infer<typeof programSettingsSchema>;
 

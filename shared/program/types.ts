@@ -1,12 +1,13 @@
 /**
- * The parts of a run of programs, and what each gives to the others. A workload draws requests from a seed, its clients
- * turn them into messages, and the host carries these to the processes.
+ * The parts of a run of programs, and what each gives to the others. A protocol turns the invocations of a workload
+ * into requests, its clients turn these into messages, and the host carries these to the processes.
  */
-import type { History, Limits, Operation, Verdict } from "../checks/types.ts";
+import type { Operation } from "../checks/types.ts";
 import type { Value } from "../checks/value.ts";
 import type { NodeId, RequestId, TimeMs } from "../ids.ts";
 import type { Json } from "../trace/event.ts";
-import type { ProgramSettings, WorkloadName } from "./settings.ts";
+import type { ProgramSettings } from "./settings.ts";
+import type { Invocation } from "../workloads/types.ts";
 
 /** The body of a message. Numbers are exact. */
 export interface Body {
@@ -38,7 +39,7 @@ export interface ClientLine {
 /**
  * A request as the action `call` of a scenario and the command `node.call` have it. `kind` is the type of the message,
  * and the other fields are those of its body. A client fills in what only it knows, such as the offsets of a poll.
- * `final: true` marks a read after the calm, and is not sent.
+ * `final: true` marks a final read, and is not sent.
  */
 export interface ProgramRequest {
   readonly kind: string;
@@ -67,33 +68,24 @@ export interface Client {
 }
 
 /** What a checker must know of an operation, beyond who made it and when. */
-export type OperationMeaning = Pick<Operation, "f" | "key" | "input" | "output" | "outcome" | "isFinal">;
+export type OperationMeaning = Pick<
+  Operation,
+  "f" | "key" | "input" | "output" | "outcome" | "error" | "isFinal"
+>;
 
 export interface WorkloadContext {
   readonly settings: ProgramSettings;
   readonly nodes: readonly NodeId[];
 }
 
-export interface Workload {
-  readonly name: WorkloadName;
-  /** One sentence for the help and the dialog. */
-  readonly about: string;
-  /** The number of clients must be a multiple of so many for each node. */
-  readonly clientsPerNode: number;
-  /** Returns a function that draws the next request of the client with this number, from 0. */
-  requests(
-    context: WorkloadContext,
-    clients: number,
-    random: () => number,
-  ): (client: number) => ProgramRequest;
-  /** What each client asks after the calm. Null when the workload needs no calm. */
-  readonly finalRequest: ProgramRequest | null;
+/** How a workload is spoken with a program. */
+export interface Protocol {
   /** What a node gets after each `init`, such as its topology. */
-  setUp(context: WorkloadContext): readonly Body[];
+  setUp?(context: WorkloadContext): readonly Body[];
   /** Returns a function that opens a client. Call it once for a cluster, because its clients may share what they know. */
   clients(context: WorkloadContext): (line: ClientLine) => Client;
+  /** `earlier`: an earlier request like it, for the same key if there is one. */
+  requestOf(invocation: Invocation, earlier?: ProgramRequest): ProgramRequest;
   /** `completion` is null while the request is under way. Returns null for a request that the history leaves out. */
   meaningOf(request: ProgramRequest, completion: Completion | null): OperationMeaning | null;
-  /** `consistency`: the models that transactions must satisfy. */
-  check(history: History, consistency: readonly string[], limits: Limits): Verdict;
 }

@@ -4,26 +4,32 @@
  *
  * A dialect must not import ./kinds.ts or a module that does, except for types.
  */
-import type { History } from "../checks/types.ts";
 import type { NodeId, TimeMs } from "../ids.ts";
 import type { Mutable } from "../mutable.ts";
 import type { Problem } from "../text/settings/problem.ts";
 import type { Causality } from "../trace/causality.ts";
 import type { Detail, RecordedEvent, TraceEvent } from "../trace/event.ts";
-import type { Judge, Subject } from "./expectations/subject.ts";
+import type { Subject } from "./expectations/subject.ts";
 import type { Request } from "./from-session/requests.ts";
 import type { KindRequest } from "./kinds.ts";
 import type { Names } from "./parse/names.ts";
 import type { Draw } from "../draw.ts";
-import type { LoadWriter } from "./plan/load.ts";
+import type { LoadWriter } from "./workload/planned-load.ts";
 import type { Fault } from "./plan/storm.ts";
-import type { ClientCall, DataRequest, ExpectationResult, RunRecord } from "./run.types.ts";
+import type {
+  CallRecord,
+  ClientCall,
+  DataRequest,
+  ExpectationResult,
+  NodeView,
+  RunRecord,
+} from "./run.types.ts";
 import type { Acts, Done } from "./run/acts.ts";
 import type { Made } from "./run/calls.ts";
-import type { Timers } from "./run/timers.ts";
 import type {
   Condition,
   DataAction,
+  Expectation,
   KindAction,
   KindCondition,
   KindFault,
@@ -32,8 +38,10 @@ import type {
   ScenarioSource,
 } from "./schema.ts";
 import type { RoleCondition, SystemFault } from "./system/format.ts";
+import type { Client } from "./workload/client.ts";
 
 type Cluster = Scenario["cluster"];
+export type Check = Extract<Expectation, { check: unknown }>["check"];
 
 export interface Dialect {
   /** Replaces the schema's defaults, where the `source` of the file says nothing. */
@@ -41,18 +49,22 @@ export interface Dialect {
   /** The contradictions in its own settings, actions and expectations. */
   problems?(scenario: Scenario, names: Names, source?: ScenarioSource): Iterable<Problem>;
   watch?(cluster: Cluster): KindWatch;
-  /** Replaces the plain operations of a load. */
+  /** Without it, the kind has put, get and delete. */
+  client?(cluster: Pick<Cluster, "settings" | "system">): Client;
+  /** What a load is judged by when the scenario expects nothing, if that is not the model of its workload. */
+  promises?(scenario: Scenario): Expectation[];
+  /** Adds the kind's own options to the operations of a planned load. */
   load?(scenario: Scenario, draw: Draw): LoadWriter;
   /** `mendMs`: how long lost copies take to be made again. */
   storm?(scenario: Scenario, draw: Draw, mendMs: TimeMs): KindStorm;
   /** Replaces the whole plan of a storm. */
   readonly faults?: (scenario: Scenario, draw: Draw) => Plan["faults"];
-  /** Replaces the planned load and the calm, for a load that depends on the answers. */
-  readonly play?: (parts: PlayParts) => KindPlay;
-  /** Replaces the history of plain puts, gets and deletes. */
-  readonly historyOf?: (record: Pick<RunRecord, "calls" | "events" | "settings">) => History;
-  /** Replaces the judge of that history. */
-  readonly judgeCheck?: Judge<"check">;
+  /** The calls that a check judges, if not all, with a sentence for whatever it cannot judge of them. */
+  checked?(
+    check: Check,
+    calls: readonly CallRecord[],
+    cluster: Cluster,
+  ): { calls: readonly CallRecord[]; unjudged: string | null };
   /** A sentence when the event is such a mistake that a run on real processes ends at once. */
   readonly fatalIn?: (event: RecordedEvent) => string | null;
   /** A bug in the code of a user, which violates the scenario whatever it expects. */
@@ -64,24 +76,6 @@ export interface Dialect {
   /** The causal order for these two events, if it is not that of the whole trace. */
   causalityOf?(subject: Subject, a: RecordedEvent, b: RecordedEvent): Causality | undefined;
   recording?(cluster: Cluster): KindRecording;
-}
-
-export interface PlayParts {
-  readonly scenario: Scenario;
-  readonly seed: number;
-  readonly acts: Acts;
-  readonly timers: Timers;
-  readonly watch: KindWatch;
-  /** Begins to heal and resume everything, as at the end of a storm. `restarts`: also to restart what is down. */
-  readonly repair: (restarts: boolean) => { readonly isDone: boolean };
-}
-
-export interface KindPlay {
-  /** What happens now, as a clause. */
-  readonly doing: string | undefined;
-  start(): void;
-  /** Called after each input once the steps and the plan are done. Returns true when the run may end. */
-  finish(): boolean;
 }
 
 /** Follows the nodes of one run by their events. The world feeds it until the run begins, and then the run does. */
@@ -97,6 +91,8 @@ export interface KindWatch {
   forget(node: NodeId): void;
   /** Null when the condition is true; otherwise a clause that says what is missing. */
   missing(condition: KindCondition | RoleCondition, running: readonly NodeId[]): string | null;
+  /** For a kind that can tell whether it has recovered: null when it has, otherwise a clause that says what is missing. */
+  unready?(running: readonly NodeId[], views: readonly NodeView[]): string | null;
   acts?(acts: Acts): KindActs;
 }
 

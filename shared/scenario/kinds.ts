@@ -7,7 +7,6 @@ import type { History } from "../checks/types.ts";
 import { programKind } from "../program/settings.ts";
 import { isSystemKind } from "../system/kind.ts";
 import type { Dialect, KindWatch } from "./dialect.ts";
-import { historyOf } from "./history.ts";
 import { programDialect } from "./program/dialect.ts";
 import type { RunRecord } from "./run.types.ts";
 import type { Scenario } from "./schema.ts";
@@ -26,6 +25,8 @@ export type {
   StoreOptions as KindOptions,
   StoreRequest as KindRequest,
 } from "./store/requests.ts";
+import { type Client, dataClient } from "./workload/client.ts";
+import { historiesOf } from "./workload/history.ts";
 
 export const dialectOf = ({ kind = "store" }: Pick<RunRecord, "kind">): Dialect => {
   if (kind === "store") return storeDialect;
@@ -45,5 +46,8 @@ const idleWatch: KindWatch = {
 export const watchOf = (cluster: Scenario["cluster"]): KindWatch =>
   dialectOf(cluster).watch?.(cluster) ?? idleWatch;
 
-/** All operations of the clients of a run, for the checkers. */
-export const runHistory = (record: RunRecord): History => (dialectOf(record).historyOf ?? historyOf)(record);
+export const clientOf = (cluster: Pick<Scenario["cluster"], "kind" | "settings" | "system">): Client =>
+  dialectOf(cluster).client?.(cluster) ?? dataClient;
+
+/** All operations of the clients of a run. Of real servers, those on keys, or else those of the next type. */
+export const runHistory = (record: RunRecord): History => historiesOf(record, clientOf(record))[0]?.[1] ?? [];

@@ -197,6 +197,7 @@ export const loadNeeds: Needs<keyof Load> = {
   actions: algorithm,
   clients: nothing,
   rate: nothing,
+  workload: nothing,
   keys: nothing,
   prefixes: nothing,
   mix: nothing,

@@ -53,7 +53,7 @@ export function parseLesson(
     refuse(shape.problems);
     throw new Error("A scenario was refused without a reason.");
   }
-  const scenario = completed(shape.value, parsed.source, system);
+  const scenario = completed(shape.value, parsed.source, system, algorithm);
   refuse(semanticProblems(scenario, parsed.source, algorithm));
   const twins = (scenario.changes ?? []).map((_, index) => changed(parsed, fileName, index, system));
   if (twins.some(({ cluster }) => isAlgorithmFile(cluster.kind)))

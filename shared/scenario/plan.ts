@@ -9,31 +9,35 @@
 import { createRandom } from "../random.ts";
 import type { Plan, Scenario } from "./schema.ts";
 import { actionsLoad, betrayals } from "./algorithm/plan.ts";
-import { dialectOf } from "./kinds.ts";
+import { clientOf, dialectOf } from "./kinds.ts";
 import { type Draw, drawFrom } from "../draw.ts";
-import { loadOf } from "./plan/load.ts";
+import { plannedLoad } from "./workload/planned-load.ts";
 import { stormOf } from "./plan/storm.ts";
 
 const nothing: Plan = { faults: [], operations: [] };
 
 /**
  * Returns the same plan for the same scenario and seed (0 to 2^53 - 1). If the scenario contains a plan, only that
- * counts. The load of programs is not part of the plan.
+ * counts. The load of programs and real servers is not part of the plan.
  */
 export function planOf(scenario: Scenario, seed: number): Plan {
   const { planned, storm, load } = scenario;
   if (planned !== undefined) return planned;
   const { stormSeed, loadSeed } = seedsOf(seed);
-  const { faults = faultsOf, play } = dialectOf(scenario.cluster);
+  const { faults = faultsOf } = dialectOf(scenario.cluster);
   return {
     ...nothing,
-    ...(load &&
-      play === undefined && {
-        operations: (load.actions ? actionsLoad : loadOf)(scenario, drawFrom(loadSeed)),
-      }),
+    ...(load && { operations: operationsOf(scenario, drawFrom(loadSeed)) }),
     ...(storm && { faults: faults(scenario, drawFrom(stormSeed)), until: storm.for }),
     ...(storm?.restarts === false && { restarts: false }),
   };
+}
+
+function operationsOf(scenario: Scenario, draw: Draw): Plan["operations"] {
+  if (scenario.load!.actions !== undefined) return actionsLoad(scenario, draw);
+  const client = clientOf(scenario.cluster);
+  if (client.realTime !== undefined) return [];
+  return plannedLoad(scenario, draw, client, dialectOf(scenario.cluster).load?.(scenario, draw));
 }
 
 const faultsOf = (scenario: Scenario, draw: Draw) => [

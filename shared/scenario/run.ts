@@ -4,22 +4,27 @@
  * cluster and to the simulated one.
  *
  * A run plays its steps, and at the same time the plan of its storm and load. Then it waits for the answers of calls
- * under way, continues for as long as the scenario's `end` says, asks every node for its state once more, and is over.
- * Events are processed and forgotten, so only the list of calls grows.
+ * under way, and continues for as long as the scenario's `end` says. A load is followed by its ending, with the final
+ * reads (./workload/ending.ts). At last the run asks every node for its state once more, and is over. Events are
+ * processed and forgotten, so only the list of calls grows.
  */
 import type { NodeId, TimeMs } from "../ids.ts";
 import type { RecordedEvent, TraceEvent } from "../trace/event.ts";
 import { stepGapOf } from "./algorithm/by-hand.ts";
-import type { KindPlay, KindWatch } from "./dialect.ts";
-import { dialectOf, watchOf } from "./kinds.ts";
+import type { KindWatch } from "./dialect.ts";
+import { clientOf, dialectOf, watchOf } from "./kinds.ts";
 import { planOf, seedsOf } from "./plan.ts";
-import type { CallRecord, NodeView, RunInput, RunOutput, RunRecord } from "./run.types.ts";
+import type { CallRecord, EndingRecord, NodeView, RunInput, RunOutput, RunRecord } from "./run.types.ts";
 import { Acts } from "./run/acts.ts";
 import { ClusterWatch } from "./run/cluster.ts";
 import { Planned } from "./run/planned.ts";
 import { type Progress, Steps } from "./run/steps.ts";
 import { Timers } from "./run/timers.ts";
 import type { Scenario } from "./schema.ts";
+import { listed } from "../text/listed.ts";
+import { formatDuration } from "./phrases.ts";
+import { Ending } from "./workload/ending.ts";
+import { FreeLoad } from "./workload/free-load.ts";
 
 /** How long the run waits for calls at the end. It is longer than any world lets a client wait for an answer. */
 const answerLimitMs = 15_000;
@@ -33,9 +38,15 @@ export class ScenarioRun {
   readonly #acts: Acts;
   readonly #steps: Steps;
   readonly #planned: Planned;
-  readonly #play: KindPlay | undefined;
+  readonly #load: FreeLoad | undefined;
+  readonly #ending: Ending;
+  /** False when most expectations judge the run as it was before its ending. */
+  readonly #showsEnding: boolean;
+  /** The time of the events at which the run began. */
+  startedAt: TimeMs = 0;
+  #ended: EndingRecord | undefined;
   #outputs: RunOutput[] = [];
-  #phase: "new" | "playing" | "answers" | "end" | "observing" | "over" = "new";
+  #phase: "new" | "playing" | "answers" | "end" | "ending" | "observing" | "over" = "new";
   #broken: string | null = null;
   #reachedEnd = false;
   #final: readonly NodeView[] = [];
@@ -60,16 +71,14 @@ export class ScenarioRun {
       began: ({ step, ...progress }) => emit({ kind: "step", number: step, ...progress }),
       failed: (why) => this.#end(why),
     });
-    const repair = (restarts: boolean) => {
-      const plan = { faults: [], operations: [], until: timers.now, restarts };
-      const repairing = new Planned({ ...parts, plan, calm: 0 });
-      repairing.start();
-      return repairing;
-    };
-    const { play } = dialectOf(scenario.cluster);
-    this.#play = play?.({ ...parts, scenario, seed: seedsOf(seed).loadSeed, watch, repair });
-    const calm = this.#play === undefined ? (scenario.calm ?? 0) : 0;
+    const client = clientOf(scenario.cluster);
+    const { realTime } = client;
+    this.#load =
+      realTime && scenario.load && new FreeLoad(scenario, seedsOf(seed).loadSeed, client, this.#acts);
+    const calm = realTime ? 0 : (scenario.calm ?? 0);
     this.#planned = new Planned({ ...parts, plan: planOf(scenario, seed), calm });
+    this.#ending = new Ending({ ...parts, scenario, client, dialect: dialectOf(scenario.cluster) });
+    this.#showsEnding = realTime?.showsEnding ?? false;
   }
 
   /** The latest time for the next `tick`; null when only other inputs are needed. */
@@ -111,9 +120,16 @@ export class ScenarioRun {
     return this.#steps.progress;
   }
 
-  /** What happens now, as a clause, if the kind of node plays the load itself. */
+  /** What happens now, as a clause, beside the steps or after them. */
   get doing(): string | undefined {
-    return this.#play?.doing;
+    const { load, storm } = this.#scenario;
+    const parts = [
+      load ? `a load for ${formatDuration(load.for)}` : [],
+      storm ? `a storm for ${formatDuration(storm.for)}` : [],
+    ].flat();
+    return (
+      this.#ending.doing ?? (this.#steps.progress.of === 0 && parts.length > 0 ? listed(parts) : undefined)
+    );
   }
 
   /**
@@ -130,6 +146,8 @@ export class ScenarioRun {
       snapshots: this.#acts.snapshots,
       final: this.#final.length > 0 ? this.#final : final,
       nodes: [...this.#cluster.everyNode],
+      span: { from: this.startedAt, to: this.startedAt + this.#timers.now },
+      ...(this.#ended && { ending: this.#ended }),
     };
   }
 
@@ -176,13 +194,13 @@ export class ScenarioRun {
     this.#phase = "playing";
     this.#steps.start();
     this.#planned.start();
-    this.#play?.start();
+    this.#load?.start();
   }
 
   #proceed(): void {
     if (this.#phase === "playing") {
       this.#steps.proceed();
-      if (this.#steps.areDone && this.#planned.isDone && this.#play?.finish() !== false) this.#awaitAnswers();
+      if (this.#steps.areDone && this.#planned.isDone && this.#load?.isOver !== false) this.#awaitAnswers();
     }
     if (this.#phase === "answers" && this.#acts.calls.underWay === 0) this.#goOnToEnd();
   }
@@ -198,8 +216,25 @@ export class ScenarioRun {
     this.#phase = "end";
     this.#acts.calls.dropWaiting();
     const end = Math.max(this.#scenario.end, stepGapOf(this.#scenario));
-    if (end === 0) this.#end(null);
-    else this.#timers.set(this.#timers.now + end, () => this.#end(null));
+    if (end === 0) this.#beginEnding();
+    else this.#timers.set(this.#timers.now + end, () => this.#beginEnding());
+  }
+
+  #beginEnding(): void {
+    this.#phase = "ending";
+    const ending = this.#ending;
+    const start = (before?: EndingRecord["before"]) =>
+      ending.start(() => {
+        const { nodes, unready } = ending;
+        if (ending.hasFinalReads) this.#ended = { nodes, unready, ...(before && { before }) };
+        this.#end(null);
+      });
+    if (this.#showsEnding || !ending.hasFinalReads) return start();
+    this.#acts.observe(finalLabel, (views) => {
+      const before = { at: this.#timers.now, calls: this.calls.length, views };
+      // Only its time tells an event of the ending from an earlier one.
+      this.#timers.set(before.at + 1, () => start(before));
+    });
   }
 
   /** Asks for the nodes' states once more and ends the run. */

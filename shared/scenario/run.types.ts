@@ -11,6 +11,7 @@ import type { Json, RecordedEvent } from "../trace/event.ts";
 import type { KindAnswer, KindOptions, KindRequest } from "./kinds.ts";
 import type { Action, Scenario, Show } from "./schema.ts";
 import type { labActions } from "./schema/actions.ts";
+import type { Evidence } from "../checks/evidence/types.ts";
 
 export interface DataRequest extends KindOptions {
   readonly kind: "data";
@@ -126,6 +127,19 @@ export interface RunRecord {
   readonly final: readonly NodeView[];
   /** The times of labelled actions of the lab are in the events of its lane, "lab". */
   readonly nodes: readonly NodeId[];
+  /** When the run began and ended, on the clock of its events. Calls count their times from that beginning. */
+  readonly span?: { readonly from: TimeMs; readonly to: TimeMs };
+  /** Present when the run has made all its final reads. */
+  readonly ending?: EndingRecord;
+}
+
+export interface EndingRecord {
+  /** The nodes that should be up. */
+  readonly nodes: readonly NodeId[];
+  /** A sentence, if the cluster did not become ready again. */
+  readonly unready: string | null;
+  /** How far the run had come before, for the expectations that do not see the ending. */
+  readonly before?: { readonly at: TimeMs; readonly calls: number; readonly views: readonly NodeView[] };
 }
 
 export interface ExpectationResult {
@@ -139,6 +153,8 @@ export interface ExpectationResult {
   /** Warnings that do not change the verdict. */
   readonly notes?: readonly string[];
   readonly detail?: Json;
+  /** For an expectation about the history of the clients: what they did, and what a pass lacks. */
+  readonly evidence?: Evidence;
 }
 
 export interface RunVerdict {

@@ -21,6 +21,7 @@ import { storageSettingsSchema } from "./schema/storage.ts";
 import { eventMatchSchema, key, labelsSchema, link, nodeIds } from "./schema/terms.ts";
 import type { NamedSystem } from "./system/cluster.ts";
 import { systemFormat } from "./system/format.ts";
+import { workloadNames } from "../workloads/all.ts";
 
 export type { Action, ActionName, DataAction, KindAction, MessageRule } from "./schema/actions.ts";
 export type { Expectation, ExpectationName } from "./schema/expectations.ts";
@@ -119,6 +120,10 @@ const loadSchema = z.strictObject({
     .default(20)
     .describe("Operations per second of all clients together. Only programs take 0."),
   for: duration.describe("How long the load lasts."),
+  workload: z
+    .enum(workloadNames)
+    .optional()
+    .describe("Makes the operations of this workload instead of a mix. Each client stays with one node."),
   keys: z.number().int().min(1).max(100_000).default(3).describe("Number of keys for each prefix."),
   prefixes: z
     .array(key)
@@ -270,7 +275,7 @@ export const scenarioSchema = z.strictObject({
   calm: duration
     .optional()
     .describe(
-      "How long the run continues after the storm, so that the cluster can recover. For programs, the wait before the final requests (10 s). For real servers, the least wait before the final reads (2 s).",
+      "How long the run continues after the storm, so that the cluster can recover. For programs and real servers, the wait before the final reads: by default 10 s for a program whose nodes may lag behind, and 2 s for real servers.",
     ),
   planned: plannedSchema.optional(),
   steps: z.array(stepSchema).max(10_000).default([]),
@@ -280,7 +285,10 @@ export const scenarioSchema = z.strictObject({
     .describe(
       "Names for events, used by expectations. With action, the name is for an action of the lab, e.g. { action: kill, node: C }.",
     ),
-  expect: z.array(expectationSchema).default([]),
+  expect: z
+    .array(expectationSchema)
+    .default([])
+    .describe("What must hold. A load without any gets the check of its workload."),
 });
 /** A cluster of real servers has `system` once its system file has been read. No file can set it. */
 export type Scenario = z.infer<typeof scenarioSchema> & { cluster: { system?: NamedSystem } };

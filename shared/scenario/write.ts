@@ -42,8 +42,8 @@ function sourceOf(scenario: Scenario): ScenarioSource {
     // The usual number of clients is another one for programs and real servers, and so is the usual mix.
     load: load && {
       ...loadSource(load),
-      ...(isOnlyReal(cluster) && { clients: load.clients }),
-      ...(isSystem(cluster) && { mix: load.mix }),
+      ...((isOnlyReal(cluster) || load.workload !== undefined) && { clients: load.clients }),
+      ...(isSystem(cluster) && load.workload === undefined && { mix: load.mix }),
     },
     storm: storm && timed(storm, isSystem(cluster) ? {} : { every: 1_000 }),
     calm: calm === undefined ? undefined : durationText(calm),

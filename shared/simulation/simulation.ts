@@ -158,6 +158,7 @@ export class Simulation {
     this.#readyUs = this.#world.time.us;
     this.#hasNews = false;
     this.#run = new ScenarioRun(scenario, seed, this.#watch);
+    this.#run.startedAt = this.#world.time.now;
     this.#feed({ kind: "tick" });
   }
 

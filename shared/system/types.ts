@@ -30,8 +30,8 @@ export interface Decoder {
 }
 
 /**
- * What a client asks of a driver. The checkers know "put", "get", "delete" and "cas" on a key, and "add" and "read" on
- * a set. Any other `f`, such as "promote", is left out of the history.
+ * What a client asks of a driver. The checkers know the operations of checks/system-operations.ts. Any other `f`, such
+ * as "promote", is left out of the history, and the evidence of the verdict counts it.
  */
 export interface SystemOperation {
   readonly f: string;

@@ -13,6 +13,7 @@ import {
   decimal,
   latencyDistOption,
   latencyOption,
+  maelstromRulesOption,
   nodeCountOption,
   rateOption,
   topologyOption,
@@ -34,6 +35,7 @@ export interface TestFlags extends Omit<ProgramSettings, "command"> {
   readonly nemesis?: readonly NemesisFault[];
   readonly availability?: "total" | number;
   readonly consistencyModels?: readonly string[];
+  readonly maelstromRules?: boolean;
   readonly maxMsgsPerOp?: number;
   readonly maxStableMedian?: number;
   readonly maxStableLatency?: number;
@@ -195,6 +197,7 @@ function addVerdictFlags(command: Command): void {
       parseAvailability,
     )
     .addOption(consistencyModelsOption())
+    .addOption(maelstromRulesOption())
     .option(
       "--max-msgs-per-op <number>",
       "a limit on the servers' messages for each operation",

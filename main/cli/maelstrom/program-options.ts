@@ -1,9 +1,10 @@
 /** Maelstrom's flags, with its defaults, that `maelstrom test` shares with `lab` and `check`. */
 import { Option } from "commander";
 import { consistencyModels } from "../../../shared/checks/transactions/consistency.ts";
-import { latencyDistributions, topologyNames, workloadNames } from "../../../shared/program/settings.ts";
+import { latencyDistributions, topologyNames } from "../../../shared/program/settings.ts";
 import { choiceOf } from "../arguments.ts";
 import { listOf, parsed, wholeNumber } from "../typed-values.ts";
+import { workloadNames } from "../../../shared/workloads/all.ts";
 
 /** Parses a number that may have a fraction. */
 export const decimal = (low: number, high: number, wanted: string): ((text: string) => number) =>
@@ -52,3 +53,6 @@ export const consistencyModelsOption = (): Option =>
     "--consistency-models <names>",
     "what transactions must satisfy, as a comma list (default: strict-serializable)",
   ).argParser(listOf(choiceOf(consistencyModels)));
+
+export const maelstromRulesOption = (): Option =>
+  new Option("--maelstrom-rules", "judge by Maelstrom's rules, which ask for less evidence and pass more");

@@ -1,10 +1,10 @@
 /** What the terminal shows while programs run: one line of progress, warnings, and the logs that flags ask for. */
-import { workloadNamed } from "../../../shared/program/protocols/all.ts";
 import { plural } from "../../../shared/text/phrases.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import type { ProgramEventDetails } from "../../../shared/trace/program/names.ts";
 import { progressBar, StatusLine, tellLines } from "../../terminal/print.ts";
 import type { TestFlags } from "./flags.ts";
+import { workloads } from "../../../shared/workloads/all.ts";
 
 const terminalEveryMs = 200;
 /** A file or a pipe keeps every line. */
@@ -72,8 +72,7 @@ export class Progress {
   #line(): string {
     if (this.#readyAt === null) return "Waiting for each node to answer init";
     const { timeLimit, finalWait, workload } = this.#flags;
-    const hasCalm = workloadNamed(workload).finalRequest !== null;
-    const total = timeLimit + (hasCalm ? finalWait : 0);
+    const total = timeLimit + (workloads[workload].isEventual ? finalWait : 0);
     const seconds = Math.min(total, (performance.now() - this.#readyAt) / 1_000);
     const bar = this.#status.isTerminal
       ? `${progressBar(Math.floor((barWidth * seconds) / total), barWidth)} `

@@ -1,7 +1,7 @@
 /** The result of `maelstrom test` for a person. The verdict and its reasons come last, where the eye is. */
 import { join } from "node:path";
 import { programSettingsOf } from "../../../shared/scenario/program/cluster.ts";
-import { describeEffect, type Effect } from "../../../shared/scenario/program/effects.ts";
+import { describeEffect, type Effect } from "../../../shared/scenario/program/fault-figures.ts";
 import type { Figures } from "../../../shared/scenario/program/figures.ts";
 import type { ExpectationResult, RunVerdict } from "../../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
@@ -11,6 +11,7 @@ import { shellWord } from "../../hunt/describe-gap.ts";
 import { runFiles } from "../../scenario/run-files.ts";
 import { wrapped } from "../../terminal/wrap.ts";
 import { figureLines } from "./figure-lines.ts";
+import { evidenceLines } from "../../scenario/verdict-lines.ts";
 
 export interface Outcome {
   readonly seed: number;
@@ -52,6 +53,7 @@ export function resultLines(
   const faults = verdict.results[0]?.verdict === "holds" ? [] : effects.map(describeEffect);
   const paragraphs = [
     [...figureLines(figures), ...(faults.length === 0 ? [] : [`faults            ${faults.join(" ")}`])],
+    evidenceLines(verdict.results, "evidence".padEnd(18)),
     notes.flatMap((note) => wrapped(`note: ${note}`, width, "", "  ")),
     [
       `verdict: ${validity[verdict.verdict]}`,

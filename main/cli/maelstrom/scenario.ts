@@ -3,7 +3,6 @@ import { basename } from "node:path";
 import { LabError } from "../../../shared/contract/errors.ts";
 import { withoutAbsent } from "../../../shared/fields.ts";
 import { programKind, programNodes } from "../../../shared/program/settings.ts";
-import { workloadNamed } from "../../../shared/program/protocols/all.ts";
 import { parseScenario, ScenarioError } from "../../../shared/scenario/parse.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
 import { scenarioToYaml } from "../../../shared/scenario/write.ts";
@@ -11,6 +10,7 @@ import { readText } from "../../files/text.ts";
 import { commandOf } from "../../lab/program/command.ts";
 import type { TestFlags } from "./flags.ts";
 import { nodesMax } from "./program-options.ts";
+import { workloads } from "../../../shared/workloads/all.ts";
 
 const refusal = (sentence: string): LabError => new LabError("bad_input", sentence);
 
@@ -50,7 +50,7 @@ export function scenarioOfFlags(
       nemesis.length === 0
         ? undefined
         : { for: time, every: `${flags.nemesisInterval}s`, faults: [...new Set(nemesis)] },
-    calm: workloadNamed(workload).finalRequest === null ? undefined : `${flags.finalWait}s`,
+    calm: workloads[workload].isEventual ? `${flags.finalWait}s` : undefined,
     expect,
   };
   try {
@@ -84,7 +84,7 @@ function nodesOf({ nodeCount, nodesFile, nodes = [], node = [] }: TestFlags): st
 }
 
 function clientsOf({ workload, concurrency }: TestFlags, nodes: number): number {
-  const { clientsPerNode } = workloadNamed(workload);
+  const { clientsPerNode = 1 } = workloads[workload];
   const step = clientsPerNode * nodes;
   if (concurrency === undefined) return step;
   const clients = concurrency.count * (concurrency.isPerNode ? nodes : 1);
@@ -99,7 +99,7 @@ function clientsOf({ workload, concurrency }: TestFlags, nodes: number): number 
 
 /** Each limit is an expectation of its own, so that a grader can give points for each. */
 function expectationsOf(flags: TestFlags): object[] {
-  const { workload, availability, consistencyModels } = flags;
+  const { workload, availability, consistencyModels, maelstromRules } = flags;
   const limits = [
     flags.maxMsgsPerOp === undefined ? [] : { msgsPerOp: flags.maxMsgsPerOp },
     flags.maxStableMedian === undefined ? [] : { stableMedian: `${flags.maxStableMedian}ms` },
@@ -107,5 +107,8 @@ function expectationsOf(flags: TestFlags): object[] {
   ].flat();
   // Maelstrom ignores the models for other workloads, and scripts pass them to all.
   const consistency = workload.startsWith("txn-") ? consistencyModels : undefined;
-  return [{ workload: { availability, consistency } }, ...limits.map((figures) => ({ figures }))];
+  return [
+    { workload: { availability, consistency, maelstromRules } },
+    ...limits.map((figures) => ({ figures })),
+  ];
 }

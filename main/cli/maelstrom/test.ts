@@ -3,7 +3,7 @@ import { randomInt } from "node:crypto";
 import { join } from "node:path";
 import type { ProgramCounts } from "../../../shared/program/counts.ts";
 import { runHistory } from "../../../shared/scenario/kinds.ts";
-import { effectsOf } from "../../../shared/scenario/program/effects.ts";
+import { effectsOf } from "../../../shared/scenario/program/fault-figures.ts";
 import { figuresOf } from "../../../shared/scenario/program/figures.ts";
 import { nemesisFaults } from "../../../shared/scenario/program/format.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";

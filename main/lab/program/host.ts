@@ -4,12 +4,12 @@ import type { ProgramCounts } from "../../../shared/program/counts.ts";
 import { KeptLog } from "../../../shared/text/log.ts";
 import type { ProgramSettings } from "../../../shared/program/settings.ts";
 import type { Body, Client, ClientLine } from "../../../shared/program/types.ts";
-import { workloadNamed } from "../../../shared/program/protocols/all.ts";
 import type { NodeToLab } from "../../worker/control.ts";
 import { Clients } from "./clients.ts";
 import { Misbehaviours } from "../hosting/misbehaviours.ts";
 import { Router } from "./router.ts";
 import { ProgramTrace, type RecordingLimits, recordingLimits } from "./trace.ts";
+import { protocols } from "../../../shared/program/protocols/all.ts";
 
 /** The stderr that a run keeps of all its nodes together. */
 const keptLogChars = 64 * 2 ** 20;
@@ -83,9 +83,9 @@ export class Host {
       onSend: options.onSend,
       onReceive: options.onReceive,
     });
-    const workload = workloadNamed(settings.workload);
-    this.clientOn = workload.clients({ settings, nodes });
-    this.setUp = workload.setUp({ settings, nodes });
+    const protocol = protocols[settings.workload];
+    this.clientOn = protocol.clients({ settings, nodes });
+    this.setUp = protocol.setUp?.({ settings, nodes }) ?? [];
   }
 
   get counts(): ProgramCounts {

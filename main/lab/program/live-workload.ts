@@ -5,8 +5,8 @@ import type { LabSupervisor, LabWorkload } from "../../../shared/lab/types.ts";
 import type { Tagged } from "../../../shared/node/types.ts";
 import { kindsByHand, LiveRequests } from "../../../shared/program/live-requests.ts";
 import type { ProgramRequest } from "../../../shared/program/types.ts";
-import { workloadNamed } from "../../../shared/program/protocols/all.ts";
 import type { ProgramBackend } from "./backend.ts";
+import { workloads } from "../../../shared/workloads/all.ts";
 
 /** A node gets further clients only while its first ones wait, as at a high rate or in a partition. */
 const clientsPerNodeMax = 8;
@@ -24,7 +24,8 @@ export class LiveWorkload implements LabWorkload {
   }
 
   get state(): { readonly program: ProgramState } {
-    const { about, name } = workloadNamed(this.#backend.settings.workload);
+    const name = this.#backend.settings.workload;
+    const { about } = workloads[name];
     const misbehaviours = this.#backend.counts?.misbehaviours ?? [];
     return { program: { about, requests: kindsByHand[name], misbehaviours } };
   }
@@ -57,7 +58,8 @@ export class LiveWorkload implements LabWorkload {
   #idleClient(node: string): number | null {
     const nodes = this.#supervisor.all();
     const place = nodes.findIndex(({ id }) => id === node);
-    const first = Math.floor(Math.random() * workloadNamed(this.#backend.settings.workload).clientsPerNode);
+    const { clientsPerNode = 1 } = workloads[this.#backend.settings.workload];
+    const first = Math.floor(Math.random() * clientsPerNode);
     for (let turn = 0; turn < clientsPerNodeMax; turn++) {
       const client = ((first + turn) % clientsPerNodeMax) * nodes.length + place;
       if (!this.#waiting.has(client)) return client;

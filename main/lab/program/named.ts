@@ -1,16 +1,16 @@
 /** The kind "program" as a lab offers it, and the command that a caller has named for a new cluster. */
 import type { KindInfo } from "../../../shared/contract/state.ts";
 import { fieldsOf, type KindSettings, programOf } from "../../../shared/lab/kinds.ts";
-import { programKind, programTraits, workloadNames } from "../../../shared/program/settings.ts";
-import { workloadNamed } from "../../../shared/program/protocols/all.ts";
+import { programKind, programTraits } from "../../../shared/program/settings.ts";
 import { commandOf, resolveCommand } from "./command.ts";
+import { workloadNames, workloads } from "../../../shared/workloads/all.ts";
 
 export const programInfo = (): KindInfo => ({
   name: programKind,
   about: "Your own program in any language, which speaks Maelstrom's protocol on stdin and stdout.",
   features: programTraits.features,
   settings: fieldsOf(programTraits.settings),
-  workloads: workloadNames.map((name) => ({ name, about: workloadNamed(name).about })),
+  workloads: workloadNames.map((name) => ({ name, about: workloads[name].about })),
 });
 
 /**

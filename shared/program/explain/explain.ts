@@ -37,7 +37,7 @@ function explain(evidence: Evidence, failure: Failure): Proof {
         explainAnomaly(evidence, failure.verdict) ?? explainContradiction(evidence, failure.verdict),
       );
     case "unavailable":
-      return withOverload(evidence, explainUnanswered(evidence, failure.summary, failure.f));
+      return withOverload(evidence, explainUnanswered(evidence, failure));
     case "crash":
       return explainCrash(evidence, failure.summary, failure.event);
     case "storm":
@@ -55,12 +55,3 @@ export function explainFailure(run: FailedRun, failure: Failure): Proof {
     return { headline: summary.replace(/\.$/, ""), text, value: null, steps: [], nodes: [] };
   }
 }
-
-/** The fields of a violated expectation's result. The recording of the run takes the proof from `detail`. */
-export const resultFieldsOf = (
-  proof: Proof,
-): { found: string; proof: number[]; detail: { proof: Proof } } => ({
-  found: proof.text,
-  proof: proof.steps.map(({ event }) => event),
-  detail: { proof },
-});

@@ -1,7 +1,7 @@
 /** What the explanation of a failure is made from. */
 import type { History, Verdict } from "../../checks/types.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
-import type { WorkloadName } from "../settings.ts";
+import type { WorkloadName } from "../../workloads/all.ts";
 
 export interface FailedRun {
   readonly workload: WorkloadName;
@@ -16,8 +16,13 @@ export interface FailedRun {
 export type Failure =
   /** The workload's checker has found the history invalid. */
   | { readonly kind: "invalid"; readonly verdict: Verdict }
-  /** Too few operations have succeeded. `f`: the kind of operation that never did. */
-  | { readonly kind: "unavailable"; readonly summary: string; readonly f?: string }
+  /** The operations in `failed` did not succeed. `rule` says in a few words why one such fails the run. */
+  | {
+      readonly kind: "unavailable";
+      readonly summary: string;
+      readonly failed: History;
+      readonly rule: string;
+    }
   /** `event`: the lab's "exited" of a node that ended by itself, or a fatal "misbehaved". */
   | { readonly kind: "crash"; readonly summary: string; readonly event: RecordedEvent }
   /** The nodes have sent far more messages than their work needs. */

@@ -11,6 +11,7 @@ import { Account } from "./account.ts";
 import { bodyOf, type Evidence, least, sampleOf, type Traced } from "./evidence.ts";
 import { arrivalOf, endOfProcess, fateOf, isDropped, limitSentence } from "./fate.ts";
 import { aMessage, counted, requestOf } from "./words.ts";
+import type { Failure } from "./types.ts";
 
 const candidatesMax = 40;
 /** A message that leaves so soon after another event is taken to follow from it. */
@@ -202,21 +203,14 @@ function commonestOf(evidence: Evidence, failures: readonly Traced[]): readonly 
   return least(byError, ([error, { length }]) => (isCorrect(error) ? 1 / length : -length))?.[1] ?? [];
 }
 
-/** Why one more failure fails the run, in a few words. */
-function ruleOf(headline: string, f: string | undefined): string {
-  if (f !== undefined) return `and no ${f} ever succeeded`;
-  return headline.includes("all must") ? "but all requests must succeed" : "and too few requests succeeded";
-}
-
-/** `f`: the kind of operation that never succeeded. */
-export function explainUnanswered(evidence: Evidence, summary: string, f: string | undefined): Proof {
-  const failures = evidence.run.history.filter(
-    (operation) => operation.outcome !== "ok" && operation.f === (f ?? operation.f),
-  );
+export function explainUnanswered(
+  evidence: Evidence,
+  { summary, failed: failures, rule }: Extract<Failure, { readonly kind: "unavailable" }>,
+): Proof {
   const [headline = "", ...rest] = summary.split(/(?<=\.) (?=[A-Z])/);
   // A mistake of the protocol is recorded only once, so the first failure is among the candidates.
   const candidates = sampleOf(commonestOf(evidence, evidence.traceAll(failures)), candidatesMax);
-  const told = candidates.map((failed) => ({ failed, ...tell(evidence, failed, ruleOf(headline, f)) }));
+  const told = candidates.map((failed) => ({ failed, ...tell(evidence, failed, rule) }));
   const best = told.find(({ hasCause }) => hasCause) ?? told[0];
   const account = best?.account ?? new Account(evidence);
   // Requests to a node that does not run leave no events.

@@ -1,30 +1,20 @@
-/** The ten workloads, by the name after `--workload`. */
-import { checkModel } from "../../checks/check-model.ts";
-import type { WorkloadName } from "../settings.ts";
-import type { Workload } from "../types.ts";
-import { gCounter, pnCounter } from "./counters.ts";
-import { echo } from "./echo.ts";
+/** How each workload is spoken in Maelstrom's protocol. */
+import type { WorkloadName } from "../../workloads/all.ts";
+import type { Protocol } from "../types.ts";
 import { kafka } from "./kafka.ts";
 import { linKv } from "./lin-kv.ts";
-import type { Definition } from "./plain.ts";
-import { broadcast, gSet } from "./sets.ts";
+import { broadcast, counter, echo, gSet, uniqueIds } from "./plain.ts";
 import { txnListAppend, txnRwRegister } from "./transactions.ts";
-import { uniqueIds } from "./unique-ids.ts";
 
-const workloads: Readonly<Record<WorkloadName, Definition>> = {
+export const protocols: Readonly<Record<WorkloadName, Protocol>> = {
   echo,
   "unique-ids": uniqueIds,
   broadcast,
   "g-set": gSet,
-  "g-counter": gCounter,
-  "pn-counter": pnCounter,
+  "g-counter": counter,
+  "pn-counter": counter,
   "lin-kv": linKv,
   "txn-list-append": txnListAppend,
   "txn-rw-register": txnRwRegister,
   kafka,
 };
-
-export const workloadNamed = (name: WorkloadName): Workload => ({
-  ...workloads[name],
-  check: (history, consistency, limits) => checkModel(name, history, limits, { consistency }),
-});

@@ -1,45 +1,17 @@
 /**
- * The workload kafka: logs by key, to which clients send messages and from which they poll.
- *
- * A client now and then picks keys with `list_committed_offsets`; a history calls that "assign". Picking no keys
- * replaces the client, so that it later reads from the beginning; a history calls that "crash".
+ * The protocol of the workload kafka. A client picks its keys with `list_committed_offsets`, which a history calls
+ * "assign". Picking no keys replaces the client, which a history calls "crash".
  */
-import type { OperationMeaning, ProgramRequest } from "../types.ts";
-import { below, keyCountDefault, KeyPool } from "../../workloads/key-pool.ts";
+import type { OperationMeaning, Protocol } from "../types.ts";
 import { isReplacement, kafkaClients, kafkaRpcs } from "./kafka-client.ts";
-import { type Definition, plainWorkload } from "./plain.ts";
 import { isWellFormed, operationOf } from "./rpc.ts";
 import { itemsOf } from "./shapes.ts";
 
-const assignedKeysMax = 4;
-const assignShare = 1 / 16;
-const replaceShare = 1 / 256;
-
-export const kafka: Definition = {
-  ...plainWorkload(kafkaRpcs),
-  name: "kafka",
-  about: "Logs by key: clients send messages, poll them by offset and commit their offsets.",
-  requests({ settings }, _clients, random) {
-    const { keyCount = keyCountDefault, maxWritesPerKey } = settings;
-    const pool = new KeyPool(keyCount, maxWritesPerKey, random);
-    const assigned = new Set<number>();
-    return (client): ProgramRequest => {
-      const draw = random();
-      if (!assigned.has(client) || draw < assignShare) {
-        assigned.add(client);
-        const keys = Array.from({ length: 1 + below(random, assignedKeysMax) }, () => String(pool.drawKey()));
-        return { kind: "list_committed_offsets", keys: [...new Set(keys)] };
-      }
-      if (draw < assignShare + replaceShare) {
-        assigned.delete(client);
-        return { kind: "list_committed_offsets", keys: [] };
-      }
-      if (random() < 0.5) return { kind: "poll" };
-      const [key, msg] = pool.drawWrite();
-      return { kind: "send", key: String(key), msg };
-    };
+export const kafka: Protocol = {
+  requestOf({ f: kind, key = null, value }) {
+    if (kind === "send") return { kind, key, msg: value ?? null };
+    return kind === "poll" ? { kind } : { kind: "list_committed_offsets", keys: value ?? [] };
   },
-  finalRequest: { kind: "poll", final: true },
   clients: kafkaClients,
   meaningOf(request, completion): OperationMeaning | null {
     const { kind, key = null, msg = null, keys, offsets } = request;

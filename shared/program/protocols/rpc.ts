@@ -109,6 +109,7 @@ export function operationOf(
     input,
     output: completion?.ok ? completion.result : null,
     outcome: completion?.ok ? "ok" : completion?.definite ? "fail" : "unknown",
+    ...(completion?.ok === false && { error: completion.code }),
     ...(request["final"] === true ? { isFinal: true } : {}),
   };
 }

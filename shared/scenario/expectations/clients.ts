@@ -1,16 +1,14 @@
 /** Expectations about the requests of clients and their answers. */
-import { checkModel } from "../../checks/check-model.ts";
-import type { History } from "../../checks/types.ts";
 import { isRecord } from "../../trace/detail.ts";
 import type { Json } from "../../trace/event.ts";
 import { timeOrder } from "../../trace/history.ts";
 import { isSameJson } from "../../text/canonical.ts";
-import { historyOf } from "../history.ts";
 import { formatDuration } from "../phrases.ts";
-import type { CallRecord, ExpectationResult } from "../run.types.ts";
+import type { CallRecord, ClientCall } from "../run.types.ts";
 import { operationsFound, describeOperations } from "./describe-operations.ts";
 import { rangeOf, verdictOn } from "./ranges.ts";
-import { asResult, result, type Judge, type Subject } from "./subject.ts";
+import { result, type Judge } from "./subject.ts";
+import type { Dialect } from "../dialect.ts";
 
 const keyOf = ({ call: { request } }: CallRecord) => (request.kind === "data" ? request.key : undefined);
 
@@ -30,15 +28,20 @@ function hasFields({ answer }: CallRecord, wanted: Json | undefined): boolean {
   return isRecord(found) && Object.entries(wanted).every(([name, field]) => isSameJson(found[name], field));
 }
 
+function nameOfRequest({ request }: ClientCall, dialect: Dialect): string {
+  if (request.kind === "data") return request.op;
+  return request.kind === "call" ? request.kind : (dialect.nameOf?.(request) ?? request.kind);
+}
+
+/** "put", "mint", or the name of a driver's operation. */
+export const nameOfCall = (call: ClientCall, dialect: Dialect): string =>
+  dialect.operationOf?.(call).f ?? nameOfRequest(call, dialect);
+
 export const judgeOperations: Judge<"operations"> = (value, { record, dialect }) => {
   const { f, key, node, client, outcome, error, value: wanted, values: exactly, as } = value;
   const range = rangeOf(value);
-  const functionOf = ({ call }: CallRecord): string => {
-    const { request } = call;
-    if (dialect.operationOf !== undefined && f !== "call") return dialect.operationOf(call).f;
-    if (request.kind === "data") return request.op;
-    return request.kind === "call" ? request.kind : (dialect.nameOf?.(request) ?? request.kind);
-  };
+  const functionOf = ({ call }: CallRecord): string =>
+    f === "call" ? nameOfRequest(call, dialect) : nameOfCall(call, dialect);
   const asked = record.calls.filter(
     (call) =>
       (f === undefined || functionOf(call) === f) &&
@@ -86,28 +89,3 @@ export const judgeNextWrite: Judge<"next-write"> = ({ after, within }, subject) 
   const found = `${reply.node} acknowledged one after ${formatDuration(Math.round(took))}.`;
   return result(text, took <= within ? "holds" : "violated", found, [since, reply]);
 };
-
-export const judgeCheck: Judge<"check"> = (value, subject) => {
-  const calls = subject.record.calls.filter(({ call }) => call.request.kind === "data");
-  return subject.dialect.judgeCheck?.(value, subject) ?? judgeHistory(value, subject, calls, historyOf);
-};
-
-export function judgeHistory(
-  { model, is, only }: Parameters<Judge<"check">>[0],
-  subject: Subject,
-  calls: readonly CallRecord[],
-  toHistory: (record: Subject["record"]) => History,
-): ExpectationResult {
-  const text = `the history${only ? " of strong keys" : ""} is ${is} under the model ${model}`;
-  if (model === "list-append" && calls.length === 0)
-    return result(text, "unknown", `This model checks the action "append", and no client used it.`);
-  if (!calls.some((call) => call.outcome === "ok"))
-    return result(text, "unknown", "No operation of a client succeeded, so there is nothing to check.");
-  try {
-    const history = toHistory({ ...subject.record, calls });
-    return asResult(text, checkModel(model, history, subject.limits), subject, is);
-  } catch (error) {
-    // The checker has thrown because the model does not understand an operation of this history.
-    return result(text, "unknown", (error as Error).message);
-  }
-}

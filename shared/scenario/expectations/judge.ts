@@ -16,9 +16,10 @@ import { featureProblems } from "../parse/features.ts";
 import { programJudges } from "../program/judges.ts";
 import type { ExpectationResult, RunRecord, RunVerdict } from "../run.types.ts";
 import type { Expectation, ExpectationName, Scenario } from "../schema.ts";
-import { judgeCheck, judgeNextWrite, judgeOperations } from "./clients.ts";
+import { judgeNextWrite, judgeOperations } from "./clients.ts";
 import { judgeBefore, judgeConcurrent, judgeEvent, judgeOrder, judgePast } from "./order.ts";
 import { type JudgeEntry, result, Subject } from "./subject.ts";
+import { judgeCheck, withEvidence } from "./check.ts";
 
 const generalJudges: {
   readonly [Name in Exclude<ExpectationName, keyof typeof kindJudges>]: JudgeEntry<Name>;
@@ -29,7 +30,7 @@ const generalJudges: {
   concurrent: { judge: judgeConcurrent, reads: "messages" },
   past: { judge: judgePast, reads: "messages" },
   operations: { judge: judgeOperations, reads: "calls" },
-  check: { judge: judgeCheck, reads: "calls", isFinal: ({ is }) => is === "valid" },
+  check: { judge: judgeCheck, reads: "calls", seesEnding: true, isFinal: ({ is }) => is === "valid" },
   "next-write": { judge: judgeNextWrite, reads: "messages" },
   ...algorithmJudges,
   ...programJudges,
@@ -63,15 +64,24 @@ export function judge(
   limits: Limits,
   algorithm: LoadedAlgorithm | undefined = shippedAlgorithm(record.kind),
 ): RunVerdict {
-  const subject = new Subject(scenario, record, limits, dialectOf(scenario.cluster), algorithm);
+  const subjectOf = (seen: RunRecord) =>
+    new Subject(scenario, seen, limits, dialectOf(scenario.cluster), algorithm);
+  const subject = subjectOf(record);
+  const earlier = record.ending?.before === undefined ? subject : subjectOf(beforeEnding(record));
+  const hasLoad = scenario.load !== undefined;
   // Parsing refuses such a scenario, but a program can build one without parsing.
   const [lack] = featureProblems(scenario);
-  const results = scenario.expect.map(entryOf).map(({ name, value, reads, judge: judgeOne }) => {
-    if (lack !== undefined) return result(name, "unknown", sentence(lack.message));
-    if (record.events.length === 0 && reads !== "calls")
-      return result(name, "unknown", "No events were kept.");
-    return judgeOne(value, subject);
-  });
+  const results = scenario.expect
+    .map(entryOf)
+    .map(({ name, value, reads, seesEnding, weighs, judge: judgeOne }) => {
+      if (lack !== undefined) return result(name, "unknown", sentence(lack.message));
+      if (record.events.length === 0 && reads !== "calls")
+        return result(name, "unknown", "No events were kept.");
+      const judged = judgeOne(value, seesEnding ? subject : earlier);
+      return weighs !== undefined && hasLoad && value !== false
+        ? withEvidence(judged, weighs, earlier)
+        : judged;
+    });
   const mistake = handlerMistake(record) ?? subject.dialect.mistakeIn?.(record) ?? null;
   // The crash was not planned, so the algorithm is not to blame for what follows from it.
   if (mistake !== null)
@@ -82,6 +92,15 @@ export function judge(
     results,
     broken: null,
   };
+}
+
+/** The run as it was when its ending began. Final reads repair replicas, and would be counted among the operations. */
+function beforeEnding({ ending, ...record }: RunRecord): RunRecord {
+  const { at, calls, views } = ending!.before!;
+  const { from } = record.span!;
+  const to = from + at + 0.5;
+  const events = record.events.filter((event) => event.at <= to);
+  return { ...record, events, calls: record.calls.slice(0, calls), final: views, span: { from, to } };
 }
 
 const unjudged = ({ words }: ExpectationResult): ExpectationResult =>

@@ -9,6 +9,9 @@ import type { Dialect } from "../dialect.ts";
 import { candidates } from "../match.ts";
 import type { ExpectationResult, NodeView, RunRecord } from "../run.types.ts";
 import type { Expectation, ExpectationName, Scenario } from "../schema.ts";
+import type { DataType } from "../../workloads/types.ts";
+import { type Client, dataClient } from "../workload/client.ts";
+import { type FaultCase, faultsIn } from "../workload/faults.ts";
 
 type ValueOf<Name extends ExpectationName> = Extract<Expectation, Record<Name, unknown>>[Name];
 export type Judge<Name extends ExpectationName, View extends NodeView = NodeView> = (
@@ -22,6 +25,10 @@ export interface JudgeEntry<Name extends ExpectationName, View extends NodeView 
   readonly reads: "calls" | "local" | "messages";
   /** True when later events cannot undo a violation. */
   readonly isFinal?: (value: ValueOf<Name>) => boolean;
+  /** True when it judges the final reads too. */
+  readonly seesEnding?: true;
+  /** For a judge that says that nothing went wrong with this type of data: after a load, its pass needs evidence. */
+  readonly weighs?: DataType;
 }
 
 /** A label that matches no event, or too few. */
@@ -44,6 +51,8 @@ export class Subject<View extends NodeView = NodeView> {
   #causality: Causality | null = null;
   #inTime: readonly RecordedEvent[] | null = null;
   #ofLab: readonly RecordedEvent[] | null = null;
+  #client: Client | null = null;
+  #faults: readonly FaultCase[] | null = null;
 
   constructor(
     scenario: Scenario,
@@ -57,6 +66,14 @@ export class Subject<View extends NodeView = NodeView> {
     this.scenario = scenario;
     this.record = record;
     this.limits = limits;
+  }
+
+  get client(): Client {
+    return (this.#client ??= this.dialect.client?.(this.scenario.cluster) ?? dataClient);
+  }
+
+  get faults(): readonly FaultCase[] {
+    return (this.#faults ??= faultsIn(this.record));
   }
 
   get history(): History {
@@ -148,7 +165,7 @@ export const result = (
 });
 
 export const withNotes = (judged: ExpectationResult, notes: readonly string[]): ExpectationResult =>
-  notes.length === 0 ? judged : { ...judged, notes };
+  notes.length === 0 ? judged : { ...judged, notes: [...(judged.notes ?? []), ...notes] };
 
 /** Converts the verdict of a checker to the result of an expectation. */
 export function asResult(

@@ -1,10 +1,39 @@
-/** Completes a scenario that is valid by its schema: with its system, and with the defaults of its kind. */
+/** Completes a scenario that is valid by its schema: with its system, the defaults of its kind, and its default check. */
 import { dialectOf } from "../kinds.ts";
 import type { Scenario } from "../schema.ts";
 import type { NamedSystem } from "../system/cluster.ts";
 import { spelt } from "./features.ts";
+import { infoOf } from "../../algorithm/info.ts";
+import { shippedAlgorithm } from "../../algorithm/shipped.ts";
+import type { AlgorithmInfo } from "../../algorithm/types.ts";
+import { workloads } from "../../workloads/all.ts";
+import { expectationsOf } from "../algorithm/default.ts";
+import { expectationSchema } from "../schema/expectations.ts";
+import { checksOf } from "../workload/defaults.ts";
 
-export function completed(parsed: Scenario, source: unknown, system: NamedSystem | undefined): Scenario {
-  const scenario = system ? { ...parsed, cluster: { ...parsed.cluster, system } } : parsed;
-  return dialectOf(scenario.cluster).withDefaults?.(scenario, spelt(source)) ?? scenario;
+/** `algorithm`: the user's algorithm that it names, once that is loaded. */
+export function completed(
+  parsed: Scenario,
+  source: unknown,
+  system: NamedSystem | undefined,
+  algorithm?: AlgorithmInfo,
+): Scenario {
+  const named = system ? { ...parsed, cluster: { ...parsed.cluster, system } } : parsed;
+  const dialect = dialectOf(named.cluster);
+  const scenario = withClients(dialect.withDefaults?.(named, spelt(source)) ?? named, source);
+  const { load, expect, cluster } = scenario;
+  if (load === undefined || expect.length > 0) return scenario;
+  const shipped = shippedAlgorithm(cluster.kind);
+  const info = shipped === undefined ? algorithm : infoOf(shipped);
+  const properties = info && expectationsOf(info).map((written) => expectationSchema.parse(written));
+  return { ...scenario, expect: properties ?? dialect.promises?.(scenario) ?? checksOf(load) };
+}
+
+/** A workload's clients are spread evenly over the nodes. Real servers have more by their own default. */
+function withClients(scenario: Scenario, source: unknown): Scenario {
+  const { load, cluster } = scenario;
+  if (load?.workload === undefined || spelt(source).load?.clients !== undefined || cluster.system)
+    return scenario;
+  const { clientsPerNode = 1 } = workloads[load.workload];
+  return { ...scenario, load: { ...load, clients: Math.max(1, clientsPerNode * cluster.nodes.length) } };
 }

@@ -28,6 +28,7 @@ import {
 import { shotsOf } from "../slide-labels.ts";
 import { isSystem } from "../system/cluster.ts";
 import { allActionsOf } from "./names.ts";
+import { workloadOfModel } from "../../workloads/all.ts";
 
 /** A part of the file, and the features that it needs. `what` describes a value, and by default it is the field. */
 type Use = readonly [path: Path, needs: readonly Feature[], what?: string];
@@ -168,9 +169,11 @@ function* expectationUses(expectation: Expectation, path: Path): Generator<Use> 
   if (!("check" in expectation)) return;
   const { model, only } = expectation.check;
   if (only !== undefined) yield [[...path, "check", "only"], needs.actionNeeds.transaction];
-  if (model === "set-full") yield [[...path, "check", "model"], needs.mixNeeds.add, `the model "${model}"`];
-  if (model === "list-append")
-    yield [[...path, "check", "model"], needs.actionNeeds.append, `the model "${model}"`];
+  const { type } = workloadOfModel(model);
+  if (model !== "set" && (type === "set" || type === "counter" || type === "echo"))
+    yield [[...path, "check", "model"], needs.mixNeeds.add, `the model "${model}"`];
+  if (type === "lists" || type === "registers")
+    yield [[...path, "check", "model"], needs.mixNeeds.cas, `the model "${model}"`];
 }
 
 /** The source of a file that has the shape of a scenario, correctly spelt. */

@@ -3,7 +3,7 @@ import { infoOf } from "../../algorithm/info.ts";
 import { shippedAlgorithm } from "../../algorithm/shipped.ts";
 import type { AlgorithmInfo } from "../../algorithm/types.ts";
 import { algorithmProblems, handProblems } from "../algorithm/problems.ts";
-import { dialectOf } from "../kinds.ts";
+import { clientOf, dialectOf } from "../kinds.ts";
 import type { Scenario } from "../schema.ts";
 import { isSystem } from "../system/cluster.ts";
 import type { Problem } from "../../text/settings/problem.ts";
@@ -14,6 +14,7 @@ import { featureProblems, spelt } from "./features.ts";
 import { allActionsOf, Names, undefinedName } from "./names.ts";
 import { slideProblems } from "./slides.ts";
 import { stepProblems } from "./steps.ts";
+import { workloadProblems } from "../workload/problems.ts";
 
 /** All problems of a scenario that is valid by its schema. `source`: its file, if it has one. `algorithm`: the
  * user's algorithm that it names, once that is loaded. */
@@ -37,6 +38,7 @@ export function runProblems(scenario: Scenario, source: unknown, algorithm?: Alg
   const names = new Names(scenario);
   const shipped = shippedAlgorithm(scenario.cluster.kind);
   const info = shipped === undefined ? algorithm : infoOf(shipped);
+  const written = source === undefined ? source : spelt(source);
   return [
     ...clusterProblems(scenario),
     ...(info === undefined ? [] : algorithmProblems(scenario, info)),
@@ -56,10 +58,7 @@ export function runProblems(scenario: Scenario, source: unknown, algorithm?: Alg
     ...stepProblems(scenario, names),
     ...[...allActionsOf(scenario)].flatMap(({ action, path }) => actionProblems(action, path, names)),
     ...expectationProblems(scenario, names),
-    ...(dialectOf(scenario.cluster).problems?.(
-      scenario,
-      names,
-      source === undefined ? source : spelt(source),
-    ) ?? []),
+    ...(dialectOf(cluster).problems?.(scenario, names, written) ?? []),
+    ...workloadProblems(scenario, clientOf(cluster), written),
   ];
 }

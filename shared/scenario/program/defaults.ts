@@ -1,15 +1,15 @@
 /** What a scenario of programs has where its file says nothing. It differs from the schema's defaults. */
 import type { NodeId } from "../../ids.ts";
 import { programNodes, programSettingsSchema } from "../../program/settings.ts";
-import { workloadNamed } from "../../program/protocols/all.ts";
 import type { Scenario, ScenarioSource } from "../schema.ts";
+import { workloads } from "../../workloads/all.ts";
 
 export function withProgramDefaults(scenario: Scenario, source: ScenarioSource): Scenario {
   const { cluster, load, expect } = scenario;
   const written = source.cluster.nodes;
   const nodes = typeof written === "number" ? (programNodes(written) as NodeId[]) : cluster.nodes;
   const workload = programSettingsSchema.safeParse(cluster.settings).data?.workload;
-  const perNode = workload === undefined ? 1 : workloadNamed(workload).clientsPerNode;
+  const perNode = (workload && workloads[workload].clientsPerNode) ?? 1;
   const clients = source.load?.clients ?? nodes.length * perNode;
   return {
     ...scenario,

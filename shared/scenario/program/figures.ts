@@ -5,7 +5,7 @@
 import { setStatistics } from "../../checks/grow-only-set.ts";
 import type { History, Outcome } from "../../checks/types.ts";
 import type { MessageCounts, ProgramCounts } from "../../program/counts.ts";
-import type { WorkloadName } from "../../program/settings.ts";
+import type { WorkloadName } from "../../workloads/all.ts";
 
 export interface OperationFigures {
   readonly count: number;

@@ -1,8 +1,7 @@
 /** Everything that programs add to the format of scenario files. */
 import { z } from "zod";
-import { consistencyModels } from "../../checks/transactions/consistency.ts";
 import { duration } from "../../text/duration.ts";
-import { share } from "../schema/terms.ts";
+import { isolationLevels, share } from "../schema/terms.ts";
 
 export const programFormat = {
   expectations: {
@@ -12,14 +11,14 @@ export const programFormat = {
           .union([z.literal("total"), share], "must be total, or a share from 0 to 1")
           .optional()
           .describe('The share of operations that must succeed. "total": all of them.'),
-        consistency: z
-          .array(z.enum(consistencyModels))
-          .min(1)
+        consistency: isolationLevels,
+        maelstromRules: z
+          .boolean()
           .optional()
-          .describe("The models that transactions must satisfy. By default, strict-serializable."),
+          .describe("True: judges by Maelstrom's rules, which ask for less evidence and pass more."),
       })
       .describe(
-        "The history is valid for the program's workload, each kind of operation succeeds at least once, and each kind of cut stops a message.",
+        "The history is valid for the program's workload, every reply is well-formed, each kind of operation succeeds at least once, and each kind of cut stops a message.",
       ),
     figures: z
       .strictObject({

@@ -5,7 +5,7 @@ import { asSentence } from "../../text/phrases.ts";
 import { type Judge, perSubject, result, type Subject } from "../expectations/subject.ts";
 import { programSettingsOf } from "./cluster.ts";
 import { type Figures, figuresOf } from "./figures.ts";
-import { historyIn } from "./workload.ts";
+import { historyOf } from "../workload/history.ts";
 
 interface Limit {
   readonly name: string;
@@ -29,7 +29,7 @@ const limits = {
 
 const figuresIn = perSubject((subject: Subject) => {
   const { workload } = programSettingsOf(subject.scenario.cluster);
-  return figuresOf(workload, historyIn(subject), countsIn(subject.record.final));
+  return figuresOf(workload, historyOf(subject.record, subject.client), countsIn(subject.record.final));
 });
 
 export const judgeFigures: Judge<"figures"> = (wanted, subject) => {

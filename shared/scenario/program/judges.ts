@@ -7,6 +7,6 @@ export const programJudges: {
   readonly workload: JudgeEntry<"workload">;
   readonly figures: JudgeEntry<"figures">;
 } = {
-  workload: { judge: judgeWorkload, reads: "calls" },
-  figures: { judge: judgeFigures, reads: "calls" },
+  workload: { judge: judgeWorkload, reads: "calls", seesEnding: true },
+  figures: { judge: judgeFigures, reads: "calls", seesEnding: true },
 };

@@ -1,12 +1,14 @@
 /** The misbehaviour of programs: a fatal one fails every scenario at once, and the others are warnings. */
 import { countsIn } from "../../program/counts.ts";
-import { explainFailure, resultFieldsOf } from "../../program/explain/explain.ts";
+import { explainFailure } from "../../program/explain/explain.ts";
 import type { Failure } from "../../program/explain/types.ts";
 import { withNotes } from "../expectations/subject.ts";
 import { fatalIn, warningsIn } from "../misbehaviour.ts";
 import type { ExpectationResult, RunRecord } from "../run.types.ts";
 import { programSettingsOf } from "./cluster.ts";
-import { programHistoryOf } from "./history.ts";
+import { programClient } from "./client.ts";
+import { historyOf } from "../workload/history.ts";
+import { resultFieldsOf } from "../../trace/program/proof.ts";
 
 export function programMistake(record: RunRecord): ExpectationResult | null {
   const event = record.events.find((each) => fatalIn(each) !== null);
@@ -15,7 +17,10 @@ export function programMistake(record: RunRecord): ExpectationResult | null {
   const failure: Failure =
     event.detail!["kind"] === "storm" ? { kind: "storm", summary } : { kind: "crash", summary, event };
   const { workload } = programSettingsOf(record);
-  const proof = explainFailure({ ...record, workload, history: programHistoryOf(record) }, failure);
+  const proof = explainFailure(
+    { ...record, workload, history: historyOf(record, programClient(record)) },
+    failure,
+  );
   const words = "every node runs and keeps to the protocol";
   return withNotes({ words, verdict: "violated", ...resultFieldsOf(proof) }, warningsOf(record));
 }

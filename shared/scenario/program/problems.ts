@@ -1,11 +1,10 @@
 /** Checks what only a scenario of programs must satisfy. */
 import { serviceNames } from "../../program/settings.ts";
-import { workloadNamed } from "../../program/protocols/all.ts";
 import { listed } from "../../text/listed.ts";
 import type { Problem } from "../../text/settings/problem.ts";
 import { hasSlides } from "../has-slides.ts";
-import { allActionsOf, type Names } from "../parse/names.ts";
-import type { Scenario, ScenarioSource } from "../schema.ts";
+import { allActionsOf } from "../parse/names.ts";
+import type { Scenario } from "../schema.ts";
 import { clientsOf, programSettingsOf } from "./cluster.ts";
 import { hasStableLatencies } from "./figures.ts";
 import { nemesisFaults } from "./format.ts";
@@ -15,11 +14,7 @@ const missingActions: Readonly<Record<string, string>> = {
   stop: `a program cannot be asked to stop: use "kill"`,
 };
 
-export function* programProblems(
-  scenario: Scenario,
-  _names: Names,
-  source?: ScenarioSource,
-): Generator<Problem> {
+export function* programProblems(scenario: Scenario): Generator<Problem> {
   const { cluster, changes } = scenario;
   for (const [index, node] of cluster.nodes.entries()) {
     const problem = nameProblem(node);
@@ -31,7 +26,6 @@ export function* programProblems(
       path: ["cluster", "settings", "command"],
       message: `"command" begins with an empty text: name the program first, as in [python3, ./node.py]`,
     };
-  yield* loadProblems(scenario, source);
   yield* stormProblems(scenario);
   yield* clientProblems(scenario);
   yield* figureProblems(scenario);
@@ -64,25 +58,6 @@ function* figureProblems({ cluster, expect }: Scenario): Generator<Problem> {
 function nameProblem(node: string): string | null {
   if (node.startsWith("c")) return `programs take "${node}" for a client, because it begins with "c"`;
   return serviceNames.some((name) => name === node) ? `"${node}" is the name of a service` : null;
-}
-
-function* loadProblems({ load, cluster }: Scenario, source: ScenarioSource | undefined): Generator<Problem> {
-  if (load === undefined) return;
-  const { clients } = load;
-  for (const field of ["keys", "prefixes", "mix", "stick"] as const)
-    if (Object.hasOwn(source?.load ?? {}, field))
-      yield {
-        path: ["load", field],
-        message: `the workload makes the requests of a program's load: leave "${field}" out`,
-      };
-  const { workload } = programSettingsOf(cluster);
-  const perNode = workloadNamed(workload).clientsPerNode;
-  const step = perNode * cluster.nodes.length;
-  if (perNode > 1 && clients % step !== 0)
-    yield {
-      path: ["load", "clients"],
-      message: `${workload} needs ${perNode} clients for each node, so "clients" must be a multiple of ${step}: write ${Math.ceil(clients / step) * step}`,
-    };
 }
 
 function* stormProblems({ storm }: Scenario): Generator<Problem> {

@@ -1,53 +1,76 @@
-/** The expectation `workload`: Maelstrom's verdict on a run, and whether the faults have tested the program at all. */
-import type { Verdict } from "../../checks/types.ts";
-import { explainFailure, resultFieldsOf } from "../../program/explain/explain.ts";
+/** The expectation `workload`: the check of the workload's model, and what Maelstrom demands of a program besides. */
+import { passesMaelstrom, stricterThanMaelstrom } from "../../checks/check-model.ts";
+import { isRetry } from "../../checks/final-reads.ts";
+import type { History } from "../../checks/types.ts";
+import { explainFailure } from "../../program/explain/explain.ts";
 import type { Failure } from "../../program/explain/types.ts";
-import { workloadNamed } from "../../program/protocols/all.ts";
-import { messageOf } from "../../text/phrases.ts";
-import { type Judge, perSubject, result, withNotes } from "../expectations/subject.ts";
+import { workloads } from "../../workloads/all.ts";
+import type { Workload } from "../../workloads/types.ts";
+import { checkRun, isCutShort, resultOfCheck } from "../expectations/check.ts";
+import { type Judge, result, type Subject, withNotes } from "../expectations/subject.ts";
 import { fatalIn } from "../misbehaviour.ts";
-import type { ExpectationResult } from "../run.types.ts";
-import { belowDemand, listingWarnings, neverSucceeded, withoutFinalPoll } from "./availability.ts";
+import { historyFor } from "../workload/history.ts";
+import { belowDemand, malformed, neverSucceeded, unanswered, withoutFinalPoll } from "./availability.ts";
 import { programSettingsOf } from "./cluster.ts";
-import { testedBy } from "./effects.ts";
-import { programHistoryOf } from "./history.ts";
+import { untestedKind } from "./fault-figures.ts";
 import { warningsOf } from "./mistake.ts";
+import { resultFieldsOf } from "../../trace/program/proof.ts";
 
-export const historyIn = perSubject(({ record }) => programHistoryOf(record));
+type Wanted = Parameters<Judge<"workload">>[0];
 
-export const judgeWorkload: Judge<"workload"> = ({ availability, consistency = [] }, subject) => {
-  const { scenario, record, limits } = subject;
-  const workload = workloadNamed(programSettingsOf(scenario.cluster).workload);
-  const history = historyIn(subject);
-  const words = `the workload ${workload.name} passes`;
-  const warnings = [...warningsOf(record), ...listingWarnings(history, record.calls)];
-  const unknown = (found: string) => withNotes(result(words, "unknown", found), warnings);
-  if (history.length === 0) return unknown("No client sent a request, so there is nothing to check.");
-  const isCutShort = workload.finalRequest !== null && !history.some(({ isFinal }) => isFinal);
-  if (isCutShort || record.events.some((event) => fatalIn(event) !== null))
-    return unknown("The run ended early, so its history is not checked.");
-  let verdict: Verdict;
-  try {
-    verdict = workload.check(history, consistency, limits);
-  } catch (error) {
-    // The model does not understand an operation, which a step has written by hand.
-    return unknown(messageOf(error));
-  }
-  const noted = (judged: ExpectationResult) => withNotes(judged, [...(verdict.notes ?? []), ...warnings]);
-  const never = neverSucceeded(history, record.calls);
-  const unseen = verdict.verdict === "unknown" ? withoutFinalPoll(history, record.calls) : null;
-  const failure: Failure | null =
-    verdict.verdict === "invalid"
-      ? { kind: "invalid", verdict }
-      : never?.isLuck === false
-        ? never
-        : (unseen ?? belowDemand(history, record.calls, availability));
-  if (failure !== null) {
-    const proof = explainFailure({ ...record, workload: workload.name, history }, failure);
-    return noted({ words, verdict: "violated", ...resultFieldsOf(proof) });
-  }
-  if (never !== null) return noted(result(words, "unknown", never.summary));
-  if (verdict.verdict === "unknown") return noted(result(words, "unknown", verdict.summary));
-  const { isTested, sentences } = testedBy(scenario, record);
-  return noted(result(words, isTested ? "holds" : "unknown", [verdict.summary, ...sentences].join(" ")));
+export const judgeWorkload: Judge<"workload"> = (wanted, subject) => {
+  const { scenario, record, limits, client } = subject;
+  const { workload: name } = programSettingsOf(scenario.cluster);
+  const workload = workloads[name];
+  const { model } = workload;
+  const { consistency, maelstromRules = false } = wanted;
+  const words = `the workload ${name} passes`;
+  if (record.events.some((event) => fatalIn(event) !== null))
+    return result(words, "unknown", "The run ended early, so its history is not checked.");
+  const history = historyFor(model, record, client);
+  const { untested, sentences } = untestedKind(subject);
+  const verdict = checkRun(model, history, subject, { consistency, maelstromRules, missing: untested });
+  // Maelstrom makes no other final reads than those after a calm, and tries no write again.
+  const usual = history.filter((each) => !isRetry(each) && (workload.isEventual || !each.isFinal));
+  const missed = isCutShort(subject) ? null : demandMissed(workload, wanted, usual, subject);
+  const failure =
+    verdict.verdict === "invalid" ? null : (missed ?? (maelstromRules ? null : malformed(history)));
+  const judged = resultOfCheck(words, verdict, history, subject);
+  const whole =
+    failure !== null
+      ? {
+          ...judged,
+          verdict: "violated" as const,
+          ...resultFieldsOf(explainFailure({ ...record, workload: name, history }, failure)),
+        }
+      : judged.verdict === "holds"
+        ? { ...judged, found: [judged.found, ...sentences].join(" ") }
+        : judged;
+  const isStricter =
+    whole.verdict !== "holds" &&
+    !maelstromRules &&
+    missed === null &&
+    verdict.evidence !== undefined &&
+    passesMaelstrom(model, usual, limits, { consistency });
+  return withNotes(whole, [...warningsOf(record), ...(isStricter ? [stricterThanMaelstrom] : [])]);
 };
+
+function demandMissed(
+  workload: Workload,
+  { availability }: Wanted,
+  history: History,
+  subject: Subject,
+): Failure | null {
+  const stops = subject.faults.flatMap(({ kind, from, to }) =>
+    kind === "pause" || kind === "kill" ? [[from * 1e6, (to + restartMs) * 1e6] as const] : [],
+  );
+  return (
+    neverSucceeded(history) ??
+    withoutFinalPoll(history) ??
+    belowDemand(history, availability) ??
+    (workload.isAlwaysAnswered ? unanswered(history, stops) : null)
+  );
+}
+
+/** A node that has been started again may take so long to answer init. */
+const restartMs = 10_000;

@@ -42,6 +42,8 @@ export class Acts {
   readonly calls: Calls;
   readonly snapshots = new Map<string, readonly NodeView[]>();
   readonly timers: Timers;
+  /** True once the lab has done anything but write a note. */
+  hasHadFaults = false;
   readonly #options: ActsOptions;
   readonly #kind: KindActs | undefined;
   readonly #acts = new Map<number, Done>();
@@ -175,8 +177,7 @@ export class Acts {
       if (index > keys) return done();
       const value = { ...options, node, key: `${prefix}${index}`, client };
       this.#data({ name: "get", value }, client, () => {
-        const isAnswered =
-          this.calls.records.findLast(({ call }) => call.client === client)?.outcome === "ok";
+        const isAnswered = this.calls.lastOf(client).outcome === "ok";
         if (isAnswered || tries === getTries) get(index + 1, 1);
         else get(index, tries + 1);
       });
@@ -186,6 +187,7 @@ export class Acts {
 
   #fault(action: FaultAction, done: Done): void {
     const { timers, cluster } = this.#options;
+    this.hasHadFaults ||= action.name !== "note";
     cluster.begin(action);
     const id = this.#nextId();
     // A timer may be due much later.

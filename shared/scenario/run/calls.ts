@@ -3,6 +3,7 @@
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { CallAnswer, CallRecord, ClientCall } from "../run.types.ts";
+import { lowerBound } from "../../trace/history.ts";
 
 /** A request that a client must make. */
 export interface Wanted {
@@ -53,6 +54,16 @@ export class Calls {
   answered(name: string): CallRecord | undefined {
     const id = this.#named.get(name);
     return id === undefined ? undefined : this.#records[id - 1];
+  }
+
+  /** The latest call of a client that has made one. */
+  lastOf(client: string): CallRecord {
+    return this.#records.findLast(({ call }) => call.client === client)!;
+  }
+
+  /** The call that was invoked at this position. */
+  at(position: number): CallRecord {
+    return this.#records[lowerBound(this.#records, ({ invoked }) => invoked < position)]!;
   }
 
   ask(wanted: Wanted, now: TimeMs): void {

@@ -29,6 +29,8 @@ export class ClusterWatch {
   /** True until the last fault of a storm is repaired. */
   isInStorm = false;
   readonly #status = new Map<NodeId, NodeStatus>();
+  /** The nodes that the scenario has ended, or whose disks it has broken, since their last start. */
+  readonly #mayBeDown = new Set<NodeId>();
   #isChanged = true;
 
   /** A run begins when all of these nodes run. */
@@ -49,8 +51,18 @@ export class ClusterWatch {
     return [...this.#status].filter(([, is]) => is === status).map(([node]) => node);
   }
 
+  /** All nodes but those that are down on purpose. */
+  get shouldBeUp(): NodeId[] {
+    return [...this.#status].flatMap(([node, is]) =>
+      is === "down" && this.#mayBeDown.has(node) ? [] : node,
+    );
+  }
+
   /** An action on a process was requested. */
   begin({ name, value }: FaultAction): void {
+    if (name === "kill" || name === "stop") this.#mayBeDown.add(value);
+    else if (name === "disk") this.#mayBeDown.add(value.node);
+    else if (name === "restart") this.#mayBeDown.delete(value.node);
     const node = name === "restart" ? value.node : name === "kill" || name === "stop" ? value : null;
     if (node === null) return;
     this.kind.forget(node);

@@ -19,6 +19,8 @@ export interface PlannedOptions {
   readonly acts: Acts;
   readonly cluster: ClusterWatch;
   readonly timers: Timers;
+  /** Called when the calm is over. */
+  readonly over?: () => void;
 }
 
 /** The actions on the process of one node. */
@@ -139,10 +141,11 @@ export class Planned {
       for (const action of this.#whatPutsRight()) this.#perform(action);
     } else if (this.#phase === "healing") {
       this.#phase = "calm";
-      const { timers, calm, cluster } = this.#options;
+      const { timers, calm, cluster, over } = this.#options;
       cluster.isInStorm = false;
       timers.set(timers.now + calm, () => {
         this.#phase = "over";
+        over?.();
       });
     }
   }

@@ -5,7 +5,7 @@ import { algorithmFormat } from "../algorithm/format.ts";
 import { kindFormat } from "../kinds.ts";
 import { programFormat } from "../program/format.ts";
 import { systemFormat } from "../system/format.ts";
-import { eventMatchSchema, key, label, nodeId, numbers, oneOf } from "./terms.ts";
+import { eventMatchSchema, isolationLevels, key, label, nodeId, numbers, oneOf } from "./terms.ts";
 
 const modelNames = [
   "register",
@@ -20,6 +20,15 @@ const modelNames = [
   "session",
   "causal",
   "bank",
+  "echo",
+  "unique-ids",
+  "broadcast",
+  "g-set",
+  "g-counter",
+  "pn-counter",
+  "lin-kv",
+  "txn-list-append",
+  "txn-rw-register",
 ] as const;
 
 const labels = z.array(label).min(2);
@@ -64,9 +73,10 @@ export const expectationSchemas = {
       model: z.enum(modelNames),
       is: z.enum(["valid", "invalid"]).default("valid"),
       only: z.literal("strong").optional().describe("Leaves eventual and causal operations out."),
+      consistency: isolationLevels,
     })
     .describe(
-      'Checks the history of the clients against a model. "kv": each key is linearizable. "list-append": the transactions of append are strictly serializable. "set-full": no acknowledged element of the set of real servers is lost.',
+      'Checks the history of the clients against a model. "kv": each key is linearizable. "list-append": the transactions of append are strictly serializable. "set-full": no node of real servers has lost an element of the set. After a load, every node makes final reads, and "valid" needs evidence.',
     ),
   "next-write": z
     .strictObject({ after: label, within: duration })

@@ -4,6 +4,7 @@ import { isNodeId, type NodeId } from "../../ids.ts";
 import { duration } from "../../text/duration.ts";
 import { parseBytes } from "../../text/size.ts";
 import { eventTypes, operations } from "../../trace/event.ts";
+import { consistencyModels } from "../../checks/transactions/consistency.ts";
 
 export const nodeId = z
   .string()
@@ -117,3 +118,9 @@ export const oneOf = <Schemas extends Record<string, z.ZodType>>(
   OneOf<{ -readonly [Name in keyof Schemas]: z.output<Schemas[Name]> }>,
   OneOf<{ -readonly [Name in keyof Schemas]: z.input<Schemas[Name]> }>
 > => z.union(Object.entries(schemas).map(([name, schema]) => z.strictObject({ [name]: schema }))) as never;
+
+export const isolationLevels = z
+  .array(z.enum(consistencyModels))
+  .min(1)
+  .optional()
+  .describe("The models that transactions must satisfy. By default, strict-serializable.");

@@ -126,6 +126,8 @@ export class StoreActs implements KindActs {
   }
 
   #append({ keys, value, as, ...who }: Action<"append">["value"], done: Done): void {
+    if (value === undefined)
+      return this.#acts.ask({ ...who, as }, done, () => ({ request: listsRead(keys) }));
     const write: Wanted["returned"] = (_, answer) => {
       if (answer?.ok !== true) return done();
       this.#acts.ask({ ...who, as }, done, () => ({ request: listsAppended(answer.transaction!, value) }));

@@ -11,8 +11,10 @@ export function describeStoreAction(action: KindAction | Action<keyof typeof sto
   switch (name) {
     case "transaction":
       return `a transaction on ${listed([...new Set(keysOf(transactionOf(action.value)))])} at ${action.value.node}`;
-    case "append":
-      return `append ${quoted(action.value.value)} to ${listed(action.value.keys)} at ${action.value.node}`;
+    case "append": {
+      const { value, keys, node } = action.value;
+      return `${value === undefined ? "read" : `append ${quoted(value)} to`} ${listed(keys)} at ${node}`;
+    }
     case "reduce":
     case "query":
       return `${name === "reduce" ? "call" : "query"} ${action.value.name} at ${action.value.node}`;

@@ -2,9 +2,7 @@
 import type { Dialect } from "../dialect.ts";
 import type { KindFault } from "../schema.ts";
 import { applicationIn } from "./expectations/application.ts";
-import { judgeStoreHistory } from "./expectations/checkers.ts";
 import { reducerMistake } from "./expectations/reducers.ts";
-import { storeHistoryOf } from "./history.ts";
 import { storeLoad } from "./plan/load.ts";
 import { Majority } from "./plan/majority.ts";
 import { operatorFault } from "./plan/operators.ts";
@@ -12,6 +10,8 @@ import { isRaftFault, raftFault } from "./plan/raft.ts";
 import { storeProblems } from "./problems.ts";
 import { storeRecording } from "./recording.ts";
 import { StoreWatch } from "./watch.ts";
+import { storeClient } from "./client.ts";
+import { checkedCalls, storePromises } from "./promises.ts";
 
 export const storeDialect: Dialect = {
   problems: storeProblems,
@@ -26,8 +26,9 @@ export const storeDialect: Dialect = {
       note: (fault, at, end) => majority.note(fault, at, end),
     };
   },
-  historyOf: storeHistoryOf,
-  judgeCheck: judgeStoreHistory,
+  client: () => storeClient,
+  promises: storePromises,
+  checked: checkedCalls,
   mistakeIn: reducerMistake,
   nameOf(request) {
     if (request.kind === "steer") return request.order.kind;

@@ -92,6 +92,8 @@ function* loadProblems({ load, cluster }: Scenario): Generator<Problem> {
   const consistency = load.consistency === "any" ? undefined : load.consistency;
   if (load.mix.cas && !load.prefixes.some((prefix) => isStrong({ key: `${prefix}1`, consistency }, cluster)))
     yield { path: ["load", "mix", "cas"], message: `"cas" needs strong keys: add "consistency: strong"` };
+  if (load.workload === "lin-kv" && !isStrong({ key: "0", consistency }, cluster))
+    yield { path: ["load", "workload"], message: `lin-kv needs strong keys: add "consistency: strong"` };
   const { n, r, w } = load;
   const fixed = { n, r: r === "any" ? undefined : r, w: w === "any" ? undefined : w };
   yield* quorumProblems(fixed, cluster.nodes.length, ["load"], cluster);

@@ -5,9 +5,6 @@
  * reads the lists, and writes longer ones if they are unchanged. Each read then shows the order of all earlier writes,
  * which is what checks/transactions/lists.ts needs.
  */
-import { oneWritePerToken } from "../../checks/attempts.ts";
-import { asPlainOperations, isTransaction, stepsOf } from "../../checks/transactions/steps.ts";
-import type { History } from "../../checks/types.ts";
 import type { TransactionStep, Transaction, TransactionResult } from "../../store/strong/operations.ts";
 import type { Json } from "../../trace/event.ts";
 import type { CallRecord } from "../run.types.ts";
@@ -54,7 +51,11 @@ export const listsAppended = ({ results }: TransactionResult, word: string): Tra
 });
 
 /** The steps in Jepsen's form. With a result, those that were carried out; otherwise all that may be. */
-export function historySteps({ body, isOfLists }: TransactionRequest, result?: TransactionResult): Json {
+export function historySteps(
+  { body, isOfLists }: TransactionRequest,
+  result: TransactionResult | undefined,
+  hasReads: boolean,
+): Json {
   const { success, failure } = transactionOf(body);
   const steps = result === undefined ? [...success, ...failure] : result.succeeded ? success : failure;
   return steps.map((step, index): Json => {
@@ -62,44 +63,15 @@ export function historySteps({ body, isOfLists }: TransactionRequest, result?: T
     if (step.kind === "delete") return ["w", key, null];
     if (step.kind === "put")
       return isOfLists ? ["append", key, describeSteps(step.value).at(-1)!] : ["w", key, step.value];
+    if (!hasReads) return ["r", key, null];
     const read = result?.results[index]?.value ?? null;
     return ["r", key, isOfLists && result ? describeSteps(read) : read];
   });
 }
 
-/**
- * Replaces each transaction by its reads and writes, for models of single keys. These cannot check its atomicity. A
- * comparison that held becomes the condition of the first write of its key.
- */
-export function keyByKey(history: History): History {
-  if (!history.some(isTransaction)) return history;
-  const transactions = oneWritePerToken(history)
-    .filter(isTransaction)
-    .flatMap((merged) => {
-      const { token: _, held = [], version, ...operation } = merged;
-      const steps = stepsOf(operation);
-      return steps.flatMap((step): History => {
-        const { kind, key, value } = step;
-        const isFirstWrite = step === steps.find((other) => other.key === key && other.kind === "w");
-        const condition = isFirstWrite ? held.find((comparison) => comparison.key === key) : undefined;
-        const alone = {
-          ...operation,
-          input: [[kind, key, value]],
-          output: null,
-          ...(kind === "w" && version !== undefined && { version }),
-          ...(condition !== undefined && { if: condition }),
-        };
-        return asPlainOperations([alone])!;
-      });
-    });
-  return [...history.filter((operation) => !isTransaction(operation)), ...transactions]
-    .sort((a, b) => a.invoked - b.invoked)
-    .map((operation, id) => ({ ...operation, id }));
-}
-
-/** True when {@link keyByKey} leaves out a comparison of this call. */
+/** True when checks/key-by-key.ts leaves out a comparison of this call. */
 export function hasUnjudgedComparison({ call: { request }, outcome, answer }: CallRecord): boolean {
-  if (request.kind !== "transaction" || outcome === "fail") return false;
+  if (request.kind !== "transaction" || request.isOfLists || outcome === "fail") return false;
   const { compare, success } = transactionOf(request.body);
   const hasHeld = answer?.ok === true && answer.transaction?.succeeded === true;
   const written = new Set(success.filter(({ kind }) => hasHeld && kind !== "get").map(({ key }) => key));

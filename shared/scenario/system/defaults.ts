@@ -21,7 +21,7 @@ export function withSystemDefaults(scenario: Scenario, source: ScenarioSource): 
       load: {
         ...load,
         clients: source.load?.clients ?? Math.max(1, 2 * nodes.length),
-        mix: mixOf(load.mix, source.load?.mix, info?.operations ?? []),
+        mix: load.workload ? load.mix : mixOf(load.mix, source.load?.mix, info?.operations ?? []),
       },
     }),
     ...(storm && source.storm?.every === undefined && { storm: { ...storm, every: usualEveryMs } }),

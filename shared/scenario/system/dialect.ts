@@ -2,23 +2,19 @@
 import { text } from "../../trace/detail.ts";
 import type { Dialect } from "../dialect.ts";
 import { fatalIn, isMisbehaviour } from "../misbehaviour.ts";
-import { judgeSystemCheck } from "./check.ts";
 import { withSystemDefaults } from "./defaults.ts";
-import { operationOf, systemHistoryOf } from "./history.ts";
-import { SystemPlay } from "./play.ts";
 import { systemProblems } from "./problems.ts";
 import { systemStorm } from "./storm.ts";
 import { SystemWatch } from "./watch.ts";
+import { operationOf, systemClient } from "./client.ts";
 
 export const systemDialect: Dialect = {
   withDefaults: withSystemDefaults,
   problems: systemProblems,
   watch: (cluster) => new SystemWatch(cluster),
   storm: systemStorm,
-  play: (parts) => new SystemPlay(parts),
-  historyOf: systemHistoryOf,
+  client: systemClient,
   operationOf,
-  judgeCheck: judgeSystemCheck,
   // Faults do not reach nodes that talk past the lab, so the rest of such a run would prove nothing.
   fatalIn: (event) =>
     isMisbehaviour(event) && event.detail?.["kind"] === "bypass"

@@ -5,9 +5,10 @@ import { suggestion } from "../../text/names.ts";
 import type { Path, Problem } from "../../text/settings/problem.ts";
 import { allActionsOf, type Names } from "../parse/names.ts";
 import { isLeaderFault } from "../run/leader-faults.ts";
-import type { Action, Scenario } from "../schema.ts";
+import type { Action, Scenario, ScenarioSource } from "../schema.ts";
 import { systemFaults, udpFaults } from "./format.ts";
-import { systemModels } from "../../checks/system-operations.ts";
+import { workloadOfModel, workloads } from "../../workloads/all.ts";
+import { operationFor } from "./client.ts";
 
 const noRules = `the lab does not touch single messages of real servers: use "cut", "link" or "reset"`;
 const missingActions: Readonly<Record<string, string>> = {
@@ -17,7 +18,14 @@ const missingActions: Readonly<Record<string, string>> = {
   clog: `a cut holds the bytes of real servers until it heals: use "cut"`,
 };
 
-export function* systemProblems(scenario: Scenario, names: Names): Generator<Problem> {
+const unfit = ["kv-append", "counter", "queue", "bank"];
+const fitting = ["register", "register-cas", "kv", "session", "causal", "set", "set-full"];
+
+export function* systemProblems(
+  scenario: Scenario,
+  names: Names,
+  source?: ScenarioSource,
+): Generator<Problem> {
   const { cluster, storm, expect } = scenario;
   for (const [index, node] of cluster.nodes.entries())
     if (!/^[A-Za-z][\w-]*$/u.test(node) || node === "first")
@@ -34,16 +42,18 @@ export function* systemProblems(scenario: Scenario, names: Names): Generator<Pro
         message: `a storm of real servers has no fault "${fault}": choose from ${listed(systemFaults)}`,
       };
   for (const [index, expectation] of expect.entries())
-    if ("check" in expectation && !Object.hasOwn(systemModels, expectation.check.model))
+    if ("check" in expectation && unfit.includes(expectation.check.model))
       yield {
         path: ["expect", index, "check", "model"],
-        message: `the model "${expectation.check.model}" does not fit the operations of a driver: choose ${listed(Object.keys(systemModels), "or")}`,
+        message: `the model "${expectation.check.model}" does not fit the operations of a driver: choose ${listed(fitting, "or")}, or the model of a workload`,
       };
   for (const [index, { when }] of scenario.steps.entries())
     if (when !== undefined && "role" in when)
       yield* names.inFields(when.role, ["node"], ["steps", index, "when", "role"]);
   if (cluster.system === undefined) return;
-  yield* operationProblems(scenario, cluster.system.info);
+  // A load without `expect` may only write. Its verdict then says that nothing was read.
+  const written = source !== undefined && !source.expect?.length ? { ...scenario, expect: [] } : scenario;
+  yield* operationProblems(written, cluster.system.info);
   yield* roleProblems(scenario, cluster.system.info);
   yield* udpProblems(scenario, cluster.system.info);
 }
@@ -60,11 +70,19 @@ function* operationsIn(scenario: Scenario): Generator<readonly [Path, string]> {
     const f = operationOf(action);
     if (f !== null) yield [path, f];
   }
-  for (const [f, weight = 0] of Object.entries(load?.mix ?? {}))
+  const { type, functions = [] } =
+    load?.workload === undefined ? { type: "keys" as const } : workloads[load.workload];
+  for (const f of type === "logs" ? [] : functions) yield [["load", "workload"], operationFor(type, f)!];
+  for (const [f, weight = 0] of Object.entries(load?.workload === undefined ? (load?.mix ?? {}) : {}))
     if (weight > 0) yield [["load", "mix", f], f];
-  for (const [index, expectation] of expect.entries())
-    if ("check" in expectation)
-      yield [["expect", index], expectation.check.model === "set-full" ? "read" : "get"];
+  for (const [index, expectation] of expect.entries()) {
+    if (!("check" in expectation)) continue;
+    const checked = workloadOfModel(expectation.check.model);
+    yield [
+      ["expect", index],
+      operationFor(checked.type, "read") ?? operationFor(checked.type, checked.functions[0]!)!,
+    ];
+  }
 }
 
 function* operationProblems(

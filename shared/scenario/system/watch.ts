@@ -8,16 +8,19 @@ import type { Acts } from "../run/acts.ts";
 import { hitLeader, isLeaderFault, type LeaderFaultName } from "../run/leader-faults.ts";
 import type { Action, Scenario } from "../schema.ts";
 import type { RoleCondition } from "./format.ts";
+import type { NodeView } from "../run.types.ts";
 
 export class SystemWatch implements KindWatch {
   readonly isReady = true;
+  readonly #count: number;
   readonly #leading: readonly string[];
   /** The latest change comes last. */
   readonly #roles = new Map<NodeId, string>();
   /** The first role that each node had. */
   readonly #first = new Map<NodeId, string>();
 
-  constructor({ system }: Scenario["cluster"]) {
+  constructor({ system, nodes }: Scenario["cluster"]) {
+    this.#count = nodes.length;
     this.#leading = system?.info.leaders ?? [];
   }
 
@@ -50,8 +53,17 @@ export class SystemWatch implements KindWatch {
     return holds ? null : this.#describe(asked, running);
   }
 
+  unready(running: readonly NodeId[], views: readonly NodeView[]): string | null {
+    // A driver's `ready` may count the other nodes.
+    const view =
+      running.length === this.#count ? views.find(({ unready }) => unready !== undefined) : undefined;
+    return (
+      this.#unsettled(running) ?? (view === undefined ? null : `${view.node} is not ready (${view.unready})`)
+    );
+  }
+
   /** A clause that names the roles, while no node leads or more nodes lead than at the beginning. Otherwise null. */
-  unsettled(running: readonly NodeId[]): string | null {
+  #unsettled(running: readonly NodeId[]): string | null {
     const atFirst = [...this.#first.values()].filter((role) => this.#leading.includes(role)).length;
     const { length } = this.#leaders(running);
     return atFirst === 0 || (length > 0 && length <= atFirst) ? null : this.#describe(running, running);

@@ -90,3 +90,12 @@ export function withNewIds(
   );
   return { ...event, detail: { ...proof, steps } };
 }
+
+/** The fields of a violated expectation's result. The recording of the run takes the proof from `detail`. */
+export const resultFieldsOf = (
+  proof: Proof,
+): { found: string; proof: number[]; detail: { proof: Proof } } => ({
+  found: proof.text,
+  proof: proof.steps.map(({ event }) => event),
+  detail: { proof },
+});

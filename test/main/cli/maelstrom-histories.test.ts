@@ -6,10 +6,10 @@ import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { checkFile } from "../../../main/cli/check.ts";
 import { historyToJsonLines } from "../../../shared/checks/json-lines.ts";
-import { type WorkloadName, workloadNames } from "../../../shared/program/settings.ts";
 import { cliEntry } from "../../entries.ts";
 import { anomalyIn } from "../../shared/checks/histories.ts";
 import { read } from "../../shared/checks/history-files.ts";
+import { workloadNames, type WorkloadName } from "../../../shared/workloads/all.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "lightcone-maelstrom-histories-"));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));

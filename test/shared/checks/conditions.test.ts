@@ -6,7 +6,7 @@ import { SessionHistory } from "../../../shared/checks/session-history.ts";
 import type { History } from "../../../shared/checks/types.ts";
 import { asKey, asRequestId } from "../../../shared/ids.ts";
 import type { Expected } from "../../../shared/store/replication/types.ts";
-import { storeHistoryOf } from "../../../shared/scenario/store/history.ts";
+import { storeHistoryOf } from "../../../shared/scenario/store/client.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import type { CallRecord } from "../../../shared/scenario/run.types.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";

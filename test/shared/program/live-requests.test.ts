@@ -2,10 +2,11 @@
 import { expect, it } from "vitest";
 import { asNodeId } from "../../../shared/ids.ts";
 import { kindsByHand, LiveRequests } from "../../../shared/program/live-requests.ts";
-import { programSettingsSchema, type WorkloadName, workloadNames } from "../../../shared/program/settings.ts";
+import { programSettingsSchema } from "../../../shared/program/settings.ts";
 import type { ProgramRequest } from "../../../shared/program/types.ts";
 import { workloadNamed } from "../../../shared/program/protocols/all.ts";
 import { createRandom } from "../../../shared/random.ts";
+import { workloadNames, type WorkloadName } from "../../../shared/workloads/all.ts";
 
 const contextOf = (workload: WorkloadName) => ({
   settings: programSettingsSchema.parse({ command: ["x"], workload }),

@@ -1,10 +1,10 @@
 /** The requests that workloads draw. */
 import { expect, it } from "vitest";
-import { type WorkloadName, workloadNames } from "../../../shared/program/settings.ts";
 import type { ProgramRequest } from "../../../shared/program/types.ts";
 import { workloadNamed } from "../../../shared/program/protocols/all.ts";
 import { createRandom } from "../../../shared/random.ts";
 import { contextOf } from "../program/protocols/lines.ts";
+import { workloadNames, type WorkloadName } from "../../../shared/workloads/all.ts";
 
 /** The clients of two nodes take turns. */
 function drawn(name: WorkloadName, { settings = {}, clients = 4, seed = 1 } = {}): ProgramRequest[] {

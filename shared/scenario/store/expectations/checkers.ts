@@ -13,39 +13,14 @@ import { checkUniqueIds } from "../../../checks/unique-ids.ts";
 import { type Dot, formatDot } from "../../../clock/dotted.ts";
 import type { Key } from "../../../ids.ts";
 import { text, texts } from "../../../trace/detail.ts";
-import { storeHistoryOf } from "../history.ts";
+import { storeHistoryOf } from "../client.ts";
 import { quorumOf } from "../quorum.ts";
-import type { CallRecord, ExpectationResult, NodeView } from "../../run.types.ts";
-import { isStrongCall } from "../strong.ts";
-import { hasUnjudgedComparison, keyByKey } from "../transactions.ts";
-import { judgeHistory } from "../../expectations/clients.ts";
-import { plural } from "../../../text/phrases.ts";
+import type { CallRecord, ExpectationResult } from "../../run.types.ts";
 import { commonRing } from "./replicas.ts";
 import { asResult, result } from "../../expectations/subject.ts";
 import { type Judge, membershipOf, type Subject } from "./subject.ts";
 
 const isMint = ({ call: { request } }: CallRecord) => request.kind === "act" && request.act.kind === "mint";
-
-/** Transactions count key by key, except for the model of lists. */
-export function judgeStoreHistory(
-  value: Parameters<Judge<"check">>[0],
-  subject: Subject<NodeView>,
-): ExpectationResult {
-  const isOfLists = value.model === "list-append";
-  const calls = subject.record.calls.filter((call) => {
-    const { request } = call.call;
-    if (request.kind === "transaction") return (request.isOfLists ?? false) === isOfLists;
-    return (
-      request.kind === "data" && !isOfLists && (!value.only || isStrongCall(call, subject.scenario.cluster))
-    );
-  });
-  if (isOfLists) return judgeHistory(value, subject, calls, storeHistoryOf);
-  const judged = judgeHistory(value, subject, calls, (record) => keyByKey(storeHistoryOf(record)));
-  const unjudged = calls.filter(hasUnjudgedComparison).length;
-  if (unjudged === 0) return judged;
-  const left = `The condition of ${plural(unjudged, "transaction")} was not judged: only comparisons that held, of keys that were then written, are.`;
-  return { ...judged, found: `${judged.found} ${left}` };
-}
 
 export const judgeUniqueIds: Judge<"unique-ids"> = (areUnique, subject) => {
   const label = areUnique ? "no id is handed out twice" : "an id is handed out twice";

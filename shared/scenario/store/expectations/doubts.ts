@@ -15,10 +15,10 @@ import { asSentence } from "../../../text/phrases.ts";
 import type { CallRecord } from "../../run.types.ts";
 import { isStrongCall } from "../strong.ts";
 import { perSubject } from "../../expectations/subject.ts";
-import { judgeStoreHistory } from "./checkers.ts";
 import type { Subject } from "./subject.ts";
 import { operationsIn } from "./explained-reads.ts";
 import { accessesOf } from "./writes.ts";
+import { judgeCheck } from "../../expectations/check.ts";
 
 export interface Doubt {
   /** The acknowledged write is certainly missing. */
@@ -95,7 +95,7 @@ function usedAgain(accesses: readonly Access[]): Doubt[] {
 
 /** The context of a strong read is an index of the log, which rises also after a recovery that lost writes. */
 function ofStrongKeys(subject: Subject): Doubt[] {
-  const { verdict, found } = judgeStoreHistory({ model: "kv", is: "valid", only: "strong" }, subject);
+  const { verdict, found } = judgeCheck({ model: "kv", is: "valid", only: "strong" }, subject);
   if (verdict !== "violated") return [];
   return [{ isLoss: false, found: `The versions of strong keys cannot be believed. ${found}`, proof: [] }];
 }

@@ -9,7 +9,7 @@
 import { oneWritePerToken } from "../../../checks/attempts.ts";
 import { checkSession } from "../../../checks/session.ts";
 import { Strategies } from "../../../store/replication/strategies/behaviours.ts";
-import { storeHistoryOf } from "../history.ts";
+import { storeHistoryOf } from "../client.ts";
 import type { CallRecord } from "../../run.types.ts";
 import { asResult, result } from "../../expectations/subject.ts";
 import type { Judge } from "./subject.ts";

@@ -9,7 +9,7 @@ import type { Operation } from "../../../checks/types.ts";
 import type { KeyState } from "../../../clock/dotted.ts";
 import type { Key } from "../../../ids.ts";
 import { behaviourOf, Strategies } from "../../../store/replication/strategies/behaviours.ts";
-import { storeHistoryOf } from "../history.ts";
+import { storeHistoryOf } from "../client.ts";
 import type { CallRecord } from "../../run.types.ts";
 import { isWrite } from "../../expectations/clients.ts";
 import { result } from "../../expectations/subject.ts";

@@ -14,7 +14,7 @@ import { emptyClock, merge, type VectorClock } from "../../../clock/vector-clock
 import type { NodeId } from "../../../ids.ts";
 import { text, texts } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { storeHistoryOf } from "../history.ts";
+import { storeHistoryOf } from "../client.ts";
 import type { CallRecord } from "../../run.types.ts";
 import { isWrite } from "../../expectations/clients.ts";
 import { perSubject } from "../../expectations/subject.ts";

@@ -11,7 +11,9 @@ import { quorumOf } from "../quorum.ts";
 import type { Action, DataAction, Scenario } from "../../schema.ts";
 import { isStrong } from "../strong.ts";
 import type { Draw } from "../../../draw.ts";
-import type { LoadWriter } from "../../plan/load.ts";
+import type { LoadWriter } from "../../workload/planned-load.ts";
+import { storeClient } from "../client.ts";
+import type { Json } from "../../../trace/event.ts";
 
 type Load = NonNullable<Scenario["load"]>;
 type Where = Partial<Mutable<Quorum>> & {
@@ -27,17 +29,35 @@ const retriesMax = 3;
 /** The lists of a key are its neighbours, so they are in one Raft group. */
 const listEndings = ["-a", "-b", "-c"];
 
+const namesInMix: Readonly<Record<string, "put" | "get" | "delete" | "cas" | "append">> = {
+  write: "put",
+  read: "get",
+  delete: "delete",
+  cas: "cas",
+  txn: "append",
+};
+
+/** The new value is the last part of a cas, and of the one step of an append. */
+const writtenIn = (value: Json | undefined): string =>
+  typeof value === "string" ? value : writtenIn((value as readonly Json[]).at(-1));
+
 export function storeLoad(scenario: Scenario, draw: Draw): LoadWriter {
   const load = scenario.load!;
   const strategies = new Strategies(scenario.cluster.replication?.conflicts ?? {});
   const askedFor = asks(load, scenario, draw);
-  return ({ name, node, key, index, at, anyNode, nextValue, perform }) => {
-    if (name === "add" || name === "read") throw new RangeError(`The store has no operation "${name}".`);
-    if (name === "mint") return perform({ name, value: { node } });
+  return ({ invocation, node, at, anyNode, nextValue, perform }) => {
+    const { type, f, value: given } = invocation;
+    const key = String(invocation.key);
+    if (type === "keys" && load.workload !== undefined) {
+      const { name, value } = storeClient.encode(invocation, node) as DataAction;
+      return perform({ name, value: { ...value, ...askedFor(node, key, false) } } as Action);
+    }
+    if (type === "ids" || type === "registers") return perform(storeClient.encode(invocation, node));
+    const name = namesInMix[f]!;
     const strategy = strategies.of(key as Key);
     const where = askedFor(node, key, (name === "put" || name === "cas") && addsTo(strategy));
     if (name === "get") return perform({ name, value: where });
-    const label = name !== "delete" || isNamed(load) ? nextValue() : "";
+    const label = name !== "delete" ? writtenIn(given) : isNamed(load) ? nextValue() : "";
     if (name === "append") {
       const keys = draw.two(listEndings).map((ending) => key + ending);
       return perform({ name, value: { node, keys, value: label } });
@@ -48,7 +68,7 @@ export function storeLoad(scenario: Scenario, draw: Draw): LoadWriter {
     if (isBased || isCompared) perform({ name: "get", value: { ...where, node: anyNode(), as: label } });
     const isOnce = isOfRaft || isCarriedOutOnce(where, scenario);
     const isRetried =
-      draws(draw, load.retries) && mayBeNamed(index) && (isOnce || isHarmlessTwice(name, strategy));
+      draws(draw, load.retries) && mayBeNamed(key) && (isOnce || isHarmlessTwice(name, strategy));
     const isBlind = isRetried && !isOnce && strategy === "siblings";
     const context = isBased ? label : isBlind ? "blind" : undefined;
     const value: Mutable<Action<"delete">["value"]> = where;
@@ -88,7 +108,7 @@ function isCarriedOutOnce(
 const isHarmlessTwice = (name: "put" | "cas" | "delete", strategy: ConflictStrategy): boolean =>
   strategy === "siblings" || (name === "put" && addsTo(strategy));
 /** Every second key has no named writes, because a deleted key is not forgotten as long as it has names of requests. */
-const mayBeNamed = (index: number): boolean => index % 2 === 0;
+const mayBeNamed = (key: string): boolean => Number(key.at(-1)) % 2 === 1;
 const isNamed = ({ contexts, retries }: Load) => contexts > 0 || retries > 0;
 
 /**

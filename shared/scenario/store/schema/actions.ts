@@ -114,7 +114,11 @@ export const storeActions = {
     .strictObject({
       ...caller,
       keys: z.array(key).min(1).max(64),
-      value: z.string().regex(/^\S+$/, "must be one word"),
+      value: z
+        .string()
+        .regex(/^\S+$/, "must be one word")
+        .optional()
+        .describe("Without it, the keys are only read."),
     })
     .describe(
       "Reads these strong keys in one transaction. A second one adds the word to each, if none has changed. The model list-append checks that.",

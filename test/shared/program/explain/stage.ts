@@ -3,12 +3,13 @@ import { expect } from "vitest";
 import type { History, Operation } from "../../../../shared/checks/types.ts";
 import { explainFailure } from "../../../../shared/program/explain/explain.ts";
 import type { Failure } from "../../../../shared/program/explain/types.ts";
-import { programNodes, type WorkloadName } from "../../../../shared/program/settings.ts";
+import { programNodes } from "../../../../shared/program/settings.ts";
 import type { Completion, ProgramRequest } from "../../../../shared/program/types.ts";
 import { workloadNamed } from "../../../../shared/program/protocols/all.ts";
 import type { Detail, Json, RecordedEvent } from "../../../../shared/trace/event.ts";
 import type { Proof } from "../../../../shared/trace/program/proof.ts";
 import { ProgramRun } from "../../pictures/story/program-run.ts";
+import type { WorkloadName } from "../../../../shared/workloads/all.ts";
 
 type Body = { readonly type: string } & Detail;
 

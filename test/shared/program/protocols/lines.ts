@@ -1,12 +1,9 @@
 /** A workload's clients on lines whose node is a function, and whose time passes only by waiting. */
 import { asNodeId } from "../../../../shared/ids.ts";
-import {
-  programNodes,
-  programSettingsSchema,
-  type WorkloadName,
-} from "../../../../shared/program/settings.ts";
+import { programNodes, programSettingsSchema } from "../../../../shared/program/settings.ts";
 import type { Body, WorkloadContext } from "../../../../shared/program/types.ts";
 import { workloadNamed } from "../../../../shared/program/protocols/all.ts";
+import type { WorkloadName } from "../../../../shared/workloads/all.ts";
 
 export const contextOf = (workload: WorkloadName, settings: object = {}, nodes = 2): WorkloadContext => ({
   settings: programSettingsSchema.parse({ command: ["node"], workload, ...settings }),

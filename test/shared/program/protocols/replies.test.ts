@@ -1,10 +1,10 @@
 /** How clients judge replies, and what the checkers get to see of them. */
 import { describe, expect, it } from "vitest";
 import { canonical, parseJson } from "../../../../shared/checks/value.ts";
-import { type WorkloadName, workloadNames } from "../../../../shared/program/settings.ts";
 import type { Body, ProgramRequest } from "../../../../shared/program/types.ts";
 import { workloadNamed } from "../../../../shared/program/protocols/all.ts";
 import { clientsOf } from "./lines.ts";
+import { workloadNames, type WorkloadName } from "../../../../shared/workloads/all.ts";
 
 async function exchange(name: WorkloadName, request: ProgramRequest, reply: string | null, settings = {}) {
   const { client, ...seen } = clientsOf(

@@ -1,7 +1,7 @@
 /** The parts of the scenario language for strong keys and Raft, played in the simulator. */
 import { expect, it } from "vitest";
 import { judge } from "../../../../shared/scenario/expectations/judge.ts";
-import { storeHistoryOf } from "../../../../shared/scenario/store/history.ts";
+import { storeHistoryOf } from "../../../../shared/scenario/store/client.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { expand } from "../../../../shared/scenario/plan.ts";
 import { scenarioToYaml } from "../../../../shared/scenario/write.ts";

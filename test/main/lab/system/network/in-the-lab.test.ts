@@ -1,7 +1,7 @@
 /** The network behind the lab's own link table, and what it puts into the recording. */
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { faultEffectsOf } from "../../../../../shared/scenario/effects.ts";
+import { faultEffectsOf } from "../../../../../shared/scenario/system/fault-figures.ts";
 import { eventually } from "../../../../eventually.ts";
 import { SystemCluster } from "../cluster.ts";
 

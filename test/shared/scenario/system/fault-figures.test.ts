@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { faultEffectsOf } from "../../../shared/scenario/effects.ts";
-import { SystemRun } from "../pictures/story/system-run.ts";
+import { faultEffectsOf } from "../../../../shared/scenario/system/fault-figures.ts";
+import { SystemRun } from "../../pictures/story/system-run.ts";
 
 const exit = (run: SystemRun, node: string, expected = true) =>
   run.lab("exited", { node, code: expected ? 0 : 1, signal: null, expected });

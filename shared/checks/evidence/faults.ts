@@ -1,0 +1,42 @@
+/** Which faults have tested something, and when the last of them had healed. */
+import { isWrite, keysReadBy } from "../touches.ts";
+import type { Fault, History } from "../types.ts";
+import { lowerBound } from "../../trace/history.ts";
+
+/** The end of the last fault that has ended. A fault of one moment, such as a clock that is set, does not heal. */
+export const healedAt = (faults: readonly Fault[]): number =>
+  faults.reduce(
+    (latest, { kind, from, to }) =>
+      Number.isFinite(to) && (kind !== "other" || to > from) ? Math.max(latest, to) : latest,
+    -Infinity,
+  );
+
+/**
+ * A fault has tested something if a write had begun by its end, so that there was something to lose, and if it met
+ * an operation. A crash also tests what survives it, which any later read shows.
+ */
+export function testedFaults(history: History, faults: readonly Fault[]): Fault[] {
+  if (faults.length === 0) return [];
+  const writes = history.filter(isWrite);
+  const firstWrite =
+    writes.length === 0 ? -Infinity : (writes.find(({ outcome }) => outcome !== "fail")?.invoked ?? Infinity);
+  const lastRead = history.findLast((each) => each.outcome === "ok" && keysReadBy(each).length > 0);
+  const meets = meetingIn(history);
+  return faults.filter((fault) => {
+    if (fault.isIdle === true || firstWrite > fault.to) return false;
+    const lasts = fault.kind === "crash" || fault.kind === "other";
+    return meets(fault) || (lasts && lastRead !== undefined && lastRead.invoked > fault.from);
+  });
+}
+
+/** Whether an operation was under way during a fault. One without an answer counts only where it began. */
+function meetingIn(history: History): (fault: Fault) => boolean {
+  let latest = -Infinity;
+  const reach = history.map(
+    ({ invoked, returned }) => (latest = Math.max(latest, Number.isFinite(returned) ? returned : invoked)),
+  );
+  return ({ from, to }) => {
+    const begun = lowerBound(history, ({ invoked }) => invoked < to);
+    return begun > 0 && reach[begun - 1]! > from;
+  };
+}

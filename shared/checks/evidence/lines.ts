@@ -1,0 +1,47 @@
+/** The evidence of a verdict in a few lines. */
+import { listed } from "../../text/listed.ts";
+import { plural } from "../../text/phrases.ts";
+import type { Evidence, Tally } from "./types.ts";
+
+const namedMax = 6;
+
+function results({ ok, failed, unknown }: Tally): string {
+  if (ok + failed + unknown === 0) return "none";
+  return [`${ok} ok`, failed > 0 ? `${failed} failed` : [], unknown > 0 ? `${unknown} unknown` : []]
+    .flat()
+    .join(", ");
+}
+
+const each = (tallies: readonly Tally[]): string =>
+  tallies.map((tally) => `${tally.name}: ${results(tally)}`).join("; ");
+
+/** Of many nodes, those with the fewest successes are named. */
+function ofNodes(nodes: readonly Tally[]): string {
+  if (nodes.length <= namedMax) return each(nodes);
+  const sorted = nodes.toSorted((a, b) => a.ok - b.ok);
+  const others = sorted.slice(3);
+  return `${each(sorted.slice(0, 3))}; ${others.length} more nodes: ${others[0]!.ok} to ${others.at(-1)!.ok} ok each`;
+}
+
+function ofFaults(faults: Evidence["faults"]): string {
+  const count = (field: "times" | "tested") => faults.reduce((sum, fault) => sum + fault[field], 0);
+  const idle = faults.filter(({ tested }) => tested === 0).map(({ name }) => name);
+  const named = idle.length === 0 || idle.length > 3 ? "" : `; nothing was tested by ${listed(idle)}`;
+  return `${count("tested")} of ${count("times")} tested something${named}`;
+}
+
+/** A label and a text for each line. */
+export function evidenceRows(evidence: Evidence): (readonly [label: string, text: string])[] {
+  const { operations, nodes, phases, faults, readFinally, leftOut } = evidence;
+  const readers =
+    readFinally.length > namedMax ? `${readFinally.length} readers` : listed(readFinally.toSorted());
+  const rows = [
+    ["operations", each(operations)],
+    ["by node", ofNodes(nodes)],
+    ["by phase", each(phases)],
+    ["faults", faults.length === 0 ? "" : ofFaults(faults)],
+    ["final reads", readFinally.length === 0 ? "" : `answered by ${readers}`],
+    ["not judged", leftOut.map(({ name, count }) => `${name}: ${plural(count, "request")}`).join("; ")],
+  ] as const;
+  return rows.filter(([, text]) => text !== "");
+}

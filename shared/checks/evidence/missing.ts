@@ -1,0 +1,203 @@
+/**
+ * The rule of evidence, for runs and for history files: what a history must have before it may be called valid.
+ *
+ * A checker only asks whether the model explains every answer, and a system that answers nothing passes that. So a pass
+ * also needs a history that could have shown the fault. Each function here finds one kind of gap, and says what to
+ * change.
+ */
+import { listed } from "../../text/listed.ts";
+import { plural } from "../../text/phrases.ts";
+import { hasSucceeded, isWrite, keysReadBy, keysWrittenBy, kindOf } from "../touches.ts";
+import type { Fault, History, Operation } from "../types.ts";
+import { canonical, isList, type Value } from "../value.ts";
+import { healedAt } from "./faults.ts";
+import type { Circumstances } from "./types.ts";
+import { isRetry } from "../final-reads.ts";
+
+/** A history as the rule sees it. */
+export interface Observed extends Circumstances {
+  readonly history: History;
+  /** The same operations, with errors that say something turned into answers. */
+  readonly answers: History;
+  readonly faults: readonly Fault[];
+  readonly tested: ReadonlySet<Fault>;
+}
+
+/** So many operations in a row without any answer are not bad luck. */
+const silentMin = 10;
+const namedMax = 5;
+const errorLead = " The last error was: ";
+
+export function missingIn(observed: Observed): string[] {
+  const { history, missing = [], seesNodes = false } = observed;
+  if (history.length === 0)
+    return ["No client made a request that this model judges, so there is nothing to check."];
+  const unread = seesNodes
+    ? []
+    : (unansweredFinalReads(observed) ?? silentNodes(observed) ?? unreadKeys(observed));
+  const all = [...missing, ...kindsWithoutSuccess(observed), ...unread, ...untestedFaults(observed)];
+  // One error often explains several gaps, and is quoted at the last of them.
+  return all.map((sentences, index) => {
+    const [gap, error] = sentences.split(errorLead) as [string, string?];
+    return error !== undefined && all.slice(index + 1).some((later) => later.endsWith(error))
+      ? gap
+      : sentences;
+  });
+}
+
+const isAnsweredRead = (operation: Operation): boolean =>
+  (operation.outcome === "ok" || operation.isMismatch === true) && keysReadBy(operation).length > 0;
+
+/** The least that any pass needs, also by Maelstrom's rules. */
+export const hasAnsweredRead = (history: History): boolean => history.some(isAnsweredRead);
+
+const some = (names: readonly string[]): string =>
+  listed(
+    names.length > namedMax + 1 ? [...names.slice(0, namedMax), `${names.length - namedMax} more`] : names,
+  );
+
+const seconds = ({ invokedNs, returnedNs }: Operation) => `${((returnedNs ?? invokedNs) / 1e9).toFixed(1)} s`;
+
+/** Begins with a space, unless it is empty. */
+function lastError(operations: History): string {
+  const error = operations.findLast((operation) => operation.error !== undefined);
+  return error === undefined ? "" : `${errorLead}${(error.reason ?? error.error!).replace(/\.?$/, ".")}`;
+}
+
+/** Whether some answer has the value that this operation wrote. That proves a write whose own answer was lost. */
+function shownIn(answers: History): (write: Operation) => boolean {
+  let shown: Set<string> | undefined;
+  const valuesIn = (value: Value): Value[] => (isList(value) ? [value, ...value.flatMap(valuesIn)] : [value]);
+  return (write) => {
+    shown ??= new Set(
+      answers.flatMap((read) => (isAnsweredRead(read) ? valuesIn(read.output).map(canonical) : [])),
+    );
+    const { f, input } = write;
+    const written =
+      f === "cas" && isList(input) ? input.slice(1) : f === "txn" && isList(input) ? input : [input];
+    return written.some((each) =>
+      shown!.has(canonical(f === "txn" && isList(each) ? (each[2] ?? []) : each)),
+    );
+  };
+}
+
+/** The kinds of operation that never succeeded, each with its attempts. */
+function failingKinds(history: History, answers: History): [string, History][] {
+  const good = new Set(
+    history
+      .filter((each, index) => (isWrite(each) ? hasSucceeded(each) : answers[index]!.outcome === "ok"))
+      .map(kindOf),
+  );
+  return [...Map.groupBy(history, kindOf)].filter(([kind]) => !good.has(kind));
+}
+
+function kindsWithoutSuccess({ history, answers }: Observed): string[] {
+  const isShown = shownIn(answers);
+  const isProved = (each: Operation) => each.outcome === "unknown" && each.input !== null && isShown(each);
+  const never = failingKinds(history, answers).filter(([, all]) => !all.some(isProved));
+  // A run tries a write again at its end, for long enough to tell whether the system has recovered.
+  const retries = history.filter((each) => isRetry(each) && isWrite(each));
+  const stopped = failingKinds(retries, retries).filter(([kind]) => !never.some(([other]) => other === kind));
+  return [
+    ...never.map(
+      ([kind, all]) =>
+        `No ${kind} succeeded in ${plural(all.length, "attempt")}, so that kind of operation was not tested: find out why, or leave it out.${lastError(all)}`,
+    ),
+    ...stopped.map(
+      ([kind, all]) =>
+        `No ${kind} succeeded at the end, in ${plural(all.length, "attempt")} without any fault: find out why the system has not recovered.${lastError(all)}`,
+    ),
+  ];
+}
+
+const readerOf = ({ node, process }: Operation): string => node ?? `process ${process}`;
+const questionOf = (read: Operation): string => canonical(keysReadBy(read));
+
+/** The final reads of each node, or of each process where the history does not name nodes, that got no answer. */
+export function openFinalReads(answers: History): Map<string, History> {
+  const finals = Map.groupBy(
+    answers.filter(({ isFinal }) => isFinal),
+    readerOf,
+  );
+  return new Map(
+    [...finals].map(([reader, reads]) => {
+      const answered = new Set(reads.filter(({ outcome }) => outcome === "ok").map(questionOf));
+      return [reader, reads.filter((read) => !answered.has(questionOf(read)))];
+    }),
+  );
+}
+
+/** Null when nothing is missing there. */
+function unansweredFinalReads({ answers, nodes }: Observed): string[] | null {
+  if (nodes?.length === 0) return ["No node was up at the end, so nothing was read again: restart one."];
+  const open = [...openFinalReads(answers)].filter(([, reads]) => reads.length > 0);
+  if (open.length === 0) return null;
+  const since = open.slice(0, namedMax).map(([reader]) => {
+    const last = answers.findLast((each) => readerOf(each) === reader && each.outcome === "ok");
+    return `${reader} ${last === undefined ? "never answered" : `last answered at ${seconds(last)}`}`;
+  });
+  const who = some(open.map(([reader]) => reader));
+  const error = lastError(open.flatMap(([, reads]) => reads));
+  return [
+    `A final read got no answer from ${who}, so nothing shows what ${open.length === 1 ? "it holds" : "they hold"} (${since.join(", ")}): find out why, or allow more time to recover.${error}`,
+  ];
+}
+
+/** For a history without final reads: nodes that answered nothing at its end, while no fault was in force. */
+function silentNodes({ answers, faults }: Observed): string[] | null {
+  if (answers.some(({ isFinal }) => isFinal) || faults.some(({ to }) => to === Infinity)) return null;
+  const healed = healedAt(faults);
+  const silent = [...Map.groupBy(answers, ({ node }) => node)].flatMap(([node, all]) => {
+    const last = all.slice(all.findLastIndex(({ outcome }) => outcome === "ok") + 1);
+    const count = last.filter(({ invoked }) => invoked > healed).length;
+    return count < silentMin
+      ? []
+      : `None of the last ${count} operations${node === undefined ? "" : ` at ${node}`} succeeded, so nothing shows what it holds: find out why.${lastError(last)}`;
+  });
+  return silent.length === 0 ? null : silent.slice(0, namedMax);
+}
+
+/** Each key must be read after a write of it has succeeded, after the faults, and in the final reads if there are any. */
+function unreadKeys({ history, answers, faults }: Observed): string[] {
+  const healed = healedAt(faults);
+  // Maelstrom marks the `assign` before the final polls of a log, and not the polls.
+  const reads = answers.filter(isAnsweredRead);
+  const hasFinals = reads.some(({ isFinal }) => isFinal);
+  const lastRead = new Map<string | null, Operation>();
+  for (const read of hasFinals ? reads.filter(({ isFinal }) => isFinal) : reads)
+    for (const key of keysReadBy(read)) lastRead.set(key, read);
+  const writes = new Map<string | null, Operation>();
+  for (const write of history.filter(hasSucceeded))
+    for (const key of keysWrittenBy(write))
+      if (write.returned < (writes.get(key)?.returned ?? Infinity)) writes.set(key, write);
+  const unread = [...writes].filter(([key, write]) => {
+    const read = lastRead.get(key);
+    if (read === undefined || read === write || read.invoked < healed) return true;
+    return read.invoked < write.returned && !shownIn([read])(write);
+  });
+  if (unread.length === 0)
+    return reads.length > 0
+      ? []
+      : ["No read was answered, so nothing shows what the system holds: let a client read at the end."];
+  const keys = unread.flatMap(([key]) => key ?? []);
+  const what =
+    keys.length === 0
+      ? "What was written was"
+      : `${keys.length === 1 ? "Key" : "Keys"} ${some(keys)} ${keys.length === 1 ? "was written, but" : "were written, but"}`;
+  const isOfFaults = unread.some(([key]) => (lastRead.get(key)?.invoked ?? Infinity) < healed);
+  const when = hasFinals ? "in a final read" : isOfFaults ? "after the last fault" : "afterwards";
+  return [
+    `${what} not read ${when}, so a loss would not show: let a client read ${keys.length > 1 ? "each" : "it"} at the end.`,
+  ];
+}
+
+function untestedFaults({ faults, tested }: Observed): string[] {
+  if (faults.length === 0 || tested.size > 0) return [];
+  const names = some([...new Set(faults.map(({ name }) => name))]);
+  const why = faults.every(({ isIdle }) => isIdle)
+    ? "stopped a message"
+    : "met an operation of a client after the first write";
+  return [
+    `No fault ${why}, so none has tested anything (${names}): let the load run during the faults, or raise its rate.`,
+  ];
+}

@@ -1,0 +1,25 @@
+/** The clients with which a run ends. A history tells their operations from those of the load by their names. */
+import type { History, Operation } from "./types.ts";
+import { canonical } from "./value.ts";
+
+/** Makes the final reads at one node. */
+export const finalClientAt = (node: string): string => `final-${node}`;
+/** Tries the writes again that have not succeeded. */
+export const retryClientAt = (node: string): string => `retry-${node}`;
+
+const isOfFinalClient = ({ process, node = "" }: Operation) => process === finalClientAt(node);
+export const isRetry = ({ process, node = "" }: Operation): boolean => process === retryClientAt(node);
+
+/** Marks the final reads. A node that lagged behind was read again, and then only its last answer is final. */
+export function withFinalReads(history: History): History {
+  if (!history.some(isOfFinalClient)) return history;
+  const questionOf = ({ process, key, input }: Operation) => canonical([process, key, input]);
+  const isAnswered = (read: Operation) => isOfFinalClient(read) && read.outcome === "ok";
+  const last = new Map(history.filter(isAnswered).map((read) => [questionOf(read), read]));
+  return history.map((operation) => {
+    if (!isOfFinalClient(operation)) return operation;
+    const { isFinal: _, ...plain } = operation;
+    const isReplaced = isAnswered(operation) && last.get(questionOf(operation)) !== operation;
+    return isReplaced ? plain : { ...plain, isFinal: true };
+  });
+}

@@ -1,0 +1,61 @@
+/** What an operation reads and writes, under any model. The rule of evidence and the final reads both go by this. */
+import { nameOf } from "./edn.ts";
+import type { History, Operation } from "./types.ts";
+import { isList, type Value } from "./value.ts";
+
+/** Null is the key of a model with one object. All logs of kafka count as one, because a final poll reads them all. */
+type Key = string | null;
+
+const none: readonly Key[] = [];
+
+/** Functions whose answer shows nothing of what the object held. */
+const blind = new Set([
+  "write",
+  "put",
+  "delete",
+  "append",
+  "add",
+  "broadcast",
+  "inc",
+  "enqueue",
+  "remove",
+  "transfer",
+  "send",
+]);
+/** Functions that read and write at once. */
+const comparing = new Set(["cas", "acquire", "release"]);
+/** The bookkeeping of kafka's clients. */
+const neither = new Set(["assign", "crash", "commit_offsets"]);
+
+const stepsIn = ({ input }: Operation): (readonly Value[])[] => (isList(input) ? input.filter(isList) : []);
+const keysOf = (steps: readonly (readonly Value[])[]): Key[] => steps.map(([, key = null]) => nameOf(key));
+
+export function keysWrittenBy(operation: Operation): readonly Key[] {
+  const { f, key } = operation;
+  if (f === "txn") return keysOf(stepsIn(operation).filter(([kind]) => kind !== "r"));
+  if (f === "send") return [null];
+  return blind.has(f) || comparing.has(f) ? [key] : none;
+}
+
+export function keysReadBy(operation: Operation): readonly Key[] {
+  const { f, key } = operation;
+  if (f === "txn") return keysOf(stepsIn(operation).filter(([kind]) => kind === "r"));
+  return neither.has(f) || (blind.has(f) && operation.if === undefined) ? none : [key];
+}
+
+export const isWrite = (operation: Operation): boolean => keysWrittenBy(operation).length > 0;
+
+/** A cas that found another value has been answered, but has not succeeded. */
+export const hasSucceeded = ({ f, outcome, output }: Operation): boolean =>
+  outcome === "ok" && !(output === false && comparing.has(f));
+
+/** The function. Transactions that write are a kind of their own, since a store may answer only the others. */
+export const kindOf = (operation: Operation): string =>
+  operation.f === "txn" && isWrite(operation) ? "txn that writes" : operation.f;
+
+/** The keys that a write may have changed, in the order of their first writes. */
+export const writtenKeys = (history: History): Key[] => [
+  ...new Set(
+    history.flatMap((operation) => (operation.outcome === "fail" ? none : keysWrittenBy(operation))),
+  ),
+];

@@ -1,0 +1,126 @@
+/** The expectation `check`, for every kind of node: the history under a model, with the evidence that the run gives. */
+import { checkModel, type ModelName } from "../../checks/check-model.ts";
+import { verdictsOf } from "../../checks/describe.ts";
+import { evidenceOf } from "../../checks/evidence/evidence.ts";
+import type { Circumstances } from "../../checks/evidence/types.ts";
+import type { History, ModelOptions, Verdict } from "../../checks/types.ts";
+import { messageOf } from "../../text/phrases.ts";
+import { resultFieldsOf } from "../../trace/program/proof.ts";
+import { workloadOfModel } from "../../workloads/all.ts";
+import type { DataType } from "../../workloads/types.ts";
+import type { ExpectationResult } from "../run.types.ts";
+import { finalReadersOf } from "../workload/ending.ts";
+import { placedFaults } from "../workload/faults.ts";
+import { historyFor, historyOf } from "../workload/history.ts";
+import { nameOfCall } from "./clients.ts";
+import { asResult, type Judge, perSubject, type Subject, withNotes } from "./subject.ts";
+
+const faultsOf = perSubject(({ record, faults }) => placedFaults(record, faults));
+
+function circumstancesOf(
+  history: History,
+  type: DataType,
+  subject: Subject,
+  more: readonly string[] = [],
+): Circumstances {
+  const { scenario, record, dialect, client } = subject;
+  const faults = faultsOf(subject);
+  const types = scenario.expect.flatMap((each) =>
+    "check" in each ? workloadOfModel(each.check.model).type : [],
+  );
+  const others = [...new Set(types)]
+    .filter((other) => other !== type)
+    .map((other) => historyOf({ calls: record.calls, events: [] }, client, other));
+  const judged = new Set([history, ...others].flat().map(({ invoked }) => invoked));
+  const leftOut = record.calls
+    .filter(({ invoked }) => !judged.has(invoked))
+    .map(({ call }) => nameOfCall(call, dialect));
+  // An operator's faults are requests, and not acts of the lab.
+  const hasOperator = record.calls.some(({ call }) => call.request.kind === "steer");
+  const isCalm = scenario.storm !== undefined && faults.length === 0 && !hasOperator && more.length === 0;
+  const missing = [
+    ...more,
+    ...(isCalm ? ["No fault took place: give the storm more time."] : []),
+    ...(record.ending?.unready ? [`${record.ending.unready} So the final reads prove nothing.`] : []),
+  ];
+  return { faults, nodes: record.ending?.nodes, others, leftOut, missing };
+}
+
+/** True when final reads were due, and the run ended before it had made them. */
+export const isCutShort = ({ scenario, record, client }: Subject): boolean =>
+  record.ending === undefined && finalReadersOf(scenario, client).length > 0;
+
+/** Never throws. */
+export function checkRun(
+  model: ModelName,
+  history: History,
+  subject: Subject,
+  options: ModelOptions & Pick<Circumstances, "missing">,
+): Verdict {
+  const { unknown } = verdictsOf(model, history.length);
+  const { type, isEventual } = workloadOfModel(model);
+  const isEarly = isCutShort(subject);
+  // Until the final reads, a node may lag behind.
+  if (isEarly && isEventual) return unknown("The run ended early, so its history is not checked.");
+  const missing = isEarly ? ["The run ended before its final reads."] : options.missing;
+  try {
+    return checkModel(model, history, subject.limits, {
+      ...options,
+      ...circumstancesOf(history, type, subject, missing),
+    });
+  } catch (error) {
+    // The model does not understand an operation, or an answer.
+    return unknown(messageOf(error));
+  }
+}
+
+/** An invalid history gets its proof, also where it was expected. */
+export function resultOfCheck(
+  words: string,
+  verdict: Verdict,
+  history: History,
+  subject: Subject,
+  wanted: "valid" | "invalid" = "valid",
+): ExpectationResult {
+  const { evidence, notes = [] } = verdict;
+  const proof = verdict.verdict === "invalid" && subject.client.explain?.(verdict, history, subject.record);
+  const judged = { ...asResult(words, verdict, subject, wanted), ...(proof && resultFieldsOf(proof)) };
+  const unready = verdict.verdict === "invalid" ? subject.record.ending?.unready : null;
+  return withNotes({ ...judged, ...(evidence && { evidence }) }, unready ? [...notes, unready] : notes);
+}
+
+export const judgeCheck: Judge<"check"> = (check, subject) => {
+  const { model, is, only, consistency } = check;
+  const { record, dialect, client } = subject;
+  const words = `the history${only ? " of strong keys" : ""} is ${is} under the model ${model}`;
+  const { calls, unjudged = null } = dialect.checked?.(check, record.calls, subject.scenario.cluster) ?? {
+    calls: record.calls,
+  };
+  const history = historyFor(model, { ...record, calls }, client);
+  const judged = resultOfCheck(
+    words,
+    checkRun(model, history, subject, { consistency }),
+    history,
+    subject,
+    is,
+  );
+  return unjudged === null ? judged : { ...judged, found: `${judged.found} ${unjudged}` };
+};
+
+/** Applies the rule of evidence to a judge that looks into the nodes. It needs no final reads, and all the rest. */
+export function withEvidence(judged: ExpectationResult, type: DataType, subject: Subject): ExpectationResult {
+  const weighed = evidenceByType(subject);
+  if (!weighed.has(type)) {
+    const history = historyOf({ calls: subject.record.calls, events: [] }, subject.client, type);
+    weighed.set(
+      type,
+      evidenceOf("kv", history, { ...circumstancesOf(history, type, subject), seesNodes: true }),
+    );
+  }
+  const evidence = weighed.get(type)!;
+  return judged.verdict === "holds" && evidence.missing.length > 0
+    ? { ...judged, verdict: "unknown", found: evidence.missing.join(" "), evidence }
+    : { ...judged, evidence };
+}
+
+const evidenceByType = perSubject(() => new Map<DataType, ReturnType<typeof evidenceOf>>());

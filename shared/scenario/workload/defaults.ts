@@ -1,0 +1,20 @@
+/** What a load is judged by when its scenario expects nothing. Otherwise such a run would hold without a check. */
+import { workloads } from "../../workloads/all.ts";
+import type { Expectation, Scenario } from "../schema.ts";
+import { typesIn } from "./generator.ts";
+import type { Check } from "../dialect.ts";
+
+type Load = NonNullable<Scenario["load"]>;
+type CheckedModel = Check["model"];
+
+const modelOfType = { keys: "kv", set: "set-full", ids: "unique-ids", lists: "list-append" } as const;
+
+/** The models that judge the operations of a load. */
+function modelsOf(load: Load): CheckedModel[] {
+  if (load.actions !== undefined) return [];
+  if (load.workload !== undefined) return [workloads[load.workload].model as CheckedModel];
+  return [...typesIn(load)].map((type) => modelOfType[type as keyof typeof modelOfType]);
+}
+
+export const checksOf = (load: Load): Expectation[] =>
+  modelsOf(load).map((model) => ({ check: { model, is: "valid" } }));

@@ -1,0 +1,29 @@
+/** What the load of a scenario draws, and which workloads it consists of. */
+import type { Draw } from "../../draw.ts";
+import { workloads } from "../../workloads/all.ts";
+import { mixGenerator, mixTypes } from "../../workloads/mix.ts";
+import type { DataType, Generator } from "../../workloads/types.ts";
+import type { Scenario } from "../schema.ts";
+import type { Client } from "./client.ts";
+
+type Load = NonNullable<Scenario["load"]>;
+
+/** `nextValue` returns a text that no other write of a mix has. */
+export function generatorOf(
+  { load, cluster }: Scenario,
+  { own }: Client,
+  draw: Draw,
+  nextValue: (client: number) => string,
+): Generator {
+  const name = own?.workload ?? load!.workload;
+  if (name === undefined) return mixGenerator(load!, draw, nextValue);
+  return workloads[name].generator({ ...own, nodes: cluster.nodes.length, clients: load!.clients, draw });
+}
+
+/** The types that a load without a workload's name uses. */
+export const typesIn = ({ mix }: Pick<Load, "mix">): ReadonlySet<DataType> =>
+  new Set(
+    Object.entries(mix).flatMap(([name, weight = 0]) =>
+      weight > 0 ? mixTypes[name as keyof typeof mixTypes] : [],
+    ),
+  );

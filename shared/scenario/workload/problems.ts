@@ -1,0 +1,44 @@
+/** Checks that the nodes of a scenario can answer its workload, and the models of its checks. */
+import type { Problem } from "../../text/settings/problem.ts";
+import { listed } from "../../text/listed.ts";
+import { type WorkloadName, workloadNames, workloads } from "../../workloads/all.ts";
+import type { Scenario, ScenarioSource } from "../schema.ts";
+import type { Client } from "./client.ts";
+
+function answers({ functions }: Client, name: WorkloadName): boolean {
+  const { type, functions: needed } = workloads[name];
+  return needed.every((f) => functions[type]?.includes(f));
+}
+
+export function* workloadProblems(
+  { load, cluster }: Scenario,
+  client: Client,
+  source: ScenarioSource | undefined,
+): Generator<Problem> {
+  const name = client.own?.workload ?? load?.workload;
+  if (load === undefined || name === undefined) return;
+  const path = ["load", "workload"];
+  if (load.workload !== undefined && load.workload !== name)
+    yield {
+      path,
+      message: `the program is started for ${name}, so the load has that workload: leave "workload" out`,
+    };
+  if (!answers(client, name)) {
+    const others = workloadNames.filter((other) => answers(client, other));
+    const advice = others.length === 0 ? `use "mix"` : `choose ${listed(others, "or")}, or use "mix"`;
+    yield { path, message: `this kind of node cannot answer the workload ${name}: ${advice}` };
+  }
+  for (const field of ["keys", "prefixes", "mix", "stick", "contexts", "retries"] as const)
+    if (Object.hasOwn(source?.load ?? {}, field))
+      yield {
+        path: ["load", field],
+        message: `the workload makes the requests of this load: leave "${field}" out`,
+      };
+  const { clientsPerNode = 1 } = workloads[name];
+  const step = clientsPerNode * cluster.nodes.length;
+  if (clientsPerNode > 1 && load.clients % step !== 0)
+    yield {
+      path: ["load", "clients"],
+      message: `${name} needs ${clientsPerNode} clients for each node, so "clients" must be a multiple of ${step}: write ${Math.ceil(load.clients / step) * step}`,
+    };
+}

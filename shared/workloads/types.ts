@@ -1,0 +1,77 @@
+/**
+ * A workload: what clients ask, what is read at the end, and the model that judges the answers. It knows no kind of
+ * node. A kind turns each invocation into a request, and each answer into a completion (scenario/workload/client.ts).
+ *
+ * Source: Kingsbury, Jepsen, for the division into generator, client and checker.
+ */
+import type { ModelName } from "../checks/model-table.ts";
+import type { History, Operation } from "../checks/types.ts";
+import type { Draw } from "../draw.ts";
+import type { Json } from "../trace/event.ts";
+
+/**
+ * What an operation works on, with its functions. Workloads of one type differ only in what they draw.
+ *
+ * - echo: echo(value)
+ * - ids: generate()
+ * - set: add(value), read()
+ * - counter: add(value), read()
+ * - keys: write(key, value), read(key), delete(key), cas(key, [from, to])
+ * - lists, registers: txn(steps)
+ * - logs: send(key, value), poll(), assign(keys), crash()
+ */
+export type DataType = "echo" | "ids" | "set" | "counter" | "keys" | "lists" | "registers" | "logs";
+
+export interface Invocation {
+  readonly type: DataType;
+  readonly f: string;
+  readonly key?: string | number;
+  readonly value?: Json;
+  readonly isFinal?: true;
+}
+
+/** What the shape of transactions and logs depends on. */
+export interface KeySettings {
+  readonly keyCount?: number | undefined;
+  readonly maxTxnLength?: number | undefined;
+  readonly maxWritesPerKey?: number | undefined;
+}
+
+export interface GeneratorOptions extends KeySettings {
+  /** Client i stays with node i % nodes. */
+  readonly nodes: number;
+  readonly clients: number;
+  readonly draw: Draw;
+}
+
+export interface Generator {
+  /** The next invocation of the client with this number, from 0. */
+  next(client: number): Invocation;
+  /** Gets each answer, unless the load is planned ahead. */
+  completed?(operation: Pick<Operation, "f" | "key" | "input" | "output" | "outcome">): void;
+}
+
+export interface Workload {
+  /** One sentence for the help and the dialog. */
+  readonly about: string;
+  readonly type: DataType;
+  /** The functions that it draws. A kind of node must answer them all. */
+  readonly functions: readonly string[];
+  readonly model: ModelName;
+  /** The model's names of functions, where a kind of node may have recorded others. */
+  readonly names?: Readonly<Record<string, string>>;
+  /** The number of clients must be a multiple of so many for each node. By default 1. */
+  readonly clientsPerNode?: number;
+  /** True when nodes may lag behind, so that they need a calm before the final reads. */
+  readonly isEventual?: true;
+  /** True when nothing but the end of a node's process excuses a missing answer. */
+  readonly isAlwaysAnswered?: true;
+  generator(options: GeneratorOptions): Generator;
+  /** What each node is asked at the end, to show what became of the writes in this history. */
+  finalReads(history: History): readonly Invocation[];
+  /**
+   * Another try of a write that has not succeeded, perhaps by bad luck. All its invocations must succeed, in order.
+   * `unused` is a number that the run has not written. No earlier value may be overwritten, since that hides its loss.
+   */
+  retry?(failed: Operation, unused: number): readonly Invocation[];
+}
