@@ -2,7 +2,7 @@
  * Exact sums, as for money: 0.1 and 0.2 are 0.3. A number stands for the decimal that is written, so sums are
  * calculated as fractions of whole numbers and are never rounded.
  */
-import { decimalText, exactNumber, Numeral } from "./value.ts";
+import { decimalText, exactNumber, isNumber, Numeral, type Value } from "./value.ts";
 
 /** A fraction in lowest terms. `over` is above 0. */
 export interface Fraction {
@@ -10,17 +10,19 @@ export interface Fraction {
   readonly over: bigint;
 }
 
-const greatestDivisor = (a: bigint, b: bigint): bigint => (b === 0n ? a : greatestDivisor(b, a % b));
+export const greatestDivisor = (a: bigint, b: bigint): bigint =>
+  b === 0n ? size(a) : greatestDivisor(b, a % b);
 const size = (a: bigint) => (a < 0n ? -a : a);
 
 /** Reduces the fraction to lowest terms. `over` of the result is above 0. */
 export function fraction(count: bigint, over: bigint): Fraction {
-  const divisor = greatestDivisor(size(count), over);
+  const divisor = greatestDivisor(count, over);
   return { count: count / divisor, over: over / divisor };
 }
 
 /** Returns null for a number that is not finite. */
 export function fractionOf(value: number | Numeral): Fraction | null {
+  if (typeof value === "number" && Number.isSafeInteger(value)) return { count: BigInt(value), over: 1n };
   const text = value instanceof Numeral ? value.text : String(value);
   const [, whole = "", part = "", power = "0"] = /^([+-]?\d+)(?:\.(\d+))?(?:e([+-]?\d+))?$/.exec(text) ?? [];
   if (whole !== "") {
@@ -60,4 +62,24 @@ export function valueOfFraction({ count, over }: Fraction): number | Numeral {
 export function ratio(text: string): number | Numeral {
   const [count, over] = text.split("/");
   return valueOfFraction(fraction(BigInt(count!), BigInt(over!)));
+}
+
+/** Null for a value that is not a finite number. */
+export const amountIn = (value: Value): Fraction | null => (isNumber(value) ? fractionOf(value) : null);
+
+/** Counts amounts in a unit of which each of them is a whole multiple. */
+export class Unit {
+  readonly #over: bigint;
+
+  constructor(amounts: readonly Fraction[]) {
+    this.#over = commonOver(amounts);
+  }
+
+  countOf({ count, over }: Fraction): bigint {
+    return count * (this.#over / over);
+  }
+
+  numberOf(count: bigint): number | Numeral {
+    return valueOfFraction(fraction(count, this.#over));
+  }
 }

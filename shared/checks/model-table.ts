@@ -4,14 +4,13 @@ import { bankFunctions, checkBank } from "./bank.ts";
 import { checkCausal } from "./causal.ts";
 import { checkEcho } from "./echo.ts";
 import { checkEventualCounter, eventualCounterFunctions } from "./eventual-counter.ts";
-import { checkGrowOnlySet } from "./grow-only-set.ts";
 import { checkKafka, kafkaFunctions } from "./kafka/check.ts";
 import { checkLinKv } from "./lin-kv.ts";
 import { checkLinearizable } from "./linearizability/check.ts";
 import { linearizableModels } from "./models/all.ts";
 import { type LinearizableModelName, unknownFunction } from "./models/model.ts";
 import { checkSession } from "./session.ts";
-import { checkSetFull, setFullFunctions } from "./set-full.ts";
+import { checkSet } from "./set-full.ts";
 import { checkTransactions } from "./transactions/check.ts";
 import { checkIsolation } from "./transactions/isolation.ts";
 import { isTransaction } from "./transactions/steps.ts";
@@ -68,8 +67,8 @@ function other(
 }
 
 const eventualCounter = (name: OtherModelName, description: string): NamedModel =>
-  other(name, eventualCounterFunctions, description, (history, limits) =>
-    checkEventualCounter(name, history, limits),
+  other(name, eventualCounterFunctions, description, (history, limits, options) =>
+    checkEventualCounter(name, history, limits, options),
   );
 
 const linearizable = Object.fromEntries(
@@ -90,8 +89,8 @@ const linearizable = Object.fromEntries(
   ]),
 ) as Record<LinearizableModelName, NamedModel>;
 
-const growOnlySet = (name: OtherModelName, adding: string, description: string): NamedModel =>
-  other(name, [adding, "read"], description, (history, limits) => checkGrowOnlySet(name, history, limits));
+const eventualSet = (name: OtherModelName, functions: readonly string[], description: string): NamedModel =>
+  other(name, functions, description, (history, limits, options) => checkSet(name, history, limits, options));
 
 const transactions = (name: OtherModelName, kind: "lists" | "registers", description: string): NamedModel =>
   other(name, ["txn"], description, (history, limits, options) =>
@@ -116,18 +115,17 @@ export const models: Readonly<Record<ModelName, NamedModel>> = {
   bank: other(
     "bank",
     bankFunctions,
-    "Transfers between accounts; every read of all balances has the same total, none is below zero.",
+    "Transfers between accounts; every read has the same total, no balance is below zero, and the balances follow the transfers.",
     checkBank,
   ),
-  "set-full": other(
+  "set-full": eventualSet(
     "set-full",
-    setFullFunctions,
-    "A set that may be stale for a while: no acknowledged element lost, none back after its removal, none twice.",
-    checkSetFull,
+    ["add", "broadcast", "remove", "read", "get"],
+    "A set that may be stale for a while: in the end, no node lacks an acknowledged element or has a removed one.",
   ),
   "g-counter": eventualCounter(
     "g-counter",
-    "A counter that may be stale for a while: every final read is the sum of the additions.",
+    "A counter that may be stale for a while: every final read is the sum of the additions, and every other read that of some.",
   ),
   "pn-counter": eventualCounter(
     "pn-counter",
@@ -140,8 +138,12 @@ export const models: Readonly<Record<ModelName, NamedModel>> = {
     checkUniqueIds,
   ),
   echo: other("echo", ["echo"], "Every answer repeats its request.", checkEcho),
-  broadcast: growOnlySet("broadcast", "broadcast", "Every message reaches every node in the end."),
-  "g-set": growOnlySet("g-set", "add", "A set that only grows: every element reaches every node in the end."),
+  broadcast: eventualSet("broadcast", ["broadcast", "read"], "Every message reaches every node in the end."),
+  "g-set": eventualSet(
+    "g-set",
+    ["add", "read"],
+    "A set that only grows: every element reaches every node in the end.",
+  ),
   "lin-kv": other(
     "lin-kv",
     ["read", "write", "cas"],

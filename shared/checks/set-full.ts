@@ -1,207 +1,202 @@
 /**
- * Checks sets element by element: is every acknowledged element there, and nothing else?
+ * Checks a set that may be stale for a while: the models set-full, g-set and broadcast.
  *
- * Most stores do not promise a linearizable set. But in every store these rules must hold: an element that was added
- * and acknowledged is, in the end, in every read; a removed element stays away; a read holds an element only once, and
- * never one that nobody added. An answer that is wrong for a while and then right is stale, which an eventually
- * consistent store may be. If the last read that can decide is wrong, the element is lost, or has come back.
+ * Most stores do not promise a linearizable set. But in the end, every node has each element that was acknowledged or
+ * read, and none that was removed (./set-endings.ts). And no read ever has an element twice, or one that nobody added.
  *
- * A read can decide about an element unless an overlapping add and remove leave both answers open. It must hold the
- * element when an add returned before the read began and no remove came after, and the other way round.
- *
- * Source: Kingsbury, Jepsen's `set-full` (stale and lost told apart by the last read), here with removes.
+ * Source: Kingsbury, Jepsen's `set-full`, here with removals. Jepsen looks only at the very last read, so there an
+ * element that never reached one node passes whenever another node happens to read last.
  */
 import { asSentence, plural } from "../text/phrases.ts";
-import { canonical, inShort, isList, type Value } from "./value.ts";
-import type { Refutation, History, Limits, Operation, Verdict } from "./types.ts";
-import { did, type Verdicts, verdictsOf } from "./describe.ts";
+import { unjudgedAnswers } from "./acknowledgements.ts";
+import { did, verdictsOf, withNotes } from "./describe.ts";
+import { nameOf } from "./edn.ts";
+import { inTime } from "./in-time.ts";
+import { placeOf, wrongInitial } from "./models/model.ts";
+import { type Element, heldBy, isRead, SetElements, type Unexpected } from "./set-elements.ts";
+import { afterAll, dutyOf, Endings, type Miss } from "./set-endings.ts";
+import type { History, Limits, ModelOptions, Operation, Refutation, Verdict } from "./types.ts";
+import { inShort, isList } from "./value.ts";
 
-export const setFullFunctions = ["add", "broadcast", "remove", "read", "get"] as const;
-
-/** One element of one set, with all its changes. */
-interface Element {
-  readonly value: Value;
-  readonly changes: Operation[];
-}
-
-interface Reading {
-  readonly read: Operation;
-  /** The elements as canonical text. */
-  readonly elements: ReadonlySet<string>;
-}
-
-/** A wrong answer of a read, with the acknowledged change that it contradicts. */
-interface Fault {
-  readonly element: Element;
-  readonly read: Operation;
-  readonly change: Operation;
-}
-
-/** Time grows with reads × elements. */
-export function checkSetFull(history: History, limits: Limits): Verdict {
-  const verdicts = verdictsOf("set-full", history.length);
-  const sets = Map.groupBy(history, (operation) => operation.key ?? "");
-  let stale = 0;
-  let elements = 0;
-  /**
-   * `changed`: elements with an acknowledged change. `observed`: those of them about which some later read says something.
-   */
-  let changed = 0;
-  let observed = 0;
-  for (const operations of sets.values()) {
-    const set = elementsOf(operations);
-    const readings: Reading[] = [];
-    for (const read of operations.filter(isAnsweredRead)) {
-      const held = read.output ?? [];
-      if (!isList(held)) {
-        return verdicts.unknown(
-          asSentence(`${did(read)}, which is not a list, so this is not a history of a set`),
-        );
-      }
-      const names = held.map(canonical);
-      const reading = { read, elements: new Set(names) };
-      const strange = strangerIn(reading, held, set, operations) ?? twinIn(reading, names);
-      if (strange) return verdicts.invalid(strange.summary, strange.proof, strange.why);
-      readings.push(reading);
+/** `checker` is the name of the model. */
+export function checkSet(checker: string, history: History, limits: Limits, options: ModelOptions): Verdict {
+  const { maelstromRules = false } = options;
+  const initial = options.initial ?? [];
+  if (!isList(initial)) throw wrongInitial("a list of elements", initial);
+  const verdicts = verdictsOf(checker, history.length);
+  const noun = checker === "broadcast" ? "message" : "element";
+  return inTime(verdicts, limits, (tick) => {
+    const byKey = Map.groupBy(history, ({ key }) => key);
+    const sets = Array.from(byKey.values(), (operations) => new SetElements(operations, initial, tick));
+    const endings = sets.map((set) => new Endings(set, maelstromRules, tick));
+    const elements = sets.flatMap(({ all }) => all);
+    const losses = endings.flatMap((ending) => [...ending.losses.values()]);
+    const unexpected = sets.find((set) => set.unexpected !== null)?.unexpected;
+    const doubled = elements.filter(({ doubledIn }) => doubledIn !== null);
+    const notes = [...copiesNote(doubled, noun), ...unjudgedAnswers(history.filter((each) => !isRead(each)))];
+    if (losses.length > 0) return withNotes(verdicts.refuted(lossAmong(losses, noun)), notes);
+    if (!maelstromRules) {
+      if (unexpected) return withNotes(verdicts.refuted(unexplained(unexpected)), notes);
+      if (doubled.length > 0) return verdicts.refuted(duplicateAmong(doubled));
+      const doubt = doubtAbout(sets, endings, noun);
+      if (doubt !== null) return withNotes(verdicts.unknown(doubt), notes);
     }
-    elements += set.size;
-    for (const [name, element] of set) {
-      if (limits.isTimeUp()) return verdicts.outOfTime();
-      const judged = judge(name, element, readings);
-      if (judged.last !== null) return refute(verdicts, judged.last);
-      if (judged.isStale) stale += 1;
-      if (element.changes.every(({ outcome }) => outcome !== "ok")) continue;
-      changed += 1;
-      if (judged.isObserved) observed += 1;
-    }
-  }
-  if (changed > 0 && observed === 0) {
-    return verdicts.unknown(
-      `No read began after an element had been added or removed, so nothing shows whether ${changed === 1 ? "it was" : "they were"} kept; read the set once more at the end.`,
+    const checked = sets.flatMap(({ all, reads }) =>
+      all.filter((element) => isChecked(element, reads.at(-1))),
     );
-  }
-  const unobserved =
-    changed === observed
-      ? ""
-      : `; no read could tell of ${changed - observed} more, added or removed too late`;
-  const staleText =
-    stale === 0 ? "" : `; ${plural(stale, "was", "were")} missing or still there for a while (stale)`;
-  return verdicts.valid(
-    `No element is lost, back or doubled among ${elements - changed + observed}${staleText}${unobserved}.`,
-  );
-}
-
-/** Maelstrom checks a broadcast as an addition to the set of messages. */
-const isAdd = ({ f }: Operation) => f === "add" || f === "broadcast";
-const isRead = ({ f }: Operation) => f === "read" || f === "get";
-const isAnsweredRead = (operation: Operation) => isRead(operation) && operation.outcome === "ok";
-
-function elementsOf(operations: readonly Operation[]): Map<string, Element> {
-  const set = new Map<string, Element>();
-  for (const operation of operations) {
-    if (isRead(operation) || operation.outcome === "fail") continue;
-    const name = canonical(operation.input);
-    const element = set.get(name) ?? { value: operation.input, changes: [] };
-    element.changes.push(operation);
-    set.set(name, element);
-  }
-  return set;
-}
-
-/** Finds an element in the read that nobody can have added before the read returned. */
-function strangerIn(
-  { read }: Reading,
-  output: readonly Value[],
-  set: ReadonlyMap<string, Element>,
-  operations: readonly Operation[],
-): Refutation | null {
-  const value = output.find((item) => {
-    const changes = set.get(canonical(item))?.changes ?? [];
-    return !changes.some((change) => isAdd(change) && change.invoked < read.returned);
+    if (checked.length > 0) return withNotes(verdicts.valid(summaryOf(checked, noun, maelstromRules)), notes);
+    const summary = `No ${noun} is in the last read, so nothing shows that any was kept; add some, and read at the end.`;
+    return withNotes(verdicts.unknown(summary), notes);
   });
-  if (value === undefined) return null;
-  const failed = operations.find(
-    (add) => isAdd(add) && add.outcome === "fail" && canonical(add.input) === canonical(value),
-  );
-  return {
-    summary: `A read holds ${inShort(value)}, which nobody had added.`,
-    proof: [read],
-    why: [
-      asSentence(did(read)),
-      failed
-        ? asSentence(
-            `${inShort(value)} was only added by an operation that was recorded as failed: ${did(failed)}`,
-          )
-        : `Nobody had asked to add ${inShort(value)} when it returned.`,
-    ],
-  };
 }
 
-function twinIn({ read, elements }: Reading, names: readonly string[]): Refutation | null {
-  if (elements.size === names.length) return null;
-  const seen = new Set<string>();
-  const name = names.find((name) => seen.size === seen.add(name).size);
-  if (name === undefined) return null;
-  return {
-    summary: `A read holds ${name} twice.`,
-    proof: [read],
-    why: [asSentence(did(read)), `A set holds ${name} once or not at all.`],
-  };
+const isChecked = (element: Element, last: Operation | undefined): boolean =>
+  last !== undefined && (element.lastPresent === last || dutyOf(element, last) !== null);
+
+const isWrong = (element: Element, read: Operation | null, isPresent: boolean) =>
+  read !== null && dutyOf(element, read)?.isPresent === !isPresent;
+
+function summaryOf(checked: readonly Element[], noun: string, maelstromRules: boolean): string {
+  const stale = checked.filter(
+    (element) => isWrong(element, element.lastAbsent, false) || isWrong(element, element.lastPresent, true),
+  ).length;
+  const hasRemovals = checked.some(({ removes }) => removes.length > 0);
+  const faults = maelstromRules
+    ? "lost"
+    : hasRemovals
+      ? "lost, duplicated or restored after removal"
+      : "lost or duplicated";
+  const late = stale === 0 ? "" : `; reads of ${stale} were stale for a while`;
+  return `Checked ${plural(checked.length, noun)}: none was ${faults}${late}.`;
 }
 
-/**
- * Judges one element by the reads that can decide about it. `last` is the fault of the last such read, or null when
- * that read is right.
- */
-function judge(
-  name: string,
-  element: Element,
-  readings: readonly Reading[],
-): { last: Fault | null; isStale: boolean; isObserved: boolean } {
-  let last: Fault | null = null;
-  let isStale = false;
-  const acknowledged = element.changes.filter(({ outcome }) => outcome === "ok");
-  const isObserved = readings.some(
-    ({ read, elements }) =>
-      elements.has(name) || acknowledged.some(({ returned }) => returned < read.invoked),
-  );
-  for (const { read, elements } of readings) {
-    const change = decider(element, read);
-    if (change === null) continue;
-    const isRight = elements.has(name) === isAdd(change);
-    if (!isRight) isStale = true;
-    last = isRight ? null : { element, read, change };
+const readerOf = ({ node, process }: Operation): string =>
+  node === undefined ? `of process ${process}` : `on ${node}`;
+
+const ofSet = (key: string | null): string => (key === null ? "" : ` of set ${key}`);
+
+/** Why the history is not known to be valid, although no answer is certainly wrong. */
+function doubtAbout(sets: readonly SetElements[], endings: readonly Endings[], noun: string): string | null {
+  const told = ({ read, element, isPresent }: Miss) =>
+    `${readerOf(read)} (${placeOf(read)}) ${isPresent ? "lacks" : "still has the removed"} ${noun} ${inShort(element.value)}${ofSet(read.key)}`;
+  for (const [at, { finalReads, lastFinalReads, operations }] of sets.entries()) {
+    const { stale, early, split } = endings[at]!;
+    if (finalReads.length > 0 && lastFinalReads.length === 0)
+      return `No final read${ofSet(operations[0]!.key)} was answered, and an earlier read may be stale, so nothing shows which ${noun}s were kept.`;
+    if (stale !== null)
+      return `The last read ${told(stale)}, which may be stale or lost; make a final read there after the set has settled, and mark it with "final?".`;
+    if (early !== null)
+      return `The final read ${told(early)}, but began before that was acknowledged or read elsewhere; read there once more.`;
+    if (split !== null)
+      return `The final read ${told(split)}, and that ${readerOf(split.witness!)} has it. Its additions and removals allow either, but the nodes do not agree yet.`;
   }
-  return { last, isStale, isObserved };
+  const unread = sets.flatMap(({ all, reads }) =>
+    all.flatMap((element) => unreadChange(element, reads.at(-1))),
+  );
+  if (unread.length === 0) return null;
+  return `No read shows what became of ${plural(unread.length, `acknowledged ${noun}`)}: ${did(unread[0]!)}, and no read began after that; read the set once more at the end.`;
 }
 
-/** The acknowledged change that determines what `read` must answer. Null while both answers are possible. */
-function decider({ changes }: Element, read: Operation): Operation | null {
-  for (const change of changes) {
-    if (change.outcome !== "ok" || change.returned > read.invoked) continue;
-    const isOpen = changes.some(
-      (other) =>
-        isAdd(other) !== isAdd(change) && other.invoked < read.returned && other.returned > change.invoked,
-    );
-    if (!isOpen) return change;
-  }
-  return null;
+/** An acknowledged change that no read began after, and whose effect the last read does not show. */
+function unreadChange(element: Element, last: Operation | undefined): Operation[] {
+  const isShown =
+    last !== undefined && dutyOf(element, afterAll)?.isPresent === (element.lastPresent === last);
+  const late = [...element.adds, ...element.removes].filter(
+    ({ outcome, returned }) => outcome === "ok" && returned > (last?.invoked ?? -Infinity),
+  );
+  return isShown ? [] : late.slice(-1);
 }
 
-function refute(verdicts: Verdicts, { element, read, change }: Fault): Verdict {
+const acknowledgedBy = ({ element, read, witness }: Miss) =>
+  witness !== null && isRead(witness)
+    ? element.adds.find(({ returned }) => returned < read.invoked)
+    : witness;
+
+/** Shows an acknowledged change if there is one, because that loss is the easiest to understand. */
+function lossAmong(losses: readonly Miss[], noun: string): Refutation {
+  const miss = losses.find((loss) => acknowledgedBy(loss)) ?? losses[0]!;
+  const { element, read, isPresent } = miss;
+  const witness = acknowledgedBy(miss) ?? miss.witness;
+  const isOnlyRead = witness !== null && isRead(witness);
+  const change = isOnlyRead ? element.adds[0]! : witness;
   const value = inShort(element.value);
-  const isLost = isAdd(change);
-  return verdicts.invalid(
-    isLost ? `Element ${value} was acknowledged and is lost.` : `Element ${value} was removed and is back.`,
-    [change, read],
-    [
-      asSentence(`${did(change)}, and was acknowledged`),
-      isLost
-        ? asSentence(`${did(read)}: it began after that and does not hold ${value}`)
-        : asSentence(`${did(read)}: it began after that and holds ${value}`),
-      isLost
-        ? "Nobody removed it meanwhile, and no later read that could tell holds it: it is lost, not stale."
-        : "Nobody added it meanwhile, and no later read that could tell is without it: it came back, or never went.",
+  const reading = `the ${read.isFinal ? "final" : "last"} read ${readerOf(read)}`;
+  const count = losses.filter((loss) => loss.isPresent === isPresent).length;
+  const was = !isPresent ? "removed" : isOnlyRead ? "read" : witness ? "acknowledged" : "there at first";
+  const state = isPresent ? "lost" : "back";
+  const others = count === 1 ? "" : ` (${count} are ${state} in all)`;
+  return {
+    summary: asSentence(
+      `${noun} ${value}${ofSet(read.key)} was ${was} and is ${state}: ${reading} ${isPresent ? lackOf(miss) : "has it"}${others}`,
+    ),
+    proof: [change, witness, read].filter((operation) => operation !== null),
+    why: [
+      change === null ? `The set had ${value} at first.` : asSentence(did(change)),
+      ...(isOnlyRead ? [`A read of process ${witness.process} (${placeOf(witness)}) had ${value}.`] : []),
+      asSentence(
+        `${reading} (${placeOf(read)}) began after that, and ${isPresent ? "does not have" : "has"} ${value}`,
+      ),
     ],
-  );
+    anomaly: {
+      kind: isPresent ? "lost" : "unexpected",
+      key: read.key,
+      value: element.value,
+      ...(change && { wrote: change.id }),
+      saw: read.id,
+      count,
+    },
+  };
 }
+
+/** A program that keeps its elements as the keys of an object turns them into strings. */
+function lackOf({ element: { value }, read }: Miss): string {
+  const other = heldBy(read).find((held) => nameOf(held) === nameOf(value));
+  if (other === undefined) return "lacks it";
+  return typeof other === "string"
+    ? `has the string ${inShort(other)} in its place`
+    : `has ${inShort(other)} in its place, which is not a string`;
+}
+
+function unexplained({ read, value, failedAdd }: Unexpected): Refutation {
+  const shown = inShort(value);
+  return {
+    summary: `A read ${readerOf(read)} has ${shown}, ${failedAdd ? "although adding it failed" : "which nobody had added"}.`,
+    proof: failedAdd ? [failedAdd, read] : [read],
+    why: [
+      `A read of process ${read.process} (${placeOf(read)}) has ${shown}.`,
+      failedAdd ? asSentence(did(failedAdd)) : `Nobody had asked to add ${shown} when it returned.`,
+    ],
+    anomaly: {
+      kind: failedAdd ? "aborted" : "unexpected",
+      key: read.key,
+      value,
+      saw: read.id,
+      ...(failedAdd && { wrote: failedAdd.id }),
+    },
+  };
+}
+
+function duplicateAmong(doubled: readonly Element[]): Refutation {
+  const { value, doubledIn, adds } = doubled[0]!;
+  const [read, add] = [doubledIn!, adds[0]];
+  return {
+    summary: `A read ${readerOf(read)} has ${inShort(value)} twice.`,
+    proof: add ? [add, read] : [read],
+    why: [asSentence(did(read)), `A set has ${inShort(value)} once or not at all.`],
+    anomaly: {
+      kind: "doubled",
+      key: read.key,
+      value,
+      ...(add && { wrote: add.id }),
+      saw: read.id,
+      count: doubled.length,
+    },
+  };
+}
+
+const copiesNote = (doubled: readonly Element[], noun: string): string[] =>
+  doubled
+    .slice(0, 1)
+    .map(
+      ({ value }) => `Reads had ${plural(doubled.length, noun)} more than once, such as ${inShort(value)}.`,
+    );

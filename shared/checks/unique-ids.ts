@@ -1,28 +1,50 @@
 /** Checks that no two answers hand out the same id, whoever asked and whenever. */
 import { asSentence, plural } from "../text/phrases.ts";
-import { canonical, inShort } from "./value.ts";
-import type { History, Operation, Verdict } from "./types.ts";
 import { did, verdictsOf } from "./describe.ts";
+import { inTime } from "./in-time.ts";
+import { placeOf } from "./models/model.ts";
+import type { History, Limits, ModelOptions, Operation, Refutation, Verdict } from "./types.ts";
+import { identityOf, inShort } from "./value.ts";
 
 export const uniqueIdsFunctions = ["generate", "mint"] as const;
 
 /** Every acknowledged operation hands out the id in its answer. */
-export function checkUniqueIds(history: History): Verdict {
+export function checkUniqueIds(
+  history: History,
+  limits: Limits = { states: Infinity, isTimeUp: () => false },
+  { maelstromRules = false }: ModelOptions = {},
+): Verdict {
   const verdicts = verdictsOf("unique-ids", history.length);
-  const first = new Map<string, Operation>();
-  for (const operation of history) {
-    if (operation.outcome !== "ok") continue;
-    const id = canonical(operation.output);
-    const other = first.get(id);
-    if (other !== undefined) {
-      return verdicts.refuted({
-        summary: `The id ${inShort(operation.output)} was handed out twice.`,
-        proof: [other, operation],
-        why: [asSentence(did(other)), asSentence(`${did(operation)}, the same id`)],
-        anomaly: { kind: "doubled", key: null, value: operation.output, wrote: other.id, saw: operation.id },
-      });
+  return inTime(verdicts, limits, (tick) => {
+    const first = new Map<number | string, Operation>();
+    for (const operation of history) {
+      tick();
+      if (operation.outcome !== "ok") continue;
+      const id = identityOf(operation.output);
+      const other = first.get(id);
+      if (other !== undefined) return verdicts.refuted(doubled(other, operation));
+      first.set(id, operation);
     }
-    first.set(id, operation);
-  }
-  return verdicts.valid(`All ${plural(first.size, "id")} differ.`);
+    const empty = first.get(identityOf(null));
+    if (first.size < (maelstromRules ? 1 : 2)) {
+      const some = first.size === 0 || empty ? "No id" : "Only one id";
+      return verdicts.unknown(`${some} was handed out, so there is nothing to compare.`);
+    }
+    if (empty !== undefined && !maelstromRules) return verdicts.refuted(missing(empty));
+    return verdicts.valid(`All ${plural(first.size, "id")} differ.`);
+  });
 }
+
+const doubled = (first: Operation, second: Operation): Refutation => ({
+  summary: `The id ${inShort(second.output)} was handed out twice.`,
+  proof: [first, second],
+  why: [asSentence(did(first)), asSentence(`${did(second)}, the same id`)],
+  anomaly: { kind: "doubled", key: null, value: second.output, wrote: first.id, saw: second.id },
+});
+
+const missing = (operation: Operation): Refutation => ({
+  summary: "A request was answered with null, which is not an id.",
+  proof: [operation],
+  why: [`Process ${operation.process} asked for an id (${placeOf(operation)}), and the answer has none.`],
+  anomaly: { kind: "unexpected", key: null, value: null, saw: operation.id },
+});

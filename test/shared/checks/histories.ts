@@ -1,4 +1,5 @@
 /** Small histories for tests: a line an operation, in the order it is written, nothing overlapping unless it says so. */
+import * as fc from "fast-check";
 import type { Json } from "../../../shared/trace/event.ts";
 import type { Anomaly, History, Limits, Operation, Outcome, Verdict } from "../../../shared/checks/types.ts";
 
@@ -96,3 +97,30 @@ export function anomalyIn({ counterExample }: Verdict): Anomaly | undefined {
   if (absent !== undefined) throw new Error(`The counter-example lacks operation ${absent}.`);
   return anomaly;
 }
+
+/** How an operation goes: it begins `gap` after the one before it began, and takes `length`. */
+export const anyCourse = {
+  gap: fc.nat(2),
+  length: fc.nat(3),
+  outcome: fc.constantFrom<Outcome>("ok", "ok", "ok", "ok", "unknown", "fail"),
+};
+
+/** Gives each plan a process and times of its own. No two times are equal. */
+export function scheduled<Plan extends { readonly gap: number; readonly length: number }>(
+  plans: readonly Plan[],
+): (Plan & Pick<TimedOperation, "process" | "invoked" | "returned">)[] {
+  let now = 0;
+  return plans.map((plan, at) => {
+    now += plan.gap;
+    return {
+      ...plan,
+      process: `c${at}`,
+      invoked: now + at / 100,
+      returned: now + plan.length + 0.5 + at / 100,
+    };
+  });
+}
+
+/** Every choice among the items. */
+export const subsetsOf = <Item>(items: readonly Item[]): Item[][] =>
+  items.reduce<Item[][]>((all, item) => [...all, ...all.map((some) => [...some, item])], [[]]);

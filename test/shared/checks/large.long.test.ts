@@ -1,6 +1,7 @@
 /** A minute at rate 1000 for each of Maelstrom's workloads: the verdict comes, and one wrong answer is found. */
 import { expect, it } from "vitest";
-import { checkModel } from "../../../shared/checks/check-model.ts";
+import { checkAnswers } from "../../../shared/checks/check-answers.ts";
+import type { ModelName } from "../../../shared/checks/model-table.ts";
 import type { Json } from "../../../shared/trace/event.ts";
 import { anomalyIn, noLimits, timed, type TimedOperation } from "./histories.ts";
 
@@ -42,8 +43,21 @@ const set: Server = (count, isWrong) => (at) => {
 
 const counter: Server = (count, isWrong) => (at) =>
   at < count - 1
-    ? { f: "add", input: mixed(at, 10) - 5, outcome: "unknown" }
+    ? { f: "add", input: mixed(at, 10) - 5, outcome: at === 0 ? "ok" : "unknown" }
     : { f: "read", output: isWrong ? 1e6 : 0, isFinal: true };
+
+/** Only the additions of even numbers show before the end. */
+const staleCounter: Server = (count, isWrong) => {
+  let [sum, stale] = [0, 0];
+  return (at) => {
+    if (at === count - 1) return { f: "read", output: sum, isFinal: true };
+    if (at % 2 === 1 || at > count - 9)
+      return { f: "read", output: isWrong && at === count - 2 ? sum + 1 : stale };
+    const input = mixed(at, 50);
+    [sum, stale] = [sum + input, stale + (input % 2 === 0 ? input : 0)];
+    return { f: "add", input };
+  };
+};
 
 const register: Server = (count, isWrong) => {
   const values = new Map<string, number>();
@@ -70,12 +84,13 @@ const kafka: Server = (count, isWrong) => {
   };
 };
 
-it.each<[string, string, number, Server]>([
+it.each<[ModelName, string, number, Server]>([
   ["txn-list-append", "changing keys", 60_000, transactions("append", changingKeys)],
   ["txn-rw-register", "changing keys", 60_000, transactions("w", changingKeys)],
   ["txn-rw-register", "one key", 60_000, transactions("w", () => 0)],
   ["broadcast", "reads of up to 5,000 messages", 10_000, set],
   ["pn-counter", "no addition answered", 60_000, counter],
+  ["g-counter", "stale reads", 60_000, staleCounter],
   ["lin-kv", "five values", 60_000, register],
   ["kafka", "changing keys", 60_000, kafka],
 ])("%s with %s", (model, _, count, server) => {
@@ -89,7 +104,7 @@ it.each<[string, string, number, Server]>([
         returned: at + 3.5,
       })),
     );
-    const verdict = checkModel(model, history, noLimits);
+    const verdict = checkAnswers(model, history, noLimits);
     expect(verdict.verdict).toBe(isWrong ? "invalid" : "valid");
     expect(anomalyIn(verdict) !== undefined).toBe(isWrong);
   }

@@ -1,8 +1,9 @@
 /** What Jepsen and Maelstrom leave in their folders: history.txt, and workloads that promise less than linearizability. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { checkModel } from "../../../shared/checks/check-model.ts";
-import { anomalyIn, noLimits, sequential, timed } from "./histories.ts";
+import { checkAnswers } from "../../../shared/checks/check-answers.ts";
+import type { ModelName } from "../../../shared/checks/model-table.ts";
+import { anomalyIn, anyCourse, noLimits, scheduled, sequential, subsetsOf, timed } from "./histories.ts";
 import { read, refusal } from "./history-files.ts";
 
 /** "0 add 2 ok" is an invocation and its completion. "final" is a read that Maelstrom marks. */
@@ -18,10 +19,13 @@ const ednOf = (text: string) =>
       ];
     })
     .join("");
-const judged = (model: string, text: string, limits = noLimits) =>
-  checkModel(model, read(ednOf(text)), limits);
+const judged = (model: ModelName, text: string, limits = noLimits, options = {}) =>
+  checkAnswers(model, read(ednOf(text)), limits, options);
 
-describe.each(["g-counter", "pn-counter"])("%s", (model) => {
+const powers = (type: string) =>
+  Array.from({ length: 30 }, (_, at) => `${at} add ${3 ** at} ${type}`).join("; ");
+
+describe.each(["g-counter", "pn-counter"] as const)("%s", (model) => {
   it.each([
     ["valid", "0 add 2; 1 read 0; 1 add 3; 2 read 2; 0 final 5; 1 final 5"],
     ["valid", "0 add 2; 1 add 3 info; 2 add -7 info; 3 add 1 fail; 0 final -5; 4 final 5; 5 final 2"],
@@ -30,6 +34,9 @@ describe.each(["g-counter", "pn-counter"])("%s", (model) => {
     ["invalid", "0 add 2; 1 add 3 info; 0 final 4"],
     ["invalid", "0 add 2; 1 add 3 fail; 0 final 5"],
     ["unknown", "0 add 2; 0 read 2; 1 final nil info"],
+    ["valid", "0 add 2; 0 final 2; 1 add 3; 0 final 5"],
+    ["unknown", "0 add 2; 0 final 2; 1 add 3"],
+    ["unknown", "0 add 0; 0 add 2 fail; 1 add 3 info; 0 final 0"],
     // Without marks, as in history.txt
     ["valid", "2 read 0; 0 add 2; 1 read 0; 0 read 2; 1 read 2"],
     ["invalid", "0 add 2; 1 read 0; 0 read 2"],
@@ -44,9 +51,59 @@ describe.each(["g-counter", "pn-counter"])("%s", (model) => {
     expect(counterExample!.operations).toMatchObject([{ line: 5 }]);
   });
 
-  it("gives up when the possible sums are too many", () => {
-    const additions = Array.from({ length: 30 }, (_, at) => `${at} add ${3 ** at} info`).join("; ");
-    expect(judged(model, `${additions}; 99 final 1`, { ...noLimits, states: 1_000 }).verdict).toBe("unknown");
+  it.each([
+    ["0 add 1; 1 read 999; 1 final 1", 999],
+    ["0 add 1; 1 read -4; 1 final 1", -4],
+    ["1 read 1; 0 add 1; 1 final 1", 1],
+    ["0 add 2; 0 add 5; 1 read 3; 1 final 7", 3],
+  ])("finds the read that no choice of additions gives, which Maelstrom passes: %s", (text, value) => {
+    expect(anomalyIn(judged(model, text))).toMatchObject({ kind: "unexpected", value });
+    expect(judged(model, text, noLimits, { maelstromRules: true }).verdict).toBe("valid");
+  });
+
+  it.each([
+    [1, "valid", "2 additions were answered with a count"],
+    [3, "invalid", "2 additions were answered with a count"],
+    ["done", "valid", "2 answers were not judged"],
+  ])("judges or reports the answer %j to two increments", (output, verdict, note) => {
+    const inc = { process: "A", f: "inc", output };
+    const history = sequential([inc, inc, { process: "A", f: "read", output: 2 }]);
+    expect(checkAnswers(model, history, noLimits)).toMatchObject({
+      verdict,
+      notes: [expect.stringContaining(note)],
+    });
+  });
+
+  it("needs a final read of each key", () => {
+    const history = sequential([
+      { process: "A", f: "add", key: "a", input: 1 },
+      { process: "A", f: "add", key: "b", input: 5 },
+      { process: "A", f: "read", key: "a", output: 1 },
+    ]);
+    expect(checkAnswers(model, history, noLimits).summary).toMatch(/^No final read of key b was answered/);
+  });
+
+  it("begins at the initial value", () => {
+    const text = "0 read 0.5; 0 add 2; 0 final 2.5";
+    expect(judged(model, text, noLimits, { initial: 0.5 }).verdict).toBe("valid");
+    expect(judged(model, text, noLimits, { initial: 1 }).verdict).toBe("invalid");
+    expect(() => judged(model, text, noLimits, { initial: "red" })).toThrow('a number, not "red"');
+  });
+
+  it("says when a counter that only grows is asked to go down, and refuses what is not a number", () => {
+    expect(judged(model, "0 add -1; 0 final -1").notes?.length).toBe(model === "g-counter" ? 1 : undefined);
+    expect(() => judged(model, "0 add :x fail; 0 final 0")).toThrow(/takes a number/);
+  });
+
+  it("gives up when the possible sums are too many, but does not need them for reads that are up to date", () => {
+    const limits = { ...noLimits, states: 1_000 };
+    const sum = (3 ** 30 - 1) / 2;
+    expect(judged(model, `${powers("info")}; 99 final 2`, limits).summary).toMatch(
+      /^The limits were reached/,
+    );
+    expect(
+      judged(model, `${powers("ok")}; 98 add 7 info; 99 read ${sum}; 99 final ${sum}`, limits).verdict,
+    ).toBe("valid");
   });
 });
 
@@ -105,49 +162,53 @@ describe("history.txt", () => {
   });
 });
 
-it("a counter's final read is valid exactly when some choice of unanswered additions gives it", () => {
-  const amount = fc.integer({ min: -5, max: 4 });
+it("a counter agrees with trying every choice of additions", () => {
+  const anyPlan = fc.record({
+    ...anyCourse,
+    f: fc.constantFrom("add", "add", "add", "read", "final"),
+    amount: fc.integer({ min: -3, max: 5 }),
+  });
   const verdicts = new Set<string>();
   fc.assert(
     fc.property(
-      fc.array(amount, { maxLength: 6 }),
-      amount,
-      fc.integer({ min: -12, max: 12 }),
-      (open, certain, final) => {
-        const sums = open.reduce((all, added) => [...all, ...all.map((sum) => sum + added)], [certain]);
-        const additions = open.map((added, at) => `${at + 1} add ${added} info; `).join("");
-        const { verdict } = judged(
-          "pn-counter",
-          `${additions}0 add ${certain}; 0 add 1 fail; 0 final ${final}`,
+      fc.array(anyPlan, { maxLength: 7 }),
+      fc.nat(255),
+      fc.constantFrom(1, 3),
+      (plans, choice, step) => {
+        const chosen = plans.filter(
+          ({ f, outcome }, at) => f === "add" && (outcome === "ok" || (choice >> at) % 4 === 0),
         );
+        const amount = chosen.reduce((sum, plan) => sum + plan.amount, 0);
+        const history = timed(
+          scheduled([...plans, { f: "final", amount, gap: 9, length: 0, outcome: "ok" as const }]).map(
+            (plan) => ({
+              ...plan,
+              ...(plan.f === "add"
+                ? { input: step * plan.amount }
+                : { f: "read", output: 1 + step * plan.amount }),
+              ...(plan.f === "final" && { isFinal: true as const }),
+            }),
+          ),
+        );
+        const adds = history.filter(({ f, outcome }) => f === "add" && outcome !== "fail");
+        const isExplained = history
+          .filter(({ f, outcome }) => f === "read" && outcome === "ok")
+          .every(({ invoked, returned, output, isFinal }) =>
+            subsetsOf(adds.filter((add) => add.invoked < returned)).some(
+              (seen) =>
+                seen.reduce((sum, { input }) => sum + Number(input), 1) === output &&
+                (!isFinal || adds.every((add) => add.returned > invoked || seen.includes(add))),
+            ),
+          );
+        const isChanged = adds.some(({ outcome, input }) => outcome === "ok" && input !== 0);
+        const { verdict } = checkAnswers("pn-counter", history, noLimits, { initial: 1 });
         verdicts.add(verdict);
-        expect(verdict).toBe(sums.includes(final) ? "valid" : "invalid");
+        expect(verdict).toBe(!isExplained ? "invalid" : isChanged ? "valid" : "unknown");
       },
     ),
-    { numRuns: 300, seed: 4 },
+    { numRuns: 1500 },
   );
-  expect(verdicts.size).toBe(2);
-});
-
-it.each([
-  ["echo", "echo", (answers: number[]) => answers.every((answer, at) => answer === at)],
-  [
-    "unique-ids",
-    "generate",
-    (answers: number[]) => answers.every((answer, at) => answers.indexOf(answer) === at),
-  ],
-])("%s agrees with its rule", (model, f, isRight) => {
-  const verdicts = new Set<string>();
-  fc.assert(
-    fc.property(fc.array(fc.nat(2), { minLength: 1, maxLength: 3 }), (answers) => {
-      const history = sequential(answers.map((output, input) => ({ process: "A", f, input, output })));
-      const { verdict } = checkModel(model, history, noLimits);
-      verdicts.add(verdict);
-      expect(verdict).toBe(isRight(answers) ? "valid" : "invalid");
-    }),
-    { numRuns: 100, seed: 1 },
-  );
-  expect(verdicts.size).toBe(2);
+  expect(verdicts.size).toBe(3);
 });
 
 it.each([
@@ -161,7 +222,7 @@ it.each([
   ],
 ])("lin-kv names the anomaly of %s", (text, anomaly) => {
   const history = read(ednOf(text).replaceAll(":read, :value nil", ":read, :value [0 nil]"));
-  expect(anomalyIn(checkModel("lin-kv", history, noLimits))).toMatchObject({ key: "0", ...anomaly });
+  expect(anomalyIn(checkAnswers("lin-kv", history, noLimits))).toMatchObject({ key: "0", ...anomaly });
 });
 
 it("lin-kv agrees with the search for an order", () => {
@@ -190,9 +251,9 @@ it("lin-kv agrees with the search for an order", () => {
           };
         }),
       );
-      const found = checkModel("lin-kv", history, noLimits);
+      const found = checkAnswers("lin-kv", history, noLimits);
       kinds.add(anomalyIn(found)?.kind);
-      expect(found.verdict).toBe(checkModel("register-cas", history, noLimits).verdict);
+      expect(found.verdict).toBe(checkAnswers("register-cas", history, noLimits).verdict);
     }),
     { numRuns: 400, seed: 2 },
   );

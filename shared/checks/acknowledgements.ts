@@ -1,0 +1,18 @@
+/** Acknowledgements of writes that say more than "ok". A checker judges them, or reports that it has not. */
+import { plural } from "../text/phrases.ts";
+import { did } from "./describe.ts";
+import type { History, Operation } from "./types.ts";
+import { canonical } from "./value.ts";
+
+/** Many clients acknowledge a write by repeating its value. */
+export const saysMore = ({ outcome, input, output }: Operation): boolean =>
+  outcome === "ok" && output !== null && output !== input && canonical(output) !== canonical(input);
+
+/** The note about the answers of these writes, if any of them says more. */
+export function unjudgedAnswers(writes: History): string[] {
+  const telling = writes.filter(saysMore);
+  if (telling.length === 0) return [];
+  return [
+    `${plural(telling.length, "answer was", "answers were")} not judged, because the model does not know what such an answer means: ${did(telling[0]!)}.`,
+  ];
+}
