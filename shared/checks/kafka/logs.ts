@@ -1,10 +1,18 @@
 /** The logs as the answers of sends and polls show them, and the anomalies of single messages. */
 import { asSentence } from "../../text/phrases.ts";
-import { stricter } from "../describe.ts";
+import type { Tick } from "../in-time.ts";
 import { placeOf } from "../models/model.ts";
 import type { Anomaly, AnomalyKind, History, Operation, Refutation } from "../types.ts";
-import { identityOf, inShort } from "../value.ts";
-import { byOffset, isAnsweredPoll, type Offset, type Placed, polledBy, sendOf } from "./operations.ts";
+import { canonical, identityOf, inShort } from "../value.ts";
+import {
+  acknowledgementOf,
+  byOffset,
+  isAnsweredPoll,
+  type Offset,
+  type Placed,
+  polledBy,
+  sendOf,
+} from "./operations.ts";
 
 /** A message at its offset. */
 export interface Entry extends Placed {
@@ -14,9 +22,8 @@ export interface Entry extends Placed {
   /** The send that was acknowledged with this offset, or else any send of the message. */
   send: Operation | undefined;
   isAcknowledged: boolean;
-  /** The first poll that returned it, and the first final one. */
+  /** Of the polls that have it, the one that returned first. */
   poll: Operation | undefined;
-  finalPoll: Operation | undefined;
 }
 
 interface Log {
@@ -47,18 +54,19 @@ export const anomalyAt = (kind: AnomalyKind, entry: Entry, saw: Operation, wrote
 });
 
 /** Returns the anomaly instead when two answers have different messages at one offset. */
-export function logsOf(history: History, finalPolls: ReadonlySet<Operation>): Logs | Refutation {
+export function logsOf(history: History, tick: Tick): Logs | Refutation {
   const logs = new Map<string, Log>();
   const logOf = (key: string) => {
     if (!logs.has(key)) logs.set(key, { sends: new Map(), entries: new Map(), ordered: [] });
     return logs.get(key)!;
   };
   const place = (key: string, { offset, message }: Placed, by: Operation): Refutation | null => {
+    tick();
     const { entries, sends } = logOf(key);
     const name = identityOf(message);
     const entry = entries.get(offset);
     if (entry !== undefined && identityOf(entry.message) === name) {
-      record(entry, by, finalPolls);
+      record(entry, by);
       return null;
     }
     const tries = sends.get(name) ?? [];
@@ -71,10 +79,9 @@ export function logsOf(history: History, finalPolls: ReadonlySet<Operation>): Lo
       send,
       isAcknowledged: false,
       poll: undefined,
-      finalPoll: undefined,
     };
     if (entry !== undefined) return conflict(entry, added);
-    record(added, by, finalPolls);
+    record(added, by);
     entries.set(offset, added);
     return null;
   };
@@ -99,14 +106,11 @@ export function logsOf(history: History, finalPolls: ReadonlySet<Operation>): Lo
   return logs;
 }
 
-function record(entry: Entry, by: Operation, finalPolls: ReadonlySet<Operation>): void {
+function record(entry: Entry, by: Operation): void {
   if (by.f === "send") {
     entry.send = by;
     entry.isAcknowledged = true;
-  } else {
-    entry.poll ??= by;
-    if (finalPolls.has(by)) entry.finalPoll ??= by;
-  }
+  } else if (by.returned < (entry.poll?.returned ?? Infinity)) entry.poll = by;
 }
 
 function conflict(first: Entry, second: Entry): Refutation {
@@ -119,18 +123,47 @@ function conflict(first: Entry, second: Entry): Refutation {
   };
 }
 
-/** Finds a message that is in a log more often than it was sent. */
-export function surplusIn(logs: Logs): Refutation | null {
+/** Finds a send that was acknowledged with another key or message. */
+export function wrongAcknowledgementIn(history: History, tick: Tick): Refutation | null {
+  for (const send of history) {
+    tick();
+    if (send.f !== "send" || send.outcome !== "ok") continue;
+    const [{ key, message }, answer] = [sendOf(send), acknowledgementOf(send)];
+    if (key === answer.key && canonical(message) === canonical(answer.message)) continue;
+    return {
+      summary: `A send of ${inShort(message)} to key ${key} was acknowledged with ${located(answer)}.`,
+      proof: [send],
+      why: [asSentence(`the answer to ${named(send)} does not have the key and the message of the request`)],
+      anomaly: {
+        kind: "unexpected",
+        key: answer.key,
+        value: answer.message,
+        expected: message,
+        saw: send.id,
+      },
+    };
+  }
+  return null;
+}
+
+/** Finds a message that is in a log more often than it had been sent. Maelstrom asks only for one that is there twice. */
+export function surplusIn(logs: Logs, maelstromRules: boolean, tick: Tick): Refutation | null {
   for (const { ordered, sends } of logs.values()) {
     for (const [name, entries] of Map.groupBy(ordered, ({ message }) => identityOf(message))) {
-      const possible = (sends.get(name) ?? []).filter(({ outcome }) => outcome !== "fail").length;
-      if (entries.length <= possible) continue;
+      tick(entries.length);
+      const tries = (sends.get(name) ?? []).filter(({ outcome }) => outcome !== "fail");
+      const possible = maelstromRules ? Math.max(1, tries.length) : tries.length;
       if (possible === 0) return unsent(entries[0]!);
+      if (entries.length <= possible) {
+        const early = maelstromRules ? null : earlyAmong(entries, tries);
+        if (early !== null) return early;
+        continue;
+      }
       const first = entries.find(({ isAcknowledged }) => isAcknowledged) ?? entries[0]!;
       const second = entries.findLast((entry) => entry !== first && !entry.isAcknowledged)!;
       return {
         summary: `Message ${inShort(first.message)} of key ${first.key} is doubled: it is at offsets ${first.offset} and ${second.offset}.`,
-        proof: [first.send!, first.shownBy, second.shownBy],
+        proof: [first.send ?? first.shownBy, first.shownBy, second.shownBy],
         why: [
           whoShowed(first),
           whoShowed(second),
@@ -141,6 +174,23 @@ export function surplusIn(logs: Logs): Refutation | null {
     }
   }
   return null;
+}
+
+/** For the entries of one message: each time that it shows at a new offset, one more of its sends must have begun. */
+function earlyAmong(entries: readonly Entry[], sends: History): Refutation | null {
+  const shownAt = ({ poll, send, isAcknowledged }: Entry) =>
+    Math.min(poll?.returned ?? Infinity, isAcknowledged ? send!.returned : Infinity);
+  const inOrder = entries.toSorted((a, b) => shownAt(a) - shownAt(b));
+  const at = inOrder.findIndex((entry, index) => shownAt(entry) < sends[index]!.invoked);
+  if (at < 0) return null;
+  const entry = inOrder.slice(0, at + 1).findLast(({ poll }) => poll !== undefined)!;
+  const [poll, send] = [entry.poll!, sends[at]!];
+  return {
+    summary: `A poll returned ${located(entry)} before its send began.`,
+    proof: [poll, send],
+    why: [whoShowed(entry, poll), asSentence(`${named(send)} began only after that`)],
+    anomaly: anomalyAt("unexpected", entry, poll, send),
+  };
 }
 
 function unsent(entry: Entry): Refutation {
@@ -154,7 +204,6 @@ function unsent(entry: Entry): Refutation {
         whoShowed(entry),
       ],
       anomaly: anomalyAt("aborted", entry, shownBy),
-      notes: [stricter("assumes that any send with an error may have had an effect")],
     };
   }
   return {
@@ -162,6 +211,5 @@ function unsent(entry: Entry): Refutation {
     proof: [shownBy],
     why: [whoShowed(entry), `No operation sends ${inShort(message)} to key ${key}.`],
     anomaly: anomalyAt("unexpected", entry, shownBy),
-    notes: [stricter("does not look for messages that nobody sent")],
   };
 }

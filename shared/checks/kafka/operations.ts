@@ -20,7 +20,7 @@ export type Offset = number | bigint;
 export const byOffset = (a: Offset, b: Offset): number => (a < b ? -1 : a > b ? 1 : 0);
 
 /** Null when the value is not a whole number. */
-export function offsetOf(value: Value | undefined): Offset | null {
+function offsetOf(value: Value | undefined): Offset | null {
   if (value === undefined || !isNumber(value)) return null;
   if (typeof value === "number" && Number.isSafeInteger(value)) return value;
   const exact = fractionOf(value);
@@ -44,27 +44,40 @@ function stepIn(value: Value, name: string): readonly Value[] | null {
   return isList(step) && step[0] === name ? step.slice(1) : null;
 }
 
-/** `offset` is null unless the send was acknowledged. This and the next two throw an Error for a value of another shape. */
+/** `offset` is null unless the send was acknowledged. This and the next functions throw an Error for a value of another shape. */
 export function sendOf(send: Operation): { key: string; message: Value; offset: Offset | null } {
-  const [key, message] = stepIn(send.input, "send") ?? [];
-  if (key === undefined || message === undefined) throw wrongShape(send, "input", '[["send", key, message]]');
-  if (send.outcome !== "ok") return { key: nameOf(key), message, offset: null };
-  const placed = placedIn(stepIn(send.output, "send")?.[1]);
+  const step = stepIn(send.input, "send");
+  if (step?.length !== 2) throw wrongShape(send, "input", '[["send", key, message]]');
+  const offset = send.outcome === "ok" ? acknowledgementOf(send).offset : null;
+  return { key: nameOf(step[0]!), message: step[1]!, offset };
+}
+
+/** What the answer to a send says. */
+export function acknowledgementOf(send: Operation): Placed & { readonly key: string } {
+  const step = stepIn(send.output, "send");
+  const placed = step?.length === 2 ? placedIn(step[1]) : null;
   if (placed === null) throw wrongShape(send, "output", '[["send", key, [offset, message]]]');
-  return { key: nameOf(key), message, offset: placed.offset };
+  return { key: nameOf(step![0]!), ...placed };
+}
+
+const wrongPoll = (poll: Operation): Error =>
+  wrongShape(poll, "output", '[["poll", {key: [[offset, message], …]}]]');
+
+/** The answer to a poll by key. */
+export function answerTo(poll: Operation): Readonly<Record<string, Value>> {
+  const step = stepIn(poll.output, "poll");
+  const logs = step?.[0] ?? {};
+  if (step === null || step.length > 1 || !isMap(logs)) throw wrongPoll(poll);
+  return logs;
 }
 
 /** The messages of an answered poll by key, without the keys that have none. */
 export function* polledBy(poll: Operation): Generator<readonly [key: string, messages: readonly Placed[]]> {
-  const wrong = () => wrongShape(poll, "output", '[["poll", {key: [[offset, message], …]}]]');
-  const step = stepIn(poll.output, "poll");
-  const logs = step?.[0] ?? {};
-  if (step === null || !isMap(logs)) throw wrong();
-  for (const [key, pairs] of Object.entries(logs)) {
+  for (const [key, pairs] of Object.entries(answerTo(poll))) {
     if (pairs === null) continue;
-    if (!isList(pairs)) throw wrong();
+    if (!isList(pairs)) throw wrongPoll(poll);
     const messages = pairs.map(placedIn);
-    if (!messages.every((placed) => placed !== null)) throw wrong();
+    if (!messages.every((placed) => placed !== null)) throw wrongPoll(poll);
     if (messages.length > 0) yield [key, messages];
   }
 }
@@ -74,5 +87,37 @@ export function keysOf(assign: Operation): readonly string[] {
   if (!isList(keys)) throw wrongShape(assign, "input", "a list of keys");
   return keys.map(nameOf);
 }
+
+/** The offsets by key that a commit asks for, or that an assign is answered with. */
+export function offsetsIn(operation: Operation, what: "input" | "output"): ReadonlyMap<string, Offset> {
+  const wrong = () => wrongShape(operation, what, "{key: offset}");
+  const fields = operation[what];
+  if (!isMap(fields)) throw wrong();
+  const offsets = new Map<string, Offset>();
+  for (const [key, value] of Object.entries(fields)) {
+    const offset = offsetOf(value);
+    if (offset !== null) offsets.set(key, offset);
+    else if (value !== null || what === "input") throw wrong();
+  }
+  return offsets;
+}
+
+export const isListing = ({ f, output }: Operation): boolean => f === "assign" && isMap(output);
+
+/** Throws for a request or an answer that the checker would otherwise pass over, whatever the outcome. */
+export function refuseOtherShapes(operation: Operation): void {
+  const { f, input, output } = operation;
+  if (f === "poll" && input !== null && (stepIn(input, "poll")?.length ?? 2) > 1)
+    throw wrongShape(operation, "input", '[["poll"]]');
+  if (f === "commit_offsets") offsetsIn(operation, "input");
+  if (f !== "assign") return;
+  const keys = keysOf(operation);
+  if (isListing(operation)) offsetsIn(operation, "output");
+  else if (output !== null && !(isList(output) && isSameSet(output.map(nameOf), keys)))
+    throw wrongShape(operation, "output", "with the keys of its request, or with {key: offset}");
+}
+
+const isSameSet = (a: readonly string[], b: readonly string[]): boolean =>
+  new Set(a).symmetricDifference(new Set(b)).size === 0;
 
 export const isAnsweredPoll = ({ f, outcome }: Operation): boolean => f === "poll" && outcome === "ok";
