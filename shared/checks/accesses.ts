@@ -15,6 +15,7 @@
  * independence).
  */
 import type { Mutable } from "../mutable.ts";
+import { type Tick, untimed } from "./in-time.ts";
 import { canonical, isList, type Value } from "./value.ts";
 import type { History, Operation } from "./types.ts";
 
@@ -66,9 +67,10 @@ class Writes {
   /** The value of every key before the first operation, as canonical text. A read of it has not found a write. */
   readonly initial: string | null;
 
-  constructor(history: History, initial: Value) {
+  constructor(history: History, initial: Value, tick: Tick) {
     this.initial = initial === null ? null : canonical(initial);
     for (const operation of history) {
+      tick();
       if (isRead(operation) || isDelete(operation)) continue;
       const name = nameOf(keyOf(operation), canonical(operation.input));
       if (operation.outcome === "fail") this.failed.set(name, operation);
@@ -93,8 +95,13 @@ class Writes {
  * in the part, the read then says nothing, instead of showing a value that nobody wrote. `initial` is the value of
  * every key before the first operation.
  */
-export function accessesOf(history: History, wholeWrites?: Writes, initial: Value = null): Accesses {
-  const writes = new Writes(history, initial);
+export function accessesOf(
+  history: History,
+  wholeWrites?: Writes,
+  initial: Value = null,
+  tick = untimed,
+): Accesses {
+  const writes = new Writes(history, initial, tick);
   const known = wholeWrites ?? writes;
   const reads = history.filter((operation) => isRead(operation) && operation.outcome === "ok");
   const isReturned = new Set<Operation>();
@@ -102,6 +109,7 @@ export function accessesOf(history: History, wholeWrites?: Writes, initial: Valu
   const returned = new Map<Operation, readonly Operation[] | null>();
   for (const read of reads) {
     const names = known.valuesOf(read).map((value) => nameOf(keyOf(read), value));
+    tick(1 + names.length);
     const found = names.map((name) => writes.byName.get(name));
     const strange = names.find((name) => !known.byName.has(name));
     if (strange !== undefined) {
@@ -122,6 +130,7 @@ export function accessesOf(history: History, wholeWrites?: Writes, initial: Valu
   const all: Mutable<Access>[] = [];
   const accessOf = new Map<Operation, Access>();
   for (const operation of [...history].sort((a, b) => a.invoked - b.invoked)) {
+    tick();
     const { process, outcome } = operation;
     if (outcome === "fail") continue;
     // An unknown write matters only if some read returned it.

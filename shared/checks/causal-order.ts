@@ -40,6 +40,7 @@ export class CausalOrder {
     const waiting = new Map<Access, number>();
     const followers = new Map<Access, Access[]>();
     for (const access of all) {
+      if (waiting.size % 1024 === 0 && limits.isTimeUp()) return null;
       let count = 0;
       for (const earlier of predecessors(access)) {
         const list = followers.get(earlier);
@@ -51,7 +52,7 @@ export class CausalOrder {
     }
     const ready = all.filter((access) => waiting.get(access) === 0);
     for (const access of ready) {
-      if ((order.#past.size & 1023) === 0 && limits.isTimeUp()) return null;
+      if ((order.#past.size % 64 === 0 || access.sources.length > 1) && limits.isTimeUp()) return null;
       order.#add(access);
       for (const follower of followers.get(access) ?? []) {
         const count = waiting.get(follower)! - 1;
@@ -127,18 +128,23 @@ function pathFrom(a: Access, first: PathStep): readonly Access[] {
   return path;
 }
 
+/** Each search for a shorter cycle may go through the whole history. */
+const triesMax = 64;
+
 /**
- * The shortest cycle through these accesses: each comes before the next, and the last before the first. Null when there
- * is no cycle.
+ * A short cycle through these accesses: each comes before the next, and the last before the first. Null when there
+ * is no cycle. When the time is up, it is the shortest so far, or null.
  */
 export function shortestCycle(accesses: readonly Access[], limits: Limits): readonly Access[] | null {
   let shortest: readonly Access[] | null = null;
+  let tries = 0;
   // Program order alone has no cycle, so every cycle contains a write and a read that returned it.
   for (const read of accesses) {
     for (const write of read.sources) {
       const path = pathBetween(read, write);
       if (path !== null && path.length < (shortest?.length ?? Number.POSITIVE_INFINITY)) shortest = path;
-      if (shortest?.length === 2 || (shortest !== null && limits.isTimeUp())) return shortest;
+      if (shortest !== null) tries += 1;
+      if (shortest?.length === 2 || tries > triesMax || limits.isTimeUp()) return shortest;
     }
   }
   return shortest;

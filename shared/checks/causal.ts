@@ -9,20 +9,25 @@
  * - WriteCOInitRead: a read finds nothing although a write of the key is in its past;
  * - WriteCORead: a read returns a write although another write, itself in the read's past, came causally after it.
  *
- * A read of several concurrent versions is wrong only when every one of them is outdated in this way.
+ * These allow a client to go back and forth between concurrent writes, which no causal store does. So a read is also
+ * wrong if its client has already seen the value replaced (./replaced-values.ts). A read of several concurrent versions
+ * is wrong only when every one of them is outdated in one of these ways.
  *
  * Source: Bouajjani, Enea, Guerraoui, Hamza 2017, "On Verifying Causal Consistency", §3 and table 2 (CC).
  */
 import { asSentence, plural } from "../text/phrases.ts";
+import { unjudgedAnswers } from "./acknowledgements.ts";
 import { type Access, type Accesses, accessesOf, isWriting } from "./accesses.ts";
 import { CausalOrder, type Cyclic, pathBetween, shortestCycle } from "./causal-order.ts";
+import { inTime, type Tick, untimed } from "./in-time.ts";
+import { ReplacedValues } from "./replaced-values.ts";
 import { shrink } from "./shrink.ts";
 import { StaleReads } from "./stale-reads.ts";
-import type { History, Limits, Operation, Verdict } from "./types.ts";
+import type { History, Limits, Operation, Refutation, Verdict } from "./types.ts";
 import { canonical, type Value } from "./value.ts";
-import { asked, deed, did, type Verdicts, verdictsOf } from "./describe.ts";
+import { asked, deed, did, type Verdicts, verdictsOf, withNotes } from "./describe.ts";
 
-type Kind = "CyclicCO" | "WriteCOInitRead" | "WriteCORead";
+type Kind = "CyclicCO" | "WriteCOInitRead" | "WriteCORead" | "replaced";
 
 interface Pattern {
   readonly kind: Kind;
@@ -34,6 +39,8 @@ interface Pattern {
    * nothing.
    */
   readonly newer: readonly Newer[];
+  /** Instead of that, for some of the writes: the earlier read of the same client that showed it replaced. */
+  readonly replaced?: readonly { readonly source: Access; readonly by: Access }[];
 }
 
 interface Newer {
@@ -44,7 +51,21 @@ interface Newer {
 /** Time and memory grow with accesses × sessions. `limits.states` bounds the memory. */
 export function checkCausal(history: History, limits: Limits, initial: Value = null): Verdict {
   const verdicts = verdictsOf("causal", history.length);
-  const accesses = accessesOf(history, undefined, initial);
+  return inTime(verdicts, limits, (tick) => {
+    const accesses = accessesOf(history, undefined, initial, tick);
+    return judgeCausal(history, accesses, CausalOrder.of(accesses, limits), limits, tick);
+  });
+}
+
+/** The same for a history whose order has been looked for. */
+export function judgeCausal(
+  history: History,
+  accesses: Accesses,
+  order: CausalOrder | Cyclic | null,
+  limits: Limits,
+  tick: Tick,
+): Verdict {
+  const verdicts = verdictsOf("causal", history.length);
   const { thinAir, repeated } = accesses;
   if (thinAir) {
     const { operation, value, failed } = thinAir;
@@ -60,7 +81,8 @@ export function checkCausal(history: History, limits: Limits, initial: Value = n
     );
   }
   const again = history.find(
-    ({ f, input }) => initial !== null && isWriting(f) && canonical(input) === accesses.writes.initial,
+    ({ f, input }) =>
+      accesses.writes.initial !== null && isWriting(f) && canonical(input) === accesses.writes.initial,
   );
   if (again) {
     return verdicts.unknown(
@@ -72,15 +94,15 @@ export function checkCausal(history: History, limits: Limits, initial: Value = n
       `Two operations ${asked(repeated[0])} (${repeated.map(placeOf).join(" and ")}), so it is not certain which one a read returned; write every value once.`,
     );
   }
-  const order = CausalOrder.of(accesses, limits);
   if (order === null) return verdicts.outOfTime();
   const stale = order instanceof CausalOrder ? new StaleReads(accesses, order, null) : null;
-  const pattern = findPattern(accesses, limits, order, stale);
+  const pattern = findPattern(accesses, limits, order, stale, tick);
   if (pattern === "limit") return verdicts.outOfTime();
-  if (pattern === null) {
-    return verdicts.valid(`Every read agrees with its causal past (${plural(history.length, "operation")}).`);
-  }
-  return refute(verdicts, accesses.writes, pattern, stale);
+  if (pattern !== null) return refute(verdicts, accesses.writes, pattern, stale, limits);
+  return withNotes(
+    verdicts.valid(`Every read agrees with its causal past (${plural(history.length, "operation")}).`),
+    unjudgedAnswers(history.filter(({ f }) => isWriting(f))),
+  );
 }
 
 const placeOf = ({ line, process }: Operation) =>
@@ -92,41 +114,54 @@ function findPattern(
   limits: Limits,
   order: CausalOrder | Cyclic,
   stale: StaleReads | null,
+  tick: Tick,
 ): Pattern | "limit" | null {
   if (!(order instanceof CausalOrder)) {
     const cycle = shortestCycle(order.cyclic, limits);
     return cycle === null ? "limit" : { kind: "CyclicCO", cycle, read: null, newer: [] };
   }
   if (stale === null) return null;
-  let count = 0;
+  const replacements = new ReplacedValues(accesses, order, tick);
+  // The four patterns come first, because they need no argument about concurrent writes.
+  let returning: (() => Pattern) | undefined;
   for (const read of accesses.all) {
     if (read.kind !== "read") continue;
-    if ((++count & 255) === 0 && limits.isTimeUp()) return "limit";
-    const past = [...stale.lastWrites(read.key, (lane) => order.reach(read, lane))];
-    if (read.isAbsent) {
-      if (past.some((write) => stale.isOlder(read, write))) {
-        return { kind: "WriteCOInitRead", cycle: [], read, newer: [nearest(read, null, order, stale)] };
-      }
-      continue;
-    }
     const { sources } = read;
-    if (
-      sources.length > 0 &&
-      sources.every((source) => past.some((write) => order.isBefore(source, write)))
-    ) {
-      const newer = sources.map((source) => nearest(read, source, order, stale));
-      return { kind: "WriteCORead", cycle: [], read, newer };
-    }
+    tick(1 + accesses.lanes * Math.max(1, sources.length));
+    const past = [...stale.lastWrites(read.key, (lane) => order.reach(read, lane))];
+    const newerThan = (source: Access | null) => nearest(read, source, order, stale, tick);
+    if (read.isAbsent && past.some((write) => stale.isOlder(read, write, tick)))
+      return { kind: "WriteCOInitRead", cycle: [], read, newer: [newerThan(null)] };
+    if (sources.length === 0) continue;
+    const { overwritten = [], others = [] } = Object.groupBy(sources, (source) =>
+      past.some((write) => order.isBefore(source, write)) ? "overwritten" : "others",
+    );
+    if (others.length === 0) return { kind: "WriteCORead", cycle: [], read, newer: sources.map(newerThan) };
+    if (others.some((source) => replacements.shownBy(read, source) === null)) continue;
+    const replaced = others.map((source) => ({ source, by: replacements.shownBy(read, source)! }));
+    returning ??= () => ({ kind: "replaced", cycle: [], read, newer: overwritten.map(newerThan), replaced });
   }
-  return null;
+  return returning?.() ?? null;
 }
+
+/** The search for a path may go through the whole history, so only so many are compared. */
+const chainsMax = 16;
 
 /**
  * Among the writes that make the read outdated, the one with the shortest explanation. At least one such write exists.
  */
-function nearest(read: Access, source: Access | null, order: CausalOrder, stale: StaleReads): Newer {
-  const isNewer = (write: Access) => (source ? order.isBefore(source, write) : stale.isOlder(read, write));
-  const chains = [...stale.firstWrites(read.key, (lane) => order.reach(read, lane), isNewer)].map((write) => {
+function nearest(
+  read: Access,
+  source: Access | null,
+  order: CausalOrder,
+  stale: StaleReads,
+  tick: Tick,
+): Newer {
+  const isNewer = (write: Access) =>
+    source ? order.isBefore(source, write) : stale.isOlder(read, write, tick);
+  const writes = stale.firstWrites(read.key, (lane) => order.reach(read, lane), isNewer);
+  const chains = [...writes.take(chainsMax)].map((write) => {
+    tick(Infinity);
     const before = source ? pathBetween(source, write)! : [];
     return { write, length: before.length + pathBetween(write, read)!.length };
   });
@@ -136,32 +171,82 @@ function nearest(read: Access, source: Access | null, order: CausalOrder, stale:
 /** No limits: for the few operations of one anomaly. */
 export const unlimited: Limits = { states: Number.POSITIVE_INFINITY, isTimeUp: () => false };
 
+/** Shrinking takes a check for each operation, and leaves a long chain of causes as long as it is. */
+const shrunkMax = 60;
+const shownMax = 20;
+
+/** The fewest of these operations from which `find` still finds something, and what it finds there. */
+export function minimal<Found>(
+  involved: ReadonlySet<Operation>,
+  find: (operations: History) => Found | null,
+  limits: Limits,
+): { readonly operations: History; readonly found: Found | null } {
+  const all = [...involved].sort((a, b) => a.invoked - b.invoked);
+  if (all.length > shrunkMax) return { operations: all, found: null };
+  const operations = shrink(
+    all,
+    (part) => find(part) !== null,
+    () => limits.isTimeUp(),
+  );
+  return { operations, found: find(operations) };
+}
+
+/** Leaves out the middle of a long chain of causes. `read` stays. */
+export function abridged(refutation: Refutation, read: Access | null): Refutation {
+  const { proof, why } = refutation;
+  if (proof.length <= shownMax) return refutation;
+  const half = shownMax / 2;
+  const gap = `The chain goes on like this; it has ${proof.length} operations in all.`;
+  return {
+    ...refutation,
+    proof: [...proof.slice(0, half), ...proof.slice(-half), ...(read ? [read.operation] : [])],
+    why: why.length <= shownMax ? why : [...why.slice(0, half), gap, ...why.slice(-half)],
+  };
+}
+
 /** The verdict for a pattern, with the fewest of its operations that still show a pattern. */
 function refute(
   verdicts: Verdicts,
   writes: Accesses["writes"],
   pattern: Pattern,
   whole: StaleReads | null,
+  limits: Limits,
 ): Verdict {
-  const involved = new Set<Operation>();
-  for (const access of pattern.cycle) involved.add(access.operation);
-  for (const { source, write } of pattern.newer) {
-    for (const access of source ? (pathBetween(source, write) ?? []) : []) involved.add(access.operation);
-    for (const access of pathBetween(write, pattern.read!) ?? []) involved.add(access.operation);
-  }
-  const shows = (operations: readonly Operation[]) => {
+  const { cycle, replaced = [] } = pattern;
+  const involved = [...cycle, ...pathsOf(pattern).flat(), ...replaced.flatMap(({ by }) => by.sources)];
+  const shows = (operations: History) => {
     const part = accessesOf(operations, writes);
     const order = CausalOrder.of(part, unlimited)!;
     const stale = whole !== null && order instanceof CausalOrder ? new StaleReads(part, order, whole) : null;
-    const found = findPattern(part, unlimited, order, stale);
+    const found = findPattern(part, unlimited, order, stale, untimed);
     return found === "limit" ? null : found;
   };
-  const operations = shrink(
-    [...involved].sort((a, b) => a.invoked - b.invoked),
-    (part) => shows(part) !== null,
-  );
-  const minimal = shows(operations) ?? pattern;
-  return verdicts.invalid(summaryOf(minimal), operations, explain(minimal));
+  const { operations, found } = minimal(new Set(involved.map(({ operation }) => operation)), shows, limits);
+  const shown = found ?? pattern;
+  const refutation = {
+    summary: summaryOf(shown),
+    proof: operations,
+    why: explain(shown),
+    ...anomalyOf(shown),
+  };
+  return verdicts.refuted(abridged(refutation, shown.read));
+}
+
+/** The chains of causes that make the read outdated. */
+function pathsOf({ read, newer, replaced = [] }: Pattern): (readonly Access[])[] {
+  return [
+    ...newer.flatMap(({ source, write }) => [
+      source ? (pathBetween(source, write) ?? []) : [],
+      pathBetween(write, read!) ?? [],
+    ]),
+    ...replaced.flatMap(({ source, by }) => [pathBetween(source, by)!, [by, read!]]),
+  ];
+}
+
+function anomalyOf({ read, replaced }: Pattern): Pick<Refutation, "anomaly"> {
+  if (replaced === undefined) return {};
+  const { key, input, id } = replaced[0]!.source.operation;
+  return { anomaly: { kind: "reordered", key, value: input, wrote: id, saw: read!.operation.id } };
 }
 
 function summaryOf({ kind, read }: Pattern): string {
@@ -174,25 +259,32 @@ function summaryOf({ kind, read }: Pattern): string {
       return asSentence(
         `${did(read!.operation)}, which had been overwritten in its causal past (WriteCORead)`,
       );
+    case "replaced":
+      return asSentence(
+        `${did(read!.operation)} after it had seen that replaced, which breaks monotonic reads`,
+      );
   }
 }
 
-function explain({ kind, cycle, read, newer }: Pattern): string[] {
+function explain(pattern: Pattern): string[] {
+  const { kind, cycle, read, newer } = pattern;
   if (kind === "CyclicCO") {
     return [
       ...along([...cycle, cycle[0]!]),
       "So each of them happened before itself, which no execution can do.",
     ];
   }
-  const why = newer.flatMap(({ source, write }) => [
-    ...(source ? along(pathBetween(source, write) ?? []) : []),
-    ...along(pathBetween(write, read!) ?? []),
-  ]);
+  const why = new Set(pathsOf(pattern).flatMap(along));
   const last = read!.operation;
+  if (kind === "replaced")
+    return [
+      ...why,
+      "Concurrent writes may be seen in either order, but a client must keep to the order that it has seen.",
+    ];
   const found = last.output === null ? "nothing" : "what had been there at first";
   const newest = newer.map(({ write }) => `"${asked(write.operation)}"`).join(" and ");
   return [
-    ...new Set(why),
+    ...why,
     kind === "WriteCORead"
       ? `So process ${last.process} had ${newest} in its past, yet was given what came before.`
       : `So process ${last.process} had ${newest} in its past, yet found ${found}.`,

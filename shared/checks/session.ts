@@ -8,7 +8,7 @@
  *
  * Each guarantee names writes that a read must know of, and the read must not return an older value. "Older" means the
  * causal order, which the four guarantees together imply. A write that is only concurrent may always have been ordered
- * later. Together, the guarantees also hold over chains of sessions, where each session has seen what the one before it
+ * later, but not once the session has seen it replaced. Together, the guarantees also hold over chains of sessions, where each session has seen what the one before it
  * wrote. That is checked last.
  *
  * Source: Terry, Demers, Petersen, Spreitzer, Theimer, Welch 1994, "Session Guarantees for Weakly Consistent Replicated
@@ -18,11 +18,11 @@
 import { asSentence, plural } from "../text/phrases.ts";
 import { lowerBound } from "../trace/history.ts";
 import { type Access, type Accesses, accessesOf } from "./accesses.ts";
-import { along, checkCausal, unlimited } from "./causal.ts";
+import { abridged, along, judgeCausal, minimal, unlimited } from "./causal.ts";
 import { CausalOrder, pathBetween } from "./causal-order.ts";
-import { shrink } from "./shrink.ts";
+import { inTime, type Tick, untimed } from "./in-time.ts";
 import { StaleReads } from "./stale-reads.ts";
-import type { History, Limits, Operation, Verdict } from "./types.ts";
+import type { History, Limits, Verdict } from "./types.ts";
 import type { Value } from "./value.ts";
 import { asked, did, type Verdicts, verdictsOf } from "./describe.ts";
 
@@ -48,32 +48,32 @@ interface Breach {
   readonly because: readonly Access[];
 }
 
-/** As for {@link checkCausal}, no value may be written twice to a key; otherwise the verdict is unknown. */
+/** As for ./causal.ts, no value may be written twice to a key; otherwise the verdict is unknown. */
 export function checkSession(history: History, limits: Limits, initial: Value = null): Verdict {
   const verdicts = verdictsOf(checker, history.length);
-  const accesses = accessesOf(history, undefined, initial);
-  const order = CausalOrder.of(accesses, limits);
-  // "Older" has no meaning when it is not certain which write a read returned, or when an operation comes before
-  // itself.
-  if (accesses.thinAir || accesses.repeated || (order !== null && !(order instanceof CausalOrder))) {
-    return { ...checkCausal(history, limits, initial), checker };
-  }
-  if (order === null) return verdicts.outOfTime();
-  const stale = new StaleReads(accesses, order, null);
-  const breach = findBreach(accesses, order, stale, limits);
-  if (breach === "limit") return verdicts.outOfTime();
-  if (breach === null) return checkChains(history, limits, initial);
-  return refute(verdicts, accesses.writes, breach, stale);
+  return inTime(verdicts, limits, (tick) => {
+    const accesses = accessesOf(history, undefined, initial, tick);
+    const order = CausalOrder.of(accesses, limits);
+    const causal = () => judgeCausal(history, accesses, order, limits, tick);
+    // "Older" has no meaning when it is not certain which write a read returned, or when an operation comes before
+    // itself.
+    if (accesses.thinAir || accesses.repeated || !(order instanceof CausalOrder))
+      return { ...causal(), checker };
+    const stale = new StaleReads(accesses, order, null);
+    const breach = findBreach(accesses, order, stale, tick);
+    return breach === null ? ofChains(causal()) : refute(verdicts, accesses.writes, breach, stale, limits);
+  });
 }
 
-/** Finds violations over several sessions that no single guarantee shows: an effect was seen without its cause. */
-function checkChains(history: History, limits: Limits, initial: Value): Verdict {
-  const { counterExample, ...causal } = checkCausal(history, limits, initial);
+/** The causal check finds what no single guarantee shows: over several sessions, an effect was seen without its cause. */
+function ofChains({ counterExample, ...causal }: Verdict): Verdict {
   if (causal.verdict === "valid") {
-    const summary = `All four session guarantees hold (${plural(history.length, "operation")}).`;
-    return verdictsOf(checker, history.length).valid(summary);
+    const summary = `All four session guarantees hold (${plural(causal.operations, "operation")}).`;
+    return { ...causal, checker, summary };
   }
   if (counterExample === undefined) return { ...causal, checker };
+  // Only a value that has come back has an anomaly, and its summary names the guarantee.
+  if (counterExample.anomaly !== undefined) return { ...causal, checker, counterExample };
   const why = [
     ...counterExample.why,
     "No guarantee is broken by itself, but together they promise this: whoever sees an effect sees its causes.",
@@ -127,21 +127,25 @@ interface Seen {
 }
 
 function findBreach(
-  { all }: Accesses,
+  { all, lanes }: Accesses,
   order: CausalOrder,
   stale: StaleReads,
-  limits: Limits,
-): Breach | "limit" | null {
+  tick: Tick,
+): Breach | null {
   const sessions = new Sessions(order);
   // `taken` knows all reads from the beginning, because a writing session may be further on than the reads checked so
   // far.
   const reads = all.filter((access) => access.kind === "read");
   const taken = new Sessions(order);
-  for (const read of reads) taken.took(read);
-  for (const [count, read] of reads.entries()) {
-    if ((count & 255) === 0 && limits.isTimeUp()) return "limit";
+  for (const read of reads) {
+    tick(1 + lanes * read.sources.length);
+    taken.took(read);
+  }
+  for (const read of reads) {
+    tick(lanes * (1 + read.sources.length));
     for (const breach of owed(read, sessions, taken, stale)) {
-      if (stale.isOlder(read, breach.write)) return breach;
+      tick(read.sources.length + 1);
+      if (stale.isOlder(read, breach.write, tick)) return breach;
     }
     sessions.took(read);
   }
@@ -180,29 +184,28 @@ function* earlierWrites({ before }: Access, key: string, stale: StaleReads): Gen
   if (before !== null) yield* stale.lastWrites(key, (lane) => (lane === before.lane ? before.at : 0));
 }
 
-function refute(verdicts: Verdicts, writes: Accesses["writes"], breach: Breach, whole: StaleReads): Verdict {
+function refute(
+  verdicts: Verdicts,
+  writes: Accesses["writes"],
+  breach: Breach,
+  whole: StaleReads,
+  limits: Limits,
+): Verdict {
   const { read, write } = breach;
   const involved = new Set(breach.because.map((access) => access.operation));
   for (const source of read.sources) {
     for (const access of pathBetween(source, write) ?? []) involved.add(access.operation);
   }
-  const shows = (operations: readonly Operation[]) => {
+  const shows = (operations: History) => {
     const part = accessesOf(operations, writes);
     const order = CausalOrder.of(part, unlimited);
     if (!(order instanceof CausalOrder)) return null;
-    const found = findBreach(part, order, new StaleReads(part, order, whole), unlimited);
-    return found === "limit" ? null : found;
+    return findBreach(part, order, new StaleReads(part, order, whole), untimed);
   };
-  const operations = shrink(
-    [...involved].sort((a, b) => a.invoked - b.invoked),
-    (part) => shows(part) !== null,
-  );
-  const minimal = shows(operations) ?? breach;
-  return verdicts.invalid(
-    asSentence(`${did(minimal.read.operation)}, which breaks ${minimal.guarantee}`),
-    operations,
-    explain(minimal),
-  );
+  const { operations, found } = minimal(involved, shows, limits);
+  const shown = found ?? breach;
+  const summary = asSentence(`${did(shown.read.operation)}, which breaks ${shown.guarantee}`);
+  return verdicts.refuted(abridged({ summary, proof: operations, why: explain(shown) }, shown.read));
 }
 
 function explain({ guarantee, read, write, because }: Breach): string[] {

@@ -5,6 +5,7 @@
 import { lowerBound } from "../trace/history.ts";
 import type { Access, Accesses } from "./accesses.ts";
 import type { CausalOrder } from "./causal-order.ts";
+import type { Tick } from "./in-time.ts";
 
 const byLane = (writes: readonly Access[]) => Map.groupBy(writes, ({ lane }) => lane);
 
@@ -27,10 +28,10 @@ export class StaleReads {
   }
 
   /** True when everything that `read` returned is older than `write`. Both must have the same key. */
-  isOlder(read: Access, write: Access): boolean {
+  isOlder(read: Access, write: Access, tick: Tick): boolean {
     if (read.isAbsent) {
-      if (this.#whole === null) return !this.#mayBeDeleted(read, write);
-      return this.#whole.isOlder(this.#whole.#same(read), this.#whole.#same(write));
+      if (this.#whole === null) return !this.#mayBeDeleted(read, write, tick);
+      return this.#whole.isOlder(this.#whole.#same(read), this.#whole.#same(write), tick);
     }
     if (read.sources.length === 0) return false;
     return read.sources.every((source) => this.#order.isBefore(source, write));
@@ -65,8 +66,9 @@ export class StaleReads {
   }
 
   /** True when the read may have found a delete: one that is not older than `write` and was not caused by the read. */
-  #mayBeDeleted(read: Access, write: Access): boolean {
+  #mayBeDeleted(read: Access, write: Access, tick: Tick): boolean {
     return (this.#deletes.get(read.key) ?? []).some((operation) => {
+      tick();
       const access = this.#accessOf.get(operation.id);
       if (access === undefined) return true;
       return !this.#order.isBefore(access, write) && !this.#order.isBefore(read, access);

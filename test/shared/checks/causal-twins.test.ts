@@ -40,9 +40,41 @@ function isExplained(history: History, co: boolean[][], read: Operation): boolea
   return place(past, null);
 }
 
+/**
+ * Whether each client can put the writes of each key into one order, respecting `co`, in which each of its reads returns
+ * the last write of its past. Builds every such order from its end.
+ */
+const keepsOneOrder = (history: History, co: boolean[][]): boolean =>
+  [...Map.groupBy(history.filter(isRead), ({ process, key }) => `${process} ${key}`).values()].every(
+    (reads) => {
+      const failed = new Set<string>();
+      const place = (writes: readonly Operation[], open: readonly Operation[]): boolean => {
+        const name = writes.map(({ id }) => id).join();
+        if (open.every(({ output }) => output === null)) return true;
+        if (failed.has(name)) return false;
+        failed.add(name);
+        return writes.some(
+          (last) =>
+            writes.every((other) => !co[last.id]![other.id]!) &&
+            open.every((read) => !co[last.id]![read.id]! || from(last, read)) &&
+            place(
+              writes.filter((write) => write !== last),
+              open.filter((read) => !co[last.id]![read.id]!),
+            ),
+        );
+      };
+      return place(
+        history.filter(
+          (write) => !isRead(write) && write.key === reads[0]!.key && co[write.id]![reads.at(-1)!.id]!,
+        ),
+        reads,
+      );
+    },
+  );
+
 const isCausal = (history: History) => {
   const co = closure(history);
-  if (co === null) return false;
+  if (co === null || !keepsOneOrder(history, co)) return false;
   return history.filter(isRead).every((read) => {
     const isWritten =
       read.output === null ||
@@ -60,6 +92,7 @@ function keepsSessions(history: History): boolean {
   const co = closure(history);
   if (co === null || history.some((r) => isRead(r) && r.output !== null && !history.some((w) => from(w, r))))
     return false;
+  if (!keepsOneOrder(history, co)) return false;
   const reads = history.filter(isRead);
   const writes = history.filter((operation) => !isRead(operation));
   const isBehind = (read: Operation, write: Operation) =>
@@ -240,7 +273,9 @@ describe("against the definitions", () => {
             const rest = part.filter((operation) => operation !== left);
             const again = check(rest, noLimits);
             // What a read returned may now be unknown; it proves nothing then but that its write was taken away.
-            if (again.verdict === "invalid") expect(again.summary).toContain("ThinAirRead");
+            // And the proof of one guarantee may happen to contain a value that comes back.
+            const allowed = check === checkSession ? /ThinAirRead|seen that replaced/ : /ThinAirRead/;
+            if (again.verdict === "invalid") expect(again.summary).toMatch(allowed);
           }
         }
       }),

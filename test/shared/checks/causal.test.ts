@@ -270,6 +270,37 @@ describe("session guarantees", () => {
     expect(causal(text).verdict).toBe("invalid");
   });
 
+  it.each([
+    "A w x 1\nB w x 2\nC r x 1\nC r x 2\nC r x 1",
+    "A w x 1\nB w x 2\nA r x 2\nA r x 1",
+    "A w x 1\nA w y 3\nB w x 2\nC r y 3\nC r x 2\nC r x 1",
+    "A w x 1\nB w x 2\nC r x 1,2\nC r x 2\nC r x 1",
+  ])("forbids a value that comes back, also among concurrent writes: %j", (text) => {
+    for (const found of [session(text), causal(text)]) {
+      expect(found.summary).toMatch(
+        /read 1 from x after it had seen that replaced, which breaks monotonic reads/,
+      );
+      expect(tell(found.counterExample!.operations)).toBe(text);
+    }
+  });
+
+  it("forbids a value that comes back after a concurrent delete, but lets concurrent values stand side by side", () => {
+    expect(session("A w x 1\nB d x\nC r x 1\nC r x -\nC r x 1").verdict).toBe("invalid");
+    expect(session("A w x 1\nB w x 2\nC r x 1\nC r x 1,2\nC r x 2,1").verdict).toBe("valid");
+  });
+
+  it("leaves out the middle of a long chain of causes", () => {
+    const chain = Array.from({ length: 200 }, (_, at) => `P${at} r k${at} 1\nP${at} w k${at + 1} 1`);
+    const { operations, why } = session(
+      ["A w k0 1", ...chain, "Z r k200 1", "Z r k0 -"].join("\n"),
+    ).counterExample!;
+    expect([operations.length, why.length, why[10]]).toEqual([
+      20,
+      22,
+      expect.stringContaining("403 operations"),
+    ]);
+  });
+
   it("forbids what only a longer chain of causes forbids", () => {
     const text = `
       A w x 1
