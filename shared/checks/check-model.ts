@@ -1,7 +1,7 @@
 /** The verdict on a history: the model must explain every answer, and the answers must prove something. */
 import { checkAnswers } from "./check-answers.ts";
 import { withNotes } from "./describe.ts";
-import { evidenceOf } from "./evidence/evidence.ts";
+import { evidenceOf } from "./evidence.ts";
 import { hasAnsweredRead } from "./evidence/missing.ts";
 import type { Circumstances } from "./evidence/types.ts";
 import { type ModelName, models } from "./model-table.ts";

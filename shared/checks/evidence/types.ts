@@ -1,5 +1,5 @@
 /** The evidence of a verdict: what the clients did, and what that leaves open. */
-import type { Fault } from "../types.ts";
+import type { Fault, History } from "../types.ts";
 
 /** What is known of a history beyond its operations. */
 export interface Circumstances {

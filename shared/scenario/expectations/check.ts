@@ -1,7 +1,7 @@
 /** The expectation `check`, for every kind of node: the history under a model, with the evidence that the run gives. */
 import { checkModel, type ModelName } from "../../checks/check-model.ts";
 import { verdictsOf } from "../../checks/describe.ts";
-import { evidenceOf } from "../../checks/evidence/evidence.ts";
+import { evidenceOf } from "../../checks/evidence.ts";
 import type { Circumstances } from "../../checks/evidence/types.ts";
 import type { History, ModelOptions, Verdict } from "../../checks/types.ts";
 import { messageOf } from "../../text/phrases.ts";
