@@ -27,6 +27,8 @@ interface Undecided {
 /** The search states for each key in the first round, and by how much they grow from round to round. */
 const statesAtFirst = 500;
 const growth = 8;
+/** An object with more operations is large. */
+const largeFrom = 10_000;
 
 /**
  * Checks whether some order of the operations that their times allow explains every answer under `model`. Failed
@@ -163,7 +165,10 @@ function searchInRounds(
   return null;
 }
 
-/** Parts that are not enough can still show a violation where the search of the whole object does not end. */
+/**
+ * Parts that are not enough can still show a violation where the search of the whole object does not end. They come first
+ * for a large object, whose states are long.
+ */
 function decideObject(
   model: Model,
   whole: Problem,
@@ -171,12 +176,15 @@ function decideObject(
   states: number,
 ): Violation | "valid" | "unknown" {
   const split = model.parts?.(whole.operations, budget.pace);
-  if (split?.areEnough === true) return decideParts(model, split.parts, budget, states);
+  const ofParts = () => (split === undefined ? "unknown" : decideParts(model, split.parts, budget, states));
+  if (split?.areEnough === true) return ofParts();
+  const early = whole.operations.length > largeFrom ? ofParts() : null;
+  if (early !== null && typeof early === "object") return early;
   const decision = decide(whole, budget, states);
   if (decision.verdict === "invalid") return { ...whole, ...decision };
-  if (decision.verdict === "valid" || split === undefined) return decision.verdict;
-  const ofPart = decideParts(model, split.parts, budget, states);
-  return ofPart === "valid" ? "unknown" : ofPart;
+  if (decision.verdict === "valid") return "valid";
+  const found = early ?? ofParts();
+  return found === "valid" ? "unknown" : found;
 }
 
 function gaveUp({ shortage, open }: Undecided, limits: Limits, keys: number): string {

@@ -19,7 +19,7 @@ import type { DeadEnd } from "./call.ts";
 import type { Example } from "./counter-example.ts";
 import type { Problem } from "./decide.ts";
 
-const describedMax = 8;
+export const describedMax = 8;
 const endsMax = 4;
 /** The explanation is made even when the time is up, so its work has a limit of its own. */
 const workMax = 50_000;

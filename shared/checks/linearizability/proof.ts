@@ -4,7 +4,7 @@ import type { EventRef, Limits, Operation, Refutation, Verdict } from "../types.
 import { Budget, inTime } from "./budget.ts";
 import { smallestInvalid } from "./counter-example.ts";
 import type { Problem, Violation } from "./decide.ts";
-import { explain, explainDeadEnd, objectName } from "./explain.ts";
+import { describedMax, explain, explainDeadEnd, objectName } from "./explain.ts";
 import { failuresSeen } from "./failures.ts";
 
 /** An object that has no order, with a plain mistake in it or with what a search has found. */
@@ -47,7 +47,9 @@ function shrunk(
 ): Omit<Refutation, "summary"> {
   const { example, shortage } = smallestInvalid(model, whole, found, budget);
   const cut = shortage === null ? [] : [cutShort[shortage]];
-  if (example !== null) {
+  // A long example has no explanation, so it is of use only if it is the smallest.
+  const isOfUse = example !== null && (example.operations.length <= describedMax || shortage === null);
+  if (isOfUse) {
     const others = whole.operations.length - example.operations.length;
     return { proof: example.operations, why: [...explain(model, example, others, object), ...cut] };
   }

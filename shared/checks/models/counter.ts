@@ -19,7 +19,6 @@ import {
   isUnknown,
   type Model,
   type Pace,
-  reading,
   showsNothing,
   unknownFunction,
   wrongShape,
@@ -101,6 +100,13 @@ function countingOf(amounts: readonly Amount[], pace: Pace): Counting {
   const isWhole = reach <= Number.MAX_SAFE_INTEGER && amounts.every(Number.isInteger);
   return isWhole ? wholeNumbers : inUnits(amounts, pace);
 }
+
+/** A read that is possible only in this state. With null, it is never possible. */
+const reading = (value: string | null): Action => ({
+  effect: "read",
+  isRead: true,
+  apply: (state) => (state === value ? state : null),
+});
 
 function actionOf({ amount, answer }: Request, { stateOf, adding }: Counting, { value }: Convention): Action {
   const shown = answer === null ? null : stateOf(answer);

@@ -53,13 +53,6 @@ export type RegisterAccess =
   | { readonly kind: "write"; readonly found: null; readonly wrote: string }
   | { readonly kind: "cas"; readonly found: string; readonly wrote: string };
 
-/** A read that is possible only in this state. With null, it is never possible. */
-export const reading = (value: string | null): Action => ({
-  effect: "read",
-  isRead: true,
-  apply: (state) => (state === value ? state : null),
-});
-
 export interface CompiledObject {
   readonly initial: string;
   /** One action for each operation. Null when the operation can be left out without changing the verdict. */

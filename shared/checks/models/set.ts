@@ -11,7 +11,6 @@ import {
   isUnknown,
   type Model,
   type Pace,
-  reading,
   shortened,
   showsNothing,
   textOf,
@@ -43,14 +42,26 @@ function elementsOf({ f, input, output }: Operation, pace: Pace): readonly strin
 const withDigit = (state: string, index: number, digit: string) =>
   state[index] === digit ? state : state.slice(0, index) + digit + state.slice(index + 1);
 
-/** `indices` are those of the operation's elements, among `size` elements. */
-function actionOf({ f, output }: Operation, indices: readonly number[], size: number): Action {
-  if (f === "read") {
-    const digits = Array.from({ length: size }, () => "0");
+/** The digits are written only when a search comes to the read, because there is one for every element of the history. */
+function readOf(indices: readonly number[], size: number, pace: Pace): Action {
+  let answer: string | null | undefined;
+  const digitsOf = () => {
+    pace(size);
+    const digits = Array<string>(size).fill("0");
     for (const index of indices) digits[index] = "1";
     // An answer that shows an element twice is not a set, so no state explains it.
-    return reading(new Set(indices).size === indices.length ? digits.join("") : null);
-  }
+    return new Set(indices).size === indices.length ? digits.join("") : null;
+  };
+  const apply = (state: string) => {
+    if (answer === undefined) answer = digitsOf();
+    return state === answer ? state : null;
+  };
+  return { effect: "read", isRead: true, apply };
+}
+
+/** `indices` are those of the operation's elements, among `size` elements. */
+function actionOf({ f, output }: Operation, indices: readonly number[], size: number, pace: Pace): Action {
+  if (f === "read") return readOf(indices, size, pace);
   const index = indices[0]!;
   const digit = (f === "contains" ? output === true : f === "add") ? "1" : "0";
   const effect = `${f} ${index}`;
@@ -133,9 +144,11 @@ export const set: Model = {
       initial: "1".repeat(held).padEnd(numbers.size, "0"),
       actions: operations.map((operation, at) => {
         const { f } = operation;
-        pace(f === "read" ? numbers.size : 1);
+        pace(1);
         const matters = () => (f === "add" || f === "remove") && (isExact || isVisible(f, indices[at]![0]!));
-        return isUnknown(operation) && !matters() ? null : actionOf(operation, indices[at]!, numbers.size);
+        return isUnknown(operation) && !matters()
+          ? null
+          : actionOf(operation, indices[at]!, numbers.size, pace);
       }),
       show: (state) => {
         const inside = [...numbers.keys()].filter((_, index) => state[index] === "1");

@@ -10,7 +10,9 @@ import { answeringCounter, initials, specs } from "./specs.ts";
 
 const limits = { states: 1_000_000, isTimeUp: () => false };
 const names = Object.keys(linearizableModels) as LinearizableModelName[];
-const isMismatch = ({ f, output }: Operation) => f === "cas" && output === false;
+/** These are not forgotten but left out. */
+const changedNothing = ({ f, outcome, output }: Operation) =>
+  outcome === "ok" && ((f === "cas" && output === false) || (f === "dequeue" && output === null));
 const isKeyed = (name: LinearizableModelName) => name.startsWith("kv");
 
 const cases = names.flatMap((name) => [undefined, initials[name]].map((initial) => ({ name, initial })));
@@ -60,9 +62,10 @@ describe.each(cases)("$name with the initial value $initial", ({ name, initial }
         const others = (without?: unknown) =>
           history
             .filter(
-              (operation) => operation.outcome !== "fail" && (kept.has(operation) || !isMismatch(operation)),
+              (operation) =>
+                operation.outcome !== "fail" && (kept.has(operation) || !changedNothing(operation)),
             )
-            .filter((operation) => operation !== without || !isMismatch(operation))
+            .filter((operation) => operation !== without || !changedNothing(operation))
             .map((operation) =>
               kept.has(operation) && operation !== without ? operation : forgotten(operation),
             );
