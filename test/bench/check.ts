@@ -126,7 +126,7 @@ function timed(history: History, model: LinearizableModelName, expected: Verdict
 }
 
 /** Median of the time to check one history, a different one each round. */
-function reportMany(bench: string, expected: "valid" | "invalid", target: number, peer: number): void {
+function reportMany(bench: string, expected: "valid" | "invalid", target: number): void {
   const values = Array.from({ length: rounds }, (_, round) => {
     const sound = manyClients(round + 1);
     return timed(expected === "valid" ? sound : withStaleRead(sound), "kv-append", expected);
@@ -138,7 +138,6 @@ function reportMany(bench: string, expected: "valid" | "invalid", target: number
     target,
     better: "lower",
     detail: {
-      porcupineElsewhereMs: peer,
       worst: Math.round(Math.max(...values)),
       first: Math.round(values[0]!),
       rounds,
@@ -146,14 +145,13 @@ function reportMany(bench: string, expected: "valid" | "invalid", target: number
   });
 }
 
-/** With what Porcupine (Go) once took for its own history of this size on a machine of this kind: not run beside it. */
 export async function checkKvSound(): Promise<void> {
-  reportMany("check-kv-sound", "valid", 150, 103);
+  reportMany("check-kv-sound", "valid", 150);
 }
 
-/** Porcupine only says that there is no order; this finds the smallest counter-example too. */
+/** With the search for the smallest counter-example. */
 export async function checkKvUnsound(): Promise<void> {
-  reportMany("check-kv-unsound", "invalid", 150, 16);
+  reportMany("check-kv-unsound", "invalid", 150);
 }
 
 /** Five clients, five values, reads, writes and compare-and-sets, some answers lost: as Jepsen's etcd histories. */
@@ -190,7 +188,6 @@ export async function checkRegister(): Promise<void> {
     target: 0.2,
     better: "lower",
     detail: {
-      porcupineElsewhereMs: 0.095,
       worst: Number(Math.max(...values).toPrecision(3)),
       histories: histories.length,
     },

@@ -4,6 +4,7 @@
  */
 import setup from "../setup.ts";
 import { checkKvSound, checkKvUnsound, checkRegister } from "./check.ts";
+import { checkPorcupine } from "./check-porcupine.ts";
 import { clockSave, clockSaveBatch, clockSize } from "./clocks.ts";
 import { faults } from "./faults.ts";
 import { huntAlgorithm, huntBesideRelease } from "./hunt.ts";
@@ -73,6 +74,7 @@ const benches: Record<string, () => Promise<void>> = {
   "check-kv-sound": checkKvSound,
   "check-kv-unsound": checkKvUnsound,
   "check-register": checkRegister,
+  "check-porcupine": checkPorcupine,
   "sim-5": simulateFive,
   "hunt-release": huntBesideRelease,
   "hunt-algorithm": huntAlgorithm,
