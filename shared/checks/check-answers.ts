@@ -1,20 +1,19 @@
 /** Checks whether a model explains every answer of a history. ./check-model.ts also asks whether that proves anything. */
 import { plural } from "../text/phrases.ts";
-import { oneWritePerToken } from "./attempts.ts";
+import { comparedWithRequests } from "./compare-answers.ts";
+import { oneWritePerToken, refuseSharedTokens } from "./attempts.ts";
 import { type Converted, isConditional, withConditionsAsCas } from "./conditions.ts";
-import { did, verdictsOf } from "./describe.ts";
+import { did, verdictsOf, withNotes } from "./describe.ts";
 import { asRecorded, errorsAsReads } from "./errors.ts";
 import { type ModelName, models } from "./model-table.ts";
-import { linearizableModels } from "./models/all.ts";
 import type { History, Limits, ModelOptions, Operation, Verdict } from "./types.ts";
 import type { Value } from "./value.ts";
 
-/** Only `kv` can judge the condition of a write. The models that do not ask for linearizability do not depend on it. */
+/** Only `kv` can judge the condition of a write. */
 function asModelSees(name: ModelName, given: History, initial: Value | undefined): Converted {
-  if (!given.some(isConditional)) return { history: oneWritePerToken(given), unjudged: [] };
-  if (name === "kv") return withConditionsAsCas(given, initial === undefined);
-  const history = oneWritePerToken(given);
-  return { history, unjudged: name in linearizableModels ? history.filter(isConditional) : [] };
+  refuseSharedTokens(given);
+  if (name === "kv" && given.some(isConditional)) return withConditionsAsCas(given, initial === undefined);
+  return { history: oneWritePerToken(given), unjudged: given.filter(isConditional) };
 }
 
 function notJudged(name: ModelName, unjudged: readonly Operation[]): string {
@@ -50,9 +49,10 @@ export function checkAnswers(
   if (initial !== undefined && !model.takesInitial) {
     throw new Error(`The model "${name}" takes no initial value.`);
   }
-  const answers = options.maelstromRules === true ? history : errorsAsReads(history, name);
+  const { history: compared, notes } = comparedWithRequests(history, name);
+  const answers = options.maelstromRules === true ? compared : errorsAsReads(compared, name);
   const { history: seen, unjudged } = asModelSees(name, answers, initial);
   const verdict = withRecordedProof(model.check(seen, limits, options));
-  if (verdict.verdict !== "valid" || unjudged.length === 0) return verdict;
-  return verdictsOf(name, history.length).unknown(notJudged(name, unjudged));
+  if (verdict.verdict !== "valid" || unjudged.length === 0) return withNotes(verdict, notes);
+  return withNotes(verdictsOf(name, history.length).unknown(notJudged(name, unjudged)), notes);
 }

@@ -6,6 +6,7 @@
  * told apart by their versions. Where that is not possible, the write stays a plain one and is reported as not judged.
  */
 import { oneWritePerToken } from "./attempts.ts";
+import { isReading } from "./functions.ts";
 import type { Condition, History, Operation } from "./types.ts";
 import { canonical, isList, isMap, type Value } from "./value.ts";
 
@@ -58,7 +59,7 @@ function asAnswered(operation: Operation): Operation {
     : { ...operation, output: null };
 }
 
-const isRead = ({ f }: Operation): boolean => f === "get" || f === "read";
+const isRead = ({ f }: Operation): boolean => isReading(f);
 
 /** The value that an operation has read, or has written or may have. Null when there is none. */
 function valueOf(operation: Operation): Value {
@@ -99,7 +100,9 @@ class Versions {
     if (this.#repeated.get(canonical(valueOf(operation))) !== true) return operation;
     const value = this.#nameOf(operation);
     if (isRead(operation)) return { ...operation, output: value };
-    return { ...operation, input: f === "cas" && isList(input) ? input.with(1, value) : value };
+    // An answer that repeats the request would no longer do so.
+    const output = operation.output === false ? false : null;
+    return { ...operation, input: f === "cas" && isList(input) ? input.with(1, value) : value, output };
   }
 
   /** The value that the key has exactly when the condition holds; undefined when that is not known. */

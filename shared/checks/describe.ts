@@ -1,5 +1,6 @@
 /** Words for operations and verdicts, the same in every checker. */
 import { asRecorded, errorName, noSuchKey, preconditionFailed } from "./errors.ts";
+import { isReading } from "./functions.ts";
 import { inShort } from "./value.ts";
 import type { EventRef, History, Operation, Refutation, Verdict } from "./types.ts";
 
@@ -7,7 +8,7 @@ import type { EventRef, History, Operation, Refutation, Verdict } from "./types.
 export function asked(operation: Operation): string {
   const { f, key, input } = asRecorded(operation);
   if (f === "write" || f === "put") return `${f} ${inShort(input)}${key === null ? "" : ` to ${key}`}`;
-  return `${f}${key === null ? "" : ` ${key}`}${input === null ? "" : ` ${inShort(input)}`}`;
+  return `${f}${key === null ? "" : ` ${key}`}${input === null || isReading(f) || f === "dequeue" ? "" : ` ${inShort(input)}`}`;
 }
 
 /** The answer in a few words. */
@@ -15,7 +16,8 @@ export function answered(operation: Operation): string {
   const { f, outcome, output, error } = asRecorded(operation);
   if (outcome === "unknown") return "no answer";
   if (outcome === "fail") return error === undefined ? "failed" : `failed: ${shortError(error)}`;
-  if (f === "read" || f === "get") return output === null ? "nothing" : inShort(output);
+  if (isReading(f)) return output === null ? "nothing" : inShort(output);
+  if (f === "cas" && output === false) return "found another value";
   // Many clients answer a write by repeating the value.
   return output === null || f === "write" || f === "put" ? "ok" : inShort(output);
 }
@@ -41,12 +43,13 @@ function describeCall(operation: Operation): string {
   const { f, key, input, output, outcome, error } = asRecorded(operation);
   const finding = outcome === "fail" && error !== undefined ? findings.get(errorName(error)) : undefined;
   if (finding !== undefined) return `asked to ${asked(operation)} and ${finding}`;
-  if (outcome === "ok" && (f === "read" || f === "get")) {
+  if (outcome === "ok" && isReading(f)) {
     return `read ${output === null ? "nothing" : inShort(output)}${key === null ? "" : ` from ${key}`}`;
   }
   if (outcome === "unknown") return `asked to ${asked(operation)} and got no answer`;
   if (outcome === "fail") return `asked to ${asked(operation)}, which failed`;
   if (f === "write" || f === "put") return `wrote ${inShort(input)}${key === null ? "" : ` to ${key}`}`;
+  if (f === "cas" && output === false) return `asked to ${asked(operation)} and found another value`;
   if (f === "delete") return `deleted ${key ?? "it"}`;
   return `did ${asked(operation)}${output === null ? "" : ` and was answered ${inShort(output)}`}`;
 }

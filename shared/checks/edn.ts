@@ -12,8 +12,9 @@
 import { ratio } from "./exact.ts";
 import { canonical, depthMax, exactNumber, inShort, Numeral, parseJson, type Value } from "./value.ts";
 
-const space = /[\s,]/;
+const spaces = /[\s,]*/y;
 const delimiter = /[\s,()[\]{}";]/;
+const tokenChars = /[^\s,()[\]{}";]*/y;
 const closing: Readonly<Record<string, string>> = { "[": "]", "(": ")", "{": "}" };
 const characters: Readonly<Record<string, string>> = {
   newline: "\n",
@@ -71,7 +72,8 @@ class EdnParser {
   /** Skips white space, comments and forms behind `#_`. Returns false at the end of the text. */
   #skip(): boolean {
     for (;;) {
-      while (this.#at < this.#text.length && space.test(this.#text[this.#at]!)) this.#at += 1;
+      spaces.lastIndex = this.#at;
+      if (spaces.test(this.#text)) this.#at = spaces.lastIndex;
       if (this.#text[this.#at] === ";") {
         const end = this.#text.indexOf("\n", this.#at);
         this.#at = end < 0 ? this.#text.length : end;
@@ -119,7 +121,9 @@ class EdnParser {
 
   #token(): string {
     const start = this.#at;
-    while (this.#at < this.#text.length && !delimiter.test(this.#text[this.#at]!)) this.#at += 1;
+    tokenChars.lastIndex = start;
+    tokenChars.test(this.#text);
+    this.#at = tokenChars.lastIndex;
     if (this.#at === start) throw new Error(`"${this.#text[start] ?? ""}" stands where a value should`);
     return this.#text.slice(start, this.#at);
   }
@@ -211,7 +215,7 @@ function toMap(items: readonly Value[], prefix: string): Value {
 }
 
 /** Sorts numbers by size, and then all other values by their text. */
-function inOneOrder(items: readonly Value[]): Value[] {
+export function inOneOrder(items: readonly Value[]): Value[] {
   const numbers = items.filter((item) => typeof item === "number").sort((a, b) => a - b);
   if (numbers.length === items.length) return numbers;
   const others = items.filter((item) => typeof item !== "number");

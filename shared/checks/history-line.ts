@@ -1,11 +1,17 @@
-/** Converts one map of a history file, in EDN or JSON, to a line of the history. */
+/**
+ * Converts one map of a history file, in EDN or JSON, to a line of the history.
+ *
+ * A known field that cannot be used is refused, because a verdict without it would be about another history. A field
+ * with the value null counts as absent. ./other-fields.ts looks at the fields that are not known.
+ */
+import type { Mutable } from "../mutable.ts";
 import { conditionIn } from "./conditions.ts";
 import { nameOf } from "./edn.ts";
-import { errorName } from "./errors.ts";
-import { HistoryError } from "./history-error.ts";
-import { faultKinds } from "./nemesis.ts";
+import { errorName, noSuchKey, preconditionFailed } from "./errors.ts";
+import { isReading, isUpdating, takesCondition } from "./functions.ts";
+import { faultKinds, nemesis } from "./nemesis.ts";
 import { type HistoryLine, lineTypes } from "./pairing.ts";
-import type { EventRef } from "./types.ts";
+import type { Condition, EventRef } from "./types.ts";
 import { depthMax, isList, isMap, isNumber, isShallow, Numeral, type Value } from "./value.ts";
 
 /** How a notation writes a name, and the example that errors show. */
@@ -14,58 +20,6 @@ export interface Notation {
   readonly example: string;
   /** The notation's word for an operation. */
   readonly map: string;
-}
-
-/** Throws HistoryError, which names what is wrong in the map. */
-export function historyLine(file: string, line: number, value: Value, notation: Notation): HistoryLine {
-  const error = (problem: string) => new HistoryError(file, line, problem);
-  const wrong = (name: string, wanted: string) => error(`${notation.name(name)} must ${wanted}`);
-  if (!isMap(value)) throw error(`an operation is ${notation.map}, such as ${notation.example}`);
-  const { process, type, f, key, token, node, events, "client-name": clientName } = value;
-  const name = processName(process);
-  if (name === null) throw wrong("process", "be a whole number or a name");
-  const lineType = lineTypes.find((known) => known === type);
-  if (lineType === undefined) throw wrong("type", "be invoke, ok, fail or info");
-  if (typeof f !== "string" || f === "") throw wrong("f", "name the operation, such as read or write");
-  const said = value["value"] ?? null;
-  if (!isShallow(said)) throw error(`${notation.name("value")} is nested more than ${depthMax} deep`);
-  const numberIn = (field: string, isGood: (value: number) => boolean): number | null => {
-    const found = value[field] ?? null;
-    if (found === null) return null;
-    const near = found instanceof Numeral ? Number(found.text) : found;
-    // Jepsen writes -1 when there is no value.
-    if (near === -1) return null;
-    if (typeof near === "number" && isGood(near) && near >= 0) return near;
-    throw wrong(field, "be a number from 0 up");
-  };
-  if (key !== undefined && key !== null && typeof key !== "string" && !isNumber(key) && notation === json) {
-    throw wrong("key", "be a string or a number");
-  }
-  const { if: expected, version } = value;
-  const condition = expected !== undefined && isShallow(expected) ? conditionIn(expected) : undefined;
-  return {
-    line,
-    process: name,
-    type: lineType,
-    f,
-    key: key === undefined || key === null ? null : nameOf(key),
-    value: said,
-    time: numberIn("time", Number.isFinite),
-    index: numberIn("index", Number.isSafeInteger),
-    ...(typeof clientName === "string" && { clientName }),
-    // The final polls of Maelstrom's logs follow an assign that seeks to the beginning.
-    ...((value["final?"] === true || value["seek-to-beginning?"] === true) && { isFinal: true }),
-    ...((typeof token === "string" || typeof token === "number") && { token: String(token) }),
-    ...(condition !== undefined && { if: condition }),
-    ...((value["error"] ?? null) !== null && { error: errorName(value["error"]!) }),
-    ...(name === "nemesis" && {
-      kind: faultKinds.find((kind) => kind === value["kind"]),
-      isIdle: value["idle"] === true,
-    }),
-    ...(typeof version === "number" && { version }),
-    ...(typeof node === "string" && { node }),
-    ...(events !== undefined && notation === json && { events: eventsIn(events, error) }),
-  };
 }
 
 export const json: Notation = {
@@ -80,18 +34,153 @@ export const edn: Notation = {
   map: "a map",
 };
 
+export type Fields = Readonly<Record<string, Value>>;
+
+/** What is wrong with a field. The message goes on after its name. */
+export class FieldError extends Error {
+  readonly field: string;
+
+  constructor(field: string, problem: string) {
+    super(problem);
+    this.field = field;
+  }
+}
+
+type Line = Mutable<HistoryLine>;
+
+/** The fields that every line has, or may leave out without a consequence. */
+export const commonFields: ReadonlySet<string> = new Set([
+  "process",
+  "type",
+  "f",
+  "key",
+  "value",
+  "time",
+  "index",
+]);
+
+/** Reads the common fields, and all that count on a line of the nemesis. Throws FieldError. */
+export function historyLine(line: number, fields: Fields): Line {
+  const { process = null, type, f, key = null, value = null, time = null, index = null } = fields;
+  const name = processName(process);
+  if (name === null) throw new FieldError("process", "must be a whole number or a name");
+  const lineType = lineTypes.find((known) => known === type);
+  if (lineType === undefined) throw new FieldError("type", "must be invoke, ok, fail or info");
+  if (typeof f !== "string" || f === "")
+    throw new FieldError("f", "must name the operation, such as read or write");
+  if (isMap(key)) throw new FieldError("key", "must be a string or a number");
+  const found: Line = {
+    line,
+    process: name,
+    type: lineType,
+    f,
+    key: key === null ? null : nameOf(shallow("key", key)),
+    value: shallow("value", value),
+    time: placeIn("time", time, Number.isFinite),
+    index: placeIn("index", index, Number.isSafeInteger),
+  };
+  if (name !== nemesis) return found;
+  return {
+    ...found,
+    kind: faultKinds.find((kind) => kind === fields["kind"]),
+    isIdle: fields["idle"] === true,
+  };
+}
+
+/** The further fields of a client's line. Each function puts its field into the line, or throws FieldError. */
+export const rareFields = new Map<string, (line: Line, value: Value) => void>([
+  ["client-name", (line, value) => (line.clientName = nameIn("client-name", value))],
+  ["node", (line, value) => (line.node = nameIn("node", value))],
+  ["events", (line, value) => (line.events = eventsIn(value))],
+  ["final?", (line, value) => markFinal(line, "final?", value)],
+  // The final polls of Maelstrom's logs follow an assign that seeks to the beginning.
+  ["seek-to-beginning?", (line, value) => markFinal(line, "seek-to-beginning?", value)],
+  ["token", (line, value) => (line.token = tokenIn(line, value))],
+  ["if", (line, value) => (line.if = conditionOf(line, value))],
+  ["version", (line, value) => (line.version = versionIn(line, value))],
+  ["error", takeError],
+]);
+
+function shallow(field: string, value: Value): Value {
+  if (!isShallow(value)) throw new FieldError(field, `is nested more than ${depthMax} deep`);
+  return value;
+}
+
 /** Null where it is not a name. */
-function processName(process: Value | undefined): string | null {
+function processName(process: Value): string | null {
   if (typeof process === "string") return process;
   if (process instanceof Numeral) return /^-?\d+$/.test(process.text) ? process.text : null;
   return typeof process === "number" && Number.isInteger(process) ? String(process) : null;
 }
 
-function eventsIn(value: Value, error: (problem: string) => HistoryError): EventRef[] {
-  const refs = isList(value) ? value.filter(isEventRef) : [];
-  if (!isList(value) || refs.length < value.length) {
-    throw error('"events" must be a list of {"node":"node-1","life":1,"seq":1}');
+function placeIn(field: string, value: Value, isGood: (value: number) => boolean): number | null {
+  const near = value instanceof Numeral ? Number(value.text) : value;
+  // Jepsen writes -1 when there is no value.
+  if (near === null || near === -1) return null;
+  if (typeof near === "number" && isGood(near) && near >= 0) return near;
+  throw new FieldError(field, "must be a number from 0 up");
+}
+
+function nameIn(field: string, value: Value): string {
+  if (typeof value === "string" || isNumber(value)) return nameOf(value);
+  throw new FieldError(field, "must be a string or a number");
+}
+
+function markFinal(line: Line, field: string, value: Value): void {
+  if (typeof value !== "boolean") throw new FieldError(field, "must be true or false");
+  if (!value) return;
+  if (isUpdating(line.f) || line.f === "delete" || line.f === "inc")
+    throw new FieldError(field, `marks a read, so take it off this ${line.f}`);
+  line.isFinal = true;
+}
+
+function tokenIn({ f }: Line, value: Value): string {
+  if (isReading(f) || f === "contains" || f === "poll" || f === "echo")
+    throw new FieldError("token", `names a write that is repeated, so take it off this ${f}`);
+  return nameIn("token", value);
+}
+
+const isVersion = (value: Value): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
+
+function conditionOf({ f }: Line, value: Value): Condition {
+  if (!takesCondition(f))
+    throw new FieldError("if", `is judged only on a put, write or delete, not on this ${f}`);
+  const condition = conditionIn(shallow("if", value));
+  const isWhole = isMap(value) && Object.keys(value).length === 1;
+  if (condition !== undefined && isWhole && ("value" in condition || isVersion(condition.version)))
+    return condition;
+  throw new FieldError("if", "must have one field: value, or version with a whole number from 0 up");
+}
+
+function versionIn({ type, f }: Line, value: Value): number {
+  if (type !== "ok")
+    throw new FieldError("version", 'belongs on an ok; a version that a write expects is "if":{"version":7}');
+  if (!isReading(f) && !takesCondition(f) && f !== "cas" && f !== "txn")
+    throw new FieldError("version", `is that of a key's value, so take it off this ${f}`);
+  if (!isVersion(value)) throw new FieldError("version", "must be a whole number from 0 up");
+  return value;
+}
+
+function takeError(line: Line, value: Value): void {
+  const { type, f, value: answer } = line;
+  const isFailure = type === "fail" || type === "info";
+  // Programs that write every field on every line have these for "no error".
+  if (value === false || value === "" || (value === 0 && !isFailure)) return;
+  const error = errorName(shallow("error", value));
+  if (isFailure || (error !== noSuchKey && error !== preconditionFailed)) {
+    line.error = error;
+    return;
   }
+  const isEmpty = answer === null || (isList(answer) && answer.length === 2 && answer[1] === null);
+  const agrees = error === noSuchKey ? isReading(f) && isEmpty : f === "cas" && answer === false;
+  if (type !== "ok" || !agrees)
+    throw new FieldError("error", `is ${error}, so the type of this line must be fail`);
+}
+
+function eventsIn(value: Value): EventRef[] {
+  const refs = isList(value) ? value.filter(isEventRef) : [];
+  if (!isList(value) || refs.length < value.length)
+    throw new FieldError("events", 'must be a list of {"node":"node-1","life":1,"seq":1}');
   return refs.map(({ node, life, seq }) => ({ node, life, seq }));
 }
 

@@ -1,28 +1,76 @@
-/** What the readers of all formats share: they pair the lines of the clients, and keep those of the nemesis. */
+/** What the readers of all formats share: everything after the text of a line has become a map. */
 import { HistoryError } from "./history-error.ts";
+import {
+  commonFields,
+  FieldError,
+  type Fields,
+  historyLine,
+  type Notation,
+  rareFields,
+} from "./history-line.ts";
 import type { LineOrder } from "./line-order.ts";
-import type { NemesisLine } from "./nemesis.ts";
-import { Pairing } from "./pairing.ts";
+import { nemesis, type NemesisLine } from "./nemesis.ts";
+import { OtherFields } from "./other-fields.ts";
+import { type HistoryLine, Pairing } from "./pairing.ts";
 import type { History } from "./types.ts";
+import { isMap, type Value } from "./value.ts";
 
 /** Reads a history in pieces: call `push` as the file arrives, then `end`. Both throw HistoryError. */
 export abstract class HistoryParser {
   protected readonly file: string;
-  protected readonly pairing: Pairing;
+  readonly #notation: Notation;
+  readonly #pairing: Pairing;
+  readonly #others: OtherFields;
 
-  constructor(file: string, order?: LineOrder, slackNs = 0) {
+  constructor(file: string, notation: Notation, order?: LineOrder, slackNs = 0) {
     this.file = file;
-    this.pairing = new Pairing(file, { ...(order && { order }), slackNs });
+    this.#notation = notation;
+    this.#pairing = new Pairing(file, { ...(order && { order }), slackNs });
+    this.#others = new OtherFields(notation);
   }
 
   abstract push(chunk: string): void;
   abstract end(): History;
 
   get nemesisLines(): readonly NemesisLine[] {
-    return this.pairing.nemesisLines;
+    return this.#pairing.nemesisLines;
+  }
+
+  get notes(): readonly string[] {
+    return [...this.#others.notes, ...this.#pairing.notes];
+  }
+
+  protected add(map: Value, line: number): void {
+    const notation = this.#notation;
+    if (!isMap(map)) throw this.error(line, `an operation is ${notation.map}, such as ${notation.example}`);
+    try {
+      this.#pairing.add(this.#lineOf(map, line));
+    } catch (error) {
+      throw error instanceof FieldError
+        ? this.error(line, `${notation.name(error.field)} ${error.message}`)
+        : error;
+    }
+  }
+
+  protected finish(): History {
+    const { problem } = this.#others;
+    if (problem !== null) throw this.error(problem.line, problem.text);
+    return this.#pairing.finish();
   }
 
   protected error(line: number, problem: string): HistoryError {
     return new HistoryError(this.file, line, problem);
+  }
+
+  #lineOf(fields: Fields, number: number): HistoryLine {
+    const line = historyLine(number, fields);
+    if (line.process === nemesis) return line;
+    for (const field in fields) {
+      if (commonFields.has(field) || fields[field] === null) continue;
+      const take = rareFields.get(field);
+      if (take === undefined) this.#others.add(field, fields, line);
+      else take(line, fields[field]!);
+    }
+    return line;
   }
 }

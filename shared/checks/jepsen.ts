@@ -7,38 +7,25 @@
  *
  *   0  :invoke  :write  3
  *
- * Every process is a client except :nemesis, whose operations are left out. Maps behind #_ are left out too. With
- * independent keys every client value is a tuple [k v]: if all values are tuples, the first part becomes the key. Jepsen
- * takes the time of an operation before it gives the operation its place in the history. So a line may be a little older
- * than the one before it, and the places count.
+ * Maps behind #_ are left out. Jepsen takes the time of an operation before it gives the operation its place in the
+ * history. So a line may be a little older than the one before it, and the places count.
  */
-import { nameOf, parseEdn, parseEdnStart } from "./edn.ts";
+import { parseEdn, parseEdnStart } from "./edn.ts";
 import { Forms } from "./forms.ts";
-import { edn, historyLine } from "./history-line.ts";
+import { edn } from "./history-line.ts";
 import { HistoryParser } from "./history-parser.ts";
 import type { LineOrder } from "./line-order.ts";
 import { isRemark, type Line, Lines } from "./lines.ts";
 import { nemesis } from "./nemesis.ts";
-import type { History, Operation } from "./types.ts";
-import { isList, isNumber, type Value } from "./value.ts";
+import type { History } from "./types.ts";
+import type { Value } from "./value.ts";
 
 /** A line that is older than the one before it by more than this comes from another log. */
 const slackNs = 1e9;
 
-/** Pairs the operations that the readers below find. */
 abstract class JepsenOperations extends HistoryParser {
-  /** False as soon as one invocation has a value that is not a tuple [k v]. */
-  #hasTuples = true;
-
   constructor(file: string, order?: LineOrder) {
-    super(file, order, slackNs);
-  }
-
-  protected take(map: Value, line: number): void {
-    const found = historyLine(this.file, line, map, edn);
-    const { process, type, f, value } = found;
-    if (process !== nemesis && type === "invoke" && !isTuple(f, value)) this.#hasTuples = false;
-    this.pairing.add(found);
+    super(file, edn, order, slackNs);
   }
 
   protected parsed<Result>(parse: (text: string) => Result, { text, line }: Line): Result {
@@ -47,11 +34,6 @@ abstract class JepsenOperations extends HistoryParser {
     } catch (error) {
       throw this.error(line, `this EDN cannot be read (${(error as Error).message})`);
     }
-  }
-
-  protected finish(): History {
-    const history = this.pairing.finish();
-    return this.#hasTuples ? history.map(byKey) : history;
   }
 }
 
@@ -64,7 +46,7 @@ export class JepsenReader extends JepsenOperations {
       if (/^#_[\s,]*#_/.test(form.text))
         throw this.error(form.line, "write #_ right before each map it leaves out");
       const [map] = this.parsed(parseEdn, form);
-      if (map !== undefined) this.take(map, form.line);
+      if (map !== undefined) this.add(map, form.line);
     }
   }
 
@@ -122,14 +104,14 @@ export class JepsenTextReader extends JepsenOperations {
         "a line of history.txt has a process, a type, a function and a value, such as 0 :invoke :read nil",
       );
     if (process === undefined) {
-      const isOperation = /^\s*\d+\s*$|^\s*\d+\s+:|:(?:invoke|ok)\s/.test(text);
+      const isOperation = /^\s*\d+\s*$|^\s*\d+\s+(?::|(?:invoke|ok|fail|info)\s)|:(?:invoke|ok)\s/.test(text);
       if (isRemark(text) || (this.#isInError && !isOperation)) return;
       throw wrong();
     }
     if (process === nemesis) {
       this.#isInError = true;
       const [, f = "?", value = ""] = /^\s*:?(\S+)(.*)/s.exec(call) ?? [];
-      return this.take({ process, type, f, value: loosely(value) }, line);
+      return this.add({ process, type, f, value: loosely(value) }, line);
     }
     const { values, rest } = this.parsed((both) => parseEdnStart(both, 2), { text: call, line });
     const [f, value] = values;
@@ -141,7 +123,7 @@ export class JepsenTextReader extends JepsenOperations {
         line,
         "something stands behind the value; a text needs quotes, and an error a tab before it",
       );
-    this.take({ process, type, f, value, error: loosely(rest) }, line);
+    this.add({ process, type, f, value, error: loosely(rest) }, line);
   }
 }
 
@@ -151,19 +133,4 @@ export class JepsenLogReader extends JepsenTextReader {
     const prefix = logPrefix.exec(text);
     return prefix === null ? "" : text.slice(prefix.index + prefix[0].length);
   }
-}
-
-/** A cas with [from to] is not a tuple, and neither is a transaction with two steps. */
-function isTuple(f: string, value: Value): boolean {
-  if (!isList(value) || value.length !== 2 || f === "txn") return false;
-  const [key, asked] = value as readonly [Value, Value];
-  if (typeof key === "object" && (key === null || !isNumber(key))) return false;
-  return f !== "cas" || (isList(asked) && asked.length === 2);
-}
-
-function byKey(operation: Operation): Operation {
-  const { input, output, outcome } = operation;
-  const [key, asked] = input as readonly [Value, Value];
-  const answered = outcome === "ok" && isList(output) && output.length === 2 ? output[1]! : output;
-  return { ...operation, key: nameOf(key), input: asked, output: answered };
 }

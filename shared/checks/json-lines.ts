@@ -6,15 +6,14 @@
  *   {"process":0,"type":"ok","f":"write","key":"x","value":1,"time":2500,"index":1}
  *
  * `type` is invoke, ok, fail (certainly did not happen) or info (may have happened). `time` is nanoseconds since the
- * beginning. `key`, `value`, `time` and `index` may be left out. Three more fields are kept: `token`, with which a client
- * repeats a write; `node`, the node that the client spoke to; and `events`, the request's events on the timeline,
- * [{"node","life","seq"}]. So are `client-name` and `final?`, and `if`, `version` and `error` for conditional writes.
- * Other fields are ignored, and so are empty lines and lines that begin with # or //.
+ * beginning. `key`, `value`, `time` and `index` may be left out; ./history-line.ts has the other fields. Empty lines and
+ * lines that begin with # or // are ignored.
  */
 import { Forms } from "./forms.ts";
-import { historyLine, json } from "./history-line.ts";
+import { json } from "./history-line.ts";
 import { HistoryParser } from "./history-parser.ts";
 import { nameTwice } from "./json-names.ts";
+import type { LineOrder } from "./line-order.ts";
 import { isRemark, type Line, Lines } from "./lines.ts";
 import { nemesis } from "./nemesis.ts";
 import type { Fault, History, Operation } from "./types.ts";
@@ -30,8 +29,11 @@ function noNumber(text: string): string | null {
     : `${word} is not JSON; write null where there is no value, else "${word}"`;
 }
 
-/** Pairs the operations that the readers below find. */
 abstract class JsonOperations extends HistoryParser {
+  constructor(file: string, order?: LineOrder) {
+    super(file, json, order);
+  }
+
   protected take(text: string, line: number, problem = notJson): void {
     let value: Value;
     try {
@@ -42,7 +44,7 @@ abstract class JsonOperations extends HistoryParser {
     }
     const twice = nameTwice(text, value);
     if (twice !== null) throw this.error(line, `"${twice}" stands twice in one object; keep one`);
-    this.pairing.add(historyLine(this.file, line, value, json));
+    this.add(value, line);
   }
 }
 
@@ -59,7 +61,7 @@ export class JsonLinesReader extends JsonOperations {
       this.#lines.end(),
       "the file ends in the middle of this line; record it again, or take the line away to check what came before",
     );
-    return this.pairing.finish();
+    return this.finish();
   }
 
   #read({ text, line }: Line, problem: string): void {
@@ -77,7 +79,7 @@ export class JsonFormsReader extends JsonOperations {
 
   end(): History {
     this.#forms.end();
-    return this.pairing.finish();
+    return this.finish();
   }
 }
 
@@ -114,7 +116,7 @@ export function historyToJsonLines(history: History, faults: readonly Fault[] = 
 }
 
 /** The beginnings and ends of the faults, in the order of their positions. */
-const changesOf = (faults: readonly (Fault & { readonly isIdle?: boolean })[]) =>
+const changesOf = (faults: readonly Fault[]) =>
   faults
     .flatMap(({ name, kind, from, to, isIdle }) => [
       { at: from, fields: { f: "start", value: name, kind, ...(isIdle && { idle: true }) } },

@@ -10,10 +10,11 @@
 import type { Mutable } from "../mutable.ts";
 import { preconditionFailed } from "./errors.ts";
 import { HistoryError } from "./history-error.ts";
+import { IndependentKeys } from "./independent-keys.ts";
 import { inOrderOf, type LineOrder } from "./line-order.ts";
 import { nemesis, type NemesisLine } from "./nemesis.ts";
 import type { Condition, EventRef, Fault, History, Operation } from "./types.ts";
-import type { Value } from "./value.ts";
+import { canonical, type Value } from "./value.ts";
 
 export const lineTypes = ["invoke", "ok", "fail", "info"] as const;
 export type LineType = (typeof lineTypes)[number];
@@ -55,6 +56,18 @@ export interface PairingRules {
   readonly slackNs: number;
 }
 
+/** In a short history, a step back by more than this share of the time is a second log, whatever the slack. */
+const slackShare = 0.1;
+
+/** The field of a request that its return has too, but with another value. */
+function changedField(operation: Operation, ending: HistoryLine): string | null {
+  const { clientName, isFinal, token, if: condition } = ending;
+  if (clientName !== undefined && clientName !== operation.process) return "client-name";
+  if (isFinal === true && operation.isFinal !== true) return "final?";
+  if (token !== undefined && token !== operation.token) return "token";
+  return condition !== undefined && canonical(condition) !== canonical(operation.if ?? null) ? "if" : null;
+}
+
 export class Pairing {
   /** The nemesis is not a client, so its lines are no operations. They are complete after `finish`. */
   readonly nemesisLines: NemesisLine[] = [];
@@ -64,14 +77,31 @@ export class Pairing {
   readonly #waiting: HistoryLine[] = [];
   readonly #operations: Mutable<Operation>[] = [];
   readonly #underWay = new Map<string, Mutable<Operation>>();
+  readonly #keys: IndependentKeys;
+  /** The first line with an error although its operation did not fail. */
+  #strayError: HistoryLine | null = null;
   #position = 0;
+  /** The latest times so far: of any line, of an invocation, and of a return. */
   #time = 0;
+  #invokedTime = 0;
+  #returnedTime = 0;
   #index = -1;
 
   /** `file` is the name used in errors. */
   constructor(file: string, rules: PairingRules) {
     this.#file = file;
     this.#rules = rules;
+    this.#keys = new IndependentKeys(file);
+  }
+
+  /** What was not used, or could have been read in another way. They are complete after `finish`. */
+  get notes(): readonly string[] {
+    if (this.#strayError === null) return this.#keys.notes;
+    const { line, type } = this.#strayError;
+    return [
+      `Line ${line} has an error, which was not checked, because its type is ${type}: an operation that failed is fail or info.`,
+      ...this.#keys.notes,
+    ];
   }
 
   /** Takes the lines in the order of the file. Throws a HistoryError at the first line that breaks a rule. */
@@ -98,6 +128,7 @@ export class Pairing {
     if (this.#operations.length === 0) {
       throw new HistoryError(this.#file, null, "there is no operation in it, so there is nothing to check");
     }
+    this.#keys.separate(this.#operations);
     return this.#operations;
   }
 
@@ -108,12 +139,15 @@ export class Pairing {
       return;
     }
     this.#time = Math.max(this.#time, line.time ?? 0);
+    if (line.type === "invoke") this.#invokedTime = Math.max(this.#invokedTime, line.time ?? 0);
+    else this.#returnedTime = Math.max(this.#returnedTime, line.time ?? 0);
+    if (line.error !== undefined && (line.type === "invoke" || line.type === "ok")) this.#strayError ??= line;
     if (line.type === "invoke") this.#invoke(line);
     else this.#return(line);
   }
 
   /** Checks the order of the file against the index of a line, or against its time when it has no index. */
-  #checkOrder({ line, process, time, index }: HistoryLine): void {
+  #checkOrder({ line, process, type, time, index }: HistoryLine): void {
     if (process === nemesis) return;
     if (index !== null) {
       if (index === this.#index) throw this.#error(line, `index ${index} is given twice`);
@@ -126,10 +160,12 @@ export class Pairing {
       this.#index = index;
       return;
     }
-    if (time !== null && time < this.#time - this.#rules.slackNs) {
+    // Two invocations, or two returns, may swap places without changing which operations overlap.
+    const latest = type === "invoke" ? this.#returnedTime : this.#invokedTime;
+    if (time !== null && time < latest - Math.min(this.#rules.slackNs, latest * slackShare)) {
       throw this.#error(
         line,
-        `time runs backwards, from ${this.#time} to ${time} ns; if the file holds several logs that one clock timed, sort them with --order time, and if each line was written when it happened, say --order lines`,
+        `time runs backwards, from ${latest} to ${time} ns; if the file holds several logs that one clock timed, sort them with --order time, and if each line was written when it happened, say --order lines`,
       );
     }
   }
@@ -175,14 +211,22 @@ export class Pairing {
         `${type} of ${f} by process ${process}, which has nothing under way; its invocation is missing`,
       );
     }
-    const asked = `the ${operation.f} of line ${operation.line}`;
-    if (operation.f !== f) throw this.#error(line, `${f} returns, but process ${process} is in ${asked}`);
+    const asked = () => `the ${operation.f} of line ${operation.line}`;
+    if (operation.f !== f) throw this.#error(line, `${f} returns, but process ${process} is in ${asked()}`);
     if (key !== null && operation.key !== key) {
       throw this.#error(
         line,
-        `${f} returns for key ${key}, but ${asked} was for ${operation.key ?? "no key"}`,
+        `${f} returns for key ${key}, but ${asked()} was for ${operation.key ?? "no key"}`,
       );
     }
+    const changed = changedField(operation, ending);
+    if (changed !== null) {
+      throw this.#error(
+        line,
+        `the field ${changed} belongs on the invocation, and a return may only repeat it; see ${asked()}`,
+      );
+    }
+    this.#keys.returned(operation, ending);
     this.#underWay.delete(process);
     operation.returnedNs = time;
     if (node !== undefined) operation.node = node;

@@ -74,7 +74,7 @@ export class HistoryReader {
 
   /** What the reader did not use, or could have read in another way, once the history has ended. One sentence each. */
   get notes(): readonly string[] {
-    return [];
+    return this.#parser?.notes ?? [];
   }
 
   #begin(format: Format): void {

@@ -29,3 +29,10 @@ export const invoke = (process: number, f: string, rest: object = {}) => ({
   ...rest,
 });
 export const ok = (process: number, f: string, rest: object = {}) => ({ process, type: "ok", f, ...rest });
+
+export function notesOn(text: string): readonly string[] {
+  const reader = new HistoryReader("h");
+  reader.push(text);
+  reader.end();
+  return reader.notes;
+}
