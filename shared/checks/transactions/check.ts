@@ -2,7 +2,7 @@
 import { verdictsOf } from "../describe.ts";
 import type { LinearizableModelName } from "../models/model.ts";
 import type { History, Limits, ModelOptions, Verdict } from "../types.ts";
-import { Effort, LimitReached } from "./effort.ts";
+import { withinLimits } from "./effort.ts";
 import { checkIsolation } from "./isolation.ts";
 import { asPlainOperations, isTransaction, otherStepsIn } from "./steps.ts";
 
@@ -30,14 +30,10 @@ export function checkTransactions(
   }
   if (model === "list-append") return checkIsolation(model, "lists", history, limits, options);
   const verdicts = verdictsOf(model, history.length);
-  try {
-    const otherSteps = options.maelstromRules === true ? null : otherStepsIn(history, new Effort(limits));
-    if (otherSteps !== null) return verdicts.refuted(otherSteps);
-  } catch (error) {
-    if (error instanceof LimitReached) return verdicts.outOfTime();
-    throw error;
-  }
-  const plain = asPlainOperations(history);
+  const plain = withinLimits(verdicts, limits, (effort) => {
+    const otherSteps = options.maelstromRules === true ? null : otherStepsIn(history, effort);
+    return otherSteps === null ? asPlainOperations(history) : verdicts.refuted(otherSteps);
+  });
   if (plain !== null) return plain;
   throw new Error(
     `The model "${model}" judges transactions of one read or write each, and here some have several. Check them with --model txn-rw-register.`,

@@ -11,6 +11,9 @@ import type { Edge, Transaction } from "./transaction.ts";
 /** The label of an edge of the graph. One that follows from the times does not know where it ends. */
 export type Link = Omit<Edge, "to">;
 
+/** What must agree with the order of the transactions. "writes": real time, but only among the commits of writers. */
+export type Timing = Rules["order"] | "writes";
+
 interface Growing {
   addNode(): number;
   add(from: number, to: number, label?: Link): void;
@@ -46,23 +49,24 @@ export class Nodes {
   }
 
   /** Adds the edges to a graph that has `count` nodes, and those that follow from the sessions or times. */
-  connect(graph: Growing, edges: readonly Edge[], order: Rules["order"]): void {
+  connect(graph: Growing, edges: readonly Edge[], timing: Timing): void {
     for (let start = 0; start < this.#commitShift; start++) graph.add(start, start + this.#commitShift);
     // A graph tries the edges of a node from the last to the first.
     for (const edge of edges.toReversed()) graph.add(...this.endsOf(edge), edge);
-    if (order === undefined) return;
-    const committed = this.#transactions.filter(({ isCommitted }) => isCommitted);
-    const sessions = Map.groupBy(committed, ({ operation }) =>
-      order === "session" ? operation.process : "",
+    if (timing === undefined) return;
+    const timed = this.#transactions.filter(
+      ({ isCommitted, writes }) => isCommitted && (timing !== "writes" || writes.length > 0),
     );
-    for (const session of sessions.values()) this.#addTimes(graph, session, order);
+    const sessions = Map.groupBy(timed, ({ operation }) => (timing === "session" ? operation.process : ""));
+    for (const session of sessions.values()) this.#addTimes(graph, session, timing);
   }
 
   /**
    * The edges go through a chain of moments, one for each return, so that their number grows with the number of
    * transactions and not with its square.
    */
-  #addTimes(graph: Growing, transactions: readonly Transaction[], why: "time" | "session"): void {
+  #addTimes(graph: Growing, transactions: readonly Transaction[], timing: NonNullable<Timing>): void {
+    const why = timing === "session" ? timing : "time";
     const returns = transactions
       .filter(({ operation }) => operation.outcome === "ok")
       .sort((a, b) => a.operation.returned - b.operation.returned);
@@ -78,7 +82,8 @@ export class Nodes {
     )) {
       while (returned < returns.length && returns[returned]!.operation.returned < operation.invoked)
         returned += 1;
-      if (returned > 0) graph.add(moments[returned - 1]!, index);
+      if (returned > 0)
+        graph.add(moments[returned - 1]!, index + (timing === "writes" ? this.#commitShift : 0));
     }
   }
 }

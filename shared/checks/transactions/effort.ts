@@ -1,5 +1,6 @@
 /** The effort of one check of transactions, which ends the check from any depth when a limit is reached. */
-import type { Limits } from "../types.ts";
+import type { Verdicts } from "../describe.ts";
+import type { Limits, Verdict } from "../types.ts";
 
 /** Steps between two readings of the clock: about a millisecond. */
 const clockEvery = 4096;
@@ -50,5 +51,19 @@ export class Effort {
       states: Math.min(states, this.#limits.states),
       isTimeUp: () => this.#limits.isTimeUp(),
     });
+  }
+}
+
+/** The result of the work, or the verdict "unknown" when it reaches a limit. */
+export function withinLimits<Result>(
+  verdicts: Verdicts,
+  limits: Limits,
+  work: (effort: Effort) => Result,
+): Result | Verdict {
+  try {
+    return work(new Effort(limits));
+  } catch (error) {
+    if (error instanceof LimitReached) return verdicts.outOfTime();
+    throw error;
   }
 }

@@ -7,16 +7,16 @@ import { inShort, isList } from "../value.ts";
 import { plainAnomaly, searchedAnomaly, versionsOf } from "./anomalies.ts";
 import { casesRefutation, noOrder } from "./cases.ts";
 import { consistencyModelNamed, type Rules, rulesOf } from "./consistency.ts";
-import { Effort, LimitReached } from "./effort.ts";
+import { Effort, LimitReached, withinLimits } from "./effort.ts";
 import { otherStepsIn } from "./steps.ts";
-import { type Question, type Transaction, transactionsOf, withSteps } from "./transaction.ts";
+import { type Question, type Transaction, transactionsOf, withSteps, Writes } from "./transaction.ts";
 import { standInOf, unsharedNote, withoutAmbiguousReads } from "./values.ts";
 
 /** What became of one consistency model. */
 interface Finding {
   readonly refutation?: Refutation;
   /** Why the verdict is "unknown". */
-  readonly doubt?: string;
+  readonly doubt?: string | null;
   readonly notes: readonly string[];
 }
 
@@ -33,43 +33,39 @@ export function checkIsolation(
 ): Verdict {
   const { consistency = [], initial, maelstromRules: isMaelstrom = false, onInvalid } = options;
   const verdicts = verdictsOf(checker, history.length);
-  const all = (consistency.length === 0 ? ["strict-serializable"] : [...new Set(consistency)]).map((name) =>
-    rulesOf(consistencyModelNamed(name)),
-  );
+  const names = consistency.length === 0 ? ["strict-serializable"] : [...new Set(consistency)];
+  const all = names.map((name) => rulesOf(consistencyModelNamed(name)));
   if (kind === "lists" && !isList(initial ?? [])) {
     throw new Error(
       `The initial value of the model "${checker}" is a list such as [1,2], not ${inShort(initial!)}.`,
     );
   }
-  try {
-    const effort = new Effort(limits);
+  return withinLimits(verdicts, limits, (effort) => {
     const otherSteps = isMaelstrom ? null : otherStepsIn(history, effort);
     if (otherSteps !== null) return verdicts.refuted(otherSteps);
     const given = transactionsOf(history, checker, kind, effort);
-    const standIn = kind === "registers" && initial === undefined ? standInOf(given, effort) : null;
+    const writes = new Writes(given, effort);
+    const standIn = kind === "registers" && initial === undefined ? standInOf(given, writes, effort) : null;
     const asked = { kind, initial: standIn?.value ?? initial ?? null, isMaelstrom, effort };
-    const { transactions, doubt } = withoutAmbiguousReads(given, asked);
-    const notes = new Set([standIn?.note, unsharedNote(given, asked)].filter((note) => note !== undefined));
-    const doubts = doubt === null ? [] : [doubt];
+    const { transactions, doubt } = withoutAmbiguousReads(given, writes, asked);
+    const findings: Finding[] = [
+      {
+        doubt,
+        notes: [standIn?.note, unsharedNote(given, writes, asked)].filter((note) => note !== undefined),
+      },
+    ];
     for (const [at, rules] of all.entries()) {
-      const question = { ...asked, rules, effort: new Effort(limits) };
-      const fresh = at === 0 ? transactions : withSteps(transactions, (step) => step, question);
-      const finding = judge(fresh, question, onInvalid);
-      for (const note of finding.notes) notes.add(note);
-      if (finding.refutation !== undefined)
-        return withNotes(verdicts.refuted(finding.refutation), [...notes]);
-      if (finding.doubt !== undefined) doubts.push(finding.doubt);
+      const fresh = at === 0 ? transactions : withSteps(transactions, (step) => step, asked);
+      findings.push(judge(fresh, { ...asked, rules, effort: new Effort(limits) }, onInvalid));
+      if (findings.at(-1)!.refutation !== undefined) break;
     }
-    const [first] = doubts;
-    const verdict =
-      first === undefined
-        ? verdicts.valid(validSummary(all, history.length, asked))
-        : verdicts.unknown(first);
-    return withNotes(verdict, [...notes]);
-  } catch (error) {
-    if (error instanceof LimitReached) return verdicts.outOfTime();
-    throw error;
-  }
+    const { refutation } = findings.at(-1)!;
+    const [open] = findings.flatMap((finding) => finding.doubt ?? []);
+    const unrefuted =
+      open === undefined ? verdicts.valid(validSummary(all, history.length, asked)) : verdicts.unknown(open);
+    const notes = new Set(findings.flatMap((finding) => finding.notes));
+    return withNotes(refutation === undefined ? unrefuted : verdicts.refuted(refutation), [...notes]);
+  });
 }
 
 function judge(
@@ -98,7 +94,8 @@ function judge(
 
 function tooOpen({ rules, kind }: Question, { limit }: LimitReached): string {
   const clearer = kind === "lists" ? "read the lists more often" : "read each key before writing it";
-  return `No anomaly was found, but the limits were reached before an order of the writes was found that ${rules.label.endsWith("isolation") || rules.label.endsWith("read") ? "satisfies" : "is"} ${rules.label}; allow the check more ${limit === "time" ? "time" : "memory"}, use fewer clients or fewer writes for each key, or ${clearer}.`;
+  const more = limit === "time" ? "time" : "memory";
+  return `No anomaly was found, but too many orders of the writes are open to decide the question (${rules.label}); allow the check more ${more}, use fewer clients or fewer writes for each key, or ${clearer}.`;
 }
 
 function validSummary(

@@ -14,8 +14,8 @@
  * Databases"; Marques-Silva and Sakallah 1999, "GRASP".
  */
 import type { Rules } from "./consistency.ts";
-import { closed, type Link, Nodes } from "./dependencies.ts";
-import type { Effort } from "./effort.ts";
+import { closed, type Link, Nodes, type Timing } from "./dependencies.ts";
+import { type Effort, LimitReached } from "./effort.ts";
 import { edgesTo, type Run, type Runs } from "./runs.ts";
 import { TopologicalOrder } from "./topological-order.ts";
 import type { Edge, Transaction } from "./transaction.ts";
@@ -28,7 +28,7 @@ export class Choice {
   readonly exclusions: Exclusion[] = [];
   /** The position among the choices that hold now. -1 when it does not hold. */
   position = -1;
-  /** How many guesses held when it was made, its own included. */
+  /** For a guess, how many guesses hold up to it. For another choice, the highest level among those that forced it. */
   level = 0;
   /** What forced it. Null for a guess. */
   reason: Exclusion | null = null;
@@ -49,6 +49,9 @@ interface Exclusion {
   readonly sources?: readonly Exclusion[];
 }
 
+/** A choice to make, and what forces it. */
+type Due = readonly [Choice, Exclusion | null];
+
 type Label = Link & { readonly choice?: Choice };
 
 /** If these choices hold, there is this cycle. */
@@ -57,13 +60,33 @@ export interface Case {
   readonly cycle: readonly Edge[];
 }
 
-/** Null when an order exists. Otherwise cases of which one holds in every order. Throws LimitReached. */
-export const searchOrders = (
+/** The states that a search with more demands may spend on each transaction. */
+const trialStatesMax = 50;
+
+/**
+ * Null when an order exists. Otherwise cases of which one holds in every order. Throws LimitReached.
+ *
+ * Most databases keep to real time more than the model demands. With that demand the search has few choices, and an
+ * order that it finds will do. So it is tried first.
+ */
+export function searchOrders(
   transactions: readonly Transaction[],
   runs: Runs,
   rules: Rules,
   effort: Effort,
-): readonly Case[] | null => new Search(transactions, runs, rules, effort).run();
+): readonly Case[] | null {
+  const search = (timing: Timing, allowed: Effort) =>
+    new Search(transactions, runs, rules, timing, allowed).run();
+  const trials = { time: [], session: ["time"], none: ["time", "writes", "session"] } as const;
+  for (const timing of trials[rules.order ?? "none"]) {
+    try {
+      if (search(timing, effort.part(trialStatesMax * transactions.length)) === null) return null;
+    } catch (error) {
+      if (!(error instanceof LimitReached) || error.limit === "time") throw error;
+    }
+  }
+  return search(rules.order, effort);
+}
 
 /** A place in the row of a key's runs. The search has succeeded when each run ends before the next one begins. */
 interface Seat {
@@ -82,18 +105,25 @@ class Search {
   readonly #runs: Runs;
   readonly #choices = new Map<number, Choice>();
   readonly #held: Choice[] = [];
+  readonly #guesses: Choice[] = [];
   /** By the id of the run. */
   readonly #seats = new Map<number, Seat>();
   /** The newest is looked at first, so that one part of the history is finished before the next. */
   readonly #doubted: Seat[] = [];
 
-  constructor(transactions: readonly Transaction[], runs: Runs, rules: Rules, effort: Effort) {
+  constructor(
+    transactions: readonly Transaction[],
+    runs: Runs,
+    rules: Rules,
+    timing: Timing,
+    effort: Effort,
+  ) {
     this.#transactions = transactions;
     this.#effort = effort;
     this.#runs = runs;
     this.#nodes = new Nodes(transactions, rules);
     this.#order = new TopologicalOrder<Label>(this.#nodes.count, effort);
-    this.#nodes.connect(this.#order, runs.edges, rules.order);
+    this.#nodes.connect(this.#order, runs.edges, timing);
     this.#order.onMove = (node) => {
       for (const { id } of runs.bounded[this.#nodes.indexAt(node)] ?? [])
         this.#doubtAround(this.#seats.get(id)!);
@@ -170,6 +200,7 @@ class Search {
   /** The likelier order of two runs that overlap. */
   #guess(a: Run, b: Run): Choice {
     const pair = Math.min(a.id, b.id) * 2 ** 26 + Math.max(a.id, b.id);
+    this.#effort.store(1);
     const choice = this.#choices.get(pair) ?? new Choice(a, b);
     this.#choices.set(pair, choice);
     const isForward =
@@ -179,21 +210,19 @@ class Search {
 
   /** Makes the guess, and mends what follows from it. Returns an exclusion without choices when nothing can. */
   #settle(guess: Choice): Exclusion | null {
-    let broken = this.#choose(guess, guess.earlier.isFirst ? { choices: [guess.opposite] } : null);
+    let broken = this.#choose([[guess, guess.earlier.isFirst ? { choices: [guess.opposite] } : null]]);
     while (broken !== null) {
       const learned = this.#learn(broken);
       const [latest] = learned.choices;
       if (latest === undefined) return learned;
       for (const choice of learned.choices) choice.exclusions.push(learned);
-      this.#takeBack(latest.level);
-      broken = this.#choose(latest.opposite, learned);
+      broken = this.#choose([...this.#takeBack(latest.level), [latest.opposite, learned]]);
     }
     return null;
   }
 
-  /** Makes a choice, and all that the known exclusions then force. Returns an exclusion whose choices all hold. */
-  #choose(first: Choice, why: Exclusion | null): Exclusion | null {
-    const due: (readonly [Choice, Exclusion | null])[] = [[first, why]];
+  /** Makes the choices, and all that the known exclusions then force. Returns an exclusion whose choices all hold. */
+  #choose(due: Due[]): Exclusion | null {
     for (const [choice, reason] of due) {
       if (choice.position !== -1) continue;
       if (choice.opposite.position !== -1) return reason;
@@ -211,8 +240,7 @@ class Search {
 
   #hold(choice: Choice, reason: Exclusion | null): Exclusion | null {
     const { earlier, later } = choice;
-    this.#effort.store(1);
-    choice.level = (this.#held.at(-1)?.level ?? 0) + (reason === null ? 1 : 0);
+    choice.level = reason === null ? this.#guesses.push(choice) : levelOf(reason);
     choice.position = this.#held.push(choice) - 1;
     choice.reason = reason;
     choice.edgeCount = this.#order.edgeCount;
@@ -232,7 +260,7 @@ class Search {
     let choices = broken.choices;
     for (;;) {
       this.#effort.step(choices.length);
-      const [latest, ...others] = choices.toSorted((a, b) => b.position - a.position);
+      const [latest, ...others] = choices.toSorted((a, b) => b.level - a.level || b.position - a.position);
       if (latest === undefined) return { choices, sources };
       if (latest.level > (others[0]?.level ?? 0)) {
         this.#effort.store((choices.length + sources.length) / 8);
@@ -245,15 +273,19 @@ class Search {
     }
   }
 
-  /** Takes back the choices from this level on. */
-  #takeBack(level: number): void {
-    while ((this.#held.at(-1)?.level ?? 0) >= level) {
-      const choice = this.#held.pop()!;
-      choice.position = -1;
-      this.#order.truncate(choice.edgeCount);
-    }
+  /** Takes back the guess of this level and all choices after it. Returns those that earlier guesses still force. */
+  #takeBack(level: number): Due[] {
+    const guess = this.#guesses.splice(level - 1)[0]!;
+    const taken = this.#held.splice(guess.position);
+    this.#effort.step(taken.length);
+    this.#order.truncate(guess.edgeCount);
+    for (const choice of taken) choice.position = -1;
+    return taken.filter((choice) => choice.level < level).map((choice) => [choice, choice.reason]);
   }
 }
+
+const levelOf = ({ choices }: Exclusion) =>
+  choices.reduce((highest, { position, level }) => (position === -1 ? highest : Math.max(highest, level)), 0);
 
 /** A transaction without an answer has probably run soon after its request. */
 const likelyEnd = ({ operation }: Transaction) =>

@@ -3,7 +3,7 @@ import { placeOf } from "../models/model.ts";
 import { identityOf, inShort, isList, type Value } from "../value.ts";
 import type { Effort } from "./effort.ts";
 import type { MicroOperation } from "./steps.ts";
-import { keyName, type Question, type Transaction, withSteps, Writes } from "./transaction.ts";
+import { keyName, type Question, type Transaction, withSteps, type Writes } from "./transaction.ts";
 
 type Asked = Omit<Question, "rules">;
 
@@ -34,9 +34,9 @@ function shownBy({ value }: MicroOperation, { kind, initial }: Asked): readonly 
  */
 export function standInOf(
   transactions: readonly Transaction[],
+  writes: Writes,
   effort: Effort,
 ): { readonly value: Value; readonly note: string } | null {
-  const writes = new Writes(transactions, effort);
   let first: MicroOperation | undefined;
   for (const [, step] of answeredReads(transactions, effort)) {
     const { key, value } = step;
@@ -55,10 +55,10 @@ export function standInOf(
  */
 export function withoutAmbiguousReads(
   transactions: readonly Transaction[],
+  writes: Writes,
   asked: Asked,
 ): { readonly transactions: readonly Transaction[]; readonly doubt: string | null } {
   const { kind, initial, effort } = asked;
-  const writes = new Writes(transactions, effort);
   const isInitial = (value: Value) => kind === "registers" && identityOf(value) === identityOf(initial);
   const steps = new Set<MicroOperation>();
   const lists = new Set<string>();
@@ -80,10 +80,13 @@ export function withoutAmbiguousReads(
 }
 
 /** Nodes that never copy a write satisfy the weak models, although that is hardly what was meant. */
-export function unsharedNote(transactions: readonly Transaction[], asked: Asked): string | undefined {
+export function unsharedNote(
+  transactions: readonly Transaction[],
+  writes: Writes,
+  asked: Asked,
+): string | undefined {
   const nodes = new Set(transactions.flatMap(({ operation }) => operation.node ?? []));
   if (nodes.size < 2) return undefined;
-  const writes = new Writes(transactions, asked.effort);
   for (const [{ operation }, step] of answeredReads(transactions, asked.effort)) {
     const isForeign = (value: Value) =>
       (writes.find(step.key, value)?.by.operation ?? operation).node !== operation.node;

@@ -85,6 +85,15 @@ describe.each([
       expect(check(txns, model).counterExample?.operations.length, model).toBeLessThan(10);
   });
 
+  it("finds an order where all transactions use the same few keys for ever", () => {
+    const txns = simulate(
+      { way: "locks", lag: 20 },
+      { writing, count: 1000, clients: 20, writesPerKey: Infinity },
+      createRandom(5),
+    );
+    expect(check(txns, "snapshot-isolation", { ...noLimits, states: 20_000 }).verdict).toBe("valid");
+  });
+
   it("finds two transactions among many that only the search refutes, and says so before it has the proof", () => {
     const pair = [
       ["x", "y"],
