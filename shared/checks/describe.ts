@@ -60,10 +60,6 @@ export type Verdicts = ReturnType<typeof verdictsOf>;
 export const withNotes = (verdict: Verdict, notes: readonly string[]): Verdict =>
   notes.length === 0 ? verdict : { ...verdict, notes: [...(verdict.notes ?? []), ...notes] };
 
-/** The note for a failure that Maelstrom may not report. `because` is a clause about Maelstrom. */
-export const stricter = (because: string): string =>
-  `This verdict is stricter than Maelstrom's, which ${because}.`;
-
 /** The verdicts that a checker can give on this number of operations. */
 export function verdictsOf(checker: string, operations: number) {
   const unknown = (summary: string): Verdict => ({ verdict: "unknown", checker, summary, operations });

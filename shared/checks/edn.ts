@@ -12,9 +12,11 @@
 import { ratio } from "./exact.ts";
 import { canonical, depthMax, exactNumber, inShort, Numeral, parseJson, type Value } from "./value.ts";
 
+/** Runs of characters, for {@link endOf}. */
 const spaces = /[\s,]*/y;
+const tokenCharacters = /[^\s,()[\]{}";]*/y;
+const stringCharacters = /[^"\\]*/y;
 const delimiter = /[\s,()[\]{}";]/;
-const tokenChars = /[^\s,()[\]{}";]*/y;
 const closing: Readonly<Record<string, string>> = { "[": "]", "(": ")", "{": "}" };
 const characters: Readonly<Record<string, string>> = {
   newline: "\n",
@@ -50,6 +52,12 @@ export function parseEdnStart(text: string, count: number): { values: readonly V
 /** The name of a map entry, which must be a string. */
 export const nameOf = (value: Value) => (typeof value === "string" ? value : canonical(value));
 
+/** The position behind the run of characters that begins at `at`. */
+function endOf(run: RegExp, text: string, at: number): number {
+  run.lastIndex = at;
+  return run.test(text) ? run.lastIndex : at;
+}
+
 class EdnParser {
   readonly #text: string;
   #at = 0;
@@ -72,8 +80,7 @@ class EdnParser {
   /** Skips white space, comments and forms behind `#_`. Returns false at the end of the text. */
   #skip(): boolean {
     for (;;) {
-      spaces.lastIndex = this.#at;
-      if (spaces.test(this.#text)) this.#at = spaces.lastIndex;
+      this.#at = endOf(spaces, this.#text, this.#at);
       if (this.#text[this.#at] === ";") {
         const end = this.#text.indexOf("\n", this.#at);
         this.#at = end < 0 ? this.#text.length : end;
@@ -100,7 +107,7 @@ class EdnParser {
       this.#next("^");
       return this.#next("the metadata");
     }
-    if (!(char in closing)) return this.#atom();
+    if (char !== "{" && char !== "[" && char !== "(") return this.#atom();
     const items = this.#items();
     return char === "{" ? toMap(items, "") : items;
   }
@@ -121,9 +128,7 @@ class EdnParser {
 
   #token(): string {
     const start = this.#at;
-    tokenChars.lastIndex = start;
-    tokenChars.test(this.#text);
-    this.#at = tokenChars.lastIndex;
+    this.#at = endOf(tokenCharacters, this.#text, start);
     if (this.#at === start) throw new Error(`"${this.#text[start] ?? ""}" stands where a value should`);
     return this.#text.slice(start, this.#at);
   }
@@ -140,19 +145,19 @@ class EdnParser {
   }
 
   #string(): string {
-    const parts: string[] = [];
+    let text = "";
     for (let start = this.#at + 1; ;) {
-      const end = this.#text.slice(start).search(/["\\]/) + start;
-      if (end < start) throw new Error("a string has no end");
-      parts.push(this.#text.slice(start, end));
+      const end = endOf(stringCharacters, this.#text, start);
+      if (end >= this.#text.length) throw new Error("a string has no end");
+      text += this.#text.slice(start, end);
       if (this.#text[end] === '"') {
         this.#at = end + 1;
-        return parts.join("");
+        return text;
       }
       const code = /^u[\da-fA-F]{4}/.exec(this.#text.slice(end + 1, end + 6))?.[0];
       const escaped = this.#text[end + 1] ?? "";
       if (code === undefined && !(escaped in escapes)) throw new Error(`there is no escape \\${escaped}`);
-      parts.push(code === undefined ? escapes[escaped]! : String.fromCharCode(parseInt(code.slice(1), 16)));
+      text += code === undefined ? escapes[escaped]! : String.fromCharCode(parseInt(code.slice(1), 16));
       start = end + 1 + (code?.length ?? 1);
     }
   }
@@ -204,14 +209,16 @@ class EdnParser {
 
 function toMap(items: readonly Value[], prefix: string): Value {
   if (items.length % 2 === 1) throw new Error("a map has a name without a value");
-  const fields = new Map<string, Value>();
+  const fields: Record<string, Value> = {};
   for (let at = 0; at < items.length; at += 2) {
     const name = nameOf(items[at]!);
-    const full = typeof items[at] === "string" && !name.includes("/") ? prefix + name : name;
-    if (fields.has(full)) throw new Error(`${inShort(full)} stands twice in one map`);
-    fields.set(full, items[at + 1]!);
+    const full = prefix !== "" && typeof items[at] === "string" && !name.includes("/") ? prefix + name : name;
+    if (Object.hasOwn(fields, full)) throw new Error(`${inShort(full)} stands twice in one map`);
+    // An assignment to "__proto__" would make no field.
+    if (full !== "__proto__") fields[full] = items[at + 1]!;
+    else Object.defineProperty(fields, full, { value: items[at + 1], enumerable: true });
   }
-  return Object.fromEntries(fields);
+  return fields;
 }
 
 /** Sorts numbers by size, and then all other values by their text. */

@@ -25,6 +25,9 @@ const isSpace = (char: string) =>
  */
 const comments = { edn: /;/, json: /[#/]/ } as const;
 
+/** Characters that change nothing inside a form, or inside a string. Skipping them at once is several times faster. */
+const ordinary = { plain: /[^"\\\n;{}[\]()]*/y, string: /[^"\\\n]*/y };
+
 export class Forms {
   readonly #file: string;
   readonly #syntax: "edn" | "json";
@@ -54,6 +57,13 @@ export class Forms {
       start = end;
     };
     for (let at = 0; at < chunk.length; at++) {
+      if (this.#formLine > 0 && (this.#mode === "plain" || this.#mode === "string")) {
+        const skipped = this.#mode === "plain" ? ordinary.plain : ordinary.string;
+        skipped.lastIndex = at;
+        skipped.test(chunk);
+        at = skipped.lastIndex;
+        if (at === chunk.length) break;
+      }
       const char = chunk[at]!;
       if (char === "\n") this.#line += 1;
       if (this.#mode === "plain") {
