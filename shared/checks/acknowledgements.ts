@@ -1,12 +1,10 @@
 /** Acknowledgements of writes that say more than "ok". A checker judges them, or reports that it has not. */
 import { plural } from "../text/phrases.ts";
 import { did } from "./describe.ts";
+import { isAcknowledgement } from "./models/model.ts";
 import type { History, Operation } from "./types.ts";
-import { canonical } from "./value.ts";
 
-/** Many clients acknowledge a write by repeating its value. */
-export const saysMore = ({ outcome, input, output }: Operation): boolean =>
-  outcome === "ok" && output !== null && output !== input && canonical(output) !== canonical(input);
+export const saysMore = (write: Operation): boolean => write.outcome === "ok" && !isAcknowledgement(write);
 
 /** The note about the answers of these writes, if any of them says more. */
 export function unjudgedAnswers(writes: History): string[] {

@@ -16,7 +16,6 @@
  * Source: Bouajjani, Enea, Guerraoui, Hamza 2017, "On Verifying Causal Consistency", §3 and table 2 (CC).
  */
 import { asSentence, plural } from "../text/phrases.ts";
-import { unjudgedAnswers } from "./acknowledgements.ts";
 import { type Access, type Accesses, accessesOf, isWriting } from "./accesses.ts";
 import { CausalOrder, type Cyclic, pathBetween, shortestCycle } from "./causal-order.ts";
 import { inTime, type Tick, untimed } from "./in-time.ts";
@@ -25,7 +24,7 @@ import { shrink } from "./shrink.ts";
 import { StaleReads } from "./stale-reads.ts";
 import type { History, Limits, Operation, Refutation, Verdict } from "./types.ts";
 import { canonical, type Value } from "./value.ts";
-import { asked, deed, did, type Verdicts, verdictsOf, withNotes } from "./describe.ts";
+import { asked, deed, did, type Verdicts, verdictsOf } from "./describe.ts";
 
 type Kind = "CyclicCO" | "WriteCOInitRead" | "WriteCORead" | "replaced";
 
@@ -99,10 +98,7 @@ export function judgeCausal(
   const pattern = findPattern(accesses, limits, order, stale, tick);
   if (pattern === "limit") return verdicts.outOfTime();
   if (pattern !== null) return refute(verdicts, accesses.writes, pattern, stale, limits);
-  return withNotes(
-    verdicts.valid(`Every read agrees with its causal past (${plural(history.length, "operation")}).`),
-    unjudgedAnswers(history.filter(({ f }) => isWriting(f))),
-  );
+  return verdicts.valid(`Every read agrees with its causal past (${plural(history.length, "operation")}).`);
 }
 
 const placeOf = ({ line, process }: Operation) =>

@@ -9,7 +9,6 @@
  * search is exponential, and the equal totals catch a transfer that is half done.
  */
 import { asSentence, plural } from "../text/phrases.ts";
-import { saysMore, unjudgedAnswers } from "./acknowledgements.ts";
 import { did } from "./describe.ts";
 import { nameOf } from "./edn.ts";
 import { amountIn, type Fraction, Unit } from "./exact.ts";
@@ -31,8 +30,6 @@ interface Transfer {
   readonly from: string;
   readonly to: string;
   readonly amount: Fraction;
-  /** An answer such as `false` may mean that the bank refused. */
-  readonly isCertain: boolean;
 }
 
 const fields = ["from", "to", "amount"];
@@ -53,10 +50,8 @@ export function transferOf(operation: Operation): Transfer {
     throw wrongShape(operation, "input", '{"from": account, "to": account, "amount": number}');
   if (asked.amount.count < 0n && operation.outcome !== "fail")
     throw wrongShape(operation, "input", "an amount from 0 up");
-  return { ...asked, operation, isCertain: operation.outcome === "ok" && !isOpaque(operation) };
+  return { ...asked, operation };
 }
-
-const isOpaque = (transfer: Operation): boolean => saysMore(transfer) && fieldsIn(transfer.output) === null;
 
 export function notesOnTransfers(transfers: History): string[] {
   const otherFields = transfers
@@ -65,14 +60,9 @@ export function notesOnTransfers(transfers: History): string[] {
       Object.keys(isMap(transfer.input) ? transfer.input : {}).map((name) => ({ name, transfer })),
     )
     .filter(({ name }) => !fields.includes(name));
-  return [
-    ...otherFields
-      .take(1)
-      .map(
-        ({ name, transfer }) => `The field "${name}" of a transfer was not judged (${placeOf(transfer)}).`,
-      ),
-    ...unjudgedAnswers(transfers.filter(isOpaque)),
-  ];
+  return [...otherFields.take(1)].map(
+    ({ name, transfer }) => `The field "${name}" of a transfer was not judged (${placeOf(transfer)}).`,
+  );
 }
 
 /**
@@ -89,7 +79,7 @@ export function judgeTransfers(
   const transfers = all.filter(({ operation }) => operation.outcome !== "fail");
   for (const transfer of transfers) {
     tick();
-    const wrong = wronglyAcknowledged(transfer, readings[0]!);
+    const wrong = unknownAccount(transfer, readings[0]!);
     if (wrong !== null) return wrong;
   }
   const inOrder = readings.toSorted((a, b) => a.read.returned - b.read.returned);
@@ -108,21 +98,8 @@ export function judgeTransfers(
   return `${missed.summary.slice(0, -1)}, so the read is stale or transfers are lost; read again after the bank has settled, and mark that read with "final?".`;
 }
 
-function wronglyAcknowledged(transfer: Transfer, { read, balances }: Reading): Refutation | null {
-  const { operation, from, to, amount, isCertain } = transfer;
-  if (!isCertain) return null;
-  const done = fieldsIn(operation.output) ?? transfer;
-  if (
-    done.from !== from ||
-    done.to !== to ||
-    done.amount.count * amount.over !== amount.count * done.amount.over
-  ) {
-    return {
-      summary: "A transfer was acknowledged with other accounts or another amount than it had asked for.",
-      proof: [operation],
-      why: [asSentence(did(operation))],
-    };
-  }
+function unknownAccount({ operation, from, to }: Transfer, { read, balances }: Reading): Refutation | null {
+  if (operation.outcome !== "ok") return null;
   const stranger = [from, to].find((account) => !balances.has(account));
   if (stranger === undefined) return null;
   return {
@@ -209,7 +186,7 @@ class Ledger {
       let certain = 0n;
       const open: bigint[] = [];
       for (const move of moves) {
-        const isDone = move.transfer.isCertain && move.transfer.operation.returned < read.invoked;
+        const isDone = move.transfer.operation.returned < read.invoked;
         if (isDone && !this.#isEarly(move)) certain += move.delta;
         else open.push(move.delta, ...(!isDone && this.#isEarly(move) ? [-move.delta] : []));
       }

@@ -73,13 +73,12 @@ it.each([
   expect(check(told(text), { maelstromRules: true }).verdict).toBe("valid");
 });
 
-it.each<[Json, string, string | undefined]>([
-  [{ from: "a", to: "b", amount: 6 }, "invalid", undefined],
-  [false, "valid", "1 answer was not judged"],
-])("judges or reports the answer %j to a transfer", (output, verdict, note) => {
-  const history = told("a>b 7; final a10 b0");
-  const found = check(history.with(0, { ...history[0]!, output }), { initial });
-  expect([found.verdict, found.notes?.[0]]).toEqual([verdict, note && expect.stringContaining(note)]);
+it("reports a field of a transfer that it does not know", () => {
+  const history = told("a>b 7; final a3 b7");
+  const input = { from: "a", to: "b", amount: 7, fee: 1 };
+  expect(check(history.with(0, { ...history[0]!, input }), { initial }).notes).toEqual([
+    'The field "fee" of a transfer was not judged (operation 0).',
+  ]);
 });
 
 it.each<[History, ModelOptions, string]>([
