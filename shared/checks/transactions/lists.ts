@@ -1,11 +1,9 @@
 /**
  * The order of appends to lists.
  *
- * A read of a list shows who appended before it, and in which order. So the order of the appends is
- * known, except among those that no read shows. They come last, and ./search.ts tries their orders.
- * Of two neighbours in a list,
- * the first one's transaction comes before the second one's. A reader comes before the transaction that appended the
- * next element.
+ * A read of a list shows who appended before it, and in which order. Of two neighbours in a list, the first one's
+ * transaction comes before the second one's. A reader comes before the transaction that appended the next element. The
+ * appends that no read shows come last, and ./search.ts tries their orders.
  *
  * Source: Kingsbury and Alvaro 2020, "Elle: Inferring Isolation Anomalies from Experimental Observations", §4.
  */

@@ -21,7 +21,7 @@ import { TopologicalOrder } from "./topological-order.ts";
 import type { Edge, Transaction } from "./transaction.ts";
 
 /** That one run of a key comes before another. */
-export class Choice {
+class Choice {
   readonly earlier: Run;
   readonly later: Run;
   readonly opposite: Choice;
