@@ -4,7 +4,7 @@ import { asNodeId } from "../../../shared/ids.ts";
 import { kindsByHand, LiveRequests } from "../../../shared/program/live-requests.ts";
 import { programSettingsSchema } from "../../../shared/program/settings.ts";
 import type { ProgramRequest } from "../../../shared/program/types.ts";
-import { workloadNamed } from "../../../shared/program/protocols/all.ts";
+import { protocols } from "../../../shared/program/protocols/all.ts";
 import { createRandom } from "../../../shared/random.ts";
 import { workloadNames, type WorkloadName } from "../../../shared/workloads/all.ts";
 
@@ -17,7 +17,7 @@ const requestsOf = (workload: WorkloadName) => new LiveRequests(contextOf(worklo
 it.each(workloadNames)("each button of %s gives a request that the workload's client sends", async (name) => {
   const requests = requestsOf(name);
   const sent: unknown[] = [];
-  const client = workloadNamed(name).clients(contextOf(name))({
+  const client = protocols[name].clients(contextOf(name))({
     node: asNodeId("n0"),
     ask: async ({ type }) => (sent.push(type), { body: null }),
     now: () => 0,

@@ -169,6 +169,7 @@ const loadOptions = partsOf(
     actions: "{ propose: { times: 3, values: [milk, eggs] } }",
     clients: "5",
     rate: "40",
+    workload: "unique-ids",
     keys: "10",
     prefixes: "[cart-, visits-]",
     mix: "{ put: 3, get: 1 }",

@@ -1,15 +1,17 @@
-/** The requests that workloads draw. */
+/** What workloads draw, as the requests that a program gets. */
 import { expect, it } from "vitest";
 import type { ProgramRequest } from "../../../shared/program/types.ts";
-import { workloadNamed } from "../../../shared/program/protocols/all.ts";
-import { createRandom } from "../../../shared/random.ts";
+import { protocols } from "../../../shared/program/protocols/all.ts";
 import { contextOf } from "../program/protocols/lines.ts";
-import { workloadNames, type WorkloadName } from "../../../shared/workloads/all.ts";
+import { workloadNames, workloads, type WorkloadName } from "../../../shared/workloads/all.ts";
+import { drawFrom } from "../../../shared/draw.ts";
 
 /** The clients of two nodes take turns. */
 function drawn(name: WorkloadName, { settings = {}, clients = 4, seed = 1 } = {}): ProgramRequest[] {
-  const next = workloadNamed(name).requests(contextOf(name, settings), clients, createRandom(seed));
-  return Array.from({ length: 2000 }, (_, index) => next(index % clients));
+  const generator = workloads[name].generator({ ...settings, nodes: 2, clients, draw: drawFrom(seed) });
+  return Array.from({ length: 2000 }, (_, index) =>
+    protocols[name].requestOf(generator.next(index % clients)),
+  );
 }
 
 const valuesOf = (requests: readonly ProgramRequest[], field: string) =>
@@ -23,7 +25,7 @@ it.each(workloadNames)("%s repeats with a seed, and its history leaves out no re
   const requests = drawn(name);
   expect(drawn(name)).toEqual(requests);
   if (name !== "unique-ids") expect(drawn(name, { seed: 2 })).not.toEqual(requests);
-  expect(requests.filter((request) => workloadNamed(name).meaningOf(request, null) === null)).toEqual([]);
+  expect(requests.filter((request) => protocols[name].meaningOf(request, null) === null)).toEqual([]);
 });
 
 it("broadcast reads half of the time, counts its messages from 0, and sets up the topology", () => {
@@ -31,7 +33,7 @@ it("broadcast reads half of the time, counts its messages from 0, and sets up th
   const messages = valuesOf(requests, "message");
   expect(shareOf(requests, "read")).toBeCloseTo(0.5, 1);
   expect(messages).toEqual(upTo(0, messages.length - 1));
-  expect(workloadNamed("broadcast").setUp(contextOf("broadcast", { topology: "line" }, 3))).toEqual([
+  expect(protocols.broadcast.setUp!(contextOf("broadcast", { topology: "line" }, 3))).toEqual([
     { type: "topology", topology: { n0: ["n1"], n1: ["n0", "n2"], n2: ["n1"] } },
   ]);
 });

@@ -12,6 +12,8 @@ function unanswered(work: (stage: Stage) => number | void, before?: (stage: Stag
   return stage.transcript({
     kind: "unavailable",
     summary: "1 of 1 operation did not succeed, but all must.",
+    failed: stage.operations,
+    rule: "but all requests must succeed",
   });
 }
 
@@ -58,7 +60,12 @@ it("tells what a request waited for", () =>
       const call = stage.ask("n0", { kind: "poll" });
       Object.assign(call.asked.detail!, { type: "commit_offsets" });
       stage.fail(call, 10);
-      return stage.transcript({ kind: "unavailable", summary: "No poll succeeded in 1 attempt." });
+      return stage.transcript({
+        kind: "unavailable",
+        summary: "No poll succeeded in 1 attempt.",
+        failed: stage.operations,
+        rule: "and no poll ever succeeded",
+      });
     },
     "no handler": () => unanswered((stage) => void stage.local("n1", "log", { text: "unknown type: read" })),
   }));

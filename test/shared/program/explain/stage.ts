@@ -5,11 +5,12 @@ import { explainFailure } from "../../../../shared/program/explain/explain.ts";
 import type { Failure } from "../../../../shared/program/explain/types.ts";
 import { programNodes } from "../../../../shared/program/settings.ts";
 import type { Completion, ProgramRequest } from "../../../../shared/program/types.ts";
-import { workloadNamed } from "../../../../shared/program/protocols/all.ts";
+import { protocols } from "../../../../shared/program/protocols/all.ts";
 import type { Detail, Json, RecordedEvent } from "../../../../shared/trace/event.ts";
 import type { Proof } from "../../../../shared/trace/program/proof.ts";
 import { ProgramRun } from "../../pictures/story/program-run.ts";
 import type { WorkloadName } from "../../../../shared/workloads/all.ts";
+import { checkAnswers } from "../../../../shared/checks/check-answers.ts";
 
 type Body = { readonly type: string } & Detail;
 
@@ -104,7 +105,7 @@ export class Stage extends ProgramRun {
   }
 
   get operations(): History {
-    const workload = workloadNamed(this.#workload);
+    const workload = protocols[this.#workload];
     return this.#calls.map(({ request, asked, end }, id): Operation => {
       const meaning = workload.meaningOf(request, end?.completion ?? null)!;
       const returned = end === undefined || meaning.outcome === "unknown" ? Infinity : end.reply.id;
@@ -117,7 +118,7 @@ export class Stage extends ProgramRun {
   explain(failure?: Failure, consistency: readonly string[] = []): Proof {
     const history = this.operations;
     const limits = { states: 1e6, isTimeUp: () => false };
-    const verdict = workloadNamed(this.#workload).check(history, consistency, limits);
+    const verdict = checkAnswers(this.#workload, history, limits, { consistency });
     if (failure === undefined) expect(verdict.verdict, verdict.summary).toBe("invalid");
     const run = { workload: this.#workload, nodes: this.nodes, events: this.events, history };
     return explainFailure(run, failure ?? { kind: "invalid", verdict });

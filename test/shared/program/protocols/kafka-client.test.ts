@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { canonical, parseJson } from "../../../../shared/checks/value.ts";
 import type { Body, ProgramRequest } from "../../../../shared/program/types.ts";
-import { workloadNamed } from "../../../../shared/program/protocols/all.ts";
+import { protocols } from "../../../../shared/program/protocols/all.ts";
 import { clientsOf } from "./lines.ts";
 
 const poll = { kind: "poll" };
@@ -77,7 +77,7 @@ it("starts at 0 whatever the node lists, and leaves the listed offsets to the ch
   const { client, offsetsSent } = logs(({ keys }) => (keys ? listed : undefined));
   const consumer = client();
   const meaningOf = async (request: ProgramRequest) =>
-    workloadNamed("kafka").meaningOf(request, await consumer.invoke(request));
+    protocols.kafka.meaningOf(request, await consumer.invoke(request));
   expect(await meaningOf(assign("1"))).toMatchObject({ f: "assign", input: ["1"], output: { 1: 10 } });
   await consumer.invoke(poll);
   expect(offsetsSent()).toEqual(['poll {"1":0}']);

@@ -2,7 +2,7 @@
 import { asNodeId } from "../../../../shared/ids.ts";
 import { programNodes, programSettingsSchema } from "../../../../shared/program/settings.ts";
 import type { Body, WorkloadContext } from "../../../../shared/program/types.ts";
-import { workloadNamed } from "../../../../shared/program/protocols/all.ts";
+import { protocols } from "../../../../shared/program/protocols/all.ts";
 import type { WorkloadName } from "../../../../shared/workloads/all.ts";
 
 export const contextOf = (workload: WorkloadName, settings: object = {}, nodes = 2): WorkloadContext => ({
@@ -15,7 +15,7 @@ export function clientsOf(name: WorkloadName, answer: (body: Body) => Body | nul
   const sent: Body[] = [];
   const complaints: string[] = [];
   let now = 0;
-  const open = workloadNamed(name).clients(contextOf(name, settings));
+  const open = protocols[name].clients(contextOf(name, settings));
   const client = () =>
     open({
       node: asNodeId("n0"),

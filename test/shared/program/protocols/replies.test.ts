@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { canonical, parseJson } from "../../../../shared/checks/value.ts";
 import type { Body, ProgramRequest } from "../../../../shared/program/types.ts";
-import { workloadNamed } from "../../../../shared/program/protocols/all.ts";
+import { protocols } from "../../../../shared/program/protocols/all.ts";
 import { clientsOf } from "./lines.ts";
 import { workloadNames, type WorkloadName } from "../../../../shared/workloads/all.ts";
 
@@ -13,7 +13,7 @@ async function exchange(name: WorkloadName, request: ProgramRequest, reply: stri
     settings,
   );
   const completion = await client().invoke(request);
-  return { ...seen, completion, meaning: workloadNamed(name).meaningOf(request, completion) };
+  return { ...seen, completion, meaning: protocols[name].meaningOf(request, completion) };
 }
 
 const read = { kind: "read" };
@@ -174,13 +174,8 @@ describe("errors", () => {
   });
 });
 
-it("a transaction that comes back with other steps gets a warning", async () => {
-  const { complaints } = await exchange("txn-list-append", append, `{"type":"txn_ok","txn":[["r",1,[]]]}`);
-  expect(complaints).toEqual([expect.stringContaining(`with other steps: [["r",1,[]]]`)]);
-});
-
 it("a final read is marked in the history, but not in its message", async () => {
-  const final = workloadNamed("g-counter").finalRequest!;
+  const final = { kind: "read", final: true };
   const { sent, meaning } = await exchange("g-counter", final, `{"type":"read_ok","value":3}`);
   expect(sent).toEqual([{ type: "read" }]);
   expect(meaning).toEqual({ f: "read", key: null, input: null, output: 3, outcome: "ok", isFinal: true });

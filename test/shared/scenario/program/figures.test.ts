@@ -11,5 +11,5 @@ it("a client of kafka that is replaced asks nothing of a node, and is not counte
   const { stats } = figuresOf("kafka", history, null);
   expect(Object.keys(stats["by-f"])).toEqual(["send"]);
   expect(stats).toMatchObject({ count: 2, "ok-fraction": 0.5 });
-  expect(belowDemand(history, [], 0.6)?.summary).toMatch(/^1 of 2 operations did not succeed/);
+  expect(belowDemand(history, 0.6)?.summary).toMatch(/^1 of 2 operations did not succeed/);
 });

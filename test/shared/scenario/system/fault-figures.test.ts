@@ -4,7 +4,8 @@ import { SystemRun } from "../../pictures/story/system-run.ts";
 
 const exit = (run: SystemRun, node: string, expected = true) =>
   run.lab("exited", { node, code: expected ? 0 : 1, signal: null, expected });
-const effectsOf = (run: SystemRun) => faultEffectsOf(run, run.events.at(-1)!.at + 100);
+const effectsOf = (run: SystemRun) =>
+  faultEffectsOf({ events: run.events, calls: [] }, run.events.at(-1)!.at + 100);
 
 it("lets a fault last until the end of the run, with all that it has held", () => {
   const run = new SystemRun();

@@ -18,7 +18,9 @@ test("the recording has what a cut and a pause have held, also of a sender that 
   const lastDetail = async (name: string) => (await cluster.recorded(name)).at(-1)?.detail;
   const effectOf = async (fault: string) => {
     await cluster.lab.recordAll();
-    return faultEffectsOf(cluster, Infinity).find((effect) => effect.fault.startsWith(fault));
+    return faultEffectsOf({ events: cluster.events, calls: [] }, Infinity).find((effect) =>
+      effect.fault.startsWith(fault),
+    );
   };
 
   await dial();
