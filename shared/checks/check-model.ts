@@ -46,10 +46,16 @@ export function passesMaelstrom(
   limits: Limits,
   options: ModelOptions,
 ): boolean {
-  let isInvalid = false;
-  const brief = { states: limits.states, isTimeUp: () => isInvalid || limits.isTimeUp() };
-  const onInvalid = () => void (isInvalid = true);
-  return (
-    checkModel(name, history, brief, { ...options, maelstromRules: true, onInvalid }).verdict === "valid"
-  );
+  const refuted = new Error("The history is invalid.");
+  const onInvalid = () => {
+    throw refuted;
+  };
+  try {
+    return (
+      checkModel(name, history, limits, { ...options, maelstromRules: true, onInvalid }).verdict === "valid"
+    );
+  } catch (error) {
+    if (error === refuted) return false;
+    throw error;
+  }
 }

@@ -1,7 +1,7 @@
 /** What an operation reads and writes, under any model. The rule of evidence and the final reads both go by this. */
 import { nameOf } from "./edn.ts";
 import type { History, Operation } from "./types.ts";
-import { isList, type Value } from "./value.ts";
+import { canonical, isList, isNumber, type Value } from "./value.ts";
 
 /** Null is the key of a model with one object. All logs of kafka count as one, because a final poll reads them all. */
 type Key = string | null;
@@ -38,9 +38,13 @@ export function keysWrittenBy(operation: Operation): readonly Key[] {
 }
 
 export function keysReadBy(operation: Operation): readonly Key[] {
-  const { f, key } = operation;
+  const { f, key, input, output } = operation;
   if (f === "txn") return keysOf(stepsIn(operation).filter(([kind]) => kind === "r"));
-  return neither.has(f) || (blind.has(f) && operation.if === undefined) ? none : [key];
+  if (neither.has(f)) return none;
+  // An addition may answer with the new count.
+  const counts =
+    (f === "inc" || f === "add") && isNumber(output) && canonical(output) !== canonical(input ?? 1);
+  return !blind.has(f) || counts || operation.if !== undefined ? [key] : none;
 }
 
 export const isWrite = (operation: Operation): boolean => keysWrittenBy(operation).length > 0;

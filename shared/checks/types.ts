@@ -181,15 +181,16 @@ export interface Anomaly {
 interface CounterExample {
   /**
    * The fewest operations that still cannot be explained, in the order of invocation. Forgetting any of them makes the
-   * rest possible, or leaves an answer without its source. A forgotten operation may take effect at any time, or never,
-   * and with any answer.
+   * rest possible, or leaves an answer without its source. A forgotten operation may or may not have taken effect
+   * before it returned, with any answer. If they would be more than twenty, only those at the contradiction are here, and
+   * `why` says so.
    */
   readonly operations: readonly Operation[];
   /** Sentences that explain step by step why no order exists. */
   readonly why: readonly string[];
   /** The events that prove it, the earliest first. */
   readonly events: readonly EventRef[];
-  /** Present for the models of Maelstrom's workloads. */
+  /** Present for the models of Maelstrom's workloads, and where another model can name what is wrong. */
   readonly anomaly?: Anomaly;
 }
 

@@ -43,8 +43,6 @@ function headlineOf(
       return `${node} gave a stale answer: it missed ${it}`;
     case "doubled":
       return `${node} showed ${it} ${isLog ? "at a second offset" : "twice"}`;
-    case "unexpected":
-      return `${node} showed ${it}, which no client had sent`;
     case "aborted":
       return `${node} showed ${it}, although its write had failed`;
     case "intermediate":
@@ -70,7 +68,7 @@ function noteOf({ kind, value, expected }: Anomaly, isLog: boolean): string {
   const notes: Partial<Record<Anomaly["kind"], string>> = {
     stale: `stale: misses ${it}`,
     doubled: `${it} again`,
-    unexpected: `nobody sent ${it}`,
+    unexpected: "an impossible answer",
     aborted: `sees ${it} of a failed write`,
     intermediate: `sees ${it} of an unfinished transaction`,
     internal: "contradicts its own steps",
@@ -214,7 +212,9 @@ function explainValue(
   if (!isLostAppend) account.note(saw.reply, noteOf(anomaly, isLog));
   const noun = isLog ? "message" : "value";
   account.say(...andMore(count - 1, `${noun} is ${kind}`, `${noun}s are ${kind}`));
-  const own = headlineOf(anomaly, saw.reply.node, isLog);
+  // Only the checker knows whether a lost element of a set was merely read, or has become a text.
+  const isUnclear = kind === "lost" && (key === null || wrote?.operation.outcome !== "ok");
+  const own = isUnclear ? null : headlineOf(anomaly, saw.reply.node, isLog);
   const headline =
     own === null ? summary.replace(/\.$/, "") : `${own}${name === undefined ? "" : ` (${name})`}`;
   return account.proof(headline, value === undefined ? null : shown(value), [saw.reply.node]);
@@ -307,6 +307,7 @@ function explainDisorder(
     tellUnheard(account, write, last, entryOf(write.operation, key));
   account.note(last?.reply, "fits no order");
   const isOfRegister = account.evidence.run.workload === "lin-kv" && last !== undefined;
+  if (last !== undefined && !isOfRegister) account.say(...(counterExample?.why ?? []));
   const headline = isOfRegister
     ? `No order of the operations on key ${key} explains their answers`
     : summary.replace(/\.$/, "");

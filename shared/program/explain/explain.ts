@@ -23,7 +23,7 @@ function explainAnomaly(evidence: Evidence, { counterExample }: Verdict): Proof 
   const anomaly = counterExample?.anomaly;
   if (anomaly === undefined) return null;
   if (workload === "echo") return explainEcho(evidence, anomaly);
-  if (workload === "unique-ids") return explainDoubledId(evidence);
+  if (workload === "unique-ids" && anomaly.kind === "doubled") return explainDoubledId(evidence);
   if (anomaly.kind === "miscounted") return explainMiscount(evidence, anomaly);
   const isOfSet = workload === "broadcast" || workload === "g-set";
   return isOfSet && anomaly.kind === "lost" ? explainLostElement(evidence, anomaly) : null;

@@ -93,9 +93,10 @@ class Tracker {
   }
 }
 
-/** Null when the recording lacks the operations. */
-export function explainLostElement(evidence: Evidence, { wrote, saw }: Anomaly): Proof | null {
+/** Null when the recording lacks the operations, or when the element has arrived and was turned into a text. */
+export function explainLostElement(evidence: Evidence, { wrote, saw, value = null }: Anomaly): Proof | null {
   const { history } = evidence.run;
+  if (listIn(history[saw ?? -1]?.output).includes(canonical(value))) return null;
   const adds = evidence.traceAll(history.filter(({ f, outcome }) => f !== "read" && outcome === "ok"));
   const reads = evidence.traceAll(history.filter(isAnsweredRead));
   const losses = lossesIn(

@@ -145,12 +145,10 @@ class KafkaClient implements Client {
     const open: Offsets = new Map(ends.keys().map((key) => [key, 0n]));
     const logs = new Map<string, readonly Value[]>();
     let latest: Completion;
-    let answered: Completion | undefined;
     let progressAt = this.#line.now();
     do {
       const batch = [...open.entries().take(finalKeysAtOnce)];
       latest = await this.#fetch(batch);
-      if (latest.ok) answered = latest;
       const lists = new Map(latest.ok ? fieldsOf(latest.result) : []);
       const last = lastOffsetsIn(latest.ok ? latest.result : {});
       let hasProgress = false;
@@ -164,6 +162,7 @@ class KafkaClient implements Client {
       if (hasProgress) progressAt = this.#line.now();
       else if (open.size > 0) await this.#line.wait(finalPauseMs);
     } while (open.size > 0 && this.#line.now() - progressAt < finalPatienceMs);
-    return answered === undefined ? latest : { ...answered, ok: true, result: Object.fromEntries(logs) };
+    // A node that has fallen silent has not shown that the rest of its logs is gone.
+    return latest.ok ? { ...latest, result: Object.fromEntries(logs) } : latest;
   }
 }

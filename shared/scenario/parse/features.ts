@@ -48,7 +48,10 @@ export function* featureProblems(scenario: Scenario, source?: unknown): Generato
   }
   const kind = traitsOf(name);
   yield* ownProblems(scenario, kind);
-  for (const [path, needed, what = describeValue(path)] of usesOf(scenario, writtenSettings(source))) {
+  for (const [path, needed, what = describeValue(path)] of usesOf(
+    withoutDefaultChecks(scenario, source),
+    writtenSettings(source),
+  )) {
     const missing = missingFeature(kind.features, needed);
     if (missing !== undefined && !(isSystem(scenario.cluster) && needs.metBySystems.has(needed)))
       yield {
@@ -57,6 +60,10 @@ export function* featureProblems(scenario: Scenario, source?: unknown): Generato
       };
   }
 }
+
+/** A default check needs only what its load needs, and the refusal must name the line of that. */
+const withoutDefaultChecks = (scenario: Scenario, source: unknown): Scenario =>
+  source === undefined || spelt(source).expect?.length ? scenario : { ...scenario, expect: [] };
 
 function traitsOf(name: string | undefined): Traits {
   if (name === programKind) return { ...programTraits, name };

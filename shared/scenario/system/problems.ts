@@ -52,8 +52,10 @@ export function* systemProblems(
       yield* names.inFields(when.role, ["node"], ["steps", index, "when", "role"]);
   if (cluster.system === undefined) return;
   // A load without `expect` may only write. Its verdict then says that nothing was read.
-  const written = source !== undefined && !source.expect?.length ? { ...scenario, expect: [] } : scenario;
-  yield* operationProblems(written, cluster.system.info);
+  yield* operationProblems(
+    source !== undefined && !source.expect?.length ? { ...scenario, expect: [] } : scenario,
+    cluster.system.info,
+  );
   yield* roleProblems(scenario, cluster.system.info);
   yield* udpProblems(scenario, cluster.system.info);
 }

@@ -12,6 +12,8 @@ import { plural } from "../../text/phrases.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { timeOrder } from "../../trace/history.ts";
 import type { Proof, ProofRole, ProofStep } from "../../trace/program/proof.ts";
+import { workloadOfModel } from "../../workloads/all.ts";
+import type { ModelName } from "../../checks/model-table.ts";
 
 interface Finding {
   readonly headline: string;
@@ -27,8 +29,12 @@ const namedMax = 5;
 
 export function proofOfInvalid(verdict: Verdict, history: History, events: readonly RecordedEvent[]): Proof {
   const involved = verdict.counterExample?.operations ?? [];
+  const { kind, wrote, saw } = verdict.counterExample?.anomaly ?? {};
+  const { type } = workloadOfModel(verdict.checker as ModelName);
+  const [add, read] = [wrote, saw].map((id) => history[id ?? -1]);
   const finding =
-    (verdict.checker === "set-full" ? lostElements(involved, history) : staleRead(involved, history)) ??
+    (type === "set" && kind === "lost" ? lostElements(add, read, history) : null) ??
+    (type === "keys" ? staleRead(involved, history) : null) ??
     contradiction(verdict, involved);
   const { headline, sentences, value, operations } = finding;
   const steps = operations
@@ -49,13 +55,17 @@ const clientOf = ({ node }: Operation) => `client at ${node}`;
 const between = (earlier: Operation, later: Operation) =>
   roughDuration((later.invokedNs - earlier.returnedNs!) / 1e6);
 
-/** The checker names the first lost element. The last read of its set shows all of them. */
-function lostElements([add, read]: readonly Operation[], history: History): Finding | null {
-  if (add?.f !== "add" || read === undefined || !isRead(read)) return null;
+/** The checker names the first lost element. The read that lacks it shows all that its node has lost. */
+function lostElements(
+  add: Operation | undefined,
+  read: Operation | undefined,
+  history: History,
+): Finding | null {
+  if (add?.outcome !== "ok" || read === undefined || add.returned > read.invoked) return null;
   const held = new Set(isList(read.output) ? read.output.map(canonical) : []);
   const acknowledged = history.filter(
     ({ f, key, outcome, returned }) =>
-      f === "add" && key === add.key && outcome === "ok" && returned < read.invoked,
+      f === add.f && key === add.key && outcome === "ok" && returned < read.invoked,
   );
   const lost = acknowledged.filter(({ input }) => !held.has(canonical(input)));
   const value = addedBy(add);
@@ -73,7 +83,7 @@ function lostElements([add, read]: readonly Operation[], history: History): Find
     headline: `${lost.length} of ${plural(acknowledged.length, "acknowledged write")} ${lost.length === 1 ? "is" : "are"} lost`,
     sentences: [
       `A ${clientOf(add)} added ${value}, and got an acknowledgement.`,
-      `The last read began ${between(add, read)} later at ${read.node}, and lacks ${named}.`,
+      `The ${read.isFinal ? "final" : "last"} read began ${between(add, read)} later at ${read.node}, and lacks ${named}.`,
     ],
     value,
     operations: [

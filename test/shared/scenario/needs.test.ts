@@ -40,7 +40,11 @@ describe.each(Object.keys(parts) as (keyof typeof parts)[])("%s with the registe
   const names = possible[group].split(/\s+/);
   const named = (isPossible: boolean) =>
     parts[group]
-      .filter(({ name }) => names.includes(name) === isPossible)
+      // A workload needs no feature, but its functions: see ./workload.
+      .filter(
+        ({ name }) =>
+          names.includes(name) === isPossible && !(group === "loadOptions" && name === "workload"),
+      )
       .map((part) => [part.name, part] as const);
 
   for (const [name, part] of named(false))

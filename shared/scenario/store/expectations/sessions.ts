@@ -29,14 +29,36 @@ export const judgeCausalSessions: Judge<"causal-sessions"> = (_, subject) => {
     return result(text, "unknown", "No causal request succeeded.");
   }
   const left = leftBehind(record.calls.filter(isCausal));
+  const doubled = writtenTwice(calls);
   const history = storeHistoryOf({ calls, events: record.events }).flatMap((operation, index) => {
     const call = calls[index]!;
+    if (operation.f === "get" && call.answer?.ok && call.answer.values.some((value) => doubled.has(value)))
+      return [];
     if (isCausal(call) && !left.has(call)) return operation;
     const { process } = operation;
     return operation.f === "get" ? [] : { ...operation, process: `${process} (${operation.id})` };
   });
   return asResult(text, checkSession(oneWritePerToken(history), limits), subject);
 };
+
+/**
+ * The values of named writes that may have been carried out twice. A retry is recognised only by a replica that has the
+ * first attempt, so with small quorums a value may rightly come back, and a read of it proves nothing.
+ */
+function writtenTwice(calls: readonly CallRecord[]): ReadonlySet<string> {
+  const named = calls.flatMap(({ call: { request }, outcome, answer }) =>
+    request.kind === "data" &&
+    request.token !== undefined &&
+    request.value !== undefined &&
+    outcome !== "fail"
+      ? { value: request.value, dot: answer?.ok ? answer.dots?.[0] : undefined }
+      : [],
+  );
+  const isOnce = (attempts: typeof named) => new Set(attempts.flatMap(({ dot }) => dot ?? [])).size < 2;
+  return new Set(
+    [...Map.groupBy(named, ({ value }) => value)].flatMap(([value, all]) => (isOnce(all) ? [] : value)),
+  );
+}
 
 /** All attempts of the named writes that are not part of their client's session. */
 function leftBehind(causal: readonly CallRecord[]): ReadonlySet<CallRecord> {

@@ -31,7 +31,14 @@ function judged({
   counts,
 }: Case) {
   const scenario = scenarioOf(workload, 3, rest);
-  const recorded = events.map((event, id) => ({ id, at: id, seq: id, life: 1, clock: null, ...event }));
+  const recorded = events.map((event, id) => ({
+    id,
+    at: 100 + 100 * id,
+    seq: id,
+    life: 1,
+    clock: null,
+    ...event,
+  }));
   const all = { betweenNodes: 100, lost: { blocked }, misbehaviours: [], ...counts };
   const views = [{ node: scenario.cluster.nodes[0]!, running: true, counts: all }];
   const record = played(scenario, { answer }).run.record(recorded as RecordedEvent[], views);
@@ -64,9 +71,10 @@ describe("the history", () => {
   });
 
   it.each([
-    [40, "unknown"],
-    [400, "violated"],
-  ])("at the rate %i, a store that finds no key for a cas is %s", (rate, verdict) => {
+    ["", 40, "violated", "a cas found nothing"],
+    ["maelstromRules: true", 40, "holds", "Linearizable"],
+    ["maelstromRules: true", 400, "violated", "No cas succeeded"],
+  ])("with { %s } at the rate %i, a store that finds no key for a cas: %s", (rules, rate, verdict, found) => {
     const values = new Map<unknown, unknown>();
     const answer = ({ request }: ClientCall): CallAnswer => {
       const { kind, key, value } = (request as unknown as { request: Record<string, unknown> }).request;
@@ -74,10 +82,41 @@ describe("the history", () => {
       if (kind === "cas" || !values.has(key)) return failed("key-does-not-exist", "No key.", true);
       return kind === "write" ? answered : { ok: true, values: [], result: values.get(key) as number };
     };
-    expect(judged({ workload: "lin-kv", rest: `load: { for: 1s, rate: ${rate} }`, answer })).toMatchObject({
+    const rest = `load: { for: 1s, rate: ${rate} }\nexpect: [workload: { ${rules} }]`;
+    expect(judged({ workload: "lin-kv", rest, answer })).toMatchObject({
       verdict,
-      found: expect.stringContaining("No cas succeeded"),
+      found: expect.stringContaining(found),
     });
+  });
+
+  it("fails on one malformed reply, which Maelstrom's rules pass", () => {
+    const wrong = failed("malformed-reply", 'The reply of n1 to generate lacks the field "id".', false);
+    const answer = (call: ClientCall) => (call.id === 5 ? wrong : ownId(call));
+    expect(judged({ answer })).toMatchObject({
+      verdict: "violated",
+      found: expect.stringContaining(
+        '1 reply is malformed. The reply of n1 to generate lacks the field "id".',
+      ),
+      notes: [expect.stringContaining("stricter than Maelstrom's")],
+    });
+    expect(judged({ answer, rest: `${load}expect: [workload: { maelstromRules: true }]` }).verdict).toBe(
+      "holds",
+    );
+  });
+
+  it("fails on an echo without an answer, as in Maelstrom, unless a node was paused", () => {
+    const answer = ({ id, request }: ClientCall): CallAnswer =>
+      id === 5
+        ? timeout
+        : {
+            ok: true,
+            values: [],
+            result: (request as unknown as { request: ProgramRequest }).request["echo"]!,
+          };
+    const found = judged({ workload: "echo", answer });
+    expect([found.verdict, found.notes]).toEqual(["violated", undefined]);
+    const events = [lab("pause", { node: "n1" }), { ...lab("resume", { node: "n1" }), at: 500 }];
+    expect(judged({ workload: "echo", answer, events }).verdict).toBe("holds");
   });
 
   it.each([
@@ -106,17 +145,18 @@ function judgedLog(isRefused: (request: ProgramRequest) => boolean) {
 }
 
 describe("kafka", () => {
-  it("passes with a note when no committed offsets are ever listed, as in Maelstrom", () => {
+  it("is not a pass when no committed offsets are ever listed, although it is one in Maelstrom", () => {
     expect(judgedLog(({ kind }) => kind === "list_committed_offsets")).toMatchObject({
-      verdict: "holds",
-      notes: [expect.stringMatching(/^No list_committed_offsets succeeded.*The reason: No key\.$/)],
+      verdict: "unknown",
+      found: expect.stringMatching(/^No assign succeeded.*The last error was: No key\.$/),
+      notes: [expect.stringContaining("stricter than Maelstrom's")],
     });
   });
 
   it("fails when no final poll succeeds", () => {
     expect(judgedLog(({ final }) => final === true)).toMatchObject({
       verdict: "violated",
-      found: expect.stringContaining("No final poll succeeded in 3 attempts."),
+      found: expect.stringContaining("No final poll succeeded"),
     });
   });
 });

@@ -110,7 +110,7 @@ describe("a check", () => {
     const answers = [...adds.slice(1).map(() => failed(false)), ok({ result: [] })];
     expect(resultOf(calls("set-full", adds), answers)).toMatchObject({
       verdict: "unknown",
-      found: "No write of 4 succeeded, so there is nothing to check. The last error was: It is down.",
+      found: expect.stringMatching(/^No add succeeded in 4 attempts, .* The last error was: It is down\.$/),
     });
   });
 

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { checkModel } from "../../../shared/checks/check-model.ts";
-import { asRequestId } from "../../../shared/ids.ts";
-import { storeHistoryOf } from "../../../shared/scenario/store/client.ts";
-import type { CallAnswer, CallRecord } from "../../../shared/scenario/run.types.ts";
-import { TraceBuilder } from "../trace/events.ts";
-import { callOf, get, mint, put } from "./expectations/record.ts";
-import { failed } from "./scripted-world.ts";
+import { checkModel } from "../../../../shared/checks/check-model.ts";
+import { asRequestId } from "../../../../shared/ids.ts";
+import { storeHistoryOf } from "../../../../shared/scenario/store/client.ts";
+import type { CallAnswer, CallRecord } from "../../../../shared/scenario/run.types.ts";
+import { TraceBuilder } from "../../trace/events.ts";
+import { callOf, get, mint, put } from "../expectations/record.ts";
+import { failed } from "../scripted-world.ts";
 
 const unlimited = { states: 100_000, isTimeUp: () => false };
 const answeredWith = (answer: CallAnswer): Partial<CallRecord> => ({

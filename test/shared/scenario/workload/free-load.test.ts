@@ -1,9 +1,11 @@
-/** The load and the end of a run of programs. */
+/** The load that follows the answers, as programs and real servers get it. */
 import { describe, expect, it } from "vitest";
 import type { CallRecord } from "../../../../shared/scenario/run.types.ts";
-import { played, scenarioOf } from "./scenarios.ts";
+import { played, scenarioOf as programScenario } from "../program/scenarios.ts";
 
-const isFinal = ({ call }: CallRecord) => call.request.kind === "call" && "final" in call.request.request;
+/** Without the expectation `workload`, these workloads make no final reads. */
+const scenarioOf = (workload: string, nodes: number, load: string) =>
+  programScenario(workload, nodes, `${load}\nexpect: [operations: { at-least: 0 }]`);
 const between = (calls: readonly CallRecord[], from: number, to: number) =>
   calls.filter(({ invokedAt }) => invokedAt >= from && invokedAt < to).length;
 
@@ -49,40 +51,5 @@ describe("the load", () => {
       calls: [],
       endedAt: 3_000,
     });
-  });
-});
-
-describe("the end", () => {
-  it("has one final request of each client, 10 s after the load", () => {
-    const { calls, faults } = played(scenarioOf("broadcast", 2, "load: { for: 2s, clients: 3 }"));
-    expect(calls.filter(isFinal).map(({ call, invokedAt }) => [call.client, invokedAt])).toEqual([
-      ["c1", 12_000],
-      ["c2", 12_000],
-      ["c3", 12_000],
-    ]);
-    expect(faults).toEqual([]);
-  });
-
-  it("waits once after a storm, for as long as calm says", () => {
-    const rest = "load: { for: 2s }\nstorm: { for: 3s, faults: [partition, kill] }\ncalm: 500ms";
-    const finals = played(scenarioOf("broadcast", 3, rest)).calls.filter(isFinal);
-    expect(finals.map(({ invokedAt }) => invokedAt)).toEqual([3_500, 3_500, 3_500]);
-  });
-
-  it("repairs what steps have left, also without a load", () => {
-    const steps = "calm: 1s\nsteps: [{ at: 1s, do: [{ isolate: n0 }, { pause: n1 }, { kill: n2 }] }]";
-    const { calls, faults } = played(scenarioOf("g-set", 3, steps));
-    expect(faults.slice(3).map(({ action }) => action.name)).toEqual(["heal", "resume", "restart"]);
-    expect(calls.map(({ invokedAt }) => invokedAt)).toEqual([2_000, 2_000, 2_000]);
-  });
-
-  it("waits for a final request that takes long", () => {
-    const scenario = scenarioOf("kafka", 1, "load: { for: 1s, rate: 0 }\ncalm: 0");
-    expect(played(scenario, { answerMs: () => 20_000 }).calls).toMatchObject([{ outcome: "ok" }]);
-  });
-
-  it("does not wait for a workload without a final request", () => {
-    const rest = "load: { for: 2s }\nstorm: { for: 2s, faults: [partition] }\ncalm: 10s";
-    expect(played(scenarioOf("unique-ids", 3, rest)).endedAt).toBeLessThan(2_010);
   });
 });

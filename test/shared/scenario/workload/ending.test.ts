@@ -1,0 +1,165 @@
+/** How a run with a load ends: it heals, settles, tries failed writes again, and reads at every node. */
+import { describe, expect, it } from "vitest";
+import type { ProgramRequest } from "../../../../shared/program/types.ts";
+import { failed } from "../../../../shared/scenario/client-answers.ts";
+import { judge } from "../../../../shared/scenario/expectations/judge.ts";
+import type { CallAnswer, CallRecord, ClientCall } from "../../../../shared/scenario/run.types.ts";
+import type { Scenario } from "../../../../shared/scenario/schema.ts";
+import type { Json } from "../../../../shared/trace/event.ts";
+import { played, scenarioOf } from "../program/scenarios.ts";
+import { scenarioOf as systemScenario } from "../system/scenarios.ts";
+
+const isFinal = ({ call }: CallRecord) => call.client.startsWith("final-");
+const requestOf = ({ request }: ClientCall) => (request as unknown as { request: ProgramRequest }).request;
+const ok = (result: Json = null): CallAnswer => ({ ok: true, values: [], result });
+const down = failed("temporarily-unavailable", "There is no leader.", true);
+
+/** A correct store of lin-kv. `instead` may answer in its place. */
+function store(
+  instead: (call: ClientCall, values: Map<unknown, Json>) => CallAnswer | undefined = () => undefined,
+) {
+  const values = new Map<unknown, Json>();
+  return (call: ClientCall): CallAnswer => {
+    const { kind, key, value, from, to } = requestOf(call);
+    const own = instead(call, values);
+    if (own !== undefined) return own;
+    if (kind !== "write" && !values.has(key)) return failed("key-does-not-exist", "No key.", true);
+    if (kind === "read") return ok(values.get(key));
+    if (kind === "cas" && values.get(key) !== from)
+      return failed("precondition-failed", "Another value.", true);
+    values.set(key, (value ?? to)!);
+    return ok();
+  };
+}
+
+function judged(scenario: Scenario, answer: (call: ClientCall) => CallAnswer) {
+  const { run, calls, endedAt } = played(scenario, { answer });
+  const { results } = judge(scenario, run.record([]), { states: 1e6, isTimeUp: () => false });
+  return { ...results[0]!, results, calls, endedAt };
+}
+
+describe("the calm", () => {
+  it("lasts 10 s where nodes may lag behind, and then each node reads once", () => {
+    const { calls, faults } = played(scenarioOf("broadcast", 2, "load: { for: 2s, clients: 3 }"));
+    expect(calls.filter(isFinal).map(({ call, invokedAt }) => [call.node, invokedAt])).toEqual([
+      ["n0", 12_000],
+      ["n1", 12_000],
+    ]);
+    expect(faults).toEqual([]);
+  });
+
+  it("comes once after a storm, for as long as the scenario says", () => {
+    const rest = "load: { for: 2s }\nstorm: { for: 3s, faults: [partition, kill] }\ncalm: 500ms";
+    const finals = played(scenarioOf("broadcast", 3, rest)).calls.filter(isFinal);
+    expect(finals.map(({ invokedAt }) => invokedAt)).toEqual([3_500, 3_500, 3_500]);
+  });
+
+  it("follows the repair of what steps have left, also without a load", () => {
+    const steps = "calm: 1s\nsteps: [{ at: 1s, do: [{ isolate: n0 }, { pause: n1 }, { kill: n2 }] }]";
+    const { calls, faults } = played(scenarioOf("g-set", 3, steps));
+    expect(faults.slice(3).map(({ action }) => action.name)).toEqual(["heal", "resume", "restart"]);
+    expect(calls.map(({ invokedAt }) => invokedAt)).toEqual([2_000, 2_000, 2_000]);
+  });
+
+  it("is left out where no node may lag behind", () => {
+    const rest = "load: { for: 2s }\nstorm: { for: 2s, faults: [partition] }";
+    expect(played(scenarioOf("unique-ids", 3, rest)).endedAt).toBeLessThan(2_010);
+  });
+
+  it.each([
+    [6_000, "holds"],
+    [Infinity, "violated"],
+  ])(
+    "goes on while the sets of real servers differ: a replica that lags until %d ms %s",
+    (until, verdict) => {
+      const scenario = systemScenario("load: { for: 1s, mix: { add: 1 } }");
+      const added: Json[] = [];
+      let now = 0;
+      const { run } = played(scenario, {
+        answerMs: (_, at) => ((now = at), 1),
+        answer(call) {
+          const { kind, value } = requestOf(call);
+          if (kind === "add") added.push(value!);
+          return ok(kind === "read" ? (call.node === "B" && now < until ? [] : [...added]) : null);
+        },
+      });
+      expect(judge(scenario, run.record([]), { states: 1e6, isTimeUp: () => false }).verdict).toBe(verdict);
+    },
+  );
+});
+
+describe("the final reads", () => {
+  const linKv = (rest = "") => scenarioOf("lin-kv", 2, `load: { for: 3s, rate: 100 }\n${rest}`);
+
+  it("ask each node for every key that was written, in the form in which it was written", () => {
+    const { calls, verdict, evidence } = judged(linKv(), store());
+    const keysOf = (some: readonly CallRecord[]) => new Set(some.map(({ call }) => requestOf(call)["key"]));
+    const written = keysOf(calls.filter(({ call }) => requestOf(call).kind === "write"));
+    expect(written.size).toBeGreaterThan(3);
+    for (const node of ["n0", "n1"])
+      expect(keysOf(calls.filter((each) => isFinal(each) && each.call.node === node))).toEqual(written);
+    expect([verdict, evidence?.readFinally]).toEqual(["holds", ["n0", "n1"]]);
+  });
+
+  it("find an old key that was lost after its last use", () => {
+    const forgetful = store((call, values) => void (requestOf(call)["key"] === 3 && values.delete(0)));
+    expect(judged(linKv(), forgetful)).toMatchObject({
+      verdict: "violated",
+      notes: [expect.stringContaining("stricter")],
+    });
+    expect(judged(linKv("expect: [workload: { maelstromRules: true }]"), forgetful).verdict).toBe("holds");
+  });
+
+  it("name a node that does not answer", () => {
+    const mute = store(({ node, id }) => (node === "n1" && id > 200 ? down : undefined));
+    expect(judged(linKv(), mute)).toMatchObject({
+      verdict: "unknown",
+      found: expect.stringMatching(
+        /^A final read got no answer from n1, .*\(n1 last answered at \d\.\d s\).*There is no leader\.$/,
+      ),
+    });
+  });
+
+  it("are repeated while a correct cluster elects a leader after a fault", () => {
+    let refusals = 100;
+    const electing = store(({ client }) => (client.startsWith("final") && refusals-- > 0 ? down : undefined));
+    const { verdict, endedAt } = judged(linKv("steps: [{ at: 1s, do: { isolate: n0 } }]"), electing);
+    expect([verdict, endedAt > 15_000]).toEqual(["holds", true]);
+  });
+
+  it("leave out a node that a step has killed for good", () => {
+    const { evidence } = judged(linKv("steps: [{ at: 1s, do: { kill: n0 } }]"), store());
+    expect(evidence?.readFinally).toEqual(["n1"]);
+  });
+
+  it("wait for an answer that takes long", () => {
+    const scenario = scenarioOf("kafka", 1, "load: { for: 1s, rate: 0 }\ncalm: 0");
+    expect(played(scenario, { answerMs: () => 20_000 }).calls).toMatchObject([{ outcome: "ok" }]);
+  });
+
+  it("do not change what other expectations count", () => {
+    const step = "steps: [{ do: { call: { node: n0, request: { kind: write, key: 1, value: 2 } } } }]";
+    const scenario = scenarioOf("lin-kv", 2, `${step}\nexpect: [workload: {}, operations: { count: 1 }]`);
+    const { results, calls } = judged(scenario, store());
+    expect([calls.length, ...results.map(({ verdict }) => verdict)]).toEqual([3, "holds", "holds"]);
+  });
+});
+
+describe("a write whose last attempt has failed", () => {
+  it("is tried again on a new key, so that bad luck is not taken for missing evidence", () => {
+    const unlucky = judged(scenarioOf("lin-kv", 1, "load: { for: 1s, rate: 10 }"), store());
+    const cas = unlucky.calls.filter(
+      ({ call, outcome }) => requestOf(call).kind === "cas" && outcome === "ok",
+    );
+    expect(cas.map(({ call }) => call.client)).toEqual(["retry-n0"]);
+    expect(unlucky.verdict).toBe("holds");
+  });
+
+  it("shows a system that has stopped taking writes", () => {
+    const readOnly = store((call) => (call.id > 200 && requestOf(call).kind !== "read" ? down : undefined));
+    expect(judged(scenarioOf("lin-kv", 2, "load: { for: 3s, rate: 100 }"), readOnly)).toMatchObject({
+      verdict: "unknown",
+      found: expect.stringMatching(/^No write succeeded at the end/),
+    });
+  });
+});
