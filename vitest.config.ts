@@ -7,8 +7,13 @@ import { packedFiles } from "./main/transfer/packed-plugin.ts";
 /** The product's pure part has no state that one test file could leave to the next. */
 const pure = "test/shared/**/*.test.ts";
 const long = "test/**/*.long.test.ts";
-/** The window's views in a browser, the build and the packages. `npm run test:slow` runs them, and so does CI. */
-const slow = ["test/**/*.browser.test.ts", "test/main/build.test.ts", "test/packaging/**/*.test.ts"];
+/** The window's views in a browser, the build, the packages and the wrong systems. `npm run test:slow` runs them, and so does CI. */
+const slow = [
+  "test/**/*.browser.test.ts",
+  "test/main/build.test.ts",
+  "test/packaging/**/*.test.ts",
+  "test/broken/systems/**/*.test.ts",
+];
 
 /** Mocks, fake timers, the environment, trusted certificates and electron-builder's signals belong to the whole process. */
 const changesProcess =

@@ -5,7 +5,7 @@ import { isSystem } from "../../shared/scenario/system/cluster.ts";
 import { faultEffectsOf } from "../../shared/scenario/system/fault-figures.ts";
 import { assertPlayable, type RealRunResult, runScenario } from "../scenario/real-run.ts";
 import { realRun } from "../scenario/run-folder.ts";
-import { exitCodes, verdictLines } from "../scenario/verdict-lines.ts";
+import { exitCodes, verdictLines } from "./verdict-lines.ts";
 import { abortOnInterrupt } from "../worker/interrupts.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
 import { aboutAlgorithm, printedLines, timelineLine } from "./algorithm-lines.ts";

@@ -13,7 +13,7 @@ import { simulateAlgorithm } from "../algorithm/jobs.ts";
 import { play, type Watcher } from "../algorithm/play.ts";
 import { loadModules } from "../plug-ins/modules.ts";
 import { readRunFolder, simulatedRun } from "../scenario/run-folder.ts";
-import { exitCodes, verdictLines } from "../scenario/verdict-lines.ts";
+import { exitCodes, verdictLines } from "./verdict-lines.ts";
 import { abortOnInterrupt } from "../worker/interrupts.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
 import { aboutAlgorithm, printedLines, timelineLine } from "./algorithm-lines.ts";

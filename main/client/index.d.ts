@@ -1102,6 +1102,32 @@ export interface ExpectationResult {
   /** Warnings that do not change the verdict. */
   readonly notes?: readonly string[];
   readonly detail?: Json;
+  /** For an expectation about the history of the clients: what they did, and what a pass lacks. */
+  readonly evidence?: Evidence;
+}
+
+export interface Evidence {
+  /** By function. */
+  readonly operations: readonly Tally[];
+  /** Empty when the history does not name nodes. */
+  readonly nodes: readonly Tally[];
+  /** "before" the first fault, "during" the time until the last has ended, and "after". Empty without faults. */
+  readonly phases: readonly Tally[];
+  /** `tested`: how many of them could have shown something. */
+  readonly faults: readonly { readonly name: string; readonly times: number; readonly tested: number }[];
+  /** The nodes, or else the processes, that have answered all their final reads. */
+  readonly readFinally: readonly string[];
+  readonly leftOut: readonly { readonly name: string; readonly count: number }[];
+  /** What a pass needs and the history lacks, each with what to change. Any of these makes "valid" "unknown". */
+  readonly missing: readonly string[];
+}
+
+/** A number of operations, by their result. */
+export interface Tally {
+  readonly name: string;
+  readonly ok: number;
+  readonly failed: number;
+  readonly unknown: number;
 }
 
 /** One call of `console.log` or its relatives. */

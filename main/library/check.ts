@@ -4,8 +4,10 @@ import { checkModel, type ModelName } from "../../shared/checks/check-model.ts";
 import type { LineOrder } from "../../shared/checks/line-order.ts";
 import { HistoryReader } from "../../shared/checks/read-history.ts";
 import type { ConsistencyModel } from "../../shared/checks/transactions/consistency.ts";
-import type { Fault, History, Verdict } from "../../shared/checks/types.ts";
+import type { History, Verdict } from "../../shared/checks/types.ts";
 import type { Value } from "../../shared/checks/value.ts";
+import { readerOf } from "../../shared/checks/entries.ts";
+import { withNotes } from "../../shared/checks/describe.ts";
 
 export type { ModelName } from "../../shared/checks/check-model.ts";
 export type { Evidence } from "../../shared/checks/evidence/types.ts";
@@ -23,7 +25,7 @@ export interface HistoryEntry {
   /** The operation, such as "read". The model decides which ones exist. */
   readonly f: string;
   /** The object, if there are several. */
-  readonly key?: string;
+  readonly key?: string | number;
   /** The value of the request; after "ok", the value of the answer. */
   readonly value?: Value;
   /** Nanoseconds since the beginning. */
@@ -32,20 +34,18 @@ export interface HistoryEntry {
   readonly [field: string]: unknown;
 }
 
-/** What the lines of the nemesis said. A history is a plain array, so this is kept beside it. */
-const faultsOf = new WeakMap<History, readonly Fault[]>();
+/** The faults of a history, and the reader's remarks on it. A history is a plain array, so they are kept beside it. */
+const extrasOf = new WeakMap<History, Pick<HistoryReader, "faults" | "notes">>();
 
 function ended(reader: HistoryReader): History {
   const history = reader.end();
-  faultsOf.set(history, reader.faults);
+  extrasOf.set(history, { faults: reader.faults, notes: reader.notes });
   return history;
 }
 
 /** Pairs invocations and returns, given in the order in which they happened. Throws HistoryError. */
 export function historyOf(entries: Iterable<HistoryEntry>): History {
-  const reader = new HistoryReader("The history", "lines");
-  for (const entry of entries) reader.push(`${JSON.stringify(entry)}\n`);
-  return ended(reader);
+  return ended(readerOf(entries, "The history"));
 }
 
 /**
@@ -78,8 +78,8 @@ export interface CheckOptions {
 }
 
 /**
- * Checks whether the model explains every answer in the history, and whether the answers prove that. It blocks until it has a verdict. Throws an Error when
- * there is no such model, or when the model does not know an operation.
+ * Checks whether the model explains every answer in the history, and whether the answers prove that. It blocks until it
+ * has a verdict. Throws an Error when there is no such model, or when the model does not know an operation.
  */
 export function checkHistory(history: History, options: CheckOptions): Verdict {
   const {
@@ -95,10 +95,12 @@ export function checkHistory(history: History, options: CheckOptions): Verdict {
     throw new TypeError("This is not a history: make one with historyOf or parseHistory.");
   const deadline = performance.now() + timeMs;
   const states = Math.floor(memoryBytes / stateBytes);
-  return checkModel(
+  const { faults, notes = [] } = extrasOf.get(history) ?? {};
+  const verdict = checkModel(
     model,
     history,
     { states, isTimeUp: () => performance.now() >= deadline },
-    { initial, total, consistency, maelstromRules, faults: faultsOf.get(history) },
+    { initial, total, consistency, maelstromRules, faults },
   );
+  return withNotes(verdict, notes);
 }

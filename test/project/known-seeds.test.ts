@@ -41,9 +41,9 @@ const read = (path: string) => JSON.parse(readFileSync(path, "utf8")) as Record<
 const version = read(join(import.meta.dirname, "..", "..", "package.json"))["version"]!;
 const advice = "see “When the version must change” in docs/releasing.md";
 
-function hashes(): Record<string, string> {
+function hashes(rest = ""): Record<string, string> {
   const entries = Object.entries(scenarios).flatMap(([name, text]) => {
-    const scenario = parseScenario(`name: ${name}${text}`, name);
+    const scenario = parseScenario(`name: ${name}${text}${rest}`, name);
     return seeds.map((seed) => {
       const options = { scenario, seed, version, buggify: true, hasher: nativeHasher(), keepEvents: false };
       return [`${name} ${seed}`, simulate(options).traceSha256] as const;
@@ -58,6 +58,12 @@ it("known seeds give the traces that are recorded for this version", () => {
   if (process.env["UPDATE"] && !existsSync(path)) writeFileSync(path, `${JSON.stringify(now, null, 2)}\n`);
   expect(existsSync(path), `No traces are recorded for ${version}: ${advice}`).toBe(true);
   expect(now, `A seed gives another trace, so ${version} must be raised: ${advice}`).toEqual(read(path));
+});
+
+it("known seeds give the traces of 0.4.0 where no check asks for final reads", () => {
+  expect(hashes("\nexpect: [operations: { client: nobody, count: 0 }]")).toEqual(
+    read(join(folder, "0.4.0.json")),
+  );
 });
 
 const git = (...words: string[]) => spawnSync("git", words, { cwd: folder, encoding: "utf8" });

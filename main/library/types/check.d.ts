@@ -8,7 +8,8 @@ type LinearizableModelName =
   | "counter"
   | "queue"
   | "set"
-  | "list-append";
+  | "list-append"
+  | "mutex";
 
 type OtherModelName = "session" | "causal" | "bank" | "set-full" | WorkloadModelName;
 
@@ -24,6 +25,30 @@ type WorkloadModelName =
   | "txn-list-append"
   | "txn-rw-register"
   | "kafka";
+
+export interface Evidence {
+  /** By function. */
+  readonly operations: readonly Tally[];
+  /** Empty when the history does not name nodes. */
+  readonly nodes: readonly Tally[];
+  /** "before" the first fault, "during" the time until the last has ended, and "after". Empty without faults. */
+  readonly phases: readonly Tally[];
+  /** `tested`: how many of them could have shown something. */
+  readonly faults: readonly { readonly name: string; readonly times: number; readonly tested: number }[];
+  /** The nodes, or else the processes, that have answered all their final reads. */
+  readonly readFinally: readonly string[];
+  readonly leftOut: readonly { readonly name: string; readonly count: number }[];
+  /** What a pass needs and the history lacks, each with what to change. Any of these makes "valid" "unknown". */
+  readonly missing: readonly string[];
+}
+
+/** A number of operations, by their result. */
+interface Tally {
+  readonly name: string;
+  readonly ok: number;
+  readonly failed: number;
+  readonly unknown: number;
+}
 
 /**
  * The error for a history that cannot be read. It names the file, the line if there is one, the problem and what to do.
@@ -182,6 +207,10 @@ export interface Operation {
   readonly if?: Condition | "unrecorded";
   /** Marks a write that failed because its condition did not hold. */
   readonly isMismatch?: true;
+  /** The name of the error, if the operation did not succeed and the history has it: "key-does-not-exist". */
+  readonly error?: string;
+  /** For an operation of a run that did not succeed: the sentence that its client got. */
+  readonly reason?: string;
   /** The version of the value that was written or read, if the answer has one. */
   readonly version?: number;
   /** For a transaction that succeeded: its comparisons. */
@@ -214,20 +243,23 @@ export interface Verdict {
   readonly counterExample?: CounterExample;
   /** Warnings, what was left out of the check, and other possible causes, one sentence each. */
   readonly notes?: readonly string[];
+  /** What the clients did, and what is missing for a pass. */
+  readonly evidence?: Evidence;
 }
 
 interface CounterExample {
   /**
    * The fewest operations that still cannot be explained, in the order of invocation. Forgetting any of them makes the
-   * rest possible, or leaves an answer without its source. A forgotten operation may take effect at any time, or never,
-   * and with any answer.
+   * rest possible, or leaves an answer without its source. A forgotten operation may or may not have taken effect
+   * before it returned, with any answer. If they would be more than twenty, only those at the contradiction are here, and
+   * `why` says so.
    */
   readonly operations: readonly Operation[];
   /** Sentences that explain step by step why no order exists. */
   readonly why: readonly string[];
   /** The events that prove it, the earliest first. */
   readonly events: readonly EventRef[];
-  /** Present for the models of Maelstrom's workloads. */
+  /** Present for the models of Maelstrom's workloads, and where another model can name what is wrong. */
   readonly anomaly?: Anomaly;
 }
 
@@ -240,7 +272,7 @@ export interface HistoryEntry {
   /** The operation, such as "read". The model decides which ones exist. */
   readonly f: string;
   /** The object, if there are several. */
-  readonly key?: string;
+  readonly key?: string | number;
   /** The value of the request; after "ok", the value of the answer. */
   readonly value?: Value;
   /** Nanoseconds since the beginning. */
@@ -269,6 +301,10 @@ export interface CheckOptions {
   readonly initial?: Value;
   /** What transactions must satisfy. By default strict serializability. */
   readonly consistency?: readonly ConsistencyModel[];
+  /** For `bank`: the sum of all balances. */
+  readonly total?: Value;
+  /** Judges by Maelstrom's rules, which ask for less evidence and pass more. */
+  readonly maelstromRules?: boolean;
   /** After this time the verdict is "unknown". By default 30 seconds. */
   readonly timeMs?: number;
   /** The same for the memory of the search. By default 512 MiB. */
@@ -276,8 +312,8 @@ export interface CheckOptions {
 }
 
 /**
- * Checks whether the model explains every answer in the history. It blocks until it has a verdict. Throws an Error when
- * there is no such model, or when the model does not know an operation.
+ * Checks whether the model explains every answer in the history, and whether the answers prove that. It blocks until it
+ * has a verdict. Throws an Error when there is no such model, or when the model does not know an operation.
  */
 export declare function checkHistory(history: History, options: CheckOptions): Verdict;
 

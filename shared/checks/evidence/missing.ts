@@ -81,14 +81,14 @@ function shownIn(answers: History): (write: Operation) => boolean {
   };
 }
 
-/** The kinds of operation that never succeeded, each with its attempts. */
+/** The kinds of operation that never succeeded, each with its attempts. The crash of a kafka client ends as "info" by design. */
 function failingKinds(history: History, answers: History): [string, History][] {
   const good = new Set(
     history
       .filter((each, index) => (isWrite(each) ? hasSucceeded(each) : answers[index]!.outcome === "ok"))
       .map(kindOf),
   );
-  return [...Map.groupBy(history, kindOf)].filter(([kind]) => !good.has(kind));
+  return [...Map.groupBy(history, kindOf)].filter(([kind]) => !good.has(kind) && kind !== "crash");
 }
 
 function kindsWithoutSuccess({ history, answers }: Observed): string[] {

@@ -12,7 +12,7 @@ const promised: Record<string, string> = {
     "ActionInput Algorithm AlgorithmNode CommandParams Lab LabError ObservedNode Params Place algorithm connect",
 
   "lightcone/check":
-    "Anomaly CheckOptions ConsistencyModel History HistoryEntry HistoryError ModelName Operation Value Verdict checkHistory historyOf parseHistory",
+    "Anomaly CheckOptions ConsistencyModel Evidence History HistoryEntry HistoryError ModelName Operation Value Verdict checkHistory historyOf parseHistory",
 
   "lightcone/clocks":
     "ClockStorePlace MakeClockStore MeasuredStore VectorClock VectorClockStore VectorClockStoreError batched compare fileStore logged measured memoryStore merge retrying sqliteStore tick",

@@ -23,6 +23,9 @@ steps:
     do: [{ partition: { groups: [[A, C], [B, D, E]] } }, { campaign: { node: E } }]
   - when: { leader: E }
     do: { get: { node: E, key: k } }
+  - do: { heal: all }
+  - do: { put: { node: E, key: k, value: later } }
+  - do: { get: { node: E, key: k } }
 expect:
   - check: { model: kv }
   - raft-invariants: hold

@@ -27,6 +27,7 @@ steps:
   - { after: 100ms, do: { kill: A } }
   - when: { leader: true }
     do: { get: { node: B, key: k } }
+  - do: { get-all: { node: B, keys: 4 } }
 expect:
   - event: { node: C, type: receive, name: SNAPSHOT, peer: A }
   - check: { model: kv }

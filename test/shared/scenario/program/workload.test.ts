@@ -33,7 +33,7 @@ function judged({
   const scenario = scenarioOf(workload, 3, rest);
   const recorded = events.map((event, id) => ({
     id,
-    at: 100 + 100 * id,
+    at: 100 + id,
     seq: id,
     life: 1,
     clock: null,
@@ -115,7 +115,10 @@ describe("the history", () => {
           };
     const found = judged({ workload: "echo", answer });
     expect([found.verdict, found.notes]).toEqual(["violated", undefined]);
-    const events = [lab("pause", { node: "n1" }), { ...lab("resume", { node: "n1" }), at: 500 }];
+    const events = [
+      { ...lab("pause", { node: "n1" }), at: 0 },
+      { ...lab("resume", { node: "n1" }), at: 500 },
+    ];
     expect(judged({ workload: "echo", answer, events }).verdict).toBe("holds");
   });
 

@@ -102,12 +102,12 @@ describe("the final reads", () => {
   });
 
   it("find an old key that was lost after its last use", () => {
-    const forgetful = store((call, values) => void (requestOf(call)["key"] === 3 && values.delete(0)));
-    expect(judged(linKv(), forgetful)).toMatchObject({
+    const forgetful = () => store((call, values) => void (requestOf(call)["key"] === 3 && values.delete(0)));
+    expect(judged(linKv(), forgetful())).toMatchObject({
       verdict: "violated",
       notes: [expect.stringContaining("stricter")],
     });
-    expect(judged(linKv("expect: [workload: { maelstromRules: true }]"), forgetful).verdict).toBe("holds");
+    expect(judged(linKv("expect: [workload: { maelstromRules: true }]"), forgetful()).verdict).toBe("holds");
   });
 
   it("name a node that does not answer", () => {

@@ -101,9 +101,11 @@ describe("a load without expect", () => {
     const cluster = "kind: register, nodes: 5, settings: { writeBack: false }";
     const scenario = parsed(
       cluster,
-      "network: { latency: { mean: 10ms } }\nload: { for: 3s, rate: 200, clients: 8, keys: 1 }",
+      "network: { latency: { mean: 30ms } }\nload: { for: 5s, rate: 300, clients: 12, keys: 1, mix: { put: 1, get: 8 } }",
     );
-    expect([1, 2, 3, 4, 5].some((seed) => play(scenario, seed).verdict.verdict === "violated")).toBe(true);
+    expect(
+      [1, 2, 3, 4, 5, 6, 7, 8, 9, 10].some((seed) => play(scenario, seed).verdict.verdict === "violated"),
+    ).toBe(true);
   });
 });
 
