@@ -14,7 +14,7 @@ import { median, report } from "./report.ts";
 
 const binary = "porcupine.test";
 /** Each figure is the average of as many runs as fill this time. */
-const measuredMs = 100;
+const measuredMs = 50;
 const warmUpMs = 3000;
 
 interface Case extends HistoryFile {

@@ -13,6 +13,9 @@
  * - An operation without an answer is taken only where it matters, not when the next operation leads to the same state
  *   without it.
  *
+ * The search for a counter-example also has calls that are optional although they have ended. Such a call may be left
+ * out when its return is the next.
+ *
  * In the worst case, time is exponential in the number of operations under way at once: deciding linearizability is
  * NP-complete (Gibbons and Korach 1997). So there is a budget.
  */
