@@ -60,6 +60,9 @@ function porcupineMs(timeOf: (runs: number) => number): number {
   }
 }
 
+/** The median of three averages, because the first may pay for compiling and collecting after the previous work. */
+const warmMs = (work: () => unknown) => median([1, 2, 3].map(() => processorMs(work, measuredMs)));
+
 /** For each way of measuring: Lightcone's time and Porcupine's. */
 function measure(checkout: string, each: Case) {
   const { name } = each;
@@ -75,9 +78,9 @@ function measure(checkout: string, each: Case) {
     JSON.stringify(each),
   ]);
   return {
-    warm: [processorMs(() => untilVerdict(each, history), measuredMs), check],
-    "warm-read": [processorMs(() => untilVerdict(each, read(each)), measuredMs), whole],
-    "warm-proof": [processorMs(() => withProof(each, history), measuredMs), check],
+    warm: [warmMs(() => untilVerdict(each, history)), check],
+    "warm-read": [warmMs(() => untilVerdict(each, read(each))), whole],
+    "warm-proof": [warmMs(() => withProof(each, history)), check],
     "cold-read": [Number(cold.toString()), whole],
   } as const;
 }
