@@ -5,7 +5,6 @@
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { checkAnswers } from "../../shared/checks/check-answers.ts";
-import { preconditionFailed } from "../../shared/checks/errors.ts";
 import { HistoryReader } from "../../shared/checks/read-history.ts";
 import type { History } from "../../shared/checks/types.ts";
 
@@ -16,14 +15,14 @@ export interface HistoryFile {
 
 const limits = { states: 10_000_000, isTimeUp: () => false };
 
-/** The etcd logs do not say why a cas failed. Porcupine takes it that the value was another, so this asks the same. */
+/** The etcd logs do not say why a cas failed. Porcupine reads that as the answer false, so this does the same. */
 export function read({ path }: HistoryFile): History {
   const reader = new HistoryReader(path);
   reader.push(readFileSync(path, "utf8"));
   return reader
     .end()
     .map((each) =>
-      each.f === "cas" && each.outcome === "fail" ? { ...each, error: preconditionFailed } : each,
+      each.f === "cas" && each.outcome === "fail" ? { ...each, outcome: "ok", output: false } : each,
     );
 }
 

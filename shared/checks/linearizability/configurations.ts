@@ -1,5 +1,5 @@
 /**
- * The configurations that a search has visited: the state, and which operations are done. If the search reaches a
+ * The configurations that a search has left without success: the state, and which operations are done. If the search reaches a
  * configuration again through another order of the same operations, it does not have to search there a second time
  * (Lowe 2017, "Testing for linearizability").
  *
@@ -16,14 +16,14 @@ const entryWordsMax = 1 << 24;
 /** Limit for the characters of all stored states together. A character takes at most two bytes. */
 const stateCharactersMax = 1 << 26;
 const stateOverhead = 48;
-const entriesAtFirst = 64;
+const entriesAtFirst = 32;
 
 export class Configurations {
   readonly #stride: number;
   readonly #bitWords: number;
   #entries: Int32Array;
   /** Hash table with open addressing. A slot holds the entry number + 1, and 0 is a free slot. */
-  #table = new Int32Array(4 * entriesAtFirst);
+  #table = new Int32Array(2 * entriesAtFirst);
   #count = 0;
   readonly #stateIds = new Map<string, number>([[lost, 0]]);
   #characters = 0;
@@ -34,21 +34,28 @@ export class Configurations {
     this.#entries = new Int32Array(entriesAtFirst * this.#stride);
   }
 
-  /** Returns false when the configuration was visited before. Otherwise stores it, if there is room. */
-  add(state: string, frontier: number, bits: Int32Array): boolean {
+  has(state: string, frontier: number, bits: Int32Array): boolean {
+    const id = this.#stateIds.get(state);
+    return id !== undefined && this.#table[this.#slotOf(id, frontier, bits)] !== 0;
+  }
+
+  /** Stores a new configuration, if there is room. */
+  add(state: string, frontier: number, bits: Int32Array): void {
     const id = this.#stateId(state);
-    if (id < 0) return true;
-    const hash = this.#hash(id, frontier, bits);
-    let at = hash & (this.#table.length - 1);
-    for (let entry = this.#table[at]!; entry !== 0; entry = this.#table[at]!) {
-      if (this.#equals((entry - 1) * this.#stride, id, frontier, bits)) return false;
-      at = (at + 1) & (this.#table.length - 1);
-    }
-    if ((this.#count + 1) * this.#stride > entryWordsMax) return true;
+    if (id < 0 || (this.#count + 1) * this.#stride > entryWordsMax) return;
+    const at = this.#slotOf(id, frontier, bits);
     this.#append(id, frontier, bits);
     this.#table[at] = this.#count;
     if (this.#count * 2 > this.#table.length) this.#growTable();
-    return true;
+  }
+
+  /** The slot of the table that holds the configuration, or the free one where it belongs. */
+  #slotOf(id: number, frontier: number, bits: Int32Array): number {
+    const mask = this.#table.length - 1;
+    for (let at = this.#hash(id, frontier, bits) & mask; ; at = (at + 1) & mask) {
+      const entry = this.#table[at]!;
+      if (entry === 0 || this.#equals((entry - 1) * this.#stride, id, frontier, bits)) return at;
+    }
   }
 
   /** A small number for the state. Equal states have the same number. -1 when there is no room for a new state. */

@@ -26,8 +26,10 @@ import { Configurations } from "./configurations.ts";
 
 /** The candidate that leaves out the optional call that returns next. */
 const leaveOut = -1;
-/** So many candidates take the memory of one state. */
+/** So many candidates count as one state. */
 const candidatesPerState = 16;
+/** The candidates of all frames together. Thousands of calls at once would otherwise fill the memory. */
+const candidatesMax = 1 << 23;
 const lastCallsMax = 3;
 
 /** A place in the search: the state, and the candidates from `next` to `end` that are still to be tried there. */
@@ -83,7 +85,8 @@ class Search {
   /** The bit of each call under way at the frontier. Calls that never overlap may share a bit. */
   readonly #slot: readonly number[];
   readonly #bits: Int32Array;
-  readonly #been: Configurations;
+  /** Made when the search first goes back, which many never do. */
+  #failed: Configurations | null = null;
   /**
    * `#effect`: the effect of each call as a number. `#bestOfEffect`: the best candidate for each effect in the frame
    * that is being made.
@@ -109,9 +112,7 @@ class Search {
     this.#isTaken = filled(n, 0);
     const { slot, count } = slotsOf(calls, this.#byReturn);
     this.#slot = slot;
-    const words = (count + 31) >>> 5;
-    this.#bits = new Int32Array(words);
-    this.#been = new Configurations(words);
+    this.#bits = new Int32Array((count + 31) >>> 5);
     this.#effect = effectsOf(calls, pace);
     this.#bestOfEffect = filled(2 * n, -1);
   }
@@ -131,14 +132,14 @@ class Search {
       const index = candidate === leaveOut ? this.#byReturn[this.#frontier]! : candidate;
       const state = candidate === leaveOut ? frame.state : this.#stateAfter(this.#calls[index]!, frame);
       if (state === null) continue;
-      if (this.states >= statesMax) return { verdict: "unknown" };
+      if (this.states >= statesMax || this.#candidates.length > candidatesMax) return { verdict: "unknown" };
       this.states++;
       const frontier = this.#frontier;
       const trail = this.#trail.length;
       this.#take(index);
       this.#takeReads(state);
       if (this.#isDone()) return { verdict: "valid" };
-      if (!this.#been.add(state, this.#frontier, this.#bits)) {
+      if (this.#failed?.has(state, this.#frontier, this.#bits) === true) {
         this.#goBack(frontier, trail);
         continue;
       }
@@ -166,6 +167,8 @@ class Search {
         stuck: this.#byReturn[this.#frontier]!,
       };
     }
+    this.#failed ??= new Configurations(this.#bits.length);
+    this.#failed.add(state, this.#frontier, this.#bits);
     while (this.#candidates.length > start) this.#candidates.pop();
     this.#goBack(frontier, trail);
   }
