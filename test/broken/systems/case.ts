@@ -44,10 +44,10 @@ export async function play({ input }: Case, cwd: string, seed = 1): Promise<Outc
   return { status: child.exitCode, output: stderr + stdout };
 }
 
-/** The indented lines below the verdict, as one line. Tables of figures name every node, so they do not count. */
+/** The results and the notes, as one line. The figures and the evidence name every node, so they do not count. */
 function reasonsIn(output: string): string {
   return output
-    .replace(/^operations +count[^]*?^verdict: /m, "")
+    .replaceAll(/^(operations|messages|evidence) .*\n( .*\n)*/gm, "")
     .split("\n")
     .filter((line) => /^(\s|note|holds|violated|unknown)/.test(line))
     .join(" ")
