@@ -67,12 +67,12 @@ export function program(
 export function server(load: string | Record<string, number>, rows: readonly Row<ServerRun>[]): Case[] {
   const [name, requests] =
     typeof load === "string" ? [load, { workload: load }] : [Object.keys(load).join("+"), { mix: load }];
-  return rows.map(([mistake, verdict, says, { script, models, storm, loadFor = "2s" } = {}]) => {
+  return rows.map(([mistake, verdict, says, { script, models, storm, loadFor = "3s" } = {}]) => {
     const title = titleOf(`${name}: server`, mistake, script?.name, storm && "storm", models?.join("+"));
     const scenario = {
       name: title,
       cluster: { kind: join(import.meta.dirname, "server/system.yaml"), settings: { mistake } },
-      load: { for: script?.loadFor ?? loadFor, rate: 40, ...requests },
+      load: { for: script?.loadFor ?? loadFor, rate: 30, ...requests },
       steps: script?.steps,
       storm,
       calm: "1s",

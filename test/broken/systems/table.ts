@@ -7,19 +7,19 @@
 import type { Case } from "./case.ts";
 import { program, type Script, server } from "./rows.ts";
 
-const one = "--node-count 1 --time-limit 1.5 --rate 100 --final-wait 0.2";
+const one = "--node-count 1 --time-limit 2 --rate 75 --final-wait 0.2";
 const two = `${one} --node-count 2`;
 /** For programs that gossip twice a second. */
 const gossip = `${two} --final-wait 1.5`;
 /** Long enough for the clients to leave their first keys. */
-const manyKeys = `${two} --time-limit 2 --rate 200`;
+const manyKeys = `${two} --time-limit 4 --rate 100`;
 
 /** The programs repeat a lost message after a second, so the final wait allows for a few hops of that. */
 const partition = "--node-count 3 --time-limit 3 --final-wait 3 --nemesis partition --nemesis-interval 1";
 const total = `${partition} --availability total`;
 const kill = "--time-limit 3 --nemesis kill --nemesis-interval 1";
 /** Requests overlap only when a call of a service takes time. */
-const overlap = "--concurrency 4n --time-limit 2 --latency 10";
+const overlap = "--concurrency 4n --time-limit 3 --rate 150 --latency 10";
 const level = (name: string): string => `--consistency-models ${name}`;
 
 const isolated = (node: string, duration: string): object[] => [
@@ -86,7 +86,6 @@ const broadcast = [
   ...program("broadcast", "broadcast", `${two} --final-wait 1`, [
     ["none", "valid", undefined, { flags: `${total} --node-count 5` }],
     ["none", "valid", undefined, { script: endCut }],
-    ["reads-twice", "valid"],
     ["sometimes-unsure", "valid"],
     ["none", "invalid", /n1/, { script: nodeRestart }],
     [
@@ -102,6 +101,7 @@ const broadcast = [
     ["drops-zero", "invalid", /Value 0 /],
     ["node-keeps-latest", "invalid", /n1/],
     ["as-text", "invalid", /"\d+"|string|text/],
+    ["reads-twice", "invalid", /twice/, { maelstrom: "valid" }],
     ["invents", "invalid", /-1/, { maelstrom: "valid" }],
     ["foresees", "invalid", /no client had sent/],
     ["denies broadcast", "invalid", /failed|refused|error/],
@@ -188,7 +188,7 @@ const linKv = [
       "cas-in-two-steps",
       "invalid",
       /key/,
-      { flags: `${overlap} --node-count 4 --concurrency 2n --time-limit 4` },
+      { flags: `${overlap} --node-count 4 --concurrency 2n --time-limit 6` },
     ],
     ["one-register", "invalid", /key/],
     ["forgets-old-keys", "invalid", /key/],
@@ -218,7 +218,8 @@ const linKv = [
   ]),
 ];
 
-const otherSteps = /steps/;
+const otherSteps = /other steps/;
+const shortLived = { flags: "--max-writes-per-key 2" };
 
 const transactions = [
   ...program("txn-list-append", "txn-lin-kv", two, [
@@ -235,7 +236,7 @@ const transactions = [
     ["reads-old-snapshot", "invalid", /key/],
     ["saves-only-first-write", "invalid", /key/],
     ["reverses-lists", "invalid", /key/],
-    ["node-forgets-old-keys", "invalid", /n1/],
+    ["node-forgets-old-keys", "invalid", /n1/, shortLived],
     ["repeats", "invalid", /twice/],
     ["denies", "invalid", /G1a/],
     ["stores-nothing", "invalid", /own/, { flags: level("read-committed") }],
@@ -255,18 +256,23 @@ const transactions = [
     ["stores-nothing", "invalid", /own/, { flags: level("read-uncommitted"), maelstrom: "valid" }],
     ["misses-own-writes", "invalid", /own/, { flags: level("read-committed") }],
     ["keeps-first-value", "invalid", /key/],
-    ["forgets-old-keys", "invalid", /key/],
+    ["forgets-old-keys", "invalid", /key/, shortLived],
     ["invents", "invalid", /999/, { flags: level("read-uncommitted") }],
     ["foresees", "invalid", /key/],
     ["no-steps", "invalid", otherSteps],
     ["drops-reads", "invalid", otherSteps],
-    ["keys-as-text", "invalid", /steps|"txn"/],
+    ["keys-as-text", "invalid", /other steps|"txn"/],
     ["reverses-steps-late", "invalid", otherSteps],
     ["fails-late", "unknown", /n0.* n1/],
   ]),
   ...program("txn-rw-register", "txn-read-committed", `${two} ${level("read-committed")}`, [
     ["none", "valid", undefined, { flags: `${total} --rate 500` }],
-    ["replicates-first-write", "invalid", /G1b/],
+    [
+      "replicates-first-write",
+      "invalid",
+      /G1b/,
+      { flags: "--key-count 2 --max-txn-length 8 --time-limit 3" },
+    ],
     // Read committed lets replicas disagree for ever, so this one is only pointed out.
     ["never-replicates", "valid", /another node/],
     ["never-replicates", "invalid", /key/, { flags: level("strict-serializable") }],
@@ -285,7 +291,7 @@ const kafka = program("kafka", "kafka", `${manyKeys} --concurrency 2n`, [
   ["polls-after", "invalid", /at offset \d+ was acknowledged and is lost/],
   ["polls-from-zero", "invalid", /poll/],
   ["polls-backwards", "invalid", /poll/],
-  ["poll-skips", "invalid", /skip/],
+  ["poll-skips", "invalid", /skipped|is lost/],
   ["invents", "invalid", /777/],
   ["node-lags", "invalid", /n1/],
   ["trims-at-commit", "invalid", /lost|lack|skip/],
@@ -350,11 +356,11 @@ const servers = [
   ]),
   ...server("lin-kv", [
     ["none", "valid", undefined, { script: failover }],
-    ["standby-never-applies", "invalid", /key/, { script: failover }],
-    ["evicts-old-keys", "invalid", /key/, { loadFor: "4s" }],
-    ["cas-never-compares", "invalid", /cas/],
+    ["standby-never-applies", "invalid", /stale/, { script: failover }],
+    ["evicts-old-keys", "invalid", /stale/, { loadFor: "5s" }],
+    ["cas-never-compares", "invalid", /cas/, { loadFor: "5s" }],
     ["cas-never-swaps", "invalid", /cas/],
-    ["mute-node", "unknown", /\bC\b/, { loadFor: "4s" }],
+    ["mute-node", "unknown", /\bC\b/],
   ]),
   ...server("g-set", [
     ["none", "valid", undefined, { script: restart }],

@@ -92,6 +92,5 @@ makeMistake({
     read((all) => (++reads === 1 ? [...all, Math.max(0, ...all) + 10] : all));
   },
 
-  /** Allowed: a number that a read has twice counts once. */
   "reads-twice": () => read((all) => [...all, ...all]),
 });

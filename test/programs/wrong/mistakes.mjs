@@ -106,8 +106,8 @@ const common = {
     });
   },
 
-  /** Carries out every third request, and then says that it certainly has not. */
-  denies: (type) => spoil(type, every(3), () => error(codes.unavailable)),
+  /** Carries out every second request, and then says that it certainly has not. */
+  denies: (type) => spoil(type, every(2), () => error(codes.unavailable)),
 
   /** Acknowledges every third request without carrying it out. */
   pretends: (type) => instead(type, every(3), reply),

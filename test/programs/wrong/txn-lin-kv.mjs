@@ -23,9 +23,15 @@ const transact = (execute) =>
     reply(request, (await store.cas("database", before, after)) ? { txn } : error(codes.conflict));
   });
 
-/** Reads nothing in a key that the clients no longer write: it has had all its values. */
-const forgetFullKeys = (isForgetful) =>
-  read((value) => (isForgetful() && [value].flat().includes(16) ? null : value));
+/** Loses the first key once the clients have gone on to new ones. */
+function forgetOldKeys(isForgetful) {
+  const keysAtOnce = 10;
+  let newest = 0;
+  read((value, key) => {
+    newest = Math.max(newest, key);
+    return isForgetful() && newest >= keysAtOnce && key === 0 ? null : value;
+  });
+}
 
 makeMistake({
   "no-cas": () =>
@@ -39,9 +45,10 @@ makeMistake({
   "no-isolation": () =>
     on("txn", async (body, request) => {
       const txn = [];
+      const own = {};
       for (const [f, key, value] of body.txn) {
-        if (f === "w") await store.write(key, value);
-        txn.push([f, key, f === "w" ? value : await store.read(key, null)]);
+        if (f === "w") await store.write(key, (own[key] = value));
+        txn.push([f, key, own[key] ?? (await store.read(key, null))]);
       }
       reply(request, { txn });
     }),
@@ -85,8 +92,8 @@ makeMistake({
       return { txn, after: { ...after, ...before } };
     }),
 
-  "forgets-old-keys": () => forgetFullKeys(() => true),
-  "node-forgets-old-keys": () => forgetFullKeys(isLastNode),
+  "forgets-old-keys": () => forgetOldKeys(() => true),
+  "node-forgets-old-keys": () => forgetOldKeys(isLastNode),
 
   "stores-nothing": () => answer((_, asked) => asked),
   "no-steps": () => answer(() => []),

@@ -64,7 +64,12 @@ function append(entry) {
 /** What the lab and other nodes ask. */
 const calls = {
   role: () => steps.role(),
-  ready: () => isPrimary() || node.contactMs !== null,
+  /** Opens a connection for each client, so that the first requests do not wait for that. */
+  async ready() {
+    if (isPrimary()) return true;
+    await Promise.all([askPrimary({ f: "role" }), askPrimary({ f: "role" })]);
+    return node.contactMs !== null;
+  },
   follow: (request) => steps.follow(request),
   execute: ({ request }) => steps.execute(request),
   async fetch({ from, by }) {
