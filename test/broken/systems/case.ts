@@ -10,6 +10,7 @@ export type Verdict = "valid" | "invalid" | "unknown";
 
 export interface Case {
   readonly title: string;
+  readonly kind: "program" | "server";
   /** The arguments of `lightcone maelstrom test`, or a scenario for `lightcone run`. */
   readonly input: { readonly flags: readonly string[] } | { readonly scenario: object };
   readonly verdict: Verdict;
@@ -22,8 +23,21 @@ export interface Outcome {
   readonly output: string;
 }
 
+/** Runs at most so many jobs at once. The others wait in their order. */
+function places(count: number) {
+  const waiting: (() => void)[] = [];
+  let jobs = 0;
+  return async <T>(job: () => Promise<T>): Promise<T> => {
+    if (++jobs > count) await new Promise<void>((begin) => waiting.push(begin));
+    return job().finally(() => {
+      jobs--;
+      waiting.shift()?.();
+    });
+  };
+}
+
 /** Runs mostly wait, so this many fit on two cores. */
-export const sideBySide = 8;
+const placesOf = { program: places(6), server: places(3) };
 
 const limitMs = 150_000;
 
@@ -33,8 +47,11 @@ const verdicts = {
   unknown: { status: 2, line: /^verdict: unknown$/m },
 };
 
-/** Runs the built command line in `cwd`, and leaves the run in its folder `run`. */
-export async function play({ input }: Case, cwd: string, seed = 1): Promise<Outcome> {
+/** Waits for a place, runs the built command line in `cwd`, and leaves the run in its folder `run`. */
+export const play = ({ kind, input }: Case, cwd: string, seed = 1): Promise<Outcome> =>
+  placesOf[kind](() => run(input, cwd, seed));
+
+async function run(input: Case["input"], cwd: string, seed: number): Promise<Outcome> {
   if ("scenario" in input) writeFileSync(join(cwd, "scenario.yaml"), JSON.stringify(input.scenario, null, 2));
   const common = ["--seed", String(seed), "--out", "run"];
   const words =

@@ -5,7 +5,6 @@
  * - `--verdict valid`: only the cases that want this verdict.
  * - `--times 20`: so many runs of each, with the seeds 1, 2, 3 and so on.
  * - `--busy 2`: so many threads spin meanwhile.
- * - `--jobs 8`: so many runs at once.
  * - `--show`: prints the output of every run. A run with another verdict is always printed, and its folder is kept.
  */
 import { mkdtempSync, rmSync } from "node:fs";
@@ -14,7 +13,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { Worker } from "node:worker_threads";
 import build from "../../setup.ts";
-import { type Case, complaintAbout, play, sideBySide } from "./case.ts";
+import { type Case, complaintAbout, play } from "./case.ts";
 import { cases } from "./table.ts";
 
 const { values: flags, positionals: patterns } = parseArgs({
@@ -22,7 +21,6 @@ const { values: flags, positionals: patterns } = parseArgs({
     verdict: { type: "string" },
     times: { type: "string", default: "1" },
     busy: { type: "string", default: "0" },
-    jobs: { type: "string", default: String(sideBySide) },
     show: { type: "boolean", default: false },
   },
   allowPositionals: true,
@@ -36,8 +34,9 @@ const chosen = cases
   .filter(
     ({ title }) => patterns.length === 0 || patterns.some((pattern) => new RegExp(pattern).test(title)),
   );
-const runs = upTo(flags.times).flatMap((seed) => chosen.map((wanted) => ({ wanted, seed })));
-if (runs.length === 0 || upTo(flags.jobs).length === 0) {
+const seeds = upTo(flags.times);
+const runs = seeds.length * chosen.length;
+if (runs === 0) {
   process.stderr.write("These arguments leave nothing to run.\n");
   process.exit(2);
 }
@@ -59,17 +58,14 @@ async function isAsWanted(wanted: Case, seed: number): Promise<boolean> {
 build();
 for (const _ of upTo(flags.busy)) new Worker("for (;;);", { eval: true }).unref();
 
-const passed: Case[] = [];
-const waiting = runs.values();
-await Promise.all(
-  upTo(flags.jobs).map(async () => {
-    for (const { wanted, seed } of waiting) if (await isAsWanted(wanted, seed)) passed.push(wanted);
-  }),
+const results = await Promise.all(
+  seeds.map((seed) => Promise.all(chosen.map((wanted) => isAsWanted(wanted, seed)))),
 );
 
-for (const wanted of chosen) {
-  const count = passed.filter((other) => other === wanted).length;
-  print(`${`${count} of ${flags.times}`.padStart(8)}  ${wanted.verdict.padEnd(7)}  ${wanted.title}`);
+for (const [index, { verdict, title }] of chosen.entries()) {
+  const count = results.filter((ofSeed) => ofSeed[index]).length;
+  print(`${`${count} of ${seeds.length}`.padStart(8)}  ${verdict.padEnd(7)}  ${title}`);
 }
-print(`${passed.length} of ${runs.length} runs got their verdict.`);
-process.exitCode = passed.length === runs.length ? 0 : 1;
+const passes = results.flat().filter(Boolean).length;
+print(`${passes} of ${runs} runs got their verdict.`);
+process.exitCode = passes === runs ? 0 : 1;

@@ -52,14 +52,17 @@ export function program(
       const cluster = { kind: "program", nodes: 3, settings: { command, workload, topology: "line" } };
       const load = { for: script.loadFor, rate: 60 };
       const scenario = { name: title, cluster, load, steps: script.steps, calm: "2s" };
-      return [{ title, input: { scenario }, verdict, says }];
+      return [{ title, kind: "program", input: { scenario }, verdict, says }];
     }
     const bin = command.map((word) => `'${word}'`).join(" ");
     const words = ["-w", workload, "--bin", bin, ...`${flags} ${more ?? ""}`.trim().split(" ")];
-    const strict = { title, input: { flags: words }, verdict, says };
+    const strict: Case = { title, kind: "program", input: { flags: words }, verdict, says };
     if (maelstrom === undefined) return [strict];
     const input = { flags: [...words, "--maelstrom-rules"] };
-    return [strict, { title: `${title}, --maelstrom-rules`, input, verdict: maelstrom, says: undefined }];
+    return [
+      strict,
+      { ...strict, title: `${title}, --maelstrom-rules`, input, verdict: maelstrom, says: undefined },
+    ];
   });
 }
 
@@ -78,6 +81,6 @@ export function server(load: string | Record<string, number>, rows: readonly Row
       calm: "1s",
       expect: models?.map((model) => ({ check: { model } })),
     };
-    return { title, input: { scenario }, verdict, says };
+    return { title, kind: "server", input: { scenario }, verdict, says };
   });
 }

@@ -3,11 +3,12 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, it, vi } from "vitest";
-import { complaintAbout, play, sideBySide } from "./case.ts";
+import { complaintAbout, play } from "./case.ts";
 import { program } from "./rows.ts";
 import { cases } from "./table.ts";
 
-vi.setConfig({ maxConcurrency: sideBySide });
+// `play` limits how many run at once and how long each takes, so a test's time includes its wait for a place.
+vi.setConfig({ maxConcurrency: cases.length + 1, testTimeout: 30 * 60_000 });
 
 let root = "";
 beforeAll(() => void (root = mkdtempSync(join(tmpdir(), "lightcone-systems-"))));
