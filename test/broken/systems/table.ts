@@ -103,7 +103,7 @@ const broadcast = [
     ["as-text", "invalid", /"\d+"|string|text/],
     ["reads-twice", "invalid", /twice/, { maelstrom: "valid" }],
     ["invents", "invalid", /-1/, { maelstrom: "valid" }],
-    ["foresees", "invalid", /no client had sent/],
+    ["foresees", "invalid", /nobody had added/],
     ["denies broadcast", "invalid", /failed|refused|error/],
     ["pretends broadcast", "invalid", /Value \d+ /],
     ["node-reads-object", "invalid", /n1.*"messages"/],
