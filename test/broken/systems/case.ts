@@ -77,5 +77,5 @@ export function complaintAbout({ verdict, says }: Case, { status, output }: Outc
   if (status !== wanted.status || !wanted.line.test(output)) {
     return `The verdict must be ${verdict}, but the exit code is ${status}.`;
   }
-  if (says !== undefined && !says.test(reasonsIn(output))) return `The reasons must match ${says}.`;
+  return says?.test(reasonsIn(output)) === false ? `The reasons must match ${says}.` : undefined;
 }
