@@ -101,7 +101,11 @@ export function checkCommand(): Command {
         const onInvalid = (summary: string) => void (flags.json || print((told = `invalid: ${summary}`)));
         const verdict = await checkFile(path, { ...flags, onInvalid });
         if (flags.json) printJson(verdict);
-        else print(...readable(verdict).filter((line, index) => index > 0 || line !== told));
+        else {
+          const [first, ...rest] = readable(verdict) as [string, ...string[]];
+          // The proof may have made the summary more exact.
+          print(...(told === undefined ? [first] : first === told ? [] : [verdict.summary]), ...rest);
+        }
         process.exitCode = exitCodes[verdict.verdict];
       }),
     );

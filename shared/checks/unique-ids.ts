@@ -22,7 +22,8 @@ export function checkUniqueIds(
       if (operation.outcome !== "ok") continue;
       const id = identityOf(operation.output);
       const other = first.get(id);
-      if (other !== undefined) return verdicts.refuted(doubled(other, operation));
+      if (other !== undefined)
+        return verdicts.refuted(operation.output === null ? missing(other) : doubled(other, operation));
       first.set(id, operation);
     }
     const empty = first.get(identityOf(null));

@@ -1,5 +1,6 @@
 /** The workloads g-counter and pn-counter: clients add to one counter, and in the end each node has the sum. */
 import type { Invocation, Workload } from "./types.ts";
+import { isNumber } from "../checks/value.ts";
 
 const type = "counter";
 const read: Invocation = { type, f: "read" };
@@ -10,6 +11,7 @@ const counter = (model: "g-counter" | "pn-counter", deltaMin: number, about: str
   functions: ["add", "read"],
   model,
   isEventual: true,
+  reads: { words: "a number", fits: isNumber },
   generator: ({ draw }) => ({
     next() {
       // Deltas that are too low are left out, not replaced. So two thirds of g-counter's requests are reads.

@@ -1,5 +1,6 @@
 /** The workloads broadcast and g-set: clients add the numbers 0, 1, 2 and so on, and in the end each node has them all. */
 import type { Invocation, Workload } from "./types.ts";
+import { isList } from "../checks/value.ts";
 
 const type = "set";
 const read: Invocation = { type, f: "read" };
@@ -10,6 +11,7 @@ export const gSet: Workload = {
   functions: ["add", "read"],
   model: "g-set",
   isEventual: true,
+  reads: { words: "a list", fits: isList },
   generator({ draw }) {
     let added = 0;
     return { next: () => (draw.chance(0.5) ? read : { type, f: "add", value: added++ }) };

@@ -8,6 +8,7 @@ import type { ModelName } from "../checks/model-table.ts";
 import type { History, Operation } from "../checks/types.ts";
 import type { Draw } from "../draw.ts";
 import type { Json } from "../trace/event.ts";
+import type { Value } from "../checks/value.ts";
 
 /**
  * What an operation works on, with its functions. Workloads of one type differ only in what they draw.
@@ -66,6 +67,8 @@ export interface Workload {
   readonly isEventual?: true;
   /** True when nothing but the end of a node's process excuses a missing answer. */
   readonly isAlwaysAnswered?: true;
+  /** What a read must answer, where the model cannot judge anything else. Null stands for the empty state. */
+  readonly reads?: { readonly words: string; fits(answer: Value): boolean };
   generator(options: GeneratorOptions): Generator;
   /** What each node is asked at the end, to show what became of the writes in this history. */
   finalReads(history: History): readonly Invocation[];

@@ -130,7 +130,7 @@ function told(
   };
   const left = cases.length - shown.length;
   return {
-    summary: `Not ${label}: no order of the writes explains ${explained} of ${proof.length} of the ${plural(count, "transaction")} (${names.toSorted().join(" or ")}).`,
+    summary: `Not ${label}: no order of the writes explains ${explained} of ${operationsOf(...proof).length} of the ${plural(count, "transaction")} (${names.toSorted().join(" or ")}).`,
     proof: operationsOf(...proof.slice(0, operationsShownMax)),
     why: [
       `The answers do not show the order of the writes to ${listed(keys.map(keyName))}, so each order was tried.`,

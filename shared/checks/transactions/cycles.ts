@@ -91,7 +91,7 @@ export function cycleRefutation(
   const proof = [
     ...new Set([...cycle.map(({ from }) => from), ...bases.flatMap((basis) => basis?.proof ?? [])]),
   ];
-  const those = `${proof.length} of the ${plural(count, "transaction")}`;
+  const those = `${operationsOf(...proof).length} of the ${plural(count, "transaction")}`;
   const called = isLongFork(cycle) ? `${name}, a long fork` : name;
   const isPlain = cycle.every(({ depth }) => depth === undefined);
   const order = cycle.find(isOfOrder)?.why === "time" ? "times" : "sessions";

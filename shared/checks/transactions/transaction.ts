@@ -100,8 +100,9 @@ export const named = ({ operation }: Transaction): string =>
 /** A number alone would be read as a value. */
 export const keyName = (key: string): string => (/^\d/.test(key) ? `key ${key}` : key);
 
-export const operationsOf = (...transactions: readonly Transaction[]): Operation[] =>
-  transactions.map(({ operation }) => operation);
+export const operationsOf = (...transactions: readonly Transaction[]): Operation[] => [
+  ...new Set(transactions.map(({ operation }) => operation)),
+];
 
 function transactionOf(operation: Operation, steps: readonly MicroOperation[], index: number): Transaction {
   const writes: Write[] = [];

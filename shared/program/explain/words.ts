@@ -70,6 +70,7 @@ export function stepWords(operation: Operation, keys: readonly (string | null)[]
 export function requestOf(operation: Operation, about: string | null = null): string {
   const { f, key, input } = operation;
   const [from, to] = listIn(input);
+  if (f === "txn" && stepsOf(operation).length === 0) return "a transaction without steps";
   if (f === "txn") return `a transaction that ${stepWords(operation, [about])}`;
   if (f === "cas") return `a cas of key ${key} from ${shown(from)} to ${shown(to)}`;
   if (f === "write") return `a write of ${shown(input)} to key ${key}`;
@@ -93,12 +94,19 @@ function answerOf(operation: Operation, key: string | null): string | null {
   return `${offsets.length === 1 ? "offset" : "offsets"} ${inShort(offsets).slice(1).replace(/]$/, "").replaceAll(",", ", ")} of key ${key}`;
 }
 
+/** These two errors are judged as answers, so a proof must say which one it was. */
+const errorWords: Readonly<Record<string, string>> = {
+  "key-does-not-exist": "error 20 (no such key)",
+  "precondition-failed": "error 22 (another value)",
+};
+
 /** "n1 answered a read of key 3 with 2 at 4.213 s". */
 export function deedOf(operation: Operation, node: string, time: string, key: string | null): string {
   const request = requestOf(operation, key);
   if (operation.outcome === "unknown")
     return `at ${time}, ${node} got ${request}, and gave no definite answer`;
-  if (operation.outcome === "fail") return `at ${time}, ${node} answered ${request} with an error`;
+  if (operation.outcome === "fail")
+    return `at ${time}, ${node} answered ${request} with ${errorWords[operation.error ?? ""] ?? "an error"}`;
   const answer = answerOf(operation, key);
   if (answer !== null) return `at ${time}, ${node} answered ${request} with ${answer}`;
   return `at ${time}, ${node} ${operation.f === "txn" ? "committed" : "acknowledged"} ${request}`;

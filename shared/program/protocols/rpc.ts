@@ -2,7 +2,7 @@
  * One request of a client and its reply. The reply is checked as strictly as Maelstrom checks it, so that a program
  * which passes here also passes there. The outcome of a request with a malformed reply is unknown.
  */
-import { depthMax, inShort, isShallow, type Value } from "../../checks/value.ts";
+import { depthMax, inShort, isNumber, isShallow, type Value } from "../../checks/value.ts";
 import type { TimeMs } from "../../ids.ts";
 import { withoutAbsent } from "../../fields.ts";
 import { failureOf } from "../errors.ts";
@@ -73,7 +73,12 @@ function completionOf(
   if (body === null) return failure("timeout", `${node} did not answer ${kind} within ${waitMs / 1000} s.`);
   const malformed = (flaw: string) => failure("malformed-reply", `The reply of ${node} to ${kind} ${flaw}.`);
   if (!isShallow(body)) return malformed(`is nested more than ${depthMax} levels deep`);
-  if (body["type"] === "error") return failureOf(body);
+  if (body["type"] === "error") {
+    const { code = 0 } = body;
+    return isNumber(code)
+      ? failureOf(body)
+      : malformed(`has ${inShort(code)} in the field "code", which must be an integer`);
+  }
   if (rpc === undefined) return { ok: true, result: body };
   const flaw = flawInReply(body, `${kind}_ok`, rpc);
   if (flaw !== null) return malformed(flaw);

@@ -14,8 +14,24 @@ import { placedFaults } from "../workload/faults.ts";
 import { historyFor, historyOf } from "../workload/history.ts";
 import { nameOfCall } from "./clients.ts";
 import { asResult, type Judge, perSubject, type Subject, withNotes } from "./subject.ts";
+import { inShort } from "../../checks/value.ts";
 
 const faultsOf = perSubject(({ record, faults }) => placedFaults(record, faults));
+
+/** A load that waits for slow servers may end before it has drawn some operation of its mix. */
+function neverSent({ scenario: { load }, record, client, dialect }: Subject): string[] {
+  if (load === undefined || load.workload !== undefined || client.own !== undefined || !client.realTime)
+    return [];
+  const sent = new Set(record.calls.map(({ call }) => nameOfCall(call, dialect)));
+  return Object.entries(load.mix)
+    .filter(
+      ([name, weight = 0]) =>
+        weight > 0 && sent.size > 0 && !sent.has(name) && name !== "get" && name !== "read",
+    )
+    .map(
+      ([name]) => `No ${name} was sent, so that kind of operation was not tested: let the load run longer.`,
+    );
+}
 
 function circumstancesOf(
   history: History,
@@ -40,6 +56,7 @@ function circumstancesOf(
   const isCalm = scenario.storm !== undefined && faults.length === 0 && !hasOperator && more.length === 0;
   const missing = [
     ...more,
+    ...neverSent(subject),
     ...(isCalm ? ["No fault took place: give the storm more time."] : []),
     ...(record.ending?.unready ? [`${record.ending.unready} So the final reads prove nothing.`] : []),
   ];
@@ -57,8 +74,17 @@ export function checkRun(
   subject: Subject,
   options: ModelOptions & Pick<Circumstances, "missing">,
 ): Verdict {
-  const { unknown } = verdictsOf(model, history.length);
-  const { type, isEventual } = workloadOfModel(model);
+  const { unknown, refuted } = verdictsOf(model, history.length);
+  const { type, isEventual, reads } = workloadOfModel(model);
+  // In a file, such an answer may be a mistake of the recorder. Here it is one of the node.
+  const malformed = history.find(
+    ({ f, output }) => f === "read" && output !== null && reads?.fits(output) === false,
+  );
+  if (malformed !== undefined) {
+    const summary = `${malformed.node} answered a read with ${inShort(malformed.output)}, which is not ${reads!.words}.`;
+    const evidence = evidenceOf(model, history, circumstancesOf(history, type, subject));
+    return { ...refuted({ summary, proof: [malformed], why: [] }), evidence };
+  }
   const isEarly = isCutShort(subject);
   // Until the final reads, a node may lag behind.
   if (isEarly && isEventual) return unknown("The run ended early, so its history is not checked.");

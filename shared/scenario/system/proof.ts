@@ -149,9 +149,16 @@ function staleIn(ofKey: History, read: Operation): { older: Operation | undefine
 
 function contradiction({ summary, counterExample }: Verdict, involved: readonly Operation[]): Finding {
   const wrong = involved.findLast(({ f, outcome }) => outcome === "ok" && (f === "read" || f === "cas"));
+  // The checker's sentences name processes, and the mistake is in a node.
+  const places = [
+    ...new Set(involved.slice(-operationsMax).map(({ process, node }) => `${process} asked ${node}`)),
+  ];
   return {
     headline: summary.replace(/\.$/, ""),
-    sentences: counterExample?.why ?? [],
+    sentences: [
+      ...(counterExample?.why ?? []),
+      ...(places.length === 0 ? [] : [`Process ${listed(places)}.`]),
+    ],
     value: null,
     operations: involved
       .slice(-operationsMax)
