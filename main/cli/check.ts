@@ -230,7 +230,7 @@ function weakerModel(
 function adviseInitial({ value, explains }: LikelyInitial): string {
   const option = `--initial ${typed(value)}`;
   return explains
-    ? `The history is valid if ${inShort(value)} was there before its first operation: then check it with ${option}.`
+    ? `Every answer is explained if ${inShort(value)} was there before its first operation: then check it with ${option}.`
     : `Nobody wrote ${inShort(value)}, which was read: if it was there before the first operation, say so with ${option}.`;
 }
 

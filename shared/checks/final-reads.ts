@@ -10,10 +10,11 @@ export const retryClientAt = (node: string): string => `retry-${node}`;
 const isOfFinalClient = ({ process, node = "" }: Operation) => process === finalClientAt(node);
 export const isRetry = ({ process, node = "" }: Operation): boolean => process === retryClientAt(node);
 
+const questionOf = ({ process, key, input }: Operation) => canonical([process, key, input]);
+
 /** Marks the final reads. A node that lagged behind was read again, and then only its last answer is final. */
 export function withFinalReads(history: History): History {
   if (!history.some(isOfFinalClient)) return history;
-  const questionOf = ({ process, key, input }: Operation) => canonical([process, key, input]);
   const isAnswered = (read: Operation) => isOfFinalClient(read) && read.outcome === "ok";
   const last = new Map(history.filter(isAnswered).map((read) => [questionOf(read), read]));
   return history.map((operation) => {

@@ -9,7 +9,7 @@ import { resultFieldsOf } from "../../trace/program/proof.ts";
 import { workloadOfModel } from "../../workloads/all.ts";
 import type { DataType } from "../../workloads/types.ts";
 import type { ExpectationResult } from "../run.types.ts";
-import { finalReadersOf } from "../workload/ending.ts";
+import { finalReadersOf } from "../workload/final-readers.ts";
 import { placedFaults } from "../workload/faults.ts";
 import { historyFor, historyOf } from "../workload/history.ts";
 import { nameOfCall } from "./clients.ts";

@@ -5,7 +5,7 @@
 import type { History } from "../../checks/types.ts";
 import type { Failure } from "../../program/explain/types.ts";
 import { plural } from "../../text/phrases.ts";
-import { unluckyMax } from "../workload/ending.ts";
+import { unluckyMax } from "../workload/final-readers.ts";
 import { countedIn } from "./figures.ts";
 
 type Unavailable = Extract<Failure, { readonly kind: "unavailable" }>;
@@ -28,11 +28,12 @@ export function withoutFinalPoll(history: History): Unavailable | null {
     : null;
 }
 
+// One cas in five succeeds. That `unluckyMax` fail in a row by chance happens once in 70,000 runs.
+const isLuck = (failed: History) =>
+  failed.length < unluckyMax && failed.every(({ error }) => properErrors.has(error));
+
 /** Maelstrom counts the start of its final polls as an assign that has succeeded, so that kind fails no run. */
 export function neverSucceeded(history: History): Unavailable | null {
-  // One cas in five succeeds. That `unluckyMax` fail in a row by chance happens once in 70,000 runs.
-  const isLuck = (failed: History) =>
-    failed.length < unluckyMax && failed.every(({ error }) => properErrors.has(error));
   const [, failed] =
     [...Map.groupBy(history, ({ f }) => f)].find(
       ([f, all]) => f !== "assign" && all.every(({ outcome }) => outcome !== "ok") && !isLuck(all),

@@ -6,7 +6,7 @@ import { workloads } from "../../workloads/all.ts";
 import type { CallAnswer, ClientCall } from "../run.types.ts";
 import type { Scenario } from "../schema.ts";
 import type { Client } from "../workload/client.ts";
-import { catchUpMs } from "../workload/ending.ts";
+import { catchUpMs } from "../workload/final-readers.ts";
 import { programSettingsOf } from "./cluster.ts";
 
 const completionOf = (answer: CallAnswer | null): Completion | null =>

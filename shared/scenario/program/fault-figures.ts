@@ -40,13 +40,14 @@ export function effectsOf(record: RunRecord, cases: readonly FaultCase[] = fault
   });
 }
 
+const untested = (sentence: string) => ({ untested: [sentence], sentences: [] });
+
 /** `untested` has a sentence if some kind has tested nothing. Otherwise `sentences` say what the faults did. */
 export function untestedKind({ scenario, record, faults }: Subject): {
   untested: string[];
   sentences: string[];
 } {
   const effects = effectsOf(record, faults);
-  const untested = (sentence: string) => ({ untested: [sentence], sentences: [] });
   const missing = nemesisFaults.find(
     (fault) =>
       scenario.storm?.faults.includes(fault) === true && !effects.some((effect) => effect.fault === fault),

@@ -14,8 +14,7 @@ import { hasSucceeded, isWrite, keysReadBy, kindOf } from "../../checks/touches.
 import type { History, Operation } from "../../checks/types.ts";
 import { canonical, isList } from "../../checks/value.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
-import { workloadOfModel, workloads } from "../../workloads/all.ts";
-import type { Invocation, Workload } from "../../workloads/types.ts";
+import type { Invocation } from "../../workloads/types.ts";
 import { formatDuration } from "../phrases.ts";
 import type { Acts } from "../run/acts.ts";
 import type { ClusterWatch } from "../run/cluster.ts";
@@ -23,40 +22,13 @@ import { Planned } from "../run/planned.ts";
 import type { Scenario } from "../schema.ts";
 import type { Client } from "./client.ts";
 import { historyOf } from "./history.ts";
-import { checksOf } from "./defaults.ts";
-import type { Check, Dialect } from "../dialect.ts";
+import type { Dialect } from "../dialect.ts";
+import { catchUpMs, type FinalReader, finalReadersOf, unluckyMax } from "./final-readers.ts";
 
 const readyWithinMs = 30_000;
 const askEveryMs = 250;
 /** How long a node may go without an answer. After faults, that must be enough for several elections. */
 const patienceMs = { calm: 5_000, afterFaults: 20_000 };
-/** Without a `calm`, nodes that lag behind have so long to agree. Maelstrom waits as long. */
-export const catchUpMs = 10_000;
-/** A kind of write that never succeeded in so many attempts has not been unlucky. */
-export const unluckyMax = 50;
-
-/** A workload that reads at the end. `check` may narrow the calls that it looks at. */
-interface FinalReader extends Workload {
-  readonly check?: Check;
-}
-
-/** A script without a load reads for itself. */
-export function finalReadersOf(
-  { load, planned, expect }: Scenario,
-  { own, realTime }: Client,
-): FinalReader[] {
-  if (own !== undefined) {
-    const workload = workloads[own.workload];
-    const isWanted = expect.some((each) => "workload" in each && each.workload.maelstromRules !== true);
-    return workload.isEventual || isWanted ? [workload] : [];
-  }
-  if (load === undefined && (planned?.operations.length ?? 0) === 0) return [];
-  const checks = [...(realTime && load ? checksOf(load) : []), ...expect].flatMap((each) =>
-    "check" in each ? each.check : [],
-  );
-  const all = checks.map((check) => ({ ...workloadOfModel(check.model), check }));
-  return [...new Map(all.map((reader) => [`${reader.type} ${reader.check.only}`, reader])).values()];
-}
 
 export interface EndingParts {
   readonly scenario: Scenario;
@@ -74,6 +46,8 @@ function play(steps: Steps, done: () => void): void {
   if (step.done) done();
   else step.value(() => play(steps, done));
 }
+
+const isRead = (operation: Operation) => Number(keysReadBy(operation).length > 0 && !isWrite(operation));
 
 export class Ending {
   /** What happens now, as a clause. */
@@ -235,7 +209,6 @@ export class Ending {
     const history = this.#history(workload);
     const reads = workload.finalReads(history);
     // A read of a key shows which options its readers have, such as their quorum.
-    const isRead = (operation: Operation) => Number(keysReadBy(operation).length > 0 && !isWrite(operation));
     const likes = new Map(history.toSorted((a, b) => isRead(a) - isRead(b)).map((each) => [each.key, each]));
     const answers = new Set<string | null>();
     let open = this.nodes.length;

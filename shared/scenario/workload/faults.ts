@@ -95,10 +95,10 @@ function stops(
   return kind !== "link" && links.has(`${message.node}>${message.peer}`);
 }
 
+const settingsOf = ({ detail }: RecordedEvent) => (isRecord(detail?.["settings"]) ? detail["settings"] : {});
+
 /** The settings that a scenario gives all links from the beginning are not faults. */
 function withoutUsualLinks(events: readonly RecordedEvent[], start: TimeMs): RecordedEvent[] {
-  const settingsOf = ({ detail }: RecordedEvent) =>
-    isRecord(detail?.["settings"]) ? detail["settings"] : {};
   const first = events.find(({ name, at }) => name === "link" && at < start);
   const usual = first === undefined ? {} : settingsOf(first);
   return events.map((event) => {

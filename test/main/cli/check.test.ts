@@ -72,7 +72,9 @@ describe("lightcone check", () => {
   it("calls a sound history valid, with 0", () => {
     const { status, stdout, stderr } = check(sound, "--model", "causal");
     expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
-    expect(stdout).toMatch(/^valid: .*\nModel causal, 2 operations\.\n$/);
+    expect(stdout).toMatch(
+      /^valid: .*\nModel causal, 2 operations\.\n\nEvidence:\n {2}operations {3}write: 1 ok; read: 1 ok\n$/,
+    );
   });
 
   it("shows why another is not, with 1", () => {
@@ -93,6 +95,9 @@ Why:
   2. Process 1 read 2 from x (line 5), which process 0 had written.
   3. Process 1 read 2 from x (line 5) before it read 1 from x (line 7).
   4. By monotonic reads, process 1 must read "write 2 to x" or something newer, yet it read what came before.
+
+Evidence:
+  operations   write: 2 ok; read: 2 ok
 `);
   });
 

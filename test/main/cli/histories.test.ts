@@ -83,7 +83,7 @@ describe("histories that people have", () => {
   it("names the initial value that explains the answers, and takes it", async () => {
     const { notes } = await checkNamed("register-from-0.edn", "register");
     expect(notes).toEqual([
-      "The history is valid if 0 was there before its first operation: then check it with --initial 0.",
+      "Every answer is explained if 0 was there before its first operation: then check it with --initial 0.",
     ]);
     expect(await checkNamed("register-from-0.edn", "register", { initial: 0 })).toMatchObject({
       verdict: "valid",
@@ -144,16 +144,19 @@ describe("histories that people have", () => {
     );
   });
 
-  it("tells of the lines that it left out", async () => {
+  it("reads the lines of the nemesis as faults", async () => {
     const path = file(
       "nemesis.edn",
-      `{:process :nemesis, :type :info, :f :kill, :value nil}
+      `{:process 0, :type :invoke, :f :write, :value 1}
+{:process 0, :type :ok, :f :write, :value 1}
+{:process :nemesis, :type :info, :f :kill, :value nil}
+{:process :nemesis, :type :info, :f :kill, :value nil}
 {:process 0, :type :invoke, :f :read, :value nil}
-{:process 0, :type :ok, :f :read, :value nil}`,
+{:process 0, :type :ok, :f :read, :value 1}`,
     );
     expect(await check(path, "register")).toMatchObject({
       verdict: "valid",
-      notes: ["1 line of the nemesis was left out."],
+      evidence: { faults: [{ times: 1, tested: 1 }] },
     });
   });
 });

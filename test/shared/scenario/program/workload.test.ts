@@ -53,6 +53,15 @@ const oneWay = (to: string) => lab("link", { from: "n0", to, settings: { blocked
 const lost = { node: "n0", peer: "n1", type: "lost", op: "put", name: "X", detail: { reason: "blocked" } };
 const storm = (faults: string) => `${load}storm: { for: 1s, faults: [${faults}] }`;
 
+const echoes = ({ id, request }: ClientCall): CallAnswer =>
+  id === 5
+    ? timeout
+    : {
+        ok: true,
+        values: [],
+        result: (request as unknown as { request: ProgramRequest }).request["echo"]!,
+      };
+
 describe("the history", () => {
   it("decides when a scenario expects nothing", () => {
     expect(judged({})).toMatchObject({ verdict: "holds", words: "the workload unique-ids passes" });
@@ -105,21 +114,13 @@ describe("the history", () => {
   });
 
   it("fails on an echo without an answer, as in Maelstrom, unless a node was paused", () => {
-    const answer = ({ id, request }: ClientCall): CallAnswer =>
-      id === 5
-        ? timeout
-        : {
-            ok: true,
-            values: [],
-            result: (request as unknown as { request: ProgramRequest }).request["echo"]!,
-          };
-    const found = judged({ workload: "echo", answer });
+    const found = judged({ workload: "echo", answer: echoes });
     expect([found.verdict, found.notes]).toEqual(["violated", undefined]);
     const events = [
       { ...lab("pause", { node: "n1" }), at: 0 },
       { ...lab("resume", { node: "n1" }), at: 500 },
     ];
-    expect(judged({ workload: "echo", answer, events }).verdict).toBe("holds");
+    expect(judged({ workload: "echo", answer: echoes, events }).verdict).toBe("holds");
   });
 
   it.each([

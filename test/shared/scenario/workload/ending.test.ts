@@ -88,12 +88,15 @@ describe("the calm", () => {
   );
 });
 
-describe("the final reads", () => {
-  const linKv = (rest = "") => scenarioOf("lin-kv", 2, `load: { for: 3s, rate: 100 }\n${rest}`);
+const linKv = (rest = "") => scenarioOf("lin-kv", 2, `load: { for: 3s, rate: 100 }\n${rest}`);
 
+const keysOf = (some: readonly CallRecord[]) => new Set(some.map(({ call }) => requestOf(call)["key"]));
+
+const forgetful = () => store((call, values) => void (requestOf(call)["key"] === 3 && values.delete(0)));
+
+describe("the final reads", () => {
   it("ask each node for every key that was written, in the form in which it was written", () => {
     const { calls, verdict, evidence } = judged(linKv(), store());
-    const keysOf = (some: readonly CallRecord[]) => new Set(some.map(({ call }) => requestOf(call)["key"]));
     const written = keysOf(calls.filter(({ call }) => requestOf(call).kind === "write"));
     expect(written.size).toBeGreaterThan(3);
     for (const node of ["n0", "n1"])
@@ -102,7 +105,6 @@ describe("the final reads", () => {
   });
 
   it("find an old key that was lost after its last use", () => {
-    const forgetful = () => store((call, values) => void (requestOf(call)["key"] === 3 && values.delete(0)));
     expect(judged(linKv(), forgetful())).toMatchObject({
       verdict: "violated",
       notes: [expect.stringContaining("stricter")],

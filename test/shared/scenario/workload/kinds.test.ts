@@ -45,7 +45,9 @@ describe("the store", () => {
     const finals = play(parsed(store, load)).record.calls.filter(({ call }) =>
       call.client.startsWith("final"),
     );
-    expect(finals.map(({ call }) => call.request)).toMatchObject(Array(3).fill({ quorum: { r: 3 } }));
+    expect(finals.map(({ call }) => call.request)).toMatchObject(
+      Array.from({ length: 3 }, () => ({ quorum: { r: 3 } })),
+    );
   });
 
   it("is not passed by a judge that looks into its nodes when the faults came after the load", () => {
@@ -64,9 +66,9 @@ describe("the store", () => {
   });
 });
 
-describe("a load without expect", () => {
-  const check = (model: string, more = {}) => ({ check: { model, is: "valid", ...more } });
+const check = (model: string, more = {}) => ({ check: { model, is: "valid", ...more } });
 
+describe("a load without expect", () => {
   it.each([
     [strong, "", [check("kv")]],
     [store, "", [{ "explained-reads": "unless-lost" }]],

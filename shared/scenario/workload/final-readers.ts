@@ -1,0 +1,35 @@
+/** Which workloads read at the end of a run, and how long the ending waits. The judges go by this too. */
+import { workloadOfModel, workloads } from "../../workloads/all.ts";
+import type { Workload } from "../../workloads/types.ts";
+import type { Check } from "../dialect.ts";
+import type { Scenario } from "../schema.ts";
+import type { Client } from "./client.ts";
+import { checksOf } from "./defaults.ts";
+
+/** Without a `calm`, nodes that lag behind have so long to agree. Maelstrom waits as long. */
+export const catchUpMs = 10_000;
+/** A kind of write that never succeeded in so many attempts has not been unlucky. */
+export const unluckyMax = 50;
+
+/** A workload that reads at the end. `check` may narrow the calls that it looks at. */
+export interface FinalReader extends Workload {
+  readonly check?: Check;
+}
+
+/** A script without a load reads for itself. */
+export function finalReadersOf(
+  { load, planned, expect }: Scenario,
+  { own, realTime }: Client,
+): FinalReader[] {
+  if (own !== undefined) {
+    const workload = workloads[own.workload];
+    const isWanted = expect.some((each) => "workload" in each && each.workload.maelstromRules !== true);
+    return workload.isEventual || isWanted ? [workload] : [];
+  }
+  if (load === undefined && (planned?.operations.length ?? 0) === 0) return [];
+  const checks = [...(realTime && load ? checksOf(load) : []), ...expect].flatMap((each) =>
+    "check" in each ? each.check : [],
+  );
+  const all = checks.map((check) => ({ ...workloadOfModel(check.model), check }));
+  return [...new Map(all.map((reader) => [`${reader.type} ${reader.check.only}`, reader])).values()];
+}
