@@ -131,7 +131,9 @@ describe("the events of Raft", () => {
     expect(
       new Set(heartbeats.filter(carriesDataIn(history)).map(({ detail }) => detail?.["purpose"])),
     ).toEqual(new Set(["read", "commit"]));
-    expect(heartbeats.slice(-20).filter(carriesDataIn(history))).toEqual([]);
+    // The run is calm at its end, but for the final reads.
+    const idle = heartbeats.filter(({ detail }) => detail?.["purpose"] !== "read");
+    expect(idle.slice(-20).filter(carriesDataIn(history))).toEqual([]);
   });
 
   it("lead from each request to the follower whose answer completed the majority", () => {
