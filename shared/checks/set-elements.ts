@@ -10,7 +10,7 @@ import type { History, Operation } from "./types.ts";
 import { identityOf, isList, type Value } from "./value.ts";
 
 /** A set has had time to settle when nothing has changed it for so long. */
-export const calmNs = 5e9;
+const calmNs = 5e9;
 
 export interface Element {
   readonly value: Value;

@@ -7,7 +7,7 @@
  */
 import { lowerBound } from "../trace/history.ts";
 import type { Tick } from "./in-time.ts";
-import { calmNs, type Element, replicaOf, type SetElements } from "./set-elements.ts";
+import { type Element, replicaOf, type SetElements } from "./set-elements.ts";
 import type { History, Operation } from "./types.ts";
 
 /** What a read must answer about an element. */
@@ -146,10 +146,7 @@ export class Endings {
       const next = finalReads[lowerBound(finalReads, ({ invoked }) => invoked < since)];
       return next !== undefined && next.invoked < read.invoked;
     }
-    if (read !== reads.at(-1)) return false;
-    // Jepsen trusts the very last read. But the news may still be on its way from another node.
-    const isElsewhere = read.node !== undefined && witness?.node !== undefined && witness.node !== read.node;
-    const isRecent = read.invokedNs - (witness?.returnedNs ?? -Infinity) < calmNs;
-    return !(isElsewhere && isRecent);
+    // Without final reads, the very last read decides, as in Jepsen.
+    return read === reads.at(-1);
   }
 }

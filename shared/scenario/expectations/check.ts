@@ -15,8 +15,13 @@ import { historyFor, historyOf } from "../workload/history.ts";
 import { nameOfCall } from "./clients.ts";
 import { asResult, type Judge, perSubject, type Subject, withNotes } from "./subject.ts";
 import { inShort } from "../../checks/value.ts";
+import { checkAnswers } from "../../checks/check-answers.ts";
+import { hasAnsweredRead } from "../../checks/evidence/missing.ts";
+import { hasSucceeded, isWrite } from "../../checks/touches.ts";
 
-const faultsOf = perSubject(({ record, faults }) => placedFaults(record, faults));
+const faultsOf = perSubject(({ record, faults, client }) =>
+  placedFaults(record, faults, client.realTime === undefined),
+);
 
 /** A load that waits for slow servers may end before it has drawn some operation of its mix. */
 function neverSent({ scenario: { load }, record, client, dialect }: Subject): string[] {
@@ -123,13 +128,15 @@ export const judgeCheck: Judge<"check"> = (check, subject) => {
     calls: record.calls,
   };
   const history = historyFor(model, { ...record, calls }, client);
-  const judged = resultOfCheck(
-    words,
-    checkRun(model, history, subject, { consistency }),
-    history,
-    subject,
-    is,
-  );
+  const verdict = checkRun(model, history, subject, { consistency });
+  // Evidence is needed to pass a history. A script that promises an invalid one is wrong once its answers are explained.
+  const isScripted = is === "invalid" && record.ending === undefined && !isCutShort(subject);
+  const isTested = hasAnsweredRead(history) && history.some((each) => isWrite(each) && hasSucceeded(each));
+  const plain =
+    isScripted && isTested && verdict.verdict === "unknown" && verdict.evidence !== undefined
+      ? checkAnswers(model, history, subject.limits, { consistency })
+      : undefined;
+  const judged = resultOfCheck(words, { ...verdict, ...plain }, history, subject, is);
   return unjudged === null ? judged : { ...judged, found: `${judged.found} ${unjudged}` };
 };
 

@@ -183,7 +183,11 @@ const kindsInHistory: Readonly<Record<FaultCase["kind"], Fault["kind"]>> = {
 const nearlyMs = 5e-4;
 
 /** The faults among the operations of the run's history. At one moment, returns come first and invocations last. */
-export function placedFaults(record: Run, cases: readonly FaultCase[] = faultsIn(record)): Fault[] {
+export function placedFaults(
+  record: Run,
+  cases: readonly FaultCase[] = faultsIn(record),
+  isSimulable = false,
+): Fault[] {
   if (cases.length === 0) return [];
   const { calls, events } = record;
   const returns = calls
@@ -197,11 +201,14 @@ export function placedFaults(record: Run, cases: readonly FaultCase[] = faultsIn
       returns[lowerBound(returns, ({ returnedAt }) => returnedAt! <= at + nearlyMs)]?.returned ?? last;
     return Math.min(invoked, returned) - 0.5;
   };
-  // Without recorded messages between nodes, there were none, or they were not kept.
+  // Without recorded messages between nodes, there were none, or they were not kept. A hunt keeps no sends of
+  // simulated nodes, and must judge as `simulate` does, so those always count as talking.
   const nodes = new Set(cases.flatMap(({ links }) => [...links].flatMap((link) => link.split(">"))));
-  const isTalking = events.some(
-    ({ type, node, peer }) => type === "send" && peer !== node && nodes.has(node) && nodes.has(peer!),
-  );
+  const isTalking =
+    isSimulable ||
+    events.some(
+      ({ type, node, peer }) => type === "send" && peer !== node && nodes.has(node) && nodes.has(peer!),
+    );
   return cases.map(({ name, kind, from, to, stopped, isPartial, links }) => ({
     name,
     kind: kindsInHistory[kind],

@@ -47,7 +47,8 @@ it("nodes that send each other nothing pass a storm, with their warnings", async
   const command = ["sh", "-c", 'echo debug; exec "$0" "$1"', ...node("unique-ids.mjs")];
   const rest = "load: { for: 500ms, rate: 200 }\nstorm: { for: 500ms, faults: [partition, one-way, pause] }";
   const lines = verdictLines((await play(textOf(command, "unique-ids", rest))).verdict);
-  expect(lines).toEqual([
+  expect(lines[2]).toMatch(/^evidence +operations +generate: \d+ ok/);
+  expect([...lines.slice(0, 2), lines.at(-1)]).toEqual([
     expect.stringMatching(/^holds .*The nodes sent no message to each other.* 1 pause took place\.$/),
     expect.stringMatching(/^note .*debug.*This happened 2 times\.$/),
     "verdict: holds",

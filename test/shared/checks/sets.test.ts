@@ -50,9 +50,12 @@ describe.each(["set-full", "g-set", "broadcast"] as const)("%s", (model) => {
     expect(check(text)).toMatchObject({ verdict: "valid", checker: model });
   });
 
+  it("goes by the very last read where no read is final, also at another node", () => {
+    expect(check("n0 add 1; n0 read [1]; n1 read []").verdict).toBe("invalid");
+  });
+
   it.each([
     ["n0 add 1; n1 read []; n0 read [1]", /^The last read on n1 .* lacks \w+ 1, which may be stale or lost/],
-    ["n0 add 1; n0 read [1]; n1 read []", /^The last read on n1/],
     ["p0 add 1; p1 read []; p0 read [1]", /^The last read of process p1/],
     ["n0 add 1; n1 read []; n0 final [1]", /^The last read on n1/],
     ["n0 add 1; n1 read []; n1 final [] ?; n0 final [1]", /^The last read on n1/],
