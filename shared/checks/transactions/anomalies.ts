@@ -68,6 +68,8 @@ function flawIn(
   versions: Versions,
   { rules, isMaelstrom, effort }: Question,
 ): Refutation | null {
+  // An append that was carried out twice also upsets what its transaction reads, and is the better explanation.
+  if (versions.flaw?.anomaly?.kind === "doubled") return versions.flaw;
   const flaw =
     (rules.isIsolated || !isMaelstrom ? versions.ownWriteMissed : null) ??
     (rules.isIsolated ? versions.changedRead : null) ??

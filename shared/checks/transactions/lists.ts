@@ -151,9 +151,6 @@ export class Lists implements Versions {
         : [[], added];
       const expected = [...this.#initial, ...(view.others ?? others), ...view.own];
       if (!areEqual(own, view.own)) {
-        const written = own.map((element) => this.writes.find(key, element)!);
-        const twice = written.find((write, at) => written.indexOf(write) < at);
-        if (twice !== undefined) this.flaw ??= misplaced("doubled", reading, twice);
         const isEarly = own.length > view.own.length && differenceOf(view.own, own) === -1;
         this.ownWriteMissed ??= internal(reader, key, list, isEarly ? undefined : expected);
       } else if (!areEqual(added, expected.slice(this.#initial.length)))
