@@ -33,7 +33,9 @@ function phasesOf({ history, faults }: Observed): Tally[] {
 export function evidenceOf(model: string, history: History, circumstances: Circumstances = {}): Evidence {
   const { faults = [], others = [], leftOut = [] } = circumstances;
   const answers = errorsAsReads(history, model);
-  const tested = new Set([answers, ...others].flatMap((each) => testedFaults(each, faults)));
+  const tested = new Set(
+    [answers, ...others].flatMap((each) => testedFaults(each, faults, circumstances.seesNodes)),
+  );
   const observed = { ...circumstances, history, answers, faults, tested };
   return {
     operations: tallies(history, ({ f }) => f),

@@ -13,9 +13,9 @@ export const healedAt = (faults: readonly Fault[]): number =>
 
 /**
  * A fault has tested something if a write had begun by its end, so that there was something to lose, and if it met
- * an operation. A crash also tests what survives it, which any later read shows.
+ * an operation. A crash also tests what survives it, which any later read shows, or a look into the nodes.
  */
-export function testedFaults(history: History, faults: readonly Fault[]): Fault[] {
+export function testedFaults(history: History, faults: readonly Fault[], seesNodes = false): Fault[] {
   if (faults.length === 0) return [];
   const writes = history.filter(isWrite);
   const firstWrite =
@@ -25,7 +25,7 @@ export function testedFaults(history: History, faults: readonly Fault[]): Fault[
   return faults.filter((fault) => {
     if (fault.isIdle === true || firstWrite > fault.to) return false;
     const lasts = fault.kind === "crash" || fault.kind === "other";
-    return meets(fault) || (lasts && lastRead !== undefined && lastRead.invoked > fault.from);
+    return meets(fault) || (lasts && (seesNodes || (lastRead?.invoked ?? -Infinity) > fault.from));
   });
 }
 
