@@ -208,8 +208,10 @@ export class Lists implements Versions {
         continue;
       }
       const { by, previous } = write;
-      if (appends.has(write)) this.flaw ??= misplaced("doubled", reading, write);
-      else if (rules.readsCommitted && by.operation.outcome === "fail")
+      if (appends.has(write)) {
+        // A doubled append explains the other flaws that it causes.
+        if (this.flaw?.anomaly?.kind !== "doubled") this.flaw = misplaced("doubled", reading, write);
+      } else if (rules.readsCommitted && by.operation.outcome === "fail")
         this.flaw ??= aborted(reader, write, this.verb);
       else if (previous !== undefined && !appends.has(previous) && (rules.isIsolated || !isMaelstrom))
         this.flaw ??= misplaced("reordered", reading, previous);
