@@ -19,4 +19,6 @@ processes:
 driver: ./driver.mjs
 operations: [put, get, delete, cas, add, read, increment, count, generate, echo, txn, follow]
 timeout: 2s
+# Many clusters start at once in the tests, and a busy machine is not to fail them.
+ready-within: 90s
 leaders: [primary]
