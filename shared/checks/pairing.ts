@@ -69,7 +69,7 @@ function changedField(operation: Operation, ending: HistoryLine): string | null 
 }
 
 export class Pairing {
-  /** The nemesis is not a client, so its lines are no operations. They are complete after `finish`. */
+  /** The nemesis is not a client, so its lines are not operations. They are complete after `finish`. */
   readonly nemesisLines: NemesisLine[] = [];
   readonly #file: string;
   readonly #rules: PairingRules;
