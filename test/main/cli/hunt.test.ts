@@ -174,6 +174,15 @@ describe("lightcone hunt", () => {
     },
   );
 
+  it("says that only a crash can be found in a scenario with neither a load nor an expectation", () => {
+    const idle = scenario(
+      "idle.yaml",
+      "name: idle\ncluster: { nodes: 3 }\nsteps:\n  - do: { kill: node-1 }\n",
+    );
+    const { stderr } = lightcone("hunt", idle, "--seeds", "1..1", "--jobs", "1");
+    expect(stderr).toMatch(/^idle\.yaml expects nothing, so only a crash of the code can be found\.\n/);
+  });
+
   it("ends with a sentence when a run takes more memory than there is", () => {
     const heavy = scenario(
       "heavy.yaml",
@@ -182,7 +191,6 @@ describe("lightcone hunt", () => {
     const args = ["--max-old-space-size=60", cliEntry, "hunt", heavy, "--seeds", "5..9", "--jobs", "1"];
     const { status, stderr } = spawnSync(process.execPath, args, options);
     expect(status).toBe(2);
-    expect(stderr).toMatch(/^heavy\.yaml expects nothing, so only a crash of the code can be found\.\n/);
     expect(stderr).toMatch(
       /\nA thread of the hunt died while it ran seed 5 \(.*memory.*\): what was found is kept in hunt-heavy; go on with --resume/,
     );
