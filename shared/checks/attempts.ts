@@ -10,7 +10,7 @@ import { asked } from "./describe.ts";
 import { takesCondition } from "./functions.ts";
 import { placeOf } from "./models/model.ts";
 import type { History, Operation } from "./types.ts";
-import { canonical } from "./value.ts";
+import { canonical, isList } from "./value.ts";
 
 /** The attempts that may have happened, by token and key. */
 const attemptsIn = (history: History, withMismatches = false): Iterable<readonly Operation[]> =>
@@ -22,8 +22,18 @@ const attemptsIn = (history: History, withMismatches = false): Iterable<readonly
     ({ key, token }) => `${token}\u0000${key ?? ""}`,
   ).values();
 
+/** A transaction with a condition has the steps of both branches, until an answer tells which of them ran. */
+function isBranchOf(answered: Operation, open: Operation): boolean {
+  if (answered.f !== "txn" || answered.outcome !== "ok" || open.outcome === "ok") return false;
+  if (!isList(answered.input) || !isList(open.input)) return false;
+  const { length } = answered.input;
+  const branches = [open.input.slice(0, length), open.input.slice(open.input.length - length)];
+  return branches.some((branch) => canonical(branch) === canonical(answered.input));
+}
+
 function isSameWrite(a: Operation, b: Operation): boolean {
-  if (a.f !== b.f || canonical(a.input) !== canonical(b.input)) return false;
+  const isSameInput = canonical(a.input) === canonical(b.input) || isBranchOf(a, b) || isBranchOf(b, a);
+  if (a.f !== b.f || !isSameInput) return false;
   return (
     a.if === "unrecorded" || b.if === "unrecorded" || canonical(a.if ?? null) === canonical(b.if ?? null)
   );
@@ -47,7 +57,7 @@ export function refuseSharedTokens(history: History): void {
 
 /** True when the answers show that two attempts were carried out separately, such as two dequeues of different values. */
 function answerDifferently(a: Operation, b: Operation): boolean {
-  if (a.outcome !== "ok" || b.outcome !== "ok" || a.f === "txn") return false;
+  if (a.outcome !== "ok" || b.outcome !== "ok") return false;
   if (a.f === "cas" || takesCondition(a.f)) return (a.output === false) !== (b.output === false);
   return a.output !== null && b.output !== null && canonical(a.output) !== canonical(b.output);
 }
@@ -76,7 +86,7 @@ export function oneWritePerToken(history: History): History {
 function asOne(attempts: readonly Operation[], answered: Operation | null, history: History): Operation {
   const [first] = attempts as readonly [Operation];
   if (answered === null || answered === first) return first;
-  const { outcome, output, returned, returnedNs, version, held } = answered;
+  const { input, outcome, output, returned, returnedNs, version, held } = answered;
   const events = [...(first.events ?? []), ...(answered.events ?? [])];
   // If the client did something else meanwhile, it is not certain whether that came before or after this write.
   const wasBusy = history.some(
@@ -90,6 +100,7 @@ function asOne(attempts: readonly Operation[], answered: Operation | null, histo
   return {
     ...request,
     process: wasBusy ? `${first.process} (${first.token})` : first.process,
+    input,
     outcome,
     output,
     returned,

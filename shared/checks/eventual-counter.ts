@@ -66,7 +66,7 @@ export function checkEventualCounter(
 
 function doubtAbout(counters: readonly Counter[]): string | null {
   if (counters.every(({ changes }) => changes.length === 0))
-    return "No acknowledged addition changed the counter, so nothing shows that it counts; add a number other than 0.";
+    return "No acknowledged addition changed the counter, so nothing shows that it counts; an addition of a number other than 0 must succeed.";
   for (const { changes, finals } of counters) {
     const unread = changes.findLast(({ returned }) => returned > (finals.at(-1)?.invoked ?? -Infinity));
     if (unread === undefined) continue;

@@ -91,13 +91,14 @@ function failingKinds(history: History, answers: History): [string, History][] {
   return [...Map.groupBy(history, kindOf)].filter(([kind]) => !good.has(kind) && kind !== "crash");
 }
 
-function kindsWithoutSuccess({ history, answers }: Observed): string[] {
+function kindsWithoutSuccess({ history, answers, faults }: Observed): string[] {
   const isShown = shownIn(answers);
   const isProved = (each: Operation) => each.outcome === "unknown" && each.input !== null && isShown(each);
   const never = failingKinds(history, answers).filter(([, all]) => !all.some(isProved));
   // A run tries a write again at its end, for long enough to tell whether the system has recovered.
   const retries = history.filter((each) => isRetry(each) && isWrite(each));
   const stopped = failingKinds(retries, retries).filter(([kind]) => !never.some(([other]) => other === kind));
+  const when = faults.length === 0 ? "although there was no fault" : "after all faults had healed";
   return [
     ...never.map(
       ([kind, all]) =>
@@ -105,7 +106,7 @@ function kindsWithoutSuccess({ history, answers }: Observed): string[] {
     ),
     ...stopped.map(
       ([kind, all]) =>
-        `No ${kind} succeeded at the end, in ${plural(all.length, "attempt")} without any fault: find out why the system has not recovered.${lastError(all)}`,
+        `No ${kind} succeeded at the end, in ${plural(all.length, "attempt")}, ${when}: find out why.${lastError(all)}`,
     ),
   ];
 }

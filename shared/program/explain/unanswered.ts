@@ -112,6 +112,8 @@ function tellCalls(account: Account, failed: Traced): boolean {
   const answer = call && answerTo(evidence, call, reply.at);
   if (call === undefined || (answer !== undefined && answer.name !== "ERROR" && error === undefined))
     return false;
+  // A node that answers at once has not waited for that message, which may belong to another request.
+  if (answer === undefined && reply !== request && reply.at - call.at < reactionMs) return false;
   account.show(call, "hop", call.name);
   const sent = `Then it sent ${call.peer} ${aMessage(call)}`;
   if (answer === undefined) {
@@ -170,7 +172,8 @@ function tell(evidence: Evidence, failed: Traced, rule: string): { account: Acco
     () => tellCalls(account, failed),
     () => tellPrinted(account, failed),
   ];
-  const cause = causes.findIndex((each) => each());
+  // What the node did on its way does not explain the form of its reply.
+  const cause = outcome === "bad reply" ? -1 : causes.findIndex((each) => each());
   const error = outcome === "error" ? errorWords(reply).replace(/\.$/, "") : null;
   if (error !== null) account.note(reply, error);
   else if (!isTimeout) account.note(reply, `replies ${inShort(bodyOf(reply), 44)}`);
@@ -191,7 +194,8 @@ function tell(evidence: Evidence, failed: Traced, rule: string): { account: Acco
     account.say(`At ${account.time(reply)}, ${reply.node} answered the client with ${errorWords(reply)}`);
   else
     account.say(
-      `The reply was ${inShort(bodyOf(reply), 120)}${cause < 0 ? ", which the workload does not accept" : ""}.`,
+      `The reply was ${inShort(bodyOf(reply), 120)}.`,
+      operation.reason ?? "The workload does not accept it.",
     );
   return { account, hasCause: cause >= 0 };
 }

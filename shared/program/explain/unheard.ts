@@ -85,6 +85,9 @@ function showSource(account: Account, source: ServiceCall, { operation }: Traced
   account.show(source.answer, "hop", `${source.isChange ? "stored" : "read"} ${old}`, old);
 }
 
+const answersWithValues = ({ operation: { f, outcome } }: Traced): boolean =>
+  outcome === "ok" && (f === "read" || f === "poll" || f === "txn");
+
 /** Returns false when the write did not go to a service. */
 function tellStored(account: Account, write: Traced, read: Traced, entry: Entry | null): boolean {
   const { evidence } = account;
@@ -108,6 +111,7 @@ function tellStored(account: Account, write: Traced, read: Traced, entry: Entry 
   if (seen !== undefined) {
     const has =
       entry !== null &&
+      answersWithValues(read) &&
       mentions(change.request, entry) &&
       holds(valueOf(seen) ?? null, canonical(entry.value));
     showCall(account, seen);

@@ -74,7 +74,8 @@ function completionOf(
   const malformed = (flaw: string) => failure("malformed-reply", `The reply of ${node} to ${kind} ${flaw}.`);
   if (!isShallow(body)) return malformed(`is nested more than ${depthMax} levels deep`);
   if (body["type"] === "error") {
-    const { code = 0 } = body;
+    const { code } = body;
+    if (code === undefined) return malformed(`is an error, and lacks the field "code"`);
     return isNumber(code)
       ? failureOf(body)
       : malformed(`has ${inShort(code)} in the field "code", which must be an integer`);

@@ -55,6 +55,17 @@ const clientOf = ({ node }: Operation) => `client at ${node}`;
 const between = (earlier: Operation, later: Operation) =>
   roughDuration((later.invokedNs - earlier.returnedNs!) / 1e6);
 
+/** The other nodes whose last final read has the element. */
+function holdersOf(add: Operation, read: Operation, history: History): string[] {
+  const finals = history.filter((each) => isRead(each) && each.isFinal && each.key === add.key);
+  const element = canonical(add.input);
+  return [...new Map(finals.map(({ node, output }) => [node, output]))].flatMap(([node, output]) =>
+    node !== undefined && node !== read.node && isList(output) && output.map(canonical).includes(element)
+      ? node
+      : [],
+  );
+}
+
 /** The checker names the first lost element. The read that lacks it shows all that its node has lost. */
 function lostElements(
   add: Operation | undefined,
@@ -79,11 +90,17 @@ function lostElements(
   const kept = later.findIndex(({ input }) => held.has(canonical(input)));
   const episode = kept < 0 ? later : later.slice(0, kept);
   const shown = episode.length <= 3 ? episode : [add, episode.at(-1)!];
+  const share = `${lost.length} of ${plural(acknowledged.length, "acknowledged write")}`;
+  const holders = holdersOf(add, read, history);
   return {
-    headline: `${lost.length} of ${plural(acknowledged.length, "acknowledged write")} ${lost.length === 1 ? "is" : "are"} lost`,
+    headline:
+      holders.length > 0
+        ? `${read.node} lacks ${share}`
+        : `${share} ${lost.length === 1 ? "is" : "are"} lost`,
     sentences: [
       `A ${clientOf(add)} added ${value}, and got an acknowledgement.`,
       `The ${read.isFinal ? "final" : "last"} read began ${between(add, read)} later at ${read.node}, and lacks ${named}.`,
+      ...(holders.length > 0 ? [`The final read at ${listed(holders)} has ${value}.`] : []),
     ],
     value,
     operations: [

@@ -298,7 +298,7 @@ const kafka = program("kafka", "kafka", `${manyKeys} --concurrency 2n`, [
   ["invents-commits", "invalid", /999/, { maelstrom: "valid" }],
   ["repeats send", "invalid", /at a second offset/],
   ["denies send", "invalid", /failed|refused|error/],
-  ["offset-as-text-late", "invalid", /"offset"/],
+  ["offset-as-text-late", "invalid", /The reply was .* in the field "offset", which must be an integer/],
   ["refuses send", "invalid", /No send succeeded/],
   ["mute-node poll", "unknown", /n1/],
 ]);
@@ -332,7 +332,7 @@ const servers = [
   ...server({ add: 2, read: 1 }, [
     ["none", "valid", undefined, { script: replicaCut }],
     ["none", "valid", undefined, { ...set, script: failover }],
-    ["empty-replica", "invalid", /\bB\b/, set],
+    ["empty-replica", "invalid", /B lacks \d+ of .* The final read at A and C has/, set],
     ["replica-stops-copying", "invalid", /\bC\b/, set],
     ["never-saves", "invalid", /lost/, { ...set, script: restart }],
     ["answers-before-standby", "invalid", /lost/, { ...set, script: failover }],

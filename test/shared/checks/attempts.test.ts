@@ -88,6 +88,32 @@ describe("a write repeated under its token", () => {
   });
 });
 
+describe("a transaction repeated under its token", () => {
+  const txn = (type: string, value: unknown, token?: string) =>
+    JSON.stringify({ process: token === undefined ? "B" : "A", type, f: "txn", value, token });
+  const call = (value: unknown, answer: unknown, token?: string) => [
+    txn("invoke", value, token),
+    txn(answer === null ? "info" : "ok", answer, token),
+  ];
+  const verdictOfCalls = (...calls: string[][]) =>
+    verdictOf(read(calls.flat().join("\n")), "txn-rw-register");
+  const [write, other, reads] = [["w", "x", 1], ["w", "x", 2], (value: unknown) => ["r", "y", value]];
+
+  it("has its second answer judged", () => {
+    const first = call([reads(null)], [reads(null)], "t");
+    expect(verdictOfCalls(first, first)).toBe("valid");
+    expect(verdictOfCalls(first, call([reads(null)], [reads(9)], "t"))).toBe("invalid");
+  });
+
+  it.each([
+    [1, "invalid"],
+    [2, "valid"],
+  ])("is the branch that its answer names, so a read of %i is %s", (value, verdict) => {
+    const attempts = [call([write, other], null, "t"), call([other], [other], "t")];
+    expect(verdictOfCalls(...attempts, call([["r", "x", null]], [["r", "x", value]]))).toBe(verdict);
+  });
+});
+
 let seq = 0;
 const event = (request: string, op: "put" | "get", name: string, detail: Detail): TraceEvent => ({
   node: asNodeId("A"),

@@ -55,6 +55,11 @@ it("tells what a request waited for", () =>
         stage.use("n1", "seq-kv", { type: "read", key: "other" }, { code: 20 });
         return 13;
       }),
+    "a refusal at once, while another request's message is under way": () =>
+      unanswered((stage) => {
+        stage.pass("n1", "seq-kv", { type: "read", key: "sum", msg_id: 7 });
+        return 11;
+      }),
     "a poll whose commit fails"() {
       const stage = new Stage("kafka", 1);
       const call = stage.ask("n0", { kind: "poll" });

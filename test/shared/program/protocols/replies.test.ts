@@ -36,6 +36,13 @@ it.each<[WorkloadName, ProgramRequest, string, string]>([
     `{"type":"generate_ok","Id":1}`,
     `lacks the field "id", and has the extra field "Id"`,
   ],
+  ["unique-ids", generate, `{"type":"error","text":"busy"}`, `is an error, and lacks the field "code"`],
+  [
+    "unique-ids",
+    generate,
+    `{"type":"error","code":"11"}`,
+    `has "11" in the field "code", which must be an integer`,
+  ],
   ["unique-ids", generate, `{"id":1}`, `lacks the field "type", which must be "generate_ok"`],
   [
     "unique-ids",

@@ -114,6 +114,23 @@ describe("a check", () => {
     });
   });
 
+  it("fails a read whose answer has the wrong form, and names the node", () => {
+    const answers = [ok(), ok(), ok(), ok(), ok({ result: { elements: [1, 2, 3, 4] } })];
+    expect(resultOf(calls("set-full", adds), answers)).toMatchObject({
+      verdict: "violated",
+      found: expect.stringMatching(/^A answered a read with \{"elements".*, which is not a list\./),
+    });
+  });
+
+  it("does not pass when the load has ended before it drew some operation of its mix", () => {
+    const load = "load: { for: 1s, rate: 5, keys: 1, mix: { put: 100, cas: 0.001 } }";
+    const { verdict, evidence } = resultOf(`${load}\nexpect: [{ check: { model: register-cas } }]`);
+    expect(verdict).not.toBe("holds");
+    expect(evidence?.missing).toContain(
+      "No cas was sent, so that kind of operation was not tested: let the load run longer.",
+    );
+  });
+
   it("names a stale read", () => {
     const requests = ["kind: put, key: k, value: a", "kind: cas, key: k, value: [a, b]", "kind: get, key: k"];
     const { found } = resultOf(calls("register-cas", requests), [
