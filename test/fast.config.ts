@@ -4,13 +4,14 @@ import { packedFiles } from "../main/transfer/packed-plugin.ts";
 /** These play many runs of whole clusters, or search long. `npm test` has them. */
 const slow = [
   "pictures/{slides,handouts}/**",
+  "kinds/store/slides/**",
   "pictures/story/truth.test.ts",
   "scenario/{from-session/**,write.test.ts}",
   "simulation/**",
-  "store/{replica,strong}/**",
-  "store/replication/{rebalance/**,write-path/overtaking.test.ts}",
+  "kinds/store/{replica,strong}/**",
+  "kinds/store/replication/{rebalance/**,write-path/overtaking.test.ts}",
   "trace/{truth.test.ts,causes/questions.test.ts}",
-  "trace/store/{conflict.test.ts,divergence/**}",
+  "kinds/store/trace/{conflict.test.ts,divergence/**}",
 ];
 
 /** The quick tests of `shared/` and the rules for imports, for use while editing: `npm run test:fast`. Needs no build. */

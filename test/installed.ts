@@ -1,8 +1,8 @@
 /** For `skipIf`: tests that need another program say so when it is not installed. */
 import { spawnSync } from "node:child_process";
-import { loadSystem } from "../main/lab/system/load.ts";
-import { missingPrograms, sentenceOfMissing } from "../main/lab/system/programs.ts";
-import type { ShippedSystem } from "../shared/system/kind.ts";
+import { loadSystem } from "../main/kinds/system/lab/load.ts";
+import { missingPrograms, sentenceOfMissing } from "../main/kinds/system/lab/programs.ts";
+import type { ShippedSystem } from "../shared/kinds/system/kind.ts";
 import { skipped } from "./skipped.ts";
 
 const versionFlags = { python3: "--version", go: "version", serf: "version" };

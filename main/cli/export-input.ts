@@ -6,7 +6,7 @@ import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import { hasScenarioEnding } from "../../shared/scenario/recognise.ts";
 import { Simulation } from "../../shared/simulation/simulation.ts";
 import type { SimulationOptions, SimulationResult } from "../../shared/simulation/types.ts";
-import { simulateAlgorithm } from "../algorithm/jobs.ts";
+import { simulateAlgorithm } from "../kinds/algorithm/jobs.ts";
 import { scratchDir } from "../files/scratch.ts";
 import { SessionFile } from "../sessions/file.ts";
 import { readScenario } from "../scenario/read-scenario.ts";

@@ -1,6 +1,6 @@
 /** What `lightcone hunt` and `lightcone hunt merge` have in common at their end: exit codes, and the lines of a failure. */
 import { join } from "node:path";
-import { isAlgorithm } from "../../shared/algorithm/shipped.ts";
+import { isAlgorithm } from "../../shared/kinds/algorithm/shipped.ts";
 import { isOnlyReal } from "../../shared/scenario/only-real.ts";
 import { huntsRarePaths, takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
@@ -8,7 +8,7 @@ import { plural } from "../../shared/text/phrases.ts";
 import { codeFlag, shellWord } from "../hunt/describe-gap.ts";
 import type { HuntProgress } from "../hunt/hunt.ts";
 import type { FoundFailure, MinimisedFailure } from "../hunt/ledger-file.ts";
-import { storyLines } from "./algorithm-lines.ts";
+import { storyLines } from "../kinds/algorithm/cli/lines.ts";
 import type { JunitSuite } from "./junit.ts";
 import type { NamedScenario } from "./scenario-argument.ts";
 

@@ -19,7 +19,7 @@ import { assertPlayable } from "../scenario/real-run.ts";
 import { exitCodes } from "./verdict-lines.ts";
 import { onInterrupts } from "../worker/interrupts.ts";
 import { print, printJson, progressBar, StatusLine, tell } from "../terminal/print.ts";
-import { aboutAlgorithm } from "./algorithm-lines.ts";
+import { aboutAlgorithm } from "../kinds/algorithm/cli/lines.ts";
 import { allowCodeOption } from "./allow-code.ts";
 import { typedPath } from "./arguments.ts";
 import { mergeHelp, runMerge } from "./hunt-merge.ts";
@@ -42,7 +42,7 @@ import {
   scenarioOrAlgorithm,
   settingsOption,
 } from "./scenario-argument.ts";
-import { aboutSeeds } from "./system-lines.ts";
+import { aboutSeeds } from "../kinds/system/cli/lines.ts";
 import { parsed, timeLimit, wholeNumber } from "./typed-values.ts";
 
 /** `auto` is the number of shards, or null when the engine is to tell it. */

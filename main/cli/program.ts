@@ -10,28 +10,28 @@ import { chooseLogFormat, nodeCommand } from "../worker/command.ts";
 import { callCommand } from "./call.ts";
 import { checkCommand } from "./check.ts";
 import { checkStoreCommand } from "./check-store.ts";
-import { clusterCommand } from "./store/cluster.ts";
-import { clusterSnapshotCommand } from "./store/cluster-snapshot.ts";
+import { clusterCommand } from "../kinds/store/cli/cluster.ts";
+import { clusterSnapshotCommand } from "../kinds/store/cli/cluster-snapshot.ts";
 import { exportCommand } from "./export.ts";
 import { huntCommand } from "./hunt.ts";
 import { importCommand } from "./import.ts";
 import { inspectCommand } from "./inspect.ts";
 import { labCommand } from "./lab.ts";
 import { eventsCommand, sessionsCommand } from "./sessions.ts";
-import { maelstromCommand } from "./maelstrom/command.ts";
-import { mergeCheckCommand } from "./store/merge-check.ts";
-import { restoreCommand } from "./store/restore.ts";
+import { maelstromCommand } from "../kinds/program/cli/command.ts";
+import { mergeCheckCommand } from "../kinds/store/cli/merge-check.ts";
+import { restoreCommand } from "../kinds/store/cli/restore.ts";
 import { newCommand } from "./new.ts";
 import { runCommand } from "./run.ts";
 import { simulateCommand } from "./simulate.ts";
-import { snapshotCommand } from "./store/snapshot.ts";
+import { snapshotCommand } from "../kinds/store/cli/snapshot.ts";
 import { tidyCommand } from "./tidy.ts";
 import { refuseUnreadable, refuseWhatNpmKept, addArgumentParsers } from "./arguments.ts";
 import { validateCommand } from "./validate.ts";
 import { whyCommand } from "./why.ts";
 import { compareCommand } from "./compare.ts";
 import { sqlCommand } from "./sql.ts";
-import { speedCommand } from "./store/speed.ts";
+import { speedCommand } from "../kinds/store/cli/speed.ts";
 
 export function lightconeProgram(): Command {
   const program = new Command("lightcone")

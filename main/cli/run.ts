@@ -1,19 +1,19 @@
 /** `lightcone run`: plays a scenario on real processes, judges it, and leaves everything that happened in a folder. */
 import { join } from "node:path";
 import { Command } from "commander";
-import { isSystem } from "../../shared/scenario/system/cluster.ts";
-import { faultEffectsOf } from "../../shared/scenario/system/fault-figures.ts";
+import { isSystem } from "../../shared/kinds/system/scenario/cluster.ts";
+import { faultEffectsOf } from "../../shared/kinds/system/scenario/fault-figures.ts";
 import { assertPlayable, type RealRunResult, runScenario } from "../scenario/real-run.ts";
 import { realRun } from "../scenario/run-folder.ts";
 import { exitCodes, verdictLines } from "./verdict-lines.ts";
 import { abortOnInterrupt } from "../worker/interrupts.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
-import { aboutAlgorithm, printedLines, timelineLine } from "./algorithm-lines.ts";
+import { aboutAlgorithm, printedLines, timelineLine } from "../kinds/algorithm/cli/lines.ts";
 import { type JunitReport, withJunit } from "./junit.ts";
 import { refusing } from "./refuse.ts";
 import { scenarioFromArgument } from "./scenario-argument.ts";
 import { runCommandFor, type RunFlags, withRunFolder } from "./scenario-run.ts";
-import { systemLines } from "./system-lines.ts";
+import { systemLines } from "../kinds/system/cli/lines.ts";
 
 export function runCommand(version: string): Command {
   return runCommandFor("run", "the seed of storm and load; processes and networks stay unpredictable")

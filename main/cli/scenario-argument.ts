@@ -1,19 +1,23 @@
 /** Turns the argument of `simulate`, `run`, `hunt` and `export` into a scenario. It may name an algorithm instead. */
 import { statSync } from "node:fs";
 import { Option } from "commander";
-import { infoOf } from "../../shared/algorithm/info.ts";
-import { isAlgorithmFile } from "../../shared/algorithm/settings.ts";
-import { shippedAlgorithm } from "../../shared/algorithm/shipped.ts";
-import type { AlgorithmInfo } from "../../shared/algorithm/types.ts";
+import { infoOf } from "../../shared/kinds/algorithm/info.ts";
+import { isAlgorithmFile } from "../../shared/kinds/algorithm/settings.ts";
+import { shippedAlgorithm } from "../../shared/kinds/algorithm/shipped.ts";
+import type { AlgorithmInfo } from "../../shared/kinds/algorithm/types.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { World } from "../../shared/contract/studio.ts";
-import { settingsFlagSchema } from "../../shared/lab/kinds.ts";
-import { defaultScenario, type Variant, variantSchema } from "../../shared/scenario/algorithm/default.ts";
+import { settingsFlagSchema } from "../../shared/kinds/labs.ts";
+import {
+  defaultScenario,
+  type Variant,
+  variantSchema,
+} from "../../shared/kinds/algorithm/scenario/default.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
 import { parseText } from "../../shared/text/settings/document.ts";
 import { parseBySchema } from "../../shared/text/settings/shape.ts";
-import { describeAlgorithm } from "../algorithm/jobs.ts";
-import { readAlgorithm } from "../algorithm/read.ts";
+import { describeAlgorithm } from "../kinds/algorithm/jobs.ts";
+import { readAlgorithm } from "../kinds/algorithm/read.ts";
 import { namingCopy, type Playable, withAlgorithm } from "../scenario/locate-code.ts";
 import { type CodeFlags, readAgreedScenario } from "./allow-code.ts";
 import { scenarioPath } from "./scenario-path.ts";

@@ -4,19 +4,19 @@
  * differs.
  */
 import { Command } from "commander";
-import { withVerdicts } from "../../shared/scenario/algorithm/verdict-events.ts";
+import { withVerdicts } from "../../shared/kinds/algorithm/scenario/verdict-events.ts";
 import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import type { ExpectationResult } from "../../shared/scenario/run.types.ts";
 import { firstDifference } from "../../shared/simulation/canonical.ts";
 import type { SimulationResult } from "../../shared/simulation/types.ts";
-import { simulateAlgorithm } from "../algorithm/jobs.ts";
-import { play, type Watcher } from "../algorithm/play.ts";
+import { simulateAlgorithm } from "../kinds/algorithm/jobs.ts";
+import { play, type Watcher } from "../kinds/algorithm/play.ts";
 import { loadModules } from "../plug-ins/modules.ts";
 import { readRunFolder, simulatedRun } from "../scenario/run-folder.ts";
 import { exitCodes, verdictLines } from "./verdict-lines.ts";
 import { abortOnInterrupt } from "../worker/interrupts.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
-import { aboutAlgorithm, printedLines, timelineLine } from "./algorithm-lines.ts";
+import { aboutAlgorithm, printedLines, timelineLine } from "../kinds/algorithm/cli/lines.ts";
 import { type JunitReport, withJunit } from "./junit.ts";
 import { writeScenario } from "./new.ts";
 import { refusing } from "./refuse.ts";

@@ -9,7 +9,7 @@ import { check, type CheckHooks } from "./storage/check.ts";
 import { exitCodes } from "./storage/report.ts";
 import { reportLines } from "./storage/report-lines.ts";
 import { targetAt } from "./storage/target.ts";
-import { namesSystem, validateSystem } from "./validate-system.ts";
+import { namesSystem, validateSystem } from "../kinds/system/cli/validate.ts";
 
 /** Time before the first message about progress, and between later ones. */
 const progressMs = 1_000;

@@ -17,7 +17,7 @@ import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import { faultsAt } from "../../shared/trace/faults.ts";
 import { describeGaps, gapsDuring } from "../../shared/trace/gaps.ts";
 import type { History } from "../../shared/trace/history.ts";
-import { isProof } from "../../shared/trace/program/proof.ts";
+import { isProof } from "../../shared/trace/proof.ts";
 import { queryOf, termsOf } from "../../shared/trace/query.ts";
 import { describeTime } from "../../shared/trace/times.ts";
 import { readJsonFile } from "../files/json.ts";
@@ -26,8 +26,8 @@ import { print, printJson, tell } from "../terminal/print.ts";
 import { withRecorded } from "./recorded.ts";
 import { refusing } from "./refuse.ts";
 import { sessionPath } from "./session-path.ts";
-import { runsSystem } from "../../shared/trace/system/session.ts";
-import { explainKnown } from "../../shared/trace/system/questions.ts";
+import { runsSystem } from "../../shared/kinds/system/trace/session.ts";
+import { explainKnown } from "../../shared/kinds/system/trace/questions.ts";
 
 interface WhyFlags {
   readonly dataOnly?: boolean;

@@ -16,7 +16,7 @@ import type {
 import { defaultDataDir } from "../lab/data-dir.ts";
 import { connectToLab } from "../web/connect.ts";
 import { runningLab } from "../web/running.ts";
-import type { ReplicationParams } from "../lab/backends.ts";
+import type { ReplicationParams } from "../kinds/backends.ts";
 
 export {
   type ActionInput,
@@ -24,7 +24,7 @@ export {
   type Algorithm,
   type AlgorithmNode,
   type ObservedNode,
-} from "../../shared/algorithm/define.ts";
+} from "../../shared/kinds/algorithm/define.ts";
 export { LabError } from "../../shared/contract/errors.ts";
 
 /** How to find the lab: by the address that it printed, or by its data directory. */

@@ -8,7 +8,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import { isOnlyReal } from "../../shared/scenario/only-real.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
-import { isSystem } from "../../shared/scenario/system/cluster.ts";
+import { isSystem } from "../../shared/kinds/system/scenario/cluster.ts";
 import { runFiles } from "../scenario/run-files.ts";
 import { Coverage, type Span } from "./coverage.ts";
 import { type FailureGroup, groupFailures } from "./groups.ts";

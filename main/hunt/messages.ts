@@ -1,5 +1,5 @@
 /** Messages between a hunt and its workers. */
-import type { AlgorithmSource } from "../../shared/algorithm/types.ts";
+import type { AlgorithmSource } from "../../shared/kinds/algorithm/types.ts";
 import type { Sizes } from "../../shared/simulation/minimise.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { FinishedBatch, FoundFailure, MinimisedFailure } from "./ledger-file.ts";

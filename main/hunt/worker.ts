@@ -4,8 +4,8 @@
  */
 import { setFlagsFromString } from "node:v8";
 import { parentPort, workerData } from "node:worker_threads";
-import { infoOf } from "../../shared/algorithm/info.ts";
-import { isAlgorithm } from "../../shared/algorithm/shipped.ts";
+import { infoOf } from "../../shared/kinds/algorithm/info.ts";
+import { isAlgorithm } from "../../shared/kinds/algorithm/shipped.ts";
 import { stepAt } from "../../shared/contract/runs.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { expand } from "../../shared/scenario/plan.ts";
@@ -34,7 +34,7 @@ const strideMs = 60_000;
 setFlagsFromString("--no-allocation-site-pretenuring");
 
 const { text, file, version, source: code } = workerData as WorkerSetup;
-const algorithm = code && (await import("../algorithm/load-guarded.ts")).loadGuarded(code);
+const algorithm = code && (await import("../kinds/algorithm/load-guarded.ts")).loadGuarded(code);
 const scenario = parseScenario(text, file, algorithm && infoOf(algorithm));
 const buggify = huntsRarePaths(scenario);
 const modules = loadModules(scenario.cluster.modules);

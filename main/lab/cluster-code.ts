@@ -10,13 +10,13 @@
 import { createHash } from "node:crypto";
 import { statSync } from "node:fs";
 import type { ClusterInfo } from "../../shared/contract/state.ts";
-import { type KindSettings, programOf } from "../../shared/lab/kinds.ts";
-import { commandText } from "../../shared/program/command-text.ts";
-import { isSystemKind } from "../../shared/system/kind.ts";
+import { type KindSettings, programOf } from "../../shared/kinds/labs.ts";
+import { commandText } from "../../shared/kinds/program/command-text.ts";
+import { isSystemKind } from "../../shared/kinds/system/kind.ts";
 import { isCodeFile } from "../../shared/text/code-file.ts";
-import { copyPathOf } from "./algorithm/code.ts";
+import { copyPathOf } from "../kinds/algorithm/lab/code.ts";
 import type { ClusterRecord } from "./cluster-record.ts";
-import type { NamedSystem } from "./system/named.ts";
+import type { NamedSystem } from "../kinds/system/lab/named.ts";
 
 /** Every field of the record that names code must be listed here, except for a system file. */
 export function codeFilesOfRecord({

@@ -8,8 +8,8 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { ClockStoreKind, Pace } from "../../shared/contract/state.ts";
 import type { StorageSettings } from "../../shared/contract/storage.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
-import { programKind } from "../../shared/program/settings.ts";
-import { isSystemKind } from "../../shared/system/kind.ts";
+import { programKind } from "../../shared/kinds/program/settings.ts";
+import { isSystemKind } from "../../shared/kinds/system/kind.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { Cluster, type ClusterOptions } from "./cluster.ts";
 import { codeFilesIn, sealedPartOf, systemIn } from "./cluster-code.ts";
@@ -19,15 +19,15 @@ import type { DataDir } from "./data-dir.ts";
 import { newSessionId, type Sessions } from "../sessions/sessions.ts";
 import { newSecret } from "./processes/supervisor.ts";
 import type { CommandParams } from "../../shared/contract/contract.ts";
-import { algorithmOf, type KindSettings, kindSettingsFor, nodesFor } from "../../shared/lab/kinds.ts";
-import { describeNamed, settingsOfCopy, writeCopy } from "./algorithm/code.ts";
+import { algorithmOf, type KindSettings, kindSettingsFor, nodesFor } from "../../shared/kinds/labs.ts";
+import { describeNamed, settingsOfCopy, writeCopy } from "../kinds/algorithm/lab/code.ts";
 import type { NodeBackend } from "./backend.ts";
-import { backendFor, withMerges, withModules } from "./backends.ts";
+import { backendFor, withMerges, withModules } from "../kinds/backends.ts";
 import { JoinedNodes } from "./joined/joined-nodes.ts";
 import { meet, type Meeting } from "./joined/meeting.ts";
-import { withWholeCommand } from "./program/named.ts";
+import { withWholeCommand } from "../kinds/program/lab/named.ts";
 import { withFullPaths } from "./store-paths.ts";
-import { isAllowed, type NamedSystem, notAllowed, systemNamed } from "./system/named.ts";
+import { isAllowed, type NamedSystem, notAllowed, systemNamed } from "../kinds/system/lab/named.ts";
 
 /** A cluster that is ready to start. */
 export interface Prepared {

@@ -6,7 +6,7 @@
  * records the effect of faults, and refreshes the counts.
  */
 import { setTimeout as wait } from "node:timers/promises";
-import type { AlgorithmSource } from "../../shared/algorithm/types.ts";
+import type { AlgorithmSource } from "../../shared/kinds/algorithm/types.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { type LabState, type NodeState, type Pace, restingLink } from "../../shared/contract/state.ts";
 import { LinkTable } from "../../shared/lab/network/link-table.ts";
@@ -21,7 +21,7 @@ import { UndoStack } from "../../shared/lab/undo.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { now } from "../time.ts";
-import { PropertyWatch } from "./algorithm/property-watch.ts";
+import { PropertyWatch } from "../kinds/algorithm/lab/property-watch.ts";
 import type { Roster } from "./cluster-record.ts";
 import type { DataDir } from "./data-dir.ts";
 import { DiskFaults } from "./disks/faults.ts";
@@ -31,10 +31,10 @@ import { Recorder } from "../sessions/recorder.ts";
 import type { Sessions } from "../sessions/sessions.ts";
 import { type ClusterSettings, Supervisor } from "./processes/supervisor.ts";
 import type { NodeBackend, NodeFinder } from "./backend.ts";
-import { ProgramBackend } from "./program/backend.ts";
-import { LiveWorkload } from "./program/live-workload.ts";
-import { SystemBackend } from "./system/backend.ts";
-import { LiveSystem } from "./system/live-system.ts";
+import { ProgramBackend } from "../kinds/program/lab/backend.ts";
+import { LiveWorkload } from "../kinds/program/lab/live-workload.ts";
+import { SystemBackend } from "../kinds/system/lab/backend.ts";
+import { LiveSystem } from "../kinds/system/lab/live-system.ts";
 import { Follower } from "./joined/follower.ts";
 
 const beatMs = 1_000;

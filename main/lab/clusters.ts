@@ -19,12 +19,12 @@ import { join } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { ClusterInfo } from "../../shared/contract/state.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
-import { isShippedSystem, isSystemKind } from "../../shared/system/kind.ts";
+import { isShippedSystem, isSystemKind } from "../../shared/kinds/system/kind.ts";
 import { kindOfFolder, markFolder, markName } from "../files/mark.ts";
 import { bytesAt } from "../files/size.ts";
 import { deleteIfEmpty, deleteNodeFiles, isDirectory } from "../storage/directory-contents.ts";
 import { isDirectoryInUse } from "../storage/directory-lock.ts";
-import { deleteCopy } from "./algorithm/code.ts";
+import { deleteCopy } from "../kinds/algorithm/lab/code.ts";
 import {
   codeFilesOfRecord,
   isSealed,
@@ -38,7 +38,7 @@ import { type ClusterRecord, isOfRecord, type Roster, readRecord, writeRecord } 
 import { copiesFolder } from "./disks/copies.ts";
 import { clusterOf } from "./disks/node-files.ts";
 import { deleteOuterLog } from "./disks/outer-log.ts";
-import type { NamedSystem } from "./system/named.ts";
+import type { NamedSystem } from "../kinds/system/lab/named.ts";
 import type { Sessions } from "../sessions/sessions.ts";
 
 const namePattern = /^cluster-(\d{4})(\d\d)(\d\d)-(\d\d)(\d\d)(\d\d)-[0-9a-f]{6}$/;

@@ -9,7 +9,7 @@
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { isAlgorithmFile } from "../../shared/algorithm/settings.ts";
+import { isAlgorithmFile } from "../../shared/kinds/algorithm/settings.ts";
 import {
   type CommandName,
   type CommandParams,
@@ -26,13 +26,13 @@ import {
   withoutCluster,
 } from "../../shared/contract/state.ts";
 import type { StorageSettings } from "../../shared/contract/storage.ts";
-import { type KindSettings, kindSettingsFor } from "../../shared/lab/kinds.ts";
+import { type KindSettings, kindSettingsFor } from "../../shared/kinds/labs.ts";
 import { checkCommand } from "../../shared/lab/needs.ts";
-import { isSystemKind } from "../../shared/system/kind.ts";
+import { isSystemKind } from "../../shared/kinds/system/kind.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { NodeBackend } from "./backend.ts";
-import { backendFor } from "./backends.ts";
+import { backendFor } from "../kinds/backends.ts";
 import type { Cluster } from "./cluster.ts";
 import { ClusterMaker, type Prepared } from "./cluster-maker.ts";
 import { createHandlers } from "./commands.ts";
@@ -40,7 +40,7 @@ import { DataDir } from "./data-dir.ts";
 import { Sessions } from "../sessions/sessions.ts";
 import { noStudio, type Studio, type StudioMaker } from "./studio.ts";
 import { SqlQueries } from "../sessions/sql/queries.ts";
-import { systemNamed } from "./system/named.ts";
+import { systemNamed } from "../kinds/system/lab/named.ts";
 import { createTransfers, type Transfers } from "./transfers.ts";
 import { loadSqlite } from "../storage/sqlite-binary.ts";
 

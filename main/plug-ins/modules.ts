@@ -1,8 +1,8 @@
 /** Loads the files of `--module` and of a scenario's `modules`. The caller must know that the user named them or agreed. */
 import { basename } from "node:path";
 import type { Module } from "../../shared/node/tables/module.ts";
-import { ModuleError } from "../../shared/store/tables/user/guarded.ts";
-import { type Loading, loadModule } from "../../shared/store/tables/user/load.ts";
+import { ModuleError } from "../../shared/kinds/store/tables/user/guarded.ts";
+import { type Loading, loadModule } from "../../shared/kinds/store/tables/user/load.ts";
 import { isCodeFile } from "../../shared/text/code-file.ts";
 import { readText, TextError } from "../files/text.ts";
 import { guardCompiler } from "./guard-compiler.ts";

@@ -8,17 +8,17 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir, totalmem } from "node:os";
 import { join } from "node:path";
-import type { AlgorithmInfo, AlgorithmSource } from "../../shared/algorithm/types.ts";
+import type { AlgorithmInfo, AlgorithmSource } from "../../shared/kinds/algorithm/types.ts";
 import { LabError } from "../../shared/contract/errors.ts";
-import type { KindSettings } from "../../shared/lab/kinds.ts";
+import type { KindSettings } from "../../shared/kinds/labs.ts";
 import { checkScenario } from "../../shared/lab/needs.ts";
 import { judge, judgeEndedEarly } from "../../shared/scenario/expectations/judge.ts";
-import { isByHand, onlySimulated } from "../../shared/scenario/algorithm/by-hand.ts";
-import { dialectOf } from "../../shared/scenario/kinds.ts";
+import { isByHand, onlySimulated } from "../../shared/kinds/algorithm/scenario/by-hand.ts";
+import { dialectOf } from "../../shared/kinds/dialects.ts";
 import { warningsIn } from "../../shared/scenario/misbehaviour.ts";
 import { isOnlyReal } from "../../shared/scenario/only-real.ts";
-import { isProgram } from "../../shared/scenario/program/cluster.ts";
-import { isSystem } from "../../shared/scenario/system/cluster.ts";
+import { isProgram } from "../../shared/kinds/program/scenario/cluster.ts";
+import { isSystem } from "../../shared/kinds/system/scenario/cluster.ts";
 import { ScenarioRun } from "../../shared/scenario/run.ts";
 import type {
   NodeView,
@@ -32,10 +32,10 @@ import { listed } from "../../shared/text/listed.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { NodeBackend } from "../lab/backend.ts";
-import { backendFor, kindSettingsOf } from "../lab/backends.ts";
+import { backendFor, kindSettingsOf } from "../kinds/backends.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
 import { now } from "../time.ts";
-import { RealAlgorithm } from "./real-algorithm.ts";
+import { RealAlgorithm } from "../kinds/algorithm/real-run.ts";
 import { type Audience, RealWorld } from "./real-world.ts";
 
 export interface RealRunOptions {

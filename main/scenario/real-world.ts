@@ -12,7 +12,7 @@ import type {
   StepBegun,
 } from "../../shared/scenario/run.types.ts";
 import type { KindWatch } from "../../shared/scenario/dialect.ts";
-import { dialectOf, watchOf } from "../../shared/scenario/kinds.ts";
+import { dialectOf, watchOf } from "../../shared/kinds/dialects.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { Cluster } from "../lab/cluster.ts";
@@ -20,7 +20,7 @@ import { DataDir } from "../lab/data-dir.ts";
 import type { ManagedNode } from "../lab/processes/managed-node.ts";
 import { Sessions } from "../sessions/sessions.ts";
 import type { ClusterSettings } from "../lab/processes/supervisor.ts";
-import type { RealAlgorithm } from "./real-algorithm.ts";
+import type { RealAlgorithm } from "../kinds/algorithm/real-run.ts";
 import { RealDisks } from "./real-disks.ts";
 import { carryOut } from "./real-faults.ts";
 import { failed, harmless } from "../../shared/scenario/client-answers.ts";

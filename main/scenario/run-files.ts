@@ -10,7 +10,7 @@ import { createHash } from "node:crypto";
 import { lstatSync, readdirSync, readFileSync, readSync, rmdirSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { z } from "zod";
-import { isAlgorithmFile } from "../../shared/algorithm/settings.ts";
+import { isAlgorithmFile } from "../../shared/kinds/algorithm/settings.ts";
 import type { Source } from "../../shared/guard/types.ts";
 import { kindOfFolder, markName } from "../files/mark.ts";
 import { SessionFile } from "../sessions/file.ts";

@@ -20,13 +20,13 @@
 import { lstatSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { z } from "zod";
-import type { AlgorithmSource } from "../../shared/algorithm/types.ts";
+import type { AlgorithmSource } from "../../shared/kinds/algorithm/types.ts";
 import { historyToJsonLines } from "../../shared/checks/json-lines.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { Source } from "../../shared/contract/source.ts";
 import type { World } from "../../shared/contract/studio.ts";
 import { isOnlyReal } from "../../shared/scenario/only-real.ts";
-import { isSystem } from "../../shared/scenario/system/cluster.ts";
+import { isSystem } from "../../shared/kinds/system/scenario/cluster.ts";
 import type { RunRecord, RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { SimulationResult } from "../../shared/simulation/types.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
@@ -37,7 +37,7 @@ import { SessionFile, type SessionMeta } from "../sessions/file.ts";
 import { RealDisk } from "../storage/disk/real-disk.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
 import { setAsideDirectory } from "../storage/set-aside.ts";
-import { withVerdicts } from "../../shared/scenario/algorithm/verdict-events.ts";
+import { withVerdicts } from "../../shared/kinds/algorithm/scenario/verdict-events.ts";
 import {
   holdsCopy,
   type RunFacts,
@@ -49,7 +49,7 @@ import {
   sqliteCompanions,
 } from "./run-files.ts";
 import { violationPage } from "./violation-page.ts";
-import { clientOf } from "../../shared/scenario/kinds.ts";
+import { clientOf } from "../../shared/kinds/dialects.ts";
 import { placedFaults } from "../../shared/scenario/workload/faults.ts";
 import { historiesOf } from "../../shared/scenario/workload/history.ts";
 

@@ -3,10 +3,10 @@ import { pageEventsMax } from "../../shared/formats/html-page/blocks.ts";
 import { noAnnotations, noteLengthMax } from "../../shared/contract/annotations.ts";
 import type { WholeSession } from "../../shared/formats/import/session.ts";
 import type { ExpectationResult, RunVerdict } from "../../shared/scenario/run.types.ts";
-import { proofIn } from "../../shared/scenario/algorithm/verdict-events.ts";
+import { proofIn } from "../../shared/kinds/algorithm/scenario/verdict-events.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { excerptOf } from "../../shared/trace/program/excerpt.ts";
-import { isProof, withNewIds } from "../../shared/trace/program/proof.ts";
+import { excerptOf } from "../../shared/kinds/program/trace/excerpt.ts";
+import { isProof, withNewIds } from "../../shared/trace/proof.ts";
 import { pageOf } from "../transfer/page-file.ts";
 
 type Recording = Required<Pick<WholeSession, "meta" | "source">> & { events: readonly RecordedEvent[] };

@@ -6,8 +6,7 @@ export const noPrograms = (root: string): Plugin => ({
   name: "site-no-programs",
   enforce: "pre",
   resolveId: {
-    filter: { id: /^\.\.?\/program\/(dialect|judges)\.ts$/ },
-    handler: (_id, importer) =>
-      /shared[\\/]scenario/.test(importer ?? "") ? join(root, "renderer", "site", "no-programs.ts") : null,
+    filter: { id: /\/program\/scenario\/(dialect|judges)\.ts$/ },
+    handler: () => join(root, "renderer", "site", "no-programs.ts"),
   },
 });

@@ -2,7 +2,7 @@
 import { LabError } from "../../shared/contract/errors.ts";
 import type { SpeedPlan, SpeedState } from "../../shared/contract/speed.ts";
 import type { StudioTools } from "../lab/studio.ts";
-import { measureSpeed } from "../speed/store/measure.ts";
+import { measureSpeed } from "../kinds/store/speed/measure.ts";
 
 export class Speeds {
   state: SpeedState | null = null;

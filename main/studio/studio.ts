@@ -5,7 +5,7 @@ import { usualSeed, worldFor } from "../../shared/contract/runs.ts";
 import { whyOnlyReal } from "../../shared/scenario/only-real.ts";
 import { assertInstalled } from "../files/installation.ts";
 import type { Studio, StudioMaker, StudioTools } from "../lab/studio.ts";
-import { Algorithms } from "./algorithms.ts";
+import { Algorithms } from "../kinds/algorithm/studio.ts";
 import { AllowedCode } from "./allowed-code.ts";
 import { Hunts } from "./hunts.ts";
 import { Library } from "./library.ts";

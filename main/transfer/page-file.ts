@@ -18,7 +18,7 @@ import { toColumns } from "../../shared/formats/html-page/columns.ts";
 import type { WholeSession } from "../../shared/formats/import/session.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
-import { isSystemKind } from "../../shared/system/kind.ts";
+import { isSystemKind } from "../../shared/kinds/system/kind.ts";
 import { markupOf } from "../../shared/text/escape.ts";
 import { loader, viewerIn } from "./viewer.ts";
 

@@ -111,7 +111,7 @@ export interface Extension extends HostHooks, Pick<PeersOwner, "silent" | "answe
 
 /** What a kind shows to a lab that joins the node. */
 export interface LabView {
-  /** As `kindSettingsSchema` of shared/lab/kinds.ts reads them. */
+  /** As `kindSettingsSchema` of shared/kinds/labs.ts reads them. */
   readonly settings: Readonly<Record<string, unknown>>;
   /** Null for a kind whose timers do not depend on the pace. */
   readonly timers: PaceTimers | null;

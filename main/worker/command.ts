@@ -3,7 +3,7 @@ import { Command, Option } from "commander";
 import { storageDefaults, storageFlagAbout } from "../../shared/contract/storage.ts";
 import { tellNotice } from "../terminal/notices.ts";
 import { tell, tellMistake } from "../terminal/print.ts";
-import { addFlagsOfKinds, defaultKind, setupOf } from "./kinds.ts";
+import { addFlagsOfKinds, defaultKind, setupOf } from "../kinds/workers.ts";
 import { append, appendListed, OptionsError, readSecret, type TypedFlags } from "./options.ts";
 import { Variables } from "./variables.ts";
 

@@ -1,7 +1,7 @@
 /** Leads to the place Algorithm. Its code is loaded only then, so the other places leave it a wish. */
 import { type ReactNode, useEffect, useState } from "react";
 import { create } from "zustand";
-import type { AlgorithmSource } from "../../shared/algorithm/types.ts";
+import type { AlgorithmSource } from "../../shared/kinds/algorithm/types.ts";
 import { registerCommands, type WindowCommand } from "./commands.ts";
 import { pageStorage } from "./host/page-storage.ts";
 import { labStore } from "./store.ts";
@@ -82,7 +82,7 @@ export interface ShippedAlgorithm {
 /** An exported page has none, and neither has a window whose lab is out of reach. */
 async function loadShipped(): Promise<ShippedAlgorithm[]> {
   if (labStore.getState().isPage) return [];
-  const module = await import("../../shared/algorithm/shipped.ts").catch(() => null);
+  const module = await import("../../shared/kinds/algorithm/shipped.ts").catch(() => null);
   return (module?.shippedAlgorithms ?? []).map(({ kind, definition: { name = kind, about = "" } }) => ({
     name: kind,
     title: name,

@@ -1,5 +1,5 @@
 /** Brings a broken property of an algorithm into view, or a mistake in its file. */
-import { mistakesIn, type Violation, violationsIn } from "../../shared/trace/algorithm/verdicts.ts";
+import { mistakesIn, type Violation, violationsIn } from "../../shared/kinds/algorithm/trace/verdicts.ts";
 import { showEvent } from "./show-event.ts";
 import { labStore, type LabStore } from "./store.ts";
 

@@ -1,12 +1,12 @@
 /** The proof of a program's failure, and whether the timeline shows it instead of the whole run. */
 import { create } from "zustand";
 import type { History } from "../../shared/trace/history.ts";
-import { type Proof, proofsIn } from "../../shared/trace/program/proof.ts";
-import { runsProgram } from "../../shared/trace/program/session.ts";
+import { type Proof, proofsIn } from "../../shared/trace/proof.ts";
+import { runsProgram } from "../../shared/kinds/program/trace/session.ts";
 import { readProof } from "./session/read-proof.ts";
 import { showEvent } from "./show-event.ts";
 import { labStore, type LabStore, useLab } from "./store.ts";
-import { runsSystem } from "../../shared/trace/system/session.ts";
+import { runsSystem } from "../../shared/kinds/system/trace/session.ts";
 
 export interface Proved {
   readonly proof: Proof;

@@ -1,8 +1,8 @@
 /** Everything that the cluster picture says about a node, for the eye and for screen readers. */
 import type { TimeMs } from "../../shared/ids.ts";
-import { labelTone } from "../../shared/pictures/story/algorithm/labels.ts";
-import { runsAlgorithm } from "../../shared/trace/algorithm/session.ts";
-import { nodeAt } from "../../shared/trace/algorithm/states.ts";
+import { labelTone } from "../../shared/kinds/algorithm/story/labels.ts";
+import { runsAlgorithm } from "../../shared/kinds/algorithm/trace/session.ts";
+import { nodeAt } from "../../shared/kinds/algorithm/trace/states.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { describeLead } from "../../shared/trace/kinds/readers.ts";

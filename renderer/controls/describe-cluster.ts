@@ -4,8 +4,8 @@ import { describeSettings } from "../../shared/trace/kinds/readers.ts";
 import { plural } from "../base/format.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
-import { algorithmIn } from "../../shared/trace/algorithm/session.ts";
-import { systemNameIn } from "../../shared/trace/system/session.ts";
+import { algorithmIn } from "../../shared/kinds/algorithm/trace/session.ts";
+import { systemNameIn } from "../../shared/kinds/system/trace/session.ts";
 import { useLab } from "../base/store.ts";
 
 /** "Store · 5 nodes · N 3, R 2, W 2" at the cursor; null when the session has no cluster. */

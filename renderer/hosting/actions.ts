@@ -4,7 +4,7 @@
  */
 import type { CommandParams } from "../../shared/contract/contract.ts";
 import type { LabState } from "../../shared/contract/state.ts";
-import { usualOperations } from "../../shared/system/live-operations.ts";
+import { usualOperations } from "../../shared/kinds/system/live-operations.ts";
 import { capitalised, messageOf } from "../../shared/text/phrases.ts";
 import { showFailure, startAgreed } from "../base/allow-code.ts";
 import { confirm } from "../base/ask.ts";

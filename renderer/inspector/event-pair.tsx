@@ -19,7 +19,7 @@ import { useShownStory } from "../timeline/story/shown-story.ts";
 import { ClockTable } from "./clock-table.tsx";
 import { EventList } from "./event-list.tsx";
 import { shownEvent } from "./shown-event.ts";
-import { runsSystem } from "../../shared/trace/system/session.ts";
+import { runsSystem } from "../../shared/kinds/system/trace/session.ts";
 
 export function EventPair({ one, other }: { readonly one: RecordedEvent; readonly other: RecordedEvent }) {
   const history = useLab((state) => state.history);

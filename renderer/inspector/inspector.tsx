@@ -7,15 +7,15 @@ import { EmptyState } from "../base/ui/empty-state.tsx";
 import { SelectedEvent } from "./selected-event.tsx";
 import { useLateSelection } from "../base/use-late-selection.ts";
 import { useFeature } from "../base/features.ts";
-import { AlgorithmOverview } from "../states/overview.tsx";
-import { ProgramOverview } from "../program/overview.tsx";
-import { SystemOverview } from "../system/overview.tsx";
+import { AlgorithmOverview } from "../kinds/algorithm/states/overview.tsx";
+import { ProgramOverview } from "../kinds/program/overview.tsx";
+import { SystemOverview } from "../kinds/system/overview.tsx";
 import { ImportOverview } from "./import-overview.tsx";
 import { KeyInspector } from "./key-inspector.tsx";
 import { LinkInspector } from "./link-inspector.tsx";
 import { NodeInspector } from "./node-inspector.tsx";
 import { useProof } from "../base/shown-proof.ts";
-import { ProofOverview } from "../program/proof-parts.tsx";
+import { ProofOverview } from "../kinds/program/proof-parts.tsx";
 
 export function Inspector() {
   const selection = useLateSelection();

@@ -1,7 +1,7 @@
 /** The inspector of a node: how it is, what can be done to it, and what the others think of it. */
 import { ChevronDown } from "lucide-react";
 import type { NodeId } from "../../shared/ids.ts";
-import { serviceNames } from "../../shared/program/settings.ts";
+import { serviceNames } from "../../shared/kinds/program/settings.ts";
 import { isJoined } from "../../shared/trace/cluster.ts";
 import { concerns } from "../../shared/trace/fault-labels.ts";
 import type { Belief, ModelNode, SessionModel } from "../../shared/trace/model.ts";
@@ -22,13 +22,13 @@ import { Menu } from "../base/ui/menu.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { duration, groupedCount, plural } from "../base/format.ts";
-import { ActionButtons } from "../actions/algorithm/action-buttons.tsx";
+import { ActionButtons } from "../kinds/algorithm/actions/action-buttons.tsx";
 import { heldSize, useHeld } from "../cluster/servers.ts";
 import { RequestButtons } from "../hosting/buttons.tsx";
-import { ProgramNode } from "../program/node.tsx";
-import { NodeState } from "../states/fields.tsx";
-import { NodeAddresses } from "../system/addresses.tsx";
-import { roleSentence } from "../system/situation.ts";
+import { ProgramNode } from "../kinds/program/node.tsx";
+import { NodeState } from "../kinds/algorithm/states/fields.tsx";
+import { NodeAddresses } from "../kinds/system/addresses.tsx";
+import { roleSentence } from "../kinds/system/situation.ts";
 import { LatestEvents } from "./latest-events.tsx";
 import { nodeSentence } from "./describe-node.ts";
 import { Gaps } from "./gaps.tsx";

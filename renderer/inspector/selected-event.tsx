@@ -18,15 +18,15 @@ import { EventList } from "./event-list.tsx";
 import { EventPair } from "./event-pair.tsx";
 import { shownEvent } from "./shown-event.ts";
 import { RequestFlowSection } from "../timeline/request-flow.tsx";
-import { stepSentence } from "../states/step-sentence.ts";
-import { runsAlgorithm } from "../../shared/trace/algorithm/session.ts";
-import { StepFacts } from "../states/fields.tsx";
+import { stepSentence } from "../kinds/algorithm/states/step-sentence.ts";
+import { runsAlgorithm } from "../../shared/kinds/algorithm/trace/session.ts";
+import { StepFacts } from "../kinds/algorithm/states/fields.tsx";
 import { SelectedGap } from "./gaps.tsx";
 import { ImportNotes } from "./import-notes.tsx";
-import { runsProgram } from "../../shared/trace/program/session.ts";
-import { ProgramStep } from "../program/step-facts.tsx";
-import { runsSystem } from "../../shared/trace/system/session.ts";
-import { SystemFacts } from "./system-facts.tsx";
+import { runsProgram } from "../../shared/kinds/program/trace/session.ts";
+import { ProgramStep } from "../kinds/program/step-facts.tsx";
+import { runsSystem } from "../../shared/kinds/system/trace/session.ts";
+import { SystemFacts } from "../kinds/system/facts.tsx";
 
 /** The finer levels of the timeline can count clocks only after their first frame. */
 function useRedrawAfterStory(): void {

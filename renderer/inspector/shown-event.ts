@@ -8,7 +8,7 @@ import { isWritten } from "../../shared/trace/imported.ts";
 import { laneName } from "../../shared/trace/sketched.ts";
 import { shortName } from "../timeline/paint/paint-labels.ts";
 import { shownTimeline } from "../timeline/shown.ts";
-import { runsSystem } from "../../shared/trace/system/session.ts";
+import { runsSystem } from "../../shared/kinds/system/trace/session.ts";
 
 export interface ShownEvent {
   readonly event: RecordedEvent;

@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { parseJson } from "../../shared/text/json.ts";
 import { capitalised } from "../../shared/text/phrases.ts";
-import { send, useTypedAction } from "../actions/algorithm/actions.ts";
+import { send, useTypedAction } from "../kinds/algorithm/actions/actions.ts";
 import { closeOverlay } from "../base/store.ts";
 import { InputField } from "../base/ui/field.tsx";
 import { FormDialog } from "../base/ui/form.tsx";

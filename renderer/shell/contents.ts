@@ -2,7 +2,7 @@
 import { useEffect, useState } from "react";
 import { shallow } from "zustand/shallow";
 import { type Feature, featureNames } from "../../shared/node/features.ts";
-import { algorithmIn } from "../../shared/trace/algorithm/session.ts";
+import { algorithmIn } from "../../shared/kinds/algorithm/trace/session.ts";
 import { modelAt } from "../../shared/trace/model.ts";
 import { featuresOf } from "../base/features.ts";
 import { isSimulated, labStore, type LabStore } from "../base/store.ts";

@@ -9,12 +9,12 @@ import { GroupDialog, NoteDialog } from "./annotation-dialogs.tsx";
 import { Transfers } from "../transfer/transfers.tsx";
 import styles from "./dialogs.module.css";
 import { KeysSheet } from "./keys-sheet.tsx";
-import { kindDialogs } from "./kinds.ts";
+import { kindDialogs } from "../kinds/index.ts";
 import { NewCluster } from "./new-cluster/new-cluster.tsx";
 import { Palette } from "./search/palette.tsx";
 import { Tidy } from "./tidy.tsx";
 import { dateText } from "../base/format.ts";
-import { SpeedDialog } from "../speed/speed-dialog.tsx";
+import { SpeedDialog } from "../kinds/store/speed/speed-dialog.tsx";
 import { JoinCluster } from "./join-cluster.tsx";
 
 function Save() {

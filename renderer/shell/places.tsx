@@ -17,7 +17,10 @@ import { placeTitles } from "./view-commands.ts";
 const lab = <Lab />;
 
 const Sketch = lazyPlace("Sketch", async () => (await import("../sketch/place.tsx")).SketchPlace);
-const Algorithm = lazyPlace("Algorithm", async () => (await import("../algorithm/place.tsx")).AlgorithmPlace);
+const Algorithm = lazyPlace(
+  "Algorithm",
+  async () => (await import("../kinds/algorithm/place/place.tsx")).AlgorithmPlace,
+);
 
 const algorithm = (
   <Algorithm

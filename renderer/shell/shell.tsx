@@ -18,7 +18,7 @@ import { transferCommands } from "../transfer/commands.ts";
 import { viewCommands } from "./view-commands.ts";
 import { CopyLink } from "./copy-link.tsx";
 import { Dialogs } from "./dialogs.tsx";
-import { registerKinds } from "./kinds.ts";
+import { registerKinds } from "../kinds/index.ts";
 import { Places } from "./places.tsx";
 import styles from "./shell.module.css";
 import { lessonCommands } from "../lessons/commands.ts";

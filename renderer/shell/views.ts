@@ -9,7 +9,7 @@ import { EventLog } from "../data/event-log.tsx";
 import { SqlPanel } from "../sql/sql-panel.tsx";
 import { StoragePanel } from "../storage/storage-panel.tsx";
 import type { Contents } from "./contents.ts";
-import { kindViews } from "./kinds.ts";
+import { kindViews } from "../kinds/index.ts";
 
 /** Without `isLarge`, it shares the room below the timeline with two others, and has no controls. */
 type Content = ComponentType<{ readonly isLarge?: boolean }>;

@@ -2,7 +2,7 @@
 import { version } from "virtual:site";
 import type { JobAnswer, JobName } from "../../shared/contract/algorithm.ts";
 import type { Handlers } from "../../shared/contract/handlers.ts";
-import { JobQueue, type JobThread, type ThreadListener } from "../../shared/lab/algorithm/queue.ts";
+import { JobQueue, type JobThread, type ThreadListener } from "../../shared/kinds/algorithm/lab/queue.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { scheduleInWindow } from "../base/schedule.ts";
 import type { SiteLab, SitePart } from "./lab.ts";

@@ -8,7 +8,7 @@ import { codeFilesOf } from "../../shared/scenario/code-files.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
 import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
-import { isSystemFile } from "../../shared/system/kind.ts";
+import { isSystemFile } from "../../shared/kinds/system/kind.ts";
 import { virtualMsMax } from "../../shared/simulation/simulate.ts";
 import { Simulation } from "../../shared/simulation/simulation.ts";
 import type { SimulationResult } from "../../shared/simulation/types.ts";

@@ -5,7 +5,7 @@
  */
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { TimeMs } from "../../shared/ids.ts";
-import { runsAlgorithm } from "../../shared/trace/algorithm/session.ts";
+import { runsAlgorithm } from "../../shared/kinds/algorithm/trace/session.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";

@@ -15,8 +15,8 @@ import { failureOf, isImportNote, isWritten, traceOf } from "../../shared/trace/
 import { laneName } from "../../shared/trace/sketched.ts";
 import { isTimed } from "../../shared/trace/times.ts";
 import { FailedSign } from "../base/ui/failed-sign.tsx";
-import { runsSystem } from "../../shared/trace/system/session.ts";
-import { coneCaveat } from "../../shared/trace/system/reach.ts";
+import { runsSystem } from "../../shared/kinds/system/trace/session.ts";
+import { coneCaveat } from "../../shared/kinds/system/trace/reach.ts";
 
 interface EventInspectorProps {
   readonly event: RecordedEvent;

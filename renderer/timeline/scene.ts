@@ -13,7 +13,7 @@ import { cutBetween, type Layout, partitionIn, type Row } from "./lanes/layout.t
 import type { Track, Tracks } from "./lanes/tracks.ts";
 import type { TimelineSelection, View } from "./types.ts";
 import { pxAt, pxOf, spanOf } from "./navigation/view.ts";
-import { isHeld } from "../../shared/trace/system/session.ts";
+import { isHeld } from "../../shared/kinds/system/trace/session.ts";
 
 /** The relation of a mark to the selected event; "none" when no event is selected. */
 export type ConeSide = "past" | "self" | "future" | "concurrent" | "none";

@@ -1,5 +1,5 @@
 /** Shows a file of code that somebody drops or chooses. It runs only when they agree. */
-import { isAlgorithmFile } from "../../shared/algorithm/settings.ts";
+import { isAlgorithmFile } from "../../shared/kinds/algorithm/settings.ts";
 import { codeLengthMax } from "../../shared/contract/algorithm.ts";
 import { openAlgorithm } from "../base/algorithm.ts";
 import { textOf } from "../base/bytes.ts";

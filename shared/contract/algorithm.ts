@@ -5,9 +5,9 @@
  * A job keeps nothing, and is short. A hunt is a series of jobs, so the window has its progress and can stop asking.
  */
 import { z } from "zod";
-import type { AlgorithmInfo } from "../algorithm/types.ts";
+import type { AlgorithmInfo } from "../kinds/algorithm/types.ts";
 import type { Printed } from "../guard/types.ts";
-import { variantSchema } from "../scenario/algorithm/default.ts";
+import { variantSchema } from "../kinds/algorithm/scenario/default.ts";
 import type { RunVerdict } from "../scenario/run.types.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import { type HandChoices, type HandRun, handStepSchema, handStepsMax, type NamedStep } from "./by-hand.ts";
@@ -34,7 +34,7 @@ const seed = z.number().int().min(0).max(Number.MAX_SAFE_INTEGER);
 /** `scenario` is the text of one that is run instead of the default one. `code` replaces its kind of node and its expectations. */
 const runSchema = jobSchema.extend({ seed, scenario: z.string().max(4_000_000).optional() });
 
-/** To add a job, add it here, to `JobResults`, and to `jobs` in shared/lab/algorithm/jobs.ts. */
+/** To add a job, add it here, to `JobResults`, and to `jobs` in shared/kinds/algorithm/lab/jobs.ts. */
 export const jobSchemas = {
   "algorithm.describe": jobSchema,
   "algorithm.simulate": runSchema,

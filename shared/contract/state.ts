@@ -1,11 +1,11 @@
 /** The state of the lab as a window sees it: one small value, sent as a whole whenever it changes. */
 import { z } from "zod";
-import type { AlgorithmInfo } from "../algorithm/types.ts";
+import type { AlgorithmInfo } from "../kinds/algorithm/types.ts";
 import { codeFileEnding } from "../text/code-file.ts";
 import { isNodeId } from "../ids.ts";
 import type { Feature } from "../node/features.ts";
-import type { SystemInfo } from "../system/schema.ts";
-import type { SystemView } from "../system/view.ts";
+import type { SystemInfo } from "../kinds/system/schema.ts";
+import type { SystemView } from "../kinds/system/view.ts";
 import type { CommandName } from "./contract.ts";
 import { storageSettingsSchema } from "./storage.ts";
 import type { StudioState } from "./studio.ts";

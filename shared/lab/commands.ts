@@ -1,7 +1,7 @@
 /** The handlers of the commands that work on any running cluster, real or simulated. */
 import { type Handlers, parsedOrRefused } from "../contract/handlers.ts";
 import { plural } from "../text/phrases.ts";
-import { kindHandlers, listKinds } from "./kinds.ts";
+import { kindHandlers, listKinds } from "../kinds/labs.ts";
 import { checkOptions } from "./needs.ts";
 import { networkHandlers } from "./network/network-commands.ts";
 import { runningNode } from "./node-checks.ts";

@@ -7,7 +7,7 @@ import { type Feature, featureNames, isAble } from "../node/features.ts";
 import { allActionsOf } from "../scenario/parse/names.ts";
 import { expand } from "../scenario/plan.ts";
 import type { ActionName, Scenario } from "../scenario/schema.ts";
-import { refusalForSystem } from "./system-refusals.ts";
+import { refusalForSystem } from "../kinds/system/lab/refusals.ts";
 import type { DataRequest, LabBackend } from "./types.ts";
 
 type Use = CommandName | ActionName;

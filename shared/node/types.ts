@@ -1,6 +1,6 @@
 /**
  * The interface between a host and a node. A host is a real process or the simulator. It knows a node only by these
- * types, so it can run every kind of node. The store is one kind; shared/kinds.ts lists them all.
+ * types, so it can run every kind of node. The store is one kind; shared/kinds/cores.ts lists them all.
  *
  * Duties of every host:
  * 1. Pass inputs one at a time, each with a `now` that never runs backwards within a life.

@@ -5,7 +5,7 @@ import { completed } from "./parse/completed.ts";
 import { runProblems } from "./parse/problems.ts";
 import { parseBySchema } from "../text/settings/shape.ts";
 import { type Scenario, scenarioSchema } from "./schema.ts";
-import type { NamedSystem } from "./system/cluster.ts";
+import type { NamedSystem } from "../kinds/system/scenario/cluster.ts";
 
 type Container = Record<string, unknown>;
 const isContainer = (value: unknown): value is Container => typeof value === "object" && value !== null;

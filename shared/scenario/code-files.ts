@@ -2,10 +2,10 @@
  * The files of code that a scenario mentions. They run only after the user has agreed (docs/design/plug-ins.md), so
  * every field that names such a file must be listed here.
  */
-import { commandText } from "../program/command-text.ts";
-import { isSystemFile } from "../system/kind.ts";
+import { commandText } from "../kinds/program/command-text.ts";
+import { isSystemFile } from "../kinds/system/kind.ts";
 import { isCodeFile } from "../text/code-file.ts";
-import { isProgram, programSettingsOf } from "./program/cluster.ts";
+import { isProgram, programSettingsOf } from "../kinds/program/scenario/cluster.ts";
 import type { Scenario } from "./schema.ts";
 
 /** What the user agrees to: the paths, the whole command of a program as one line, or a system file with its commands. */

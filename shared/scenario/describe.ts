@@ -2,13 +2,13 @@
 import { bytesText } from "../text/size.ts";
 import { listed } from "../text/listed.ts";
 import { plural } from "../text/phrases.ts";
-import { describeAct } from "./algorithm/describe.ts";
-import { describeHandAction, isHandAction } from "./algorithm/by-hand.ts";
+import { describeAct } from "../kinds/algorithm/scenario/describe.ts";
+import { describeHandAction, isHandAction } from "../kinds/algorithm/scenario/by-hand.ts";
 import { describeMatch } from "./expectations/describe-match.ts";
-import { describeKindAction, describeKindCondition, describeKindOptions } from "./kinds.ts";
+import { describeKindAction, describeKindCondition, describeKindOptions } from "../kinds/dialects.ts";
 import { formatDuration, quoted } from "./phrases.ts";
 import type { Action, ActionName, Condition, Step } from "./schema.ts";
-import { describeRole } from "./system/describe.ts";
+import { describeRole } from "../kinds/system/scenario/describe.ts";
 
 /** Most actions in the text of a step. */
 const actsMax = 3;

@@ -2,7 +2,7 @@
  * A dialect: what a kind of node adds to the checking, playing and judging of scenarios. Every part is optional. A kind
  * without any has puts, gets, deletes and calls, the general faults and the general expectations.
  *
- * A dialect must not import ./kinds.ts or a module that does, except for types.
+ * A dialect must not import ../kinds/dialects.ts or a module that does, except for types.
  */
 import type { NodeId, TimeMs } from "../ids.ts";
 import type { Mutable } from "../mutable.ts";
@@ -11,7 +11,7 @@ import type { Causality } from "../trace/causality.ts";
 import type { Detail, RecordedEvent, TraceEvent } from "../trace/event.ts";
 import type { Subject } from "./expectations/subject.ts";
 import type { Request } from "./from-session/requests.ts";
-import type { KindRequest } from "./kinds.ts";
+import type { KindRequest } from "../kinds/dialects.ts";
 import type { Names } from "./parse/names.ts";
 import type { Draw } from "../draw.ts";
 import type { LoadWriter } from "./workload/planned-load.ts";
@@ -37,7 +37,7 @@ import type {
   Scenario,
   ScenarioSource,
 } from "./schema.ts";
-import type { RoleCondition, SystemFault } from "./system/format.ts";
+import type { RoleCondition, SystemFault } from "../kinds/system/scenario/format.ts";
 import type { Client } from "./workload/client.ts";
 
 type Cluster = Scenario["cluster"];

@@ -1,7 +1,7 @@
 /** The kinds of node that have no `step`, so that the simulator cannot run them. */
-import { isProgram } from "./program/cluster.ts";
+import { isProgram } from "../kinds/program/scenario/cluster.ts";
 import type { Scenario } from "./schema.ts";
-import { isSystem } from "./system/cluster.ts";
+import { isSystem } from "../kinds/system/scenario/cluster.ts";
 
 /** Null for a kind that can be simulated; otherwise a sentence that says what to do. */
 export function whyOnlyReal(cluster: Pick<Scenario["cluster"], "kind">): string | null {

@@ -1,6 +1,6 @@
 /** Reads a scenario file. */
-import { isAlgorithmFile } from "../algorithm/settings.ts";
-import type { AlgorithmInfo } from "../algorithm/types.ts";
+import { isAlgorithmFile } from "../kinds/algorithm/settings.ts";
+import type { AlgorithmInfo } from "../kinds/algorithm/types.ts";
 import { changed } from "./change.ts";
 import { type ParsedText, parseText } from "../text/settings/document.ts";
 import { type Problem, ScenarioError } from "../text/settings/problem.ts";
@@ -8,7 +8,7 @@ import { semanticProblems } from "./parse/problems.ts";
 import { parseBySchema } from "../text/settings/shape.ts";
 import { completed } from "./parse/completed.ts";
 import { type Scenario, scenarioSchema } from "./schema.ts";
-import type { NamedSystem } from "./system/cluster.ts";
+import type { NamedSystem } from "../kinds/system/scenario/cluster.ts";
 
 export { ScenarioError } from "../text/settings/problem.ts";
 

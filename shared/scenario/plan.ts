@@ -8,8 +8,8 @@
  */
 import { createRandom } from "../random.ts";
 import type { Plan, Scenario } from "./schema.ts";
-import { actionsLoad, betrayals } from "./algorithm/plan.ts";
-import { clientOf, dialectOf } from "./kinds.ts";
+import { actionsLoad, betrayals } from "../kinds/algorithm/scenario/plan.ts";
+import { clientOf, dialectOf } from "../kinds/dialects.ts";
 import { type Draw, drawFrom } from "../draw.ts";
 import { plannedLoad } from "./workload/planned-load.ts";
 import { stormOf } from "./plan/storm.ts";

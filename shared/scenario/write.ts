@@ -2,8 +2,8 @@
 import type { Latency } from "./schema/terms.ts";
 import { parseDuration } from "../text/duration.ts";
 import { isOnlyReal } from "./only-real.ts";
-import { isSystem } from "./system/cluster.ts";
-import { isProgram } from "./program/cluster.ts";
+import { isSystem } from "../kinds/system/scenario/cluster.ts";
+import { isProgram } from "../kinds/program/scenario/cluster.ts";
 import {
   type Action,
   clusterDefaults,

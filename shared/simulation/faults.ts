@@ -5,7 +5,7 @@
 import { LabError } from "../contract/errors.ts";
 import { withoutAbsent } from "../fields.ts";
 import type { NodeId } from "../ids.ts";
-import { isHandAction } from "../scenario/algorithm/by-hand.ts";
+import { isHandAction } from "../kinds/algorithm/scenario/by-hand.ts";
 import type { FaultAction } from "../scenario/run.types.ts";
 import type { Machine } from "./machines.ts";
 import { simulatedAddress } from "./network.ts";

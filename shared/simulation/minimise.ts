@@ -7,7 +7,7 @@
  * So the result is 1-minimal in each list: no single fault, operation or step can be removed. All lists are reduced
  * again and again until nothing more can be removed, or the budget is spent.
  */
-import { isAlgorithm } from "../algorithm/shipped.ts";
+import { isAlgorithm } from "../kinds/algorithm/shipped.ts";
 import type { NodeId } from "../ids.ts";
 import { semanticProblems } from "../scenario/parse/problems.ts";
 import { expand } from "../scenario/plan.ts";

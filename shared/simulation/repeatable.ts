@@ -1,5 +1,5 @@
 /** Finds state that an algorithm keeps where its guard does not see it: the same seed then gives two different runs. */
-import type { LoadedAlgorithm } from "../algorithm/types.ts";
+import type { LoadedAlgorithm } from "../kinds/algorithm/types.ts";
 import { CodeError } from "../guard/types.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import { firstDifference } from "./canonical.ts";

@@ -4,14 +4,14 @@
  * It does not know the steps and expectations of scenarios. It carries out actions and records events. Everything that
  * happens is determined by the seed and by these actions with their times.
  */
-import type { AlgorithmSettings } from "../algorithm/settings.ts";
-import type { AlgorithmInfo, LoadedAlgorithm } from "../algorithm/types.ts";
+import type { AlgorithmSettings } from "../kinds/algorithm/settings.ts";
+import type { AlgorithmInfo, LoadedAlgorithm } from "../kinds/algorithm/types.ts";
 import type { Module } from "../node/tables/module.ts";
 import type { RarePaths } from "../buggify.ts";
 import { restingLink } from "../contract/state.ts";
 import { withoutAbsent } from "../fields.ts";
 import type { NodeId } from "../ids.ts";
-import { isByHand } from "../scenario/algorithm/by-hand.ts";
+import { isByHand } from "../kinds/algorithm/scenario/by-hand.ts";
 import type { FaultAction, NodeView } from "../scenario/run.types.ts";
 import { LinkTable } from "../lab/network/link-table.ts";
 import { Network } from "../lab/network/network.ts";
@@ -19,12 +19,12 @@ import { RuleTable } from "../lab/network/rule-table.ts";
 import type { Scenario } from "../scenario/schema.ts";
 import { type Detail, labLane } from "../trace/event.ts";
 import type { Emitted } from "../node/types.ts";
-import { adapterOf } from "./kinds.ts";
+import { adapterOf } from "../kinds/simulations.ts";
 import type { KindAdapter } from "./adapter.ts";
 import { Clients } from "./clients.ts";
 import type { DiskImage } from "./disk.ts";
 import { Faults } from "./faults.ts";
-import { Hand } from "./by-hand/hand.ts";
+import { Hand } from "../kinds/algorithm/by-hand/hand.ts";
 import { Machines } from "./machines.ts";
 import { simulatedAddress, SimulatedNetwork } from "./network.ts";
 import type { Streams } from "./streams.ts";

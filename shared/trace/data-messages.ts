@@ -6,7 +6,7 @@
 import { clusterIn, isStore } from "./cluster.ts";
 import type { RecordedEvent } from "./event.ts";
 import type { History } from "./history.ts";
-import { runsSystem } from "./system/session.ts";
+import { runsSystem } from "../kinds/system/trace/session.ts";
 
 /** The store's messages that belong to no request, but carry data or messages of an application. */
 const carriers = new Set([

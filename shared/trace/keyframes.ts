@@ -7,7 +7,7 @@
  * all events from the keyframe's id on.
  */
 import type { NodeId, TimeMs } from "../ids.ts";
-import { isVerdict } from "./algorithm/verdicts.ts";
+import { isVerdict } from "../kinds/algorithm/trace/verdicts.ts";
 import { startsCluster } from "./cluster.ts";
 import { labLane, type Operation, type RecordedEvent } from "./event.ts";
 import { changesFaults } from "./faults.ts";
@@ -15,8 +15,8 @@ import { insertSorted, lowerBound, type Opening, timeOrder } from "./history.ts"
 import { emptyState, fold, lastingSubjectOf, nestedMaps, type State } from "./kinds/state.ts";
 import { isCut } from "./mismatch.ts";
 import { isDown, turnOf } from "./processes.ts";
-import { isProof } from "./program/proof.ts";
-import { isBlindSpot } from "./system/reach.ts";
+import { isProof } from "./proof.ts";
+import { isBlindSpot } from "../kinds/system/trace/reach.ts";
 
 export interface Keyframe {
   /** A reader that has all events from this id on can continue from here. */

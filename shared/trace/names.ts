@@ -2,7 +2,7 @@
  * The events that readers interpret, with the fields of their `detail`. Other events may be emitted too, and are shown
  * as they are. Times are in milliseconds.
  */
-import type { Proof } from "./program/proof.ts";
+import type { Proof } from "./proof.ts";
 
 /**
  * Emitted by nodes.

@@ -6,7 +6,7 @@
  */
 import { parseDuration } from "../text/duration.ts";
 import type { Causality, Relation } from "./causality.ts";
-import { isLocal } from "./algorithm/session.ts";
+import { isLocal } from "../kinds/algorithm/trace/session.ts";
 import { text, texts } from "./detail.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
 import { History } from "./history.ts";

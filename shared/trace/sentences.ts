@@ -14,8 +14,8 @@ import { isRestated } from "./present.ts";
 import { isSketched, sketchSentence } from "./sketched.ts";
 import { versionOf } from "./versions.ts";
 import { writtenSentence } from "./written.ts";
-import { runsSystem } from "./system/session.ts";
-import { systemSentence } from "./system/sentences.ts";
+import { runsSystem } from "../kinds/system/trace/session.ts";
+import { systemSentence } from "../kinds/system/trace/sentences.ts";
 
 export { stepText } from "./lab-sentences.ts";
 

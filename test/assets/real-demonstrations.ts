@@ -1,7 +1,7 @@
 /** Demonstrations on real processes: what holds on virtual time must hold here. */
 import { expect } from "vitest";
 import { runScenario } from "../../main/scenario/real-run.ts";
-import { strongSettingsOf } from "../../shared/store/replication/strong-settings.ts";
+import { strongSettingsOf } from "../../shared/kinds/store/replication/strong-settings.ts";
 import { type Scenario, scenarioSchema } from "../../shared/scenario/schema.ts";
 import { deckOf } from "../../shared/pictures/slides/deck.ts";
 import { History } from "../../shared/trace/history.ts";

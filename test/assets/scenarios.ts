@@ -4,7 +4,7 @@ import { join, resolve } from "node:path";
 import { parse } from "yaml";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { ScenarioSource } from "../../shared/scenario/schema.ts";
-import { isShippedSystem } from "../../shared/system/kind.ts";
+import { isShippedSystem } from "../../shared/kinds/system/kind.ts";
 
 const folder = resolve(import.meta.dirname, "../../assets/scenarios");
 export const everyFile = globSync("*.yaml", { cwd: folder }).sort();

@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { ShippedSystem } from "../../shared/system/kind.ts";
+import type { ShippedSystem } from "../../shared/kinds/system/kind.ts";
 import { cliEntry } from "../entries.ts";
 
 /** `shows`: what the verdict says. The scenario's name with "-cured" is its cure. */

@@ -1,9 +1,9 @@
 /** The shipped systems: each scenario ten times, the storms, and every operation of the drivers. */
 import { execFileSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
-import type { SystemOperation } from "../../shared/system/types.ts";
+import type { SystemOperation } from "../../shared/kinds/system/types.ts";
 import { isServerMissing } from "../installed.ts";
-import { SystemCluster } from "../main/lab/system/cluster.ts";
+import { SystemCluster } from "../main/kinds/system/lab/cluster.ts";
 import { complaintsOf, lessons, lightcone } from "./system-runs.ts";
 
 const awkward = `it's "größer"\r\n$1 \\ ;`;

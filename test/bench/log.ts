@@ -11,7 +11,7 @@ import { SqliteLogSource } from "../../main/storage/log/sqlite-log-source.ts";
 import { growLog, openNodeDatabase } from "../../main/storage/node-database.ts";
 import type { Durability } from "../../main/storage/log/transaction-log.ts";
 import { asNodeId } from "../../shared/ids.ts";
-import { builtInModules } from "../../shared/store/tables/modules.ts";
+import { builtInModules } from "../../shared/kinds/store/tables/modules.ts";
 import { Replay } from "../../shared/node/tables/replay.ts";
 import { Schema } from "../../shared/node/tables/schema.ts";
 import { Tables } from "../../shared/node/tables/tables.ts";

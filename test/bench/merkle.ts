@@ -5,9 +5,9 @@
 import { asKey, asNodeId, type Key } from "../../shared/ids.ts";
 import type { KeyState } from "../../shared/clock/dotted.ts";
 import { write } from "../../shared/clock/dotted.ts";
-import { MerkleForest } from "../../shared/store/merkle/forest.ts";
-import { Ring } from "../../shared/store/ring/ring.ts";
-import { Group, manyKeys } from "../shared/store/replication/anti-entropy/group.ts";
+import { MerkleForest } from "../../shared/kinds/store/merkle/forest.ts";
+import { Ring } from "../../shared/kinds/store/ring/ring.ts";
+import { Group, manyKeys } from "../shared/kinds/store/replication/anti-entropy/group.ts";
 import { median, report } from "./report.ts";
 
 const million = 1_000_000;

@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
-import { ProgramCluster } from "../main/lab/program/cluster.ts";
+import { ProgramCluster } from "../main/kinds/program/lab/cluster.ts";
 import { inPairs, median, percentile, report } from "./report.ts";
 
 const command = [process.execPath, join(import.meta.dirname, "relay.mjs")];

@@ -1,7 +1,7 @@
 /** Raft: the core alone, elections in a simulation, and the loss of a real leader. Strong puts and gets are in ./put. */
 import { once } from "node:events";
-import type { raftStatus } from "../../main/worker/store/raft-view.ts";
-import { Group, timeout } from "../shared/store/raft/group.ts";
+import type { raftStatus } from "../../main/kinds/store/worker/raft-view.ts";
+import { Group, timeout } from "../shared/kinds/store/raft/group.ts";
 import { answerOf, freePorts, nodeArgs, until, withProcesses } from "./processes.ts";
 import { median, percentile, report } from "./report.ts";
 

@@ -12,7 +12,7 @@ import type { Recovered } from "../../main/storage/recovery/recovered.ts";
 import { FileSnapshotStore } from "../../main/storage/snapshots/file-snapshot-store.ts";
 import { Snapshotter } from "../../main/storage/snapshots/snapshotter.ts";
 import { asNodeId } from "../../shared/ids.ts";
-import { builtInModules } from "../../shared/store/tables/modules.ts";
+import { builtInModules } from "../../shared/kinds/store/tables/modules.ts";
 import { Schema } from "../../shared/node/tables/schema.ts";
 import type { Transaction } from "../../shared/node/tables/types.ts";
 import { median, report } from "./report.ts";

@@ -1,9 +1,9 @@
 /** The time to take a snapshot of three nodes, and to restore it into two empty ones. */
 import { join } from "node:path";
 import { NodeClient } from "../../main/http/node-client.ts";
-import { SnapshotClient } from "../../main/lab/store/snapshots/client.ts";
+import { SnapshotClient } from "../../main/kinds/store/lab/snapshots/client.ts";
 import { httpRequest, runLoad } from "../../main/speed/http-load.ts";
-import { SnapshotFolder } from "../../main/storage/store/cluster-snapshots/folder.ts";
+import { SnapshotFolder } from "../../main/kinds/store/storage/cluster-snapshots/folder.ts";
 import { isRestoring } from "../../shared/contract/snapshots.ts";
 import { until, withCluster, withProcesses } from "./processes.ts";
 import { report } from "./report.ts";

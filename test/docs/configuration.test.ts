@@ -4,11 +4,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { lightconeProgram } from "../../main/cli/program.ts";
-import { clusterFileSchema, withClusterFile } from "../../main/worker/store/cluster-file.ts";
-import { parseStoreOptions } from "../../main/worker/store/options.ts";
+import { clusterFileSchema, withClusterFile } from "../../main/kinds/store/worker/cluster-file.ts";
+import { parseStoreOptions } from "../../main/kinds/store/worker/options.ts";
 import { conflictStrategies } from "../../shared/clock/strategies.ts";
-import { membershipSchema } from "../../shared/store/membership/settings.ts";
-import { replicationDefaults, settingsSchema } from "../../shared/store/replication/settings.ts";
+import { membershipSchema } from "../../shared/kinds/store/membership/settings.ts";
+import { replicationDefaults, settingsSchema } from "../../shared/kinds/store/replication/settings.ts";
 import { parseDuration } from "../../shared/text/duration.ts";
 import { codeBlocks, shellLines, textOfFile } from "./guides/guide.ts";
 

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { wordsOf } from "./guides/guide.ts";
 import { eventually, TestCluster, type TestNode } from "../main/worker/cluster.ts";
-import { stock } from "../shared/store/tables/user/modules.ts";
+import { stock } from "../shared/kinds/store/tables/user/modules.ts";
 import { skipped } from "../skipped.ts";
 
 const root = join(import.meta.dirname, "..", "..");

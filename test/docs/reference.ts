@@ -1,9 +1,9 @@
 /** Writes docs/reference.md from the schema of scenarios. */
 import { z } from "zod";
-import { kinds as builtIn } from "../../shared/kinds.ts";
+import { kinds as builtIn } from "../../shared/kinds/cores.ts";
 import { type Feature, featureNames } from "../../shared/node/features.ts";
 import type { NodeKind } from "../../shared/node/types.ts";
-import { programKind, programTraits } from "../../shared/program/settings.ts";
+import { programKind, programTraits } from "../../shared/kinds/program/settings.ts";
 import { scenarioSchema } from "../../shared/scenario/schema.ts";
 import { type Part, parts } from "../shared/scenario/parts.ts";
 

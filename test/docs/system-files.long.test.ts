@@ -3,7 +3,7 @@ import { appendFileSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { isMissing } from "../installed.ts";
-import { studentFolder } from "../main/cli/maelstrom/student.ts";
+import { studentFolder } from "../main/kinds/program/cli/student.ts";
 import { textOfFile } from "./guides/guide.ts";
 
 const steps = /^(?:Save this as|Add this to) `(.+)`:\n\n```\w+\n([^]*?)^```|^(lightcone run .*)/gm;

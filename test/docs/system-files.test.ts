@@ -2,9 +2,9 @@
 import { expect, it } from "vitest";
 import { parse, stringify } from "yaml";
 import { z } from "zod";
-import { parseSystem } from "../../shared/system/parse.ts";
-import { plainNames } from "../../shared/system/placeholders.ts";
-import { systemSchema } from "../../shared/system/schema.ts";
+import { parseSystem } from "../../shared/kinds/system/parse.ts";
+import { plainNames } from "../../shared/kinds/system/placeholders.ts";
+import { systemSchema } from "../../shared/kinds/system/schema.ts";
 import { textOfFile } from "./guides/guide.ts";
 
 const page = textOfFile("docs/system-files.md");

@@ -25,7 +25,7 @@ import { exampleAlgorithm } from "../docs/example-algorithm.ts";
 import { codeBlocks, textOfFile } from "../docs/guides/guide.ts";
 import { oldNode } from "../old-node.ts";
 import { entries } from "../project/library/entries.ts";
-import { stock } from "../shared/store/tables/user/modules.ts";
+import { stock } from "../shared/kinds/store/tables/user/modules.ts";
 import { skipped } from "../skipped.ts";
 
 const root = join(import.meta.dirname, "..", "..");

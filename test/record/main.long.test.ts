@@ -4,7 +4,7 @@ import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { Library } from "../../main/studio/library.ts";
-import { studentFolder } from "../main/cli/maelstrom/student.ts";
+import { studentFolder } from "../main/kinds/program/cli/student.ts";
 
 const lesson = `name: A replica is stale
 predict: What does C read?

@@ -4,7 +4,7 @@ import { globSync, writeFileSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
-import { namedSystem } from "../../main/scenario/named-system.ts";
+import { namedSystem } from "../../main/kinds/system/named-system.ts";
 import { readScenario } from "../../main/scenario/read-scenario.ts";
 import { runScenario } from "../../main/scenario/real-run.ts";
 import manifest from "../../package.json" with { type: "json" };
@@ -17,7 +17,7 @@ import {
 import { parseLesson } from "../../shared/scenario/parse.ts";
 import type { RunRecord } from "../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
-import { isShippedSystem, isSystemKind, type ShippedSystem } from "../../shared/system/kind.ts";
+import { isShippedSystem, isSystemKind, type ShippedSystem } from "../../shared/kinds/system/kind.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { complaints, pathOf, recordedLessons } from "../assets/scenarios.ts";
 import { workerEntry } from "../entries.ts";

@@ -1,2 +1,2 @@
 /** What "lightcone" means for the shipped algorithms inside the source tree. An export must lie in its package's folder. */
-export * from "../../../shared/algorithm/define.ts";
+export * from "../../../shared/kinds/algorithm/define.ts";

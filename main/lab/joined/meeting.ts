@@ -8,7 +8,7 @@ import { LabError } from "../../../shared/contract/errors.ts";
 import { clockStoreKinds } from "../../../shared/contract/state.ts";
 import { storageDefaults, storageSettingsSchema } from "../../../shared/contract/storage.ts";
 import { differenceOf, type Introduction } from "../../../shared/lab/joined/members.ts";
-import type { KindSettings } from "../../../shared/lab/kinds.ts";
+import type { KindSettings } from "../../../shared/kinds/labs.ts";
 import { TextError } from "../../files/text.ts";
 import { certificatesIn, pemOf } from "../../http/certificates.ts";
 import { checkedToken } from "../../http/credentials.ts";

@@ -6,7 +6,7 @@ import type { DataAnswer } from "../../../shared/contract/contract.ts";
 import { LabError } from "../../../shared/contract/errors.ts";
 import { asRequestId } from "../../../shared/ids.ts";
 import { plainAnswer } from "../../../shared/lab/answers.ts";
-import { type KindSettings, labKindOf } from "../../../shared/lab/kinds.ts";
+import { type KindSettings, labKindOf } from "../../../shared/kinds/labs.ts";
 import { inFlightMax } from "../../../shared/lab/load.ts";
 import type { Fault, Need } from "../../../shared/lab/needs.ts";
 import type { DataRequest, LabCluster, LabKind, LabNode } from "../../../shared/lab/types.ts";

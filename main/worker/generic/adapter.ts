@@ -1,7 +1,7 @@
 /** Runs any kind of node with fixed members, knowing only shared/node. */
 import { z } from "zod";
 import { asNodeId, isNodeId } from "../../../shared/ids.ts";
-import { kindNamed } from "../../../shared/kinds.ts";
+import { kindNamed } from "../../../shared/kinds/cores.ts";
 import { Schema } from "../../../shared/node/tables/schema.ts";
 import type { Module } from "../../../shared/node/tables/module.ts";
 import type { NodeCore, NodeKind } from "../../../shared/node/types.ts";

@@ -5,19 +5,19 @@
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import type { AlgorithmCore } from "../../../shared/algorithm/core.ts";
-import { infoOf } from "../../../shared/algorithm/info.ts";
-import { kindOf } from "../../../shared/algorithm/kind.ts";
-import type * as Loader from "../../../shared/algorithm/load.ts";
-import { shippedAlgorithm } from "../../../shared/algorithm/shipped.ts";
-import type { AlgorithmInfo, LoadedAlgorithm } from "../../../shared/algorithm/types.ts";
+import type { AlgorithmCore } from "../../../shared/kinds/algorithm/core.ts";
+import { infoOf } from "../../../shared/kinds/algorithm/info.ts";
+import { kindOf } from "../../../shared/kinds/algorithm/kind.ts";
+import type * as Loader from "../../../shared/kinds/algorithm/load.ts";
+import { shippedAlgorithm } from "../../../shared/kinds/algorithm/shipped.ts";
+import type { AlgorithmInfo, LoadedAlgorithm } from "../../../shared/kinds/algorithm/types.ts";
 import { LabError } from "../../../shared/contract/errors.ts";
-import { algorithmSettingsFor, algorithmTimers } from "../../../shared/lab/algorithm-settings.ts";
+import { algorithmSettingsFor, algorithmTimers } from "../../../shared/kinds/algorithm/lab/settings.ts";
 import type { Emitted } from "../../../shared/node/types.ts";
 import { sha256Hex } from "../../../shared/text/sha256.ts";
 import { canonicalText } from "../../../shared/text/canonical.ts";
 import type { Detail } from "../../../shared/trace/event.ts";
-import { readAlgorithm } from "../../algorithm/read.ts";
+import { readAlgorithm } from "../../kinds/algorithm/read.ts";
 import { TextError } from "../../files/text.ts";
 import type { Adapter, Extension, NodeCallbacks, NodeParts, NodeSetup } from "../adapter.ts";
 import { OptionsError, type TypedFlags } from "../options.ts";
@@ -75,7 +75,9 @@ function load(named: string): { readonly algorithm: LoadedAlgorithm; readonly di
 /** The loader is a program file of its own, so that no other kind of node has to load the compiler. */
 function loader(): typeof Loader {
   const built = join(import.meta.dirname, "algorithm-load.js");
-  const file = existsSync(built) ? built : join(import.meta.dirname, "../../../shared/algorithm/load.ts");
+  const file = existsSync(built)
+    ? built
+    : join(import.meta.dirname, "../../../shared/kinds/algorithm/load.ts");
   return createRequire(file)(file) as typeof Loader;
 }
 

@@ -77,7 +77,7 @@ const helloSchema = z.object({
   version: word,
   nodeKind: word,
   features: z.array(word).max(100),
-  /** The kind's settings, for `kindSettingsSchema` of shared/lab/kinds.ts. */
+  /** The kind's settings, for `kindSettingsSchema` of shared/kinds/labs.ts. */
   settings: z.record(z.string(), z.unknown()).refine((settings) => isShallow(settings)),
   clockStore: word,
   storage: z.record(word, word),

@@ -3,8 +3,8 @@ import type { LabConnection } from "../../../shared/contract/contract.ts";
 import type { SessionInfo } from "../../../shared/contract/state.ts";
 import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
 import { History } from "../../../shared/trace/history.ts";
-import { isProof, type Proof, proofOf } from "../../../shared/trace/program/proof.ts";
-import { isBlindSpot } from "../../../shared/trace/system/reach.ts";
+import { isProof, type Proof, proofOf } from "../../../shared/trace/proof.ts";
+import { isBlindSpot } from "../../../shared/kinds/system/trace/reach.ts";
 
 const pageEvents = 10_000;
 /** So many events around each step are kept, for what its node did in the same step. */

@@ -1,8 +1,8 @@
 import { useEffect, useState } from "react";
-import { isAlgorithmFile } from "../../../shared/algorithm/settings.ts";
+import { isAlgorithmFile } from "../../../shared/kinds/algorithm/settings.ts";
 import type { CommandParams } from "../../../shared/contract/contract.ts";
 import type { KindInfo, LabState } from "../../../shared/contract/state.ts";
-import { isSystemFile } from "../../../shared/system/kind.ts";
+import { isSystemFile } from "../../../shared/kinds/system/kind.ts";
 import { defaultCluster } from "../../../shared/trace/cluster.ts";
 import { closeOverlay, labStore, lacksCluster, useLab } from "../../base/store.ts";
 import { InputField, SelectField } from "../../base/ui/field.tsx";
@@ -12,11 +12,11 @@ import { type StorageForm, StorageFields } from "../../storage/storage-fields.ts
 import { offerBack } from "../../session/clusters.ts";
 import { plural } from "../../base/format.ts";
 import styles from "../dialogs.module.css";
-import { useKindForms } from "../kinds.ts";
+import { useKindForms } from "../../kinds/index.ts";
 import { countProblem } from "./count.ts";
 import { KindFields, type KindForm } from "./kind-fields.tsx";
-import { AlgorithmFields } from "./algorithm-form.tsx";
-import { systemFileKind } from "./system-form.tsx";
+import { AlgorithmFields } from "../../kinds/algorithm/cluster-form.tsx";
+import { systemFileKind } from "../../kinds/system/cluster-form.tsx";
 
 /** The storage settings of the present nodes, as a start for the form. */
 function storageOf(lab: LabState | null): StorageForm {

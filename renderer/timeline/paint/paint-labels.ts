@@ -19,13 +19,13 @@ import type { Row } from "../lanes/layout.ts";
 import type { Mark } from "../scene.ts";
 import { ribbonsIn } from "./paint-roles.ts";
 import { describeFailure, writtenText } from "../../../shared/trace/written.ts";
-import { runsAlgorithm } from "../../../shared/trace/algorithm/session.ts";
-import { localText, messageText } from "../../../shared/trace/algorithm/words.ts";
+import { runsAlgorithm } from "../../../shared/kinds/algorithm/trace/session.ts";
+import { localText, messageText } from "../../../shared/kinds/algorithm/trace/words.ts";
 import type { History } from "../../../shared/trace/history.ts";
-import { runsProgram } from "../../../shared/trace/program/session.ts";
-import { programText } from "../../../shared/trace/program/words.ts";
-import { runsSystem } from "../../../shared/trace/system/session.ts";
-import { systemText } from "../../../shared/trace/system/words.ts";
+import { runsProgram } from "../../../shared/kinds/program/trace/session.ts";
+import { programText } from "../../../shared/kinds/program/trace/words.ts";
+import { runsSystem } from "../../../shared/kinds/system/trace/session.ts";
+import { systemText } from "../../../shared/kinds/system/trace/words.ts";
 
 export interface ClockPart {
   readonly text: string;

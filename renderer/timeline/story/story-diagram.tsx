@@ -32,7 +32,7 @@ import { useSize } from "../../base/ui/use-size.ts";
 import type { LevelProps } from "../event-diagram.tsx";
 import { useTokens } from "../paint/use-tokens.ts";
 import { listed } from "../../../shared/text/listed.ts";
-import { presentActions } from "../../actions/algorithm/actions.ts";
+import { presentActions } from "../../kinds/algorithm/actions/actions.ts";
 import { handleOf, type Stage } from "./controls.ts";
 import { attachGestures } from "./gestures.ts";
 import { importTypeSizeOf, type Scene, sceneOf, spanOf, typeSizeOf } from "./scene.ts";

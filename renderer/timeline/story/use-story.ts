@@ -1,7 +1,7 @@
 /** Builds the story of the open session, and builds it again when something of it has changed. */
 import { useEffect, useMemo, useReducer, useRef } from "react";
 import { asKey, type Key, type TimeMs } from "../../../shared/ids.ts";
-import { withoutOwnSteps } from "../../../shared/pictures/story/algorithm/by-hand.ts";
+import { withoutOwnSteps } from "../../../shared/kinds/algorithm/story/by-hand.ts";
 import { choose, type Chosen } from "../../../shared/pictures/story/choose.ts";
 import { recentKeys } from "../../../shared/pictures/story/requests.ts";
 import { storyOf } from "../../../shared/pictures/story/story.ts";
@@ -16,11 +16,11 @@ import { useFollowedTrace } from "../../base/session/imported.ts";
 import { useByHand, usePointed } from "../../base/pointed.ts";
 import { isGoingOn, labStore, type LabStore, useLab } from "../../base/store.ts";
 import { useKeyPast } from "../../base/use-key-past.ts";
-import { runsAlgorithm } from "../../../shared/trace/algorithm/session.ts";
-import { runsProgram } from "../../../shared/trace/program/session.ts";
-import { runsSystem } from "../../../shared/trace/system/session.ts";
-import { roleSpans } from "../../../shared/trace/system/roles.ts";
-import { hasLoad, heartbeatsUntil } from "../../../shared/pictures/story/system/plot.ts";
+import { runsAlgorithm } from "../../../shared/kinds/algorithm/trace/session.ts";
+import { runsProgram } from "../../../shared/kinds/program/trace/session.ts";
+import { runsSystem } from "../../../shared/kinds/system/trace/session.ts";
+import { roleSpans } from "../../../shared/kinds/system/trace/roles.ts";
+import { hasLoad, heartbeatsUntil } from "../../../shared/kinds/system/story/plot.ts";
 import { groupedCount } from "../../base/format.ts";
 
 /** A key that gets this many requests within `heldMs` moves too fast to be read. Its picture then stands that long. */

@@ -13,18 +13,18 @@ import { faultsAt } from "../../trace/faults.ts";
 import type { History } from "../../trace/history.ts";
 import { isWritten } from "../../trace/imported.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
-import { raftLabel } from "../../trace/store/raft/sentences.ts";
+import { raftLabel } from "../../kinds/store/trace/raft/sentences.ts";
 import { sentenceOf } from "../../trace/sentences.ts";
 import { laneName, writtenName } from "../../trace/sketched.ts";
 import { eventsOfRequest } from "../../trace/subjects.ts";
 import { writtenHappening } from "../../trace/written.ts";
-import { runsAlgorithm } from "../../trace/algorithm/session.ts";
-import { localText } from "../../trace/algorithm/words.ts";
-import { runsProgram } from "../../trace/program/session.ts";
-import { programText } from "../../trace/program/words.ts";
-import { coneCaveat } from "../../trace/system/reach.ts";
-import { isHeld, runsSystem } from "../../trace/system/session.ts";
-import { sentName, systemText } from "../../trace/system/words.ts";
+import { runsAlgorithm } from "../../kinds/algorithm/trace/session.ts";
+import { localText } from "../../kinds/algorithm/trace/words.ts";
+import { runsProgram } from "../../kinds/program/trace/session.ts";
+import { programText } from "../../kinds/program/trace/words.ts";
+import { coneCaveat } from "../../kinds/system/trace/reach.ts";
+import { isHeld, runsSystem } from "../../kinds/system/trace/session.ts";
+import { sentName, systemText } from "../../kinds/system/trace/words.ts";
 
 /** Whether another program wrote the event, whose words then stand as they are. */
 export const hasOwnText = (history: History, event: RecordedEvent): boolean =>

@@ -4,8 +4,8 @@ import { duration } from "../../text/time.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { laneName } from "../../trace/sketched.ts";
 import type { Source } from "./source.ts";
-import { isHeartbeat, runsSystem } from "../../trace/system/session.ts";
-import { coneCaveat } from "../../trace/system/reach.ts";
+import { isHeartbeat, runsSystem } from "../../kinds/system/trace/session.ts";
+import { coneCaveat } from "../../kinds/system/trace/reach.ts";
 
 const counted = (count: number): string => `${count.toLocaleString("en")} event${count === 1 ? "" : "s"}`;
 

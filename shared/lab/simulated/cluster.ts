@@ -2,13 +2,13 @@
  * One simulated cluster behind the lab's commands. It connects a simulated world with the parts that the real lab has
  * too: the link table, the pace, the load and undo.
  */
-import { PropertyCheck } from "../../algorithm/properties.ts";
-import { shippedAlgorithm } from "../../algorithm/shipped.ts";
+import { PropertyCheck } from "../../kinds/algorithm/properties.ts";
+import { shippedAlgorithm } from "../../kinds/algorithm/shipped.ts";
 import type { LabEvents } from "../../contract/contract.ts";
 import type { LabState, Pace } from "../../contract/state.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Emitted } from "../../node/types.ts";
-import { brokenDetail } from "../algorithm-settings.ts";
+import { brokenDetail } from "../../kinds/algorithm/lab/settings.ts";
 import type { Network } from "../network/network.ts";
 import { Pacer } from "../pacer.ts";
 import { ContextCheck } from "../contexts.ts";
@@ -22,7 +22,7 @@ import { usOf } from "../../simulation/virtual-time.ts";
 import { World } from "../../simulation/world.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
 import { SimulatedFaults } from "./faults.ts";
-import type { SimulatedSettings } from "./kinds.ts";
+import type { SimulatedSettings } from "../../kinds/simulated-labs.ts";
 import { SimulatedSupervisor } from "./supervisor.ts";
 import { Waits } from "./waits.ts";
 

@@ -1,7 +1,7 @@
 /**
  * A module: tables, the reducers that change them, and the queries that read them. There is no other access to them.
  *
- * A module is a plain value. The built-in ones are in shared/store/tables/modules, and users add theirs with `--module`.
+ * A module is a plain value. The built-in ones are in shared/kinds/store/tables/modules, and users add theirs with `--module`.
  *
  * A reducer may read and write the tables of its own module, and ask its context for the time, a random number and the
  * node's name. All its changes are logged, or none of them when it throws. It is called once for each request and never

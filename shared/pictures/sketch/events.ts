@@ -1,6 +1,6 @@
 /**
  * The events of a sketch in the lab's one schema, as the application of the lessons would record them
- * (../../store/broadcast/types.ts). So every view, check and export reads a sketch like any other session.
+ * (../../kinds/store/broadcast/types.ts). So every view, check and export reads a sketch like any other session.
  *
  * As there, the textbook's clocks are the details `vector` and `lamport`, and `clock` ticks at each recorded event. The
  * two vectors differ only behind a broadcast, which is recorded with one send for each receiver.

@@ -4,7 +4,7 @@ import type { Source } from "../../contract/source.ts";
 import { parseLesson } from "../../scenario/parse.ts";
 import { virtualMsMax } from "../../simulation/simulate.ts";
 import { Simulation } from "../../simulation/simulation.ts";
-import { isSystemKind } from "../../system/kind.ts";
+import { isSystemKind } from "../../kinds/system/kind.ts";
 import { History } from "../../trace/history.ts";
 import type { ChangedRun } from "./lesson-deck.ts";
 

@@ -1,12 +1,12 @@
 /** The figures that a lesson can ask for, by their names in its file. */
 import type { PictureOptions } from "../../scenario/schema/pictures.ts";
 import { diagramOf } from "./diagram/figure.ts";
-import { linksOf } from "./store/links.ts";
-import { logsOf } from "./store/logs.ts";
-import { disksOf } from "./store/disks.ts";
-import { merkleOf } from "./store/merkle.ts";
-import { ringOf } from "./store/ring.ts";
-import { spreadOf } from "./store/spread.ts";
+import { linksOf } from "../../kinds/store/slides/links.ts";
+import { logsOf } from "../../kinds/store/slides/logs.ts";
+import { disksOf } from "../../kinds/store/slides/disks.ts";
+import { merkleOf } from "../../kinds/store/slides/merkle.ts";
+import { ringOf } from "../../kinds/store/slides/ring.ts";
+import { spreadOf } from "../../kinds/store/slides/spread.ts";
 import type { Shot } from "./shot.ts";
 import type { Figure } from "./types.ts";
 

@@ -3,7 +3,7 @@
  * runs in which one thing is changed.
  */
 import { describeRecorded, type Source } from "../../contract/source.ts";
-import { isSystemKind } from "../../system/kind.ts";
+import { isSystemKind } from "../../kinds/system/kind.ts";
 import { type ParsedLesson, parseLesson, ScenarioError } from "../../scenario/parse.ts";
 import { hasSlides } from "../../scenario/has-slides.ts";
 import type { ShotOptions } from "../../scenario/schema/slides.ts";

@@ -3,9 +3,9 @@ import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import type { Bar, Fault, Mark, Story, Value } from "./types.ts";
 import { heldAt, type Values } from "./values.ts";
 import { outcomeLabel, quorumLabel, readValues } from "./labels.ts";
-import { clientOf } from "../../trace/program/session.ts";
-import { programOutcome } from "./program/meaning.ts";
-import { systemOutcome } from "./system/meaning.ts";
+import { clientOf } from "../../kinds/program/trace/session.ts";
+import { programOutcome } from "../../kinds/program/story/meaning.ts";
+import { systemOutcome } from "../../kinds/system/story/meaning.ts";
 
 /** `endOf`: the end of the node's process after a mark, or the gap in its lane; undefined when there is neither. */
 export function barsOf(

@@ -18,19 +18,19 @@ import { listOf } from "../../trace/event-list.ts";
 import { isWritten } from "../../trace/imported.ts";
 import { isRestated } from "../../trace/present.ts";
 import { type Trace, tracesOf } from "../../trace/traces.ts";
-import { inOwnOrder, runsAlgorithm } from "../../trace/algorithm/session.ts";
-import { type Violation, violationsIn } from "../../trace/algorithm/verdicts.ts";
+import { inOwnOrder, runsAlgorithm } from "../../kinds/algorithm/trace/session.ts";
+import { type Violation, violationsIn } from "../../kinds/algorithm/trace/verdicts.ts";
 import { isForeign } from "./steps.ts";
-import { isAlgorithmPlot, withTimers } from "./algorithm/meaning.ts";
+import { isAlgorithmPlot, withTimers } from "../../kinds/algorithm/story/meaning.ts";
 import type { ValueTone } from "./tones.ts";
-import { withoutRepeats } from "./algorithm/repeats.ts";
-import { runsProgram } from "../../trace/program/session.ts";
-import type { Way } from "./program/values.ts";
-import { programBarRoom } from "./program/meaning.ts";
-import { isProgramPlot, programPlot } from "./program/plot.ts";
-import { runsSystem } from "../../trace/system/session.ts";
-import { systemBarRoom } from "./system/meaning.ts";
-import { systemPlot } from "./system/plot.ts";
+import { withoutRepeats } from "../../kinds/algorithm/story/repeats.ts";
+import { runsProgram } from "../../kinds/program/trace/session.ts";
+import type { Way } from "../../kinds/program/story/values.ts";
+import { programBarRoom } from "../../kinds/program/story/meaning.ts";
+import { isProgramPlot, programPlot } from "../../kinds/program/story/plot.ts";
+import { runsSystem } from "../../kinds/system/trace/session.ts";
+import { systemBarRoom } from "../../kinds/system/story/meaning.ts";
+import { systemPlot } from "../../kinds/system/story/plot.ts";
 
 export interface Subject {
   /** The keys whose requests are drawn. The lanes show the values of the first one. */

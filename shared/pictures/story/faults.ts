@@ -5,13 +5,13 @@ import { isRecord, number } from "../../trace/detail.ts";
 import { faultsDuring } from "../../trace/faults.ts";
 import { gapLabels } from "../../trace/gaps.ts";
 import { type History, lowerBound } from "../../trace/history.ts";
-import { runsAlgorithm } from "../../trace/algorithm/session.ts";
+import { runsAlgorithm } from "../../kinds/algorithm/trace/session.ts";
 import type { Chosen } from "./choose.ts";
 import type { Fault } from "./types.ts";
-import { withAlgorithmFaults } from "./algorithm/faults.ts";
-import { runsProgram } from "../../trace/program/session.ts";
-import { runsSystem } from "../../trace/system/session.ts";
-import { withHeld, withLoner } from "./system/meaning.ts";
+import { withAlgorithmFaults } from "../../kinds/algorithm/story/faults.ts";
+import { runsProgram } from "../../kinds/program/trace/session.ts";
+import { runsSystem } from "../../kinds/system/trace/session.ts";
+import { withHeld, withLoner } from "../../kinds/system/story/meaning.ts";
 
 export interface Moment {
   readonly at: TimeMs;

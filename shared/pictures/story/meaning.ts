@@ -3,7 +3,7 @@ import type { RecordedEvent } from "../../trace/event.ts";
 import { type History, programOrder } from "../../trace/history.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { isSketched } from "../../trace/sketched.ts";
-import { runsAlgorithm } from "../../trace/algorithm/session.ts";
+import { runsAlgorithm } from "../../kinds/algorithm/trace/session.ts";
 import type { Chosen } from "./choose.ts";
 import type { NodeStep } from "./marks.ts";
 import { isForeign } from "./steps.ts";
@@ -11,11 +11,11 @@ import type { Mark, MarkKind } from "./types.ts";
 import type { Values } from "./values.ts";
 import { beliefLabel, eventLabel, nameLabel, outcomeLabel, requestLabel } from "./labels.ts";
 import { writtenMeaning } from "./written.ts";
-import { algorithmMeaning } from "./algorithm/meaning.ts";
-import { runsProgram } from "../../trace/program/session.ts";
-import { programMeaning } from "./program/meaning.ts";
-import { runsSystem } from "../../trace/system/session.ts";
-import { systemMeaning } from "./system/meaning.ts";
+import { algorithmMeaning } from "../../kinds/algorithm/story/meaning.ts";
+import { runsProgram } from "../../kinds/program/trace/session.ts";
+import { programMeaning } from "../../kinds/program/story/meaning.ts";
+import { runsSystem } from "../../kinds/system/trace/session.ts";
+import { systemMeaning } from "../../kinds/system/story/meaning.ts";
 
 export type Meaning = Pick<
   Mark,

@@ -7,16 +7,16 @@ import { hiddenEnd } from "../../trace/gaps.ts";
 import { type History, naturalOrder } from "../../trace/history.ts";
 import { isWritten } from "../../trace/imported.ts";
 import { isReply, requestOf } from "../../trace/requests.ts";
-import { runsAlgorithm } from "../../trace/algorithm/session.ts";
+import { runsAlgorithm } from "../../kinds/algorithm/trace/session.ts";
 import type { Arrow, Mark, Stub, Value } from "./types.ts";
 import { heldAt, type Values } from "./values.ts";
 import { messageLabel, nameLabel, readValues } from "./labels.ts";
 import { writtenMessageLabel } from "./written.ts";
-import { meetsCut, messageWords } from "./algorithm/messages.ts";
-import { runsProgram } from "../../trace/program/session.ts";
-import { programMessageWords } from "./program/meaning.ts";
-import { isHeld, runsSystem } from "../../trace/system/session.ts";
-import { systemMessageWords } from "./system/meaning.ts";
+import { meetsCut, messageWords } from "../../kinds/algorithm/story/messages.ts";
+import { runsProgram } from "../../kinds/program/trace/session.ts";
+import { programMessageWords } from "../../kinds/program/story/meaning.ts";
+import { isHeld, runsSystem } from "../../kinds/system/trace/session.ts";
+import { systemMessageWords } from "../../kinds/system/story/meaning.ts";
 import type { Chosen } from "./choose.ts";
 
 /** The messages that take a client's value to the replicas. */

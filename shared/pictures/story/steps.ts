@@ -6,9 +6,9 @@ import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { type History, lowerBound, programOrder } from "../../trace/history.ts";
 import { isExtraEnd } from "../../trace/imported.ts";
 import { stepEventOf } from "../../trace/traces.ts";
-import { isEffect, runsAlgorithm } from "../../trace/algorithm/session.ts";
-import { beginsProgramStep, runsProgram } from "../../trace/program/session.ts";
-import { beginsSystemStep, runsSystem } from "../../trace/system/session.ts";
+import { isEffect, runsAlgorithm } from "../../kinds/algorithm/trace/session.ts";
+import { beginsProgramStep, runsProgram } from "../../kinds/program/trace/session.ts";
+import { beginsSystemStep, runsSystem } from "../../kinds/system/trace/session.ts";
 
 /** Events that no other event of the same step comes before. */
 const beginners: ReadonlySet<string> = new Set([

@@ -3,7 +3,7 @@
  * value each have one colour everywhere.
  */
 import type { KeyCopies } from "../../trace/versions.ts";
-import { isService } from "../../trace/program/session.ts";
+import { isService } from "../../kinds/program/trace/session.ts";
 
 export const nodeTones = [
   "node-1",

@@ -5,7 +5,7 @@ import { evidenceOf } from "../../checks/evidence.ts";
 import type { Circumstances } from "../../checks/evidence/types.ts";
 import type { History, ModelOptions, Verdict } from "../../checks/types.ts";
 import { messageOf } from "../../text/phrases.ts";
-import { resultFieldsOf } from "../../trace/program/proof.ts";
+import { resultFieldsOf } from "../../trace/proof.ts";
 import { workloadOfModel } from "../../workloads/all.ts";
 import type { DataType } from "../../workloads/types.ts";
 import type { ExpectationResult } from "../run.types.ts";

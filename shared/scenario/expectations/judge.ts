@@ -5,15 +5,15 @@
  * events that prove it. Happened-before always comes from message edges and never from clocks, because a run with wrong
  * clocks must not be judged by them. This code is pure, and the same for real processes and the simulator.
  */
-import { shippedAlgorithm } from "../../algorithm/shipped.ts";
-import type { LoadedAlgorithm } from "../../algorithm/types.ts";
+import { shippedAlgorithm } from "../../kinds/algorithm/shipped.ts";
+import type { LoadedAlgorithm } from "../../kinds/algorithm/types.ts";
 import type { Limits } from "../../checks/types.ts";
 import { sentence } from "../../text/settings/problem.ts";
 import { isOfClient } from "../../trace/event.ts";
-import { algorithmJudges, handlerMistake } from "../algorithm/judges.ts";
-import { dialectOf, kindJudges } from "../kinds.ts";
+import { algorithmJudges, handlerMistake } from "../../kinds/algorithm/scenario/judges.ts";
+import { dialectOf, kindJudges } from "../../kinds/dialects.ts";
 import { featureProblems } from "../parse/features.ts";
-import { programJudges } from "../program/judges.ts";
+import { programJudges } from "../../kinds/program/scenario/judges.ts";
 import type { ExpectationResult, RunRecord, RunVerdict } from "../run.types.ts";
 import type { Expectation, ExpectationName, Scenario } from "../schema.ts";
 import { judgeNextWrite, judgeOperations } from "./clients.ts";

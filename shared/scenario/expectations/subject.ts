@@ -1,5 +1,5 @@
 /** The data that all expectations share: the record with its indexes, and the labelled events. */
-import type { LoadedAlgorithm } from "../../algorithm/types.ts";
+import type { LoadedAlgorithm } from "../../kinds/algorithm/types.ts";
 import type { EventRef, Limits, Verdict } from "../../checks/types.ts";
 import type { NodeId } from "../../ids.ts";
 import { Causality } from "../../trace/causality.ts";

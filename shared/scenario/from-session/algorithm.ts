@@ -2,12 +2,12 @@
  * The scenario of an algorithm's session. An algorithm may have any timers, so no pause can be shortened: the steps keep
  * their distances, on the algorithm's own clock.
  */
-import type { AlgorithmRequest } from "../../algorithm/settings.ts";
-import { continued, lagOf, noSlowdown } from "../../algorithm/pace.ts";
-import type { AlgorithmInfo } from "../../algorithm/types.ts";
+import type { AlgorithmRequest } from "../../kinds/algorithm/settings.ts";
+import { continued, lagOf, noSlowdown } from "../../kinds/algorithm/pace.ts";
+import type { AlgorithmInfo } from "../../kinds/algorithm/types.ts";
 import { withoutAbsent } from "../../fields.ts";
 import type { TimeMs } from "../../ids.ts";
-import { slowFactorOf } from "../../lab/algorithm-settings.ts";
+import { slowFactorOf } from "../../kinds/algorithm/lab/settings.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import type { Action, Scenario, Step } from "../schema.ts";
 import type { TimedStep } from "./types.ts";

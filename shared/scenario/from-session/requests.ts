@@ -2,7 +2,7 @@
 import type { NodeId, TimeMs } from "../../ids.ts";
 import { text, texts } from "../../trace/detail.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
-import { partsOf } from "../../trace/store/copies.ts";
+import { partsOf } from "../../kinds/store/trace/copies.ts";
 
 export interface Request {
   readonly op: "put" | "get" | "delete";

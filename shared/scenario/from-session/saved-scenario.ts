@@ -5,19 +5,19 @@
  * Guarantees: whatever the file leaves out is named in a comment and in the notes, and its expectations have held in
  * simulated runs with several seeds.
  */
-import { isAlgorithmFile } from "../../algorithm/settings.ts";
-import type { AlgorithmInfo } from "../../algorithm/types.ts";
+import { isAlgorithmFile } from "../../kinds/algorithm/settings.ts";
+import type { AlgorithmInfo } from "../../kinds/algorithm/types.ts";
 import { LabError } from "../../contract/errors.ts";
 import { withoutAbsent } from "../../fields.ts";
-import { algorithmInfoSchema } from "../../lab/algorithm-settings.ts";
-import { dialectOf } from "../kinds.ts";
+import { algorithmInfoSchema } from "../../kinds/algorithm/lab/settings.ts";
+import { dialectOf } from "../../kinds/dialects.ts";
 import { parseScenario, ScenarioError } from "../parse.ts";
 import { type Scenario, scenarioSchema } from "../schema.ts";
-import { isProgram } from "../program/cluster.ts";
+import { isProgram } from "../../kinds/program/scenario/cluster.ts";
 import { storageDefaults } from "../schema/storage.ts";
 import { scenarioToYaml } from "../write.ts";
 import { simulatedAddress } from "../../simulation/network.ts";
-import { isSystemKind } from "../../system/kind.ts";
+import { isSystemKind } from "../../kinds/system/kind.ts";
 import { listed } from "../../text/listed.ts";
 import { elapsed } from "../../text/time.ts";
 import { isRecord, text } from "../../trace/detail.ts";

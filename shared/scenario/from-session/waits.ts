@@ -5,7 +5,7 @@
  * elected. The step after it waits for as long as that takes at real speed, however long the pause was.
  */
 import type { TimeMs } from "../../ids.ts";
-import { watchOf } from "../kinds.ts";
+import { watchOf } from "../../kinds/dialects.ts";
 import { ClusterWatch } from "../run/cluster.ts";
 import type { Action, Scenario, Step } from "../schema.ts";
 import { texts } from "../../trace/detail.ts";

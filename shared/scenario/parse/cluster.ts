@@ -2,7 +2,7 @@
 import { labLane } from "../../trace/event.ts";
 import { isOnlyReal } from "../only-real.ts";
 import { formatDuration } from "../phrases.ts";
-import { isProgram } from "../program/cluster.ts";
+import { isProgram } from "../../kinds/program/scenario/cluster.ts";
 import type { FaultKind, Scenario } from "../schema.ts";
 import { settingWithoutFiles } from "../schema/storage.ts";
 import { latencyProblems } from "./actions.ts";

@@ -1,13 +1,13 @@
 /** Completes a scenario that is valid by its schema: with its system, the defaults of its kind, and its default check. */
-import { dialectOf } from "../kinds.ts";
+import { dialectOf } from "../../kinds/dialects.ts";
 import type { Scenario } from "../schema.ts";
-import type { NamedSystem } from "../system/cluster.ts";
+import type { NamedSystem } from "../../kinds/system/scenario/cluster.ts";
 import { spelt } from "./features.ts";
-import { infoOf } from "../../algorithm/info.ts";
-import { shippedAlgorithm } from "../../algorithm/shipped.ts";
-import type { AlgorithmInfo } from "../../algorithm/types.ts";
+import { infoOf } from "../../kinds/algorithm/info.ts";
+import { shippedAlgorithm } from "../../kinds/algorithm/shipped.ts";
+import type { AlgorithmInfo } from "../../kinds/algorithm/types.ts";
 import { workloads } from "../../workloads/all.ts";
-import { expectationsOf } from "../algorithm/default.ts";
+import { expectationsOf } from "../../kinds/algorithm/scenario/default.ts";
 import { expectationSchema } from "../schema/expectations.ts";
 import { checksOf } from "../workload/defaults.ts";
 

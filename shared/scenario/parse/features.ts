@@ -1,21 +1,21 @@
 /** Checks that a scenario fits its kind of node: the kind's own settings and requests, and the features in ../needs.ts. */
 import type { z } from "zod";
-import { algorithmTraits, isAlgorithmFile } from "../../algorithm/settings.ts";
-import { kindNamed, kinds } from "../../kinds.ts";
+import { algorithmTraits, isAlgorithmFile } from "../../kinds/algorithm/settings.ts";
+import { kindNamed, kinds } from "../../kinds/cores.ts";
 import { oncePer } from "../../memoise.ts";
 import { type Feature, featureNames, missingFeature } from "../../node/features.ts";
 import type { NodeKind } from "../../node/types.ts";
-import { programKind, programTraits } from "../../program/settings.ts";
-import { isSystemFile, shippedSystems } from "../../system/kind.ts";
-import { systemTraits } from "../../system/traits.ts";
+import { programKind, programTraits } from "../../kinds/program/settings.ts";
+import { isSystemFile, shippedSystems } from "../../kinds/system/kind.ts";
+import { systemTraits } from "../../kinds/system/traits.ts";
 import { listed } from "../../text/listed.ts";
 import { suggestion } from "../../text/names.ts";
 import { type Path, type Problem, describeValue } from "../../text/settings/problem.ts";
 import { parseBySchema } from "../../text/settings/shape.ts";
 import { normaliseSpelling } from "../../text/spelling.ts";
-import { isByHand } from "../algorithm/by-hand.ts";
+import { isByHand } from "../../kinds/algorithm/scenario/by-hand.ts";
 import * as needs from "../needs.ts";
-import { isProgram } from "../program/cluster.ts";
+import { isProgram } from "../../kinds/program/scenario/cluster.ts";
 import {
   type Action,
   clusterDefaults,
@@ -26,7 +26,7 @@ import {
   type ScenarioSource,
 } from "../schema.ts";
 import { shotsOf } from "../slide-labels.ts";
-import { isSystem } from "../system/cluster.ts";
+import { isSystem } from "../../kinds/system/scenario/cluster.ts";
 import { allActionsOf } from "./names.ts";
 import { workloadOfModel } from "../../workloads/all.ts";
 

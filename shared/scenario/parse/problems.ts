@@ -1,11 +1,11 @@
 /** Checks what the schema cannot: whether the names, numbers and times of a scenario fit together. */
-import { infoOf } from "../../algorithm/info.ts";
-import { shippedAlgorithm } from "../../algorithm/shipped.ts";
-import type { AlgorithmInfo } from "../../algorithm/types.ts";
-import { algorithmProblems, handProblems } from "../algorithm/problems.ts";
-import { clientOf, dialectOf } from "../kinds.ts";
+import { infoOf } from "../../kinds/algorithm/info.ts";
+import { shippedAlgorithm } from "../../kinds/algorithm/shipped.ts";
+import type { AlgorithmInfo } from "../../kinds/algorithm/types.ts";
+import { algorithmProblems, handProblems } from "../../kinds/algorithm/scenario/problems.ts";
+import { clientOf, dialectOf } from "../../kinds/dialects.ts";
 import type { Scenario } from "../schema.ts";
-import { isSystem } from "../system/cluster.ts";
+import { isSystem } from "../../kinds/system/scenario/cluster.ts";
 import type { Problem } from "../../text/settings/problem.ts";
 import { actionProblems } from "./actions.ts";
 import { clusterProblems } from "./cluster.ts";

@@ -6,11 +6,11 @@
  * are chosen.
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
-import { crashFault } from "../algorithm/plan.ts";
+import { crashFault } from "../../kinds/algorithm/scenario/plan.ts";
 import type { KindStorm } from "../dialect.ts";
-import { dialectOf } from "../kinds.ts";
+import { dialectOf } from "../../kinds/dialects.ts";
 import type { Action, FaultKind, KindFault, Plan, Scenario } from "../schema.ts";
-import type { SystemFault } from "../system/format.ts";
+import type { SystemFault } from "../../kinds/system/scenario/format.ts";
 import type { Draw } from "../../draw.ts";
 import { stopFault } from "./stops.ts";
 

@@ -1,7 +1,7 @@
 /**
  * Carries out actions: requests of clients go to their client, all others to the world. It waits for the end of each.
  */
-import type { AlgorithmRequest } from "../../algorithm/settings.ts";
+import type { AlgorithmRequest } from "../../kinds/algorithm/settings.ts";
 import type { Key, NodeId } from "../../ids.ts";
 import type { Mutable } from "../../mutable.ts";
 import { describeAction } from "../describe.ts";

@@ -2,7 +2,7 @@
 import type { TimeMs } from "../../ids.ts";
 import { plural } from "../../text/phrases.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
-import { stepGapOf } from "../algorithm/by-hand.ts";
+import { stepGapOf } from "../../kinds/algorithm/scenario/by-hand.ts";
 import type { Scenario, Show, Step } from "../schema.ts";
 import { describeAction, describeCondition, describeStep } from "../describe.ts";
 import { formatDuration } from "../phrases.ts";

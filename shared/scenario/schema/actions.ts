@@ -1,9 +1,9 @@
 /** The actions that a step can contain. */
 import { z } from "zod";
 import { duration, offset } from "../../text/duration.ts";
-import { handActions } from "../algorithm/by-hand.ts";
-import { algorithmFormat } from "../algorithm/format.ts";
-import { kindFormat } from "../kinds.ts";
+import { handActions } from "../../kinds/algorithm/scenario/by-hand.ts";
+import { algorithmFormat } from "../../kinds/algorithm/scenario/format.ts";
+import { kindFormat } from "../../kinds/dialects.ts";
 import { caller, count, key, label, link, nodeId, nodeIds, oneOf } from "./terms.ts";
 
 const request = { node: caller.node, key, client: caller.client, as: caller.as };

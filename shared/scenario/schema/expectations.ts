@@ -1,10 +1,10 @@
 /** The expectations by which a run is judged. */
 import { z } from "zod";
 import { duration } from "../../text/duration.ts";
-import { algorithmFormat } from "../algorithm/format.ts";
-import { kindFormat } from "../kinds.ts";
-import { programFormat } from "../program/format.ts";
-import { systemFormat } from "../system/format.ts";
+import { algorithmFormat } from "../../kinds/algorithm/scenario/format.ts";
+import { kindFormat } from "../../kinds/dialects.ts";
+import { programFormat } from "../../kinds/program/scenario/format.ts";
+import { systemFormat } from "../../kinds/system/scenario/format.ts";
 import { eventMatchSchema, isolationLevels, key, label, nodeId, numbers, oneOf } from "./terms.ts";
 
 const modelNames = [

@@ -10,8 +10,8 @@ import { modelAt } from "../model.ts";
 import { laneName } from "../sketched.ts";
 import { whyApart } from "./apart.ts";
 import { guessesAmong, surestWay } from "./guesses.ts";
-import { isObservation, runsSystem } from "../system/session.ts";
-import { blindnessOf, coneCaveat } from "../system/reach.ts";
+import { isObservation, runsSystem } from "../../kinds/system/trace/session.ts";
+import { blindnessOf, coneCaveat } from "../../kinds/system/trace/reach.ts";
 
 export interface Named {
   readonly event: RecordedEvent;

@@ -21,9 +21,9 @@ import { isTimed } from "../times.ts";
 import { writtenText } from "../written.ts";
 import { type Explanation, type Inquiry, placeOf, say, type Sentence } from "./explanation.ts";
 import { guessesAmong, surestWay } from "./guesses.ts";
-import { runsSystem } from "../system/session.ts";
-import { blindnessOf, coneCaveat } from "../system/reach.ts";
-import { systemText } from "../system/words.ts";
+import { runsSystem } from "../../kinds/system/trace/session.ts";
+import { blindnessOf, coneCaveat } from "../../kinds/system/trace/reach.ts";
+import { systemText } from "../../kinds/system/trace/words.ts";
 
 interface Hop {
   readonly send: RecordedEvent;

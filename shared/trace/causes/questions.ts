@@ -8,7 +8,7 @@ import { type Explanation, type Inquiry, withGaps } from "./explanation.ts";
 import { explainFailure } from "./failure.ts";
 import { hindranceOf } from "./hindrance.ts";
 import type { Question } from "./question.ts";
-import { runsSystem } from "../system/session.ts";
+import { runsSystem } from "../../kinds/system/trace/session.ts";
 
 /** The most pressing question comes first. A request has the questions of its reply. */
 export const questionsAbout = (inquiry: Inquiry, event: RecordedEvent): Question[] =>

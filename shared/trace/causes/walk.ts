@@ -8,7 +8,7 @@ import { sentenceOf } from "../sentences.ts";
 import { laneName } from "../sketched.ts";
 import { isTimed } from "../times.ts";
 import { guessesBefore } from "./guesses.ts";
-import { runsSystem } from "../system/session.ts";
+import { runsSystem } from "../../kinds/system/trace/session.ts";
 
 /** The direct causes and effects of an event. Of real servers, the lab knows only the two ends of a message. */
 export function neighboursOf(

@@ -1,8 +1,8 @@
 /** The readers of all kinds of node, as one. */
-import { algorithmLanes } from "../algorithm/lanes.ts";
+import { algorithmLanes } from "../../kinds/algorithm/trace/lanes.ts";
 import type { LaneReader } from "../lane-reader.ts";
-import { storeLanes } from "../store/lanes.ts";
-import { systemLanes } from "../system/roles.ts";
+import { storeLanes } from "../../kinds/store/trace/lanes.ts";
+import { systemLanes } from "../../kinds/system/trace/roles.ts";
 
 const readers: readonly LaneReader[] = [storeLanes, algorithmLanes, systemLanes];
 

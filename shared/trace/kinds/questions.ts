@@ -4,12 +4,12 @@ import type { Question } from "../causes/question.ts";
 import { valueQuestions } from "../causes/values.ts";
 import { clusterIn, isStore } from "../cluster.ts";
 import type { RecordedEvent } from "../event.ts";
-import { findingOf, storeQuestions } from "../store/causes/questions.ts";
-import { isProof } from "../program/proof.ts";
-import { programQuestions } from "../program/questions.ts";
-import { runsProgram } from "../program/session.ts";
-import { runsSystem } from "../system/session.ts";
-import { systemQuestions } from "../system/questions.ts";
+import { findingOf, storeQuestions } from "../../kinds/store/trace/causes/questions.ts";
+import { isProof } from "../proof.ts";
+import { programQuestions } from "../../kinds/program/trace/questions.ts";
+import { runsProgram } from "../../kinds/program/trace/session.ts";
+import { runsSystem } from "../../kinds/system/trace/session.ts";
+import { systemQuestions } from "../../kinds/system/trace/questions.ts";
 
 export const ownQuestions = (inquiry: Inquiry, event: RecordedEvent): Question[] =>
   (isStore(clusterIn(inquiry.history))

@@ -5,18 +5,18 @@ import { text } from "../detail.ts";
 import type { RecordedEvent } from "../event.ts";
 import { blindSpot } from "../gaps.ts";
 import type { History } from "../history.ts";
-import { dottedVersionsAt } from "../store/copies.ts";
-import { ledgerOf } from "../store/divergence/ledger.ts";
-import { isStrongIn, ringOwners } from "../store/owners.ts";
-import { groupsOf, describeLedGroups } from "../store/raft/groups.ts";
-import { strongCopies, strongVersions } from "../store/raft/versions.ts";
-import { storeSentence } from "../store/sentences.ts";
+import { dottedVersionsAt } from "../../kinds/store/trace/copies.ts";
+import { ledgerOf } from "../../kinds/store/trace/divergence/ledger.ts";
+import { isStrongIn, ringOwners } from "../../kinds/store/trace/owners.ts";
+import { groupsOf, describeLedGroups } from "../../kinds/store/trace/raft/groups.ts";
+import { strongCopies, strongVersions } from "../../kinds/store/trace/raft/versions.ts";
+import { storeSentence } from "../../kinds/store/trace/sentences.ts";
 import { copiesOf, type Copy, type KeyCopies, type KeyVersions, orderedVersionsAt } from "../versions.ts";
-import { algorithmSentence } from "../algorithm/sentences.ts";
-import { runsAlgorithm } from "../algorithm/session.ts";
+import { algorithmSentence } from "../../kinds/algorithm/trace/sentences.ts";
+import { runsAlgorithm } from "../../kinds/algorithm/trace/session.ts";
 import type { SessionModel } from "./state.ts";
-import { programSentence } from "../program/sentences.ts";
-import { runsProgram } from "../program/session.ts";
+import { programSentence } from "../../kinds/program/trace/sentences.ts";
+import { runsProgram } from "../../kinds/program/trace/session.ts";
 
 /** Null means the end of the history. */
 export const versionsAt = (history: History, key: Key, at: TimeMs | null): KeyVersions =>

@@ -4,10 +4,16 @@ import type { RecordedEvent } from "../event.ts";
 import { type CommonState, emptyCommonState, foldCommon } from "../fold.ts";
 import { text } from "../detail.ts";
 import type { CommonModel } from "../model.ts";
-import { emptyStoreState, foldStore, type StoreModel, storeModelOf, type StoreState } from "../store/fold.ts";
-import { changesRole } from "../store/raft/role-spans.ts";
-import { numberIn } from "../store/raft/state.ts";
-import { isLocal } from "../algorithm/session.ts";
+import {
+  emptyStoreState,
+  foldStore,
+  type StoreModel,
+  storeModelOf,
+  type StoreState,
+} from "../../kinds/store/trace/fold.ts";
+import { changesRole } from "../../kinds/store/trace/raft/role-spans.ts";
+import { numberIn } from "../../kinds/store/trace/raft/state.ts";
+import { isLocal } from "../../kinds/algorithm/trace/session.ts";
 
 /** Raise it when the state gets another shape or meaning, so that stored keyframes are made again. */
 export const stateVersion = 3;

@@ -1,5 +1,5 @@
 /** Mutants of the lessons about Raft. */
-import type { RaftOptions } from "../../../shared/store/replication/strong-settings.ts";
+import type { RaftOptions } from "../../../shared/kinds/store/replication/strong-settings.ts";
 import type { ScenarioSource } from "../../../shared/scenario/schema.ts";
 import { type Mutant, replace, stepsOf, tampered, without } from "./change.ts";
 

@@ -7,7 +7,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a node that has forgotten writes under a new name",
     edits: [
       {
-        file: "shared/store/replication/actor.ts",
+        file: "shared/kinds/store/replication/actor.ts",
         find: "if (this.#isNew) return;",
         put: "if (name !== node) return;",
       },
@@ -21,7 +21,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "an empty node of an existing cluster takes a new name before it serves without that cluster",
     edits: [
       {
-        file: "shared/store/replication/rebalance/bootstrap.ts",
+        file: "shared/kinds/store/replication/rebalance/bootstrap.ts",
         find: "this.#options.writer.startNewActorEpoch(fx);",
         put: "",
       },
@@ -35,7 +35,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a later name may be longer than a node id",
     edits: [
       {
-        file: "shared/store/replication/actor.ts",
+        file: "shared/kinds/store/replication/actor.ts",
         find: "if (this.#isNew) return;",
         put: "if (this.#isNew || name.length > 63) return;",
       },
@@ -47,7 +47,9 @@ export const lastingCores: readonly BrokenCore[] = [
   {
     name: "copies-are-renamed",
     rule: "only the writes of this life are repeated under a new name",
-    edits: [{ file: "shared/store/replication/actor.ts", find: "this.#isNew || isOwnWrite", put: "true" }],
+    edits: [
+      { file: "shared/kinds/store/replication/actor.ts", find: "this.#isNew || isOwnWrite", put: "true" },
+    ],
     scenario: "meets-its-own-write",
     breaks: "explained-reads",
     within: 5,
@@ -56,7 +58,11 @@ export const lastingCores: readonly BrokenCore[] = [
     name: "empty-nodes-found-anew",
     rule: "empty nodes of an existing cluster wait for their seeds",
     edits: [
-      { file: "shared/store/replication/rebalance/bootstrap.ts", find: " || this.#awaitsSeeds", put: "" },
+      {
+        file: "shared/kinds/store/replication/rebalance/bootstrap.ts",
+        find: " || this.#awaitsSeeds",
+        put: "",
+      },
     ],
     scenario: "empty-nodes-among-themselves",
     breaks: "as: among themselves",
@@ -67,11 +73,11 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "no Raft groups are founded while a seed is silent",
     edits: [
       {
-        file: "shared/store/strong/bootstrap.ts",
+        file: "shared/kinds/store/strong/bootstrap.ts",
         find: " || fx.seeds.silent.length > 0) return null;",
         put: ") return null;",
       },
-      { file: "shared/store/strong/bootstrap.ts", find: "silentSeeds !== undefined", put: "false" },
+      { file: "shared/kinds/store/strong/bootstrap.ts", find: "silentSeeds !== undefined", put: "false" },
     ],
     scenario: "raft-two-empty-nodes-of-five",
     breaks: "as: second",
@@ -81,7 +87,11 @@ export const lastingCores: readonly BrokenCore[] = [
     name: "leaver-never-heard-of",
     rule: "a node that left is passed on while it has a place on the ring",
     edits: [
-      { file: "shared/store/membership/beliefs.ts", find: "!this.table.hasPlace(claim.node)", put: "true" },
+      {
+        file: "shared/kinds/store/membership/beliefs.ts",
+        find: "!this.table.hasPlace(claim.node)",
+        put: "true",
+      },
     ],
     scenario: "taken-out-unmet",
     breaks: "client: reader",
@@ -90,7 +100,7 @@ export const lastingCores: readonly BrokenCore[] = [
   {
     name: "leaver-forgotten-early",
     rule: "a node that left is remembered while it has a place on the ring",
-    edits: [{ file: "shared/store/membership/members.ts", find: "this.hasPlace(node)", put: "false" }],
+    edits: [{ file: "shared/kinds/store/membership/members.ts", find: "this.hasPlace(node)", put: "false" }],
     scenario: "taken-out-long-ago",
     breaks: "client: reader",
     within: 5,
@@ -100,7 +110,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "who was taken out owes nothing",
     edits: [
       {
-        file: "shared/store/replication/rebalance/required-owners.ts",
+        file: "shared/kinds/store/replication/rebalance/required-owners.ts",
         find: "return other === undefined || !isEvicted(other);",
         put: "return true;",
       },
@@ -128,7 +138,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a deleted key is not forgotten before the names of its requests may be",
     edits: [
       {
-        file: "shared/store/replication/purge/candidates.ts",
+        file: "shared/kinds/store/replication/purge/candidates.ts",
         find: "Math.max(this.#lifetime, idempotencyWindow)",
         put: "this.#lifetime",
       },
@@ -142,7 +152,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a write that must know what is there asks before it is stamped",
     edits: [
       {
-        file: "shared/store/replication/coordinator.ts",
+        file: "shared/kinds/store/replication/coordinator.ts",
         find: "else if (isKnownHere(this.#store, request)) this.#writes.begin(fx, start);",
         put: "else if (request.key !== undefined) this.#writes.begin(fx, start);",
       },
@@ -156,7 +166,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a node that does not know a write's name asks the others",
     edits: [
       {
-        file: "shared/store/replication/writing.ts",
+        file: "shared/kinds/store/replication/writing.ts",
         find: "const isMarked = token === undefined ||",
         put: "const isMarked = token !== null ||",
       },
@@ -171,7 +181,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a write under a name is not carried out before a quorum has said that it does not know it",
     edits: [
       {
-        file: "shared/store/replication/writing.ts",
+        file: "shared/kinds/store/replication/writing.ts",
         find: "return token !== undefined && !isSloppy && r + w > n;",
         put: "return token === null;",
       },
@@ -185,7 +195,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a write under a name replaces what was there when it was asked for, and nothing newer",
     edits: [
       {
-        file: "shared/store/replication/writing.ts",
+        file: "shared/kinds/store/replication/writing.ts",
         find: "return isFree && token !== undefined ?",
         put: "return isFree && token === null ?",
       },
@@ -199,12 +209,12 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "what was set aside is dropped only after others have given back what counts",
     edits: [
       {
-        file: "shared/store/replication/rebalance/bootstrap.ts",
+        file: "shared/kinds/store/replication/rebalance/bootstrap.ts",
         find: 'quarantine.restore(fx);\n    fx.rare.reached("a cluster that comes back");',
         put: "quarantine.drop(fx);",
       },
       {
-        file: "shared/store/replication/rebalance/rebalancer.ts",
+        file: "shared/kinds/store/replication/rebalance/rebalancer.ts",
         find: "else quarantine.restore(fx);",
         put: "else quarantine.drop(fx);",
       },
@@ -218,7 +228,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "an owner that reported during its own rebuild reports again when it has all keys",
     edits: [
       {
-        file: "shared/store/replication/rebalance/driver.ts",
+        file: "shared/kinds/store/replication/rebalance/driver.ts",
         find: "sender === undefined || hasData(sender)",
         put: "sender !== null",
       },
@@ -230,7 +240,9 @@ export const lastingCores: readonly BrokenCore[] = [
   {
     name: "refilled-keys-stay",
     rule: "an owner whose rebuild has ended goes through its keys again",
-    edits: [{ file: "shared/store/replication/handover.ts", find: " && known.isWhole === isWhole", put: "" }],
+    edits: [
+      { file: "shared/kinds/store/replication/handover.ts", find: " && known.isWhole === isWhole", put: "" },
+    ],
     scenario: "late-answer-to-a-report",
     breaks: "as: all",
     within: 5,
@@ -240,7 +252,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "the answer to an early report does not stand for the second one",
     edits: [
       {
-        file: "shared/store/replication/rebalance/handover-reports.ts",
+        file: "shared/kinds/store/replication/rebalance/handover-reports.ts",
         find: " && epoch >= report.epoch",
         put: "",
       },
@@ -254,7 +266,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a node announces its leave only after it has exchanged records with another",
     edits: [
       {
-        file: "shared/store/replication/rebalance/rebalancer.ts",
+        file: "shared/kinds/store/replication/rebalance/rebalancer.ts",
         find: "if (isCounted(own) && !this.#hasExchanged) return;",
         put: "",
       },
@@ -268,7 +280,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a node whose record has lost a tie gets the one that counts",
     edits: [
       {
-        file: "shared/store/replication/rebalance/rebalancer.ts",
+        file: "shared/kinds/store/replication/rebalance/rebalancer.ts",
         find: "records.winsTie(message.records)",
         put: "false",
       },
@@ -282,7 +294,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "nobody takes keys from a node that has left and missed a deletion",
     edits: [
       {
-        file: "shared/store/replication/rebalance/missed-purges.ts",
+        file: "shared/kinds/store/replication/rebalance/missed-purges.ts",
         find: "!kindsWithKeys.has(kind)",
         put: "true",
       },
@@ -296,7 +308,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "those who stay note of whom something was forgotten without a word",
     edits: [
       {
-        file: "shared/store/replication/rebalance/missed-purges.ts",
+        file: "shared/kinds/store/replication/rebalance/missed-purges.ts",
         find: '#records.all.filter(({ phase }) => phase === "left")',
         put: "#records.all.slice(this.#records.all.length)",
       },
@@ -324,7 +336,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a request that several nodes carried out under its name counts once",
     edits: [
       {
-        file: "shared/store/replication/strategies/counter.ts",
+        file: "shared/kinds/store/replication/strategies/counter.ts",
         find: "for (const { added = 0 } of right) sum += added;",
         put: "",
       },
@@ -338,7 +350,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a node that was not refilled answers no reads while it leaves",
     edits: [
       {
-        file: "shared/store/replication/rebalance/placements.ts",
+        file: "shared/kinds/store/replication/rebalance/placements.ts",
         find: 'record.phase === "rebuilding" || isEvicted(record)',
         put: 'record.phase === "rebuilding"',
       },
@@ -352,7 +364,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a node that has missed what its client had read asks all others in reach",
     edits: [
       {
-        file: "shared/store/replication/read-path.ts",
+        file: "shared/kinds/store/replication/read-path.ts",
         find: "(haveAllAnswered(read) || fx.now >= this.#halfTime(read))",
         put: "fx.now > 0",
       },
@@ -365,7 +377,11 @@ export const lastingCores: readonly BrokenCore[] = [
     name: "stamped-blindly",
     rule: "a last-write-wins write is not stamped before the version in its context is known",
     edits: [
-      { file: "shared/store/replication/coordinator.ts", find: "isJudged && !isEarly", put: "isJudged" },
+      {
+        file: "shared/kinds/store/replication/coordinator.ts",
+        find: "isJudged && !isEarly",
+        put: "isJudged",
+      },
     ],
     scenario: "lww-context-out-of-reach",
     breaks: "as: cut off",
@@ -376,7 +392,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "every node that holds a key sends it to an owner that lost its disk",
     edits: [
       {
-        file: "shared/store/replication/handover.ts",
+        file: "shared/kinds/store/replication/handover.ts",
         find: 'if (record.phase === "rebuilding") {',
         put: 'if (record.phase === "rebuilding" && owners.includes(node)) {',
       },
@@ -388,7 +404,7 @@ export const lastingCores: readonly BrokenCore[] = [
   {
     name: "successor-not-refilled",
     rule: "a rebuilt node also gets the keys that it is about to own",
-    edits: [{ file: "shared/store/replication/handover.ts", find: " || isComing", put: "" }],
+    edits: [{ file: "shared/kinds/store/replication/handover.ts", find: " || isComing", put: "" }],
     scenario: "successor-loses-its-disk",
     breaks: "client: reader",
     within: 3,
@@ -398,7 +414,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "a rebuild waits for the writes that other rebuilt nodes have acknowledged",
     edits: [
       {
-        file: "shared/store/replication/rebalance/required-owners.ts",
+        file: "shared/kinds/store/replication/rebalance/required-owners.ts",
         find: "all.filter(mayAnswer)",
         put: "all.filter(mayAnswer).filter(isWhole)",
       },
@@ -412,7 +428,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "old data is taken back only when no node has current data",
     edits: [
       {
-        file: "shared/store/replication/rebalance/bootstrap.ts",
+        file: "shared/kinds/store/replication/rebalance/bootstrap.ts",
         find: 'own.holds === "old" && records.all.some(canRefill)',
         put: "false",
       },
@@ -425,7 +441,11 @@ export const lastingCores: readonly BrokenCore[] = [
     name: "return-ends-the-leave",
     rule: "the successors of a node that returns get every write until it is rebuilt",
     edits: [
-      { file: "shared/store/replication/rebalance/placements.ts", find: " || mayLeave(record)", put: "" },
+      {
+        file: "shared/kinds/store/replication/rebalance/placements.ts",
+        find: " || mayLeave(record)",
+        put: "",
+      },
     ],
     scenario: "back-while-taken-out",
     breaks: "client: reader",
@@ -436,7 +456,7 @@ export const lastingCores: readonly BrokenCore[] = [
     rule: "nothing is forgotten by so few nodes that the others may go on without them",
     edits: [
       {
-        file: "shared/store/replication/purge.ts",
+        file: "shared/kinds/store/replication/purge.ts",
         find: " && missed.wouldReachDecommissioned(config)",
         put: "",
       },

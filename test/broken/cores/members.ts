@@ -7,7 +7,7 @@ export const memberCores: readonly BrokenCore[] = [
     rule: "the highest incarnation counts, whatever the status",
     edits: [
       {
-        file: "shared/store/membership/claims.ts",
+        file: "shared/kinds/store/membership/claims.ts",
         find: "if (claim.incarnation !== known.incarnation) return claim.incarnation > known.incarnation;",
         put: 'if (known.status === "dead") return claim.status === "alive" && claim.incarnation >= known.incarnation;\n  if (claim.incarnation !== known.incarnation) return claim.incarnation > known.incarnation;',
       },
@@ -22,7 +22,7 @@ export const memberCores: readonly BrokenCore[] = [
     rule: "a node that hears of its own death says that it lives",
     edits: [
       {
-        file: "shared/store/membership/beliefs.ts",
+        file: "shared/kinds/store/membership/beliefs.ts",
         find: 'if (status === "left") return;',
         put: "if (incarnation > 0) return;",
       },
@@ -36,12 +36,12 @@ export const memberCores: readonly BrokenCore[] = [
     rule: "a node that was paused does not convict the others",
     edits: [
       {
-        file: "shared/store/membership/membership.ts",
+        file: "shared/kinds/store/membership/membership.ts",
         find: "if (lateness <= this.#config.probeTimeout / 2) return;",
         put: "if (lateness < Infinity) return;",
       },
       {
-        file: "shared/store/membership/suspicion.ts",
+        file: "shared/kinds/store/membership/suspicion.ts",
         find: "suspicion.verdictAt = now + this.#config.probeTimeout / 5;",
         put: "due.push(node);\n        this.#open.delete(node);\n        continue;",
       },
@@ -55,7 +55,7 @@ export const memberCores: readonly BrokenCore[] = [
     rule: "a dead node is found dead",
     edits: [
       {
-        file: "shared/store/membership/suspicion.ts",
+        file: "shared/kinds/store/membership/suspicion.ts",
         find: "due.push(node);",
         put: "",
       },
@@ -69,7 +69,7 @@ export const memberCores: readonly BrokenCore[] = [
     rule: "two halves that took each other for dead meet again",
     edits: [
       {
-        file: "shared/store/membership/push-pull.ts",
+        file: "shared/kinds/store/membership/push-pull.ts",
         find: "if (this.#beliefs.table.dead === 0) this.#reconnectAt = Infinity;",
         put: "if (this.#beliefs.table.dead >= 0) this.#reconnectAt = Infinity;",
       },
@@ -83,7 +83,7 @@ export const memberCores: readonly BrokenCore[] = [
     rule: "a broadcast is not delivered before what it depends on",
     edits: [
       {
-        file: "shared/store/broadcast/hold-back-queue.ts",
+        file: "shared/kinds/store/broadcast/hold-back-queue.ts",
         find: "if (this.#isWaiting(message)) continue;",
         put: 'if (message.order !== "causal" && this.#isWaiting(message)) continue;',
       },
@@ -97,7 +97,7 @@ export const memberCores: readonly BrokenCore[] = [
     rule: "an id that was given out is durable before anybody has it",
     edits: [
       {
-        file: "shared/store/replica/effects.ts",
+        file: "shared/kinds/store/replica/effects.ts",
         find: 'keep: (state) => out.record({ kind: "broadcast", state }),',
         put: "keep: () => {},",
       },

@@ -7,7 +7,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "a vote is on the disk before it is answered",
     edits: [
       {
-        file: "shared/store/strong/group.ts",
+        file: "shared/kinds/store/strong/group.ts",
         find: "disk.saveVote(term, vote)",
         put: "disk.saveVote(term, null)",
       },
@@ -22,7 +22,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "a leader commits only entries of its own term by counting",
     edits: [
       {
-        file: "shared/store/raft/leader.ts",
+        file: "shared/kinds/store/raft/leader.ts",
         find: "if (log.termAt(index) !== this.term) return",
         put: "if (false) return",
       },
@@ -36,7 +36,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "a leader confirms reads only after a commit in its term",
     edits: [
       {
-        file: "shared/store/raft/leader.ts",
+        file: "shared/kinds/store/raft/leader.ts",
         find: "if (reads.length === 0 || !this.#hasCommittedInTerm) return;",
         put: "if (reads.length === 0) return;",
       },
@@ -66,7 +66,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "a snapshot does not replace a log that goes beyond it",
     edits: [
       {
-        file: "shared/store/raft/follower.ts",
+        file: "shared/kinds/store/raft/follower.ts",
         find: "if (log.termAt(base.index) === base.term) log.commitTo(base.index);",
         put: "",
       },
@@ -80,7 +80,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "an acknowledgement from an earlier term does not count",
     edits: [
       {
-        file: "shared/store/raft/raft.ts",
+        file: "shared/kinds/store/raft/raft.ts",
         find: "if (!isStale) this.#leading?.receive(from, message);",
         put: 'if (!isStale || message.kind === "APPEND_ACK") this.#leading?.receive(from, message);',
       },
@@ -94,7 +94,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "the commit index is taken from a sorted list",
     edits: [
       {
-        file: "shared/store/raft/leader.ts",
+        file: "shared/kinds/store/raft/leader.ts",
         find: "const index = this.#quorumOf(log.lastIndex, ({ match }) => match);",
         put: "const { voters } = log.configuration;\nconst index = this.followers.get(voters[voters.length >> 1])?.match ?? log.lastIndex;",
       },
@@ -109,12 +109,12 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "a late rejection does not move a follower's progress backwards",
     edits: [
       {
-        file: "shared/store/raft/progress.ts",
+        file: "shared/kinds/store/raft/progress.ts",
         find: "if (isLate || this.#snapshot !== null) return",
         put: "if (this.#snapshot !== null) return",
       },
       {
-        file: "shared/store/raft/progress.ts",
+        file: "shared/kinds/store/raft/progress.ts",
         find: "this.#probeAfter(Math.max(this.match, ",
         put: "this.#probeAfter(Math.max(0, ",
       },
@@ -129,7 +129,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "of two acknowledgements, the higher one counts and not the later one",
     edits: [
       {
-        file: "shared/store/raft/progress.ts",
+        file: "shared/kinds/store/raft/progress.ts",
         find: "if (match <= this.match) return;",
         put: "",
       },
@@ -143,7 +143,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "a lease ends before another leader can be elected",
     edits: [
       {
-        file: "shared/store/raft/leader.ts",
+        file: "shared/kinds/store/raft/leader.ts",
         find: "if (isLeased) return",
         put: "if (true) return",
       },
@@ -157,7 +157,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "a strong write with a known name is not carried out again",
     edits: [
       {
-        file: "shared/store/strong/machine.ts",
+        file: "shared/kinds/store/strong/machine.ts",
         find: "if (token === undefined && !isForGood) return",
         put: "if (!isForGood) return",
       },
@@ -171,7 +171,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "a transaction checks all its comparisons",
     edits: [
       {
-        file: "shared/store/strong/keys.ts",
+        file: "shared/kinds/store/strong/keys.ts",
         find: "transaction.compare.every(",
         put: "transaction.compare.slice(1).every(",
       },
@@ -185,7 +185,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "a leader that is a quorum by itself flushes before anything leaves",
     edits: [
       {
-        file: "shared/store/strong/group.ts",
+        file: "shared/kinds/store/strong/group.ts",
         find: "return !isQuorum(log.configuration, (member) => member === self);",
         put: "return true;",
       },
@@ -197,7 +197,9 @@ export const raftCores: readonly BrokenCore[] = [
   {
     name: "raft-follower-answers-early",
     rule: "only a leader sends while it flushes",
-    edits: [{ file: "shared/store/strong/group.ts", find: 'role !== "leader" || entries', put: "entries" }],
+    edits: [
+      { file: "shared/kinds/store/strong/group.ts", find: 'role !== "leader" || entries', put: "entries" },
+    ],
     scenario: "storm-raft",
     breaks: "raft-invariants",
     within: 200,
@@ -206,7 +208,7 @@ export const raftCores: readonly BrokenCore[] = [
   {
     name: "raft-recovery-asks-nobody",
     rule: "a recovery first asks the nodes in reach",
-    edits: [{ file: "shared/store/strong/recovery.ts", find: "this.#round === rounds", put: "true" }],
+    edits: [{ file: "shared/kinds/store/strong/recovery.ts", find: "this.#round === rounds", put: "true" }],
     scenario: "storm-recover",
     breaks: "f: recover, outcome: ok",
     within: 20,
@@ -214,7 +216,7 @@ export const raftCores: readonly BrokenCore[] = [
   {
     name: "raft-log-dropped-after-snapshot",
     rule: "the log is kept until a follower has caught up from its snapshot",
-    edits: [{ file: "shared/store/raft/progress.ts", find: "this.#isCatchingUp = true;", put: "" }],
+    edits: [{ file: "shared/kinds/store/raft/progress.ts", find: "this.#isCatchingUp = true;", put: "" }],
     scenario: "raft-one-snapshot-is-enough",
     breaks: "reason: snapshot",
     within: 3,
@@ -223,7 +225,11 @@ export const raftCores: readonly BrokenCore[] = [
     name: "raft-timer-never-grows",
     rule: "the election timer grows after failed elections",
     edits: [
-      { file: "shared/store/raft/timers.ts", find: "const backoffMax = 8;", put: "const backoffMax = 1;" },
+      {
+        file: "shared/kinds/store/raft/timers.ts",
+        find: "const backoffMax = 8;",
+        put: "const backoffMax = 1;",
+      },
     ],
     scenario: "raft-slow-disks",
     breaks: "as: strong",
@@ -232,7 +238,7 @@ export const raftCores: readonly BrokenCore[] = [
   {
     name: "raft-removed-leader-takes-writes",
     rule: "a leader takes no writes after the entry that removes it",
-    edits: [{ file: "shared/store/raft/leader.ts", find: " || isOutgoing", put: "" }],
+    edits: [{ file: "shared/kinds/store/raft/leader.ts", find: " || isOutgoing", put: "" }],
     scenario: "raft-all-voters-replaced",
     breaks: "next-write",
     within: 3,
@@ -241,7 +247,11 @@ export const raftCores: readonly BrokenCore[] = [
     name: "raft-other-write-confirmed",
     rule: "another write under a known name is refused",
     edits: [
-      { file: "shared/store/strong/machine.ts", find: "(earlier.digest ?? digest) !== digest", put: "false" },
+      {
+        file: "shared/kinds/store/strong/machine.ts",
+        find: "(earlier.digest ?? digest) !== digest",
+        put: "false",
+      },
     ],
     scenario: "raft-name-used-again",
     breaks: "as: other",
@@ -252,7 +262,7 @@ export const raftCores: readonly BrokenCore[] = [
     rule: "the leader refuses another kind of write under a known name",
     edits: [
       {
-        file: "shared/store/strong/leader-requests.ts",
+        file: "shared/kinds/store/strong/leader-requests.ts",
         find: "machine().isNameOfOtherKind(command)",
         put: "false",
       },

@@ -7,7 +7,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "a replica acknowledges only what it has stored",
     edits: [
       {
-        file: "shared/store/replication/copies.ts",
+        file: "shared/kinds/store/replication/copies.ts",
         find: 'if (state === known) fx.rare.reached("a copy known already");',
         put: 'if (state === known || known.versions.length > 0) fx.rare.reached("a copy known already");',
       },
@@ -21,12 +21,12 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "R + W > N: an operation is done when its quorum has answered, not before",
     edits: [
       {
-        file: "shared/store/replication/pending.ts",
+        file: "shared/kinds/store/replication/pending.ts",
         find: "if (answerCount(pending) < needed) return false;",
         put: "if (answerCount(pending) < 1) return false;",
       },
       {
-        file: "shared/store/replication/read-path.ts",
+        file: "shared/kinds/store/replication/read-path.ts",
         find: "if (answerCount(read) < read.needed ||",
         put: "if (answerCount(read) < 1 ||",
       },
@@ -40,7 +40,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "a copy that arrives late does not undo a newer one",
     edits: [
       {
-        file: "shared/store/replication/copies.ts",
+        file: "shared/kinds/store/replication/copies.ts",
         find: "const state = store.merge(key, known, message.state);",
         put: "const { state } = message;",
       },
@@ -74,22 +74,22 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "a hint is no acknowledgement, unless the request is sloppy",
     edits: [
       {
-        file: "shared/store/replication/pending.ts",
+        file: "shared/kinds/store/replication/pending.ts",
         find: "if (!isSloppy || fallbacks.length === 0) return successful.length;",
         put: "if (fallbacks.length === 0) return successful.length;",
       },
       {
-        file: "shared/store/replication/pending.ts",
+        file: "shared/kinds/store/replication/pending.ts",
         find: "if (!isSloppy) return counted;",
         put: "",
       },
       {
-        file: "shared/store/replication/pending.ts",
+        file: "shared/kinds/store/replication/pending.ts",
         find: "if (!isSloppy || fallbacks.length === 0) return possible;",
         put: "if (fallbacks.length === 0) return possible;",
       },
       {
-        file: "shared/store/replication/write-path.ts",
+        file: "shared/kinds/store/replication/write-path.ts",
         find: "if (failed.length === 0 || !isSloppy || !config.hints)",
         put: "if (failed.length === 0 || !config.hints)",
       },
@@ -104,7 +104,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "a reply overtakes a flush only when the coordinator's own copy is durable",
     edits: [
       {
-        file: "shared/store/replication/write-path.ts",
+        file: "shared/kinds/store/replication/write-path.ts",
         find: "write.successful.length > 1 && write.fallbacks.length === 0",
         put: "true",
       },
@@ -118,7 +118,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "a hint is as durable as data",
     edits: [
       {
-        file: "shared/store/replication/hinted-handoff.ts",
+        file: "shared/kinds/store/replication/hinted-handoff.ts",
         find: "restored.toSorted((a, b) => a.expires - b.expires)",
         put: "restored.slice(restored.length)",
       },
@@ -132,7 +132,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "a hint is kept until its owner has acknowledged it",
     edits: [
       {
-        file: "shared/store/replication/hinted-handoff.ts",
+        file: "shared/kinds/store/replication/hinted-handoff.ts",
         find: "queue.batch = { number, to, hints, retryAt };",
         put: "for (const { key } of hints) this.#remove(fx, target, queue, key);",
       },
@@ -146,7 +146,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "while the ring moves, its owners-to-be get every write",
     edits: [
       {
-        file: "shared/store/replication/rebalance/placements.ts",
+        file: "shared/kinds/store/replication/rebalance/placements.ts",
         find: "this.#others = moving.map((record) => toggled(this.#ring, record));",
         put: "this.#others = [];",
       },
@@ -160,7 +160,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "who joins counts when the owners have brought all they hold",
     edits: [
       {
-        file: "shared/store/replication/rebalance/driver.ts",
+        file: "shared/kinds/store/replication/rebalance/driver.ts",
         find: "const isReady = missing.length === 0 ||",
         put: 'const isReady = phase === "joining" || missing.length === 0 ||',
       },
@@ -174,7 +174,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "who leaves goes when others have all it holds",
     edits: [
       {
-        file: "shared/store/replica/leave.ts",
+        file: "shared/kinds/store/replica/leave.ts",
         find: "if (this.#mustWait) {",
         put: "if (parts.coordinator.isIdle) return this.#finish();\n    if (this.#mustWait) {",
       },
@@ -189,7 +189,7 @@ export const replicaCores: readonly BrokenCore[] = [
     rule: "who still goes by the ring before the move is told so, and not served",
     edits: [
       {
-        file: "shared/store/replication/copies.ts",
+        file: "shared/kinds/store/replication/copies.ts",
         find: "if (isSame && !isUnawareOfMove) return false;",
         put: "if (isSame || epoch <= mine.epoch) return false;",
       },

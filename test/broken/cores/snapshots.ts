@@ -6,7 +6,11 @@ export const snapshotCores: readonly BrokenCore[] = [
     name: "cut-only-by-the-log",
     rule: "a node cuts before it handles a message of a newer epoch",
     edits: [
-      { file: "shared/store/replica/replica.ts", find: "if (cut > this.#cutter.epoch)", put: "if (false)" },
+      {
+        file: "shared/kinds/store/replica/replica.ts",
+        find: "if (cut > this.#cutter.epoch)",
+        put: "if (false)",
+      },
     ],
     scenario: "cuts-in-a-storm",
     breaks: "consistent-cuts",
@@ -17,7 +21,7 @@ export const snapshotCores: readonly BrokenCore[] = [
     rule: "a restarted node is still behind its cut",
     edits: [
       {
-        file: "shared/store/cluster-snapshots/cutter.ts",
+        file: "shared/kinds/store/cluster-snapshots/cutter.ts",
         find: 'this.#fx.save(raftRow("state", epochKey, epoch));',
         put: "",
       },

@@ -7,7 +7,7 @@ export const treeCores: readonly BrokenCore[] = [
     rule: "a digest is of what a state says, not of the order in which it came about",
     edits: [
       {
-        file: "shared/store/merkle/digest.ts",
+        file: "shared/kinds/store/merkle/digest.ts",
         find: "if (nodes.length > 1) nodes.sort();",
         put: "",
       },
@@ -21,12 +21,12 @@ export const treeCores: readonly BrokenCore[] = [
     rule: "every bucket of a tree is compared, the last one too",
     edits: [
       {
-        file: "shared/store/merkle/tree.ts",
+        file: "shared/kinds/store/merkle/tree.ts",
         find: "const hashes = children.map(",
         put: "const hashes = children.slice(0, -1).map(",
       },
       {
-        file: "shared/store/replication/anti-entropy/exchange.ts",
+        file: "shared/kinds/store/replication/anti-entropy/exchange.ts",
         find: "Array.from({ length: fanout },",
         put: "Array.from({ length: fanout - 1 },",
       },
@@ -40,7 +40,7 @@ export const treeCores: readonly BrokenCore[] = [
     rule: "a tree follows from its keys, whatever was deleted before",
     edits: [
       {
-        file: "shared/store/merkle/tree.ts",
+        file: "shared/kinds/store/merkle/tree.ts",
         find: "return node.count > leafMax ? node : { entries: entriesUnder(node), hash: null };",
         put: "return node;",
       },
@@ -54,12 +54,12 @@ export const treeCores: readonly BrokenCore[] = [
     rule: "a tree follows every change of the data",
     edits: [
       {
-        file: "shared/store/replication/anti-entropy/ranges.ts",
+        file: "shared/kinds/store/replication/anti-entropy/ranges.ts",
         find: "store.watch((key) => this.forest.changed(key));",
         put: "store.watch((key) => { if (this.forest.digest(key) === undefined) this.forest.changed(key); });",
       },
       {
-        file: "shared/store/replication/anti-entropy.ts",
+        file: "shared/kinds/store/replication/anti-entropy.ts",
         find: "if (keys.length === 0) return;",
         put: "if (keys.length >= 0) return;",
       },
@@ -73,7 +73,7 @@ export const treeCores: readonly BrokenCore[] = [
     rule: "a write on its way is no difference",
     edits: [
       {
-        file: "shared/store/replication/anti-entropy/exchange.ts",
+        file: "shared/kinds/store/replication/anti-entropy/exchange.ts",
         find: "if (!isAgain) this.#suspects.set(key, pair);",
         put: "if (!isAgain) this.#damaged.add(key);",
       },
@@ -87,7 +87,7 @@ export const treeCores: readonly BrokenCore[] = [
     rule: "read repair merges what replicas know, and replaces nothing",
     edits: [
       {
-        file: "shared/store/replication/read-repair.ts",
+        file: "shared/kinds/store/replication/read-repair.ts",
         find: "const merged = store.merge(key, known, state);",
         put: "const merged = state;",
       },

@@ -12,7 +12,7 @@ export const versionCores: readonly BrokenCore[] = [
         put: "this.#entries = {};\n    this.#stamp = {};\n    this.#all = {};\n    this.#counter = 0;",
       },
       {
-        file: "shared/store/replication/writing.ts",
+        file: "shared/kinds/store/replication/writing.ts",
         find: "Math.max(known.context[node] ?? 0, context[node] ?? 0)",
         put: "0",
       },
@@ -27,7 +27,7 @@ export const versionCores: readonly BrokenCore[] = [
     rule: "what was deleted stays deleted, so a delete is kept like a write",
     edits: [
       {
-        file: "shared/store/replication/key-store.ts",
+        file: "shared/kinds/store/replication/key-store.ts",
         find: "this.#keys.set(key, state);",
         put: "if (state.versions.every(({ value }) => value === null)) this.#keys.delete(key); else this.#keys.set(key, state);",
       },
@@ -41,12 +41,12 @@ export const versionCores: readonly BrokenCore[] = [
     rule: "a tombstone is forgotten when every member agrees, those who are away included",
     edits: [
       {
-        file: "shared/store/replication/purge.ts",
+        file: "shared/kinds/store/replication/purge.ts",
         find: "if (waitingFor.size > 0 && items.length > 0) return;",
         put: "",
       },
       {
-        file: "shared/store/replication/purge.ts",
+        file: "shared/kinds/store/replication/purge.ts",
         find: 'view.ring.nodes.every((member) => member === node || view.status(member) === "alive");',
         put: "view.ring.nodes.includes(node);",
       },
@@ -93,7 +93,7 @@ export const versionCores: readonly BrokenCore[] = [
         put: "",
       },
       {
-        file: "shared/store/replication/key-store.ts",
+        file: "shared/kinds/store/replication/key-store.ts",
         find: "if (compareTimes(stampOf(version), stamp) >= 0) stamp = above(stampOf(version));",
         put: "",
       },
@@ -127,7 +127,7 @@ export const versionCores: readonly BrokenCore[] = [
     rule: "a request that was carried out under its name is not carried out again",
     edits: [
       {
-        file: "shared/store/replication/writing.ts",
+        file: "shared/kinds/store/replication/writing.ts",
         find: "known.marks?.find((mark) => mark.token === token);",
         put: "known.marks?.find(() => false);",
       },
@@ -141,7 +141,7 @@ export const versionCores: readonly BrokenCore[] = [
     rule: "a causal read waits until it knows all that its client has met",
     edits: [
       {
-        file: "shared/store/replication/read-path.ts",
+        file: "shared/kinds/store/replication/read-path.ts",
         find: "if (!isCausal || sessionAllows(session, key, state, forgotten, hasLeft)) {",
         put: "if (!isCausal || state !== undefined) {",
       },

@@ -4,7 +4,7 @@ import type { BrokenStore } from "./types.ts";
 const names = "main/storage/disk/kept-names.ts";
 const keptFiles = "test/main/storage/kept-files.test.ts";
 /** Two processes of one name do not exist in the simulator, which has one node for each: text stands for it. */
-const walks = "test/shared/store/membership/walks.test.ts";
+const walks = "test/shared/kinds/store/membership/walks.test.ts";
 
 export const keptStores: readonly BrokenStore[] = [
   {
@@ -47,7 +47,7 @@ export const keptStores: readonly BrokenStore[] = [
     rule: "A node that hears it lives elsewhere asks there before it says otherwise",
     edits: [
       {
-        file: "shared/store/membership/beliefs.ts",
+        file: "shared/kinds/store/membership/beliefs.ts",
         find: 'if (claim.address !== address && claim.status !== "left") this.namesake.ask(now, claim, fx);',
         put: "if (claim.incarnation < 0) return;",
       },

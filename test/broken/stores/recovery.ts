@@ -139,7 +139,7 @@ export const recoveryStores: readonly BrokenStore[] = [
     rule: "a node whose data was dropped is refilled before it serves",
     edits: [
       {
-        file: "shared/store/replica/durable.ts",
+        file: "shared/kinds/store/replica/durable.ts",
         find: 'key: "rebuild", row: true',
         put: 'key: "rebuild", row: false',
       },

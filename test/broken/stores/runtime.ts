@@ -3,7 +3,9 @@ import type { BrokenStore } from "./types.ts";
 
 /** These files are the store's. The others serve every kind of node. */
 const folderOf = (name: string) =>
-  ["runtime", "subscriptions", "transcripts"].includes(name) ? "shared/store/tables" : "shared/node/tables";
+  ["runtime", "subscriptions", "transcripts"].includes(name)
+    ? "shared/kinds/store/tables"
+    : "shared/node/tables";
 const of = (file: string, find: string, put: string) => ({
   file: `${folderOf(file)}/${file}.ts`,
   find,

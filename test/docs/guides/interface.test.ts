@@ -1,14 +1,14 @@
 /** The kind of node in docs/design/interface.md needs nothing but its line in the list of kinds. */
 import { expect, it, onTestFinished } from "vitest";
-import { loadSystem } from "../../../main/lab/system/load.ts";
-import { kinds } from "../../../shared/kinds.ts";
+import { loadSystem } from "../../../main/kinds/system/lab/load.ts";
+import { kinds } from "../../../shared/kinds/cores.ts";
 import { featureNames } from "../../../shared/node/features.ts";
 import type { NodeKind } from "../../../shared/node/types.ts";
-import { programTraits } from "../../../shared/program/settings.ts";
+import { programTraits } from "../../../shared/kinds/program/settings.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
-import { infoOf } from "../../../shared/system/settings.ts";
-import { systemFeatures } from "../../../shared/lab/system-settings.ts";
+import { infoOf } from "../../../shared/kinds/system/settings.ts";
+import { systemFeatures } from "../../../shared/kinds/system/lab/settings.ts";
 import { codeBlocks, guideText } from "./guide.ts";
 import { naive } from "./naive-kind.ts";
 

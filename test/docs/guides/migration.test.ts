@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { checkHead } from "../../../main/storage/log/segment-files.ts";
 import { encodeHead, headBytes, logFormat } from "../../../main/storage/log/segment-head.ts";
 import type { Migration, Module } from "../../../shared/node/tables/module.ts";
-import { bank } from "../../../shared/store/tables/modules/bank.ts";
+import { bank } from "../../../shared/kinds/store/tables/modules/bank.ts";
 import { Schema } from "../../../shared/node/tables/schema.ts";
 import type { Mutation, SchemaVersions } from "../../../shared/node/tables/types.ts";
 import { asNodeId } from "../../../shared/ids.ts";

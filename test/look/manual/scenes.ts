@@ -9,9 +9,14 @@ import { codeBlocks, guideText, textOfFile } from "../../docs/guides/guide.ts";
 import { follow, instructionsOf } from "../../docs/tutorial.ts";
 import { cliEntry } from "../../entries.ts";
 import { twoWays } from "../../main/hunt/sometimes.ts";
-import { lostValueFile } from "../../renderer/program/lost-value.ts";
-import { brokenLockSession } from "../../renderer/states/broken-lock.ts";
-import { click, forgetfulAcceptor, openByHand, takeDiskAway } from "../../renderer/algorithm/by-hand.ts";
+import { lostValueFile } from "../../renderer/kinds/program/lost-value.ts";
+import { brokenLockSession } from "../../renderer/kinds/algorithm/states/broken-lock.ts";
+import {
+  click,
+  forgetfulAcceptor,
+  openByHand,
+  takeDiskAway,
+} from "../../renderer/kinds/algorithm/place/by-hand.ts";
 import { command, enlarge, fillWrite, goTo, openView } from "../../renderer/shell/ways.ts";
 import { goOnTo, nextSlide, slideIn } from "../../renderer/slides/ways.ts";
 import { labelOf, pictureOf, writeOnBothSides } from "../../renderer/timeline/story/by-hand.ts";

@@ -7,7 +7,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { connect } from "../../../main/client/main.ts";
 import { codeBlocks } from "../../docs/guides/guide.ts";
 import { cliEntry } from "../../entries.ts";
-import { manual, stock, stock2 } from "../../shared/store/tables/user/modules.ts";
+import { manual, stock, stock2 } from "../../shared/kinds/store/tables/user/modules.ts";
 import { temporaryDir } from "../lab/temporary.ts";
 import { eventually } from "../worker/cluster.ts";
 

@@ -7,7 +7,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import type { LabState } from "../../../shared/contract/state.ts";
 import { cliEntry } from "../../entries.ts";
 import { eventually, isRunning } from "../lab/running-lab.ts";
-import { editableSystem, notInstalled } from "../lab/system/live-systems.ts";
+import { editableSystem, notInstalled } from "../kinds/system/lab/live-systems.ts";
 import { temporaryDir } from "../lab/temporary.ts";
 
 const run = (...args: string[]) => spawnSync(process.execPath, [cliEntry, ...args], { encoding: "utf8" });

@@ -4,7 +4,7 @@
  */
 import { expect, it } from "vitest";
 import { isMissing } from "../../installed.ts";
-import { studentFolder } from "./maelstrom/student.ts";
+import { studentFolder } from "../kinds/program/cli/student.ts";
 
 function hasRpcAndTimers(file: string, old: string, code: string): void {
   const { start, change, shell } = studentFolder();

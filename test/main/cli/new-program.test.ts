@@ -1,7 +1,7 @@
 /** `lightcone new program`: each starter passes echo by the commands that are printed with it. */
 import { expect, it } from "vitest";
 import { isMissing } from "../../installed.ts";
-import { studentFolder } from "./maelstrom/student.ts";
+import { studentFolder } from "../kinds/program/cli/student.ts";
 
 function passesEcho(words: string): void {
   const { start, shell } = studentFolder();

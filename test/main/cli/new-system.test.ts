@@ -1,6 +1,6 @@
 /** `lightcone new system` and `lightcone validate`, by the commands that are printed with the example. */
 import { expect, it } from "vitest";
-import { studentFolder } from "./maelstrom/student.ts";
+import { studentFolder } from "../kinds/program/cli/student.ts";
 
 it("the example is sound, shows a stale read, and is never overwritten", { timeout: 120_000 }, () => {
   const { shell, change } = studentFolder();

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { cliEntry } from "../../entries.ts";
-import { writeProbe } from "../lab/algorithm/probe.ts";
+import { writeProbe } from "../kinds/algorithm/lab/probe.ts";
 import { temporaryDir } from "../lab/temporary.ts";
 
 const text = `import { algorithm } from "lightcone";

@@ -13,7 +13,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll } from "vitest";
 import { cliEntry } from "../../entries.ts";
-import { driven, puppet } from "../lab/system/cluster.ts";
+import { driven, puppet } from "../kinds/system/lab/cluster.ts";
 import { temporaryVariable } from "../lab/temporary.ts";
 
 const root = mkdtempSync(join(tmpdir(), "lightcone-cli-"));

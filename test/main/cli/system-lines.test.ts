@@ -1,6 +1,6 @@
 /** What `run` prints for the recorded runs of the shipped scenarios and their cures. */
 import { expect, it } from "vitest";
-import { systemLines } from "../../../main/cli/system-lines.ts";
+import { systemLines } from "../../../main/kinds/system/cli/lines.ts";
 import { recordingOf } from "../../../main/scenario/recorded-lesson.ts";
 import { judge } from "../../../shared/scenario/expectations/judge.ts";
 import { parseLesson } from "../../../shared/scenario/parse.ts";

@@ -2,7 +2,7 @@
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { validateSystem } from "../../../main/cli/validate-system.ts";
+import { validateSystem } from "../../../main/kinds/system/cli/validate.ts";
 import { temporaryDir } from "../lab/temporary.ts";
 
 async function warningsOf(system: string, old: string | RegExp = "", changed = ""): Promise<string[]> {

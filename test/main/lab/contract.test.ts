@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { LabConnection } from "../../../shared/contract/contract.ts";
 import type { ClusterState } from "../../../shared/lab/simulated/cluster.ts";
-import { Readiness } from "../../../shared/lab/store/readiness.ts";
+import { Readiness } from "../../../shared/kinds/store/lab/readiness.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { eventually, RunningLab } from "./running-lab.ts";
 import { DrivenLab } from "../../shared/lab/simulated/driven-lab.ts";

@@ -7,7 +7,7 @@ import { text } from "node:stream/consumers";
 import { expect, it } from "vitest";
 import { codeBlocks } from "../../docs/guides/guide.ts";
 import { cliEntry } from "../../entries.ts";
-import { manual, stock } from "../../shared/store/tables/user/modules.ts";
+import { manual, stock } from "../../shared/kinds/store/tables/user/modules.ts";
 import { RunningLab } from "../lab/running-lab.ts";
 import { temporaryDir } from "../lab/temporary.ts";
 import { eventually } from "../worker/cluster.ts";

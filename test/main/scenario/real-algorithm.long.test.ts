@@ -1,9 +1,9 @@
 /** The shipped algorithms on real processes, each with the storm that fits its assumptions. */
 import { expect, it } from "vitest";
 import { runScenario } from "../../../main/scenario/real-run.ts";
-import { shippedAlgorithms } from "../../../shared/algorithm/shipped.ts";
-import { shippedInfo } from "../../../shared/lab/algorithm-settings.ts";
-import { defaultScenario } from "../../../shared/scenario/algorithm/default.ts";
+import { shippedAlgorithms } from "../../../shared/kinds/algorithm/shipped.ts";
+import { shippedInfo } from "../../../shared/kinds/algorithm/lab/settings.ts";
+import { defaultScenario } from "../../../shared/kinds/algorithm/scenario/default.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { workerEntry } from "../../entries.ts";
 

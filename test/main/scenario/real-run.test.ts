@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { afterAll, describe, expect, it } from "vitest";
 import { type RealRunResult, runScenario } from "../../../main/scenario/real-run.ts";
 import type { RunVerdict } from "../../../shared/scenario/run.types.ts";
-import type { StoreView } from "../../../shared/scenario/store/requests.ts";
+import type { StoreView } from "../../../shared/kinds/store/scenario/requests.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { skipped } from "../../skipped.ts";

@@ -3,13 +3,13 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { violationPage } from "../../../main/scenario/violation-page.ts";
 import { readPageFile } from "../../../main/transfer/page-file.ts";
-import { withVerdicts } from "../../../shared/scenario/algorithm/verdict-events.ts";
+import { withVerdicts } from "../../../shared/kinds/algorithm/scenario/verdict-events.ts";
 import type { RunVerdict } from "../../../shared/scenario/run.types.ts";
-import { excerptEventsMax } from "../../../shared/trace/program/excerpt.ts";
-import { proofOf } from "../../../shared/trace/program/proof.ts";
-import { Stage } from "../../shared/program/explain/stage.ts";
+import { excerptEventsMax } from "../../../shared/kinds/program/trace/excerpt.ts";
+import { proofOf } from "../../../shared/trace/proof.ts";
+import { Stage } from "../../shared/kinds/program/explain/stage.ts";
 import { rendererDir } from "../transfer/recordings.ts";
-import { resultFieldsOf } from "../../../shared/trace/program/proof.ts";
+import { resultFieldsOf } from "../../../shared/trace/proof.ts";
 
 it("keeps the steps of the proof, whole messages and the faults, and says that it is a part", () => {
   const stage = new Stage("broadcast", 3);

@@ -7,10 +7,10 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { NodeStore } from "../../../main/storage/node-store.ts";
 import type { KeyState } from "../../../shared/clock/dotted.ts";
 import { asKey, asNodeId, type Key } from "../../../shared/ids.ts";
-import type { DurableRecord, Restored } from "../../../shared/store/replica/types.ts";
+import type { DurableRecord, Restored } from "../../../shared/kinds/store/replica/types.ts";
 import { SimulatedDisk } from "../../../shared/simulation/disk.ts";
-import { storeLayout } from "../../../shared/simulation/store/adapter.ts";
-import { restoredFrom } from "../../../shared/store/replica/durable.ts";
+import { storeLayout } from "../../../shared/kinds/store/simulation/adapter.ts";
+import { restoredFrom } from "../../../shared/kinds/store/replica/durable.ts";
 import { restoredOf, storeOptions, transaction } from "./store-options.ts";
 
 const node = asNodeId("node-1");

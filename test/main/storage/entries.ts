@@ -1,6 +1,6 @@
 /** Log entries of one node, for tests of its store. */
 import { asKey, asNodeId } from "../../../shared/ids.ts";
-import type { LogEntry } from "../../../shared/store/replication/types.ts";
+import type { LogEntry } from "../../../shared/kinds/store/replication/types.ts";
 
 export const node = asNodeId("node-1");
 

@@ -6,7 +6,7 @@ import { deleteOuterLog } from "../../../main/lab/disks/outer-log.ts";
 import { FaultyDisk } from "../../../main/storage/disk/faulty-disk.ts";
 import { RealDisk } from "../../../main/storage/disk/real-disk.ts";
 import { NodeStore, type NodeStoreOptions } from "../../../main/storage/node-store.ts";
-import { storeLayout } from "../../../main/storage/store/layout.ts";
+import { storeLayout } from "../../../main/kinds/store/storage/layout.ts";
 import { asNodeId } from "../../../shared/ids.ts";
 import { temporaryDir } from "../lab/temporary.ts";
 

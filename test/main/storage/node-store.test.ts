@@ -10,7 +10,7 @@ import { type Batch, NodeStore, type NodeStoreOptions } from "../../../main/stor
 import { NodeStoreError } from "../../../main/storage/node-store-error.ts";
 import { readTraceAfter } from "../../../main/storage/trace-blobs.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
-import type { OperationLogItem } from "../../../shared/store/replication/types.ts";
+import type { OperationLogItem } from "../../../shared/kinds/store/replication/types.ts";
 import type { TraceEvent } from "../../../shared/trace/event.ts";
 import { skipped } from "../../skipped.ts";
 import { eventually } from "../worker/cluster.ts";

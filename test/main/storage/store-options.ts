@@ -3,11 +3,11 @@ import { FaultyDisk } from "../../../main/storage/disk/faulty-disk.ts";
 import { RealDisk } from "../../../main/storage/disk/real-disk.ts";
 import type { NodeStore, NodeStoreOptions } from "../../../main/storage/node-store.ts";
 import { storageDefaults } from "../../../shared/contract/storage.ts";
-import { mutationOf, restoredFrom } from "../../../shared/store/replica/durable.ts";
-import type { DurableRecord, Restored } from "../../../shared/store/replica/types.ts";
+import { mutationOf, restoredFrom } from "../../../shared/kinds/store/replica/durable.ts";
+import type { DurableRecord, Restored } from "../../../shared/kinds/store/replica/types.ts";
 import type { Transaction } from "../../../shared/node/tables/types.ts";
 import { node } from "./entries.ts";
-import { storeLayout, storeRefill } from "../../../main/storage/store/layout.ts";
+import { storeLayout, storeRefill } from "../../../main/kinds/store/storage/layout.ts";
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 
 export const storeOptions = (dataDir: string, given: Partial<NodeStoreOptions> = {}): NodeStoreOptions => ({

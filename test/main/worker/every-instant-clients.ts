@@ -2,7 +2,7 @@
 import { expect } from "vitest";
 import { descends, merge, type VectorClock } from "../../../shared/clock/vector-clock.ts";
 import { type Answer, eventually, type TestNode } from "./cluster.ts";
-import { Subscriber } from "./store/subscriber.ts";
+import { Subscriber } from "../kinds/store/worker/subscriber.ts";
 
 const accounts = ["ann", "bob", "cy", "dee"];
 const balanceAtFirst = 1_000;

@@ -10,13 +10,13 @@ import { NodeStore } from "../../../main/storage/node-store.ts";
 import type { VectorClockStore } from "../../../main/storage/clocks/vector-clock-store.ts";
 import { absentKey, write } from "../../../shared/clock/dotted.ts";
 import { asKey, asMessageId, asNodeId, asRequestId } from "../../../shared/ids.ts";
-import { membershipPresets } from "../../../shared/store/membership/presets.ts";
-import { Replica } from "../../../shared/store/replica/replica.ts";
-import { raftRow } from "../../../shared/store/strong/rows.ts";
-import { nothingRestored } from "../../shared/store/replica/nothing-restored.ts";
+import { membershipPresets } from "../../../shared/kinds/store/membership/presets.ts";
+import { Replica } from "../../../shared/kinds/store/replica/replica.ts";
+import { raftRow } from "../../../shared/kinds/store/strong/rows.ts";
+import { nothingRestored } from "../../shared/kinds/store/replica/nothing-restored.ts";
 import { storeOptions } from "../storage/store-options.ts";
 import { eventually } from "./cluster.ts";
-import type { StoreHost } from "../../../main/worker/store/service.ts";
+import type { StoreHost } from "../../../main/kinds/store/worker/service.ts";
 
 const node = asNodeId("node-1");
 const peer = asNodeId("node-2");

@@ -9,13 +9,13 @@ import {
   removeDatabase,
 } from "../../../main/storage/node-database.ts";
 import { NodeMeta } from "../../../main/storage/node-meta.ts";
-import { setupOf } from "../../../main/worker/kinds.ts";
+import { setupOf } from "../../../main/kinds/workers.ts";
 import { OptionsError } from "../../../main/worker/options.ts";
 import { eventually, freePort, TestCluster } from "./cluster.ts";
 import { alone } from "./storing.ts";
 import { introduce, readIntroduction } from "../../../main/worker/peers/handshake.ts";
 import { asNodeId } from "../../../shared/ids.ts";
-import { snapshotCommand } from "../../../main/cli/store/snapshot.ts";
+import { snapshotCommand } from "../../../main/kinds/store/cli/snapshot.ts";
 
 let cluster: TestCluster;
 beforeEach(() => {

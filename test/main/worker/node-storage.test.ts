@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { loseClock } from "../../../main/lab/disks/node-files.ts";
 import { openNodeStorage } from "../../../main/worker/node-storage.ts";
-import { parseStoreOptions } from "../../../main/worker/store/options.ts";
+import { parseStoreOptions } from "../../../main/kinds/store/worker/options.ts";
 import { asNodeId } from "../../../shared/ids.ts";
-import { storeLayout } from "../../../main/storage/store/layout.ts";
+import { storeLayout } from "../../../main/kinds/store/storage/layout.ts";
 
 const node = asNodeId("node-1");
 const nothing = () => undefined;

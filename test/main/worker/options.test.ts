@@ -4,9 +4,9 @@ import { homedir, tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { OptionsError, readSecret } from "../../../main/worker/options.ts";
-import { membershipOf, parseStoreOptions } from "../../../main/worker/store/options.ts";
+import { membershipOf, parseStoreOptions } from "../../../main/kinds/store/worker/options.ts";
 import { storageDefaults } from "../../../shared/contract/storage.ts";
-import { membershipPresets } from "../../../shared/store/membership/presets.ts";
+import { membershipPresets } from "../../../shared/kinds/store/membership/presets.ts";
 
 const least = { nodeId: "node-1", dataDir: "somewhere", port: 0 };
 

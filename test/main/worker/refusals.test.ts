@@ -6,9 +6,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { withClusterFile } from "../../../main/worker/store/cluster-file.ts";
+import { withClusterFile } from "../../../main/kinds/store/worker/cluster-file.ts";
 import { OptionsError } from "../../../main/worker/options.ts";
-import { parseStoreOptions } from "../../../main/worker/store/options.ts";
+import { parseStoreOptions } from "../../../main/kinds/store/worker/options.ts";
 
 const least = { nodeId: "node-1", dataDir: "somewhere", port: 0 };
 

@@ -2,7 +2,7 @@
 import type { Detail, EventType, Operation, RecordedEvent } from "../../../shared/trace/event.ts";
 import { labLane } from "../../../shared/trace/event.ts";
 import { asKey, asMessageId, asNodeId, asRequestId } from "../../../shared/ids.ts";
-import { Ring } from "../../../shared/store/ring/ring.ts";
+import { Ring } from "../../../shared/kinds/store/ring/ring.ts";
 
 const startedAt = Date.UTC(2026, 3, 14, 9, 30, 0);
 

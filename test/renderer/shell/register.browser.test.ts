@@ -1,7 +1,7 @@
 /** A kind of node that is not the store, in the window: live over real processes, and as a recording. */
 import { readFileSync } from "node:fs";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { register } from "../../../shared/node/register/register.ts";
+import { register } from "../../../shared/kinds/register/register.ts";
 import { useRealWindow } from "./real-window.ts";
 import { fillWrite, liveSign } from "./ways.ts";
 

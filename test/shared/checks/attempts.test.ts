@@ -5,7 +5,7 @@ import type { ModelName } from "../../../shared/checks/model-table.ts";
 import { SessionHistory } from "../../../shared/checks/session-history.ts";
 import type { History } from "../../../shared/checks/types.ts";
 import { asKey, asNodeId, asRequestId } from "../../../shared/ids.ts";
-import { storeHistoryOf } from "../../../shared/scenario/store/client.ts";
+import { storeHistoryOf } from "../../../shared/kinds/store/scenario/client.ts";
 import type { Detail, TraceEvent } from "../../../shared/trace/event.ts";
 import { callOf, get, put } from "../scenario/expectations/record.ts";
 import { failed } from "../scenario/scripted-world.ts";

@@ -3,8 +3,8 @@ import { expect, it } from "vitest";
 import { isContext, type KeyState, actorName, nodeOf } from "../../../shared/clock/dotted.ts";
 import { isVectorClock } from "../../../shared/clock/vector-clock.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
-import { departedIn } from "../../../shared/store/replication/purge/departed.ts";
-import { isSession, sessionAllows } from "../../../shared/store/replication/session.ts";
+import { departedIn } from "../../../shared/kinds/store/replication/purge/departed.ts";
+import { isSession, sessionAllows } from "../../../shared/kinds/store/replication/session.ts";
 
 const longest = asNodeId("x".repeat(63));
 

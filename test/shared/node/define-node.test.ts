@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
 import { asMessageId, asNodeId, asRequestId } from "../../../shared/ids.ts";
-import { kindNamed } from "../../../shared/kinds.ts";
+import { kindNamed } from "../../../shared/kinds/cores.ts";
 import { defineNode } from "../../../shared/node/define-node.ts";
 import { Tables } from "../../../shared/node/tables/tables.ts";
 

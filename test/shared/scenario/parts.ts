@@ -1,7 +1,7 @@
 /** Every part of the scenario format, with its schema, its needs and an example. The reference is made of them. */
 import { z } from "zod";
 import type { Feature } from "../../../shared/node/features.ts";
-import { handActions } from "../../../shared/scenario/algorithm/by-hand.ts";
+import { handActions } from "../../../shared/kinds/algorithm/scenario/by-hand.ts";
 import * as needs from "../../../shared/scenario/needs.ts";
 import { conditionSchemas, scenarioSchema, stormFaults } from "../../../shared/scenario/schema.ts";
 import { actionSchemas } from "../../../shared/scenario/schema/actions.ts";

@@ -6,7 +6,7 @@ import {
   scenarioSchema,
   type ScenarioSource,
 } from "../../../shared/scenario/schema.ts";
-import { systemFormat } from "../../../shared/scenario/system/format.ts";
+import { systemFormat } from "../../../shared/kinds/system/scenario/format.ts";
 
 /** Without those that only real servers have. */
 export const storeFaults = faultKinds.filter((kind) => !(kind in systemFormat.faults));

@@ -2,7 +2,7 @@
 import { asNodeId, type NodeId, type TimeMs } from "../../../shared/ids.ts";
 import { ScenarioRun } from "../../../shared/scenario/run.ts";
 import type { CallAnswer, FaultAction, RunInput, RunOutput } from "../../../shared/scenario/run.types.ts";
-import type { StoreView } from "../../../shared/scenario/store/requests.ts";
+import type { StoreView } from "../../../shared/kinds/store/scenario/requests.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
 import { describeAction } from "../../../shared/scenario/describe.ts";
 import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";

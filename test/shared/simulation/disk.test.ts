@@ -1,11 +1,11 @@
 /** What a crash, a full disk, rot and an old disk do to a node, and what its next start says of it. */
 import { describe, expect, it } from "vitest";
-import type { Output, Restored } from "../../../shared/store/replica/types.ts";
+import type { Output, Restored } from "../../../shared/kinds/store/replica/types.ts";
 import { createRandom as seeded } from "../../../shared/random.ts";
 import type { ScenarioSource } from "../../../shared/scenario/schema.ts";
 import { SimulatedDisk } from "../../../shared/simulation/disk.ts";
-import { replicaOf, storeLayout } from "../../../shared/simulation/store/adapter.ts";
-import { restoredFrom } from "../../../shared/store/replica/durable.ts";
+import { replicaOf, storeLayout } from "../../../shared/kinds/store/simulation/adapter.ts";
+import { restoredFrom } from "../../../shared/kinds/store/replica/durable.ts";
 import { node, SimulatedLab } from "./lab.ts";
 
 /** Ready, and done with meeting each other. */

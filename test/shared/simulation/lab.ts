@@ -13,7 +13,7 @@ import { TraceHash } from "../../../shared/simulation/canonical.ts";
 import { Streams } from "../../../shared/simulation/streams.ts";
 import { World } from "../../../shared/simulation/world.ts";
 import type { TraceEvent } from "../../../shared/trace/event.ts";
-import { replicaOf } from "../../../shared/simulation/store/adapter.ts";
+import { replicaOf } from "../../../shared/kinds/store/simulation/adapter.ts";
 import type { SimulatedHost } from "../../../shared/simulation/host.ts";
 
 export interface LabOptions {

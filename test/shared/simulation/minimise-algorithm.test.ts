@@ -1,13 +1,13 @@
 /** A minimised run of an algorithm still shows a fault of that algorithm. */
 import { expect, it } from "vitest";
-import { algorithm } from "../../../shared/algorithm/define.ts";
-import { infoOf } from "../../../shared/algorithm/info.ts";
-import { defaultScenario, type Variant } from "../../../shared/scenario/algorithm/default.ts";
+import { algorithm } from "../../../shared/kinds/algorithm/define.ts";
+import { infoOf } from "../../../shared/kinds/algorithm/info.ts";
+import { defaultScenario, type Variant } from "../../../shared/kinds/algorithm/scenario/default.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
 import { minimise } from "../../../shared/simulation/minimise.ts";
 import { simulate } from "../../../shared/simulation/simulate.ts";
-import { loaded } from "../algorithm/play.ts";
+import { loaded } from "../kinds/algorithm/play.ts";
 
 /** A tells all nodes; with the option `forgets`, not itself. */
 const telling = loaded(

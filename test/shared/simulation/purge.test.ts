@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { asKey } from "../../../shared/ids.ts";
 import type { TraceEvent } from "../../../shared/trace/event.ts";
 import { recorded } from "../trace/events.ts";
-import { replicaOf } from "../../../shared/simulation/store/adapter.ts";
+import { replicaOf } from "../../../shared/kinds/store/simulation/adapter.ts";
 import { node, SimulatedLab } from "./lab.ts";
 
 const names = ["A", "B", "C"];

@@ -1,10 +1,10 @@
 /** Names and words in other letters are those of the schema; texts of people's own stay as they are. */
 import { describe, expect, it } from "vitest";
 import { z } from "zod";
-import { clusterFileSchema } from "../../../main/worker/store/cluster-file.ts";
+import { clusterFileSchema } from "../../../main/kinds/store/worker/cluster-file.ts";
 import { liveDiskFaultSchema, storageSettingsSchema } from "../../../shared/contract/storage.ts";
-import { membershipSchema } from "../../../shared/store/membership/settings.ts";
-import { settingsSchema } from "../../../shared/store/replication/settings.ts";
+import { membershipSchema } from "../../../shared/kinds/store/membership/settings.ts";
+import { settingsSchema } from "../../../shared/kinds/store/replication/settings.ts";
 import { scenarioSchema } from "../../../shared/scenario/schema.ts";
 import { normaliseSpelling } from "../../../shared/text/spelling.ts";
 

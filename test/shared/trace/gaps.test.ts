@@ -16,7 +16,7 @@ import { gapLabels, gapSentence, gapsDuring } from "../../../shared/trace/gaps.t
 import { copiesAt } from "../../../shared/trace/kinds/readers.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
 import { sentenceOf } from "../../../shared/trace/sentences.ts";
-import { ledgerOf } from "../../../shared/trace/store/divergence/ledger.ts";
+import { ledgerOf } from "../../../shared/kinds/store/trace/divergence/ledger.ts";
 import { drawn, storyOfKeys, textsIn } from "../pictures/story/draw-story.ts";
 import { played } from "./causes/played.ts";
 import { recorded, TraceBuilder } from "./events.ts";

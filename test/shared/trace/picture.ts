@@ -8,19 +8,19 @@ import { asKey, type Key, type TimeMs } from "../../../shared/ids.ts";
 import type { Machine } from "../../../shared/simulation/machines.ts";
 import { bands, bandsUntil } from "../../../shared/trace/bands.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
-import { pairsOf, proofOf } from "../../../shared/trace/store/conflict.ts";
-import { dottedCopiesAt } from "../../../shared/trace/store/copies.ts";
+import { pairsOf, proofOf } from "../../../shared/kinds/store/trace/conflict.ts";
+import { dottedCopiesAt } from "../../../shared/kinds/store/trace/copies.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
-import { flowOf } from "../../../shared/trace/store/flow.ts";
+import { flowOf } from "../../../shared/kinds/store/trace/flow.ts";
 import { History } from "../../../shared/trace/history.ts";
 import { Keyframes } from "../../../shared/trace/keyframes.ts";
 import { modelAt, type SessionModel } from "../../../shared/trace/model.ts";
 import { SessionIndex } from "../../../shared/trace/session-index.ts";
 import { isKeyComplete, addEarlierEvents } from "../../../shared/trace/subjects.ts";
 import type { SimulatedLab } from "../simulation/lab.ts";
-import { countedIn } from "./store/counted.ts";
+import { countedIn } from "../kinds/store/trace/counted.ts";
 import { storm, type StormOptions } from "../simulation/storm.ts";
-import { replicaOf } from "../../../shared/simulation/store/adapter.ts";
+import { replicaOf } from "../../../shared/kinds/store/simulation/adapter.ts";
 
 /** Which links were cut, from a moment on. */
 interface Cuts {

@@ -5,8 +5,8 @@ import { storedValues } from "../../../shared/pictures/story/values.ts";
 import type { Detail, Operation, RecordedEvent } from "../../../shared/trace/event.ts";
 import { History } from "../../../shared/trace/history.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
-import { dottedVersionsAt } from "../../../shared/trace/store/copies.ts";
-import { placementIn } from "../../../shared/trace/store/divergence/placement.ts";
+import { dottedVersionsAt } from "../../../shared/kinds/store/trace/copies.ts";
+import { placementIn } from "../../../shared/kinds/store/trace/divergence/placement.ts";
 
 const said: [node: string, op: Operation, name: string, detail: Detail, key?: string][] = [
   ["lab", "lab", "cluster", { nodes: ["A", "B", "C"], n: 2, virtualNodes: 8 }],

@@ -1,8 +1,8 @@
 /** What workloads draw, as the requests that a program gets. */
 import { expect, it } from "vitest";
-import type { ProgramRequest } from "../../../shared/program/types.ts";
-import { protocols } from "../../../shared/program/protocols/all.ts";
-import { contextOf } from "../program/protocols/lines.ts";
+import type { ProgramRequest } from "../../../shared/kinds/program/types.ts";
+import { protocols } from "../../../shared/kinds/program/protocols/all.ts";
+import { contextOf } from "../kinds/program/protocols/lines.ts";
 import { workloadNames, workloads, type WorkloadName } from "../../../shared/workloads/all.ts";
 import { drawFrom } from "../../../shared/draw.ts";
 

@@ -10,7 +10,7 @@ import { isWritten } from "../../../trace/imported.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import type { PartStory } from "../story.ts";
 import { hasOwnText, noteText, requestFor, describeInStory } from "../labels.ts";
-import { isLocal } from "../../../trace/algorithm/session.ts";
+import { isLocal } from "../../../kinds/algorithm/trace/session.ts";
 import { quotedLines, quotedMessage } from "./quoted.ts";
 import type { Message, StepRow, Work } from "./types.ts";
 import { type Holding, Wording } from "./wording.ts";

@@ -17,13 +17,13 @@ import type { History } from "../../../trace/history.ts";
 import { isRequest, requestOf } from "../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../trace/subjects.ts";
 import { lettersMax } from "../labels.ts";
-import { runsAlgorithm } from "../../../trace/algorithm/session.ts";
-import { messageText } from "../../../trace/algorithm/words.ts";
+import { runsAlgorithm } from "../../../kinds/algorithm/trace/session.ts";
+import { messageText } from "../../../kinds/algorithm/trace/words.ts";
 import type { Message } from "./types.ts";
-import { runsProgram } from "../../../trace/program/session.ts";
-import { sentText } from "../../../trace/program/words.ts";
-import { isHeld, runsSystem } from "../../../trace/system/session.ts";
-import { sentName, systemText } from "../../../trace/system/words.ts";
+import { runsProgram } from "../../../kinds/program/trace/session.ts";
+import { sentText } from "../../../kinds/program/trace/words.ts";
+import { isHeld, runsSystem } from "../../../kinds/system/trace/session.ts";
+import { sentName, systemText } from "../../../kinds/system/trace/words.ts";
 
 /** A version of a key, in as many letters as a diagram has room for. */
 export interface Version {

@@ -4,7 +4,7 @@ import type { Scenario } from "../../../scenario/schema.ts";
 import { isRequest, requestOf } from "../../../trace/requests.ts";
 import { number } from "../../../trace/detail.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
-import { runsSystem } from "../../../trace/system/session.ts";
+import { runsSystem } from "../../../kinds/system/trace/session.ts";
 
 /** An action gets the first request after the beginning of its step that fits it, and that no other action has. */
 export function clientsOf({ steps }: Scenario, history: History): ReadonlyMap<RequestId, string> {

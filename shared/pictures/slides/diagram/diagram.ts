@@ -4,7 +4,7 @@ import type { Lane } from "../../story/picture/rows.ts";
 import { type Frame, plotOf } from "../../story/picture/sheet.ts";
 import type { Story } from "../../story/types.ts";
 import type { History } from "../../../trace/history.ts";
-import { runsSystem } from "../../../trace/system/session.ts";
+import { runsSystem } from "../../../kinds/system/trace/session.ts";
 import { type Canvas, type Drawn, type Figure, sizeMin } from "../types.ts";
 import { focusOf, staged } from "./stage.ts";
 import type { Script } from "./script.ts";

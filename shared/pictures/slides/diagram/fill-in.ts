@@ -4,8 +4,8 @@ import { isRecord, number } from "../../../trace/detail.ts";
 import { type Json, labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { timeOrder } from "../../../trace/history.ts";
 import type { Shot } from "../shot.ts";
-import { runsAlgorithm } from "../../../trace/algorithm/session.ts";
-import { snapshotAfter } from "../../../trace/algorithm/states.ts";
+import { runsAlgorithm } from "../../../kinds/algorithm/trace/session.ts";
+import { snapshotAfter } from "../../../kinds/algorithm/trace/states.ts";
 import { stepOf } from "../../story/steps.ts";
 
 const noonMs = 12 * 3_600_000;

@@ -5,17 +5,17 @@ import type { NodeStep } from "../../story/marks.ts";
 import type { Meaning } from "../../story/meaning.ts";
 import { stepOf } from "../../story/steps.ts";
 import { storyOf } from "../../story/story.ts";
-import { withBeliefs } from "../../story/system/values.ts";
+import { withBeliefs } from "../../../kinds/system/story/values.ts";
 import type { Story } from "../../story/types.ts";
 import { outcomeLabel } from "../../story/labels.ts";
 import { carriesDataIn } from "../../../trace/data-messages.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
-import { isDrawnAsFault } from "../../story/algorithm/faults.ts";
-import { isLocal } from "../../../trace/algorithm/session.ts";
+import { isDrawnAsFault } from "../../../kinds/algorithm/story/faults.ts";
+import { isLocal } from "../../../kinds/algorithm/trace/session.ts";
 import type { Script } from "./script.ts";
-import { runsSystem } from "../../../trace/system/session.ts";
-import { operationText } from "../../../trace/system/words.ts";
+import { runsSystem } from "../../../kinds/system/trace/session.ts";
+import { operationText } from "../../../kinds/system/trace/words.ts";
 
 export function tell(history: History, script: Script): Story {
   const chosen = chosenBy(history, script);

@@ -5,7 +5,7 @@ import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { processesInPs } from "../../../../main/lab/hosting/process-table.ts";
 import { eventually } from "../../../eventually.ts";
-import { ProgramCluster, puppet } from "../program/cluster.ts";
+import { ProgramCluster, puppet } from "../../kinds/program/lab/cluster.ts";
 import { untilAll } from "./process-states.ts";
 
 /** A wrapper script, as many solutions have one. */
@@ -44,7 +44,7 @@ describe.skipIf(process.platform !== "linux").concurrent("the processes of a pro
   });
 
   it("end with a lab that is killed, even when they are paused", async () => {
-    const code = `import { ProgramCluster } from ${JSON.stringify(new URL("../program/cluster.ts", import.meta.url).href)};
+    const code = `import { ProgramCluster } from ${JSON.stringify(new URL("../../kinds/program/lab/cluster.ts", import.meta.url).href)};
       const cluster = await ProgramCluster.start({ command: ${JSON.stringify(wrapped)} }, { isRun: true });
       const family = await cluster.do("n0", ${JSON.stringify(family(false))});
       await cluster.lab.faults.pause("n0");

@@ -7,11 +7,11 @@ import type { Recovered, RecoverOptions } from "../../../../main/storage/recover
 import { FileSnapshotStore } from "../../../../main/storage/snapshots/file-snapshot-store.ts";
 import type { RecoveryMode } from "../../../../shared/contract/storage.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
-import { builtInModules } from "../../../../shared/store/tables/modules.ts";
+import { builtInModules } from "../../../../shared/kinds/store/tables/modules.ts";
 import { Schema } from "../../../../shared/node/tables/schema.ts";
 import type { Tables } from "../../../../shared/node/tables/tables.ts";
 import type { Mutation, Transaction } from "../../../../shared/node/tables/types.ts";
-import { storeRefill } from "../../../../main/storage/store/layout.ts";
+import { storeRefill } from "../../../../main/kinds/store/storage/layout.ts";
 
 export const owner = { node: asNodeId("node-1"), cluster: "demo" };
 export const dataDir = "/data";

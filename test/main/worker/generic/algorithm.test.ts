@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { connect, createServer, type Socket } from "node:net";
 import { afterAll, expect, it, onTestFinished } from "vitest";
-import { numbers, probe, Probes, writeProbe } from "../../lab/algorithm/probe.ts";
+import { numbers, probe, Probes, writeProbe } from "../../kinds/algorithm/lab/probe.ts";
 import { RunningLab } from "../../lab/running-lab.ts";
 import { temporaryDir } from "../../lab/temporary.ts";
 import { eventually, freePort, TestCluster, type TestNode } from "../cluster.ts";

@@ -3,7 +3,7 @@ import { skipped } from "../../../skipped.ts";
 import { networkInterfaces } from "node:os";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
-import { membershipPresets } from "../../../../shared/store/membership/presets.ts";
+import { membershipPresets } from "../../../../shared/kinds/store/membership/presets.ts";
 import { eventually, freePort, TestCluster, type TestNode } from "../cluster.ts";
 import { sendRaw } from "../raw.ts";
 

@@ -2,7 +2,7 @@
 import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { afterAll, afterEach, expect, it, onTestFinished } from "vitest";
-import { labKindOf } from "../../../../shared/lab/kinds.ts";
+import { labKindOf } from "../../../../shared/kinds/labs.ts";
 import { TestAuthority } from "../../../certificates.ts";
 import { eventually, TestCluster } from "../cluster.ts";
 import { closeLabs, relayTo, TestLab } from "./test-lab.ts";

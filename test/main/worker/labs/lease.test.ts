@@ -2,8 +2,8 @@
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
 import { restingLink } from "../../../../shared/contract/state.ts";
-import { labKindOf } from "../../../../shared/lab/kinds.ts";
-import type { Stamp } from "../../../../shared/store/broadcast/types.ts";
+import { labKindOf } from "../../../../shared/kinds/labs.ts";
+import type { Stamp } from "../../../../shared/kinds/store/broadcast/types.ts";
 import { tokenOf, writeTokens } from "../access/tokens.ts";
 import { eventually, patient, TestCluster, type TestNode } from "../cluster.ts";
 import { closeLabs, cutTo, relayTo, TestLab } from "./test-lab.ts";

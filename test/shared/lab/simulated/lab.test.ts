@@ -2,7 +2,7 @@
 import { describe, expect, it, vi } from "vitest";
 import type { CommandParams } from "../../../../shared/contract/contract.ts";
 import type { Pace } from "../../../../shared/contract/state.ts";
-import { Replica } from "../../../../shared/store/replica/replica.ts";
+import { Replica } from "../../../../shared/kinds/store/replica/replica.ts";
 import { HandEvents } from "../../../../shared/scenario/from-session/hand-events.ts";
 import { savedScenario } from "../../../../shared/scenario/from-session/saved-scenario.ts";
 import { History } from "../../../../shared/trace/history.ts";

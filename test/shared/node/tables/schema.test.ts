@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { Migration, Module } from "../../../../shared/node/tables/module.ts";
-import { builtInModules } from "../../../../shared/store/tables/modules.ts";
+import { builtInModules } from "../../../../shared/kinds/store/tables/modules.ts";
 import { Replay } from "../../../../shared/node/tables/replay.ts";
 import { checkModules, Schema, SchemaError } from "../../../../shared/node/tables/schema.ts";
 import { Tables } from "../../../../shared/node/tables/tables.ts";

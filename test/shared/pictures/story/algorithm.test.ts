@@ -1,14 +1,14 @@
 /** The story of an algorithm's run, and its picture. */
 import { describe, expect, it } from "vitest";
-import { infoOf } from "../../../../shared/algorithm/info.ts";
-import { shippedAlgorithms } from "../../../../shared/algorithm/shipped.ts";
+import { infoOf } from "../../../../shared/kinds/algorithm/info.ts";
+import { shippedAlgorithms } from "../../../../shared/kinds/algorithm/shipped.ts";
 import type { Story } from "../../../../shared/pictures/story/types.ts";
-import { defaultScenario } from "../../../../shared/scenario/algorithm/default.ts";
+import { defaultScenario } from "../../../../shared/kinds/algorithm/scenario/default.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
-import { nodeAt } from "../../../../shared/trace/algorithm/states.ts";
+import { nodeAt } from "../../../../shared/kinds/algorithm/trace/states.ts";
 import { History } from "../../../../shared/trace/history.ts";
-import { act, played, waits } from "../../trace/algorithm/runs.ts";
+import { act, played, waits } from "../../kinds/algorithm/trace/runs.ts";
 import { indexOf, lessonOf, wordsOn } from "../slides/decks.ts";
 import { drawn, storyOfKeys, textsIn } from "./draw-story.ts";
 

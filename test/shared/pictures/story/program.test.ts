@@ -1,9 +1,9 @@
 /** The story of programs, and the picture of a proof. */
 import { describe, expect, it } from "vitest";
-import { proofPictureOf, proofStoriesOf } from "../../../../shared/pictures/story/program/proof-picture.ts";
+import { proofPictureOf, proofStoriesOf } from "../../../../shared/kinds/program/story/proof-picture.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
-import type { Proof, ProofRole } from "../../../../shared/trace/program/proof.ts";
-import { readableBody } from "../../../../shared/trace/program/words.ts";
+import type { Proof, ProofRole } from "../../../../shared/trace/proof.ts";
+import { readableBody } from "../../../../shared/kinds/program/trace/words.ts";
 import { sentenceOf } from "../../../../shared/trace/sentences.ts";
 import { drawn, measure, storyOfKeys, textsIn } from "./draw-story.ts";
 import { ProgramRun } from "./program-run.ts";

@@ -1,7 +1,7 @@
 /** Writes the events of a run of real servers by hand. */
 import type { Detail, Json, RecordedEvent } from "../../../../shared/trace/event.ts";
 import { History } from "../../../../shared/trace/history.ts";
-import type { Proof } from "../../../../shared/trace/program/proof.ts";
+import type { Proof } from "../../../../shared/trace/proof.ts";
 
 const nodes = ["A", "B", "C"];
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { drawLegend } from "../../../../shared/pictures/handouts/diagram/legend.ts";
 import { relationOf } from "../../../../shared/pictures/story/order.ts";
-import { proofPictureOf, proofStoriesOf } from "../../../../shared/pictures/story/program/proof-picture.ts";
+import { proofPictureOf, proofStoriesOf } from "../../../../shared/kinds/program/story/proof-picture.ts";
 import type { Story } from "../../../../shared/pictures/story/types.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
-import type { Proof } from "../../../../shared/trace/program/proof.ts";
+import type { Proof } from "../../../../shared/trace/proof.ts";
 import { drawn, measure, storyOfKeys, textsIn } from "./draw-story.ts";
 import { lostWrites, proofOf, staleRead, SystemRun } from "./system-run.ts";
 

@@ -9,7 +9,7 @@ import { Causality } from "../../../../shared/trace/causality.ts";
 import { carriesDataIn } from "../../../../shared/trace/data-messages.ts";
 import type { History } from "../../../../shared/trace/history.ts";
 import { modelAt } from "../../../../shared/trace/model.ts";
-import { strongVersions, versionAt } from "../../../../shared/trace/store/raft/versions.ts";
+import { strongVersions, versionAt } from "../../../../shared/kinds/store/trace/raft/versions.ts";
 import { played } from "../../trace/causes/played.ts";
 import { drawn, measure, textsIn, storyOfKeys } from "./draw-story.ts";
 

@@ -9,7 +9,7 @@ import type {
   RunRecord,
   RunVerdict,
 } from "../../../../shared/scenario/run.types.ts";
-import type { StoreView } from "../../../../shared/scenario/store/requests.ts";
+import type { StoreView } from "../../../../shared/kinds/store/scenario/requests.ts";
 import { scenarioSchema, type ScenarioSource } from "../../../../shared/scenario/schema.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
 import { TraceBuilder } from "../../trace/events.ts";

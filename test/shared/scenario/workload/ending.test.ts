@@ -1,13 +1,13 @@
 /** How a run with a load ends: it heals, settles, tries failed writes again, and reads at every node. */
 import { describe, expect, it } from "vitest";
-import type { ProgramRequest } from "../../../../shared/program/types.ts";
+import type { ProgramRequest } from "../../../../shared/kinds/program/types.ts";
 import { failed } from "../../../../shared/scenario/client-answers.ts";
 import { judge } from "../../../../shared/scenario/expectations/judge.ts";
 import type { CallAnswer, CallRecord, ClientCall } from "../../../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../../../shared/scenario/schema.ts";
 import type { Json } from "../../../../shared/trace/event.ts";
-import { played, scenarioOf } from "../program/scenarios.ts";
-import { scenarioOf as systemScenario } from "../system/scenarios.ts";
+import { played, scenarioOf } from "../../kinds/program/scenario/scenarios.ts";
+import { scenarioOf as systemScenario } from "../../kinds/system/scenario/scenarios.ts";
 
 const isFinal = ({ call }: CallRecord) => call.client.startsWith("final-");
 const requestOf = ({ request }: ClientCall) => (request as unknown as { request: ProgramRequest }).request;

@@ -1,7 +1,7 @@
 /** The load that follows the answers, as programs and real servers get it. */
 import { describe, expect, it } from "vitest";
 import type { CallRecord } from "../../../../shared/scenario/run.types.ts";
-import { played, scenarioOf as programScenario } from "../program/scenarios.ts";
+import { played, scenarioOf as programScenario } from "../../kinds/program/scenario/scenarios.ts";
 
 /** Without the expectation `workload`, these workloads make no final reads. */
 const scenarioOf = (workload: string, nodes: number, load: string) =>

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { checkModel } from "../../../../shared/checks/check-model.ts";
 import { asRequestId } from "../../../../shared/ids.ts";
-import { storeHistoryOf } from "../../../../shared/scenario/store/client.ts";
+import { storeHistoryOf } from "../../../../shared/kinds/store/scenario/client.ts";
 import type { CallAnswer, CallRecord } from "../../../../shared/scenario/run.types.ts";
 import { TraceBuilder } from "../../trace/events.ts";
 import { callOf, get, mint, put } from "../expectations/record.ts";

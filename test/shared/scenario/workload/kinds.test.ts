@@ -4,7 +4,7 @@ import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { expand } from "../../../../shared/scenario/plan.ts";
 import { scenarioToYaml } from "../../../../shared/scenario/write.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
-import { scenarioOf as systemScenario } from "../system/scenarios.ts";
+import { scenarioOf as systemScenario } from "../../kinds/system/scenario/scenarios.ts";
 
 const parsed = (cluster: string, rest: string) =>
   parseScenario(`name: x\ncluster: { ${cluster} }\n${rest}`, "x.yaml");

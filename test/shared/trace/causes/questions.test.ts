@@ -6,9 +6,9 @@ import { momentOf } from "../../../../shared/trace/causes/moment.ts";
 import { faultsAt } from "../../../../shared/trace/faults.ts";
 import { explainCheck, explainVerdict } from "../../../../shared/trace/causes/verdict.ts";
 import { finish } from "../../../../shared/trace/causes/work.ts";
-import { storeHistoryOf } from "../../../../shared/scenario/store/client.ts";
-import { keyStoryOf } from "../../../../shared/trace/store/causes/key-story.ts";
-import { partsOf } from "../../../../shared/trace/store/copies.ts";
+import { storeHistoryOf } from "../../../../shared/kinds/store/scenario/client.ts";
+import { keyStoryOf } from "../../../../shared/kinds/store/trace/causes/key-story.ts";
+import { partsOf } from "../../../../shared/kinds/store/trace/copies.ts";
 import { recorded } from "../events.ts";
 import { played } from "./played.ts";
 

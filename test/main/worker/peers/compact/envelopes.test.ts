@@ -1,13 +1,13 @@
 import { readFileSync } from "node:fs";
 import { expect, it, vi } from "vitest";
-import { forms } from "../../../../../main/worker/store/compact-forms.ts";
+import { forms } from "../../../../../main/kinds/store/worker/compact-forms.ts";
 import { ItemReader, ItemWriter } from "../../../../../main/worker/peers/compact/items.ts";
 import { encodeJsonFrame, FrameDecoder, FrameError } from "../../../../../main/worker/peers/frames.ts";
 import { parseScenario } from "../../../../../shared/scenario/parse.ts";
 import { Machines } from "../../../../../shared/simulation/machines.ts";
 import { simulate } from "../../../../../shared/simulation/simulate.ts";
 import type { Envelope } from "../../../../../shared/node/types.ts";
-import type { MessageBody } from "../../../../../shared/store/replica/types.ts";
+import type { MessageBody } from "../../../../../shared/kinds/store/replica/types.ts";
 
 /** The messages that real cores send in a scenario. */
 function messagesOf(text: string): Envelope<MessageBody>[] {

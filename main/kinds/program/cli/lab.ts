@@ -1,0 +1,89 @@
+/** The flags of `lightcone lab` for a user's program. They are a short way to give --kind, --settings, --nodes and --load. */
+import { type Command, Option } from "commander";
+import { startLoadSchema } from "../../../../shared/lab/load.ts";
+import { calmRate, programKind, type ProgramSettings } from "../../../../shared/kinds/program/settings.ts";
+import { messageOf } from "../../../../shared/text/phrases.ts";
+import { commandOf } from "../lab/command.ts";
+import { storageNames } from "../../../cli/lab-storage.ts";
+import {
+  binOption,
+  latencyDistOption,
+  latencyOption,
+  nodeCountOption,
+  topologyOption,
+  workloadOption,
+} from "./program-options.ts";
+import { parsed } from "../../../cli/typed-values.ts";
+
+interface ProgramFlags extends Pick<ProgramSettings, "workload" | "topology" | "latency" | "latencyDist"> {
+  readonly bin?: string;
+  readonly nodeCount?: number;
+  readonly rate?: number;
+  readonly load?: number;
+  readonly pace?: string;
+}
+
+export const loadRate: (text: string) => number = parsed(
+  (text) => startLoadSchema.safeParse(text).data ?? null,
+  "0 for none, or a number from 0.1 to 1000",
+);
+
+/** The flags that neither a program nor a system takes. */
+export const ofOtherKinds: readonly string[] = [
+  "kind",
+  "preset",
+  "consistency",
+  "resume",
+  "join",
+  "merge",
+  "module",
+  "clockStore",
+  ...storageNames,
+];
+
+const settingOptions = () => [workloadOption(), topologyOption(), latencyOption(), latencyDistOption()];
+
+export function addProgramFlags(command: Command): Command {
+  const options = [
+    binOption().conflicts([...ofOtherKinds, "settings"]),
+    ...settingOptions(),
+    nodeCountOption().conflicts("nodes"),
+    new Option("--rate <number>", `requests a second, like --load (default: ${calmRate})`)
+      .argParser(loadRate)
+      .conflicts("load"),
+  ];
+  for (const option of options) command.addOption(option.helpGroup("Your own program:"));
+  return command.addHelpText(
+    "after",
+    `
+With --bin, the arguments after "--" go to the program:
+  lightcone lab --bin ./node -w broadcast --node-count 5 --latency 100 -- --verbose`,
+  );
+}
+
+export const hasProgram = (command: Command): boolean => command.opts<ProgramFlags>().bin !== undefined;
+
+/** Gives the lab's own flags the values that --bin stands for. With --bin, `named` are the program's arguments. */
+export function takeProgram(named: readonly string[], command: Command): void {
+  const refuse = (text: string): never => command.error(`error: ${text}`, { exitCode: 2 });
+  const { bin, workload, topology, latency, latencyDist, nodeCount, rate, load, pace } =
+    command.opts<ProgramFlags>();
+  if (bin === undefined) {
+    const stray = [...settingOptions(), nodeCountOption(), new Option("--rate")].find(
+      (option) => command.getOptionValueSource(option.attributeName()) === "cli",
+    );
+    if (stray !== undefined) refuse(`${stray.long} is for your own program: name it with --bin`);
+    return;
+  }
+  if (pace === "slow")
+    refuse("a program runs at real speed, because its timers are real: use --latency instead of --pace");
+  const set = (name: string, value: unknown) => command.setOptionValueWithSource(name, value, "implied");
+  try {
+    set("settings", { command: commandOf(bin, named), workload, topology, latency, latencyDist });
+  } catch (error) {
+    refuse(messageOf(error));
+  }
+  set("kind", programKind);
+  set("load", rate ?? load ?? calmRate);
+  if (nodeCount !== undefined) set("nodes", nodeCount);
+}

@@ -1,0 +1,58 @@
+/** Maelstrom's flags, with its defaults, that `maelstrom test` shares with `lab` and `check`. */
+import { Option } from "commander";
+import { consistencyModels } from "../../../../shared/checks/transactions/consistency.ts";
+import { latencyDistributions, topologyNames } from "../../../../shared/kinds/program/settings.ts";
+import { choiceOf } from "../../../cli/arguments.ts";
+import { listOf, parsed, wholeNumber } from "../../../cli/typed-values.ts";
+import { workloadNames } from "../../../../shared/workloads/all.ts";
+
+/** Parses a number that may have a fraction. */
+export const decimal = (low: number, high: number, wanted: string): ((text: string) => number) =>
+  parsed((text) => {
+    const value = /^(\d+\.?\d*|\.\d+)(e\d+)?$/i.test(text.trim()) ? Number(text) : NaN;
+    return value >= low && value <= high ? value : null;
+  }, wanted);
+
+export const nodesMax = 32;
+
+export const binOption = (): Option =>
+  new Option("--bin <program>", "your program: a file, or a command in quotes such as 'python3 node.py'");
+
+export const workloadOption = (): Option =>
+  new Option("-w, --workload <name>", "what the clients ask of the nodes")
+    .choices(workloadNames)
+    .default("lin-kv");
+
+export const nodeCountOption = (): Option =>
+  new Option("--node-count <count>", "so many nodes, named n0, n1 and so on").argParser(
+    wholeNumber(1, nodesMax),
+  );
+
+export const topologyOption = (): Option =>
+  new Option("--topology <name>", "the neighbours that broadcast suggests")
+    .choices(topologyNames)
+    .default("grid");
+
+export const latencyOption = (): Option =>
+  new Option("--latency <ms>", "the mean latency between nodes, in milliseconds")
+    .argParser(decimal(0, 60_000, "a number of milliseconds from 0 to 60000"))
+    .default(0);
+
+export const latencyDistOption = (): Option =>
+  new Option("--latency-dist <name>", "the distribution of the latency")
+    .choices(latencyDistributions)
+    .default("constant");
+
+export const rateOption = (): Option =>
+  new Option("--rate <number>", "requests a second over all clients; 0 for none")
+    .argParser(decimal(0, 100_000, "a number of requests a second from 0 to 100000"))
+    .default(5);
+
+export const consistencyModelsOption = (): Option =>
+  new Option(
+    "--consistency-models <names>",
+    "what transactions must satisfy, as a comma list (default: strict-serializable)",
+  ).argParser(listOf(choiceOf(consistencyModels)));
+
+export const maelstromRulesOption = (): Option =>
+  new Option("--maelstrom-rules", "judge by Maelstrom's rules, which ask for less evidence and pass more");

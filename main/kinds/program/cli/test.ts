@@ -1,0 +1,145 @@
+/** `lightcone maelstrom test`: plays the scenario that its flags mean, once for each seed, and reports the result. */
+import { randomInt } from "node:crypto";
+import { join } from "node:path";
+import type { ProgramCounts } from "../../../../shared/kinds/program/counts.ts";
+import { runHistory } from "../../../../shared/kinds/dialects.ts";
+import { effectsOf } from "../../../../shared/kinds/program/scenario/fault-figures.ts";
+import { figuresOf } from "../../../../shared/kinds/program/scenario/figures.ts";
+import { nemesisFaults } from "../../../../shared/kinds/program/scenario/format.ts";
+import type { Scenario } from "../../../../shared/scenario/schema.ts";
+import { listed } from "../../../../shared/text/listed.ts";
+import { shellWord } from "../../../hunt/describe-gap.ts";
+import { kindSettingsOf } from "../../backends.ts";
+import { ProgramBackend } from "../lab/backend.ts";
+import { type RealRunResult, runScenario } from "../../../scenario/real-run.ts";
+import { runFiles } from "../../../scenario/run-files.ts";
+import { realRun } from "../../../scenario/run-folder.ts";
+import { exitCodes } from "../../../cli/verdict-lines.ts";
+import { print, printJson, tell } from "../../../terminal/print.ts";
+import { abortOnInterrupt } from "../../../worker/interrupts.ts";
+import { type JunitReport, withJunit } from "../../../cli/junit.ts";
+import { withRunFolder } from "../../../cli/scenario-run.ts";
+import type { TestCommand, TestFlags } from "./flags.ts";
+import { Progress } from "./progress.ts";
+import { type Outcome, planLine, resultLines, validity } from "./result.ts";
+import { scenarioOfFlags } from "./scenario.ts";
+
+interface Test {
+  readonly scenario: Scenario;
+  readonly text: string;
+  readonly flags: TestFlags;
+  readonly version: string;
+  readonly signal: AbortSignal;
+  readonly report: JunitReport;
+  /** The typed words that make the same test. */
+  readonly words: readonly string[];
+}
+
+/** `args` are for the program. Returns the exit code. */
+export async function runTests(
+  command: TestCommand,
+  args: readonly string[],
+  flags: TestFlags,
+  version: string,
+): Promise<number> {
+  const idle = command.idleFlags();
+  if (idle.length > 0)
+    tell(`note: ${listed(idle)} ${idle.length === 1 ? "has" : "have"} no effect in Lightcone.`);
+  const stray = args.find((word) => nemesisFaults.some((fault) => fault === word));
+  if (stray !== undefined && !command.typed.includes("--"))
+    tell(
+      `note: "${stray}" goes to your program as an argument. For a fault, put it into the comma list of --nemesis.`,
+    );
+  if (flags.printScenario) {
+    print(...scenarioOfFlags(flags, args).text.trimEnd().split("\n"));
+    return 0;
+  }
+  const words = command.typedWithout(["--seed", "--test-count", "--out", "--force", "--json", "--junit"]);
+  return withJunit(flags.junit, flags.workload, (report) =>
+    untilFailure({
+      ...scenarioOfFlags(flags, args),
+      flags,
+      version,
+      report,
+      words,
+      signal: abortOnInterrupt(130),
+    }),
+  );
+}
+
+async function untilFailure(test: Test): Promise<number> {
+  const { flags, scenario, version } = test;
+  const firstSeed = flags.seed ?? randomInt(100_000, 1_000_000);
+  const runs: Pick<Outcome, "seed" | "folder">[] = [];
+  for (let number = 1; ; number++) {
+    const seed = firstSeed + number - 1;
+    const place = flags.testCount > 1 ? `run ${number} of ${flags.testCount}: ` : "";
+    if (!flags.json) print(...(number > 1 ? [""] : []), place + planLine(scenario, seed));
+    const outcome = await runOnce(test, seed);
+    const { verdict, figures, effects: faults, folder, page, ms } = outcome;
+    runs.push({ seed, folder });
+    const name = flags.testCount > 1 ? `${scenario.name}, run ${number}` : scenario.name;
+    test.report.add({ name, verdict, ms, seed, output: resultLines(outcome, Infinity) });
+    if (!flags.json) print(...resultLines(outcome, process.stdout.isTTY ? process.stdout.columns : Infinity));
+    if (verdict.verdict === "holds" && number < flags.testCount) continue;
+    const result = validity[verdict.verdict];
+    if (flags.json)
+      printJson({
+        result,
+        seed,
+        version,
+        verdict,
+        figures,
+        faults,
+        ms,
+        folder,
+        page: page ?? undefined,
+        runs,
+      });
+    return exitCodes[verdict.verdict];
+  }
+}
+
+async function runOnce(test: Test, seed: number): Promise<Outcome> {
+  const { scenario, text, flags, version, report } = test;
+  const { out = `run-${flags.workload}-${seed}`, force = false } = flags;
+  const named = { file: runFiles.scenario, text };
+  const { result, folder, page } = await withRunFolder(named, { seed, out, force }, async () => {
+    report.begin();
+    const { counts, ...played } = await play(test, seed);
+    const { record, verdict, ms } = played;
+    const figures = figuresOf(flags.workload, runHistory(record), counts);
+    const run = realRun(scenario.name, text, { ...played, seed, version, figures });
+    return { result: { verdict, ms, figures, effects: effectsOf(record) }, run };
+  });
+  const again = ["lightcone maelstrom test --seed", seed, ...test.words.map(shellWord)].join(" ");
+  return { ...result, seed, folder, page, again };
+}
+
+/** The counts come from the backend, which has them also when every node has crashed. */
+async function play(
+  { scenario, flags, version, signal }: Test,
+  seed: number,
+): Promise<RealRunResult & { readonly counts: ProgramCounts | null }> {
+  const progress = new Progress(flags);
+  try {
+    const backend = new ProgramBackend(kindSettingsOf(scenario.cluster), {
+      onLog: flags.logStderr ? (node, lines) => progress.log(node, lines) : undefined,
+      onSend: flags.logNetSend ? (line) => progress.log("send", line) : undefined,
+      onReceive: flags.logNetRecv ? (line) => progress.log("recv", line) : undefined,
+    });
+    const result = await runScenario({
+      scenario,
+      seed,
+      version,
+      signal,
+      workerEntry: join(import.meta.dirname, "worker.js"),
+      backendFor: () => backend,
+      audience: { admitTo: () => undefined, onRecorded: (_session, events) => progress.see(events) },
+      onProgress: ({ words }) => progress.begin(words),
+    });
+    return { ...result, counts: backend.counts };
+  } finally {
+    progress.close();
+  }
+}

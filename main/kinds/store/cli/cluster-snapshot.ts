@@ -1,0 +1,143 @@
+/** `lightcone cluster-snapshot`: takes, lists, verifies, collects, restores and deletes snapshots of a whole cluster. */
+import { existsSync, readdirSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Argument, Command } from "commander";
+import {
+  isRestoring,
+  type RestoreProgress,
+  snapshotIdPattern,
+  type SnapshotSummary,
+} from "../../../../shared/contract/snapshots.ts";
+import { listed } from "../../../../shared/text/listed.ts";
+import { bytesText } from "../../../../shared/text/size.ts";
+import { addCredentialFlags, type CredentialFlags, readCredentials } from "../../../http/credentials.ts";
+import { NodeClient } from "../../../http/node-client.ts";
+import { SnapshotClient } from "../lab/snapshots/client.ts";
+import { SnapshotFolder } from "../storage/cluster-snapshots/folder.ts";
+import { summaryOf } from "../storage/cluster-snapshots/manifest.ts";
+import { isDirectory } from "../../../storage/directory-contents.ts";
+import { print, printJson, StatusLine } from "../../../terminal/print.ts";
+import { refuse } from "../../../cli/refuse.ts";
+
+const actions = ["take", "list", "verify", "collect", "restore", "delete"] as const;
+type Action = (typeof actions)[number];
+
+interface Flags extends CredentialFlags {
+  readonly url: string;
+  readonly note?: string;
+  readonly out?: string;
+  readonly json?: boolean;
+}
+
+/** The result as JSON, and as lines of text. */
+type Report = readonly [result: unknown, ...lines: string[]];
+
+const pollMs = 100;
+
+export function clusterSnapshotCommand(): Command {
+  const snapshots = new Command("cluster-snapshot")
+    .description("Take, verify and restore consistent snapshots of a running cluster")
+    .addArgument(new Argument("<action>", "what to do").choices(actions))
+    .argument("[snapshot]", "an id or an epoch; for verify and restore also a collected folder")
+    .option("--url <address>", "any node of the cluster", "localhost:8081")
+    .option("--note <text>", "for take: a note that the list shows")
+    .option("--out <folder>", "for collect: a new or empty folder")
+    .option("--json", "print the result as JSON");
+  return addCredentialFlags(snapshots)
+    .addHelpText("after", helpText)
+    .action(async (action: Action, name: string | undefined, flags: Flags, command: Command) => {
+      const mistake = mistakeIn(action, name, flags);
+      if (mistake !== null) command.error(`error: ${mistake}`);
+      try {
+        const [result, ...lines] = await carryOut(action, name ?? "", flags);
+        if (flags.json) printJson(result);
+        else print(...lines);
+      } catch (error) {
+        refuse(error, flags.json);
+        process.exitCode = 1;
+      }
+    });
+}
+
+const helpText = `
+A restore gives every key and replicated table its values from the snapshot, and deletes keys that were created since.
+It first takes another snapshot, with which you can go back. Ctrl+C cancels it, and it is safe to repeat.
+
+Examples:
+  lightcone cluster-snapshot take --note "before the upgrade"
+  lightcone cluster-snapshot collect 1 --out backup
+  lightcone cluster-snapshot restore backup --url localhost:9081`;
+
+function mistakeIn(action: Action, name: string | undefined, { note, out }: Flags): string | null {
+  const needsName = action !== "take" && action !== "list";
+  if (needsName !== (name !== undefined))
+    return needsName ? `${action} needs the id of a snapshot` : `${action} does not take a snapshot's name`;
+  if (note !== undefined && action !== "take") return "--note is only for take";
+  if (action !== "collect") return out === undefined ? null : "--out is only for collect";
+  if (out === undefined) return "collect needs --out <folder>";
+  const isFree = !existsSync(out) || (isDirectory(out) && readdirSync(out).length === 0);
+  return isFree ? null : `${out} is not an empty folder: choose another name`;
+}
+
+async function carryOut(action: Action, name: string, flags: Flags): Promise<Report> {
+  const { url, note, out } = flags;
+  const client = new SnapshotClient(new NodeClient(url, readCredentials(flags)));
+  const folder = /^\d+$/.test(name) || snapshotIdPattern.test(name) ? null : new SnapshotFolder(name);
+  switch (action) {
+    case "take": {
+      const taken = await client.take(note);
+      return [taken, `Snapshot ${taken.id} is stored: ${partsText(taken)}.`];
+    }
+    case "list": {
+      const list = await client.list();
+      const lines = list.snapshots.flatMap(linesOf);
+      if (lines.length === 0)
+        lines.push('There are no cluster snapshots. "lightcone cluster-snapshot take" makes one.');
+      return [list, ...lines, ...list.unreachable.map((node) => `${node} did not answer.`)];
+    }
+    case "verify": {
+      const manifest = await folder?.verify();
+      const sound = manifest === undefined ? await client.verify(name) : summaryOf(manifest.id, manifest);
+      return [sound, `Snapshot ${sound.id} is sound: ${partsText(sound)}.`];
+    }
+    case "collect": {
+      const { id } = await client.collect(name, new SnapshotFolder(out!));
+      return [{ id, folder: out }, `Snapshot ${id} is collected in ${out}.`];
+    }
+    case "restore": {
+      const ended = await restore(client, folder === null ? name : await client.upload(folder));
+      return [ended, ended.message];
+    }
+    case "delete": {
+      const deleted = await client.delete(name);
+      const rest = deleted.unreachable.map((node) => `${node} did not answer: delete again when it is back.`);
+      return [deleted, `Snapshot ${name} is deleted.`, ...rest];
+    }
+  }
+}
+
+async function restore(client: SnapshotClient, id: string): Promise<RestoreProgress> {
+  const status = new StatusLine();
+  let isCancelled = false;
+  process.once("SIGINT", () => (isCancelled = true));
+  let progress = await client.beginRestore(id);
+  while (isRestoring(progress)) {
+    if (status.isTerminal) status.show(progress.message);
+    await sleep(pollMs);
+    progress = await client.follow(progress, isCancelled);
+  }
+  status.clear();
+  if (progress.phase === "failed") throw new Error(progress.message);
+  return progress;
+}
+
+function partsText({ nodes, absent, bytes }: SnapshotSummary): string {
+  return `${bytesText(bytes)} from ${listed(nodes)}${absent.length === 0 ? "" : `, without ${listed(absent)}`}`;
+}
+
+function linesOf(snapshot: SnapshotSummary): string[] {
+  const { id, at, note, problem } = snapshot;
+  const line =
+    at === null ? id : [id, new Date(at).toISOString(), partsText(snapshot), note].join("  ").trimEnd();
+  return problem === null ? [line] : [line, `  ${problem}`];
+}

@@ -1,0 +1,114 @@
+/** `lightcone cluster status`: the cluster as one node sees it, and what each member says about its readiness. */
+import { parseJson } from "../../../../../shared/text/json.ts";
+import { listed } from "../../../../../shared/text/listed.ts";
+import { plural } from "../../../../../shared/text/phrases.ts";
+import { CallError, type NodeClient } from "../../../../http/node-client.ts";
+import { aligned } from "../../../../terminal/print.ts";
+import type { raftStatus } from "../../worker/raft-view.ts";
+import type { gossipMembers, topology } from "../../worker/views.ts";
+import { ask, type Progress, type Report } from "./asking.ts";
+
+export type Topology = ReturnType<typeof topology>;
+export type Members = ReturnType<typeof gossipMembers>;
+
+interface Member {
+  readonly node_id: string;
+  readonly address: string;
+  readonly status: string;
+  /** Its phase on the ring; null when it has none yet. */
+  readonly phase: string | null;
+  /** Null when it cannot be asked from here. */
+  readonly ready: boolean | null;
+  readonly reasons: readonly string[];
+}
+
+const probeMs = 2_000;
+
+export const status = (client: NodeClient, progress: Progress): Promise<Report> =>
+  progress.follow(async () => {
+    const result = await look(client);
+    if (!result.healthy && !progress.isOver) return result.problems[0]!;
+    return { result, lines: linesOf(result), isGood: result.healthy };
+  });
+
+async function look(client: NodeClient) {
+  const [{ cluster_members: known }, ring, raft] = await Promise.all([
+    ask<Members>(client, "GET", "/gossip/members"),
+    ask<Topology>(client, "GET", "/api/v1/topology"),
+    ask<ReturnType<typeof raftStatus>>(client, "GET", "/api/v1/raft"),
+  ]);
+  const members = await Promise.all(
+    Object.values(known)
+      .map((member) => ({ ...member, phase: ring.nodes[member.node_id]?.phase ?? null }))
+      .filter(({ status, phase }) => status !== "left" || (phase ?? "left") !== "left")
+      .map(async ({ node_id, address, status, phase }): Promise<Member> => {
+        const readiness = await readinessOf(node_id === ring.node_id ? client : client.at(address));
+        return { node_id, address, status, phase, ...readiness };
+      }),
+  );
+  const groups = raft.groups.map(({ group, leader, voters }) => ({ group, leader, voters }));
+  // From behind a port forward, no other member can be asked, and that says nothing about them.
+  const reachesOthers = members.some(({ node_id, ready }) => node_id !== ring.node_id && ready !== null);
+  const problems = [
+    ...members.flatMap((member) => problemsOf(member, reachesOthers)),
+    ...groups
+      .filter(({ leader }) => leader === null)
+      .map(({ group }) => `Raft group ${group} has no leader.`),
+  ];
+  if (problems.length === 0 && !ring.settled) problems.push("Not all nodes know the newest ring yet.");
+  const { node_id, epoch, may_be_lost = [] } = ring;
+  return {
+    node_id,
+    healthy: problems.length === 0,
+    epoch,
+    members,
+    raft_groups: groups,
+    problems,
+    may_be_lost,
+  };
+}
+
+async function readinessOf(client: NodeClient): Promise<Pick<Member, "ready" | "reasons">> {
+  try {
+    const answer = await client.request({ path: "/readyz", timeoutMs: probeMs });
+    const { reasons = [] } = (parseJson(answer.body.toString()) ?? {}) as { reasons?: string[] };
+    return { ready: answer.status === 200 || (answer.status === 503 ? false : null), reasons };
+  } catch (error) {
+    if (error instanceof CallError) return { ready: null, reasons: [] };
+    throw error;
+  }
+}
+
+function problemsOf(
+  { node_id: node, address, status, phase, ready, reasons }: Member,
+  reachesOthers: boolean,
+): string[] {
+  if (status === "dead") return [`${node} is dead: start it again, or evict it if it will not come back.`];
+  if (status === "suspected") return [`${node} is suspected: it does not answer.`];
+  if (phase !== "serving") return [`${node} is ${phase ?? "joining"}: its keys are moving.`];
+  if (ready === null && reachesOthers) return [`${node} does not answer at ${address}, where it should be.`];
+  return ready === false ? [`${node} is not ready. ${reasons.join(" ")}`] : [];
+}
+
+function linesOf(result: Awaited<ReturnType<typeof look>>): string[] {
+  const { node_id: node, members, raft_groups: groups, problems } = result;
+  const rows = members.map(({ node_id, address, status, phase, ready }) => [
+    node_id,
+    address,
+    status,
+    phase ?? "none",
+    ready === null ? "unknown" : ready ? "yes" : "no",
+  ]);
+  return [
+    `${node} knows ${plural(members.length, "member")}:`,
+    ...aligned([["NODE", "ADDRESS", "STATUS", "RING", "READY"], ...rows]),
+    ...groups.flatMap(({ group, leader, voters }) =>
+      leader === null ? [] : [`${leader} leads Raft group ${group}, in which ${listed(voters)} can vote.`],
+    ),
+    ...lossesIn(result),
+    ...(problems.length === 0 ? ["The cluster is healthy."] : problems),
+  ];
+}
+
+export const lossesIn = ({ may_be_lost: losses = [] }: Pick<Topology, "may_be_lost">): string[] =>
+  losses.map(({ held_only_by: nodes }) => `Writes that only ${listed(nodes)} had acknowledged may be lost.`);

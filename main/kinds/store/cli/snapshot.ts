@@ -1,0 +1,125 @@
+/** `lightcone snapshot`: takes a snapshot of a node's tables, in its data directory or as a separate file. */
+import { existsSync } from "node:fs";
+import { Command, Option } from "commander";
+import { withUserModules } from "../../../../shared/kinds/store/tables/modules.ts";
+import { Schema } from "../../../../shared/node/tables/schema.ts";
+import { plural } from "../../../../shared/text/phrases.ts";
+import { addCredentialFlags, type CredentialFlags, readCredentials } from "../../../http/credentials.ts";
+import { NodeClient } from "../../../http/node-client.ts";
+import { loadModules } from "../../../plug-ins/modules.ts";
+import { isDirectoryInUse } from "../../../storage/directory-lock.ts";
+import { recover } from "../../../storage/recovery/recover.ts";
+import type { SnapshotInfo } from "../../../storage/snapshots/snapshot-store.ts";
+import { print } from "../../../terminal/print.ts";
+import { typedPaths } from "../../../cli/arguments.ts";
+import { snapshotFileWriter, writeRows } from "../../../cli/storage/snapshot-file.ts";
+import { sizeText } from "../../../cli/storage/report-lines.ts";
+import { openStopped, type StoppedNode } from "./stopped-node.ts";
+import { targetAt, TargetError } from "../../../cli/storage/target.ts";
+import { databasePath, removeDatabase } from "../../../storage/node-database.ts";
+
+interface SnapshotFlags extends CredentialFlags {
+  readonly out?: string;
+  readonly url?: string;
+  readonly module?: readonly string[];
+}
+
+export function snapshotCommand(): Command {
+  const command = new Command("snapshot")
+    .description("Take a snapshot of a stopped node, or ask a running one to take it")
+    .argument("<data-dir>", "the node's data directory")
+    .option("--out <file>", "write it to this file as well, for lightcone restore")
+    .option("--module <file>", "a module that the node runs with; repeat it for more", typedPaths)
+    .addOption(
+      new Option("--url <address>", "the running node's address, e.g. localhost:8081").conflicts([
+        "out",
+        "module",
+      ]),
+    );
+  return addCredentialFlags(command)
+    .addHelpText("after", helpText)
+    .action(async (dataDir: string, flags: SnapshotFlags) => {
+      const target = targetAt(dataDir);
+      if (target.kind !== "data directory")
+        throw new TargetError(`${dataDir} is not a data directory of a node.`);
+      if (flags.out !== undefined && existsSync(flags.out)) {
+        throw new TargetError(`There is a file ${flags.out} already: choose another name.`);
+      }
+      const lines =
+        flags.url === undefined
+          ? ofStopped(dataDir, flags, new Schema(withUserModules(loadModules(flags.module))))
+          : await ofRunning(new NodeClient(flags.url, readCredentials(flags)));
+      print(...lines);
+    });
+}
+
+const helpText = `
+The node is to be stopped: its log is read as at a start, and what it leads to is written down. The next start reads that
+and only what the log has after it. A running node takes snapshots by itself, and now when it is asked; it keeps them
+in its own directory.
+
+Examples:
+  lightcone snapshot data/node-1
+  lightcone snapshot data/node-1 --out node-1.snapshot
+  lightcone snapshot data/node-1 --url localhost:8081`;
+
+function ofStopped(dataDir: string, { out }: SnapshotFlags, schema: Schema): string[] {
+  if (isDirectoryInUse(dataDir)) {
+    throw new TargetError(
+      `A node is running on ${dataDir}: stop it first, or name its address to have it take the snapshot itself, e.g. --url localhost:8081.`,
+    );
+  }
+  let isUnused = !existsSync(databasePath(dataDir));
+  const node = openStopped(dataDir);
+  try {
+    const recovered = recover({
+      source: node.source,
+      snapshots: node.snapshots,
+      mode: "strict",
+      schema,
+      now: Date.now,
+    });
+    isUnused = false;
+    const lines = [...recovered.lines, ...taken(node, recovered)];
+    recovered.log.close();
+    if (out !== undefined) lines.push(exported(node, recovered.position, out));
+    return lines;
+  } finally {
+    node.close();
+    // A node.db that was made for a refused log would keep the node of that log out.
+    if (isUnused) removeDatabase(databasePath(dataDir));
+  }
+}
+
+function taken({ owner, snapshots }: StoppedNode, recovered: ReturnType<typeof recover>): string[] {
+  const { position, clock, versions, tables } = recovered;
+  const there = snapshots.list().find((info) => info.position === position);
+  if (there !== undefined)
+    return [`The newest snapshot is of the end of the log already: ${describe(there)}.`];
+  const writer = snapshots.begin({ position, clock, at: Date.now(), versions, index: tables.index });
+  return [`Snapshot of ${owner.node}: ${describe(writeRows(writer, tables.rowsBeside([])))}.`];
+}
+
+const describe = ({ name, rows, bytes, position }: SnapshotInfo) =>
+  `${plural(rows, "row")} as after transaction ${position}, ${sizeText(bytes)}, ${name}`;
+
+function exported({ owner, snapshots }: StoppedNode, position: number, out: string): string {
+  const snapshot = snapshots.open(position);
+  const { clock, at, versions, index } = snapshot.info;
+  const { bytes } = writeRows(
+    snapshotFileWriter(out, owner, { position, clock, at, versions, index }),
+    snapshot.rows(),
+  );
+  return `Written to ${out}, ${sizeText(bytes)}.`;
+}
+
+async function ofRunning(node: NodeClient): Promise<string[]> {
+  const { status, body } = await node.request({
+    method: "POST",
+    path: "/api/v1/snapshot",
+    timeoutMs: 60_000,
+  });
+  const text = body.toString().trim();
+  if (status >= 300) throw new TargetError(`The node at ${node.url} refused: ${text}`);
+  return [text];
+}

@@ -1,0 +1,129 @@
+/** The backend for the store: the node program with the store's flags, its readiness, and its part of the HTTP API. */
+import { z } from "zod";
+import type { CommandResults, DataAnswer } from "../../../../shared/contract/contract.ts";
+import { LabError } from "../../../../shared/contract/errors.ts";
+import { withoutAbsent } from "../../../../shared/fields.ts";
+import { Readiness } from "../../../../shared/kinds/store/lab/readiness.ts";
+import type { StoreSettings } from "../../../../shared/kinds/store/lab/settings.ts";
+import type { GroupStatus, RaftOrder, StoreOperator } from "../../../../shared/kinds/store/lab/types.ts";
+import type { DataRequest, LabCluster, LabNode } from "../../../../shared/lab/types.ts";
+import type { CallAnswer, ClientCall } from "../../../../shared/scenario/run.types.ts";
+import type { Scenario } from "../../../../shared/scenario/schema.ts";
+import { quorumOf } from "../../../../shared/kinds/store/scenario/quorum.ts";
+import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { KindAction, NodeFinder, NodeLaunch } from "../../../lab/backend.ts";
+import { errorSchema, type HttpRequest, readBody, throwIfRefused } from "../../../lab/http.ts";
+import { WorkerBackend } from "../../../lab/processes/worker-backend.ts";
+import { dataAnswerOf, storeDataRequest } from "./data.ts";
+import { storeFlags } from "./flags.ts";
+import { storeAnswerOf, storeHttpOf, viewOf } from "./scenario-calls.ts";
+
+const comparisonSchema = z.object({ exchange: z.string().nullable().optional() });
+const rangesSchema = z.object({ ranges: z.array(z.object({ range: z.string(), keys: z.number() })) });
+const raftSchema = z.object({
+  groups: z.array(
+    z.object({ role: z.string(), term: z.number(), voters: z.array(z.string()), voters_pinned: z.boolean() }),
+  ),
+});
+
+export function storeSettingsOf(cluster: Scenario["cluster"]): StoreSettings {
+  const { preset, virtualNodes, gossip, membership, replication = {}, modules } = cluster;
+  const [quorum, requestTimeoutMs] = [quorumOf(cluster), Math.max(1, Math.round(cluster.requestTimeout))];
+  return {
+    preset,
+    quorum,
+    virtualNodes,
+    gossip,
+    membership,
+    replication,
+    requestTimeoutMs,
+    merges: {},
+    modules,
+  };
+}
+
+export class StoreBackend extends WorkerBackend implements StoreOperator {
+  readonly #settings: StoreSettings;
+  readonly #readiness: Readiness;
+  /** What a scenario has changed for later starts: by node, or null for all nodes. */
+  readonly #changes = new Map<string | null, { n?: number; r?: number; w?: number; virtualNodes?: number }>();
+
+  constructor(settings: StoreSettings, from: string | NodeFinder) {
+    super(settings, from);
+    this.#settings = settings;
+    this.#readiness = new Readiness(settings.gossip ?? true);
+  }
+
+  override observe(events: readonly RecordedEvent[]): void {
+    this.#readiness.observe(events);
+  }
+
+  override isReady(nodes: readonly LabNode[]): boolean {
+    return this.#readiness.isReady(nodes);
+  }
+
+  override async data(node: string, request: DataRequest): Promise<DataAnswer> {
+    return dataAnswerOf(node, await this.send(node, storeDataRequest(request)));
+  }
+
+  override view(node: string): Promise<object> {
+    return viewOf((path) => this.#get(node, path));
+  }
+
+  override async act({ name, value }: KindAction, { supervisor, recorder }: LabCluster): Promise<void> {
+    if (name === "compare") {
+      recorder.lab("compare", { node: value.node, with: value.with });
+      await this.compare(supervisor.get(value.node).id, supervisor.get(value.with).id);
+      return;
+    }
+    const { node, ...change } = withoutAbsent(value);
+    const id = node === undefined ? null : supervisor.get(node).id;
+    recorder.lab("settings", withoutAbsent(value));
+    const before = this.#changes.get(id);
+    if (id === null) this.#changes.clear();
+    this.#changes.set(id, { ...before, ...change });
+  }
+
+  /** The results are in the trace: the answer only names the exchange, so that a window can follow its events. */
+  async compare(node: string, peer: string): Promise<CommandResults["merkle.compare"]> {
+    const path = `/api/v1/anti-entropy?peer=${encodeURIComponent(peer)}`;
+    const { body } = await this.send(node, { method: "POST", path });
+    const refusal = errorSchema.safeParse(body).data?.error;
+    if (refusal !== undefined) throw new LabError("refused", refusal.message, refusal.definite);
+    return { exchange: readBody(node, body, comparisonSchema).exchange ?? null };
+  }
+
+  async keysByRange(node: string): Promise<ReadonlyMap<string, number>> {
+    const body = await this.#get(node, "/api/v1/merkle-tree");
+    return new Map(rangesSchema.safeParse(body).data?.ranges.map(({ range, keys }) => [range, keys]));
+  }
+
+  async raftGroups(node: string): Promise<readonly GroupStatus[]> {
+    const body = await this.#get(node, "/api/v1/raft").catch(() => null);
+    const groups = raftSchema.safeParse(body).data?.groups ?? [];
+    return groups.map(({ voters_pinned: isPinned, ...group }) => ({ ...group, isPinned }));
+  }
+
+  async steer(node: string, { kind, ...body }: RaftOrder): Promise<void> {
+    throwIfRefused((await this.send(node, { method: "POST", path: `/api/v1/raft/${kind}`, body })).body);
+  }
+
+  protected override kindFlags(launch: NodeLaunch): string[] {
+    const own = this.#settings;
+    const changes = { ...this.#changes.get(null), ...this.#changes.get(launch.node.id) };
+    const { virtualNodes = own.virtualNodes, ...quorum } = changes;
+    return storeFlags({ ...own, quorum: { ...own.quorum, ...quorum }, virtualNodes }, launch);
+  }
+
+  protected override httpOf(request: ClientCall["request"]): HttpRequest {
+    return request.kind === "call" ? super.httpOf(request) : storeHttpOf(request);
+  }
+
+  protected override answerOf(request: ClientCall["request"], body: unknown): CallAnswer | null {
+    return request.kind === "call" ? super.answerOf(request, body) : storeAnswerOf(request, body);
+  }
+
+  async #get(node: string, path: string): Promise<unknown> {
+    return (await this.send(node, { method: "GET", path })).body;
+  }
+}

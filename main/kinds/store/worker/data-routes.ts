@@ -1,0 +1,50 @@
+/**
+ * `PUT`, `GET` and `DELETE /api/v1/data/{key}`: the hot path.
+ *
+ * A write without a context overwrites everything that its coordinator has seen. A write with a context overwrites
+ * exactly what that context covers, so the empty context `{}` overwrites nothing. Requests are parsed in ./data-request
+ * and answered by ./data-answer.
+ */
+import type { IncomingMessage, ServerResponse } from "node:http";
+import type { RequestId } from "../../../../shared/ids.ts";
+import { valuesShown } from "../../../../shared/kinds/store/replication/shown.ts";
+import type { OperationOutcome, OperationResult } from "../../../../shared/kinds/store/replication/types.ts";
+import { sendFailure, sendResult, type Shown } from "./data-answer.ts";
+import { type DataRequest, readDataRequest, type RequestDefaults } from "./data-request.ts";
+import { type Responder, sendError, type Target } from "../../../worker/http/http.ts";
+
+export interface DataService extends RequestDefaults {
+  readonly run: RunOperation;
+  /** The value that a client is shown. A custom merge function may take time. */
+  readonly show: (result: OperationResult) => Shown | Promise<Shown>;
+}
+
+type RunOperation = (
+  request: DataRequest,
+  reply: (outcome: OperationOutcome, request: RequestId) => void,
+) => void;
+
+/** Answers every request below `dataPath`. Throws HttpError when something is wrong with the request. */
+export async function handleData(
+  service: DataService,
+  target: Target,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
+  runData(service, await readDataRequest(target, request, service), response);
+}
+
+/** Carries out a request that was found correct, and answers it. */
+export function runData({ tokens, run, show }: DataService, asked: DataRequest, response: Responder): void {
+  run(asked, (outcome, id) => {
+    if (!outcome.ok) {
+      sendFailure(response, asked.key, outcome.error);
+      return;
+    }
+    const { result } = outcome;
+    const send = (shown: Shown) => sendResult(response, tokens, asked, result, shown, id);
+    const shown = result.raft === undefined ? show(result) : { values: valuesShown(result) };
+    if (shown instanceof Promise) shown.then(send).catch((error: unknown) => sendError(response, error));
+    else send(shown);
+  });
+}

@@ -1,0 +1,133 @@
+/** What the store adds to a running node: its API with the fast path, its notices, and its limit of data. */
+import type { NodeId } from "../../../../shared/ids.ts";
+import { isPartMessage } from "../../../../shared/kinds/store/cluster-snapshots/cutter.ts";
+import { recoveredEvent } from "../../../../shared/kinds/store/replica/recovered-event.ts";
+import type { Replica } from "../../../../shared/kinds/store/replica/replica.ts";
+import type { MessageBody } from "../../../../shared/kinds/store/replica/types.ts";
+import type { MemoryLevel } from "../../../../shared/kinds/store/replication/memory.ts";
+import { now } from "../../../time.ts";
+import type { Extension, NodeParts } from "../../../worker/adapter.ts";
+import type { HostHooks } from "../../../worker/host.ts";
+import { NamesakeError } from "../../../worker/peers/namesake.ts";
+import type { DataLimit } from "./data-limit.ts";
+import { handleData } from "./data-routes.ts";
+import { addFastPath } from "./fast-path/fast-path.ts";
+import { Notices } from "./notices/notices.ts";
+import { OneWay } from "./notices/one-way.ts";
+import { storeRoutes } from "./routes.ts";
+import { serviceOf, type StoreParts } from "./service.ts";
+import { SubscriptionFeed } from "./subscription-feed.ts";
+import { subscribePath } from "./subscription-query.ts";
+import type { StoreCommand } from "../../../../shared/kinds/store/replica/types.ts";
+
+/** How often the node is asked what it waits for. */
+const noticeIntervalMs = 250;
+
+export function extendStore(parts: NodeParts, own: StoreParts): Extension {
+  const { node, address, peers, storage } = parts;
+  const { options, schema, dataLimit } = own;
+  const { notice } = own.callbacks;
+  const service = serviceOf(parts, own);
+  const { host, seeds, snapshots, replication } = service;
+  const { replica } = service.subject;
+  const strategies = options.replication.conflicts ?? {};
+  const oneWay = new OneWay(node, address, notice);
+  const notices = new Notices(node, notice);
+  const subscriptions = new SubscriptionFeed(storage.store, schema.modules);
+  storage.store.onCommitted(() => subscriptions.committed());
+  const closeFastPath = addFastPath(parts.server, service, parts.guard);
+  const polling = setInterval(() => {
+    notices.poll(replica, now());
+    oneWay.poll(now());
+  }, noticeIntervalMs);
+  /** The first step restores the members of the last life, which are not news. */
+  let hasStarted = false;
+  return {
+    ...stepHooks(parts, replica, dataLimit),
+    ...leaveAdvice(replica),
+    api: {
+      readiness: replica,
+      data: (target, request, response) => handleData(service.data, target, request, response),
+      routes: storeRoutes(service),
+      feeds: { [subscribePath]: subscriptions },
+    },
+    metrics: () => service.metrics(),
+    drainCore() {
+      host.command({ kind: "drain" });
+      return () => replica.isDrained;
+    },
+    labView: async () => (await import("./lab-view.ts")).storeLabView(replica, options),
+    started() {
+      hasStarted = true;
+      const { lines, recoveryMs } = storage;
+      host.emit(recoveredEvent({ lines, ms: Math.round(recoveryMs), keys: replica.keys, strategies }, now()));
+    },
+    emitted(event) {
+      replication.observe(event);
+      if (hasStarted || event.name !== "member") notices.observe(event, event.at);
+      if (event.name === "member" && event.detail?.["status"] === "dead")
+        peers.dropConnectionsTo(event.detail["about"] as NodeId);
+    },
+    received(envelope) {
+      const body = envelope.body as MessageBody;
+      oneWay.received(envelope.from, now);
+      if (isPartMessage(body)) void snapshots.messenger.received(envelope.from, body);
+    },
+    unreachable: (to) => snapshots.messenger.unreachable(to.node),
+    namesake: (at, isOlder) => host.command({ kind: "namesake", address: at, isOlder }),
+    silent(to, why, wasRefused) {
+      if (to.node !== null) return oneWay.failed(to.node, to.address, why, now());
+      seeds.failed(to.address, why, performance.now(), wasRefused);
+      host.command({ kind: "unanswered", address: to.address, wasRefused });
+    },
+    answered(at, peer) {
+      seeds.answered(at);
+      oneWay.reached(peer, at, now());
+      host.command({ kind: "answered", address: at, node: peer });
+    },
+    retime: (message) => host.command(message as StoreCommand),
+    close() {
+      clearInterval(polling);
+      notices.endWindows(Infinity);
+      closeFastPath();
+    },
+  };
+}
+
+/** The two duties of a real process in shared/kinds/store/replica/types. */
+function stepHooks(
+  { node, storage: { store } }: NodeParts,
+  replica: Replica,
+  dataLimit: DataLimit,
+): HostHooks {
+  let level: MemoryLevel = "free";
+  dataLimit.add(store.tables.rowsBeside([]));
+  store.onReplaced((row) => dataLimit.remove(row));
+  return {
+    beforeStep() {
+      const before = level;
+      level = dataLimit.check();
+      return level === before ? null : { kind: "memory", level };
+    },
+    afterStep({ mutations }) {
+      if (mutations.length > 0) dataLimit.add(mutations);
+      return replica.namesakeAt === null ? null : new NamesakeError(node, replica.namesakeAt);
+    },
+  };
+}
+
+const leaveAdvice = (
+  replica: Replica,
+): Pick<Extension, "adviceOnInterrupt" | "noticesOfLeave" | "whyStillNeeded"> => ({
+  adviceOnInterrupt: () => replica.leave?.advice ?? null,
+  whyStillNeeded() {
+    const { outcome, voteWarning } = replica.leave!.end!;
+    if (outcome === "left")
+      return voteWarning === null ? null : "a Raft group has no quorum without its vote";
+    return "the other nodes have not taken over its keys";
+  },
+  noticesOfLeave() {
+    const { advice = null, voteWarning = null } = replica.leave?.end ?? {};
+    return [voteWarning, replica.failure === null ? advice : null].filter((line) => line !== null);
+  },
+});

@@ -1,0 +1,41 @@
+/** The flags of `lightcone node` that only the store has. ./options checks their values. */
+import { Command, type Option } from "commander";
+import { append, appendListed } from "../../../worker/options.ts";
+
+export const storeFlags = (): readonly Option[] =>
+  new Command()
+    .option(
+      "--seed-node <host:port>",
+      "a node to join through; repeat it or separate by commas",
+      appendListed,
+      [],
+    )
+    .option("--existing-cluster", "on an empty disk, begin no new cluster until all seeds have answered")
+    .option("--gossip [boolean]", "probe and gossip with other nodes; false runs alone", "true")
+    .option("--preset <preset>", "timing of membership: lab, lan or classroom", "lan")
+    .option("--membership <json>", 'single values of the preset, e.g. {"probeInterval": "100ms"}')
+    .option("--n <count>", "replicas of a key", "3")
+    .option("--r <count>", "replies a read waits for", "2")
+    .option("--w <count>", "durable copies a write waits for", "2")
+    .option(
+      "--replication <json>",
+      'settings of replication, e.g. {"sloppy": true, "conflicts": {"cart:": "set"}}',
+    )
+    .option(
+      "--cluster-file <yaml>",
+      "factor, consistency and conflict resolution in one file; flags win over it",
+    )
+    .option(
+      "--merge <name=file>",
+      "a merge function for the strategy custom:<name> (see lightcone merge-check); repeat it for more",
+      append,
+      [],
+    )
+    .option(
+      "--module <file>",
+      "a module of your own, with tables and reducers; repeat it for more",
+      append,
+      [],
+    )
+    .option("--allow-stale-reads", "accept r + w of n or less: reads may then miss writes", false)
+    .option("--virtual-nodes <count>", "points on the ring for each node", "150").options;

@@ -1,0 +1,149 @@
+/** The metrics of a node, for `/metrics`. */
+import type { OperationOutcome } from "../../../../shared/kinds/store/replication/types.ts";
+import { texts } from "../../../../shared/trace/detail.ts";
+import {
+  byLabel,
+  counter,
+  gauge,
+  LatencyHistogram,
+  type Metric,
+  histogram,
+  type Sample,
+} from "../../../worker/http/metrics.ts";
+import type { DataOperation, Emitted, IsSeen } from "../../../../shared/node/types.ts";
+import type { NodeParts } from "../../../worker/adapter.ts";
+import { statusesOf, type Subject } from "./views.ts";
+
+/** Client operations by kind and outcome, and how long they took. */
+export class OperationMetrics {
+  readonly #counts = new Map<string, number>();
+  readonly #latencies: Readonly<Record<DataOperation, LatencyHistogram>> = {
+    put: new LatencyHistogram(),
+    get: new LatencyHistogram(),
+    delete: new LatencyHistogram(),
+  };
+
+  observe(op: DataOperation, outcome: OperationOutcome, milliseconds: number): void {
+    const name = `${op} ${outcome.ok ? "ok" : outcome.error.code}`;
+    this.#counts.set(name, (this.#counts.get(name) ?? 0) + 1);
+    this.#latencies[op].observe(milliseconds / 1000);
+  }
+
+  metrics(): Metric[] {
+    return [
+      counter(
+        "lightcone_requests_total",
+        "Client operations by kind and outcome.",
+        [...this.#counts].map(([name, value]): Sample => {
+          const [op = "", outcome = ""] = name.split(" ");
+          return { labels: { op, outcome }, value };
+        }),
+      ),
+      histogram(
+        "lightcone_request_duration_seconds",
+        "Time from a request's arrival to its reply.",
+        Object.entries(this.#latencies).flatMap(([op, latency]) => latency.samples({ op })),
+      ),
+    ];
+  }
+}
+
+/** The metric that counts each event: its name and its help. */
+const countedEvents = new Map<string, readonly [string, string]>([
+  ["hints-delivered", ["lightcone_hints_delivered_total", "Hints made durable by their owner."]],
+  ["hints-dropped", ["lightcone_hints_dropped_total", "Hints given up."]],
+  [
+    "discarded",
+    ["lightcone_versions_discarded_total", "Versions that lost to a concurrent one under last-write-wins."],
+  ],
+  [
+    "repeated",
+    [
+      "lightcone_requests_repeated_total",
+      "Retried requests that were recognised by their token and not carried out again.",
+    ],
+  ],
+  ["REPLICATE", ["lightcone_read_repairs_total", "Copies sent to replicas that a read found out of date."]],
+]);
+
+/** Whether an event is needed for the metrics, whoever else sees it. */
+export const isCounted: IsSeen = (name, op) =>
+  name === "REPLICATE" ? op === "get" : countedEvents.has(name);
+
+/** Metrics of replication, counted from the events that `isCounted` names. */
+export class ReplicationMetrics {
+  readonly #counts = new Map<string, number>();
+
+  observe({ name, type, op, detail }: Emitted): void {
+    if (!isCounted(name, op) || (name === "REPLICATE" && type !== "send")) return;
+    const amount = name.startsWith("hints-") ? texts(detail?.["keys"]).length : 1;
+    this.#counts.set(name, (this.#counts.get(name) ?? 0) + amount);
+  }
+
+  metrics(): Metric[] {
+    return Array.from(countedEvents, ([event, [name, help]]) =>
+      counter(name, help, this.#counts.get(event) ?? 0),
+    );
+  }
+}
+
+/** Metrics of the node's commits, its network and its replica. */
+export function nodeMetrics(
+  subject: Subject,
+  { host, peers, storage }: Pick<NodeParts, "host" | "peers" | "storage">,
+): Metric[] {
+  const { replica } = subject;
+  const counts = { ...storage.store.counts, ...host.counts, ...peers.counts };
+  const hints = replica.hints().map(({ target, keys }) => [target, keys] as const);
+  return [
+    gauge(
+      "lightcone_hints_waiting",
+      "Keys kept for owners that cannot be reached, by owner.",
+      byLabel("owner", hints),
+    ),
+    counter("lightcone_commits_total", "Transactions on the node's file.", counts.commits),
+    counter(
+      "lightcone_fsyncs_total",
+      "Transactions flushed to the disk before they were acknowledged.",
+      counts.flushes,
+    ),
+    counter("lightcone_clock_saves_total", "Vector clocks saved.", counts.clockSaves),
+    counter(
+      "lightcone_clock_save_errors_total",
+      "Vector clocks that could not be saved.",
+      counts.clockErrors,
+    ),
+    counter("lightcone_peer_bytes_sent_total", "Bytes written to peers.", counts.bytesSent),
+    counter("lightcone_messages_total", "Messages between nodes by kind and direction.", [
+      ...withDirection("sent", counts.messagesSent),
+      ...withDirection("received", counts.messagesReceived),
+    ]),
+    gauge(
+      "lightcone_members",
+      "Members as this node believes them to be.",
+      byLabel("status", statusesOf(subject)),
+    ),
+    counter(
+      "lightcone_link_messages_total",
+      "Messages on outgoing links by receiver and what a fault did to them.",
+      Object.entries(peers.linkCounts()).flatMap(([to, counts]) =>
+        Object.entries(counts).flatMap(([effect, value]): Sample[] =>
+          typeof value === "number" ? [{ labels: { to, effect }, value }] : [],
+        ),
+      ),
+    ),
+    counter(
+      "lightcone_keys_handed_over_total",
+      "Keys sent to their new owners because a node joined, left or was refilled.",
+      replica.keysHandedOver,
+    ),
+    gauge("lightcone_keys", "Keys in the store, deleted ones included.", replica.keys.size),
+    gauge("lightcone_conflicts", "Keys with more than one live version.", replica.conflicts().length),
+    gauge("lightcone_active_rumours", "Rumours still being told.", replica.rumours().length),
+    gauge("lightcone_local_health", "Lifeguard's multiplier; 0 is healthy.", replica.localHealth),
+    gauge("lightcone_incarnation", "This node's incarnation.", replica.incarnation),
+  ];
+}
+
+const withDirection = (direction: string, counts: ReadonlyMap<string, number>): Sample[] =>
+  [...counts].map(([kind, value]) => ({ labels: { direction, kind }, value }));

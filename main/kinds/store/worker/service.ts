@@ -1,0 +1,114 @@
+/** Everything that the store's routes need from a node, bound to the node's parts. */
+import { isStrongKey } from "../../../../shared/kinds/store/replication/strong-settings.ts";
+import type { OperationOutcome } from "../../../../shared/kinds/store/replication/types.ts";
+import { Strategies } from "../../../../shared/kinds/store/replication/strategies/behaviours.ts";
+import type { Replica } from "../../../../shared/kinds/store/replica/replica.ts";
+import type { Schema } from "../../../../shared/node/tables/schema.ts";
+import type { Host } from "../../../worker/host.ts";
+import { limitMetrics } from "./limit-metrics.ts";
+import { OperationMetrics, nodeMetrics, ReplicationMetrics } from "./node-metrics.ts";
+import { raftMetrics } from "./raft-metrics.ts";
+import { Seeds } from "../../../worker/peers/seeds.ts";
+import { storageMetrics } from "./storage-metrics.ts";
+import { Tokens } from "./tokens.ts";
+import type { Subject } from "./views.ts";
+import type { StoreCommand, StoreRequest } from "../../../../shared/kinds/store/replica/types.ts";
+import type { NodeStore } from "../../../storage/node-store.ts";
+import type { Drain } from "../../../worker/http/drain.ts";
+import type { Metric } from "../../../worker/http/metrics.ts";
+import type { NodeCallbacks, NodeParts } from "../../../worker/adapter.ts";
+import type { DataLimit } from "./data-limit.ts";
+import type { DataService } from "./data-routes.ts";
+import type { Merges } from "./merges/merges.ts";
+import { showing } from "./merges/shown.ts";
+import type { StoreOptions } from "./options.ts";
+import { ClusterSnapshots } from "./snapshots/service.ts";
+import type { TableService } from "./table-routes.ts";
+
+export type StoreHost = Host<StoreRequest, StoreCommand>;
+
+export interface StoreParts {
+  readonly options: StoreOptions;
+  readonly callbacks: NodeCallbacks;
+  readonly schema: Schema;
+  readonly merges: Merges;
+  readonly dataLimit: DataLimit;
+}
+
+export interface Service {
+  readonly subject: Subject;
+  readonly data: DataService;
+  readonly tables: TableService;
+  readonly snapshots: ClusterSnapshots;
+  readonly replication: ReplicationMetrics;
+  readonly host: StoreHost;
+  readonly seeds: Seeds;
+  readonly store: NodeStore;
+  readonly drain: Drain;
+  leave(): void;
+  decommission(): void;
+  metrics(): Metric[];
+  /** Resolves at once unless the node is paused. */
+  awake(): Promise<void> | undefined;
+}
+
+export function serviceOf(parts: NodeParts, own: StoreParts): Service {
+  const { node, address, life, storage, connections } = parts;
+  const { options, schema, callbacks } = own;
+  const { store } = storage;
+  const host: StoreHost = parts.host;
+  const replica = parts.core as Replica;
+  const subject = { options, node, address, life, replica };
+  const seeds = new Seeds(node, options.seeds, callbacks.notice);
+  const operations = new OperationMetrics();
+  const replication = new ReplicationMetrics();
+  const isAlone = () => replica.members().length === 1;
+  return {
+    subject,
+    data: {
+      tokens: new Tokens(options.cluster, options.secret),
+      replicas: options.n,
+      isStrong: (key) => isStrongKey(options.replication.consistency ?? "eventual", key),
+      run: (request, reply) => {
+        const start = performance.now();
+        host.ask<OperationOutcome>(request, (outcome, id) => {
+          operations.observe(request.op, outcome, performance.now() - start);
+          reply(isAlone() ? explained(outcome, seeds) : outcome, id);
+        });
+      },
+      show: showing(new Strategies(options.replication.conflicts ?? {}), own.merges),
+    },
+    tables: {
+      tables: store.tables,
+      get position() {
+        return store.log.last;
+      },
+      modules: schema.modules,
+    },
+    snapshots: new ClusterSnapshots(subject, host, schema),
+    replication,
+    host,
+    seeds,
+    store,
+    drain: parts.drain,
+    leave: callbacks.leave,
+    decommission: callbacks.decommission,
+    awake: () => host.awake(),
+    metrics: () => [
+      ...operations.metrics(),
+      ...replication.metrics(),
+      ...storageMetrics(storage),
+      ...raftMetrics(replica.strong.groups),
+      ...limitMetrics(own.dataLimit, connections),
+      ...nodeMetrics(subject, parts),
+    ],
+  };
+}
+
+/** Adds an explanation when too few nodes are there and a seed address does not answer. */
+function explained(outcome: OperationOutcome, { trouble }: Seeds): OperationOutcome {
+  if (outcome.ok || trouble === "") return outcome;
+  const { error } = outcome;
+  const isForWantOfNodes = error.code === "quorum_not_met" || error.code === "unavailable";
+  return isForWantOfNodes ? { ok: false, error: { ...error, message: error.message + trouble } } : outcome;
+}

@@ -1,0 +1,53 @@
+/** The flags of `lightcone lab` for real servers. --system is a short way to give --kind. */
+import { type Command, Option } from "commander";
+import type { CommandParams } from "../../../../shared/contract/contract.ts";
+import { calmRate } from "../../../../shared/kinds/program/settings.ts";
+import { shippedSystems } from "../../../../shared/kinds/system/kind.ts";
+import { messageOf } from "../../../../shared/text/phrases.ts";
+import { systemNamed } from "../lab/named.ts";
+import { typedPath } from "../../../cli/arguments.ts";
+import { ofOtherKinds } from "../../program/cli/lab.ts";
+
+interface SystemFlags extends Pick<
+  CommandParams<"cluster.new">,
+  "nodes" | "settings" | "clientsAt" | "load"
+> {
+  readonly system?: string;
+  readonly pace?: string;
+}
+
+export function addSystemFlags(command: Command): Command {
+  const options = [
+    new Option("--system <name or file>", `run ${shippedSystems.join(", ")}, or the servers of a system file`)
+      .argParser(typedPath)
+      .conflicts([...ofOtherKinds, "bin"]),
+    new Option(
+      "--clients-at <node>",
+      "your own clients share the faults of this node's links (default: none reach them)",
+    ),
+  ];
+  for (const option of options) command.addOption(option.helpGroup("Real servers:"));
+  return command;
+}
+
+/** Gives the lab's own flags the values that --system stands for. A missing server ends the command here. */
+export function takeSystem(command: Command): void {
+  const refuse = (text: string): never => command.error(`error: ${text}`, { exitCode: 2 });
+  const { system, nodes, settings, clientsAt, load = calmRate, pace } = command.opts<SystemFlags>();
+  if (system === undefined) {
+    if (clientsAt !== undefined) refuse("--clients-at is for real servers: name them with --system");
+    return;
+  }
+  if (pace === "slow")
+    refuse("real servers run at real speed: leave out --pace, and delay their links in the window");
+  try {
+    command.setOptionValueWithSource(
+      "kind",
+      systemNamed({ kind: system, nodes, settings, clientsAt }).kind,
+      "implied",
+    );
+  } catch (error) {
+    refuse(messageOf(error));
+  }
+  command.setOptionValueWithSource("load", load, "implied");
+}

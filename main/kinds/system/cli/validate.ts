@@ -1,0 +1,123 @@
+/** `lightcone validate` for a system file: its mistakes, or what each node would run. It starts nothing. */
+import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { LabError } from "../../../../shared/contract/errors.ts";
+import { addressWarnings } from "../../../../shared/kinds/system/addresses.ts";
+import { commandLine } from "../../../../shared/kinds/system/commands.ts";
+import { isShippedSystem, isSystemFile } from "../../../../shared/kinds/system/kind.ts";
+import {
+  type NodePlan,
+  type PlannedCommand,
+  type PlannedFile,
+  planOf,
+} from "../../../../shared/kinds/system/plan.ts";
+import type { LoadedSystem, System } from "../../../../shared/kinds/system/schema.ts";
+import { settingsOf } from "../../../../shared/kinds/system/settings.ts";
+import type { PortTable } from "../../../../shared/kinds/system/types.ts";
+import { plural } from "../../../../shared/text/phrases.ts";
+import { nodeProgram } from "../../../files/installation.ts";
+import { readText, TextError } from "../../../files/text.ts";
+import { driverOf, loadSystem } from "../lab/load.ts";
+import { missingPrograms } from "../lab/programs.ts";
+import { print, printJson } from "../../../terminal/print.ts";
+
+/** A file or folder comes before the name of a shipped system. */
+export const namesSystem = (path: string): boolean =>
+  isSystemFile(path) || existsSync(join(path, "system.yaml")) || (isShippedSystem(path) && !existsSync(path));
+
+interface Report {
+  readonly name: string;
+  readonly nodes: Readonly<Record<string, NodePlan>>;
+  readonly driver: string | null;
+  readonly warnings: readonly string[];
+}
+
+/** Returns the exit code. Throws LabError when there is no such file. */
+export async function validateSystem(path: string, isJson: boolean): Promise<number> {
+  if (!existsSync(path) && !isShippedSystem(path))
+    throw new LabError("bad_input", `There is nothing at ${path}.`);
+  const inFolder = join(path, "system.yaml");
+  try {
+    const report = await reportOf(loadSystem(existsSync(inFolder) ? inFolder : path));
+    if (isJson) printJson({ kind: "system", path, verdict: "sound", ...report });
+    else print(...linesOf(path, report));
+    return 0;
+  } catch (error) {
+    if (!(error instanceof LabError || error instanceof TextError)) throw error;
+    if (isJson) printJson({ kind: "system", path, verdict: "damaged", error: error.message });
+    else print(error.message);
+    return 1;
+  }
+}
+
+async function reportOf(loaded: LoadedSystem): Promise<Report> {
+  const { system } = loaded;
+  const driver = driverOf(loaded);
+  if (driver !== null) {
+    const { compile } = await import("../../../plug-ins/compile.ts");
+    compile(readText(driver, { bytesMax: 2 ** 24 }), driver);
+  }
+  const setup = {
+    nodes: system.nodes,
+    ports: examplePorts(system),
+    home: dirname(loaded.path),
+    runtime: nodeProgram(process.platform),
+    settings: settingsOf(system),
+  };
+  const plans = system.nodes.map(
+    (node) => [node, planOf(system, { ...setup, node, folder: folderOf(node) })] as const,
+  );
+  const warnings = [
+    ...missingPrograms(loaded).map(({ sentence }) => sentence),
+    ...addressWarnings(system, { ...setup, folder: folderOf("") }),
+  ];
+  return { name: system.name, nodes: Object.fromEntries(plans), driver, warnings };
+}
+
+const folderOf = (node: string) => `/lab/${node}`;
+
+/** Numbers that are easy to read: the second node's first port is 10210, and the lab's side of it 20210. */
+function examplePorts({ nodes, ports }: System): PortTable {
+  const names = Object.keys(ports);
+  const numbersOf = (node: number) =>
+    Object.entries(ports).map(([name, { follows, "between-nodes": between }]) => {
+      const listen = 10_110 + 100 * node + 10 * names.indexOf(follows?.port ?? name) + (follows?.by ?? 0);
+      return [name, { listen, advertise: between === undefined ? listen : listen + 10_000 }] as const;
+    });
+  return Object.fromEntries(nodes.map((node, index) => [node, Object.fromEntries(numbersOf(index))]));
+}
+
+function linesOf(path: string, { name, nodes, driver, warnings }: Report): string[] {
+  return [
+    `${path} is sound: ${name}, with ${plural(Object.keys(nodes).length, "node")}. Nothing was started.`,
+    "The ports and folders below are examples: a server listens on 1xxxx, and the lab holds 2xxxx.",
+    ...Object.entries(nodes).flatMap(([node, plan]) => ["", `node ${node}`, ...planLines(node, plan)]),
+    ...(driver === null ? [] : ["", `driver ${driver}`]),
+    ...warnings.flatMap((warning) => ["", `Warning: ${warning}`]),
+  ];
+}
+
+const indented = (text: string) =>
+  text
+    .trimEnd()
+    .split("\n")
+    .map((line) => `    | ${line}`);
+
+const fileLines = ({ path, text }: PlannedFile) => [`  file ${path}`, ...indented(text)];
+
+function planLines(node: string, plan: NodePlan): string[] {
+  const command = (label: string, { run, env, cwd }: PlannedCommand) => {
+    const own = Object.entries(env).filter(([name]) => name !== "ELECTRON_RUN_AS_NODE");
+    return `  ${label}${cwd === folderOf(node) ? "" : ` in ${cwd}`}: ${commandLine(run, Object.fromEntries(own))}`;
+  };
+  return [
+    ...plan.filesBefore.flatMap(fileLines),
+    ...plan.setup.flatMap((step) => [
+      command("set-up", step),
+      ...(step.stdin === undefined ? [] : indented(step.stdin)),
+    ]),
+    ...plan.files.flatMap(fileLines),
+    ...plan.processes.map((each) => command(`process ${each.name}`, each)),
+    ...plan.ready.map((check) => command("ready", check)),
+  ];
+}

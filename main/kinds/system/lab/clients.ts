@@ -1,0 +1,60 @@
+/** The clients of a cluster of real servers. Each operation goes to the driver, and is recorded at the client's location. */
+import { withoutAbsent } from "../../../../shared/fields.ts";
+import { asKey, asRequestId, type NodeId, type RequestId } from "../../../../shared/ids.ts";
+import type { SystemOperation, SystemOutcome } from "../../../../shared/kinds/system/types.ts";
+import type { Operation } from "../../../../shared/trace/event.ts";
+import type { DriverHost } from "./driver/types.ts";
+import type { SystemTrace } from "./trace.ts";
+
+const errorCharsMax = 300;
+
+export type Completion = SystemOutcome & { readonly request: RequestId };
+
+export class Clients {
+  readonly #trace: SystemTrace;
+  readonly #driver: DriverHost;
+  readonly #timeoutMs: number;
+  /** The function that ends each request under way, with the client's location. */
+  readonly #underWay = new Map<(outcome: SystemOutcome) => void, NodeId>();
+  #requests = 0;
+
+  constructor(trace: SystemTrace, driver: DriverHost, timeoutMs: number) {
+    this.#trace = trace;
+    this.#driver = driver;
+    this.#timeoutMs = timeoutMs;
+  }
+
+  invoke(node: NodeId, client: string, operation: SystemOperation): Promise<Completion> {
+    const { f, value } = operation;
+    const trace = this.#trace;
+    const request = asRequestId(`r${(this.#requests += 1)}`);
+    const op: Operation = f === "get" || f === "read" ? "get" : f === "delete" ? "delete" : "put";
+    const key = operation.key === undefined ? undefined : asKey(operation.key);
+    const recorded = value !== undefined && trace.recordedPart(node, value);
+    trace.local(node, "request", { client, f, ...recorded }, op, request, key);
+    const { promise, resolve } = Promise.withResolvers<Completion>();
+    const end = (outcome: SystemOutcome) => {
+      if (!this.#underWay.delete(end)) return;
+      const servedBy = outcome.servedBy === node ? undefined : outcome.servedBy;
+      const result = outcome.ok
+        ? trace.recordedPart(node, outcome.value)
+        : { error: errorOf(outcome), definite: outcome.definite };
+      const detail = { client, ok: outcome.ok, ...result, ...withoutAbsent({ servedBy }) };
+      trace.local(node, "reply", detail, op, request, key);
+      resolve({ ...outcome, request });
+    };
+    this.#underWay.set(end, node);
+    void this.#driver.invoke(node, client, operation, this.#timeoutMs).then(end);
+    return promise;
+  }
+
+  /** The node has ended, and its clients with it. */
+  giveUpAt(node: NodeId): void {
+    const message = `${node} ended before the answer came.`;
+    for (const [end, location] of this.#underWay)
+      if (location === node) end({ ok: false, definite: false, code: "unreachable", message });
+  }
+}
+
+const errorOf = ({ code, message }: SystemOutcome & { readonly ok: false }): string =>
+  code === "timeout" ? code : message.slice(0, errorCharsMax);

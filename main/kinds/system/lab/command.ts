@@ -1,0 +1,62 @@
+/** A process of a node, or a command of its set-up, with its output. Servers log on either stream, so both count alike. */
+import { setTimeout as wait } from "node:timers/promises";
+import { LogTail, plainLines } from "../../../../shared/text/log.ts";
+import { LineReader } from "../../../lab/hosting/line-reader.ts";
+import type { ProcessTree } from "../../../lab/hosting/process-tree.ts";
+import type { Spawned } from "../../../lab/hosting/workplace.ts";
+import type { NodeLog } from "./node-log.ts";
+
+const lineBytesMax = 65_536;
+/** The last output may come a moment after the end of the process. */
+const endingMs = 1_000;
+/** So many lines are searched for the reason of a failure. */
+const reasonLines = 100;
+
+export type Exit = Awaited<Spawned["exited"]>;
+
+export class Command {
+  readonly name: string;
+  readonly pid: number;
+  readonly tree: ProcessTree;
+  /** Resolves when all its processes have ended, and its output was read. */
+  readonly ended: Promise<Exit>;
+  hasExited = false;
+  readonly #readers: readonly LineReader[];
+  readonly #tail = new LogTail();
+
+  constructor(name: string, spawned: Spawned, log: NodeLog) {
+    this.name = name;
+    this.pid = spawned.pid;
+    this.tree = spawned.tree;
+    const take = (text: string) => {
+      const lines = plainLines(text);
+      this.#tail.add(lines);
+      log.add(name, lines);
+    };
+    const listener = {
+      onLines: (bytes: Buffer) => take(bytes.toString()),
+      onLongLine: (head: string) => take(`${head}…`),
+    };
+    this.#readers = [spawned.stdout, spawned.stderr].map(
+      (stream) => new LineReader(stream, lineBytesMax, listener),
+    );
+    spawned.stdin.on("error", () => undefined);
+    this.ended = this.#untilEnded(spawned);
+  }
+
+  /** Its last lines, with one that has no end yet, such as a question for a password. */
+  lastLines(): string[] {
+    for (const reader of this.#readers) reader.finishLine();
+    return this.#tail.last(reasonLines);
+  }
+
+  async #untilEnded({ exited, stdin, stdout, stderr }: Spawned): Promise<Exit> {
+    const exit = await exited;
+    this.hasExited = true;
+    const closed = Promise.all(this.#readers.map((reader) => reader.closed));
+    await Promise.race([closed, wait(endingMs, undefined, { ref: false })]);
+    for (const stream of [stdin, stdout, stderr]) stream.destroy();
+    for (const reader of this.#readers) reader.finishLine();
+    return exit;
+  }
+}

@@ -1,0 +1,62 @@
+/** What the lab and the process of a driver say to each other. */
+import { join } from "node:path";
+import type { SystemOperation, SystemOutcome } from "../../../../../shared/kinds/system/types.ts";
+import { installedPath } from "../../../../files/installation.ts";
+import type { CommandResult, DriverFault, DriverSetup } from "./types.ts";
+
+export const exportNames = ["ready", "role", "invoke"] as const;
+export type ExportName = (typeof exportNames)[number];
+
+export interface Start extends Pick<DriverSetup, "path" | "nodes" | "ports" | "settings" | "busySecondsMax"> {
+  readonly folders: Readonly<Record<string, string>>;
+}
+
+export interface Call {
+  readonly name: ExportName;
+  readonly node: string;
+  readonly client: string;
+  readonly operation?: SystemOperation;
+  readonly timeoutMs: number;
+}
+
+export type Question =
+  | { readonly kind: "port"; readonly from: string; readonly to: string; readonly port: string }
+  | { readonly kind: "run"; readonly node: string; readonly command: readonly string[] };
+
+export type ToDriver =
+  | { readonly kind: "start"; readonly start: Start }
+  | { readonly kind: "ports"; readonly ports: Start["ports"] }
+  | { readonly kind: "call"; readonly id: number; readonly call: Call }
+  | { readonly kind: "answer"; readonly id: number; readonly value: number | CommandResult }
+  | { readonly kind: "refusal"; readonly id: number; readonly message: string };
+
+export interface Fault {
+  readonly fault: DriverFault;
+  readonly sentence: string;
+}
+
+export type FromDriver =
+  | { readonly kind: "loaded" }
+  | { readonly kind: "outcome"; readonly id: number; readonly outcome: SystemOutcome }
+  | { readonly kind: "question"; readonly id: number; readonly question: Question }
+  | { readonly kind: "cancel"; readonly id: number }
+  | ({ readonly kind: "fault" } & Fault);
+
+/** A process that is about to end writes one Fault to this descriptor. That needs no event loop, and any thread can. */
+export const lastWordsFd = 4;
+
+export const failure = (code: string, message: string, definite = false): SystemOutcome => ({
+  ok: false,
+  definite,
+  code,
+  message,
+});
+
+export const timedOut = (timeoutMs: number, definite = false): SystemOutcome =>
+  failure("timeout", `No answer came within ${timeoutMs / 1_000} s.`, definite);
+
+/** A program of this folder, in the sources or in the build. */
+export const programAt = (name: "main" | "watchdog"): string =>
+  import.meta.filename.endsWith(".ts")
+    ? join(import.meta.dirname, `${name}.ts`)
+    : installedPath("dist", "main", name === "main" ? "system-driver.js" : "system-driver-watchdog.js");

@@ -1,0 +1,191 @@
+/** The parts that all nodes of one cluster of real servers share. They exist from the start of the first node. */
+import { dirname } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import type { NodeId } from "../../../../shared/ids.ts";
+import { type NodePlan, planOf } from "../../../../shared/kinds/system/plan.ts";
+import type { LoadedSystem, SystemSettings } from "../../../../shared/kinds/system/schema.ts";
+import type { PortTable } from "../../../../shared/kinds/system/types.ts";
+import { KeptLog } from "../../../../shared/text/log.ts";
+import { nodeProgram } from "../../../files/installation.ts";
+import type { NodeToLab } from "../../../worker/control.ts";
+import { Misbehaviours } from "../../../lab/hosting/misbehaviours.ts";
+import { processTable } from "../../../lab/hosting/process-table.ts";
+import { Workplace } from "../../../lab/hosting/workplace.ts";
+import { Clients } from "./clients.ts";
+import { startDriver } from "./driver/host.ts";
+import type { DriverHost } from "./driver/types.ts";
+import { Launcher } from "./launcher.ts";
+import { driverOf } from "./load.ts";
+import { openNetwork } from "./network/network.ts";
+import type { SystemNetwork, TrafficListener } from "./network/types.ts";
+import { NodeFolders } from "./node-folders.ts";
+import { NodeLog } from "./node-log.ts";
+import { Notes } from "./notes.ts";
+import { slowNotes } from "./sentences.ts";
+import { type RecordingLimits, recordingLimits, SystemTrace } from "./trace.ts";
+
+/** The output that a run keeps of all its nodes together. */
+const keptLogChars = 32 * 2 ** 20;
+
+export interface HostOptions {
+  readonly limits?: Partial<RecordingLimits>;
+  /** How long a node may take for a graceful stop. */
+  readonly stopMs?: number;
+}
+
+export interface HostSetup extends HostOptions {
+  readonly loaded: LoadedSystem;
+  readonly settings: SystemSettings;
+  readonly nodes: readonly NodeId[];
+  readonly isRun: boolean;
+  /** The events of all lanes go this one way, so that no receipt is recorded before its send. */
+  readonly tellLab: (message: NodeToLab) => void;
+}
+
+/** One life of a node, as the other nodes and the network see it. */
+export interface Hosted {
+  readonly stage: "set-up" | "launching" | "listening" | "ready" | "ended";
+  /** The node for which its set-up waits. */
+  readonly waitsFor: string | null;
+  processesIn(table: ReturnType<typeof processTable>): number[];
+}
+
+/** The parts that need ports and folders. */
+export interface Opened {
+  readonly network: SystemNetwork;
+  readonly folders: NodeFolders;
+  readonly launcher: Launcher;
+  readonly driver: DriverHost | null;
+  readonly clients: Clients | null;
+}
+
+export class Host {
+  readonly setup: HostSetup;
+  readonly trace: SystemTrace;
+  readonly misbehaviours: Misbehaviours;
+  readonly workplace = new Workplace("system");
+  readonly logs: ReadonlyMap<string, NodeLog>;
+  /** The latest life of each node. */
+  readonly lives = new Map<string, Hosted>();
+  /** The nodes that have been ready once. */
+  readonly served = new Set<string>();
+  /** Null until `open` has resolved. */
+  opened: Opened | null = null;
+  isClosed = false;
+  #opening: Promise<Opened> | null = null;
+
+  constructor(setup: HostSetup) {
+    const { loaded, nodes, isRun, tellLab } = setup;
+    this.setup = setup;
+    const limits = { ...recordingLimits, ...setup.limits };
+    this.trace = new SystemTrace((events) => tellLab({ kind: "events", events }), isRun, limits);
+    // A warning would break off a run.
+    const notify = (message: string) => void (isRun || tellLab({ kind: "warning", message }));
+    this.misbehaviours = new Misbehaviours(this.trace, notify);
+    const { show } = loaded.system.log;
+    const notes =
+      show === undefined ? null : new Notes(show, () => this.#warn(nodes[0]!, "slow-notes", slowNotes));
+    const kept = () => (isRun ? new KeptLog(keptLogChars / nodes.length) : null);
+    this.logs = new Map(nodes.map((node) => [node, new NodeLog(node, this.trace, notes, kept())]));
+  }
+
+  /** Rejects when there are no ports or no folder. The next start then tries again. */
+  open(): Promise<Opened> {
+    return (this.#opening ??= this.#open().catch((error: unknown) => {
+      this.#opening = null;
+      throw error;
+    }));
+  }
+
+  planOf(node: string, ports: PortTable = this.opened!.network.ports): NodePlan {
+    const { loaded, nodes, settings } = this.setup;
+    const { folders } = this.opened!;
+    const place = {
+      folder: folders.pathOf(node),
+      home: dirname(loaded.path),
+      runtime: nodeProgram(process.platform),
+    };
+    return planOf(loaded.system, { node, nodes, ports, settings, ...place });
+  }
+
+  /** Empties the node's folder, and gives this port another number. False when another node is told the old one. */
+  async choosePortAgain(node: string, port: string): Promise<boolean> {
+    const { network, driver, folders } = this.opened!;
+    const others = this.setup.nodes.filter((other) => other !== node);
+    const isSafe = (ports: PortTable) =>
+      others.every((other) => isDeepStrictEqual(this.planOf(other, ports), this.planOf(other)));
+    if (!(await network.chooseAgain(node, port, isSafe))) return false;
+    driver?.setPorts(network.ports);
+    folders.wipe(node);
+    return true;
+  }
+
+  /** Passes on all events so far. */
+  flush(): void {
+    this.trace.catchUp();
+    this.trace.flush();
+  }
+
+  close(): void {
+    this.isClosed = true;
+    this.opened?.driver?.close();
+    this.opened?.launcher.close();
+    this.opened?.network.close();
+    this.flush();
+    this.workplace.close();
+  }
+
+  async #open(): Promise<Opened> {
+    const { loaded, nodes, settings } = this.setup;
+    const { system } = loaded;
+    const folders = new NodeFolders(this.workplace, system.root);
+    const launcher = new Launcher(loaded, this.workplace, folders);
+    const processes = () => {
+      const table = processTable("new");
+      return new Map(Array.from(this.lives, ([node, life]) => [node, life.processesIn(table)]));
+    };
+    const network = await openNetwork({ nodes, ports: system.ports, processes, listener: this.#listener() });
+    if (this.isClosed) {
+      network.close();
+      throw new Error("the cluster has ended");
+    }
+    this.trace.catchUp = () => network.flush();
+    const path = driverOf(loaded);
+    const driver =
+      path === null
+        ? null
+        : startDriver({
+            path,
+            nodes,
+            ports: network.ports,
+            settings,
+            timeoutMs: system.timeout,
+            folderOf: (node) => folders.pathOf(node),
+            portFrom: (from, to, port) => network.portFrom(from, to, port),
+            run: (node, command, signal) =>
+              launcher.run(node, { run: command, env: {}, cwd: folders.pathOf(node) }, signal),
+            onFault: (kind, sentence) => {
+              // At the first start, the nodes fail with that sentence.
+              if (kind !== "driver-load" || this.served.size > 0) this.#warn(nodes[0]!, kind, sentence);
+            },
+          });
+    const clients = driver && new Clients(this.trace, driver, system.timeout);
+    return (this.opened = { network, folders, launcher, driver, clients });
+  }
+
+  #listener(): TrafficListener {
+    const { trace } = this;
+    return {
+      sent: (at, from, to, name, detail) => trace.sent(at, from as NodeId, to as NodeId, name, detail),
+      delivered: (at, transfer) => trace.delivered(at, transfer),
+      lost: (at, transfer, reason) => trace.lost(at, transfer, reason),
+      sentByUnknown: (at, to, name, detail) => trace.sentByUnknown(at, to as NodeId, name, detail),
+      merging: (at, isMerging) => trace.merging(at, this.setup.nodes[0]!, isMerging),
+      warn: (node, kind, sentence) => this.#warn(node as NodeId, kind, sentence),
+    };
+  }
+
+  #warn(node: NodeId, kind: string, sentence: string): void {
+    if (!this.isClosed) this.misbehaviours.warn(node, kind, () => sentence);
+  }
+}

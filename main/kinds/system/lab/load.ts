@@ -1,0 +1,92 @@
+/** Finds and reads a system file. It runs nothing, not even the driver. */
+import { statSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { LabError } from "../../../../shared/contract/errors.ts";
+import { commandLinesOf } from "../../../../shared/kinds/system/commands.ts";
+import { isShippedSystem, isSystemFile, shippedSystems } from "../../../../shared/kinds/system/kind.ts";
+import { parseSystem } from "../../../../shared/kinds/system/parse.ts";
+import { commandsIn, wordsIn } from "../../../../shared/kinds/system/parts.ts";
+import type { SystemProblem } from "../../../../shared/kinds/system/problems.ts";
+import type { LoadedSystem, System } from "../../../../shared/kinds/system/schema.ts";
+import { isCodeFile } from "../../../../shared/text/code-file.ts";
+import { listed } from "../../../../shared/text/listed.ts";
+import { suggestion } from "../../../../shared/text/names.ts";
+import { ScenarioError, sentence } from "../../../../shared/text/settings/problem.ts";
+import { assertInstalled, installedPath } from "../../../files/installation.ts";
+import { userPath } from "../../../files/path.ts";
+import { readText, TextError } from "../../../files/text.ts";
+
+/** Takes the name of a shipped system, a system file, or a folder with a system.yaml. Throws LabError. */
+export function loadSystem(kindOrPath: string): LoadedSystem {
+  const file = fileOf(kindOrPath);
+  const path = resolve(file);
+  try {
+    const text = readText(path, { bytesMax: 2 ** 20, name: file });
+    return { path, system: parseSystem(text, file, (system) => [...problemsBeside(system, dirname(path))]) };
+  } catch (error) {
+    if (error instanceof ScenarioError || error instanceof TextError)
+      throw new LabError("bad_input", error.message);
+    throw error;
+  }
+}
+
+function fileOf(kindOrPath: string): string {
+  if (isShippedSystem(kindOrPath)) {
+    const path = installedPath("assets", "systems", kindOrPath, "system.yaml");
+    assertInstalled(path);
+    return path;
+  }
+  const path = userPath(kindOrPath);
+  if (isSystemFile(path)) return path;
+  const inFolder = `${path.replace(/[/\\]$/u, "")}/system.yaml`;
+  if (isFile(inFolder)) return inFolder;
+  const hint =
+    suggestion(kindOrPath, shippedSystems) ||
+    `: name ${listed(shippedSystems, "or")}, or a system file whose name ends in .yaml`;
+  throw new LabError("bad_input", sentence(`"${kindOrPath}" is not a system${hint}`));
+}
+
+function isFile(path: string): boolean {
+  try {
+    return statSync(path).isFile();
+  } catch {
+    return false;
+  }
+}
+
+/** The full path of the driver; null when the system has none. */
+export const driverOf = ({ system, path }: LoadedSystem): string | null =>
+  system.driver === undefined ? null : driverIn(dirname(path), system.driver);
+
+const driverIn = (home: string, driver: string) => resolve(home, driver.replace(/^\{here\}/u, "."));
+
+/** What a user agrees to: each command as one line, and last the path of the driver. */
+export const commandsOf = (loaded: LoadedSystem): string[] =>
+  commandLinesOf(loaded.system, dirname(loaded.path)).concat(driverOf(loaded) ?? []);
+
+function* problemsBeside(system: System, home: string): Generator<SystemProblem> {
+  if (system.driver !== undefined) {
+    const driver = driverIn(home, system.driver);
+    if (!isCodeFile(driver))
+      yield {
+        path: ["driver"],
+        message: "a driver is JavaScript or TypeScript: name a file such as driver.mjs",
+      };
+    else if (!isFile(driver))
+      yield {
+        path: ["driver"],
+        message: `the driver ${driver} does not exist: its path is counted from this file`,
+      };
+  }
+  const written = new Set(system.files.map(({ path }) => path.split("/").at(-1)));
+  for (const found of commandsIn(system).filter(([, { cwd }]) => cwd === undefined)) {
+    for (const [path, word] of wordsIn(found).slice(1)) {
+      const name = /^(?:\.\/)?(\w[\w./-]*\.(?:[cm]?[jt]s|py|rb|sh|go|jar|pl|php|exs))$/u.exec(word)?.[1];
+      if (name !== undefined && !written.has(name.split("/").at(-1)) && isFile(resolve(home, name)))
+        yield {
+          path,
+          message: `commands run in the node's folder, not beside this file: write "{here}/${name}"`,
+        };
+    }
+  }
+}

@@ -1,0 +1,101 @@
+/** The systems that a lab offers, and the one that a caller has named for a new cluster. Nothing here runs a program. */
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import type { CommandParams } from "../../../../shared/contract/contract.ts";
+import { LabError } from "../../../../shared/contract/errors.ts";
+import type { KindInfo, SystemDescription } from "../../../../shared/contract/state.ts";
+import { type KindSettings, refuseStoreSettings } from "../../../../shared/kinds/labs.ts";
+import {
+  settingFieldsOf,
+  systemFeatures,
+  systemNodesFor,
+} from "../../../../shared/kinds/system/lab/settings.ts";
+import { isShippedSystem, shippedSystems } from "../../../../shared/kinds/system/kind.ts";
+import type { LoadedSystem, SystemSettings } from "../../../../shared/kinds/system/schema.ts";
+import { infoOf, settingsOf } from "../../../../shared/kinds/system/settings.ts";
+import { listed } from "../../../../shared/text/listed.ts";
+import { messageOf } from "../../../../shared/text/phrases.ts";
+import { commandsOf, driverOf, loadSystem } from "./load.ts";
+import { missingPrograms, sentenceOfMissing } from "./programs.ts";
+
+export const shippedSystemKinds = (): KindInfo[] =>
+  shippedSystems.map((name) => {
+    const { system, missing } = describeSystem({ kind: name });
+    const kind = {
+      name,
+      about: system.about,
+      features: systemFeatures(system),
+      settings: settingFieldsOf(system),
+      system,
+    };
+    return missing === undefined ? kind : { ...kind, missing };
+  });
+
+/** Throws LabError for a wrong file or setting. */
+export function describeSystem({ kind, settings }: CommandParams<"system.describe">): SystemDescription {
+  const loaded = loadSystem(kind);
+  const system = infoOf(loaded.system);
+  const missing = missingPrograms(loaded);
+  return {
+    kind: isShippedSystem(kind) ? kind : loaded.path,
+    system,
+    commands: commandsOf(withDefaults(loaded, settingsOf(system, settings))),
+    version: versionOf(loaded),
+    ...(missing.length > 0 && { missing: sentenceOfMissing(missing) }),
+  };
+}
+
+/** Commands are shown with the defaults of the settings, so the chosen values take their place. */
+function withDefaults({ system, path }: LoadedSystem, chosen: SystemSettings): LoadedSystem {
+  const settings = Object.entries(system.settings).map(
+    ([name, each]) => [name, { ...each, default: chosen[name]! }] as const,
+  );
+  return { path, system: { ...system, settings: Object.fromEntries(settings) } };
+}
+
+function versionOf(loaded: LoadedSystem): string {
+  const driver = driverOf(loaded);
+  const hash = createHash("sha256").update(`${JSON.stringify(loaded.system)}\n`);
+  try {
+    if (driver !== null) hash.update(readFileSync(driver));
+  } catch (error) {
+    throw new LabError("bad_input", `The driver ${driver} cannot be read: ${messageOf(error)}.`);
+  }
+  return `${loaded.path}#${hash.digest("hex")}`;
+}
+
+/** A system that can start as the caller has asked. */
+export interface NamedSystem extends SystemDescription {
+  readonly settings: Extract<KindSettings, { kind: string }>;
+}
+
+/** Throws LabError when the parameters do not fit the system, or its server is not installed. */
+export function systemNamed(params: CommandParams<"cluster.new"> & { readonly kind: string }): NamedSystem {
+  const described = describeSystem(params);
+  const { kind, system, missing } = described;
+  if (missing !== undefined) throw new LabError("bad_input", missing);
+  refuseStoreSettings(params, system.name);
+  if (params.clientsAt !== undefined) checkLocation(params.clientsAt, systemNodesFor(system, params.nodes));
+  return { ...described, settings: { kind, settings: settingsOf(system, params.settings), system } };
+}
+
+/** Throws LabError. */
+export function checkLocation(node: string, nodes: readonly string[]): void {
+  if (!nodes.includes(node))
+    throw new LabError("bad_input", `Clients cannot be located at "${node}": name ${listed(nodes, "or")}.`);
+}
+
+/** A shipped system needs no agreement. The path of a file agrees to any text, and its version only to that one. */
+export const isAllowed = ({ kind, version }: SystemDescription, allowCode: readonly string[]): boolean =>
+  isShippedSystem(kind) || allowCode.includes(kind) || allowCode.includes(version);
+
+/** `advice` says how to agree. */
+export const notAllowed = ({ kind, commands }: SystemDescription, advice: string): LabError =>
+  new LabError(
+    "needs_agreement",
+    [
+      `${kind} would run these commands with all your rights:`,
+      ...commands.map((line) => `  ${line}`),
+      `If you trust it, ${advice}.`,
+    ].join("\n"),
+  );

@@ -1,0 +1,226 @@
+/** The network of real servers: holds the advertised ports, and puts the lab's links between the nodes. */
+import { LabError } from "../../../../../shared/contract/errors.ts";
+import type { LinkCounts, Traffic } from "../../../../../shared/contract/state.ts";
+import type { LinkFaults } from "../../../../../shared/lab/network/link.ts";
+import { decoderFor } from "../../../../../shared/kinds/system/decoders/all.ts";
+import type { PortTable } from "../../../../../shared/kinds/system/types.ts";
+import { now } from "../../../../time.ts";
+import { type ReservedPort, reserveServerPorts } from "../../../../lab/processes/ports.ts";
+import { Budget } from "./budget.ts";
+import { BypassWatch } from "./bypasses.ts";
+import { Journal } from "./journal.ts";
+import { type Held, Links, type Party, type Status } from "./links.ts";
+import { Owners, tableOf } from "./owners/owners.ts";
+import type { Protocol, SocketTable } from "./owners/table.ts";
+import { reserveAgain, reservePortTable } from "./port-table.ts";
+import { bypass, noLookUp, tooManyConnections, unknownSender } from "./sentences.ts";
+import type { Target } from "./target.ts";
+import { connectionsMax, TcpProxy } from "./tcp.ts";
+import type { NetworkSetup, SystemNetwork } from "./types.ts";
+import { UdpProxy } from "./udp.ts";
+
+const endNoticedMs = 500;
+const lastBytesMs = 2_000;
+
+/** Rejects with LabError when it finds no free ports. */
+export async function openNetwork(
+  setup: NetworkSetup,
+  table: SocketTable = tableOf(process.platform),
+): Promise<SystemNetwork> {
+  const { table: ports, reserved } = await reservePortTable(setup);
+  const network = new ProxyNetwork(setup, table, ports, reserved);
+  try {
+    await network.listen();
+    return network;
+  } catch (error) {
+    network.close();
+    throw new LabError("port_in_use", `The lab could not open its ports (${String(error)}): try again.`);
+  }
+}
+
+class ProxyNetwork implements SystemNetwork {
+  ports: PortTable;
+  readonly #setup: NetworkSetup;
+  readonly #reserved: ReservedPort[];
+  readonly #links: Links;
+  readonly #journal: Journal;
+  readonly #owners: Owners;
+  readonly #tcp: TcpProxy;
+  readonly #udp: UdpProxy;
+  readonly #doors = new Map<string, Promise<number>>();
+  #bypasses: BypassWatch;
+  #lastEndAt = -Infinity;
+  #isClosed = false;
+
+  constructor(setup: NetworkSetup, table: SocketTable, ports: PortTable, reserved: ReservedPort[]) {
+    this.#setup = setup;
+    this.#reserved = reserved;
+    this.ports = ports;
+    this.#links = new Links(setup.nodes);
+    this.#journal = new Journal({
+      ...setup.listener,
+      sentByUnknown: (at, to, name, detail) => {
+        setup.listener.sentByUnknown(at, to, name, detail);
+        this.#warnOfUnknown(at, to, detail.port);
+      },
+    });
+    this.#owners = new Owners({
+      table,
+      processes: setup.processes,
+      onBlind: (node, reason) => this.#warn(node ?? setup.nodes[0]!, "no-look-up", noLookUp(node, reason)),
+    });
+    const parts = {
+      links: this.#links,
+      journal: this.#journal,
+      budget: new Budget(() => this.#tcp.refresh()),
+    };
+    this.#tcp = new TcpProxy(parts, ({ server: { node }, port }) =>
+      this.#warn(node, "too-many-connections", tooManyConnections(node, port, connectionsMax)),
+    );
+    this.#udp = new UdpProxy(parts);
+    this.#bypasses = this.#watchBypasses();
+  }
+
+  async listen(): Promise<void> {
+    for (const target of this.#targets()) {
+      const protocols = this.#setup.ports[target.port]!["between-nodes"];
+      const { advertise } = this.ports[target.server.node]![target.port]!;
+      const identify = (protocol: Protocol) => (port: number) => this.#owners.of(protocol, port, advertise);
+      if (protocols === "tcp" || protocols === "both")
+        await this.#tcp.listen(advertise, target, identify("tcp"));
+      if (protocols === "udp" || protocols === "both")
+        await this.#udp.listen(advertise, target, identify("udp"), "advertised");
+    }
+  }
+
+  async chooseAgain(node: string, port: string, isSafe: (ports: PortTable) => boolean): Promise<boolean> {
+    const { numbers, reserved } = await reserveAgain(this.#setup.ports, this.ports[node]!, port);
+    const ports = { ...this.ports, [node]: numbers };
+    if (this.#isClosed || !isSafe(ports)) {
+      reserved.release();
+      return false;
+    }
+    this.#reserved.push(reserved);
+    this.ports = ports;
+    this.#udp.followPorts();
+    this.#bypasses.close();
+    this.#bypasses = this.#watchBypasses();
+    return true;
+  }
+
+  setLinks(from: string, links: Readonly<Record<string, LinkFaults>>): void {
+    this.#links.set(from, links);
+    this.#tcp.refresh();
+  }
+
+  setStatus(node: string, status: Status): void {
+    this.#links.setStatus(node, status);
+    if (status === "down") this.#lastEndAt = now();
+    this.#owners.forgetProcesses();
+    this.#tcp.refresh();
+    this.#udp.refresh();
+  }
+
+  reset(from?: string, to?: string): number {
+    return this.#tcp.reset(this.#links.matching(from, to));
+  }
+
+  async portFrom(from: string, to: string, port: string): Promise<number> {
+    const numbers = this.ports[to]?.[port];
+    if (numbers === undefined) throw new LabError("bad_input", `The node ${to} has no port "${port}".`);
+    if (from === to) return numbers.listen;
+    const key = `${from} ${to} ${port}`;
+    if (!this.#doors.has(key)) this.#doors.set(key, this.#openDoor(from, this.#targetOf(to, port)));
+    return this.#doors.get(key)!;
+  }
+
+  locateOutsiders(node: string | null): void {
+    this.#links.outsidersAt = node;
+    this.#tcp.refresh();
+  }
+
+  countsFrom(node: string): Readonly<Record<string, LinkCounts>> {
+    const held = Map.groupBy(this.#held(), ({ link }) => link);
+    return this.#links.countsFrom(node, (link) => totalOf(held.get(link) ?? []));
+  }
+
+  lookForBypasses(): Promise<void> {
+    return this.#bypasses.look();
+  }
+
+  flush(): void {
+    this.#journal.flush();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#journal.close();
+    this.#bypasses.close();
+    this.#tcp.close();
+    this.#udp.close();
+    for (const port of this.#reserved.splice(0)) port.release();
+  }
+
+  #held(): Held[] {
+    return [...this.#tcp.held(), ...this.#udp.held()];
+  }
+
+  /** A door is a port for the clients of one location, so it needs no look-up. */
+  async #openDoor(node: string, target: Target): Promise<number> {
+    const [door] = await reserveServerPorts(1);
+    this.#reserved.push(door!);
+    const identify = (): Party => ({ kind: "client", node });
+    const protocols = this.#setup.ports[target.port]!["between-nodes"];
+    await this.#tcp.listen(door!.port, target, identify);
+    if (protocols === "udp" || protocols === "both")
+      await this.#udp.listen(door!.port, target, identify, "door");
+    if (this.#isClosed) this.close();
+    return door!.port;
+  }
+
+  /** The last connections of a node that ends have no owner either. The lab hears of that end a little later. */
+  #warnOfUnknown(at: number, to: string, port: string): void {
+    setTimeout(() => {
+      if (this.#lastEndAt < at - lastBytesMs) this.#warn(to, "unknown-sender", unknownSender(to, port));
+    }, endNoticedMs).unref();
+  }
+
+  #watchBypasses(): BypassWatch {
+    const targets = new Map(this.#targets().map((target) => [target.listen, target]));
+    return new BypassWatch(this.#owners, new Set(targets.keys()), (caller, listen) => {
+      const { server, port } = targets.get(listen)!;
+      if (caller !== server.node)
+        this.#warn(caller, "bypass", bypass(caller, server.node, port, this.#setup.ports[port]!));
+    });
+  }
+
+  #targets(): Target[] {
+    const { nodes, ports } = this.#setup;
+    return nodes.flatMap((node) => Object.keys(ports).map((port) => this.#targetOf(node, port)));
+  }
+
+  #targetOf(node: string, port: string): Target {
+    const { decode, heartbeats } = this.#setup.ports[port]!;
+    const numbers = () => this.ports[node]![port]!;
+    return {
+      server: { kind: "node", node },
+      port,
+      get listen() {
+        return numbers().listen;
+      },
+      newDecoder: () => (decode === undefined ? null : decoderFor(decode)),
+      heartbeats: heartbeats === undefined ? null : new RegExp(heartbeats, "u"),
+    };
+  }
+
+  #warn(node: string, kind: string, sentence: string): void {
+    if (this.#isClosed) return;
+    this.flush();
+    this.#setup.listener.warn(node, kind, sentence);
+  }
+}
+
+const totalOf = (all: readonly Traffic[]): Traffic => ({
+  bytes: all.reduce((sum, { bytes }) => sum + bytes, 0),
+  connections: all.reduce((sum, { connections }) => sum + connections, 0),
+});

@@ -1,0 +1,66 @@
+/**
+ * TCP sockets for a proxy. They read into one shared buffer, which saves a stream's work and an allocation of 64 KB for
+ * each chunk. They may be half closed, and `write` returns false as soon as the system has not taken all bytes.
+ */
+import { writeSync } from "node:fs";
+import { Socket } from "node:net";
+import { loopback } from "../../../../lab/processes/ports.ts";
+
+const shared = Buffer.allocUnsafeSlow(64 * 1024);
+
+/** The bytes are overwritten by the next read of any socket. */
+type Reader = (bytes: Buffer, size: number) => void;
+
+export function copyOf(bytes: Buffer, size: number): Buffer {
+  const chunk = Buffer.allocUnsafe(size);
+  bytes.copy(chunk, 0, 0, size);
+  return chunk;
+}
+
+/** The file descriptor of a connected socket. Negative on Windows, where sockets have none. */
+export function descriptorOf(socket: Socket): number {
+  const { _handle: handle } = socket as unknown as { _handle: { fd?: number } | null };
+  return handle?.fd ?? -1;
+}
+
+/**
+ * Gives bytes straight to the system, without the work of a stream. Returns how many it has taken. The socket's own
+ * `write` must take the rest, and then meets any error again.
+ */
+export function writeAtOnce(descriptor: number, bytes: Buffer, size: number): number {
+  try {
+    return descriptor < 0 ? 0 : writeSync(descriptor, bytes, 0, size);
+  } catch {
+    return 0;
+  }
+}
+
+function socketWith(read: Reader, more: object): Socket {
+  const callback = (size: number) => {
+    read(shared, size);
+    return true;
+  };
+  const options = { allowHalfOpen: true, writableHighWaterMark: 1, onread: { buffer: shared, callback } };
+  return new Socket({ ...options, ...more }).setNoDelay();
+}
+
+export const dial = (port: number, read: Reader): Socket => socketWith(read, {}).connect(port, loopback);
+
+/**
+ * Takes over a socket that a server has accepted with `pauseOnConnect`. It stays paused. Node's servers have no option
+ * `onread`, so the system's handle moves to a new socket, as it does between processes.
+ */
+export function adopt(accepted: Socket, read: Reader): Socket {
+  const inner = accepted as unknown as { _handle: unknown };
+  const { _handle: handle } = inner;
+  Object.assign(inner, { _handle: null });
+  accepted.destroy();
+  return socketWith(read, { handle, pauseOnCreate: true });
+}
+
+/** Closes with a TCP reset. A socket that is still connecting or shutting down cannot send one, and just closes. */
+export function reset(socket: Socket): void {
+  if (socket.destroyed) return;
+  if (socket.connecting || (socket.writableEnded && !socket.writableFinished)) socket.destroy();
+  else socket.resetAndDestroy();
+}

@@ -1,0 +1,102 @@
+/**
+ * Finds the programs that a system file names, in the user's own installation. A name is looked up on the PATH, in its
+ * `folders`, beside the system file, and in a few usual folders. A relative path begins at the system file.
+ */
+import { existsSync, globSync } from "node:fs";
+import { basename, dirname, resolve } from "node:path";
+import { commandsIn } from "../../../../shared/kinds/system/parts.ts";
+import { planOf } from "../../../../shared/kinds/system/plan.ts";
+import type { LoadedSystem, System, SystemSettings } from "../../../../shared/kinds/system/schema.ts";
+import { settingsOf } from "../../../../shared/kinds/system/settings.ts";
+import { lineOf } from "../../../../shared/text/escape.ts";
+import { listed } from "../../../../shared/text/listed.ts";
+import { userPath } from "../../../files/path.ts";
+import { filesNamed, mayRun, pathFolders, problemOfProgram } from "../../../lab/hosting/executable.ts";
+
+/** The PATH of an ordinary user on Debian lacks some of these, and that of a desktop app on macOS the others. */
+const usualFolders = [
+  "/usr/local/bin",
+  "/usr/local/sbin",
+  "/usr/sbin",
+  "/opt/homebrew/bin",
+  "/opt/homebrew/sbin",
+];
+
+export interface MissingProgram {
+  readonly name: string;
+  /** Says what to do, with the command that installs it if the system file has one. */
+  readonly sentence: string;
+}
+
+/** The full path of the program, or why it cannot run. */
+export function findProgram(name: string, { system, path }: LoadedSystem): string | MissingProgram {
+  const here = dirname(path);
+  const missing = (sentence: string) => ({ name, sentence: lineOf(sentence) });
+  const pathOf = (given: string) => resolve(here, /^~[/\\]/.test(given) ? userPath(given) : given);
+  const program = Object.hasOwn(system.programs, name) ? system.programs[name] : undefined;
+  let file: string | undefined = pathOf(name);
+  if (!/[/\\]/.test(name)) {
+    const own = (program?.folders ?? []).flatMap((pattern) => foldersMatching(pathOf(pattern)));
+    const files = filesNamed(name, [...pathFolders(), ...own, here, ...usualFolders]);
+    file = files.find(mayRun) ?? files[0];
+    if (file === undefined) return missing(notInstalled(system, name, program?.install ?? {}));
+  }
+  if (!existsSync(file))
+    return missing(
+      `There is no file ${file}: build the program first, or correct its path in ${basename(path)}.`,
+    );
+  const problem = problemOfProgram(file);
+  return problem === null ? file : missing(problem);
+}
+
+/**
+ * Looks only at files, and starts nothing. A program in the node's folder is left out, because the set-up makes it.
+ * Without `given`, the settings have their defaults.
+ */
+export function missingPrograms(loaded: LoadedSystem, given?: SystemSettings): MissingProgram[] {
+  const { system, path } = loaded;
+  const { nodes } = system;
+  const anyPorts = Object.fromEntries(
+    Object.keys(system.ports).map((name) => [name, { listen: 0, advertise: 0 }]),
+  );
+  const ports = Object.fromEntries(nodes.map((node) => [node, anyPorts]));
+  const place = { folder: "/{dir}", home: dirname(path), runtime: process.execPath };
+  const settings = settingsOf(system, given);
+  const planned = nodes
+    .map((node) => planOf(system, { node, nodes, ports, settings, ...place }))
+    .flatMap(({ setup, processes, ready }) => [...setup, ...processes, ...ready].map(({ run }) => run[0]!));
+  const named = new Set(Array.from(commandsIn(system), ([, { run }]) => run[0]));
+  const ofDriver = Object.keys(system.programs).filter((name) => !named.has(name));
+  return [...new Set([...planned, ...ofDriver])]
+    .filter((name) => !name.startsWith(place.folder))
+    .map((name) => findProgram(name, loaded))
+    .filter((found) => typeof found !== "string");
+}
+
+/** One text for all of them. Programs that the same command installs are named together. */
+export function sentenceOfMissing(missing: readonly MissingProgram[]): string {
+  const groups = Map.groupBy(missing, ({ name, sentence }) => sentence.replace(programNamed([name]), ""));
+  return Array.from(groups.values(), (group) => {
+    const { name, sentence } = group[0]!;
+    return sentence.replace(programNamed([name]), () => programNamed(group.map((each) => each.name)));
+  }).join(" ");
+}
+
+const programNamed = (names: readonly string[]) =>
+  names.length === 1 ? `the program ${names[0]}, which is` : `the programs ${listed(names)}, which are`;
+
+/** The newest version comes first. */
+const foldersMatching = (pattern: string): string[] =>
+  pattern.includes("*")
+    ? globSync(pattern.replaceAll("\\", "/")).toSorted((a, b) => b.localeCompare(a, "en", { numeric: true }))
+    : [pattern];
+
+function notInstalled(system: System, name: string, install: System["programs"][string]["install"]): string {
+  const start = `${system.name} needs ${programNamed([name])} not installed`;
+  const own =
+    process.platform === "darwin" ? "macos" : existsSync("/etc/debian_version") ? "debian" : "other";
+  const command = install[own] ?? install.other;
+  if (command !== undefined) return `${start}: run \`${command}\`.`;
+  if (install.debian !== undefined) return `${start}. On Debian, the command is \`${install.debian}\`.`;
+  return `${start}, or not on the PATH. Name another folder in the system file, under "programs" and "folders".`;
+}

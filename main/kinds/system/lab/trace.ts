@@ -1,0 +1,180 @@
+/**
+ * The events of a cluster of real servers (shared/kinds/system/trace/names.ts), within limits.
+ *
+ * Guarantee: each lane is in the order of time, although the network reports its transfers late. Requests, replies and
+ * roles are always recorded, and a "receive" or "lost" only after its "send".
+ */
+import {
+  asMessageId,
+  type Key,
+  type MessageId,
+  type NodeId,
+  type RequestId,
+} from "../../../../shared/ids.ts";
+import type { Detail, Json, Operation, TraceEvent } from "../../../../shared/trace/event.ts";
+import type { SystemEventDetails } from "../../../../shared/kinds/system/trace/names.ts";
+import { now } from "../../../time.ts";
+import { copyOf, eventChars, HostTrace } from "../../../lab/hosting/trace.ts";
+
+const megabyte = 2 ** 20;
+/** Numbers of messages, and of characters for the others. Each kind has its own, so that a flood hides no other. */
+export const recordingLimits = {
+  messages: 200_000,
+  heartbeats: 100_000,
+  held: 50_000,
+  values: 32 * megabyte,
+  log: 16 * megabyte,
+  notes: 2 * megabyte,
+};
+export type RecordingLimits = typeof recordingLimits;
+
+const endedMax = 5_000;
+const valueCharsMax = 16_384;
+/** So much of each value is always recorded. */
+const shortValueChars = 120;
+
+const marks: Readonly<Record<keyof RecordingLimits, SystemEventDetails["limited"] | null>> = {
+  messages: { what: "messages", text: "There are too many messages: the recording now leaves them out." },
+  heartbeats: { what: "messages", text: "There are too many heartbeats: the recording now leaves them out." },
+  held: { what: "messages", text: "Too many messages are held: the recording now leaves them out." },
+  // A value that was cut says so itself.
+  values: null,
+  log: { what: "log", text: "The nodes log too much: the recording now has only their notes." },
+  notes: { what: "log", text: "There are too many notes: the recording now leaves them out." },
+};
+
+const mergingBegins =
+  "The nodes are busy: one arrow may now stand for several transfers of the same name. It has their bytes, and the time of the last.";
+const mergingEnds = "Each transfer has its own arrow again.";
+
+interface Transfer {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly name: string;
+  readonly op: Operation;
+  readonly message: MessageId;
+}
+
+export class SystemTrace extends HostTrace<keyof RecordingLimits> {
+  /** Makes the network report the transfers that it has not reported yet. */
+  catchUp: () => void = () => undefined;
+  readonly #underWay = new Map<number, Transfer>();
+  /** The newer and the older transfers that have ended. A datagram that was duplicated ends twice. */
+  #ended: readonly [Map<number, Transfer>, Map<number, Transfer>] = [new Map(), new Map()];
+  #transfers = 0;
+  #lacksMessages = false;
+
+  constructor(emit: (events: readonly TraceEvent[]) => void, isRun: boolean, limits: RecordingLimits) {
+    super(emit, isRun, limits, marks);
+  }
+
+  override begin(node: NodeId): number {
+    this.catchUp();
+    return super.begin(node);
+  }
+
+  local<Name extends Exclude<keyof SystemEventDetails, "send">>(
+    node: NodeId,
+    name: Name,
+    fields: SystemEventDetails[Name],
+    op: Operation = "internal",
+    request?: RequestId,
+    key?: Key,
+  ): void {
+    this.catchUp();
+    const lane = this.laneOf(node);
+    const [life, seq, at, detail] = [lane.life, (lane.seq += 1), now(), fields as Detail];
+    const ofClient = { ...(request !== undefined && { request }), ...(key !== undefined && { key }) };
+    this.add({ node, life, seq, at, type: "local", op, name, clock: null, ...ofClient, detail });
+  }
+
+  log(node: NodeId, line: SystemEventDetails["log"]): void {
+    this.catchUp();
+    const limit = line.note === undefined ? "log" : "notes";
+    if (!this.allows(limit, line.text.length + eventChars, node, now())) return;
+    this.local(node, "log", { ...line, text: copyOf(line.text) });
+  }
+
+  sent(
+    at: number,
+    from: NodeId,
+    to: NodeId,
+    name: string,
+    fields: SystemEventDetails["send"],
+  ): number | null {
+    const limit = fields.heartbeat ? "heartbeats" : fields.held ? "held" : "messages";
+    this.#lacksMessages = !this.allows(limit, 1, from, at);
+    if (this.#lacksMessages) return null;
+    const number = (this.#transfers += 1);
+    const [op, message] = [fields.heartbeat ? "membership" : "internal", asMessageId(`m${number}`)] as const;
+    this.#underWay.set(number, { from, to, name, op, message });
+    const lane = this.laneOf(from);
+    const [life, seq, detail] = [lane.life, (lane.seq += 1), fields as Detail];
+    this.add({ node: from, life, seq, at, type: "send", op, name, clock: null, message, peer: to, detail });
+    return number;
+  }
+
+  sentByUnknown(at: number, to: NodeId, first: string, fields: SystemEventDetails["send"]): void {
+    if (this.allows("messages", 1, to, at)) this.#localAt(at, to, "unknown-sender", { ...fields, first });
+  }
+
+  merging(at: number, node: NodeId, isMerging: boolean): void {
+    const what = "messages";
+    if (isMerging) this.#localAt(at, node, "limited", { what, text: mergingBegins });
+    else if (!this.#lacksMessages)
+      this.#localAt(at, node, "limited", { what, text: mergingEnds, isOver: true });
+  }
+
+  delivered(at: number, transfer: number): void {
+    const known = this.#end(transfer);
+    if (known === undefined) return;
+    const { from, to, name, op, message } = known;
+    const lane = this.laneOf(to);
+    const [life, seq] = [lane.life, (lane.seq += 1)];
+    this.add({ node: to, life, seq, at, type: "receive", op, name, clock: null, message, peer: from });
+  }
+
+  lost(at: number, transfer: number, reason: string): void {
+    const known = this.#end(transfer);
+    if (known === undefined) return;
+    const { from, to, name, op, message } = known;
+    const lane = this.laneOf(from);
+    const [life, seq, detail] = [lane.life, (lane.seq += 1), { reason }];
+    this.add({ node: from, life, seq, at, type: "lost", op, name, clock: null, message, peer: to, detail });
+  }
+
+  /** The part of a client's value that is recorded: the first elements of a list, or the beginning of a text. */
+  recordedPart(node: NodeId, value: Json): { value: Json; size?: number } {
+    const json = JSON.stringify(value);
+    if (json.length <= shortValueChars) return { value };
+    const wanted = Math.min(json.length, valueCharsMax);
+    const kept = this.allows("values", wanted, node, now()) ? wanted : shortValueChars;
+    if (kept === json.length) return { value };
+    if (!Array.isArray(value)) {
+      const text = typeof value === "string" ? value : json;
+      return { value: copyOf(text.slice(0, kept)), size: text.length };
+    }
+    let chars = 0;
+    const end = value.findIndex((element) => (chars += JSON.stringify(element).length + 1) >= kept);
+    return { value: value.slice(0, end), size: value.length };
+  }
+
+  #end(number: number): Transfer | undefined {
+    const transfer = this.#underWay.get(number);
+    if (transfer === undefined) return this.#ended[0].get(number) ?? this.#ended[1].get(number);
+    this.#underWay.delete(number);
+    if (this.#ended[0].set(number, transfer).size > endedMax) this.#ended = [new Map(), this.#ended[0]];
+    return transfer;
+  }
+
+  #localAt<Name extends keyof SystemEventDetails>(
+    at: number,
+    node: NodeId,
+    name: Name,
+    fields: SystemEventDetails[Name],
+  ): void {
+    const lane = this.laneOf(node);
+    const [life, seq, detail] = [lane.life, (lane.seq += 1), fields as Detail];
+    this.add({ node, life, seq, at, type: "local", op: "internal", name, clock: null, detail });
+  }
+}

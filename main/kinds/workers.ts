@@ -1,0 +1,38 @@
+/** The one place where the node process meets the store. Every other kind of node runs with ../worker/generic. */
+import type { Command, Option } from "commander";
+import { isCodeFile } from "../../shared/text/code-file.ts";
+import type { NodeSetup } from "../worker/adapter.ts";
+import { genericFlags } from "../worker/generic/flags.ts";
+import { OptionsError, type TypedFlags } from "../worker/options.ts";
+import { storeFlags } from "./store/worker/flags.ts";
+
+export const defaultKind = "store";
+
+export function addFlagsOfKinds(command: Command): void {
+  for (const flag of storeFlags()) command.addOption(flag.helpGroup("Options of the store:"));
+  for (const flag of genericFlags()) command.addOption(flag.helpGroup("Options of other kinds:"));
+}
+
+/** Loads only the code of this kind. `given` holds the flags that were typed. Rejects with OptionsError. */
+export async function setupOf(typed: string, flags: TypedFlags, given: TypedFlags): Promise<NodeSetup> {
+  const kind = isCodeFile(typed) ? typed : typed.toLowerCase();
+  const firstGiven = (among: readonly Option[]): string | undefined =>
+    among.find((flag) => flag.attributeName() in given)?.long;
+  if (kind === defaultKind) {
+    const foreign = firstGiven(genericFlags());
+    if (foreign !== undefined)
+      throw new OptionsError(
+        `${foreign} is not a flag of the store: choose another --kind, or leave it out.`,
+      );
+    return (await import("./store/worker/adapter.ts")).storeSetup(flags, given);
+  }
+  const { genericSetup, kindTyped } = await import("../worker/generic/adapter.ts");
+  const known = isCodeFile(kind) ? null : kindTyped(kind);
+  const foreign = firstGiven(storeFlags());
+  if (foreign !== undefined)
+    throw new OptionsError(
+      `${foreign} is a flag of the store: a node of kind ${kind} takes --peer and --settings.`,
+    );
+  if (known !== null && !known.features.includes("algorithm")) return genericSetup(known, flags);
+  return (await import("../worker/generic/algorithm.ts")).algorithmSetup(kind, flags);
+}

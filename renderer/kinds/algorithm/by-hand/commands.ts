@@ -1,0 +1,111 @@
+/** The commands of the mode Step by hand, for its buttons, keys and the palette. */
+import type { WindowCommand } from "../../../base/commands.ts";
+import { runWith } from "../place/running.ts";
+import { useAlgorithm } from "../place/store.ts";
+import { openScenario, saveScenario } from "./files.ts";
+import { choose, goBy, goTo, playWith, replaceSteps } from "./stepping.ts";
+import { keyedChoices, readyChoices, useHand } from "./store.ts";
+
+type Declared = Omit<WindowCommand, "group" | "place">;
+
+const hand = () => useHand.getState();
+const mayRun = () => useAlgorithm.getState().opened?.isAgreed === true;
+const isStepping = () => useAlgorithm.getState().mode === "hand" && hand().run !== null;
+
+/** Moves the focus along the messages and timers. */
+export function focusChoice(by: number): void {
+  const all = [...document.querySelectorAll<HTMLElement>("[data-choice]")];
+  const at = all.findIndex((choice) => choice.parentElement!.contains(document.activeElement));
+  all.at(at < 0 ? Math.min(by, 0) : (at + by) % all.length)?.focus();
+}
+
+const buttonOf = (state: string, verb: string) =>
+  document.querySelector<HTMLElement>(`[data-message]${state} [data-verb=${verb}]`);
+
+/** Presses a button of the message that has the focus, or else of the one under the pointer. */
+function pressBeside(verb: string): void {
+  (buttonOf(":has(:focus-visible)", verb) ?? buttonOf(":hover", verb))?.click();
+}
+
+// These stay enabled at both ends of the run, so that their keys never reach the timeline.
+const moves: readonly Declared[] = [
+  { id: "back", title: "Go back one step", keys: ["ArrowLeft", "PageUp"], run: () => goBy(-1) },
+  { id: "forward", title: "Go forward one step", keys: ["ArrowRight", "PageDown"], run: () => goBy(1) },
+  { id: "first", title: "Go to before the first step", keys: ["Home"], run: () => goTo(0) },
+  { id: "last", title: "Go to the last step", keys: ["End"], run: () => goTo(hand().steps.length) },
+];
+
+const choices: readonly Declared[] = [
+  { id: "down", title: "Point at the next message or timer", keys: ["ArrowDown"], run: () => focusChoice(1) },
+  {
+    id: "up",
+    title: "Point at the previous message or timer",
+    keys: ["ArrowUp"],
+    run: () => focusChoice(-1),
+  },
+  { id: "drop", title: "Drop the message that is pointed at", keys: ["X"], run: () => pressBeside("drop") },
+  {
+    id: "copy",
+    title: "Duplicate the message that is pointed at",
+    keys: ["C"],
+    run: () => pressBeside("duplicate"),
+  },
+  ...Array.from({ length: keyedChoices }, (_, index): Declared => ({
+    id: `take.${index + 1}`,
+    title: `Take message or timer ${index + 1}`,
+    keys: [String(index + 1)],
+    run() {
+      const choice = readyChoices(hand().run!)[index];
+      if (choice !== undefined) choose(choice);
+    },
+  })),
+].map((command) => ({ ...command, keyOnly: true }));
+
+const others: readonly Declared[] = [
+  {
+    id: "run",
+    title: "Let it run",
+    keywords: "finish release atEnd",
+    refusal: () =>
+      isStepping() && hand().run!.letRun === null ? "The run is over. Go back to take more steps." : null,
+    run: () => choose(hand().run!.letRun!),
+  },
+  { id: "save", title: "Save the steps as a scenario", keywords: "yaml hand", run: saveScenario },
+  {
+    id: "clear",
+    title: "Remove all steps",
+    keywords: "reset start again",
+    run: () => replaceSteps({ steps: [], position: 0 }, hand().steps.length),
+  },
+  {
+    id: "all",
+    title: "Also choose timers of 0 ms and messages to oneself",
+    checked: () => hand().holdsAll,
+    run: () => playWith({ holdsAll: !hand().holdsAll }),
+  },
+  {
+    id: "code",
+    title: "Show the code beside the steps",
+    checked: () => hand().showsCode,
+    run: () => useHand.setState({ showsCode: !hand().showsCode }),
+  },
+];
+
+const entries: readonly Declared[] = [
+  { id: "begin", title: "Step by hand", keywords: "choose messages", run: () => runWith({ mode: "hand" }) },
+  { id: "open", title: "Open a scenario by hand…", keywords: "yaml steps", run: openScenario },
+];
+
+const declared = (commands: readonly Declared[], enabled: () => boolean): WindowCommand[] =>
+  commands.map((command) => ({
+    ...command,
+    enabled,
+    id: `hand.${command.id}`,
+    group: "Algorithm",
+    place: "algorithm",
+  }));
+
+/** The ways into the mode. */
+export const handEntries = declared(entries, mayRun);
+/** They exist while the mode is shown. */
+export const handCommands = declared([...moves, ...choices, ...others], isStepping);

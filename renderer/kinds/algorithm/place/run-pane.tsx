@@ -1,0 +1,105 @@
+/** The right side of the place: the buttons, the assumptions, and the view of the mode. */
+import { Ellipsis, FileCode, ShieldQuestion, TriangleAlert } from "lucide-react";
+import { commandItem, runCommand } from "../../../base/commands.ts";
+import { labStore, useLab } from "../../../base/store.ts";
+import { Button } from "../../../base/ui/button.tsx";
+import { EmptyState } from "../../../base/ui/empty-state.tsx";
+import { Menu } from "../../../base/ui/menu.tsx";
+import { Choice } from "../../../base/ui/toggle.tsx";
+import { Assumptions } from "./assumptions.tsx";
+import { editor } from "./editor.ts";
+import { modeNamed, modes } from "./modes.tsx";
+import { agree } from "./opening.ts";
+import styles from "./place.module.css";
+import { Progress } from "./progress.tsx";
+import type { LabParts } from "./run-mode.tsx";
+import { runWith } from "./running.ts";
+import { useAlgorithm } from "./store.ts";
+
+function Agreement({ file }: { readonly file: string }) {
+  const isSite = useLab((state) => state.isSite);
+  return (
+    <EmptyState
+      icon={ShieldQuestion}
+      title={`${file} has not been run`}
+      action={
+        <Button variant="primary" onClick={() => void agree()}>
+          Run this code
+        </Button>
+      }
+    >
+      {isSite
+        ? "It is code, which would run in your browser, apart from this page and without a network."
+        : "It is code, which would run on the lab’s computer with all your rights."}{" "}
+      Read it first, and run it only if you trust it.
+    </EmptyState>
+  );
+}
+
+function MistakeBar() {
+  const { mistake, isOld, session } = useAlgorithm();
+  const hasOldPicture = isOld && session !== null;
+  if (mistake === null && !hasOldPicture) return null;
+  return (
+    <div className={styles["mistake"]} role="alert" data-mistake={mistake !== null}>
+      <TriangleAlert aria-hidden />
+      <p>
+        {mistake?.line != null && (
+          <button type="button" onClick={() => editor.goToLine(mistake.line!)}>
+            Line {mistake.line}
+          </button>
+        )}{" "}
+        {mistake?.text} {hasOldPicture && <b>The picture is that of an earlier run.</b>}
+      </p>
+    </div>
+  );
+}
+
+function Bar() {
+  const mode = useAlgorithm((state) => state.mode);
+  const work = useAlgorithm((state) => state.work);
+  const { Tools, more } = modeNamed(mode);
+  return (
+    <div className={styles["bar"]}>
+      {modes.length > 1 && (
+        <Choice label="Mode" options={modes} value={mode} onChange={(name) => runWith({ mode: name })} />
+      )}
+      <Tools />
+      <span className={styles["more"]}>
+        <Menu entries={() => more.map((id) => commandItem(id, labStore.getState()))}>
+          <Button variant="quiet" icon={Ellipsis} aria-label="More for this run" title="More for this run" />
+        </Menu>
+      </span>
+      {work !== null && <Progress work={work} />}
+    </div>
+  );
+}
+
+export function RunPane(parts: LabParts) {
+  const { View } = modeNamed(useAlgorithm((state) => state.mode));
+  const file = useAlgorithm(({ opened }) => opened?.file);
+  const isAgreed = useAlgorithm(({ opened }) => opened?.isAgreed === true);
+  const isIdle = useAlgorithm(({ work, isTyping }) => work === null && !isTyping);
+  return (
+    <section className={styles["right"]} aria-label="Run" data-idle={isIdle}>
+      {file === undefined ? (
+        <EmptyState
+          icon={FileCode}
+          title="No algorithm is open"
+          action={<Button onClick={() => runCommand("algorithm.open")}>Open a file…</Button>}
+        >
+          The menu Open has those that come with Lightcone.
+        </EmptyState>
+      ) : isAgreed ? (
+        <>
+          <Bar />
+          <Assumptions />
+          <MistakeBar />
+          <View {...parts} />
+        </>
+      ) : (
+        <Agreement file={file} />
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,123 @@
+/** The mode Run: one simulated run, and the hunt for a seed that fails. */
+import { type AlgorithmRun, type Code, mistakeOf } from "../../../../shared/contract/algorithm.ts";
+import { groupedCount, plural } from "../../../base/format.ts";
+import { runCommand } from "../../../base/commands.ts";
+import { showFirstFailure } from "../../../base/show-violation.ts";
+import { labStore } from "../../../base/store.ts";
+import { cancelJobs, runJob } from "./jobs.ts";
+import { check } from "./opening.ts";
+import { showRun } from "./shown-run.ts";
+import { type AlgorithmStore, type ScenarioChoice, useAlgorithm } from "./store.ts";
+
+const seedsOfHunt = 10_000;
+
+function scenarioOf({ choice, lesson, minimised }: AlgorithmStore): string | undefined {
+  return (choice === "lesson" ? lesson : choice === "minimised" ? minimised : null)?.scenario;
+}
+
+/** A handler or property that has thrown. Its sentence begins with its line. */
+function mistakeIn({ verdict }: AlgorithmRun, code: Code) {
+  const failed = verdict.results.find(({ found }) => mistakeOf(found, code).text !== found);
+  return failed === undefined ? null : mistakeOf(failed.found, code);
+}
+
+/** Shows a broken property at its events, and any other run from its beginning. */
+export function pointAtOutcome(): void {
+  const { history, detail, showSpan, session } = labStore.getState();
+  if (session !== useAlgorithm.getState().session?.id || showFirstFailure()) return;
+  if (detail === "story") showSpan(history.first, history.first);
+  else runCommand("timeline.fit");
+}
+
+/** Simulates the checked code with the seed and scenario that are chosen. */
+async function simulate(): Promise<void> {
+  const state = useAlgorithm.getState();
+  const { checked, variant, seed } = state;
+  const params = { code: checked!.code, variant, seed, scenario: scenarioOf(state) };
+  const run = await runJob("algorithm.simulate", params);
+  if (run === undefined) return;
+  const { name, events, ...outcome } = run;
+  useAlgorithm.setState({ outcome: { ...outcome, seed }, mistake: mistakeIn(run, params.code) });
+  const record = () => labStore.getState().connection!.call("algorithm.keep", params);
+  if (await showRun({ name, events, record })) pointAtOutcome();
+}
+
+let isHunting = false;
+
+/** Is called whenever the checked code changes while this mode is chosen. */
+export function runChecked(): void {
+  if (!isHunting) void simulate();
+}
+
+/** Changes what is run, and runs it. */
+export function runWith(changes: Partial<AlgorithmStore>): void {
+  useAlgorithm.setState({ hunted: null, ...changes });
+  void check();
+}
+
+export function chooseScenario(choice: ScenarioChoice): void {
+  const { lesson, minimised, seed } = useAlgorithm.getState();
+  runWith({
+    choice,
+    seed: (choice === "lesson" ? lesson : choice === "minimised" ? minimised : null)?.seed ?? seed,
+  });
+}
+
+const shrunk = ([before, after]: readonly [number, number], noun: string) =>
+  `${groupedCount(after)} of its ${plural(before, noun)}`;
+
+/** Returns the first seed that fails; null when none does, and undefined when the hunt has ended early. */
+async function firstFailure(code: Code): Promise<number | null | undefined> {
+  const { variant } = useAlgorithm.getState();
+  for (let tried = 0; tried < seedsOfHunt;) {
+    const params = { code, variant, from: tried + 1, to: seedsOfHunt };
+    const answer = await runJob("algorithm.hunt", params, { kind: "hunt", tried, of: seedsOfHunt });
+    if (answer === undefined) return undefined;
+    if (answer.hasFailed) return answer.last;
+    tried = answer.last;
+  }
+  return null;
+}
+
+/** Tries seeds of the default scenario, and shows the first failure, minimised. */
+export async function hunt(): Promise<void> {
+  useAlgorithm.setState({ mode: "run", hunted: null });
+  isHunting = true;
+  const isChecked = await check().finally(() => (isHunting = false));
+  if (!isChecked) return;
+  const { checked, variant } = useAlgorithm.getState();
+  const seed = await firstFailure(checked!.code);
+  if (seed === undefined) return;
+  if (seed === null) {
+    useAlgorithm.setState({ hunted: `No property was broken in ${plural(seedsOfHunt, "seed")}.` });
+    return simulate();
+  }
+  const small = await runJob(
+    "algorithm.minimise",
+    { code: checked!.code, variant, seed },
+    { kind: "minimise", seed },
+  );
+  if (small === undefined) return;
+  const { scenario, faults, actions } = small;
+  useAlgorithm.setState(
+    scenario === null
+      ? { seed, choice: "random", hunted: `The run of seed ${seed} has no verdict.` }
+      : {
+          seed,
+          choice: "minimised",
+          minimised: { scenario, seed },
+          hunted: `Seed ${seed} fails. Minimised, it has ${shrunk(faults, "fault")} and ${shrunk(actions, "action")}.`,
+        },
+  );
+  await simulate();
+}
+
+export function cancel(): void {
+  const { work } = useAlgorithm.getState();
+  cancelJobs();
+  if (work?.kind === "run") useAlgorithm.setState({ isOld: true });
+  else if (work?.kind === "minimise")
+    runWith({ seed: work.seed, choice: "random", hunted: `Seed ${work.seed} fails. This is its whole run.` });
+  else if (work?.kind === "hunt")
+    runWith({ hunted: `The hunt was cancelled. No property was broken in ${plural(work.tried, "seed")}.` });
+}

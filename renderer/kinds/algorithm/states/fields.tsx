@@ -1,0 +1,169 @@
+/** The state of a node, and what one step did, as parts of the inspector. */
+import type { NodeId } from "../../../../shared/ids.ts";
+import { stepOf } from "../../../../shared/pictures/story/steps.ts";
+import { handlerOf } from "../../../../shared/kinds/algorithm/trace/sentences.ts";
+import { isLocal } from "../../../../shared/kinds/algorithm/trace/session.ts";
+import {
+  type Field,
+  fieldsBetween,
+  nodeAt,
+  snapshotAfter,
+  snapshotBefore,
+} from "../../../../shared/kinds/algorithm/trace/states.ts";
+import { messageText } from "../../../../shared/kinds/algorithm/trace/words.ts";
+import { number, text } from "../../../../shared/trace/detail.ts";
+import type { Detail, RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { History } from "../../../../shared/trace/history.ts";
+import { plural } from "../../../base/format.ts";
+import { selectEvent } from "../../../base/store.ts";
+import { Aloud } from "../../../base/ui/aloud.tsx";
+import { Fact, Link, Section } from "../../../base/ui/event-parts.tsx";
+import { Fold } from "../../../base/ui/fold.tsx";
+import inspector from "../../../base/ui/inspector.module.css";
+import { LabelChip, Value } from "./parts.tsx";
+import styles from "./states.module.css";
+import { useMoment } from "../../../base/use-moment.ts";
+
+/** A list is cut after so many rows, because a step may rewrite a whole log. */
+const rowsMax = 40;
+
+function Rows({ fields }: { readonly fields: readonly Field[] }) {
+  return (
+    <>
+      <dl className={styles["fields"]}>
+        {fields.slice(0, rowsMax).map(({ path, before, after, isChanged }, index) => (
+          <Fact key={index} name={path}>
+            {isChanged && (
+              <span className={styles["before"]}>
+                <Value of={before} /> <span aria-hidden>→ </span>
+                <Aloud>became </Aloud>
+              </span>
+            )}
+            <span className={isChanged ? styles["after"] : undefined}>
+              <Value of={after} />
+            </span>
+          </Fact>
+        ))}
+      </dl>
+      {fields.length > rowsMax && <p className={inspector["quiet"]}>And {fields.length - rowsMax} more.</p>}
+    </>
+  );
+}
+
+function Values({ title, of }: { readonly title: string; readonly of: Detail }) {
+  return (
+    Object.keys(of).length > 0 && (
+      <Section title={title}>
+        <Rows fields={fieldsBetween(of, of)} />
+      </Section>
+    )
+  );
+}
+
+export function NodeState({ node }: { readonly node: NodeId }) {
+  const { history, upTo } = useMoment();
+  const { label, isDown, snapshot } = nodeAt(history, node, upTo);
+  if (snapshot === null) return null;
+  return (
+    <>
+      {(label !== "" || snapshot.isTraitor) && (
+        <p className={styles["head"]}>
+          {label !== "" && <LabelChip label={label} />}
+          {snapshot.isTraitor && <span className={styles["alarm"]}>traitor</span>}
+        </p>
+      )}
+      {!isDown && <Values title="State" of={snapshot.state} />}
+      <Values title={isDown ? "Disk, as last saved" : "Disk"} of={snapshot.disk} />
+    </>
+  );
+}
+
+/** The fields of state and disk after a step. Before a node's first step, nothing is known to compare with. */
+function fieldsOf(history: History, step: readonly RecordedEvent[]): Field[] {
+  const after = snapshotAfter(history, step.at(-1)!);
+  if (after === null) return [];
+  const before = (step.includes(after.event) ? snapshotBefore(history, after) : null) ?? after;
+  const ofDisk = fieldsBetween(before.disk, after.disk).map((field) => ({
+    ...field,
+    path: `disk.${field.path}`,
+  }));
+  return [...fieldsBetween(before.state, after.state), ...ofDisk];
+}
+
+/** The step that an event belongs to: what began it, the handler that ran, and what that changed and sent. */
+export function StepFacts({ history, event }: { readonly history: History; readonly event: RecordedEvent }) {
+  if (event.type === "lost")
+    return <Values title={`Body of ${event.name}`} of={history.send(event.message!)?.detail ?? {}} />;
+  const step = stepOf(history, event);
+  const [handler, fields] = [handlerOf(step), fieldsOf(history, step)];
+  const message = event.type === "send" ? event : step[0]!;
+  if (handler === null) return null;
+  const { changed = [], unchanged = [] } = Object.groupBy(fields, ({ isChanged }) =>
+    isChanged ? "changed" : "unchanged",
+  );
+  return (
+    <>
+      {message.type !== "local" && <Values title={`Body of ${message.name}`} of={message.detail ?? {}} />}
+      <section>
+        <h3>
+          The handler <code className={styles["value"]}>{handler}</code> changed{" "}
+          {changed.length === 0 && "nothing"}
+        </h3>
+        {changed.length > 0 && <Rows fields={changed} />}
+      </section>
+      <Printed events={step.filter((each) => isLocal(each, "print"))} />
+      <Sent history={history} sends={step.filter(({ type }) => type === "send")} />
+      {unchanged.length > 0 && (
+        <Fold title={`${plural(unchanged.length, "field")} unchanged`}>
+          <Rows fields={unchanged} />
+        </Fold>
+      )}
+    </>
+  );
+}
+
+function Printed({ events }: { readonly events: readonly RecordedEvent[] }) {
+  if (events.length === 0) return null;
+  return (
+    <Section title="Printed">
+      <dl className={styles["fields"]}>
+        {events.slice(0, rowsMax).map(({ id, detail }) => (
+          <Fact key={id} name={`line ${number(detail?.["line"]) ?? "?"}`}>
+            <Value of={text(detail?.["text"]) ?? ""} most={1_000} />
+          </Fact>
+        ))}
+      </dl>
+    </Section>
+  );
+}
+
+/** Each leads to its arrival or its loss. */
+export function Sent({
+  history,
+  sends,
+  wordsOf = messageText,
+}: {
+  readonly history: History;
+  readonly sends: readonly RecordedEvent[];
+  readonly wordsOf?: typeof messageText;
+}) {
+  if (sends.length === 0) return null;
+  return (
+    <Section title="Sent">
+      <dl className={styles["fields"]}>
+        {sends.slice(0, rowsMax).map((send) => {
+          const end = history.receives(send.message!)[0] ?? history.lost(send.message!);
+          const words = wordsOf(send, 120);
+          return (
+            <Fact key={send.id} name={`to ${send.peer ?? "a node"}`}>
+              {end === undefined ? words : <Link onClick={() => selectEvent(end.id)}>{words}</Link>}
+              {end?.type !== "receive" && (
+                <span className={styles["absent"]}> {end ? "lost" : "not arrived"}</span>
+              )}
+            </Fact>
+          );
+        })}
+      </dl>
+    </Section>
+  );
+}

@@ -1,0 +1,40 @@
+/** A program's part of the inspector of a node: its messages, and its latest stderr. */
+import type { NodeId, TimeMs } from "../../../shared/ids.ts";
+import type { History } from "../../../shared/trace/history.ts";
+import { groupedCount } from "../../base/format.ts";
+import { Fact, Section } from "../../base/ui/event-parts.tsx";
+import inspector from "../../base/ui/inspector.module.css";
+import { useAtCursor, useSteadyModel } from "../../base/use-steady-model.ts";
+import { LatestOutput } from "../../hosting/views.tsx";
+
+function messageCounts(history: History, node: NodeId, cursor: TimeMs | null) {
+  const counts = { send: 0, receive: 0, lost: 0, request: 0 };
+  for (const { at, type, name, op } of history.lane(node)) {
+    if (at > (cursor ?? Infinity)) break;
+    if (type !== "local") counts[type] += 1;
+    else if (name === "request" && op !== "internal") counts.request += 1;
+  }
+  return counts;
+}
+
+export function ProgramNode({ node }: { readonly node: NodeId }) {
+  const { counts, isPart } = useAtCursor(
+    ({ history, cursor }) => ({ counts: messageCounts(history, node, cursor), isPart: history.isPart }),
+    [useSteadyModel(250), node],
+  );
+  return (
+    <>
+      <Section title={isPart ? "Messages in the loaded part of the recording" : "Recorded messages"}>
+        <dl className={inspector["facts"]}>
+          <Fact name="Sent">
+            {groupedCount(counts.send)}
+            {counts.lost > 0 && `, ${groupedCount(counts.lost)} lost`}
+          </Fact>
+          <Fact name="Received">{groupedCount(counts.receive)}</Fact>
+          <Fact name="From clients">{groupedCount(counts.request)}</Fact>
+        </dl>
+      </Section>
+      <LatestOutput title="Latest stderr" node={node} />
+    </>
+  );
+}

@@ -1,0 +1,63 @@
+/** A step of a program in the inspector: the body of its message, what it logged, and what it sent. All of it is text. */
+import { stepOf } from "../../../shared/pictures/story/steps.ts";
+import { isLocal } from "../../../shared/kinds/algorithm/trace/session.ts";
+import { number, text } from "../../../shared/trace/detail.ts";
+import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { History } from "../../../shared/trace/history.ts";
+import { operationOf } from "../../../shared/kinds/program/trace/session.ts";
+import { readableBody, sentText } from "../../../shared/kinds/program/trace/words.ts";
+import { groupedCount, plural } from "../../base/format.ts";
+import { Section } from "../../base/ui/event-parts.tsx";
+import inspector from "../../base/ui/inspector.module.css";
+import { Sent } from "../algorithm/states/fields.tsx";
+import styles from "./program.module.css";
+
+function Body({ title, of }: { readonly title: string; readonly of: RecordedEvent | undefined }) {
+  const [body, length] = [text(of?.detail?.["body"]), number(of?.detail?.["length"])];
+  if (body === null) return null;
+  return (
+    <Section title={title}>
+      <pre className={styles["text"]}>{readableBody(body)}</pre>
+      {length !== null && (
+        <p className={inspector["quiet"]}>
+          Only the beginning of its {groupedCount(length)} characters is recorded.
+        </p>
+      )}
+    </Section>
+  );
+}
+
+function Logged({ logs }: { readonly logs: readonly RecordedEvent[] }) {
+  if (logs.length === 0) return null;
+  const more = logs.reduce((sum, { detail }) => sum + (number(detail?.["more"]) ?? 0), 0);
+  return (
+    <Section title="Logged in this step">
+      <pre className={styles["text"]}>
+        {logs.map(({ detail }) => text(detail?.["text"])?.trimEnd()).join("\n")}
+      </pre>
+      {more > 0 && <p className={inspector["quiet"]}>Not recorded: {plural(more, "more line")}.</p>}
+    </Section>
+  );
+}
+
+export function ProgramStep({
+  history,
+  event,
+}: {
+  readonly history: History;
+  readonly event: RecordedEvent;
+}) {
+  const step = event.type === "lost" ? [] : stepOf(history, event);
+  const send = event.message && history.send(event.message);
+  const { asked, reply } = isLocal(event, "request", "reply") ? operationOf(history, event) : {};
+  const sends = step.filter((each) => each.type === "send" && each !== event);
+  return (
+    <>
+      <Logged logs={step.filter((each) => isLocal(each, "log"))} />
+      <Body title={`Body of ${event.name}`} of={send} />
+      <Body title="The client's request" of={asked} />
+      <Body title="The reply" of={reply} />
+      <Sent history={history} sends={sends} wordsOf={sentText} />
+    </>
+  );
+}

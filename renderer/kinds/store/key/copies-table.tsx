@@ -1,0 +1,128 @@
+import { CircleCheck, GitFork, TriangleAlert } from "lucide-react";
+import type { NodeId } from "../../../../shared/ids.ts";
+import type { SessionModel } from "../../../../shared/trace/model.ts";
+import { type Content, contentOf, type Copy, type KeyCopies } from "../../../../shared/trace/versions.ts";
+import { useFeature } from "../../../base/features.ts";
+import { select, selectEvent } from "../../../base/store.ts";
+import { cx } from "../../../base/ui/cx.ts";
+import { agoText } from "../../../base/format.ts";
+import { isHalted } from "../../../base/nodes.ts";
+import { Sign } from "../../../base/ui/sign.tsx";
+import { TableHead } from "../../../base/ui/table-head.tsx";
+import styles from "./key.module.css";
+
+/** Every replica of the key with its versions. Shows which replicas are owners and which are behind. */
+export function CopiesTable(props: {
+  readonly model: SessionModel;
+  readonly keyName: string;
+  readonly copies: KeyCopies;
+  readonly owners: readonly NodeId[];
+}) {
+  const { copies, owners } = props;
+  const place = (node: NodeId) => (owners.includes(node) ? owners.indexOf(node) : owners.length);
+  const rows = copies.copies
+    .filter(({ node, versions }) => owners.includes(node) || versions.length > 0)
+    .sort((a, b) => place(a.node) - place(b.node));
+  return (
+    <table className={styles["table"]} aria-label={`Replicas of ${props.keyName}`}>
+      <TableHead titles={["Replica", "Versions", "Compared with all"]} />
+      <tbody>
+        {rows.map((copy) => (
+          <Row key={copy.node} copy={copy} {...props} />
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function Row(props: {
+  readonly model: SessionModel;
+  readonly copy: Copy;
+  readonly copies: KeyCopies;
+  readonly owners: readonly NodeId[];
+}) {
+  const { model, copy, copies, owners } = props;
+  const { node, versions } = copy;
+  const status = model.nodes.get(node)?.status ?? "starting";
+  const hasRing = useFeature("ring");
+  const owner = owners.indexOf(node);
+  return (
+    <tr className={cx(owner === -1 && styles["outsider"])}>
+      <th scope="row">
+        <button type="button" className={styles["link"]} onClick={() => select({ kind: "node", node })}>
+          {node}
+        </button>
+        {hasRing && (
+          <span className={styles["role"]}>{owner === -1 ? "no owner" : `owner ${owner + 1}`}</span>
+        )}
+        {isHalted(status) && <span className={styles["down"]}>✕ {status}</span>}
+      </th>
+      <td>
+        {versions.length === 0 && (
+          <span className={styles["none"]}>{copy.isUnknown === true ? "not known" : "nothing"}</span>
+        )}
+        <ul className={styles["versions"]}>
+          {versions.map(({ dot, at, event }) => (
+            <li key={dot}>
+              <VersionChip dot={dot} write={contentOf(copies, dot)} onClick={() => selectEvent(event)} />
+              <span className={styles["when"]}>{agoText(model.at - at)} ago</span>
+            </li>
+          ))}
+        </ul>
+      </td>
+      <td>
+        <CopyStatus copy={copy} isOwner={owner !== -1} />
+      </td>
+    </tr>
+  );
+}
+
+function VersionChip(props: {
+  readonly dot: string;
+  readonly write: Content | undefined;
+  readonly onClick: () => void;
+}) {
+  const { dot, write } = props;
+  const isTombstone = write?.op === "delete";
+  return (
+    <button
+      type="button"
+      className={cx(styles["version"], isTombstone && styles["tombstone"])}
+      title="Show where this replica stored it"
+      onClick={props.onClick}
+    >
+      <Sign op={isTombstone ? "delete" : "put"} plain />
+      <span className={styles["value"]}>
+        {isTombstone
+          ? "deleted"
+          : (write?.value ?? "a value") === ""
+            ? "(empty)"
+            : (write?.value ?? "a value")}
+      </span>
+      <code>{dot}</code>
+    </button>
+  );
+}
+
+function CopyStatus({ copy, isOwner }: { readonly copy: Copy; readonly isOwner: boolean }) {
+  const { versions, missing } = copy;
+  if (copy.isUnknown === true) return <span className={styles["quiet"]}>not recorded</span>;
+  if (missing.length > 0)
+    return (
+      <span className={styles[isOwner ? "behind" : "quiet"]}>
+        {isOwner && <TriangleAlert aria-hidden className={styles["icon"]} />}
+        {isOwner ? "behind, lacks" : "lacks"} {missing.join(" and ")}
+      </span>
+    );
+  if (versions.length > 1)
+    return (
+      <span className={styles["siblings"]}>
+        <GitFork aria-hidden className={styles["icon"]} /> {versions.length} siblings
+      </span>
+    );
+  return (
+    <span className={styles["fine"]}>
+      <CircleCheck aria-hidden className={styles["icon"]} /> up to date
+    </span>
+  );
+}

@@ -1,0 +1,184 @@
+import { KeyRound } from "lucide-react";
+import { useState } from "react";
+import { asKey } from "../../../../shared/ids.ts";
+import { copiesAt } from "../../../../shared/trace/kinds/readers.ts";
+import type { SessionModel } from "../../../../shared/trace/model.ts";
+import { isStrongIn } from "../../../../shared/kinds/store/trace/owners.ts";
+import type { KeyCopies } from "../../../../shared/trace/versions.ts";
+import { useFeature } from "../../../base/features.ts";
+import { useFollowedKey } from "../../../base/followed-key.ts";
+import { selectEvent, useLab } from "../../../base/store.ts";
+import { EmptyState } from "../../../base/ui/empty-state.tsx";
+import { agoText } from "../../../base/format.ts";
+import { Button } from "../../../base/ui/button.tsx";
+import { useKeyPast } from "../../../base/use-key-past.ts";
+import { useAtCursor, useSteadyModel } from "../../../base/use-steady-model.ts";
+import { useChosenKey } from "../../../base/chosen-key.ts";
+import { openRequest } from "../../../data/requests.ts";
+import { WhyConflict } from "./conflict-proof.tsx";
+import { CopiesTable } from "./copies-table.tsx";
+import styles from "./key.module.css";
+import { useOwners } from "../../../base/use-owners.ts";
+import { strongVersions } from "../../../../shared/kinds/store/trace/raft/versions.ts";
+import { StrongCopies } from "./strong-copies.tsx";
+
+/** One key on all its replicas, at the moment of the cursor. */
+export function KeyPanel() {
+  const model = useSteadyModel(250);
+  const chosen = useChosenKey();
+  const newest = useNewestKey(model);
+  // Without conflicts to look for, it shows the same key as the timeline.
+  const [followed, hasDots] = [useFollowedKey(), useFeature("dots")];
+  const key = (hasDots ? chosen : followed) ?? newest;
+  const mayWrite = useLab(({ mode, lecture }) => mode.kind === "live" && lecture === "off");
+  if (key === null)
+    return (
+      <EmptyState
+        icon={KeyRound}
+        title="One key on all its replicas appears here"
+        action={mayWrite && <Button onClick={() => openRequest("put")}>Write a value…</Button>}
+      >
+        Once a key is written, its versions are shown replica by replica.
+      </EmptyState>
+    );
+  return (
+    <div className={styles["panel"]}>
+      <KeyTitle keyName={key} />
+      <OneKey model={model} keyName={key} />
+    </div>
+  );
+}
+
+/**
+ * The key to show when none was chosen: a key in conflict, else the key that was last used when the panel was opened.
+ */
+function useNewestKey(model: SessionModel): string | null {
+  const [kept, setKept] = useState<string | null>(null);
+  if (kept !== null && model.keys.has(asKey(kept))) return kept;
+  const [conflict] = model.conflicts.keys();
+  const used = [...model.keys].sort(([, a], [, b]) => b.at - a.at)[0]?.[0];
+  const newest = conflict ?? used ?? null;
+  if (newest !== kept) setKept(newest);
+  return newest;
+}
+
+function KeyTitle({ keyName }: { readonly keyName: string }) {
+  const isLive = useLab((state) => state.mode.kind === "live");
+  const hasCursor = useLab((state) => state.cursor !== null);
+  return (
+    <header className={styles["bar"]}>
+      <h3>{keyName}</h3>
+      <span className={styles["quiet"]}>
+        {hasCursor ? "at the moment looked at" : isLive ? "now" : "at the end of the recording"}
+      </span>
+    </header>
+  );
+}
+
+/** The versions on each replica, calculated from all events of the key. */
+function OneKey(props: { readonly model: SessionModel; readonly keyName: string }) {
+  const { isKnown, problem, retry } = useKeyPast([props.keyName]);
+  if (isKnown) return <Replicas {...props} />;
+  if (problem !== null)
+    return (
+      <p className={styles["hint"]} role="alert">
+        The earlier events of {props.keyName} could not be read. {problem}{" "}
+        <Button onClick={retry}>Try again</Button>
+      </p>
+    );
+  return <p className={styles["hint"]}>What happened to {props.keyName} before is being read…</p>;
+}
+
+function Replicas({ model, keyName }: { readonly model: SessionModel; readonly keyName: string }) {
+  const history = useLab((state) => state.history);
+  const cursor = useLab((state) => state.cursor);
+  const owners = useOwners(model, keyName);
+  const copies = useAtCursor(
+    () => copiesAt(history, asKey(keyName), cursor, owners),
+    [model, keyName, owners],
+  );
+  const strategy = strategyOf(model.replication?.conflicts ?? {}, keyName);
+  // Only siblings are a conflict, because every other strategy combines all versions into one value.
+  const concurrent = strategy === "siblings" ? siblingsOf(copies) : [];
+  // The two stores are separate, so a key can be in both.
+  const versions = strongVersions(history, asKey(keyName), cursor);
+  const isStrong = versions.length > 0 || isStrongIn(model.replication, keyName);
+  const strong = isStrong && <StrongCopies model={model} keyName={keyName} versions={versions} />;
+  if (isStrong && copies.writes.size === 0) return <div className={styles["columns"]}>{strong}</div>;
+  return (
+    <div className={styles["columns"]}>
+      {strong}
+      <div className={styles["column"]}>
+        {strategy !== "siblings" && (
+          <p className={styles["hint"]}>
+            Concurrent versions of this key become one: its conflict strategy is{" "}
+            {strategy.replaceAll("-", " ")}.
+          </p>
+        )}
+        <CopiesTable model={model} keyName={keyName} copies={copies} owners={owners} />
+        <Hints model={model} copies={copies} />
+      </div>
+      {(concurrent.length > 1 || copies.losses.length > 0) && (
+        <div className={styles["column"]}>
+          {concurrent.length > 1 && (
+            <WhyConflict key={`${keyName} ${concurrent.join()}`} keyName={keyName} dots={concurrent} />
+          )}
+          <Losses copies={copies} />
+        </div>
+      )}
+    </div>
+  );
+}
+
+/** The strategy of the longest prefix that matches the key. */
+function strategyOf(conflicts: Readonly<Record<string, string>>, key: string): string {
+  const fitting = Object.keys(conflicts).filter((prefix) => key.startsWith(prefix));
+  const longest = fitting.sort((a, b) => b.length - a.length)[0];
+  return longest === undefined ? "siblings" : conflicts[longest]!;
+}
+
+/** Versions that no other write replaced. They are siblings on a replica, or have not met yet. */
+const siblingsOf = ({ newest, writes }: KeyCopies) => newest.filter((dot) => writes.has(dot));
+
+function Hints({ model, copies }: { readonly model: SessionModel; readonly copies: KeyCopies }) {
+  if (copies.hints.length === 0) return null;
+  return (
+    <section aria-label="Hints on their way">
+      <h3 className={styles["title"]}>Hints on their way</h3>
+      <ul className={styles["list"]}>
+        {copies.hints.map(({ holder, target, dots, since, event }) => (
+          <li key={`${holder} ${target}`}>
+            <button type="button" className={styles["link"]} onClick={() => selectEvent(event)}>
+              {holder} keeps {dots.join(" and ")} for {target}
+            </button>{" "}
+            <span className={styles["when"]}>for {agoText(model.at - since)}</span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function Losses({ copies }: { readonly copies: KeyCopies }) {
+  const { losses, writes } = copies;
+  if (losses.length === 0) return null;
+  return (
+    <section aria-label="Lost to last write wins">
+      <h3 className={styles["title"]}>
+        Lost to last write wins: {losses.length === 1 ? "1 version" : `${losses.length} versions`}
+      </h3>
+      <ul className={styles["list"]}>
+        {losses.map(({ dot, by, value, event }) => {
+          const lost = value ?? writes.get(dot)?.value ?? null;
+          return (
+            <li key={dot}>
+              <button type="button" className={styles["link"]} onClick={() => selectEvent(event)}>
+                {lost === null ? dot : `“${lost}” (${dot})`} lost to {by}
+              </button>
+            </li>
+          );
+        })}
+      </ul>
+    </section>
+  );
+}

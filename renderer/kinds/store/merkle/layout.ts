@@ -1,0 +1,63 @@
+/** The places of the twigs and of the box of values, for any depth of the tree and any size of the view. */
+import type { Level } from "../../../../shared/kinds/store/trace/divergence/levels.ts";
+
+export interface Room {
+  readonly width: number;
+  readonly height: number;
+  /** The size of the type in pixels. */
+  readonly em: number;
+  /** Kept free at the left for the words of each level. */
+  readonly margin: number;
+  readonly box: { readonly width: number; readonly height: number };
+}
+
+export interface Row {
+  readonly y: number;
+  readonly xs: readonly number[];
+  /** The distance between two twigs. */
+  readonly pitch: number;
+  /** The twig above, from which all of these hang; null for the root. */
+  readonly parent: { readonly x: number; readonly y: number } | null;
+}
+
+export interface Layout {
+  readonly rows: readonly Row[];
+  /** The distance between two rows. */
+  readonly step: number;
+  readonly box: { readonly left: number; readonly top: number; readonly width: number };
+}
+
+/** In em. A tree of few levels is not stretched further. */
+const stepMax = 6.2;
+const pitchMax: Readonly<Record<Level["kind"], number>> = { root: 0, ranges: 8, branches: 2.6, keys: 1.9 };
+/** Each level of branches is narrower than the one above, so that it looks like a part of it. */
+const narrowing = 0.78;
+
+const within = (value: number, least: number, most: number) => Math.max(least, Math.min(most, value));
+
+export function layoutOf(levels: readonly Level[], room: Room): Layout {
+  const { width, height, em, margin } = room;
+  const [left, right] = [margin + 0.3 * em, width - 0.3 * em];
+  const stem = within(height / 16, 0.7 * em, 2 * em);
+  const free = height - room.box.height - stem - em;
+  const step = within(free / Math.max(1, levels.length - 1), 0, stepMax * em);
+  const top = em + Math.max(0, free - step * (levels.length - 1)) / 2;
+  const rows: Row[] = [];
+  let parent: Row["parent"] = null;
+  let share = 1;
+  for (const [depth, { kind, twigs, way }] of levels.entries()) {
+    const pitch = Math.min(pitchMax[kind] * em * share, ((right - left) * share) / twigs.length);
+    const half = (pitch * twigs.length) / 2;
+    const middle = within(parent?.x ?? (left + right) / 2, left + half, right - half);
+    const xs = twigs.map((_twig, index) => middle - half + pitch * (index + 0.5));
+    const y = top + depth * step;
+    rows.push({ y, xs, pitch, parent });
+    parent = { x: xs[way] ?? middle, y };
+    if (kind === "branches") share *= narrowing;
+  }
+  const boxWidth = Math.min(room.box.width, width - 2);
+  const end = parent?.x ?? 0;
+  const centred = within((left + right - boxWidth) / 2, end - boxWidth + 3 * em, end - 3 * em);
+  const boxLeft = within(centred, 1, width - boxWidth - 1);
+  return { rows, step, box: { left: boxLeft, top: (parent?.y ?? top) + stem - 1, width: boxWidth } };
+}

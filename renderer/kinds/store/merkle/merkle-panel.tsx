@@ -1,0 +1,101 @@
+/** The Merkle diff: where two replicas differ, the comparison that finds it, and the repair. */
+import { GitCompareArrows } from "lucide-react";
+import { useEffect, useState } from "react";
+import { create } from "zustand";
+import type { SessionModel } from "../../../../shared/trace/model.ts";
+import { useLab } from "../../../base/store.ts";
+import { cx } from "../../../base/ui/cx.ts";
+import { EmptyState } from "../../../base/ui/empty-state.tsx";
+import { Choices } from "./choices.tsx";
+import { DifferButton } from "./differ-button.tsx";
+import { ExchangeSteps } from "./exchange-steps.tsx";
+import { KeyValues } from "./key-values.tsx";
+import styles from "./merkle.module.css";
+import { TreeFigure } from "./tree-figure.tsx";
+import { noChoice, useScene } from "./use-scene.ts";
+
+const usePairName = create<{ readonly name: string }>()(() => ({ name: "" }));
+
+/** The two replicas that the view shows, for its title. */
+export function MerklePair() {
+  return usePairName((state) => state.name);
+}
+
+export function MerklePanel({ isLarge = false }: { readonly isLarge?: boolean }) {
+  const session = useLab((state) => state.session);
+  // What was chosen belongs to one session.
+  return <MerkleDiff key={session} isLarge={isLarge} />;
+}
+
+function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
+  const hasLists = useLab((state) => state.lecture === "off") && isLarge;
+  const [chosen, setChoice] = useState(noChoice);
+  /** The caption is read aloud only to somebody who has asked for a repair: it changes with every write. */
+  const [hasActed, setActed] = useState(false);
+  const choice = hasLists ? chosen : noChoice;
+  const shown = useScene(choice);
+  const { model, focus, scene } = shown;
+  const name = focus?.diff.pair.join(" against ") ?? "";
+  useEffect(() => usePairName.setState({ name }), [name]);
+  if (focus === null || scene === null) return <NoPair model={model} />;
+  const { exchange, lead } = focus;
+  const [fact, consequence] = scene.sentences;
+  const text = (
+    <div className={styles["text"]}>
+      <p aria-live={hasActed && model.load?.running !== true ? "polite" : "off"} aria-atomic>
+        <span>{fact}</span> <span>{consequence}</span>
+      </p>
+      {shown.canAct && (
+        <DifferButton
+          shown={shown}
+          focus={focus}
+          onAct={() => {
+            setActed(true);
+            setChoice({ ...noChoice, pair: choice.pair });
+          }}
+        />
+      )}
+    </div>
+  );
+  return (
+    <div className={cx(styles["panel"], styles[isLarge ? "large" : "small"])}>
+      <div className={styles["picture"]}>
+        {isLarge && text}
+        <TreeFigure scene={scene} isLarge={isLarge} name={focus.diff.pair.join(" and ")}>
+          {lead !== null && scene.values !== null && (
+            <KeyValues
+              focus={focus}
+              keyName={lead.key}
+              relation={scene.values}
+              now={model.at}
+              isLarge={isLarge}
+            />
+          )}
+        </TreeFigure>
+        {!isLarge && text}
+        {hasLists && exchange !== null && (
+          <ExchangeSteps
+            key={exchange.id}
+            exchange={exchange}
+            chosen={choice.exchange === exchange.id ? choice.count : null}
+            onChoose={(count) => setChoice({ pair: choice.pair, exchange: exchange.id, count })}
+          />
+        )}
+      </div>
+      {hasLists && <Choices focus={focus} now={model.at} choice={choice} onChoose={setChoice} />}
+    </div>
+  );
+}
+
+function NoPair({ model: { replication, nodes } }: { readonly model: SessionModel }) {
+  const isSingle = replication !== null && (replication.n === 1 || nodes.size === 1);
+  return (
+    <EmptyState icon={GitCompareArrows} title="No two replicas to compare">
+      <p>
+        {isSingle
+          ? "Each key has only one replica here. Two can differ in a cluster with N of 2 or more."
+          : "The hash trees of two replicas appear here when two nodes own the same keys."}
+      </p>
+    </EmptyState>
+  );
+}

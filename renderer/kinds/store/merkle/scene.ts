@@ -1,0 +1,208 @@
+/** The scene of the Merkle diff: the levels that are drawn, how far a comparison has come, and the two sentences. */
+import type { PairDiff } from "../../../../shared/kinds/store/trace/divergence/differences.ts";
+import {
+  type Focus,
+  isUnderLoad,
+  mendDuring,
+} from "../../../../shared/kinds/store/trace/divergence/focus.ts";
+import {
+  comparedLevels,
+  keysBelow,
+  type Level,
+  levelsOf,
+  openFrom,
+} from "../../../../shared/kinds/store/trace/divergence/levels.ts";
+import type { Pair } from "../../../../shared/kinds/store/trace/divergence/placement.ts";
+import { asKey } from "../../../../shared/ids.ts";
+import { type MerkleExchange, foundIn, treesAfter } from "../../../../shared/kinds/store/trace/exchange.ts";
+import type { History } from "../../../../shared/trace/history.ts";
+import type { SessionModel } from "../../../../shared/trace/model.ts";
+import { pairName } from "../../../base/nodes.ts";
+import { groupedCount, plural } from "../../../base/format.ts";
+import { describeCarrier } from "./describe.ts";
+
+export interface Scene {
+  readonly levels: readonly Level[];
+  /** How the values of the lead stand to each other; null when they are not shown. */
+  readonly values: "equal" | "differs" | "unknown" | "open" | "travels" | "repaired" | null;
+  /** True when the differences that are drawn are gone. */
+  readonly isPast: boolean;
+  /** What is so, and what follows from it. */
+  readonly sentences: readonly [string, string];
+}
+
+export interface Setting {
+  readonly history: History;
+  readonly model: SessionModel;
+  readonly followed: string | null;
+  /** Whether the person can act on the cluster that is shown. */
+  readonly canAct: boolean;
+}
+
+/** The scene without a comparison. */
+export function sceneOf({ diff, lead, mended }: Focus, setting: Setting): Scene {
+  const levels = levelsOf(diff, lead);
+  const count = diff.differing.length;
+  if (mended !== null) {
+    const how = `Repaired ${mended.isMeanwhile ? "meanwhile " : ""}by ${describeCarrier(mended.by)}.`;
+    return {
+      levels,
+      values: "repaired",
+      isPast: true,
+      sentences: [`${shareOf(count, diff)} differed.`, how],
+    };
+  }
+  if (count > 0) {
+    const sentences = [
+      `${shareOf(count, diff)} ${count === 1 ? "differs" : "differ"}.`,
+      adviceFor(diff, setting),
+    ] as const;
+    return { levels, values: "differs", isPast: false, sentences };
+  }
+  const shown = diff.keys.find(({ place }) => place === lead && place.key === setting.followed);
+  const isBusy = isUnderLoad(setting.model);
+  // Under load the values change faster than anybody reads them.
+  const values = isBusy || shown?.verdict === "under way" ? null : (shown?.verdict ?? null);
+  return { levels, values, isPast: false, sentences: describeRest(diff, isBusy) };
+}
+
+const shareOf = (count: number, { keys, isCounted }: PairDiff) =>
+  isCounted
+    ? `${groupedCount(count)} of ${plural(Math.max(count, keys.length), "key")}`
+    : plural(count, "key");
+
+function describeRest(
+  { keys, ranges, unknown, underWay, isListed, isCounted }: PairDiff,
+  isBusy: boolean,
+): [string, string] {
+  if (ranges.length === 0) return ["These two own no keys together.", "Choose two others."];
+  if (unknown > 0 || !isListed) {
+    const known = keys.length - unknown;
+    const first = known === 0 ? "Not known yet." : `No difference in ${plural(known, "key")}.`;
+    return [first, `Their next comparison will tell about ${known === 0 ? "their" : "the older"} keys.`];
+  }
+  const proof = isBusy || underWay > 0 ? "Writes under way do not count." : "One hash proves it.";
+  if (!isCounted) return ["All their keys are equal.", proof];
+  if (keys.length === 0) return ["No keys yet.", "Equal roots mean equal data."];
+  const equal = keys.length === 1 ? "Their one key is equal" : `All ${plural(keys.length, "key")} are equal`;
+  return [`${equal}.`, proof];
+}
+
+/** Why the two cannot compare, and what helps; null when they can. */
+export function obstacleOf(model: SessionModel, pair: Pair): { why: string; help: string } | null {
+  for (const node of pair) {
+    const status = model.nodes.get(node)?.status ?? "removed";
+    if (status === "paused") return { why: `${node} is paused`, help: `Resume ${node}` };
+    if (status === "unreachable") return { why: `The lab cannot reach ${node}`, help: `Wait for ${node}` };
+    if (status === "starting") return { why: `${node} is starting`, help: `Wait for ${node}` };
+    if (status !== "running") return { why: `${node} is down`, help: `Restart ${node}` };
+  }
+  const isCut = [pairName(...pair), pairName(pair[1], pair[0])].some(
+    (link) => model.partition?.cut.includes(link) === true || model.links.get(link)?.["blocked"] === true,
+  );
+  return isCut ? { why: "The network is cut between them", help: "Heal the network" } : null;
+}
+
+function adviceFor({ pair, differing }: PairDiff, { model, canAct }: Setting): string {
+  const obstacle = obstacleOf(model, pair);
+  if (obstacle === null) return `A comparison will find ${differing.length === 1 ? "it" : "them"}.`;
+  return canAct ? `${obstacle.help} to see the repair.` : `${obstacle.why}.`;
+}
+
+/** A comparison in stages: one for each level that was answered, one for the repair, and one for the result. */
+export interface Descent {
+  readonly stages: number;
+  sceneAt(stage: number): Scene;
+}
+
+/** The comparison after its first `count` messages. */
+export function descentOf(focus: Focus, exchange: MerkleExchange, count: number, history: History): Descent {
+  const { diff, lead, placement } = focus;
+  const digitsOf = (key: string) => placement.of(asKey(key)).digits;
+  const root = treesAfter(exchange, count, digitsOf);
+  const isOver = exchange.ended !== null && count >= exchange.messages.length;
+  const all = comparedLevels(root, levelsOf(diff, lead), lead, digitsOf);
+  const firstOpen = all.findIndex(({ twigs }) => twigs.every(({ verdict }) => verdict === "open"));
+  const answered = firstOpen < 0 ? all.length : firstOpen;
+  const keys = root === null ? [] : keysBelow(root);
+  const repair = keys.find(({ key }) => key === lead?.key)?.repair ?? "none";
+  const stages = answered + (repair === "none" ? 0 : 1) + (isOver ? 1 : 0);
+  const asked = exchange.messages.slice(0, count).filter(({ kind }) => /^COMPARE(_KEYS)?$/.test(kind));
+  const hashes = plural(
+    asked.reduce((sum, message) => sum + message.hashes, 0),
+    "hash",
+    "hashes",
+  );
+  const differing = keys.filter(({ verdict }) => verdict === "differs").length;
+  const hasLead = diff.differing.includes(lead!) || repair !== "none";
+
+  function result(): Scene {
+    const { outcome, repaired } = exchange.ended!;
+    const scene = { levels: all, values: hasLead ? "differs" : null, isPast: false } as const;
+    if (outcome === "repaired") {
+      const how = `Comparing ${hashes} found ${repaired === 1 ? "it" : "them"}.`;
+      const values = repair === "none" ? null : "repaired";
+      return {
+        levels: all,
+        values,
+        isPast: true,
+        sentences: [`${shareOf(repaired, diff)} ${repaired === 1 ? "was" : "were"} repaired.`, how],
+      };
+    }
+    if (outcome !== "equal")
+      return { ...scene, sentences: ["The comparison was given up.", whyGivenUp(exchange)] };
+    if (!foundIn(exchange)) {
+      const sentences = ["The roots are equal.", "One hash was enough."] as const;
+      return { ...scene, values: null, sentences };
+    }
+    const mend = mendDuring(history, exchange);
+    const how =
+      mend === null ? "A write was under way." : `Repaired meanwhile by ${describeCarrier(mend.by)}.`;
+    const values = mend !== null && mend.key === lead?.key ? "repaired" : null;
+    return { levels: all, values, isPast: true, sentences: ["The roots differed.", how] };
+  }
+
+  function sceneAt(stage: number): Scene {
+    if (isOver && stage >= stages) return result();
+    const depth = Math.min(stage, answered);
+    const levels = openFrom(all, depth);
+    const isFound = depth === all.length && all.at(-1)!.kind === "keys" && differing > 0;
+    const values = !hasLead ? null : !isFound ? "open" : stage > answered ? "travels" : "differs";
+    const sentences = isFound
+      ? ([
+          `Comparing ${hashes} finds ${plural(differing, "key")}.`,
+          values === "travels" ? "The repair travels." : "The nodes check once more.",
+        ] as const)
+      : describeDescent(exchange, levels, depth);
+    return { levels, values, isPast: false, sentences };
+  }
+  return { stages, sceneAt };
+}
+
+function describeDescent(
+  { asker, peer }: MerkleExchange,
+  levels: readonly Level[],
+  depth: number,
+): [string, string] {
+  if (depth === 0) return [`${asker} sends its root.`, `Does ${peer} have the same?`];
+  if (levels[0]!.twigs[0]!.verdict === "equal") return ["The roots are equal.", "One hash was enough."];
+  if (depth === 1) return ["The roots differ.", "So some key must differ."];
+  return [`${describeLevel(levels[depth - 1]!, false)}.`, "Only what differs is opened."];
+}
+
+function whyGivenUp({ messages, peer }: MerkleExchange): string {
+  const isDeclined = messages.some(({ kind }) => kind === "DECLINE");
+  return isDeclined ? "The two see different rings." : `No answer came from ${peer} in time.`;
+}
+
+/** "15 of 16 equal"; empty for a level that was not compared yet. */
+export function describeLevel({ kind, twigs }: Level, isPast: boolean): string {
+  const count = (verdict: string) => twigs.filter((twig) => twig.verdict === verdict).length;
+  if (count("open") === twigs.length) return "";
+  if (count("unknown") === twigs.length) return "not known";
+  if (kind === "root")
+    return `the roots ${count("equal") === 1 ? "are equal" : isPast ? "differed" : "differ"}`;
+  if (twigs.every(({ isEmpty }) => isEmpty)) return `${twigs.length} empty ${kind}`;
+  if (twigs.length === 1 && kind === "keys") return "1 key";
+  return `${count("equal")} of ${twigs.length} ${kind === "branches" ? "" : `${kind} `}equal`;
+}

@@ -1,0 +1,86 @@
+/** What the Merkle diff shows at the cursor, with a comparison slowed down so that it can be followed. */
+import { useEffect, useState } from "react";
+import { type Focus, focusAt, type Wishes } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
+import { isSamePair, type Pair } from "../../../../shared/kinds/store/trace/divergence/placement.ts";
+import type { Key } from "../../../../shared/ids.ts";
+import { type MerkleExchange, exchangeOf } from "../../../../shared/kinds/store/trace/exchange.ts";
+import type { SessionModel } from "../../../../shared/trace/model.ts";
+import { useFollowedKey } from "../../../base/followed-key.ts";
+import { useLab } from "../../../base/store.ts";
+import { useSteadyModel } from "../../../base/use-steady-model.ts";
+import { descentOf, type Scene, sceneOf } from "./scene.ts";
+
+/** What a person has chosen in the large view. */
+export interface Choice {
+  readonly pair: Pair | null;
+  readonly exchange: string | null;
+  /** The number of its messages that are shown; null for all so far. */
+  readonly count: number | null;
+}
+
+export const noChoice: Choice = { pair: null, exchange: null, count: null };
+
+export interface Shown {
+  readonly model: SessionModel;
+  readonly focus: Focus | null;
+  readonly scene: Scene | null;
+  /** True at the present of the live lab. */
+  readonly canAct: boolean;
+  /** True until the picture has come to the end of its comparison. */
+  readonly isComparing: boolean;
+}
+
+/** At real speed a comparison descends within milliseconds. */
+const stageMs = 650;
+/** A comparison that ended longer ago is shown by its result. */
+const freshMs = 2_000;
+/** Above this, the timeline needs the page's time more than this view does. */
+const busyEventsPerSecond = 500;
+
+export function useScene(choice: Choice): Shown {
+  const isBusy = useLab((state) => state.rates.eventsPerSecond > busyEventsPerSecond);
+  const model = useSteadyModel(isBusy ? 1_000 : 250);
+  const history = useLab((state) => state.history);
+  const cursor = useLab((state) => state.cursor);
+  const isLive = useLab((state) => state.mode.kind === "live");
+  const isLesson = useLab((state) => state.unfolding);
+  const followed = useFollowedKey() as Key | null;
+  const [before, setBefore] = useState<Wishes["before"]>(null);
+  const chosen = choice.exchange === null ? null : exchangeOf(history, choice.exchange, cursor);
+  const focus = focusAt(history, model, cursor, { followed, pair: choice.pair, exchange: chosen, before });
+  const key = focus?.lead?.key ?? null;
+  if (focus !== null && !(isSamePair(focus.diff.pair, before?.pair ?? null) && before?.key === key))
+    setBefore({ pair: focus.diff.pair, key });
+  const canAct = isLive && cursor === null;
+  const exchange = focus?.exchange ?? null;
+  const count = chosen === null ? null : choice.count;
+  const descent = focus && exchange && descentOf(focus, exchange, count ?? exchange.messages.length, history);
+  const isFresh = model.at - (exchange?.ended?.event.at ?? model.at) < freshMs;
+  const stages = descent?.stages ?? 0;
+  const stage = useStage(exchange, stages, count === null && (canAct || isLesson), isFresh);
+  const scene = descent?.sceneAt(stage) ?? (focus && sceneOf(focus, { history, model, followed, canAct }));
+  const isComparing = exchange !== null && (exchange.ended === null || stage < stages);
+  return { model, focus, scene, canAct, isComparing };
+}
+
+/** The stage that is shown. While `isPaced`, it follows a fresh comparison one stage at a time. */
+function useStage(
+  exchange: MerkleExchange | null,
+  stages: number,
+  isPaced: boolean,
+  isFresh: boolean,
+): number {
+  const id = exchange?.id ?? null;
+  const [paced, setPaced] = useState({ id, stage: Number.POSITIVE_INFINITY });
+  if (paced.id !== id) {
+    const isStill = !isFresh || window.matchMedia("(prefers-reduced-motion: reduce)").matches;
+    setPaced({ id, stage: isStill ? Number.POSITIVE_INFINITY : 0 });
+  }
+  const isBehind = paced.stage < stages;
+  useEffect(() => {
+    if (!isBehind) return undefined;
+    const timer = setTimeout(() => setPaced({ id: paced.id, stage: paced.stage + 1 }), stageMs);
+    return () => clearTimeout(timer);
+  }, [isBehind, paced]);
+  return isPaced ? Math.min(paced.stage, stages) : stages;
+}

@@ -1,0 +1,66 @@
+/** The store's part of the dialog New cluster: quorum, consistency, failure detection and replication. */
+import { useState } from "react";
+import { type LabState, presets } from "../../../../shared/contract/state.ts";
+import { membershipPresets } from "../../../../shared/kinds/store/membership/presets.ts";
+import { InputField, SelectField } from "../../../base/ui/field.tsx";
+import type { KindForm } from "../../../shell/new-cluster/kind-fields.tsx";
+import { quorumHint, quorumProblem } from "./quorum.ts";
+import { ReplicationFields } from "./replication-fields.tsx";
+import { firstReplication, replicationProblem, settingsFrom } from "./replication.ts";
+
+type Preset = (typeof presets)[number];
+
+const presetLabels: Record<Preset, string> = {
+  lab: "lab: fast, a killed node is dead for all in under 2 s",
+  lan: "lan: the timing of real clusters",
+  classroom: "classroom: slow enough to watch",
+};
+
+/** `lab` has the settings to begin with. */
+export function useStoreForm(lab: LabState | null, nodes: number): KindForm {
+  const [preset, setPreset] = useState<Preset>(lab?.cluster.preset ?? "lab");
+  const [quorum, setQuorum] = useState({
+    n: String(lab?.cluster.n ?? 3),
+    r: String(lab?.cluster.r ?? 2),
+    w: String(lab?.cluster.w ?? 2),
+  });
+  const [replication, setReplication] = useState(firstReplication);
+  const numbers = { n: Number(quorum.n), r: Number(quorum.r), w: Number(quorum.w) };
+  return {
+    params: { ...numbers, preset, replication: settingsFrom(replication) },
+    problem: quorumProblem(numbers) ?? replicationProblem(replication),
+    hint:
+      replication.consistency === "strong"
+        ? "Strong requests need a majority of up to 5 voters. N, R and W apply only to eventual requests."
+        : quorumHint(nodes, numbers),
+    besideNodes: (["n", "r", "w"] as const).map((name) => (
+      <InputField
+        key={name}
+        label={{ n: "N, copies", r: "R, to read", w: "W, to write" }[name]}
+        inputMode="numeric"
+        value={quorum[name]}
+        onValue={(next) => setQuorum({ ...quorum, [name]: next })}
+      />
+    )),
+    fields: (
+      <>
+        <SelectField
+          label="Consistency"
+          value={replication.consistency}
+          onValue={(consistency) => setReplication({ ...replication, consistency })}
+        >
+          <option value="eventual">eventual: quorums; concurrent writes become siblings</option>
+          <option value="strong">strong: Raft; one order, and a minority refuses</option>
+        </SelectField>
+        <SelectField
+          label="Failure detection"
+          hint={`Probes every ${membershipPresets[preset].probeInterval} ms.`}
+          value={preset}
+          onValue={setPreset}
+          options={presets.map((each) => [each, presetLabels[each]])}
+        />
+        <ReplicationFields fields={replication} onChange={setReplication} />
+      </>
+    ),
+  };
+}

@@ -1,0 +1,48 @@
+/** The state of a Raft group and of its members, in words. */
+import { listed } from "../../../../shared/text/listed.ts";
+import type { RaftGroup } from "../../../../shared/kinds/store/trace/raft/groups.ts";
+import { nodeOf, type RaftMember } from "../../../../shared/kinds/store/trace/raft/state.ts";
+import { plural } from "../../../base/format.ts";
+
+const majority = (voters: readonly string[]): number => Math.floor(voters.length / 2) + 1;
+const names = (members: readonly string[]): string => listed(members.map(nodeOf).sort());
+
+function describeLead({ leader, unheard }: RaftGroup): string {
+  if (leader === null)
+    return unheard.length === 0
+      ? "Nobody leads, so strong requests wait."
+      : "None of the nodes that the lab hears leads.";
+  const { node, term } = leader;
+  return unheard.includes(node)
+    ? `${node} led term ${term} when the lab last heard it.`
+    : `${node} leads term ${term}.`;
+}
+
+export function describeGroup(group: RaftGroup): string {
+  const { leader, members, configuration } = group;
+  const { voters, outgoing } = configuration;
+  const leaders = members.filter(({ role, term }) => role === "leader" && term === leader?.term);
+  if (leaders.length > 1)
+    return `Election safety is broken: ${listed(leaders.map(({ node }) => node))} lead the same term.`;
+  const lead = describeLead(group);
+  if (outgoing.length > 0)
+    return `${lead} Joint consensus: it takes a majority of ${names(outgoing)}, and one of ${names(voters)}.`;
+  return voters.length === 0
+    ? lead
+    : `${lead} A majority is ${majority(voters)} of ${plural(voters.length, "voter")}.`;
+}
+
+/** By the member's own log, which is what it acts on. */
+export const isVoter = ({ name, configuration }: RaftMember): boolean =>
+  configuration.voters.includes(name) || configuration.outgoing.includes(name);
+
+export function describeRole(member: RaftMember, { leader }: RaftGroup): string {
+  const { role, granted, configuration, violation } = member;
+  if (violation !== null) return "stopped";
+  if (role === "leader") return member.term === leader?.term ? "leader" : "stale leader";
+  if (role === "follower") return isVoter(member) ? "follower" : "learner";
+  return `${role} ${granted.length}/${configuration.voters.length}`;
+}
+
+export const describeLog = ({ node, base, commit, last }: RaftMember): string =>
+  `Log of ${node}: compacted up to ${base}, committed and applied up to ${commit}, last entry ${last}`;

@@ -1,0 +1,140 @@
+import { ChevronDown, Crown } from "lucide-react";
+import { useState } from "react";
+import {
+  groupOfKey,
+  groupsOf,
+  type RaftGroup,
+  describeRange,
+} from "../../../../shared/kinds/store/trace/raft/groups.ts";
+import { perform } from "../../../actions/act.ts";
+import { groupActions, memberActions } from "./actions.ts";
+import { mayWrite, useRefusal } from "../../../base/joined.ts";
+import { labStore, useLab } from "../../../base/store.ts";
+import { Button } from "../../../base/ui/button.tsx";
+import { EmptyState } from "../../../base/ui/empty-state.tsx";
+import { Menu } from "../../../base/ui/menu.tsx";
+import { ScrollPart } from "../../../base/ui/scroll-part.tsx";
+import { useSteadyModel } from "../../../base/use-steady-model.ts";
+import { CellLegend } from "./log-cells.tsx";
+import { MemberTable, type Shown } from "./member-table.tsx";
+import styles from "./raft.module.css";
+import { describeGroup } from "./describe.ts";
+
+/** Every Raft group with the roles, timers and logs of its members, at the moment of the cursor. */
+export function RaftPanel({ isLarge = false }: { readonly isLarge?: boolean }) {
+  const model = useSteadyModel();
+  const isNow = useLab(({ mode, cursor }) => mode.kind === "live" && cursor === null);
+  const groups = groupsOf(model);
+  if (groups.length === 0)
+    return (
+      <EmptyState
+        icon={Crown}
+        title="Raft's leader, votes and logs appear here"
+        action={isNow && isLarge && <FirstWrite />}
+      >
+        Strong keys get one order through a log that a leader copies to a majority.{" "}
+        {isNow ? "The first strong request starts the first election." : "No node ran Raft at this moment."}
+      </EmptyState>
+    );
+  return (
+    <ScrollPart className={styles["panel"]} label="Raft">
+      {groups.map((group) => (
+        <Group key={group.number} model={model} group={group} isNow={isNow} hasControls={isNow && isLarge} />
+      ))}
+      {isLarge && <CellLegend />}
+    </ScrollPart>
+  );
+}
+
+const demoKey = "raft:demo";
+let written = 0;
+
+/** Writes through the leader, or else through any running node. */
+async function write(leader?: string): Promise<void> {
+  const { lab, run } = labStore.getState();
+  const node = leader ?? (lab?.nodes.find(({ status }) => status === "running") ?? lab?.nodes[0])?.id;
+  if (node !== undefined && (await mayWrite(`The lab writes the strong key ${demoKey}.`)))
+    await run("data.put", { node, key: demoKey, value: String(++written), consistency: "strong" });
+}
+
+function FirstWrite() {
+  const [isBusy, setBusy] = useState(false);
+  const refusal = useRefusal("data.put");
+  const begin = () => {
+    setBusy(true);
+    void write().finally(() => setBusy(false));
+  };
+  return (
+    <Button variant="primary" disabled={isBusy} problem={refusal} onClick={begin}>
+      {isBusy ? "The nodes are founding a group…" : "Write a strong key"}
+    </Button>
+  );
+}
+
+function Group(props: Shown) {
+  const { model, group, hasControls } = props;
+  const refusal = useRefusal("data.put");
+  return (
+    <section aria-label={`Group ${group.number}`}>
+      <div className={styles["head"]}>
+        <p>
+          {model.raft.splits.length > 0 && (
+            <b>
+              Group {group.number}, {describeRange(model.raft, group.number)}:{" "}
+            </b>
+          )}
+          {describeGroup(group)}
+        </p>
+        {hasControls && groupOfKey(model.raft, demoKey) === group.number && (
+          <Button
+            title={`Writes the next number to the strong key ${demoKey}`}
+            problem={refusal}
+            onClick={() => void write(group.leader?.node)}
+          >
+            Write
+          </Button>
+        )}
+        {hasControls && <GroupButtons group={group} />}
+      </div>
+      {group.members
+        .filter(({ violation }) => violation !== null)
+        .map(({ node, violation }) => (
+          <p key={node} role="alert" className={styles["violation"]}>
+            {node} found an invariant broken, and takes no part until it is restarted. {violation}
+          </p>
+        ))}
+      <MemberTable {...props} />
+    </section>
+  );
+}
+
+function GroupButtons({ group }: { readonly group: RaftGroup }) {
+  const [kill, isolate, unpin] = groupActions(group);
+  const voters = group.members.map(({ node, name }) => {
+    const [, , vote] = memberActions(group, node);
+    return {
+      label: node,
+      checked: group.configuration.voters.includes(name),
+      problem: vote.refusal,
+      run: () => void perform(vote),
+    };
+  });
+  return (
+    <>
+      {[kill, isolate].map((action) => (
+        <Button key={action.id} problem={action.refusal} onClick={() => void perform(action)}>
+          {action.label}
+        </Button>
+      ))}
+      <Menu
+        entries={[
+          ...voters,
+          "separator",
+          { label: unpin.label, problem: unpin.refusal, run: () => void perform(unpin) },
+        ]}
+      >
+        <Button icon={ChevronDown}>Voters</Button>
+      </Menu>
+    </>
+  );
+}

@@ -1,0 +1,60 @@
+/** Checks whether keys have enough copies, and whether enough owners can be reached to read and write them. */
+import type { Key } from "../../../../shared/ids.ts";
+import type { Quorum } from "../../../../shared/kinds/store/replication/types.ts";
+import type { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
+import type { SessionModel } from "../../../../shared/trace/model.ts";
+import { shownNodes } from "../../../base/nodes.ts";
+
+/** The health of one side of a partition, or of all nodes without a partition. */
+export interface SideHealth {
+  readonly side: readonly string[];
+  readonly unreadable: readonly Key[];
+  readonly unwritable: readonly Key[];
+}
+
+/** The groups of nodes that reach each other. A group whose nodes were all removed is not a side. */
+export function reachingGroups(model: SessionModel): readonly (readonly string[])[] {
+  const groups = model.partition?.groups.filter((group) => group.length > 0) ?? [];
+  return groups.length > 1 ? groups : [shownNodes(model).map(({ node }) => node)];
+}
+
+export function healthOn(
+  keys: readonly Key[],
+  ring: Ring,
+  { n, r, w }: Quorum,
+  isRunning: (node: string) => boolean,
+  sides: readonly (readonly string[])[],
+): SideHealth[] {
+  return sides.map((side) => {
+    const here = new Set(side.filter(isRunning));
+    const alive = keys.map((key) => ring.owners(key, n).filter((owner) => here.has(owner)).length);
+    const short = (needed: number) => keys.filter((_, index) => alive[index]! < needed);
+    return { side, unreadable: short(r), unwritable: short(w) };
+  });
+}
+
+/** Explains why there are fewer copies than N. Null when there are enough nodes. */
+export function copiesWarning(nodes: number, n: number): string | null {
+  if (n <= nodes) return null;
+  const have = nodes === 1 ? "there is only 1 node" : `there are only ${nodes} nodes`;
+  return `Each key should have ${n} copies, but ${have}: two copies would lie on one node and be lost together, so only ${nodes} ${nodes === 1 ? "is" : "are"} kept.`;
+}
+
+/** The number of keys for each node: as first owner, and as any owner. */
+export function keysPerNode(
+  keys: readonly Key[],
+  ring: Ring,
+  n: number,
+): ReadonlyMap<string, { readonly first: number; readonly any: number }> {
+  const counts = new Map<string, { first: number; any: number }>(
+    ring.nodes.map((node) => [node, { first: 0, any: 0 }]),
+  );
+  for (const key of keys) {
+    for (const [index, owner] of ring.owners(key, n).entries()) {
+      const count = counts.get(owner)!;
+      count.any += 1;
+      if (index === 0) count.first += 1;
+    }
+  }
+  return counts;
+}

@@ -1,0 +1,89 @@
+/** The walk from a key in words, and whether its owners can answer. */
+import { ChevronRight, CircleCheck, TriangleAlert } from "lucide-react";
+import { Fragment } from "react";
+import { asKey } from "../../../../shared/ids.ts";
+import type { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
+import type { SessionModel } from "../../../../shared/trace/model.ts";
+import type { Replication } from "../../../../shared/kinds/store/trace/fold.ts";
+import { cx } from "../../../base/ui/cx.ts";
+import { isHalted, shownNodes } from "../../../base/nodes.ts";
+import { nodesLabel } from "../../../../shared/trace/fault-labels.ts";
+import { ownersOn, type WalkStep, turnOf } from "../../../../shared/kinds/store/ring/arcs.ts";
+import { reachingGroups } from "./health.ts";
+import { quorumWarning, verdictsOn } from "./quorum.ts";
+import styles from "./ring.module.css";
+
+export function KeyWalk(props: {
+  readonly model: SessionModel;
+  readonly cluster: Replication;
+  readonly keyName: string;
+  readonly ring: Ring;
+  readonly steps: readonly WalkStep[];
+}) {
+  const { model, cluster, keyName, ring, steps } = props;
+  const position = ring.position(asKey(keyName));
+  const nodes = shownNodes(model);
+  const statusOf = (node: string) => nodes.find((candidate) => candidate.node === node)?.status ?? "stopped";
+  const owners = ownersOn(steps);
+  const sides = reachingGroups(model);
+  return (
+    <section className={styles["key"]} aria-label={`Owners of ${keyName}`}>
+      <p>
+        <code>{keyName}</code> lies at <code>0x{position.toString(16).padStart(8, "0")}</code>,{" "}
+        {(turnOf(position) * 100).toFixed(2)} % of the way round. Clockwise from there:
+      </p>
+      <ol className={styles["walk"]}>
+        {runsOf(steps).map(({ step, count }, index) => {
+          const status = statusOf(step.node);
+          const isOwner = step.role === "owner";
+          return (
+            <Fragment key={`${step.position}`}>
+              {index > 0 && <ChevronRight aria-hidden className={styles["arrow"]} />}
+              <li className={cx(styles["step"], isOwner ? styles["isOwner"] : styles["passed"])}>
+                {isOwner && <b>{owners.indexOf(step.node) + 1}.</b>} {step.node}
+                {isOwner && isHalted(status) && <span className={styles["dead"]}>✕ {status}</span>}
+                {step.role === "stand-in" && <span> stands in</span>}
+                {step.role === "passed" && <span> passed over{count > 1 && ` ${count} times`}</span>}
+              </li>
+            </Fragment>
+          );
+        })}
+      </ol>
+      {verdictsOn(owners, (node) => statusOf(node) === "running", sides, cluster).map((verdict) => {
+        const warning = quorumWarning(verdict, { ...cluster, n: owners.length });
+        const Icon = warning === null ? CircleCheck : TriangleAlert;
+        const where = sides.length > 1 ? `On the side of ${nodesLabel(verdict.side)}: ` : "";
+        return (
+          <p
+            key={verdict.side.join()}
+            className={cx(styles["verdict"], warning !== null && styles["warning"])}
+          >
+            <Icon aria-hidden className={styles["icon"]} />
+            <span>
+              {where}
+              {warning ??
+                `${verdict.live.length} of ${owners.length} owners can answer: reads and writes work.`}
+            </span>
+          </p>
+        );
+      })}
+    </section>
+  );
+}
+
+/** Combines consecutive virtual nodes of one node that are passed over. */
+function runsOf(steps: readonly WalkStep[]): { step: WalkStep; count: number }[] {
+  const runs: { step: WalkStep; count: number }[] = [];
+  for (const step of steps) {
+    const last = runs.at(-1);
+    if (
+      last !== undefined &&
+      step.role === "passed" &&
+      last.step.role === "passed" &&
+      last.step.node === step.node
+    )
+      last.count++;
+    else runs.push({ step, count: 1 });
+  }
+  return runs;
+}

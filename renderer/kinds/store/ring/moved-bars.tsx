@@ -1,0 +1,70 @@
+/** How many keys a join or leave moves: on the ring only the share of one node, with a modulus nearly all. */
+import { useMemo } from "react";
+import { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
+import type { Replication } from "../../../../shared/kinds/store/trace/fold.ts";
+import { groupedCount, plural } from "../../../base/format.ts";
+import { previewOf } from "./preview.ts";
+import { useRingColours } from "./ring-drawing.tsx";
+import styles from "./ring.module.css";
+import type { ChangeTopic } from "./subject.ts";
+import { percent } from "./captions.ts";
+
+export function MovedBars({
+  topic,
+  cluster,
+}: {
+  readonly topic: ChangeTopic;
+  readonly cluster: Replication;
+}) {
+  const { change, preview, keys } = topic;
+  const { virtualNodes } = cluster;
+  const colour = useRingColours()(change.node);
+  const real = useMemo(() => {
+    if (topic.after.virtualNodes === virtualNodes) return null;
+    const [before, after] = [topic.before, topic.after].map(({ nodes }) => Ring.of(nodes, virtualNodes));
+    return previewOf(topic.keys.all, before!, after!, 1);
+  }, [topic, virtualNodes]);
+  const title = change.isPreview ? "Keys that would move" : "Keys that move";
+  return (
+    <section className={styles["figures"]} aria-label={title}>
+      <b>{title}</b>
+      <Bar
+        name={real === null ? "on the ring" : "on this ring"}
+        share={preview.ring.moved / preview.keys}
+        colour={colour.strong}
+      />
+      {real !== null && (
+        <Bar
+          name={`with ${plural(virtualNodes, "place")} each`}
+          share={real.ring.moved / real.keys}
+          colour={colour.strong}
+        />
+      )}
+      <Bar name="with hash modulo n" share={preview.modulo.moved / preview.keys} colour="var(--lc-text-3)" />
+      <p className={styles["hint"]}>
+        {keys.isSample
+          ? `Counted on ${groupedCount(preview.keys)} sample keys; ${keys.drawn.length} are drawn.`
+          : `Counted on ${plural(preview.keys, "key")} of this session.`}
+      </p>
+    </section>
+  );
+}
+
+function Bar({
+  name,
+  share,
+  colour,
+}: {
+  readonly name: string;
+  readonly share: number;
+  readonly colour: string;
+}) {
+  return (
+    <p className={styles["method"]}>
+      {name} <b>{percent(share)}</b>
+      <span className={styles["track"]}>
+        <span style={{ width: `${share * 100}%`, background: colour }} />
+      </span>
+    </p>
+  );
+}

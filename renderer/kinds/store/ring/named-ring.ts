@@ -1,0 +1,71 @@
+/** The ring of few places: each has its disc on the ring itself. */
+import type { Size } from "../../../base/ui/use-size.ts";
+import { onCircle } from "../../../cluster/geometry.ts";
+import { turnOf } from "../../../../shared/kinds/store/ring/arcs.ts";
+import { warpFor } from "../../../../shared/pictures/story/picture/spread.ts";
+import type { RingSubject } from "./subject.ts";
+import {
+  ahead,
+  bandsOf,
+  changeNotes,
+  type NodeDisc,
+  type Note,
+  origin,
+  placeLook,
+  stepLook,
+  type Track,
+  type Tracks,
+  walkNotes,
+  walkOver,
+} from "./track.ts";
+import { percent } from "./captions.ts";
+
+export function namedRing(
+  subject: RingSubject,
+  size: Size,
+  unit: number,
+  radius: number,
+  discRadius: number,
+): Tracks {
+  const { ring, topic, down, shares } = subject;
+  const key = topic.kind === "key" ? [turnOf(topic.position)] : [];
+  const turns = ring.points.map(({ position }) => turnOf(position));
+  const gap = Math.min((discRadius * 3) / (2 * Math.PI * radius), 0.85 / (turns.length + 1));
+  const warp = warpFor([...turns, ...key], gap);
+  const discs = ring.points.map(({ node, position }): NodeDisc => {
+    const step = topic.kind === "key" ? topic.steps.find((each) => each.position === position) : undefined;
+    const look =
+      step !== undefined ? stepLook(step, down) : topic.kind === "key" ? "quiet" : placeLook(node, subject);
+    return { ...onCircle(origin, radius, warp(turnOf(position))), radius: discRadius, node, look };
+  });
+  const along = { radius, discs };
+  const notes: Note[] = [];
+  let walk: Track["walk"] = null;
+  if (topic.kind === "key") {
+    const from = warp(key[0]!);
+    walk = walkOver(
+      topic.steps,
+      from,
+      topic.steps.map(({ position }) => warp(key[0]! + ahead(topic.position, position))),
+    );
+    notes.push(...walkNotes(topic, along, from, down, unit));
+  } else if (topic.kind === "change") {
+    const moves = topic.moves.map((move) => ({ ...move, from: warp(move.from), to: warp(move.to) }));
+    notes.push(...changeNotes(topic, along, moves, unit));
+  } else if (ring.virtualNodes === 1)
+    notes.push(
+      ...discs.map((disc): Note => ({
+        text: percent(shares.get(disc.node) ?? 0),
+        tone: "plain",
+        beside: disc,
+      })),
+    );
+  const bands = bandsOf(subject).map((band) => ({ ...band, from: warp(band.from), to: warp(band.to) }));
+  const centre = { x: size.width / 2, y: size.height / 2 };
+  return {
+    centre,
+    ring: { radius, thickness: discRadius * 0.85, bands, discs, walk, notes },
+    lens: null,
+    warp,
+  };
+}

@@ -1,0 +1,200 @@
+/** The folded rows beside the large ring: another key, a preview, and the state of keys and moves. */
+import { Plus } from "lucide-react";
+import { useId, useMemo } from "react";
+import { asNodeId, type Key } from "../../../../shared/ids.ts";
+import { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
+import type { SessionModel } from "../../../../shared/trace/model.ts";
+import type { Replication } from "../../../../shared/kinds/store/trace/fold.ts";
+import { shownNodes } from "../../../base/nodes.ts";
+import { labStore, select, useLab } from "../../../base/store.ts";
+import { Button } from "../../../base/ui/button.tsx";
+import { InputField, SelectField } from "../../../base/ui/field.tsx";
+import { Fold } from "../../../base/ui/fold.tsx";
+import { plural } from "../../../base/format.ts";
+import { useRefusal } from "../../../base/joined.ts";
+import { nextName, type RingChange } from "./change.ts";
+import { HealthPanel } from "./health-panel.tsx";
+import { keysPerNode } from "./health.ts";
+import { KeyWalk } from "./key-walk.tsx";
+import { MovesPanel } from "./moves-panel.tsx";
+import { LeaderList } from "./raft-leaders.tsx";
+import styles from "./ring.module.css";
+import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
+import { percent } from "./captions.ts";
+
+interface FoldsProps {
+  readonly model: SessionModel;
+  readonly cluster: Replication;
+  readonly subject: RingSubject;
+  readonly followed: KeyTopic | null;
+  readonly seen: readonly Key[];
+  /** The text of the key field while somebody types. */
+  readonly typed: string | null;
+  readonly onType: (key: string | null) => void;
+  readonly preview: RingChange | null;
+  readonly onPreview: (change: RingChange | null) => void;
+}
+
+export function RingFolds(props: FoldsProps) {
+  const { model, cluster, subject, followed, seen } = props;
+  const real = Ring.of(
+    shownNodes(model).map(({ node }) => node),
+    cluster.virtualNodes,
+  );
+  return (
+    <div>
+      <Fold title="Follow a key">
+        <KeyField {...props} />
+        {followed !== null && (
+          <KeyWalk
+            model={model}
+            cluster={cluster}
+            keyName={followed.key}
+            ring={real}
+            steps={followed.steps}
+          />
+        )}
+      </Fold>
+      <Fold title="Try a join or a leave">
+        <PreviewField {...props} />
+        {subject.topic.kind === "change" && <Ways topic={subject.topic} n={cluster.n} />}
+      </Fold>
+      <Fold title="Keys at risk">
+        <HealthPanel model={model} cluster={cluster} ring={real} keys={seen} />
+      </Fold>
+      <Fold title="Keys on each node">
+        <Load model={model} ring={real} n={cluster.n} keys={seen} />
+        <MovesPanel model={model} />
+      </Fold>
+      {subject.leaders.length > 0 && (
+        <Fold title="Raft leaders">
+          <LeaderList model={model} />
+        </Fold>
+      )}
+    </div>
+  );
+}
+
+const offeredKeysMax = 200;
+
+function KeyField({ followed, seen, typed, onType, onPreview }: FoldsProps) {
+  const list = useId();
+  const keep = (key: string | null) => {
+    if (key !== null && key !== "") select({ kind: "key", key });
+    onType(null);
+  };
+  return (
+    <>
+      <InputField
+        label="Key"
+        mono
+        value={typed ?? followed?.key ?? ""}
+        placeholder="user:1"
+        list={list}
+        onValue={(next) => {
+          onType(next);
+          onPreview(null);
+        }}
+        onBlur={() => keep(typed)}
+        onKeyDown={(event) => event.key === "Enter" && keep(event.currentTarget.value)}
+      />
+      <datalist id={list}>
+        {seen.slice(0, offeredKeysMax).map((known) => (
+          <option key={known} value={known}>
+            {known}
+          </option>
+        ))}
+      </datalist>
+    </>
+  );
+}
+
+function PreviewField({ model, preview, onPreview }: FoldsProps) {
+  const isLive = useLab((state) => state.mode.kind === "live");
+  const nodes = shownNodes(model);
+  const next = nextName(model);
+  const choose = (value: string) => {
+    if (value === "none") onPreview(null);
+    else if (value === "join") onPreview({ kind: "join", node: next, isPreview: true });
+    else onPreview({ kind: "leave", node: asNodeId(value.slice("leave ".length)), isPreview: true });
+  };
+  const refusal = useRefusal("node.add");
+  const value = preview === null ? "none" : preview.kind === "join" ? "join" : `leave ${preview.node}`;
+  return (
+    <>
+      <SelectField label="What would move" value={value} onValue={choose}>
+        <option value="none">Nothing: the ring as it is</option>
+        <option value="join">If {next} joined</option>
+        {nodes.map(({ node }) => (
+          <option key={node} value={`leave ${node}`} disabled={nodes.length === 1}>
+            If {node} left
+          </option>
+        ))}
+      </SelectField>
+      {value === "join" && isLive && (
+        <p>
+          <Button
+            variant="primary"
+            icon={Plus}
+            problem={refusal}
+            onClick={() => void labStore.getState().run("node.add", {})}
+          >
+            Add {next}
+          </Button>
+        </p>
+      )}
+    </>
+  );
+}
+
+const waysMax = 6;
+
+/** From which node to which the keys go, and how many copies follow them. */
+function Ways({ topic: { preview, change }, n }: { readonly topic: ChangeTopic; readonly n: number }) {
+  const { copies } = preview;
+  const methods = { "On the ring": preview.ring.ways, "With hash modulo n": preview.modulo.ways };
+  return (
+    <>
+      {Object.entries(methods).map(([name, ways]) => (
+        <ul key={name} className={styles["rows"]} aria-label={name}>
+          <li>
+            <b>{name}</b>
+          </li>
+          {ways.slice(0, waysMax).map(({ from, to, keys }) => (
+            <li key={`${from} ${to}`}>
+              {from} → {to} <span>{percent(keys / preview.keys)}</span>
+            </li>
+          ))}
+          {ways.length > waysMax && <li>and {plural(ways.length - waysMax, "more way")}</li>}
+        </ul>
+      ))}
+      <p className={styles["hint"]}>
+        A key moves when its first owner changes. With {plural(n, "copy", "copies")} of each key,{" "}
+        {percent(copies.sent / copies.all)} of all copies {change.isPreview ? "would be" : "are"} sent to
+        another node.
+      </p>
+    </>
+  );
+}
+
+function Load(props: {
+  readonly model: SessionModel;
+  readonly ring: Ring;
+  readonly n: number;
+  readonly keys: readonly Key[];
+}) {
+  const { model, ring, n, keys } = props;
+  const load = useMemo(() => keysPerNode(keys, ring, n), [keys, ring, n]);
+  return (
+    <ul className={styles["rows"]}>
+      {shownNodes(model).map(({ node }) => (
+        <li key={node}>
+          {node}{" "}
+          <span>
+            {plural(load.get(node)?.any ?? 0, "key")}, {plural(model.served.get(node) ?? 0, "request")}
+          </span>
+        </li>
+      ))}
+    </ul>
+  );
+}

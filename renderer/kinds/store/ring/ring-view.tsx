@@ -1,0 +1,125 @@
+/** The hash ring: small as a picture with a caption, large with a headline, figures and controls. */
+import { CircleDashed } from "lucide-react";
+import { useState } from "react";
+import type { SessionModel } from "../../../../shared/trace/model.ts";
+import type { Replication } from "../../../../shared/kinds/store/trace/fold.ts";
+import { shownNodes } from "../../../base/nodes.ts";
+import { usePointed } from "../../../base/pointed.ts";
+import { Aloud } from "../../../base/ui/aloud.tsx";
+import { EmptyState } from "../../../base/ui/empty-state.tsx";
+import { NoCluster } from "../../../base/ui/no-cluster.tsx";
+import { useSize } from "../../../base/ui/use-size.ts";
+import { useSteadyModel } from "../../../base/use-steady-model.ts";
+import { plural } from "../../../base/format.ts";
+import { nextName, type RingChange } from "./change.ts";
+import { MovedBars } from "./moved-bars.tsx";
+import { NodeShares } from "./node-shares.tsx";
+import { PlacesSlider } from "./places-slider.tsx";
+import { RingDrawing } from "./ring-drawing.tsx";
+import { RingFolds } from "./ring-folds.tsx";
+import styles from "./ring.module.css";
+import { sceneOf } from "./scene.ts";
+import type { RingSubject } from "./subject.ts";
+import { useSubject } from "./use-subject.ts";
+import { captionOf, headlineOf, middleOf } from "./captions.ts";
+
+export function RingView({ isLarge = false }: { readonly isLarge?: boolean }) {
+  const model = useSteadyModel(250);
+  const cluster = model.replication;
+  if (shownNodes(model).length === 0 || cluster === null || cluster.virtualNodes < 1 || cluster.n < 1)
+    return (
+      <EmptyState icon={CircleDashed} title="The hash ring appears here">
+        <NoCluster>
+          Start a cluster from the cluster menu: each node takes its places on the ring, and each key has its
+          owners.
+        </NoCluster>
+      </EmptyState>
+    );
+  return isLarge ? (
+    <LargeRing model={model} cluster={cluster} />
+  ) : (
+    <SmallRing model={model} cluster={cluster} />
+  );
+}
+
+interface RingProps {
+  readonly model: SessionModel;
+  readonly cluster: Replication;
+}
+
+function SmallRing({ model, cluster }: RingProps) {
+  const { subject } = useSubject(model, cluster, null);
+  const [box, size] = useSize<HTMLDivElement>();
+  const scene = size === null ? null : sceneOf(subject, size, false);
+  return (
+    <figure className={styles["small"]}>
+      <div ref={box} className={styles["drawing"]}>
+        {size !== null && scene !== null && <RingDrawing subject={subject} scene={scene} size={size} />}
+        <Aloud>{[...headlineOf(subject), ...describeMovedKeys(subject)].join(" ")}</Aloud>
+      </div>
+      <figcaption>{captionOf(subject, scene?.lens !== null)}</figcaption>
+    </figure>
+  );
+}
+
+const describeMovedKeys = (subject: RingSubject) =>
+  subject.topic.kind === "change" ? middleOf(subject, false).map(({ text }) => text) : [];
+
+function LargeRing({ model, cluster }: RingProps) {
+  // A lesson about a join begins with the ring that can be drawn on a board.
+  const isTaught = usePointed(({ show }) => show?.panel === "ring" && Boolean(show.about));
+  const [chosenPlaces, setPlaces] = useState<number | null>(null);
+  const [key, setKey] = useState<string | null>(null);
+  const [wanted, setPreview] = useState<RingChange | null>(null);
+  const [pointed, setPointed] = useState<string | null>(null);
+  const places = chosenPlaces ?? (isTaught ? 1 : cluster.virtualNodes);
+  const preview = wanted !== null && isPossible(wanted, model) ? wanted : null;
+  const { subject, followed, seen } = useSubject(model, cluster, {
+    places,
+    key: key || null,
+    preview,
+    pointed,
+  });
+  const [box, size] = useSize<HTMLDivElement>();
+  const [first, second] = headlineOf(subject);
+  return (
+    <div className={styles["large"]}>
+      <div className={styles["columns"]}>
+        <p className={styles["headline"]}>
+          <b>
+            {places !== cluster.virtualNodes && (
+              <>
+                <span className={styles["whatIf"]}>What if: {plural(places, "place")} each</span>{" "}
+              </>
+            )}
+            {first}
+          </b>{" "}
+          {second}
+        </p>
+        <div ref={box} className={styles["drawing"]}>
+          {size !== null && (
+            <RingDrawing subject={subject} scene={sceneOf(subject, size, true)} size={size} />
+          )}
+        </div>
+        <div className={styles["side"]}>
+          {subject.topic.kind === "change" ? (
+            <MovedBars topic={subject.topic} cluster={cluster} />
+          ) : (
+            <NodeShares subject={subject} onPoint={setPointed} />
+          )}
+          <PlacesSlider places={places} real={cluster.virtualNodes} onChange={setPlaces} />
+          <RingFolds
+            {...{ model, cluster, subject, followed, seen, preview }}
+            typed={key}
+            onType={setKey}
+            onPreview={setPreview}
+          />
+        </div>
+      </div>
+    </div>
+  );
+}
+
+/** A preview ends when what it asks about has happened. */
+const isPossible = ({ kind, node }: RingChange, model: SessionModel) =>
+  kind === "join" ? node === nextName(model) : shownNodes(model).some((shown) => shown.node === node);

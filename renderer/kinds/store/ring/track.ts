@@ -1,0 +1,126 @@
+/** What is drawn along a circle, for the ring itself and for the lens: arcs, discs, the walk and notes. */
+import { onCircle, type Point } from "../../../cluster/geometry.ts";
+import { clipped, type Disc } from "../../../cluster/labels.ts";
+import {
+  type Arc,
+  arcsOf,
+  type Move,
+  type WalkStep,
+  turnOf,
+} from "../../../../shared/kinds/store/ring/arcs.ts";
+import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
+
+export interface Band extends Arc {
+  readonly isLoud: boolean;
+}
+
+export interface NodeDisc extends Disc {
+  readonly node: string;
+  readonly look: "full" | "quiet" | "passed" | "stand-in" | "down";
+}
+
+export interface Note {
+  readonly text: string;
+  /** A node gives the note its colour. */
+  readonly tone: "key" | "plain" | "down" | { readonly node: string };
+  readonly beside: Disc;
+  readonly isInward?: boolean;
+}
+
+export type Span = Pick<Arc, "from" | "to">;
+
+/** What is drawn along one circle: the ring itself, or the lens. */
+export interface Track {
+  readonly radius: number;
+  readonly thickness: number;
+  readonly bands: readonly Band[];
+  readonly discs: readonly NodeDisc[];
+  /** From the key to its last owner, and from there to the last stand-in. */
+  readonly walk: (Span & { readonly beyond: number }) | null;
+  readonly notes: readonly Note[];
+}
+
+/** From a turn of the real ring to where it is drawn. */
+export type Warp = (turn: number) => number;
+
+export interface Lens extends Track {
+  readonly span: Span;
+  /** The piece of the ring that it shows. */
+  readonly source: Span;
+}
+
+export interface Tracks {
+  readonly centre: Point;
+  readonly ring: Track;
+  readonly lens: Lens | null;
+  readonly warp: Warp;
+}
+
+export const origin: Point = { x: 0, y: 0 };
+
+/** The arcs of all nodes. Those that move are loud in the colour of their new owner, and so are those of the active node. */
+export function bandsOf({ ring, topic, active }: RingSubject): Band[] {
+  const arcs = arcsOf(ring.points);
+  if (topic.kind !== "change") return arcs.map((arc) => ({ ...arc, isLoud: arc.node === active }));
+  return [
+    ...arcs.filter(({ node }) => node !== topic.change.node).map((arc) => ({ ...arc, isLoud: false })),
+    ...topic.moves.map(({ receiver, from, to }) => ({ node: receiver, from, to, isLoud: true })),
+  ];
+}
+
+/** How far clockwise a position lies from another, in turns. */
+export const ahead = (from: number, to: number) => (turnOf(to - from) + 1) % 1;
+
+export const stepLook = ({ node, role }: WalkStep, down: RingSubject["down"]): NodeDisc["look"] =>
+  role !== "owner" ? role : down.has(node) ? "down" : "full";
+
+export function placeLook(node: string, { topic, down }: RingSubject): NodeDisc["look"] {
+  if (topic.kind !== "change" || topic.change.node !== node) return down.has(node) ? "down" : "full";
+  return topic.change.kind === "leave" ? "down" : "full";
+}
+
+export function walkOver(steps: readonly WalkStep[], from: number, turns: readonly number[]): Track["walk"] {
+  return { from, to: turns[steps.findLastIndex(({ role }) => role === "owner")]!, beyond: turns.at(-1)! };
+}
+
+type Along = Pick<Track, "radius" | "discs">;
+
+export function walkNotes(
+  { key }: KeyTopic,
+  along: Along,
+  from: number,
+  down: RingSubject["down"],
+  unit: number,
+): Note[] {
+  const beside = { ...onCircle(origin, along.radius, from), radius: unit * 0.45 };
+  return [
+    { text: clipped(key, 12), tone: "key", beside },
+    ...along.discs.flatMap((disc): Note[] => {
+      if (disc.look === "down") return [{ text: down.get(disc.node) ?? "", tone: "down", beside: disc }];
+      return disc.look === "stand-in" ? [{ text: "stand-in", tone: "plain", beside: disc }] : [];
+    }),
+  ];
+}
+
+const notedMovesMax = 3;
+
+const owning = (node: string) => `${clipped(node, 10)}’s`;
+
+export function changeNotes(
+  { change }: ChangeTopic,
+  along: Along,
+  moves: readonly Move[],
+  unit: number,
+): Note[] {
+  const isJoin = change.kind === "join";
+  const own = along.discs.find(({ node }) => node === change.node)!;
+  const longest = moves.toSorted((a, b) => b.to - b.from - (a.to - a.from)).slice(0, notedMovesMax);
+  return [
+    { text: isJoin ? "new" : "leaves", tone: isJoin ? { node: change.node } : "down", beside: own },
+    ...longest.map(({ node, receiver, from, to }) => ({
+      text: isJoin ? `was ${owning(node)}` : `now ${owning(receiver)}`,
+      tone: { node: receiver },
+      beside: { ...onCircle(origin, along.radius, (from + to) / 2), radius: unit * 0.6 },
+    })),
+  ];
+}

@@ -1,0 +1,85 @@
+/** What a person needs for a client of their own: addresses and folders to copy, and the client's location. */
+import { Fragment } from "react";
+import type { SystemState } from "../../../shared/contract/state.ts";
+import { labStore, useLab } from "../../base/store.ts";
+import { CopyButton } from "../../base/ui/copy-button.tsx";
+import { Section } from "../../base/ui/event-parts.tsx";
+import { SelectField } from "../../base/ui/field.tsx";
+import { Fold } from "../../base/ui/fold.tsx";
+import styles from "./system.module.css";
+
+interface Copied {
+  readonly name: string;
+  /** Its name inside a sentence. */
+  readonly what: string;
+  readonly text: string;
+}
+
+export function CopiedList({ rows }: { readonly rows: readonly Copied[] }) {
+  return (
+    <dl className={styles["copied"]}>
+      {rows.map(({ name, what, text }) => (
+        <Fragment key={name}>
+          <dt>{name}</dt>
+          <dd className={styles["text"]}>{text}</dd>
+          <CopyButton what={what} text={text} />
+        </Fragment>
+      ))}
+    </dl>
+  );
+}
+
+/** Only an advertised address leads through the lab's links. */
+export function OwnClient(props: { readonly system: SystemState; readonly isFolded: boolean }) {
+  const { nodes, clientsAt } = props.system;
+  const Part = props.isFolded ? Fold : Section;
+  const names = Object.keys(nodes);
+  const ofFirst = Object.values(nodes)[0]?.addresses ?? {};
+  const direct = Object.keys(ofFirst).filter((port) => ofFirst[port]!.advertise === undefined);
+  // A port that no node dials is most likely the one for clients.
+  const ports = [...new Set([...direct, ...Object.keys(ofFirst)])];
+  const rows = ports.flatMap((port) =>
+    names.map((node) => {
+      const { listen, advertise = listen } = nodes[node]!.addresses[port]!;
+      return { name: `${node} ${port}`, what: `the ${port} address of ${node}`, text: advertise };
+    }),
+  );
+  if (rows.length === 0) return null;
+  const hint =
+    clientsAt === null
+      ? "No cut reaches it."
+      : `It shares the cuts of ${clientsAt}${direct.length === 0 ? "" : `, except on ${direct.join(", ")}`}.`;
+  return (
+    <Part title="Your own client">
+      <div className={styles["stack"]}>
+        <CopiedList rows={rows} />
+        <SelectField
+          label="Its location"
+          hint={hint}
+          value={clientsAt ?? ""}
+          onValue={(node) =>
+            void labStore.getState().run("clients.locate", { node: node === "" ? null : node })
+          }
+          options={[["", "Nowhere"], ...names.map((node) => [node, `At ${node}`] as const)]}
+        />
+      </div>
+    </Part>
+  );
+}
+
+/** For the inspector of a live node. */
+export function NodeAddresses({ node }: { readonly node: string }) {
+  const known = useLab(({ mode, lab }) => (mode.kind === "live" ? lab?.system?.nodes[node] : undefined));
+  if (known === undefined) return null;
+  const rows = Object.entries(known.addresses).flatMap(([port, { listen, advertise }]) => [
+    { name: port, what: `the ${port} address of ${node}`, text: advertise ?? listen },
+    ...(advertise === undefined
+      ? []
+      : [{ name: `${port}, direct`, what: `the direct ${port} address of ${node}`, text: listen }]),
+  ]);
+  return (
+    <Fold title="Addresses">
+      <CopiedList rows={[...rows, { name: "folder", what: `the folder of ${node}`, text: known.folder }]} />
+    </Fold>
+  );
+}

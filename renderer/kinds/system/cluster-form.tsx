@@ -1,0 +1,126 @@
+/** The part of real servers in the dialog New cluster: a shipped system, or a system file. */
+import { useEffect, useEffectEvent, useState } from "react";
+import { z } from "zod";
+import type { KindInfo, LabState } from "../../../shared/contract/state.ts";
+import { settingFieldsOf } from "../../../shared/kinds/system/lab/settings.ts";
+import { calmRate } from "../../../shared/kinds/program/settings.ts";
+import { isSystemFile } from "../../../shared/kinds/system/kind.ts";
+import { usualOperations } from "../../../shared/kinds/system/live-operations.ts";
+import { messageOf } from "../../../shared/text/phrases.ts";
+import { readKept, writeKept } from "../../base/host/kept.ts";
+import { labStore } from "../../base/store.ts";
+import { InputField } from "../../base/ui/field.tsx";
+import { Problem } from "../../base/ui/form.tsx";
+import styles from "../../shell/dialogs.module.css";
+import { PathField, rateProblem, useStart } from "../../shell/new-cluster/hosted-parts.tsx";
+import { KindFields, type KindForm } from "../../shell/new-cluster/kind-fields.tsx";
+
+/** It stands among the kinds for any file of the user. */
+export const systemFileKind: KindInfo = {
+  name: "system file",
+  about: "",
+  features: ["system"],
+  settings: [],
+};
+
+const keptKey = "lightcone.system-file.1";
+/** The file is read when the typing has paused for this long. */
+const pauseMs = 300;
+
+type Found = Pick<KindInfo, "system" | "missing"> & { readonly mistake?: string };
+
+/** What the lab finds at the path. Empty until it has answered, and for an empty path. */
+function useDescribed(path: string, onNodes: (count: string) => void): Found {
+  const [found, setFound] = useState<Found & { readonly path: string }>({ path: "" });
+  const take = useEffectEvent((next: Found) => {
+    setFound({ ...next, path });
+    const isRunning = labStore.getState().lab?.cluster.kind === path;
+    if (next.system !== undefined && !isRunning) onNodes(String(next.system.nodes.length));
+  });
+  useEffect(() => {
+    let isWanted = path !== "";
+    const read = async () => {
+      const next = await labStore
+        .getState()
+        .connection!.call("system.describe", { kind: path })
+        .catch((error: unknown) => ({ mistake: messageOf(error) }));
+      if (isWanted) take(next);
+    };
+    const timer = setTimeout(() => isWanted && void read(), pauseMs);
+    return () => {
+      isWanted = false;
+      clearTimeout(timer);
+    };
+  }, [path]);
+  return found.path === path ? found : {};
+}
+
+/** The form of the chosen kind, by its name. Empty for the other kinds. */
+export function useSystemForms(
+  lab: LabState | null,
+  chosen: KindInfo | undefined,
+  onNodes: (count: string) => void,
+): Record<string, KindForm> {
+  const running = lab?.cluster.kind ?? "";
+  const [path, setPath] = useState(() =>
+    isSystemFile(running) ? running : readKept(keptKey, z.string(), ""),
+  );
+  const [typed, setTyped] = useState({ kind: running, values: lab?.cluster.settings ?? {} });
+  const [rate, setRate] = useState(String(calmRate));
+  const [failure, start, setFailure] = useStart();
+  const [tried, setTried] = useState("");
+  const isFile = chosen === systemFileKind;
+  const described = useDescribed(isFile ? path.trim() : "", onNodes);
+  if (chosen?.features.includes("system") !== true) return {};
+  const { system, missing, mistake }: Found = isFile ? described : chosen;
+  const kind = isFile ? path.trim() : chosen.name;
+  const settings = typed.kind === kind ? typed.values : {};
+  const hasLoad = usualOperations(system?.operations ?? []).length > 0;
+  const form: KindForm = {
+    params: { kind, settings, load: hasLoad ? Number(rate) : 0 },
+    // A mistake in a file does not lock the button, because the file may have been corrected since.
+    problem: kind === "" ? "Type the path of a system file." : rateProblem(rate),
+    hint: system?.about,
+    async start(params) {
+      setTried(kind);
+      if (isFile) writeKept(keptKey, kind, "the path");
+      // The lab says what is wrong with a path, and finds the file of a folder.
+      const whole = await labStore
+        .getState()
+        .connection!.call("system.describe", { kind })
+        .catch((error: unknown) => {
+          setFailure(messageOf(error));
+          return undefined;
+        });
+      return whole !== undefined && start({ ...params, kind: whole.kind }, { kind, settings });
+    },
+    aboveNodes: (
+      <>
+        {isFile && (
+          <PathField
+            label="System file"
+            hint="Paths count from the folder where the lab was started. “lightcone new system NAME” writes an example."
+            value={path}
+            onValue={setPath}
+          />
+        )}
+        <Problem
+          className={styles["failure"]}
+          text={(tried === kind ? failure : null) ?? mistake ?? missing ?? null}
+        />
+      </>
+    ),
+    besideNodes: hasLoad && (
+      <InputField label="Requests/s" inputMode="decimal" value={rate} onValue={setRate} />
+    ),
+    fields: system && (
+      <KindFields
+        key={kind}
+        fields={settingFieldsOf(system)}
+        values={settings}
+        onChange={(values) => setTyped({ kind, values })}
+      />
+    ),
+  };
+  return { [chosen.name]: form };
+}

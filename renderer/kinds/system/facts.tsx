@@ -1,0 +1,89 @@
+/** An event of real servers in the inspector: all that was recorded of it, and what the lab does not know about it. */
+import { structuredLine } from "../../../shared/text/log-line.ts";
+import { bands } from "../../../shared/trace/bands.ts";
+import { number, text } from "../../../shared/trace/detail.ts";
+import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
+import type { History } from "../../../shared/trace/history.ts";
+import { clientOf } from "../../../shared/kinds/program/trace/session.ts";
+import { heldAmount, heldBy } from "../../../shared/kinds/system/trace/held.ts";
+import { coneCaveat } from "../../../shared/kinds/system/trace/reach.ts";
+import { caveatOf } from "../../../shared/kinds/system/trace/sentences.ts";
+import { isHeartbeat, isPlainLine, serverOf } from "../../../shared/kinds/system/trace/session.ts";
+import { plural } from "../../base/format.ts";
+import { Fact, Section } from "../../base/ui/event-parts.tsx";
+import { Fold } from "../../base/ui/fold.tsx";
+import styles from "../../base/ui/inspector.module.css";
+import program from "../program/program.module.css";
+import { EventList } from "../../inspector/event-list.tsx";
+
+interface Props {
+  readonly history: History;
+  readonly event: RecordedEvent;
+}
+
+/** The lines that a node logged so near to an event are offered with it. */
+const nearMs = 500;
+
+function Held({ history, event }: Props) {
+  const faults = bands(history).filter((band) => band.event === event.id || band.to === event.at);
+  const [amount, sends] = [heldAmount(history, faults), faults.flatMap((band) => heldBy(history, band))];
+  if (amount === null) return null;
+  const messages = sends.filter((send) => !isHeartbeat(send));
+  return (
+    <>
+      <p>
+        The fault has held {amount}: {plural(sends.length - messages.length, "heartbeat")} and{" "}
+        {plural(messages.length, "other message")}.
+      </p>
+      {messages.length > 0 && <EventList title="Held messages" events={messages} />}
+    </>
+  );
+}
+
+function Logged({ event: { detail } }: Pick<Props, "event">) {
+  const more = number(detail?.["more"]) ?? 0;
+  const raw = <pre className={program["text"]}>{text(detail?.["text"])}</pre>;
+  const line = structuredLine(text(detail?.["text"]) ?? "");
+  return (
+    <Section title={`Output of ${text(detail?.["process"]) ?? "the server"}`}>
+      {line === null ? (
+        raw
+      ) : (
+        <>
+          <pre className={program["text"]}>
+            {[...(line.level === null ? [] : [["level", line.level]]), ...line.fields]
+              .map((field) => field.join(": "))
+              .join("\n")}
+          </pre>
+          <Fold title="Raw text">{raw}</Fold>
+        </>
+      )}
+      {more > 0 && <p className={styles["quiet"]}>Not recorded: {plural(more, "more line")}.</p>}
+    </Section>
+  );
+}
+
+export function SystemFacts({ history, event }: Props) {
+  if (event.node === labLane) return <Held history={history} event={event} />;
+  const { node, name, at, message, request } = event;
+  const port = text((message && history.send(message))?.detail?.["port"]);
+  const lines = history
+    .lane(node)
+    .slice(...history.span(node, at - nearMs, at + nearMs))
+    .filter((line) => isPlainLine(line) && line !== event);
+  return (
+    <>
+      {name === "log" && <Logged event={event} />}
+      {(port !== null || request !== undefined) && (
+        <dl className={styles["facts"]}>
+          {port !== null && <Fact name="Port">{port}</Fact>}
+          {request !== undefined && <Fact name="Client">{clientOf(event)}</Fact>}
+          {request !== undefined && <Fact name="Served by">{serverOf(history, event)}</Fact>}
+        </dl>
+      )}
+      <p className={styles["quiet"]}>{caveatOf(event)}</p>
+      <p className={styles["quiet"]}>{coneCaveat(history)}</p>
+      {lines.length > 0 && <EventList title={`What ${node} logged around this time`} events={lines} />}
+    </>
+  );
+}

@@ -1,0 +1,241 @@
+/**
+ * The hand in a scenario by hand: it keeps an algorithm's messages and timers waiting until a step chooses one.
+ *
+ * Messages wait in the network, so they survive a crash of either end. Only orders that a real run could have are
+ * possible: a FIFO link keeps its order, and a timer never overtakes one that was set earlier for no longer a time.
+ */
+import type { HandCommand, AlgorithmCore, AlgorithmMessage, SetTimer } from "../core.ts";
+import type { Fields } from "../types.ts";
+import type { MessageId, NodeId, TimeMs } from "../../../ids.ts";
+import { lostEvent } from "../../../node/lost-event.ts";
+import type { OutgoingMessage } from "../../../node/types.ts";
+import type { HandAction } from "../scenario/by-hand.ts";
+import type { Action } from "../../../scenario/schema.ts";
+import { listed } from "../../../text/listed.ts";
+import type { SimulatedHost } from "../../../simulation/host.ts";
+import { usOf } from "../../../simulation/virtual-time.ts";
+import type { World } from "../../../simulation/world.ts";
+
+type Named = Action<"deliver">["value"];
+
+interface WaitingMessage extends Named {
+  readonly nth: number;
+  /** The copies of a duplicated message have the same. */
+  readonly id: MessageId;
+  readonly body: Fields;
+  readonly sentAt: TimeMs;
+  /** True when the process that sent it has ended. */
+  readonly hasSenderCrashed: boolean;
+  /** Why it cannot be delivered now. */
+  readonly obstacle: string | null;
+}
+
+interface WaitingTimer extends SetTimer {
+  /** Why it cannot fire now. */
+  readonly obstacle: string | null;
+}
+
+/** What a step could choose at one moment. */
+export interface Waiting {
+  /** True when nothing waits any more. */
+  readonly isReleased: boolean;
+  /** The oldest first. */
+  readonly messages: readonly WaitingMessage[];
+  readonly nodes: readonly {
+    readonly node: NodeId;
+    readonly isUp: boolean;
+    readonly isTraitor: boolean;
+    readonly label: string;
+    readonly timers: readonly WaitingTimer[];
+  }[];
+}
+
+interface HandOptions {
+  /** True when timers of 0 ms and the messages of a node to itself wait too. */
+  readonly holdsAll: boolean;
+  readonly isFifo: boolean;
+}
+
+interface Held {
+  readonly sender: SimulatedHost;
+  readonly outgoing: OutgoingMessage;
+  readonly sentAt: TimeMs;
+}
+
+export class Hand {
+  readonly #world: World;
+  readonly #options: HandOptions;
+  /** The latest process of each node, even if it has ended. */
+  readonly #hosts = new Map<NodeId, SimulatedHost>();
+  readonly #delivered = new Set<MessageId>();
+  /** The oldest first. */
+  #held: Held[] = [];
+  #isReleased = false;
+
+  constructor(world: World, options: HandOptions) {
+    this.#world = world;
+    this.#options = options;
+  }
+
+  get waiting(): Waiting {
+    const counts = new Map<string, number>();
+    const links = new Map<string, Held>();
+    const messages = this.#held.map((held): WaitingMessage => {
+      const { message, from, to } = nameOf(held);
+      const [link, name] = [`${from} ${to}`, `${from} ${to} ${message}`];
+      if (!links.has(link)) links.set(link, held);
+      counts.set(name, (counts.get(name) ?? 0) + 1);
+      const { id, body } = held.outgoing.envelope;
+      return {
+        message,
+        from,
+        to,
+        nth: counts.get(name)!,
+        id,
+        body: (body as AlgorithmMessage).body,
+        sentAt: held.sentAt,
+        hasSenderCrashed: held.sender.hasEnded,
+        obstacle: this.#obstacle(held, links.get(link)!),
+      };
+    });
+    const nodes = this.#world.machines.all().map(({ node, process }) => {
+      const { label = "", traitor = false } = coreOf(this.#hosts.get(node))?.view() ?? {};
+      const timers = this.#isReleased ? [] : this.#timersOf(node);
+      return { node, isUp: process !== null, isTraitor: traitor, label, timers };
+    });
+    return { isReleased: this.#isReleased, messages, nodes };
+  }
+
+  /** Called before the process gets its first input. */
+  started(host: SimulatedHost): void {
+    this.#hosts.set(host.node, host);
+    if (this.#isReleased) return;
+    // So all effects of a step are there before the next choice.
+    this.#world.machines.get(host.node).disk.slowUs = 0;
+    order(host, { kind: "hold", timers: this.#options.holdsAll ? "all" : "delayed" });
+  }
+
+  /** A node's messages to itself never leave its process, so they end with it. */
+  ended(host: SimulatedHost): void {
+    for (const held of this.#held.filter(
+      ({ sender, outgoing }) => sender === host && isToSelf(host, outgoing),
+    ))
+      this.#lose(held, "unreachable");
+  }
+
+  /** False when the message does not wait. */
+  holds(sender: SimulatedHost, outgoing: OutgoingMessage): boolean {
+    if (this.#isReleased || (isToSelf(sender, outgoing) && !this.#options.holdsAll)) return false;
+    this.#held.push({ sender, outgoing, sentAt: this.#world.time.now });
+    return true;
+  }
+
+  /** Throws a RangeError with one sentence when the action is not possible. */
+  act({ name, value }: HandAction, done: () => void): void {
+    if (this.#isReleased) throw new RangeError("Nothing waits after a release.");
+    if (name === "fire") return this.#fire(value, done);
+    if (name === "release") this.#release();
+    else if (name === "deliver") this.#deliver(this.#find(value));
+    else if (name === "drop") this.#lose(this.#find(value), "hand");
+    else this.#duplicate(this.#find(value));
+    done();
+  }
+
+  #find({ message, from, to, nth = 1 }: Named): Held {
+    const onLink = this.#onLink(from, to);
+    const found = onLink.filter((held) => nameOf(held).message === message)[nth - 1];
+    if (found !== undefined) return found;
+    const others = onLink.map((held) => nameOf(held).message);
+    const instead = others.length === 0 ? "" : `: that link has ${listed(others.slice(0, 8))}`;
+    throw new RangeError(
+      `No ${message}${nth === 1 ? "" : ` number ${nth}`} waits from ${from} to ${to}${instead}.`,
+    );
+  }
+
+  #onLink(from: NodeId, to: NodeId): Held[] {
+    return this.#held.filter(({ sender, outgoing }) => sender.node === from && outgoing.to.node === to);
+  }
+
+  /** `oldest`: of its link. */
+  #obstacle(held: Held, oldest: Held): string | null {
+    const { from, to } = nameOf(held);
+    if (this.#world.machines.running(to) === undefined)
+      return `${to} is down: restart it, or drop the message.`;
+    if (held === oldest || (!this.#options.isFifo && from !== to)) return null;
+    const first = `${nameOf(oldest).message} was sent earlier`;
+    if (from === to) return `${first}, and a node's messages to itself keep their order.`;
+    return `${first}, and the links are "fifo": deliver it first, or make the links "unordered".`;
+  }
+
+  #deliver(held: Held): void {
+    const { from, to } = nameOf(held);
+    const obstacle = this.#obstacle(held, this.#onLink(from, to)[0]!);
+    if (obstacle !== null) throw new RangeError(obstacle);
+    const { envelope } = held.outgoing;
+    this.#held = this.#held.filter((other) => other !== held);
+    this.#delivered.add(envelope.id);
+    this.#world.machines.running(to)!.input({ kind: "message", envelope });
+  }
+
+  #duplicate(held: Held): void {
+    this.#held.splice(this.#held.indexOf(held) + 1, 0, { ...held });
+  }
+
+  /** A message counts as lost only when none of its copies arrives. */
+  #lose(held: Held, reason: string): void {
+    const { machines, time } = this.#world;
+    const { envelope, to } = held.outgoing;
+    this.#held = this.#held.filter((other) => other !== held);
+    if (this.#delivered.has(envelope.id) || this.#held.some(({ outgoing }) => outgoing === held.outgoing))
+      return;
+    // A loss belongs to the sender's lane. Without it, the message of a crashed sender would seem to travel for ever.
+    const host = this.#hosts.get(held.sender.node)!;
+    const event = lostEvent(host.kind, envelope, to.node, reason, time.now);
+    if (host.hasEnded) machines.emitted(host, [event]);
+    else host.emit(event);
+  }
+
+  #timersOf(node: NodeId): WaitingTimer[] {
+    const timers = coreOf(this.#world.machines.running(node))?.timers ?? [];
+    return timers.map((timer) => {
+      const first = timers.find(
+        ({ setAt, afterMs, at }) => setAt <= timer.setAt && afterMs <= timer.afterMs && at < timer.at,
+      );
+      return {
+        ...timer,
+        obstacle: first ? `The timer ${first.timer} of ${node} is due earlier: fire it first.` : null,
+      };
+    });
+  }
+
+  #fire({ node, timer }: Action<"fire">["value"], done: () => void): void {
+    const host = this.#world.machines.running(node);
+    if (host === undefined) throw new RangeError(`${node} is down, so it has no timers.`);
+    const set = this.#timersOf(node).find((each) => each.timer === timer);
+    if (set === undefined) throw new RangeError(`The timer ${timer} of ${node} is not set.`);
+    if (set.obstacle !== null) throw new RangeError(set.obstacle);
+    this.#world.time.at(usOf(set.at), () => {
+      order(host, { kind: "fire", timer });
+      done();
+    });
+  }
+
+  #release(): void {
+    this.#isReleased = true;
+    for (const held of this.#held.filter(({ outgoing }) => this.#hosts.get(outgoing.to.node!)?.hasEnded))
+      this.#lose(held, "unreachable");
+    for (const { sender, outgoing } of this.#held.splice(0)) this.#world.network.send(sender, outgoing);
+    for (const host of this.#hosts.values()) order(host, { kind: "hold", timers: "none" });
+  }
+}
+
+const nameOf = ({ sender, outgoing: { to, envelope } }: Held): Named => ({
+  message: envelope.body.kind,
+  from: sender.node,
+  to: to.node!,
+});
+
+const isToSelf = (sender: SimulatedHost, { to }: OutgoingMessage): boolean => to.node === sender.node;
+/** Parsing allows `byHand` only for algorithms. */
+const coreOf = (host: SimulatedHost | undefined) => host?.core as AlgorithmCore | undefined;
+const order = (host: SimulatedHost, command: HandCommand): void => host.command(command);

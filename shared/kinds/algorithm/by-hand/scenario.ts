@@ -1,0 +1,56 @@
+/** From the choices of a run by hand to its scenario, and back. */
+import type { AlgorithmInfo } from "../types.ts";
+import { type HandChoices, handStepsMax, type NamedStep } from "../../../contract/by-hand.ts";
+import { LabError } from "../../../contract/errors.ts";
+import { isByHand } from "../scenario/by-hand.ts";
+import { calmMsOf, clusterOf, expectationsOf, variantSchema } from "../scenario/default.ts";
+import { type Scenario, scenarioSchema } from "../../../scenario/schema.ts";
+import { sentence } from "../../../text/settings/problem.ts";
+import { parseBySchema } from "../../../text/settings/shape.ts";
+import { namedStep } from "./choices.ts";
+
+const nameLengthMax = 90;
+
+/** It expects all properties. Throws LabError when a step has the wrong shape. */
+export function scenarioByHand(
+  kind: string,
+  info: AlgorithmInfo,
+  { variant, holdsAll, steps }: HandChoices,
+): Scenario {
+  const source = {
+    name: `${info.name.slice(0, nameLengthMax)}, by hand`,
+    cluster: clusterOf(kind, info, variant),
+    byHand: holdsAll ? "all" : true,
+    steps,
+    expect: expectationsOf(info),
+  };
+  const shape = parseBySchema(scenarioSchema, { source }, "the scenario");
+  if ("problems" in shape) throw new LabError("bad_input", sentence(shape.problems[0]!.message));
+  return shape.value;
+}
+
+const isReleased = ({ steps }: Scenario): boolean =>
+  steps.some((step) => step.do.some(({ name }) => name === "release"));
+
+/** The scenario up to this many steps. After a release, it runs as long as the calm of a hunt. */
+export function firstSteps(scenario: Scenario, count: number, info: AlgorithmInfo): Scenario {
+  const shorter = { ...scenario, steps: scenario.steps.slice(0, count) };
+  return { ...shorter, end: isReleased(shorter) ? calmMsOf(info) : 0 };
+}
+
+/** A run that was not let run has no end at which `atEnd` could be expected. */
+export const asSaved = (scenario: Scenario): Scenario =>
+  isReleased(scenario)
+    ? scenario
+    : { ...scenario, expect: scenario.expect.filter((each) => !("at-end" in each)) };
+
+/** Throws LabError when the scenario is not by hand. */
+export function choicesIn(scenario: Scenario): HandChoices<NamedStep> {
+  const { name, cluster, byHand, steps } = scenario;
+  if (!isByHand(scenario))
+    throw new LabError("bad_input", `"${name}" is not a scenario by hand: it lacks the line "byHand: true".`);
+  if (steps.length > handStepsMax)
+    throw new LabError("bad_input", `"${name}" has more than ${handStepsMax} steps: use lightcone simulate.`);
+  const variant = variantSchema.parse({ ...cluster.settings, nodes: cluster.nodes });
+  return { variant, holdsAll: byHand === "all", steps: steps.map(namedStep) };
+}

@@ -1,0 +1,106 @@
+/**
+ * The argument of an algorithm's handlers, and the effects that one handler collects through it. A wrong call throws at
+ * once, so that its line is known.
+ */
+import type { TimeMs } from "../../ids.ts";
+import { listed } from "../../text/listed.ts";
+import { suggestion } from "../../text/names.ts";
+import type { Json } from "../../trace/event.ts";
+import { frozenFields, frozenJson } from "./json.ts";
+import type { AlgorithmInfo, AnyNode, Fields } from "./types.ts";
+
+/** Most characters of a message, an output, or a node's state and disk together. Each is recorded whole. */
+export const jsonLengthMax = 65_536;
+/** A node that has more steps and effects within one second floods the network or never lets time pass. */
+const perSecondMax = 10_000;
+
+/** Thirty years. Longer delays have no exact time in microseconds, and no run lasts that long. */
+const delayMsMax = 1e12;
+
+export interface Send {
+  readonly to: string;
+  readonly type: string;
+  readonly body: Fields;
+}
+
+export interface Collected {
+  readonly sends: Send[];
+  readonly outputs: Json[];
+  /** Null cancels the timer. */
+  readonly timers: [timer: string, afterMs: TimeMs | null][];
+}
+
+type Facts = Omit<AnyNode, "send" | "after" | "cancel" | "output">;
+
+export class Effects {
+  readonly node: AnyNode;
+  readonly #info: AlgorithmInfo;
+  #collected: Collected | null = null;
+  #secondBegan: TimeMs = -Infinity;
+  #inSecond = 0;
+
+  constructor(facts: Facts, info: AlgorithmInfo) {
+    this.#info = info;
+    this.node = Object.freeze<AnyNode>({
+      ...facts,
+      send: (to, type, body) => this.#send([to].flat(), type, body),
+      after: (ms, timer, ...value: unknown[]) => {
+        if (value.length > 0) throw new TypeError("A timer carries no value: keep it in state");
+        if (!Number.isFinite(ms) || ms < 0)
+          throw new RangeError(`after() needs milliseconds from 0 and then a timer, not ${String(ms)}`);
+        this.#next().timers.push([known(timer, "timer", "timers", info.timers), Math.min(ms, delayMsMax)]);
+      },
+      cancel: (timer) => void this.#next().timers.push([known(timer, "timer", "timers", info.timers), null]),
+      output: (value) => void this.#next().outputs.push(small(frozenJson(value, "the output"), "The output")),
+    });
+  }
+
+  /** Runs a handler. Throws what it throws. */
+  collect(now: TimeMs, handler: (node: AnyNode) => unknown): Collected {
+    if (now - this.#secondBegan >= 1_000) [this.#secondBegan, this.#inSecond] = [now, 0];
+    this.#collected = { sends: [], outputs: [], timers: [] };
+    try {
+      const collected = this.#next();
+      const result = handler(this.node);
+      if (!(result instanceof Promise)) return collected;
+      // The mistake is reported below. A rejection that nobody handles would end the whole process.
+      result.catch(() => undefined);
+      throw new TypeError("A handler must not be async: it cannot wait, so use after() or a message");
+    } finally {
+      this.#collected = null;
+    }
+  }
+
+  #send(receivers: readonly string[], type: string, body: unknown = {}): void {
+    const { id, all, neighbours } = this.node;
+    known(type, "message", "on", this.#info.messages);
+    const copy = small(frozenFields(body, `the body of ${type}`), `The message ${type}`);
+    for (const to of receivers) {
+      if (!all.includes(to))
+        throw new RangeError(`There is no node ${JSON.stringify(to)}: the nodes are ${listed(all)}`);
+      if (to !== id && !neighbours.includes(to)) throw new RangeError(`${to} is not a neighbour of ${id}`);
+      this.#next().sends.push({ to, type, body: copy });
+    }
+  }
+
+  /** Counts a step or an effect. */
+  #next(): Collected {
+    if (this.#collected === null) throw new Error("Only a running handler can send, output or set a timer");
+    if (++this.#inSecond <= perSecondMax) return this.#collected;
+    throw new RangeError(
+      `The node floods the network, with more than ${perSecondMax} messages and steps in a second: ` +
+        "look for a message or timer that causes itself without end",
+    );
+  }
+}
+
+function known(name: unknown, what: string, part: string, names: readonly string[]): string {
+  if (typeof name === "string" && names.includes(name)) return name;
+  const advice = suggestion(String(name), names) || `: add one under "${part}"`;
+  throw new RangeError(`The ${what} ${JSON.stringify(name)} has no handler${advice}`);
+}
+
+function small<Value extends Json>(value: Value, name: string): Value {
+  if (JSON.stringify(value).length <= jsonLengthMax) return value;
+  throw new RangeError(`${name} has more than ${jsonLengthMax} characters: send less at once`);
+}

@@ -1,0 +1,49 @@
+/** Everything that algorithms add to the format of scenario files. */
+import { z } from "zod";
+import { caller, count, nodeId, nodeIds } from "../../../scenario/schema/terms.ts";
+
+const name = z.string().min(1).max(200);
+const property = z.union([
+  name.transform((written) => ({ name: written, is: true })),
+  z.strictObject({ name, is: z.boolean().default(true).describe("False: the run must break the property.") }),
+]);
+
+export const algorithmFormat = {
+  actions: {
+    act: z
+      .strictObject({
+        ...caller,
+        action: name.describe("The name under the file's actions."),
+        value: z.json().optional().describe("Its argument."),
+      })
+      .describe("Runs an action of the algorithm on a node."),
+    crash: z
+      .strictObject({ node: nodeId, sends: count.describe("How many more of its messages leave.") })
+      .describe("Makes the node crash between two sends. Its disk has been saved by then."),
+    betray: nodeId.describe("Makes the node a traitor: from now on it uses the file's handlers for one."),
+  },
+  load: {
+    actions: z
+      .record(
+        name,
+        z.strictObject({
+          times: count.default(10).describe("How often it happens, at random times."),
+          nodes: nodeIds.optional().describe("The nodes to choose from; by default all."),
+          values: z
+            .union([z.array(z.json()).min(1), z.literal("unique")])
+            .optional()
+            .describe('The arguments to choose from. "unique": v1, v2 and so on.'),
+        }),
+      )
+      .optional()
+      .describe("Actions of an algorithm, by name. They replace the operations on keys."),
+  },
+  storm: {
+    traitors: count.optional().describe("So many nodes of an algorithm are traitors from the beginning."),
+  },
+  faults: { crash: "A node of an algorithm crashes between two sends, and starts again." },
+  expectations: {
+    always: property.describe("This property under the algorithm's `always` is true after each step."),
+    "at-end": property.describe("This property under the algorithm's `atEnd` is true at the end of the run."),
+  },
+} as const;

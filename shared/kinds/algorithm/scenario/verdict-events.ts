@@ -1,0 +1,65 @@
+/**
+ * The verdicts on an algorithm's properties, and the proof of an invalid history, as events of the lab. A recording
+ * ends with them, so that it shows the failure wherever it is opened, without the user's code. They are not a part of
+ * the run's trace.
+ */
+import { isRecord, text } from "../../../trace/detail.ts";
+import { type Detail, labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { type Proof, proofOf } from "../../../trace/proof.ts";
+import type { ExpectationResult, RunRecord, RunVerdict } from "../../../scenario/run.types.ts";
+
+interface Judged {
+  readonly name: string;
+  readonly isBroken: boolean;
+  readonly found: string;
+  readonly proof: readonly number[];
+}
+
+type Report = readonly [name: string, detail: Detail];
+
+const reportOf = ({ name, isBroken, found, proof }: Judged): Report =>
+  isBroken ? ["property-broken", { name, text: found, proof }] : ["property-held", { name }];
+
+/** A result that holds has a proof where it expects an invalid history. */
+export const proofIn = ({ verdict, detail }: ExpectationResult): Proof | null =>
+  verdict !== "unknown" && isRecord(detail) ? proofOf(detail["proof"]) : null;
+
+/** The events of a run's recording. */
+export function withVerdicts(
+  { events }: Pick<RunRecord, "events">,
+  { results }: RunVerdict,
+): readonly RecordedEvent[] {
+  const reports = results.flatMap((result): Report[] => {
+    const { detail, found, proof } = result;
+    const { property, isBroken } = isRecord(detail) ? detail : {};
+    const failure = proofIn(result);
+    if (failure !== null) return [["workload-failed", failure]];
+    const name = text(property);
+    return name === null ? [] : [reportOf({ name, isBroken: isBroken === true, found, proof })];
+  });
+  return withReports(events, reports);
+}
+
+export const withJudged = (
+  events: readonly RecordedEvent[],
+  judged: readonly Judged[],
+): readonly RecordedEvent[] => withReports(events, judged.map(reportOf));
+
+function withReports(events: readonly RecordedEvent[], reports: readonly Report[]): readonly RecordedEvent[] {
+  const last = reports.length === 0 ? undefined : events.findLast(({ node }) => node === labLane);
+  if (last === undefined) return events;
+  const at = events.reduce((latest, event) => Math.max(latest, event.at), last.at);
+  const verdicts = reports.map(([name, detail], index): RecordedEvent => ({
+    id: events.at(-1)!.id + index + 1,
+    node: labLane,
+    life: last.life,
+    seq: last.seq + index + 1,
+    at,
+    type: "local",
+    op: "lab",
+    name,
+    clock: null,
+    detail,
+  }));
+  return [...events, ...verdicts];
+}

@@ -1,0 +1,29 @@
+/** What all algorithms have in common as kinds of node. None of it needs an algorithm's code. */
+import { z } from "zod";
+import type { NodeKind } from "../../node/types.ts";
+
+export const linksSchema = z.enum(["fifo", "unordered", "lossy"]);
+
+export const algorithmSettings = z.strictObject({
+  links: linksSchema.optional().describe("What the links promise, instead of what the file says."),
+  disk: z.boolean().optional().describe("False: a crash loses the disk too."),
+  options: z.record(z.string(), z.json()).optional().describe("Values for the file's options."),
+});
+export type AlgorithmSettings = z.infer<typeof algorithmSettings>;
+
+const algorithmRequests = z.discriminatedUnion("kind", [
+  z.strictObject({ kind: z.literal("act"), action: z.string(), value: z.json().optional() }),
+  /** The node crashes when it has sent so many more messages, and is about to send another one. */
+  z.strictObject({ kind: z.literal("crash"), sends: z.number().int().min(0) }),
+  z.strictObject({ kind: z.literal("betray") }),
+]);
+export type AlgorithmRequest = z.infer<typeof algorithmRequests>;
+
+export const algorithmTraits: Pick<
+  NodeKind<AlgorithmSettings, never, AlgorithmRequest>,
+  "features" | "settings" | "requests"
+> = { features: ["algorithm", "storage"], settings: algorithmSettings, requests: algorithmRequests };
+
+/** Whether the name of a kind is the path of a user's file. */
+export const isAlgorithmFile = (kind: string | undefined): kind is `${string}.${string}` =>
+  /\.m?[jt]s$/.test(kind ?? "");

@@ -1,0 +1,54 @@
+/** The faults that only an algorithm has: traitors, crashes between two sends, and mistakes in handlers. */
+import { memoise } from "../../../memoise.ts";
+import { isLocal } from "../trace/session.ts";
+import { localText } from "../trace/words.ts";
+import { listOf } from "../../../trace/event-list.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { type History, lowerBound, timeOrder } from "../../../trace/history.ts";
+import type { Chosen } from "../../../pictures/story/choose.ts";
+import type { TimedFault } from "../../../pictures/story/faults.ts";
+
+const betrayalsIn = memoise((history: History) => listOf(history, (event) => isLocal(event, "traitor")));
+
+/** These events are drawn as faults, so a slide's words for them belong to the fault and not to the mark. */
+export const isDrawnAsFault = (event: RecordedEvent): boolean => isLocal(event, "crash", "traitor");
+
+export const withAlgorithmFaults = (
+  history: History,
+  chosen: Chosen,
+  faults: readonly TimedFault[],
+): TimedFault[] => [...faults.map((each) => withCause(history, each)), ...traitors(history, chosen)];
+
+/** The last event of a node that has ended itself says why. */
+function withCause(history: History, timed: TimedFault): TimedFault {
+  const { fault, begin } = timed;
+  if (fault.kind !== "down") return timed;
+  const lane = history.lane(fault.node);
+  const end = lowerBound(lane, (event) => timeOrder(event, begin) <= 0);
+  const last = lane.findLast((event, index) => index < end && event.type !== "lost");
+  if (last === undefined || !isLocal(last, "crash", "error")) return timed;
+  const text = last.name === "crash" ? localText(last)! : "crashed";
+  return { ...timed, fault: { ...fault, text, cause: last.id } };
+}
+
+/** A node stays a traitor until its disk is wiped. */
+function traitors(history: History, { from, to }: Chosen): TimedFault[] {
+  const all = [...history.lasting.filter((event) => isLocal(event, "traitor")), ...betrayalsIn(history)()];
+  const wipeAfter = (event: RecordedEvent) =>
+    history.lab.find(
+      (act) => act.name === "wipe" && act.detail?.["node"] === event.node && timeOrder(event, act) < 0,
+    );
+  const distinct = Map.groupBy(all, (event) => `${event.node} ${wipeAfter(event)?.id}`);
+  return [...distinct.values()].flatMap(([first]) => {
+    const [begin, wipe] = [first!, wipeAfter(first!)];
+    if (begin.at > to || (wipe?.at ?? Infinity) < from) return [];
+    const fault = {
+      kind: "traitor",
+      node: begin.node,
+      event: begin.id,
+      cause: begin.id,
+      text: "traitor",
+    } as const;
+    return [{ fault, begin, end: wipe === undefined || wipe.at > to ? null : wipe }];
+  });
+}

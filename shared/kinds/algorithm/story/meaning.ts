@@ -1,0 +1,61 @@
+/** The steps of an algorithm that a story draws, and what each means to a reader. */
+import { isLocal } from "../trace/session.ts";
+import { diskAtStart } from "../trace/states.ts";
+import { localText, valueText } from "../trace/words.ts";
+import { text } from "../../../trace/detail.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+import type { Chosen } from "../../../pictures/story/choose.ts";
+import { shortened } from "../../../pictures/story/labels.ts";
+import type { NodeStep } from "../../../pictures/story/marks.ts";
+import type { Meaning } from "../../../pictures/story/meaning.ts";
+import { stepOf } from "../../../pictures/story/steps.ts";
+import type { MarkKind } from "../../../pictures/story/types.ts";
+import type { Values } from "../../../pictures/story/values.ts";
+
+const lettersMax = 36;
+
+/** A timer is drawn only when it does something: it sends, outputs, or changes the state. */
+export const isAlgorithmPlot = (event: RecordedEvent): boolean =>
+  event.message !== undefined ||
+  isLocal(event, "action", "output", "crash", "error") ||
+  (isLocal(event, "state") && text(event.detail?.["handler"])?.includes("timers.") === true);
+
+/** The timer stands for its change of the state, so that a slide can hide it by its name. */
+export const withTimers = (history: History, events: readonly RecordedEvent[]): RecordedEvent[] =>
+  events.map((event) => (isLocal(event, "state") ? stepOf(history, event)[0]! : event));
+
+export function algorithmMeaning(history: History, step: NodeStep, chosen: Chosen, values: Values): Meaning {
+  const shown = step.events.filter((event) => chosen.hides?.(event) !== true);
+  const [cause, mistake] = [step.events[0]!, shown.find((event) => isLocal(event, "error"))];
+  const value = step.events.map((event) => values.at(event)).find((each) => each !== null) ?? null;
+  const plain = { lead: cause, value, request: null };
+  if (mistake !== undefined) {
+    const note = text(mistake.detail?.["text"]) ?? "";
+    return { ...plain, lead: mistake, kind: "failure", label: localText(mistake), note };
+  }
+  const [kind, label] = shown.includes(cause) ? causeOf(history, cause) : (["step", null] as const);
+  const outputs = shown.filter((event) => isLocal(event, "output"));
+  const times = chosen.repeats?.get(cause.id);
+  if (outputs.length === 0)
+    return { ...plain, kind, label: times === undefined ? label : `${label} ×${times}` };
+  const all = outputs.map(({ detail }) => valueText(detail?.["value"])).join(", ");
+  // A band that says the same needs no second label.
+  if (value?.id.includes(all) === true && kind !== "start") return { ...plain, kind: "output", label };
+  const told = shortened(`output: ${all}`, lettersMax);
+  return label === null
+    ? { ...plain, kind: "output", label: told }
+    : { ...plain, kind: kind === "start" ? kind : "output", label, note: told };
+}
+
+function causeOf(history: History, cause: RecordedEvent): readonly [MarkKind, string | null] {
+  if (isLocal(cause, "action", "timer"))
+    return [cause.name as MarkKind, shortened(localText(cause)!, lettersMax)];
+  if (!isLocal(cause, "start")) return ["step", null];
+  const isFirst = history.wholeFrom === null && history.lane(cause.node)[0]!.life === cause.life;
+  if (isFirst) return ["start", "starts"];
+  return [
+    "start",
+    diskAtStart(history, cause.node, cause.at) === "lost" ? "restarted without its disk" : "restarted",
+  ];
+}

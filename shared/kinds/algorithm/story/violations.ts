@@ -1,0 +1,49 @@
+/** The broken properties of a story, each with the steps that broke it and a reason in a few words. */
+import { isLocal } from "../trace/session.ts";
+import { nodeAt } from "../trace/states.ts";
+import type { Violation } from "../trace/verdicts.ts";
+import { localText } from "../trace/words.ts";
+import { text } from "../../../trace/detail.ts";
+import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+import { shortened } from "../../../pictures/story/labels.ts";
+import { stepOf } from "../../../pictures/story/steps.ts";
+import type { Breach, Mark } from "../../../pictures/story/types.ts";
+
+const lettersMax = 160;
+
+/** Nothing when the step that broke it is not drawn. */
+export function breachOf(
+  history: History,
+  violation: Violation,
+  markOf: ReadonlyMap<number, Mark>,
+): Breach[] {
+  const { name, proof, isAtEnd, event } = violation;
+  const marks = proof.flatMap((id) => markOf.get(id) ?? []);
+  const events = proof.flatMap((id) => history.event(id) ?? []).toReversed();
+  if (!isAtEnd && events.length === 0) return [];
+  // One step alone does not say with what it disagrees, so all nodes are named then.
+  const isOfSteps = violation.isFalse && (events.length > 1 || (isAtEnd && events.length > 0));
+  const reason = isOfSteps
+    ? events.map((each) => partOf(history, each, violation)).join("; ")
+    : violation.reason;
+  return [
+    {
+      event: event.id,
+      title: `“${shortened(name, 48)}” is ${isAtEnd ? "false at the end" : "broken"}`,
+      reason: shortened(reason, lettersMax),
+      marks,
+      brokenBy: isAtEnd ? null : events.at(-1)!,
+    },
+  ];
+}
+
+/** "A: inside" */
+function partOf(history: History, event: RecordedEvent, { isAtEnd, at }: Violation): string {
+  if (event.node === labLane) return `${text(event.detail?.["node"]) ?? "a node"} crashed`;
+  const step = stepOf(history, event);
+  const own = (name: string) => step.find((each) => isLocal(each, name));
+  const [label, output] = [text(own("label")?.detail?.["text"]), own("output")];
+  const lasting = nodeAt(history, event.node, isAtEnd ? null : at).label;
+  return `${event.node}: ${label || (output && localText(output)) || lasting || "this step"}`;
+}

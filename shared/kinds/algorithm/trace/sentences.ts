@@ -1,0 +1,108 @@
+/** Describes each event of an algorithm in a sentence, and a whole step in a few. */
+import { listed } from "../../../text/listed.ts";
+import { isRecord, number, text, texts } from "../../../trace/detail.ts";
+import type { Detail, RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+import { isLocal } from "./session.ts";
+import { fieldsBetween, snapshotAfter, snapshotBefore } from "./states.ts";
+import { valueText } from "./words.ts";
+
+const lettersMax = 200;
+const changesMax = 4;
+
+const cut = (words: string): string =>
+  words.length > lettersMax ? `${words.slice(0, lettersMax).toWellFormed()}…` : words;
+
+/** For a message, the sentence that follows the general one; it may be empty. Null when the general one is enough. */
+export function algorithmSentence(event: RecordedEvent, history: History): string | null {
+  const { node, name, type, detail = {} } = event;
+  if (type !== "local")
+    return Object.keys(detail).length === 0 ? "" : `Its body is ${cut(valueText(detail))}.`;
+  switch (name) {
+    case "action":
+      return `${node} ran the action “${text(detail["action"]) ?? "?"}”${"value" in detail ? ` with ${cut(valueText(detail["value"]))}` : ""}.`;
+    case "timer":
+      return `The timer “${text(detail["timer"]) ?? "?"}” of ${node} fired.`;
+    case "traitor":
+      return `${node} is a traitor from now on.`;
+    case "print":
+      return `${node} printed${number(detail["line"]) === null ? "" : ` in line ${number(detail["line"])}`}: ${cut(text(detail["text"]) ?? "")}`;
+    case "output":
+      return `${node} gave the output ${cut(valueText(detail["value"]))}.`;
+    case "label":
+      return text(detail["text"])
+        ? `${node} has the label “${text(detail["text"])}” now.`
+        : `${node} has no label now.`;
+    case "state":
+      return changeSentence(event, history);
+    case "crash":
+      return `${node} crashed between two sends, as it was told to. Nothing went to ${listed([...new Set(texts(detail["unsent"]))])}.`;
+    case "error":
+      return text(detail["text"]) ?? `A mistake in a handler crashed ${node}.`;
+    default:
+      return null;
+  }
+}
+
+function changeSentence(event: RecordedEvent, history: History): string {
+  const after = snapshotAfter(history, event);
+  const before = after && snapshotBefore(history, after);
+  if (after === null || before?.event.life !== event.life) {
+    const { state, disk } = event.detail ?? {};
+    const parts = Object.entries({ state, disk }).flatMap(([part, fields]) =>
+      isRecord(fields) && Object.keys(fields).length > 0 ? `the ${part} ${cut(valueText(fields))}` : [],
+    );
+    return `${event.node} has ${listed(parts) || "no state"}.`;
+  }
+  const changes = [
+    ...changesOf(before.state, after.state, ""),
+    ...changesOf(before.disk, after.disk, "disk."),
+  ];
+  if (changes.length === 0) return `The state of ${event.node} stayed as it was.`;
+  const more = changes.length > changesMax ? [`${changes.length - changesMax} more`] : [];
+  return `${event.node} changed ${listed([...changes.slice(0, changesMax), ...more])}.`;
+}
+
+const changesOf = (before: Detail, after: Detail, prefix: string): string[] =>
+  fieldsBetween(before, after)
+    .filter(({ isChanged }) => isChanged)
+    .map((field) =>
+      cut(`${prefix}${field.path} to ${field.after === undefined ? "nothing" : valueText(field.after)}`),
+    );
+
+/** What a step did, without its cause: "It became “inside”, and sent OK to B and C." */
+export function effectSentence(step: readonly RecordedEvent[]): string {
+  if (step.some((event) => isLocal(event, "error"))) return "Nothing of this step was saved or sent.";
+  const named = (name: string) =>
+    step.filter((event) => isLocal(event, name)).map(({ detail = {} }) => detail);
+  const sends = Map.groupBy(
+    step.filter(({ type }) => type === "send"),
+    ({ name }) => name,
+  );
+  const parts = [
+    ...named("label").map((detail) =>
+      text(detail["text"]) ? `took the label “${text(detail["text"])}”` : "dropped its label",
+    ),
+    ...named("output").map((detail) => `gave the output ${cut(valueText(detail["value"]))}`),
+    ...[...sends].map(([type, same]) => {
+      const receivers = same.map(({ node, peer }) => (peer === node ? "itself" : (peer ?? "a node")));
+      return `sent ${type} to ${listed([...new Set(receivers)])}`;
+    }),
+    ...named("crash").map(
+      (detail) => `crashed before sending to ${listed([...new Set(texts(detail["unsent"]))])}`,
+    ),
+  ];
+  if (parts.length > 0) return `It ${listed(parts)}.`;
+  return named("state").length > 0
+    ? "It changed its state, and sent nothing."
+    : "It changed nothing, and sent nothing.";
+}
+
+/** The part of the file that a step has run, such as "on.ASK". A step without a change does not record it. */
+export function handlerOf(step: readonly RecordedEvent[]): string | null {
+  const told = step.find((event) => isLocal(event, "state", "error"));
+  if (told !== undefined) return text(told.detail?.["handler"]);
+  const { type, name, detail } = step[0]!;
+  if (type === "receive") return `on.${name}`;
+  return name === "action" || name === "timer" ? `${name}s.${text(detail?.[name]) ?? "?"}` : null;
+}

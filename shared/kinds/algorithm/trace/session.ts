@@ -1,0 +1,52 @@
+/** A session of an algorithm, as its events tell it (../types.ts). No reader needs the algorithm's code. */
+import type { AlgorithmInfo } from "../types.ts";
+import { memoise } from "../../../memoise.ts";
+import { clusterIn } from "../../../trace/cluster.ts";
+import { isRecord, number, text, texts } from "../../../trace/detail.ts";
+import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+
+export const runsAlgorithm = (history: History): boolean => clusterIn(history).features.includes("algorithm");
+
+/** The part of an algorithm's description that views read. */
+export type Described = Pick<AlgorithmInfo, "name" | "about" | "nodes" | "assumptions" | "always" | "atEnd">;
+
+const describedBy = memoise(({ detail = {} }: RecordedEvent): Described => {
+  const { name, about, nodes, assumptions, always, atEnd } = isRecord(detail["algorithm"])
+    ? detail["algorithm"]
+    : {};
+  const { links, maxDelay, crashes, restarts, traitors } = isRecord(assumptions) ? assumptions : {};
+  return {
+    name: text(name) ?? text(detail["kind"]) ?? "An algorithm",
+    about: text(about) ?? "",
+    nodes: texts(nodes),
+    assumptions: {
+      links: links === "lossy" || links === "unordered" ? links : "fifo",
+      maxDelay: number(maxDelay),
+      crashes: number(crashes) ?? 0,
+      restarts: restarts !== false,
+      traitors: number(traitors) ?? 0,
+    },
+    always: texts(always),
+    atEnd: texts(atEnd),
+  };
+});
+
+/** Null for a session of another kind of node. */
+export const algorithmIn = (history: History): Described | null =>
+  runsAlgorithm(history) ? describedBy(history.lasting[0] ?? history.lab[0]!) : null;
+
+/** The nodes in the order of the algorithm's file or scenario, which may put a coordinator first. */
+export function inOwnOrder<Node extends string>({ lab, lasting }: History, nodes: readonly Node[]): Node[] {
+  const named = texts((lasting[0] ?? lab[0])?.detail?.["nodes"]);
+  const rank = (node: string) => (named.includes(node) ? named.indexOf(node) : named.length);
+  return nodes.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** Whether it is a node's local event with one of these names. The lab has events of the same names. */
+export const isLocal = ({ node, type, name }: RecordedEvent, ...names: readonly string[]): boolean =>
+  type === "local" && node !== labLane && names.includes(name);
+
+/** Whether the event follows the cause of its step. Every other event begins a step. */
+export const isEffect = (event: RecordedEvent): boolean =>
+  event.type === "send" || isLocal(event, "print", "output", "label", "state", "crash", "error");

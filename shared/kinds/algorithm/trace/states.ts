@@ -1,0 +1,129 @@
+/** The state and the disk of an algorithm's node at any event, and what a step has changed. */
+import type { NodeId, TimeMs } from "../../../ids.ts";
+import { canonicalText } from "../../../text/canonical.ts";
+import { bands } from "../../../trace/bands.ts";
+import { clusterIn } from "../../../trace/cluster.ts";
+import { isRecord, text } from "../../../trace/detail.ts";
+import type { Detail, Json, RecordedEvent } from "../../../trace/event.ts";
+import { type History, lowerBound, programOrder, timeOrder } from "../../../trace/history.ts";
+import { isLocal } from "./session.ts";
+
+export interface Snapshot {
+  readonly state: Detail;
+  readonly disk: Detail;
+  /** The part of the file that has run, such as "on.ASK". */
+  readonly handler: string;
+  readonly isTraitor: boolean;
+  /** The event "state" that reports it. */
+  readonly event: RecordedEvent;
+}
+
+function snapshotOf(event: RecordedEvent): Snapshot {
+  const { state, disk, handler, traitor } = event.detail ?? {};
+  return {
+    state: isRecord(state) ? state : {},
+    disk: isRecord(disk) ? disk : {},
+    handler: text(handler) ?? "",
+    isTraitor: traitor === true,
+    event,
+  };
+}
+
+/** The last event with one of these names in the lane, up to this one. It may lie before the part that is held. */
+function lastUpTo(
+  history: History,
+  upTo: RecordedEvent,
+  ...names: readonly string[]
+): RecordedEvent | undefined {
+  const lane = history.lane(upTo.node);
+  for (let at = lowerBound(lane, (other) => programOrder(other, upTo) <= 0) - 1; at >= 0; at--)
+    if (isLocal(lane[at]!, ...names)) return lane[at];
+  return history.lasting.findLast(
+    (event) => event.node === upTo.node && programOrder(event, upTo) <= 0 && isLocal(event, ...names),
+  );
+}
+
+/** Null before the node's first step. */
+export function snapshotAfter(history: History, event: RecordedEvent): Snapshot | null {
+  const last = lastUpTo(history, event, "state");
+  return last === undefined ? null : snapshotOf(last);
+}
+
+/** The state before the step of this snapshot. Null for the first one that is known. */
+export function snapshotBefore(history: History, { event }: Snapshot): Snapshot | null {
+  const last = lastUpTo(history, { ...event, seq: event.seq - 0.5 }, "state");
+  return last === undefined ? null : snapshotOf(last);
+}
+
+/** A node at one moment. */
+export interface NodeAt {
+  readonly node: NodeId;
+  /** Empty while the node is down. */
+  readonly label: string;
+  readonly isDown: boolean;
+  /** Its last one. While the node is down, only the disk still holds. */
+  readonly snapshot: Snapshot | null;
+}
+
+/** `moment`: an event, or a time with all its events. Null means the end of the session. */
+export function nodeAt(history: History, node: NodeId, moment: RecordedEvent | TimeMs | null): NodeAt {
+  const upTo =
+    typeof moment === "number" || moment === null ? { at: moment ?? Infinity, id: Infinity } : moment;
+  const lane = history.lane(node);
+  const last =
+    lane[lowerBound(lane, (event) => timeOrder(event, upTo) <= 0) - 1] ??
+    history.lasting.findLast((event) => event.node === node);
+  const isDown = bands(history).some(
+    (band) =>
+      band.kind === "down" &&
+      band.node === node &&
+      timeOrder({ at: band.from, id: band.event }, upTo) <= 0 &&
+      (band.to === null || band.to > upTo.at),
+  );
+  const labelled = last && lastUpTo(history, last, "label", "start");
+  const label = isDown || labelled?.name !== "label" ? "" : (text(labelled.detail?.["text"]) ?? "");
+  return { node, label, isDown, snapshot: last === undefined ? null : snapshotAfter(history, last) };
+}
+
+/** What became of the disk of the node that restarted at this time. Null when the algorithm has no disk. */
+export function diskAtStart(history: History, node: NodeId, at: TimeMs): "kept" | "lost" | null {
+  if (Object.keys(nodeAt(history, node, at).snapshot?.disk ?? {}).length === 0) return null;
+  const last = history.lab.findLast(
+    (act) => act.at <= at && act.detail?.["node"] === node && (act.name === "wipe" || act.name === "exited"),
+  );
+  return last?.name === "wipe" || clusterIn(history).settings["disk"] === false ? "lost" : "kept";
+}
+
+/** One value of a state. `before` or `after` is undefined where the path did not exist. */
+export interface Field {
+  /** Such as "accepted.ballot" or "log[3]". */
+  readonly path: string;
+  readonly before: Json | undefined;
+  readonly after: Json | undefined;
+  readonly isChanged: boolean;
+}
+
+/** A list up to this length of text is shown whole, and a longer one by the items that differ. */
+const wholeListMax = 40;
+
+/** Every field of either side. A value that has changed is taken apart as far as both sides have the same shape. */
+export function fieldsBetween(before: Detail, after: Detail): Field[] {
+  return Object.keys({ ...before, ...after }).flatMap((name) =>
+    compared(name, own(before, name), own(after, name)),
+  );
+}
+
+const own = (fields: Detail, name: string): Json | undefined =>
+  Object.hasOwn(fields, name) ? fields[name] : undefined;
+
+function compared(path: string, before: Json | undefined, after: Json | undefined): Field[] {
+  const [was, is] = [canonicalText(before), canonicalText(after)];
+  if (was === is) return [{ path, before, after, isChanged: false }];
+  if (isRecord(before) && isRecord(after))
+    return fieldsBetween(before, after).map((field) => ({ ...field, path: `${path}.${field.path}` }));
+  if (!Array.isArray(before) || !Array.isArray(after) || Math.max(was.length, is.length) <= wholeListMax)
+    return [{ path, before, after, isChanged: true }];
+  return Array.from({ length: Math.max(before.length, after.length) }, (_, index) =>
+    compared(`${path}[${index}]`, before[index] as Json, after[index] as Json),
+  ).flat();
+}

@@ -1,0 +1,68 @@
+/** What a session says about its algorithm's properties, and about mistakes in its file. */
+import type { TimeMs } from "../../../ids.ts";
+import { memoise } from "../../../memoise.ts";
+import { number, text } from "../../../trace/detail.ts";
+import { listOf } from "../../../trace/event-list.ts";
+import { type Json, labLane, type RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+import { algorithmIn, isLocal } from "./session.ts";
+
+export const isVerdict = ({ node, name }: RecordedEvent): boolean =>
+  node === labLane && (name === "property-broken" || name === "property-held");
+
+/** A broken property. */
+export interface Violation {
+  readonly name: string;
+  /** False when the property has thrown. */
+  readonly isFalse: boolean;
+  /** How all nodes stood: "A: inside; B: inside; C: idle." Or else the sentence of the mistake. */
+  readonly reason: string;
+  /** Ids of the steps without which it would hold. */
+  readonly proof: readonly number[];
+  /** True for a property of the end of a run. The others are broken by one step: the first of the proof. */
+  readonly isAtEnd: boolean;
+  /** From this time on it is broken. */
+  readonly at: TimeMs;
+  /** The lab's event that reports it. */
+  readonly event: RecordedEvent;
+}
+
+const listsIn = memoise((history: History) => ({
+  verdicts: listOf(history, isVerdict),
+  mistakes: listOf(history, (event) => isLocal(event, "error")),
+}));
+
+const verdictsIn = (history: History, name: string): RecordedEvent[] =>
+  [...history.lasting.filter(isVerdict), ...listsIn(history).verdicts()].filter(
+    (event) => event.name === name,
+  );
+
+/** The earliest first, and each property once. */
+export function violationsIn(history: History): Violation[] {
+  const info = algorithmIn(history);
+  if (info === null) return [];
+  const all = verdictsIn(history, "property-broken").map((event): Violation => {
+    const { name: named, text: found, proof: ids } = event.detail ?? {};
+    const name = text(named) ?? "a property";
+    const proof = (Array.isArray(ids) ? ids : []).flatMap((id: Json) => number(id) ?? []);
+    const isAtEnd = !info.always.includes(name);
+    const at = (isAtEnd ? undefined : history.event(proof[0] ?? 0)?.at) ?? event.at;
+    const whole = text(found) ?? "";
+    const opening = [".", " at the end."]
+      .map((end) => `"${name}" is false${end}`)
+      .find((each) => whole.startsWith(each));
+    const reason = whole.slice(opening?.length ?? 0).trim();
+    return { name, isFalse: opening !== undefined, reason, proof, isAtEnd, at, event };
+  });
+  return [...Map.groupBy(all, ({ name }) => name).values()]
+    .map(([first]) => first!)
+    .sort((a, b) => a.at - b.at);
+}
+
+/** The names of the properties that were judged at the end of a run, and held. */
+export const heldIn = (history: History): string[] =>
+  verdictsIn(history, "property-held").flatMap(({ detail }) => text(detail?.["name"]) ?? []);
+
+/** The events "error", with which mistakes in handlers have crashed their nodes. */
+export const mistakesIn = (history: History): readonly RecordedEvent[] =>
+  algorithmIn(history) === null ? [] : listsIn(history).mistakes();

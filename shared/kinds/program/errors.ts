@@ -1,0 +1,42 @@
+/** The errors of Maelstrom's protocol: their codes and names, and whether the request may still have had an effect. */
+import { inShort } from "../../checks/value.ts";
+import type { Body, Failure } from "./types.ts";
+
+const protocolErrors = {
+  timeout: { code: 0, definite: false },
+  "node-not-found": { code: 1, definite: true },
+  "not-supported": { code: 10, definite: true },
+  "temporarily-unavailable": { code: 11, definite: true },
+  "malformed-request": { code: 12, definite: true },
+  crash: { code: 13, definite: false },
+  abort: { code: 14, definite: true },
+  "key-does-not-exist": { code: 20, definite: true },
+  "key-already-exists": { code: 21, definite: true },
+  "precondition-failed": { code: 22, definite: true },
+  "txn-conflict": { code: 30, definite: true },
+} as const;
+type ErrorName = keyof typeof protocolErrors;
+
+const errorNames = Object.keys(protocolErrors) as ErrorName[];
+
+/** The protocol makes `text` optional, but some programs crash without it. */
+export const errorBody = (name: ErrorName, text: string): Body => ({
+  type: "error",
+  code: protocolErrors[name].code,
+  text,
+});
+
+const textLengthMax = 200;
+
+/** The meaning of a reply of the type "error". A code that is unknown or missing is indefinite. */
+export function failureOf({ code, text = null }: Body): Failure {
+  const name = errorNames.find((name) => protocolErrors[name].code === code);
+  const error = code === undefined ? "an error without a code" : `error ${inShort(code)}`;
+  const said = text === null || text === "" ? "" : `: ${inShort(text, textLengthMax)}`;
+  return {
+    ok: false,
+    definite: name !== undefined && protocolErrors[name].definite,
+    code: name ?? "unknown-error",
+    message: `The node answered with ${error}${name === undefined ? "" : ` (${name})`}${said}.`,
+  };
+}

@@ -1,0 +1,44 @@
+/** Everything that programs add to the format of scenario files. */
+import { z } from "zod";
+import { duration } from "../../../text/duration.ts";
+import { isolationLevels, share } from "../../../scenario/schema/terms.ts";
+
+export const programFormat = {
+  expectations: {
+    workload: z
+      .strictObject({
+        availability: z
+          .union([z.literal("total"), share], "must be total, or a share from 0 to 1")
+          .optional()
+          .describe('The share of operations that must succeed. "total": all of them.'),
+        consistency: isolationLevels,
+        maelstromRules: z
+          .boolean()
+          .optional()
+          .describe("True: judges by Maelstrom's rules, which ask for less evidence and pass more."),
+      })
+      .describe(
+        "The history is valid for the program's workload, every reply is well-formed, each kind of operation succeeds at least once, and each kind of cut stops a message.",
+      ),
+    figures: z
+      .strictObject({
+        msgsPerOp: z
+          .number()
+          .min(0)
+          .optional()
+          .describe("The most messages between servers for each operation."),
+        stableMedian: duration
+          .optional()
+          .describe("For broadcast and g-set: the highest median of the stable latencies."),
+        stableLatency: duration.optional().describe("For broadcast and g-set: the longest stable latency."),
+      })
+      .describe("The figures of a run of programs stay within these limits."),
+  },
+} as const;
+
+/** The faults of a storm of programs: those that cut links, and those that hit processes. */
+export const cutFaults = ["partition", "isolate", "one-way"] as const;
+export const processFaults = ["pause", "kill"] as const;
+export const nemesisFaults = [...cutFaults, ...processFaults] as const;
+export type CutFault = (typeof cutFaults)[number];
+export type NemesisFault = (typeof nemesisFaults)[number];

@@ -1,0 +1,36 @@
+/** The misbehaviour of programs: a fatal one fails every scenario at once, and the others are warnings. */
+import { countsIn } from "../counts.ts";
+import { explainFailure } from "../explain/explain.ts";
+import type { Failure } from "../explain/types.ts";
+import { withNotes } from "../../../scenario/expectations/subject.ts";
+import { fatalIn, warningsIn } from "../../../scenario/misbehaviour.ts";
+import type { ExpectationResult, RunRecord } from "../../../scenario/run.types.ts";
+import { programSettingsOf } from "./cluster.ts";
+import { programClient } from "./client.ts";
+import { historyOf } from "../../../scenario/workload/history.ts";
+import { resultFieldsOf } from "../../../trace/proof.ts";
+
+export function programMistake(record: RunRecord): ExpectationResult | null {
+  const event = record.events.find((each) => fatalIn(each) !== null);
+  if (event === undefined) return null;
+  const summary = fatalIn(event)!;
+  const failure: Failure =
+    event.detail!["kind"] === "storm" ? { kind: "storm", summary } : { kind: "crash", summary, event };
+  const { workload } = programSettingsOf(record);
+  const proof = explainFailure(
+    { ...record, workload, history: historyOf(record, programClient(record)) },
+    failure,
+  );
+  const words = "every node runs and keeps to the protocol";
+  return withNotes({ words, verdict: "violated", ...resultFieldsOf(proof) }, warningsOf(record));
+}
+
+/** One for each kind. Only a node that runs has the counts, so without one the events give the first cases. */
+export function warningsOf({ events, final }: RunRecord): string[] {
+  const counted = countsIn(final)?.misbehaviours.filter(({ isFatal }) => !isFatal);
+  if (counted !== undefined)
+    return counted.map(({ text: first, count }) =>
+      count === 1 ? first : `${first} This happened ${count} times.`,
+    );
+  return warningsIn(events);
+}

@@ -1,0 +1,110 @@
+/**
+ * The nemesis: the storm of a scenario of programs. Faults and healing alternate, after random waits whose mean is
+ * `every`. Cuts and faults of processes have a schedule each, so they overlap.
+ *
+ * Guarantee: each wanted kind of fault happens within the storm. If the storm is too short for that, the first waits
+ * shrink in proportion. A fault that is still in force at the end is repaired with everything else (../../../scenario/run/planned.ts).
+ *
+ * Source: Kingsbury, Jepsen, `jepsen.nemesis.combined`, for the alternation and the shapes of partitions.
+ */
+import type { NodeId, TimeMs } from "../../../ids.ts";
+import type { Draw } from "../../../draw.ts";
+import type { Action, Plan, Scenario } from "../../../scenario/schema.ts";
+import { cutFaults, type NemesisFault, processFaults } from "./format.ts";
+
+type Storm = NonNullable<Scenario["storm"]>;
+
+interface Fault {
+  readonly begin: readonly Action[];
+  readonly end: readonly Action[];
+}
+
+/** A later fault is left out when the storm has less time left for it than this, and than half of `every`. */
+const worthMs = 1_000;
+
+/** The faults in the order of their times. */
+export function nemesisOf({ storm, cluster }: Scenario, draw: Draw): Plan["faults"] {
+  return [cutFaults, processFaults]
+    .map((group) => draw.shuffled(group.filter((kind) => storm!.faults.includes(kind))))
+    .filter((kinds) => kinds.length > 0)
+    .flatMap((kinds) => scheduleOf(kinds, storm!, cluster.nodes, draw))
+    .sort((a, b) => a.at - b.at);
+}
+
+function scheduleOf(
+  kinds: readonly NemesisFault[],
+  storm: Storm,
+  nodes: readonly NodeId[],
+  draw: Draw,
+): Plan["faults"] {
+  return spansOf(kinds.length, storm, draw).flatMap(([from, to], round) => {
+    const isFirst = round < kinds.length;
+    const { begin, end } = faultOf(isFirst ? kinds[round]! : draw.one(kinds), nodes, isFirst, draw);
+    return [
+      ...begin.map((action) => ({ at: from, do: action })),
+      ...(to < storm.for ? end : []).map((action) => ({ at: to, do: action })),
+    ];
+  });
+}
+
+/** When each fault begins and ends. There are at least `count`. */
+function spansOf(count: number, { for: length, every }: Storm, draw: Draw): [TimeMs, TimeMs][] {
+  const wait = () => Math.max(1, draw.between(every / 2, every * 1.5));
+  const firstWaits = Array.from({ length: 2 * count }, wait);
+  const scale = Math.min(1, length / firstWaits.reduce((sum, ms) => sum + ms));
+  let at = 0;
+  const nextTime = () => {
+    const first = firstWaits.shift();
+    at += first === undefined ? wait() : first * scale;
+    return Math.round(at);
+  };
+  const spans: [TimeMs, TimeMs][] = [];
+  const latest = length - Math.min(worthMs, every / 2);
+  for (let from = nextTime(); spans.length < count || from < latest; from = nextTime())
+    spans.push([from, nextTime()]);
+  return spans;
+}
+
+const cut = (action: Action): Fault => ({ begin: [action], end: [{ name: "heal", value: "cuts" }] });
+
+function faultOf(kind: NemesisFault, nodes: readonly NodeId[], isFirst: boolean, draw: Draw): Fault {
+  const mixed = draw.shuffled(nodes);
+  const node = mixed[0]!;
+  switch (kind) {
+    case "partition":
+      return cut(partitionOf(mixed, isFirst, draw));
+    case "isolate":
+      return cut({ name: "isolate", value: node });
+    case "one-way":
+      // A single link may carry no messages, so all links from or to the node are cut.
+      return cut({ name: "link", value: { ...draw.one([{ from: node }, { to: node }]), blocked: true } });
+    case "pause":
+    case "kill": {
+      const hit = mixed.slice(0, draw.one([1, minorityOf(nodes)]));
+      const back = (value: NodeId): Action =>
+        kind === "pause"
+          ? { name: "resume", value }
+          : { name: "restart", value: { node: value, clock: "keep" } };
+      return { begin: hit.map((value) => ({ name: kind, value })), end: hit.map(back) };
+    }
+  }
+}
+
+/** The size of the largest minority, but at least 1. */
+const minorityOf = ({ length }: readonly NodeId[]) => Math.max(1, Math.floor((length - 1) / 2));
+
+/**
+ * One node alone, less than a third, a minority, or a ring of majorities. A ring leaves a way between any two nodes,
+ * and may miss the links that a program uses. So the first partition is never a ring.
+ */
+function partitionOf(mixed: readonly NodeId[], isFirst: boolean, draw: Draw): Action {
+  const { length } = mixed;
+  const sizes = [1, Math.max(1, Math.floor((length - 1) / 3)), minorityOf(mixed)];
+  const size = draw.one([...sizes, ...(isFirst || length < 4 ? [] : ["ring" as const])]);
+  if (size !== "ring")
+    return { name: "partition", value: { groups: [mixed.slice(0, size), mixed.slice(size)] } };
+  // Each node reaches so many neighbours on each side, which make a majority with it.
+  const reach = Math.ceil(Math.floor(length / 2) / 2);
+  const groups = mixed.map((_, first) => [...mixed, ...mixed].slice(first, first + reach + 1));
+  return { name: "partition", value: { groups, partial: true } };
+}

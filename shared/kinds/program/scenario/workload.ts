@@ -1,0 +1,76 @@
+/** The expectation `workload`: the check of the workload's model, and what Maelstrom demands of a program besides. */
+import { passesMaelstrom, stricterThanMaelstrom } from "../../../checks/check-model.ts";
+import { isRetry } from "../../../checks/final-reads.ts";
+import type { History } from "../../../checks/types.ts";
+import { explainFailure } from "../explain/explain.ts";
+import type { Failure } from "../explain/types.ts";
+import { workloads } from "../../../workloads/all.ts";
+import type { Workload } from "../../../workloads/types.ts";
+import { checkRun, isCutShort, resultOfCheck } from "../../../scenario/expectations/check.ts";
+import { type Judge, result, type Subject, withNotes } from "../../../scenario/expectations/subject.ts";
+import { fatalIn } from "../../../scenario/misbehaviour.ts";
+import { historyFor } from "../../../scenario/workload/history.ts";
+import { belowDemand, malformed, neverSucceeded, unanswered, withoutFinalPoll } from "./availability.ts";
+import { programSettingsOf } from "./cluster.ts";
+import { untestedKind } from "./fault-figures.ts";
+import { warningsOf } from "./mistake.ts";
+import { resultFieldsOf } from "../../../trace/proof.ts";
+
+type Wanted = Parameters<Judge<"workload">>[0];
+
+export const judgeWorkload: Judge<"workload"> = (wanted, subject) => {
+  const { scenario, record, limits, client } = subject;
+  const { workload: name } = programSettingsOf(scenario.cluster);
+  const workload = workloads[name];
+  const { model } = workload;
+  const { consistency, maelstromRules = false } = wanted;
+  const words = `the workload ${name} passes`;
+  if (record.events.some((event) => fatalIn(event) !== null))
+    return result(words, "unknown", "The run ended early, so its history is not checked.");
+  const history = historyFor(model, record, client);
+  const { untested, sentences } = untestedKind(subject);
+  const verdict = checkRun(model, history, subject, { consistency, maelstromRules, missing: untested });
+  // Maelstrom makes no other final reads than those after a calm, and tries no write again.
+  const usual = history.filter((each) => !isRetry(each) && (workload.isEventual || !each.isFinal));
+  const missed = isCutShort(subject) ? null : demandMissed(workload, wanted, usual, subject);
+  const failure =
+    verdict.verdict === "invalid" ? null : (missed ?? (maelstromRules ? null : malformed(history)));
+  const judged = resultOfCheck(words, verdict, history, subject);
+  const whole =
+    failure !== null
+      ? {
+          ...judged,
+          verdict: "violated" as const,
+          ...resultFieldsOf(explainFailure({ ...record, workload: name, history }, failure)),
+        }
+      : judged.verdict === "holds"
+        ? { ...judged, found: [judged.found, ...sentences].join(" ") }
+        : judged;
+  const isStricter =
+    whole.verdict !== "holds" &&
+    !maelstromRules &&
+    missed === null &&
+    verdict.evidence !== undefined &&
+    passesMaelstrom(model, usual, limits, { consistency });
+  return withNotes(whole, [...warningsOf(record), ...(isStricter ? [stricterThanMaelstrom] : [])]);
+};
+
+function demandMissed(
+  workload: Workload,
+  { availability }: Wanted,
+  history: History,
+  subject: Subject,
+): Failure | null {
+  const stops = subject.faults.flatMap(({ kind, from, to }) =>
+    kind === "pause" || kind === "kill" ? [[from * 1e6, (to + restartMs) * 1e6] as const] : [],
+  );
+  return (
+    neverSucceeded(history) ??
+    withoutFinalPoll(history) ??
+    belowDemand(history, availability) ??
+    (workload.isAlwaysAnswered ? unanswered(history, stops) : null)
+  );
+}
+
+/** A node that has been started again may take so long to answer init. */
+const restartMs = 10_000;

@@ -1,0 +1,54 @@
+/** What the steps and messages of a program mean to a reader. */
+import { isLocal } from "../../algorithm/trace/session.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+import { linesOf, operationText, outcomeText, programText, sentText } from "../trace/words.ts";
+import { isRequest } from "../../../trace/requests.ts";
+import { nameLabel, shortened } from "../../../pictures/story/labels.ts";
+import type { NodeStep } from "../../../pictures/story/marks.ts";
+import type { Meaning } from "../../../pictures/story/meaning.ts";
+import type { Arrow, MarkKind } from "../../../pictures/story/types.ts";
+import type { Values } from "../../../pictures/story/values.ts";
+
+const lettersMax = 36;
+const bodyLettersMax = 22;
+
+export const programMessageWords = (send: RecordedEvent): Pick<Arrow, "label" | "shortLabel"> => ({
+  label: shortened(sentText(send, bodyLettersMax), 48),
+  shortLabel: nameLabel(send),
+});
+
+export const programOutcome = (reply: RecordedEvent): string => shortened(outcomeText(reply), lettersMax);
+
+/** A bar is long enough for its words. */
+export const programBarRoom = (history: History, reply: RecordedEvent): number =>
+  Math.min(lettersMax, operationText(history, reply).length + 2) * 0.33;
+
+function kindOf(event: RecordedEvent): MarkKind {
+  if (isRequest(event)) return event.op === "get" ? "read" : "write";
+  if (isLocal(event, "misbehaved")) return "failure";
+  return isLocal(event, "start") ? "start" : "step";
+}
+
+export function programMeaning(history: History, step: NodeStep, values: Values): Meaning {
+  const cause = step.events[0]!;
+  // A step may have begun with something that the story leaves out.
+  const lead = step.chosen.includes(cause) ? cause : step.chosen[0]!;
+  const logs = [...step.chosen, ...step.events].filter((event) => isLocal(event, "log"));
+  const isFirstLife = history.wholeFrom === null && history.lane(lead.node)[0]?.life === lead.life;
+  const label = isLocal(lead, "start")
+    ? isFirstLife
+      ? "starts"
+      : "restarted"
+    : isLocal(lead, "request", "misbehaved", "limited")
+      ? shortened(programText(history, lead, 0), lettersMax)
+      : null;
+  return {
+    lead,
+    kind: kindOf(lead),
+    label,
+    value: values.at(lead),
+    request: lead.request ?? null,
+    ...(logs[0] && { log: { event: logs[0].id, text: linesOf(logs[0])[0] ?? "" } }),
+  };
+}

@@ -1,0 +1,158 @@
+/**
+ * Chooses what the story of programs tells. Programs repeat themselves, and 25 of them send thousands of messages a
+ * second. So a message that says nothing new is left out. Where that is not enough, the story tells one write and one
+ * read of every few seconds, and only the messages that carried that write.
+ */
+import type { TimeMs } from "../../../ids.ts";
+import { memoise } from "../../../memoise.ts";
+import { isLocal } from "../../algorithm/trace/session.ts";
+import { text } from "../../../trace/detail.ts";
+import { listOf } from "../../../trace/event-list.ts";
+import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { type History, timeOrder } from "../../../trace/history.ts";
+import { operationOf } from "../trace/session.ts";
+import { wayOfRequest } from "../trace/way.ts";
+import { isReply, isRequest } from "../../../trace/requests.ts";
+import { stepOf } from "../../../pictures/story/steps.ts";
+import type { ProofStep } from "../../../trace/proof.ts";
+import type { Way } from "./values.ts";
+
+/** With more lanes, or more new messages for each request, nobody can follow all arrows. */
+const crowded = { lanes: 8, messagesPerRequest: 8, messages: 200 };
+/** A crowded story tells one write and one read of each such period. */
+const periodMs = 4_000;
+/** So many items of a list are taken on either side of the moment. */
+const most = { events: 200, samples: 12 };
+
+const isOperation = (event: RecordedEvent): boolean => isRequest(event) && event.op !== "internal";
+const isNotice = (event: RecordedEvent): boolean => isLocal(event, "misbehaved", "limited");
+
+/** Without the messages that set a node up. */
+export const isProgramPlot = (event: RecordedEvent): boolean =>
+  event.message !== undefined ||
+  isNotice(event) ||
+  (isLocal(event, "request", "reply") && event.op !== "internal");
+
+const ids = /"(msg_id|in_reply_to)"\s*:\s*("[^"]*"|[^,}\s]*)/g;
+const rememberedMax = 20_000;
+
+/** Tells the messages that say something new. It reads the events in their order. */
+class News {
+  /** What has been said on each link since the latest fault or healing. */
+  readonly #said = new Set<string>();
+  /** The new messages that may get an answer. */
+  readonly #questions = new Set<string>();
+  /** By request, the node that works on it. What that node sends meanwhile counts as new. */
+  readonly #open = new Map<string | undefined, string>();
+  #last = 0;
+
+  isNew(event: RecordedEvent): boolean {
+    const { id, node, peer, name, type, request, detail } = event;
+    if (node === labLane || id < this.#last || this.#said.size > rememberedMax) this.#said.clear();
+    if (this.#questions.size > rememberedMax) this.#questions.clear();
+    this.#last = id;
+    if (isOperation(event)) this.#open.set(request, node);
+    if (isReply(event)) this.#open.delete(request);
+    if (type !== "send") return false;
+    const found: Record<string, string> = {};
+    const body = (text(detail?.["body"]) ?? name).replace(ids, (_, field: string, value: string) => {
+      found[field] = value;
+      return "";
+    });
+    const isUnsaid = this.#said.size < this.#said.add(`${node} ${peer} ${body}`).size;
+    const isAnswer = this.#questions.delete(`${peer} ${node} ${found["in_reply_to"]}`);
+    const isNew = isUnsaid || isAnswer || this.#open.values().some((busy) => busy === node);
+    if (isNew && "msg_id" in found) this.#questions.add(`${node} ${peer} ${found["msg_id"]}`);
+    return isNew;
+  }
+}
+
+/** Tells the first write, the first read and the first time-out of each period. */
+export function sampler(): (event: RecordedEvent) => boolean {
+  const firsts = new Map<string, number>();
+  return (event) => {
+    if (!isOperation(event) && !(isReply(event) && event.detail?.["error"] === "timeout")) return false;
+    const name = `${Math.floor(event.at / periodMs)} ${isReply(event) || event.op}`;
+    if (!firsts.has(name)) firsts.set(name, event.id);
+    return firsts.get(name) === event.id;
+  };
+}
+
+const listsIn = memoise((history: History) => {
+  const news = new News();
+  return {
+    operations: listOf(history, isOperation),
+    samples: listOf(history, sampler()),
+    news: listOf(history, (event) => news.isNew(event)),
+    ways: new WeakMap<RecordedEvent, Way & { readonly at: TimeMs }>(),
+    notices: listOf(history, isNotice),
+    logs: listOf(history, (event) => isLocal(event, "log")),
+  };
+});
+
+/** While the session grows, only a way that is followed or young is searched again. */
+function wayOf(history: History, request: RecordedEvent, isFollowed: boolean): Way {
+  const { ways } = listsIn(history);
+  const known = ways.get(request);
+  if (
+    known !== undefined &&
+    known.at >= Math.min(history.last, isFollowed ? Infinity : request.at + periodMs)
+  )
+    return known;
+  const { value, steps } = wayOfRequest(history, request);
+  const write: ProofStep = {
+    event: request.id,
+    role: "write",
+    label: "",
+    ...(value !== null && { holds: value }),
+  };
+  const way = { value, steps: [write, ...steps], at: history.last };
+  ways.set(request, way);
+  return way;
+}
+
+export interface ProgramPlot {
+  /** Of a message, only the send. */
+  readonly events: readonly RecordedEvent[];
+  /** The way of the request that somebody has selected, or else of the latest write. */
+  readonly way: Way | undefined;
+  readonly isSampled: boolean;
+}
+
+/** Takes so many events of a list on either side of the moment that is looked at. */
+export type Take = (list: readonly RecordedEvent[], most: number) => readonly RecordedEvent[];
+
+/** `pointedAt`: the selected event first, and then the marked ones. */
+export function programPlot(
+  history: History,
+  take: Take,
+  moment: TimeMs,
+  pointedAt: readonly RecordedEvent[],
+): ProgramPlot {
+  const { operations, samples, news, notices, logs } = listsIn(history);
+  const isSampled =
+    history.lanes.length > crowded.lanes ||
+    news().length > operations().length * crowded.messagesPerRequest + crowded.messages;
+  const told = isSampled ? take(samples(), most.samples) : take(operations(), most.events);
+  const writes = told.filter((event) => isRequest(event) && event.op !== "get");
+  const asked = pointedAt.flatMap((event) => operationOf(history, event).asked ?? []);
+  const followed =
+    asked.find(({ op }) => op !== "get") ?? asked[0] ?? writes.findLast(({ at }) => at <= moment);
+  const ways = [...new Set([...(followed ? [followed] : []), ...(isSampled ? writes : [])])].map((request) =>
+    wayOf(history, request, request === followed),
+  );
+  const events = [
+    ...[...told, ...asked].flatMap((event) => Object.values(operationOf(history, event))),
+    ...ways.flatMap(({ steps }) => steps.flatMap(({ event }) => history.event(event) ?? [])),
+    ...take(notices(), most.events),
+    ...(isSampled ? [] : take(news(), most.events)),
+    // Other lines stand at the steps that printed them.
+    ...(isSampled ? [] : take(logs(), most.events * 10).filter((log) => isAlone(history, log))),
+  ];
+  return { events: events.sort(timeOrder), way: followed && ways[0], isSampled };
+}
+
+function isAlone(history: History, log: RecordedEvent): boolean {
+  const step = stepOf(history, log);
+  return step[0] === log && step.every(({ type }) => type !== "send");
+}

@@ -1,0 +1,80 @@
+/** The values that the lanes of programs show. A program's state is unknown, so a band says what has reached its node. */
+import type { NodeId, RequestId } from "../../../ids.ts";
+import { text } from "../../../trace/detail.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { type History, timeOrder } from "../../../trace/history.ts";
+import { fieldsOf, operationOf, workloadIn } from "../trace/session.ts";
+import type { Chosen } from "../../../pictures/story/choose.ts";
+import { valueLabel } from "../../../pictures/story/labels.ts";
+import type { Value } from "../../../pictures/story/types.ts";
+import type { Change, Values } from "../../../pictures/story/values.ts";
+import type { Proof } from "../../../trace/proof.ts";
+import { valueText } from "../../algorithm/trace/words.ts";
+import { isRequest } from "../../../trace/requests.ts";
+
+/** The steps that a value took, as a proof has them. */
+export type Way = Pick<Proof, "value" | "steps">;
+
+const tones = ["value-1", "value-2", "value-3", "value-4", "value-5", "value-6"] as const;
+
+/** The value that a request writes to a register, or reads from it. */
+function registerValueOf(history: History, asked: RecordedEvent): string | undefined {
+  const { reply = asked } = operationOf(history, asked);
+  const value = fieldsOf(asked)["to"] ?? fieldsOf(asked)["value"] ?? fieldsOf(reply)["value"];
+  return value === undefined ? undefined : valueText(value);
+}
+
+export function programValues(history: History, { way, events }: Chosen): Values {
+  const hasRegisters = workloadIn(history) === "lin-kv";
+  const ofRequests = new Map(
+    (hasRegisters ? events.filter(isRequest) : []).map((asked) => [asked, registerValueOf(history, asked)]),
+  );
+  // The followed value gets the first colour, if anything is drawn in it.
+  const first = way?.steps.some(({ holds, role }) => holds === way.value || role === "dropped")
+    ? way.value
+    : null;
+  const ids = [
+    ...new Set([first, ...(way?.steps ?? []).map(({ holds }) => holds), ...ofRequests.values()]),
+  ].filter((id) => id != null);
+  const valueOf = (id: string): Value => ({
+    id,
+    text: valueLabel(id),
+    tone: tones[ids.indexOf(id) % tones.length]!,
+  });
+  const [held, carried, written] = [
+    new Map<RecordedEvent, Value>(),
+    new Map<number, Value>(),
+    new Map<RequestId, Value>(),
+  ];
+  for (const { event: id, role, holds } of way?.steps ?? []) {
+    const event = history.event(id);
+    if (event === undefined) continue;
+    const value = holds === undefined ? null : valueOf(holds);
+    if (event.type === "send") {
+      const [arrival] = history.receives(event.message!);
+      const sent = value ?? (role === "dropped" && way!.value !== null ? valueOf(way!.value) : null);
+      if (sent !== null) carried.set(id, sent);
+      if (value !== null && arrival !== undefined) held.set(arrival, value);
+    } else if (value !== null) {
+      held.set(role === "write" ? (operationOf(history, event).asked ?? event) : event, value);
+      if (role === "write" && event.request !== undefined) written.set(event.request, value);
+    }
+  }
+  // A killed program has forgotten everything.
+  const kills = history.lab
+    .filter(({ name }) => name === "kill")
+    .map((kill) => ({ ...kill, node: text(kill.detail?.["node"]) as NodeId }));
+  const all = [...held.keys(), ...kills].sort(timeOrder).map((event): Change => {
+    const value = held.get(event);
+    return { event, values: value === undefined ? [] : [value] };
+  });
+  return {
+    changes: Map.groupBy(all, ({ event }): NodeId => event.node),
+    written,
+    carried: ({ id }) => carried.get(id) ?? null,
+    at(event) {
+      const id = ofRequests.get(event);
+      return held.get(event) ?? (id === undefined ? null : valueOf(id));
+    },
+  };
+}

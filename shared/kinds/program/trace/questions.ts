@@ -1,0 +1,56 @@
+/** Explains a failed run by its proof, and a failed request by what happened to its node meanwhile. */
+import { causeOf } from "../../../trace/causes/cause.ts";
+import type { Explanation, Inquiry } from "../../../trace/causes/explanation.ts";
+import { faultOn, faultSentences, hindranceOf } from "../../../trace/causes/hindrance.ts";
+import type { Question } from "../../../trace/causes/question.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { isReply, isRequest } from "../../../trace/requests.ts";
+import { sentenceOf } from "../../../trace/sentences.ts";
+import { isProof, type Proof, proofOf } from "../../../trace/proof.ts";
+import { operationOf } from "./session.ts";
+import { requestText } from "./words.ts";
+
+const lostMax = 3;
+
+export function programQuestions(inquiry: Inquiry, event: RecordedEvent): Question[] {
+  const proof = isProof(event) ? proofOf(event.detail) : null;
+  if (proof !== null) return [{ kind: "failed run", event, explain: () => explainRun(inquiry, proof) }];
+  if (!isRequest(event) && !isReply(event)) return [];
+  const { asked, reply } = operationOf(inquiry.history, event);
+  if (asked === undefined || reply === undefined || reply.detail?.["ok"] === true) return [];
+  return [{ kind: "failed request", event: reply, explain: () => explainFailed(inquiry, asked, reply) }];
+}
+
+function explainRun(inquiry: Inquiry, { text, steps }: Proof): Explanation {
+  const events = steps.flatMap(({ event }) => inquiry.history.event(event) ?? []);
+  return {
+    question: "Why did the run fail?",
+    answer: text,
+    sentences: events.map((event) => inquiry.tell(event)),
+  };
+}
+
+function explainFailed(inquiry: Inquiry, asked: RecordedEvent, reply: RecordedEvent): Explanation {
+  const [{ history }, { node }] = [inquiry, asked];
+  const lost = history
+    .lane(node)
+    .slice(...history.span(node, asked.at, reply.at))
+    .filter(({ type, message }) => type === "send" && history.lost(message!) !== undefined);
+  const firsts = [...Map.groupBy(lost, ({ peer }) => peer).values()].slice(0, lostMax);
+  // An error that a program has sent may have nothing to do with a fault.
+  const obstacles =
+    reply.detail?.["error"] !== "timeout"
+      ? []
+      : [
+          ...faultSentences(
+            inquiry,
+            faultOn(history, { sender: node, receiver: node, from: asked.at, to: reply.at }),
+          ),
+          ...firsts.flatMap(([send]) => hindranceOf(inquiry, send!, reply)),
+        ];
+  return {
+    question: `Why did “${requestText(asked)}” at ${node} fail?`,
+    answer: `${causeOf(history, obstacles, reply)}${sentenceOf(reply, history)}`,
+    sentences: inquiry.inTime([inquiry.tell(asked), ...obstacles, inquiry.tell(reply)]),
+  };
+}

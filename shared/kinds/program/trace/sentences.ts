@@ -1,0 +1,48 @@
+/** The sentences about the events of programs. */
+import { duration } from "../../../text/time.ts";
+import { valueText } from "../../algorithm/trace/words.ts";
+import { text } from "../../../trace/detail.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+import { clientOf, fieldsOf, operationOf } from "./session.ts";
+import { linesOf, outcomeText, requestText } from "./words.ts";
+
+const lettersMax = 160;
+
+export const cut = (phrase: string): string =>
+  phrase.length > lettersMax ? `${phrase.slice(0, lettersMax).toWellFormed()}…` : phrase;
+
+function askedText(request: RecordedEvent): string {
+  const { key, msg } = fieldsOf(request);
+  const about = key === undefined || msg !== undefined ? "" : ` for key ${cut(valueText(key))}`;
+  return `“${cut(requestText(request))}”${about}`;
+}
+
+function replySentence(reply: RecordedEvent, history: History): string {
+  const [{ asked }, client, error] = [
+    operationOf(history, reply),
+    clientOf(reply),
+    text(reply.detail?.["error"]),
+  ];
+  const what = asked === undefined ? "a request" : askedText(asked);
+  const after = asked === undefined ? "" : ` after ${duration(reply.at - asked.at)}`;
+  if (error === "timeout" && reply.detail?.["body"] === undefined)
+    return `${reply.node} did not answer ${what}, and ${client} gave up${after}.`;
+  const other =
+    asked === undefined || asked.node === reply.node ? "" : ` The client had asked ${asked.node}.`;
+  const outcome = error === null ? cut(outcomeText(reply)) : `error ${error}`;
+  return `${reply.node} answered ${what} of ${client}${after}: ${outcome}.${other}`;
+}
+
+/** For a message, it follows the general sentence. Null when that is enough. */
+export function programSentence(event: RecordedEvent, history: History): string | null {
+  const { type, name, node, message, detail } = event;
+  if (type !== "local") {
+    const fields = fieldsOf((message && history.send(message)) || event);
+    return Object.keys(fields).length === 0 ? null : `It says ${cut(valueText(fields))}.`;
+  }
+  if (name === "request") return `${clientOf(event)} sent ${askedText(event)} to ${node}.`;
+  if (name === "reply") return replySentence(event, history);
+  if (name === "log") return `${node} logged: ${cut(linesOf(event).join(" ⏎ "))}`;
+  return name === "misbehaved" || name === "limited" ? text(detail?.["text"]) : null;
+}

@@ -1,0 +1,65 @@
+/** A session of programs, as its events tell it (names.ts). */
+import { memoise } from "../../../memoise.ts";
+import { isLocal } from "../../algorithm/trace/session.ts";
+import { clusterIn } from "../../../trace/cluster.ts";
+import { isRecord, text } from "../../../trace/detail.ts";
+import type { Detail, Json, RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+import { isReply, isRequest } from "../../../trace/requests.ts";
+import { eventsOfRequest } from "../../../trace/subjects.ts";
+
+export const runsProgram = (history: History): boolean => clusterIn(history).features.includes("program");
+
+export const workloadIn = (history: History): string | null => text(clusterIn(history).settings["workload"]);
+
+export const isService = (lane: string): boolean => /^(?:(?:lin|seq|lww)-kv|lin-tso)$/.test(lane);
+
+type Reviver = (name: string, value: Json, context: { readonly source: string }) => Json;
+const parse = JSON.parse as (text: string, reviver: Reviver) => Json;
+
+/** A number that would be rounded stays the text that was sent. */
+const exactly: Reviver = (_, value, { source }) =>
+  typeof value === "number" && source.length > 15 ? source : value;
+
+/** The fields of the protocol itself, which say nothing about the data. */
+const ofProtocol: ReadonlySet<string> = new Set(["type", "msg_id", "in_reply_to"]);
+
+/** The other fields of a message's body. There are none when only its beginning is recorded. */
+export const fieldsOf = memoise(({ detail }: RecordedEvent): Detail => {
+  try {
+    const body = parse(text(detail?.["body"]) ?? "{}", exactly);
+    return Object.fromEntries(
+      Object.entries(isRecord(body) ? body : {}).filter(([name]) => !ofProtocol.has(name)),
+    );
+  } catch {
+    return {};
+  }
+});
+
+export const clientOf = ({ detail }: RecordedEvent): string => text(detail?.["client"]) ?? "a client";
+
+/** The request and the reply of the operation that one of them belongs to, as far as they are recorded. */
+export function operationOf(
+  history: History,
+  event: RecordedEvent,
+): Partial<Record<"asked" | "reply", RecordedEvent>> {
+  const events = event.request === undefined ? [event] : eventsOfRequest(history, event.request);
+  const [asked, reply] = [events.find(isRequest), events.find(isReply)];
+  return { ...(asked && { asked }), ...(reply && { reply }) };
+}
+
+/** Output that follows within this time belongs to the same step. */
+const stepGapMs = 20;
+/** A program that never pauses still gets a new step so often. */
+const stepMaxMs = 500;
+
+/**
+ * Whether the event begins a step. Nobody sees into a program, so a step is only what it printed without a pause and
+ * without a new input. A reply begins one too, so that each request has a length.
+ */
+export const beginsProgramStep = (event: RecordedEvent, before: RecordedEvent): boolean =>
+  !(event.type === "send" || isLocal(event, "log")) ||
+  isLocal(before, "misbehaved", "limited") ||
+  event.life !== before.life ||
+  event.at - before.at > stepGapMs ||
+  Math.floor(event.at / stepMaxMs) !== Math.floor(before.at / stepMaxMs);

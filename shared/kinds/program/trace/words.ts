@@ -1,0 +1,85 @@
+/** A few words for each event of a program. They are those of its workload: "broadcast 7", "read: 12 values". */
+import { plural } from "../../../text/phrases.ts";
+import { messageText, valueText } from "../../algorithm/trace/words.ts";
+import { isRecord, text } from "../../../trace/detail.ts";
+import type { Json, RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+import { fieldsOf, operationOf } from "./session.ts";
+
+const listIn = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : []);
+
+/** "read 1, append 4 to 2", and with the answers "read 1: [3]". */
+function txnText(txn: Json | undefined, isAnswered: boolean): string {
+  const steps = listIn(txn).map((step) => {
+    const [kind, key, value] = [0, 1, 2].map((index) => valueText(listIn(step)[index]));
+    if (kind === "r") return `r(${key})${isAnswered ? `=${value}` : ""}`;
+    return `${kind}(${key},${value})`;
+  });
+  return steps.join(" ");
+}
+
+export function requestText(request: RecordedEvent): string {
+  const [type, fields] = [text(request.detail?.["type"]) ?? "request", fieldsOf(request)];
+  const field = (name: string) => valueText(fields[name]);
+  if ("txn" in fields) return txnText(fields["txn"], false);
+  if ("from" in fields && "to" in fields) return `${type} ${field("from")}→${field("to")}`;
+  if ("msg" in fields) return `${type} ${field("msg")} to key ${field("key")}`;
+  const written = ["message", "element", "delta", "value"].find((name) => name in fields);
+  return written === undefined ? type.replaceAll("_", " ") : `${type} ${field(written)}`;
+}
+
+/** What the client was told. */
+export function outcomeText(reply: RecordedEvent): string {
+  const [fields, error] = [fieldsOf(reply), text(reply.detail?.["error"])];
+  if (reply.detail?.["ok"] !== true) return error === "timeout" ? "timed out" : "failed";
+  const { txn, msgs, offset } = fields;
+  const reads = listIn(txn).filter((step) => listIn(step)[0] === "r");
+  if (reads.length > 0) return reads.map((step) => valueText(listIn(step)[2])).join(", ");
+  if (isRecord(msgs)) return plural(Object.values(msgs).flatMap(listIn).length, "message");
+  if (offset !== undefined) return `offset ${valueText(offset)}`;
+  const name = ["messages", "value", "id", "echo"].find((each) => each in fields);
+  if (name === undefined) return reply.op === "get" && "length" in reply.detail ? "many values" : "ok";
+  const value = fields[name];
+  return reply.op === "get" && Array.isArray(value) && value.length !== 1
+    ? plural(value.length, "value")
+    : valueText(value);
+}
+
+/** A request with its outcome. */
+export function operationText(history: History, event: RecordedEvent): string {
+  const { asked, reply } = operationOf(history, event);
+  const outcome = reply === undefined ? "no answer" : outcomeText(reply);
+  return `${asked === undefined ? "reply" : requestText(asked)}: ${outcome}`;
+}
+
+/** The type of a message, and as many fields of its body as fit into `most` letters. */
+export const sentText = (send: RecordedEvent, most: number): string =>
+  messageText({ ...send, detail: fieldsOf(send) }, most);
+
+/** The text of a body with each field on a line, and a space behind each comma. Its values stay as they were sent. */
+export function readableBody(body: string): string {
+  let depth = 0;
+  return body.replace(/"(?:[^"\\]|\\.)*"|\s*([[\]{},:])\s*/g, (whole, sign: string | undefined) => {
+    if (sign === undefined) return whole;
+    if (sign === "{" || sign === "[") return ++depth === 1 ? `${sign}\n  ` : sign;
+    if (sign === "}" || sign === "]") return --depth === 0 ? `\n${sign}` : sign;
+    return sign === "," && depth === 1 ? ",\n  " : `${sign} `;
+  });
+}
+
+/** The lines of a "log". */
+export const linesOf = ({ detail }: RecordedEvent): string[] =>
+  (text(detail?.["text"]) ?? "").split("\n").filter((line) => line.trim() !== "");
+
+/** The words for any event on a lane. `most`: the letters that the body of a message may take. */
+export function programText(history: History, event: RecordedEvent, most: number): string {
+  const { type, name, message, detail } = event;
+  if (type !== "local") return sentText((message && history.send(message)) || event, most);
+  if (name === "request") return requestText(event);
+  if (name === "reply") return operationText(history, event);
+  if (name === "log") return `log: ${linesOf(event)[0] ?? ""}`;
+  if (name === "misbehaved") return `misbehaved: ${text(detail?.["kind"])?.replaceAll("-", " ") ?? "?"}`;
+  if (name === "limited")
+    return detail?.["isOver"] === true ? "recording complete again" : "recording limited";
+  return name;
+}

@@ -1,0 +1,27 @@
+/** The commands that only the store has. */
+import { LabError } from "../../../contract/errors.ts";
+import type { Handlers } from "../../../contract/handlers.ts";
+import { runningNode } from "../../../lab/node-checks.ts";
+import type { LabCluster } from "../../../lab/types.ts";
+import { allowComparison, makeDiffer } from "./differ.ts";
+import { raftHandlers } from "./raft-commands.ts";
+import type { StoreCluster } from "./types.ts";
+
+/** `faults`: the handlers that kill and cut, with their undo. */
+export function storeHandlers(
+  running: () => LabCluster,
+  faults: Pick<Handlers, "node.kill" | "partition.make">,
+) {
+  // Each of these commands needs a feature that only the store has, so the lab has refused it for other kinds.
+  const cluster = running as () => StoreCluster;
+  return {
+    ...raftHandlers(cluster, faults),
+    "merkle.compare": async ({ from, to }) => {
+      if (from === to) throw new LabError("bad_input", "A node is compared with another one: choose two.");
+      const [asker, peer] = [runningNode(cluster(), from), cluster().supervisor.get(to).id];
+      await allowComparison(cluster(), [from, to]);
+      return cluster().backend.compare(asker, peer);
+    },
+    "merkle.differ": ({ from, to }) => makeDiffer(cluster(), from, to),
+  } satisfies Partial<Handlers>;
+}

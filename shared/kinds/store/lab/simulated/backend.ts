@@ -1,0 +1,153 @@
+/** The store's options and operator's requests in a simulated cluster, checked and answered as by its HTTP API. */
+import { formatDot, liveVersions } from "../../../../clock/dotted.ts";
+import type { CommandResults, DataAnswer } from "../../../../contract/contract.ts";
+import { LabError } from "../../../../contract/errors.ts";
+import { withoutAbsent } from "../../../../fields.ts";
+import type { Key } from "../../../../ids.ts";
+import { refusalOf, shownBeside } from "../../../../lab/answers.ts";
+import type { DataRequest as NodeRequest } from "../../replica/types.ts";
+import type { Replica } from "../../replica/replica.ts";
+import { keyProblem, valueProblem } from "../../../../node/key-problems.ts";
+import { optionsProblem } from "../../replication/request-problems.ts";
+import { valuesShown } from "../../replication/shown.ts";
+import { isStrongKey } from "../../replication/strong-settings.ts";
+import type { OperationResult } from "../../replication/types.ts";
+import { nodeOfMember } from "../../strong/charter.ts";
+import { ClientSessions } from "./client-sessions.ts";
+import type { SimulatedParts } from "../../../../lab/simulated/faults.ts";
+import type { Scenario } from "../../../../scenario/schema.ts";
+import { problemOfSettings, replicationDefaults } from "../../replication/settings.ts";
+import { SimulatedBackend } from "../../../../lab/simulated/backend.ts";
+import type { DataRequest, LabKind } from "../../../../lab/types.ts";
+import type { StoreSettings } from "../settings.ts";
+import type { GroupStatus, RaftOrder, StoreOperator } from "../types.ts";
+import { replicaOf } from "../../simulation/adapter.ts";
+
+/** Adds the store's settings to a world. Throws LabError for those that a simulated cluster cannot have. */
+export function storeWorld(world: Scenario["cluster"], settings: StoreSettings): Scenario["cluster"] {
+  const { preset, quorum, virtualNodes, replication } = settings;
+  const custom = Object.values(replication.conflicts ?? {}).find((each) => each.startsWith("custom:"));
+  if (custom !== undefined)
+    throw new LabError("refused", `A simulated cluster cannot run ${custom}: choose a built-in strategy.`);
+  const problem = problemOfSettings(
+    { ...replicationDefaults, ...withoutAbsent(replication) },
+    world.requestTimeout,
+  );
+  if (problem !== null) throw new LabError("bad_input", problem);
+  return {
+    ...world,
+    preset,
+    ...quorum,
+    virtualNodes,
+    ...(Object.keys(replication).length > 0 && { replication }),
+  };
+}
+
+export class SimulatedStoreBackend extends SimulatedBackend implements StoreOperator {
+  readonly #sessions: ClientSessions;
+  readonly #isStrong: (key: Key) => boolean;
+  #comparisons = 0;
+
+  constructor(kind: LabKind, parts: SimulatedParts, cluster: string, { replication }: StoreSettings) {
+    super(kind, parts);
+    this.#sessions = new ClientSessions(cluster);
+    this.#isStrong = (key) => isStrongKey(replication.consistency ?? "eventual", key);
+  }
+
+  override async data(node: string, asked: DataRequest): Promise<DataAnswer> {
+    const request = { kind: "data", ...this.#requestOf(asked) };
+    const { result, ms } = await this.ask<OperationResult>(node, request, request.op === "get");
+    const { key, state, coordinator, replicas, successful, failed, session, repeated, raft } = result;
+    const values = liveVersions(state).map(({ value, dot }) => ({ value: value!, dot: formatDot(dot) }));
+    return {
+      key,
+      values,
+      ...shownBeside(values, valuesShown(result)),
+      context: state.context,
+      coordinator,
+      replicas,
+      successful,
+      failed,
+      ...withoutAbsent({ session: session && this.#sessions.nameOf(session), repeated, raft }),
+      latencyMs: ms,
+    };
+  }
+
+  async compare(id: string, other: string): Promise<CommandResults["merkle.compare"]> {
+    const { supervisor } = this.parts;
+    const { status, machine } = supervisor.get(id);
+    if (status !== "running") throw new LabError("wrong_state", `${id} is ${status}: choose another node.`);
+    const host = machine.process!;
+    const others = replicaOf(host)
+      .members()
+      .filter(({ node, status }) => node !== id && status !== "left");
+    if (!others.some(({ node }) => node === other))
+      throw new LabError("refused", `${id} does not know ${other} as a member of the cluster.`);
+    if (!others.some(({ status }) => status === "alive"))
+      throw new LabError("refused", `${id} sees no other node alive to compare with.`);
+    const exchange = `compare-${(this.#comparisons += 1)}`;
+    const command = { kind: "compare", exchange, peer: supervisor.get(other).id };
+    host.command(command);
+    return { exchange };
+  }
+
+  async keysByRange(node: string): Promise<ReadonlyMap<string, number>> {
+    const forest = this.#replicaOf(node)?.merkle?.forest;
+    return new Map(forest?.ranges.map((range) => [range, forest.tree(range)!.count]));
+  }
+
+  async raftGroups(node: string): Promise<readonly GroupStatus[]> {
+    return (this.#replicaOf(node)?.strong.groups ?? []).map(({ raft: { role, term, log } }) => {
+      const { voters, isPinned } = log.configuration;
+      return { role, term, voters: voters.map(nodeOfMember), isPinned };
+    });
+  }
+
+  async steer(node: string, order: RaftOrder): Promise<void> {
+    const request = { kind: "strong", asked: order };
+    await this.ask(node, request, false);
+  }
+
+  #replicaOf(node: string): Replica | undefined {
+    const { process } = this.parts.supervisor.get(node).machine;
+    return process === null ? undefined : replicaOf(process);
+  }
+
+  /** Throws LabError. */
+  #requestOf({
+    op,
+    key,
+    context,
+    n,
+    r,
+    w,
+    session: name,
+    if: expected,
+    isLoad,
+    ...given
+  }: DataRequest): NodeRequest {
+    if (typeof context === "string")
+      throw new LabError(
+        "bad_input",
+        "This context is of another cluster: read the key and send back the context you get.",
+      );
+    const consistency = given.consistency ?? (name === undefined ? undefined : "causal");
+    const session =
+      name === undefined ? (consistency === "causal" ? {} : undefined) : this.#sessions.named(name);
+    const quorum = (n ?? r ?? w) === undefined ? undefined : withoutAbsent({ n, r, w });
+    const options = {
+      ...given,
+      context,
+      expected,
+      consistency,
+      session,
+      quorum,
+      isLoad: isLoad || undefined,
+    };
+    const request = { op, key: key as Key, ...withoutAbsent(options) };
+    const problem =
+      keyProblem(key) ?? valueProblem(given.value ?? "") ?? optionsProblem(request, this.#isStrong);
+    if (problem !== null) throw refusalOf(problem);
+    return request;
+  }
+}

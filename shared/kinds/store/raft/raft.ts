@@ -1,0 +1,315 @@
+/**
+ * One member of a Raft group: terms, votes and roles. It is pure like the rest of the core, and does not know what its
+ * commands mean. ./leader and ./follower do the work of these roles on ./log.
+ *
+ * Guarantee: all members apply the same commands in the same order, and a committed command is never lost, as long as
+ * each member keeps what it saved. Progress needs a majority of voters that one of them can reach.
+ *
+ * Plain Raft loses progress on partial networks, so there are two more rules:
+ *
+ * - Pre-vote: a member raises its term only when a quorum would vote for it, and members that still hear a leader
+ *   refuse. Without it, a member that is cut off from the leader deposes that leader again and again.
+ * - Check-quorum: a leader without a quorum steps down and falls silent. Without it, its heartbeats keep the few
+ *   members that it reaches from electing a leader that could commit.
+ *
+ * Source: Ongaro and Ousterhout 2014, "In Search of an Understandable Consensus Algorithm", §5; Ongaro 2014,
+ * "Consensus: Bridging Theory and Practice", §4.2, §6.2 and §9.6.
+ */
+import type { TimeMs } from "../../../ids.ts";
+import { InvariantError } from "./errors.ts";
+import { Follower } from "./follower.ts";
+import { Leader } from "./leader.ts";
+import { RaftLog } from "./log.ts";
+import { isQuorum, isVoter, membersOf } from "./quorum.ts";
+import { Timers } from "./timers.ts";
+import type {
+  Configuration,
+  MemberId,
+  MessageOf,
+  RaftEffects,
+  RaftMessage,
+  RaftSettings,
+  Refusal,
+  Role,
+  Stored,
+} from "./types.ts";
+
+/** Any method may throw the errors of ./errors. The member must not be used after that. */
+export class Raft<Command, Chunk> {
+  readonly self: MemberId;
+  readonly log: RaftLog<Command>;
+  readonly timers: Timers;
+  readonly #settings: RaftSettings;
+  readonly #fx: RaftEffects<Command, Chunk>;
+  readonly #follower: Follower<Command, Chunk>;
+  #role: Role = "follower";
+  #term: number;
+  #vote: MemberId | null;
+  #leader: MemberId | null = null;
+  #leading: Leader<Command, Chunk> | null = null;
+  /** The members that granted the present pre-vote or vote. */
+  #granted = new Set<MemberId>();
+  #preVoteRound = 0;
+  /** The election timer runs from this moment, for `#timerFactor` (1 to 2) election timeouts. */
+  #timerStart: TimeMs;
+  #timerFactor: number;
+  #leaderHeardAt: TimeMs;
+
+  constructor(
+    self: MemberId,
+    settings: RaftSettings,
+    stored: Stored<Command>,
+    fx: RaftEffects<Command, Chunk>,
+  ) {
+    this.self = self;
+    this.#settings = settings;
+    this.#fx = fx;
+    this.#term = stored.term;
+    this.#vote = stored.vote;
+    this.log = new RaftLog<Command>(stored, fx);
+    this.timers = new Timers(settings.electionTimeout);
+    this.#follower = new Follower(this.log, fx);
+    this.#timerStart = fx.now;
+    this.#timerFactor = 1 + fx.random();
+    // The member may have renewed a lease just before it restarted.
+    this.#leaderHeardAt = settings.lease && stored.term > 0 ? fx.now : -Infinity;
+  }
+
+  get role(): Role {
+    return this.#role;
+  }
+
+  get term(): number {
+    return this.#term;
+  }
+
+  get vote(): MemberId | null {
+    return this.#vote;
+  }
+
+  /** The leader of the present term, as long as it is heard. */
+  get leader(): MemberId | null {
+    return this.#leader;
+  }
+
+  /** What this member knows as the leader; null in other roles. */
+  get leading(): Pick<
+    Leader<Command, Chunk>,
+    "followers" | "isSteady" | "isUpToDate" | "successor" | "successorAmong" | "isNew" | "hasReads"
+  > | null {
+    return this.#leading;
+  }
+
+  /** True while this member may need a snapshot to go on. */
+  get isBehind(): boolean {
+    return this.#role === "follower" && this.#follower.isBehind;
+  }
+
+  /** The length of the election timer. It is drawn again at each change of role, term, vote or leader. */
+  get timeout(): TimeMs {
+    return this.#timerFactor * this.timers.patience;
+  }
+
+  /** When `tick` is due. */
+  get deadline(): TimeMs {
+    return this.#leading?.deadline ?? this.#timerStart + this.timeout;
+  }
+
+  tick(): void {
+    const leading = this.#stillLeading();
+    if (leading !== null) leading.tick();
+    else if (this.#fx.now >= this.deadline) this.campaign();
+  }
+
+  /** Acts as if the election timer had run out. A leader ignores it, and so does a member that has granted a lease. */
+  campaign(): void {
+    if (this.#role === "leader" || (this.#settings.lease && this.#hearsLeader)) return;
+    this.#timerStart = this.#fx.now;
+    this.#leaderHeardAt = -Infinity;
+    if (!this.#mayCampaign) return this.#become("follower", this.#term, this.#vote, null);
+    if (!this.#settings.preVote) return this.#askForVotes(false);
+    this.#preVoteRound += 1;
+    this.#become("pre-candidate", this.#term, this.#vote, null);
+    const { lastIndex, lastTerm } = this.log;
+    this.#ask({ kind: "PRE_VOTE", term: this.#term, round: this.#preVoteRound, lastIndex, lastTerm });
+  }
+
+  /** Appends the commands. Null does not promise a commit: that is known only when they are applied. */
+  propose(commands: readonly Command[]): Refusal | null {
+    return this.#asLeader((leading) => leading.propose(commands));
+  }
+
+  /**
+   * Begins a linearizable read. It may be answered by any member that has applied the index that `confirmed` gets.
+   * If the leadership ends first, `confirmed` is never called.
+   */
+  read(confirmed: (index: number) => void): Refusal | null {
+    return this.#asLeader((leading) => {
+      leading.read(confirmed);
+      return null;
+    });
+  }
+
+  /** Changes the members, by joint consensus if the voters change. A change that would lose the quorum is refused. */
+  reconfigure(wanted: Omit<Configuration, "outgoing">): Refusal | null {
+    return this.#asLeader((leading) => leading.reconfigure(wanted));
+  }
+
+  transfer(to: MemberId): Refusal | null {
+    return this.#asLeader((leading) => leading.transfer(to));
+  }
+
+  /**
+   * Forgets entries up to `index`, which the state machine must have on its disk. `log.base` says how far it went: a
+   * leader keeps up to `catchUpBytesMax` for followers that catch up from a snapshot.
+   */
+  compact(index: number, catchUpBytesMax: number): void {
+    this.log.compact(Math.min(index, this.#leading?.neededAfter(catchUpBytesMax) ?? Infinity));
+  }
+
+  /** `member` has said that it does not lead `term` any more. */
+  resigned(member: MemberId, term: number): void {
+    if (member === this.#leader && term === this.#term) this.#become("follower", term, this.#vote, null);
+  }
+
+  receive(from: MemberId, message: RaftMessage<Command, Chunk>): void {
+    this.#stillLeading();
+    if (message.kind === "PRE_VOTE") return this.#answerPreVote(from, message);
+    if (message.kind === "VOTE" && !message.transfer && this.#hearsLeader) return;
+    // This includes a rejected pre-vote. Otherwise a longer log and a higher term could block each other for ever.
+    if (message.term > this.#term) this.#become("follower", message.term, null, null);
+    const isStale = message.term < this.#term;
+    switch (message.kind) {
+      case "PRE_VOTE_REPLY":
+        if (message.granted && this.#role === "pre-candidate" && message.round === this.#preVoteRound)
+          this.#count(from);
+        break;
+      case "VOTE":
+        this.#answerVote(from, message);
+        break;
+      case "VOTE_REPLY":
+        if (message.granted && this.#role === "candidate" && !isStale) this.#count(from);
+        break;
+      case "APPEND":
+      case "HEARTBEAT":
+      case "COMMIT":
+      case "SNAPSHOT": {
+        if (isStale) return this.#fx.send(from, { kind: "STALE_TERM", term: this.#term });
+        this.#follow(from);
+        const answer = this.#follower.receive(message);
+        if (answer !== null) this.#fx.send(from, answer);
+        break;
+      }
+      case "TIMEOUT_NOW":
+        if (isStale) break;
+        if (this.log.compareEnd(message) <= 0 && this.#mayCampaign) this.#askForVotes(true);
+        else this.#fx.send(from, { kind: "NOT_READY", term: this.#term });
+        break;
+      case "STALE_TERM":
+        break;
+      default:
+        if (!isStale) this.#leading?.receive(from, message);
+        this.#stillLeading();
+    }
+  }
+
+  /** A member whose removal is not committed may have the longest log, so the group may still need it (§4.2.2). */
+  get #mayCampaign(): boolean {
+    const { log, self } = this;
+    return isVoter(log.configuration, self) || isVoter(log.configurationAt(log.commit), self);
+  }
+
+  get #hearsLeader(): boolean {
+    if (!this.#settings.preVote) return false;
+    return this.#role === "leader" || this.#fx.now < this.#leaderHeardAt + this.timers.patience;
+  }
+
+  #asLeader(act: (leading: Leader<Command, Chunk>) => Refusal | null): Refusal | null {
+    const leading = this.#stillLeading();
+    return leading === null ? { kind: "not-leader", leader: this.#leader } : act(leading);
+  }
+
+  /** Checked before all work of a leader, because after a pause, other inputs may come before the overdue tick. */
+  #stillLeading(): Leader<Command, Chunk> | null {
+    if (this.#leading?.mustStepDown === true) this.#become("follower", this.#term, this.#vote, null);
+    return this.#leading;
+  }
+
+  #become(role: Role, term: number, vote: MemberId | null, leader: MemberId | null): void {
+    const isSaved = term === this.#term && vote === this.#vote;
+    if (isSaved && role === "follower" && role === this.#role && leader === this.#leader) return;
+    if (!isSaved) this.#fx.saveVote(term, vote);
+    if (term > this.#term) this.#countFailure();
+    // A higher term alone does not restart the timer, or a hopeless candidate could hold back the one that can win.
+    if (this.#leading !== null) this.#timerStart = this.#fx.now;
+    this.#timerFactor = 1 + this.#fx.random();
+    this.#role = role;
+    this.#term = term;
+    this.#vote = vote;
+    this.#leader = leader;
+    this.#leading = null;
+    this.#fx.changed();
+  }
+
+  /** The present term ends. Without pre-vote, that says nothing: a member that is cut off raises its term alone. */
+  #countFailure(): void {
+    const { log, timers } = this;
+    const hasFailed = this.#settings.preVote && log.termAt(log.commit) !== this.#term;
+    timers.failedElections = hasFailed ? timers.failedElections + 1 : 0;
+  }
+
+  #follow(leader: MemberId): void {
+    if (this.#leader !== null && this.#leader !== leader)
+      throw new InvariantError(
+        "election safety",
+        `${this.#leader} and ${leader} both lead term ${this.#term}.`,
+      );
+    this.#timerStart = this.#leaderHeardAt = this.#fx.now;
+    this.#become("follower", this.#term, this.#vote, leader);
+  }
+
+  #askForVotes(transfer: boolean): void {
+    this.#timerStart = this.#fx.now;
+    this.#become("candidate", this.#term + 1, this.self, null);
+    const { lastIndex, lastTerm } = this.log;
+    this.#ask({ kind: "VOTE", term: this.#term, transfer, lastIndex, lastTerm });
+  }
+
+  #ask(question: MessageOf<"PRE_VOTE" | "VOTE">): void {
+    const voters = membersOf({ ...this.log.configuration, learners: [] });
+    for (const voter of voters) if (voter !== this.self) this.#fx.send(voter, question);
+    this.#granted = new Set();
+    this.#count(this.self);
+  }
+
+  #count(voter: MemberId): void {
+    this.#granted.add(voter);
+    if (!isQuorum(this.log.configuration, (member) => this.#granted.has(member))) return;
+    if (this.#role === "pre-candidate") return this.#askForVotes(false);
+    const { self, term, log, timers } = this;
+    this.#become("leader", term, self, self);
+    this.#leading = new Leader({ self, term, log, timers, fx: this.#fx, settings: this.#settings });
+    this.#leading.begin();
+  }
+
+  /** Changes neither term nor vote. */
+  #answerPreVote(from: MemberId, message: MessageOf<"PRE_VOTE">): void {
+    const lead = this.log.compareEnd(message);
+    const granted = message.term >= this.#term && lead >= 0 && !this.#hearsLeader;
+    // Of two members that ask at the same moment, one gives way. That prevents most split votes.
+    if (granted && this.#role === "pre-candidate" && (lead > 0 || from < this.self))
+      this.#become("follower", this.#term, this.#vote, null);
+    this.#fx.send(from, { kind: "PRE_VOTE_REPLY", term: this.#term, round: message.round, granted });
+  }
+
+  /** A learner answers too, because it may have been promoted by an entry that it does not have yet. */
+  #answerVote(from: MemberId, message: MessageOf<"VOTE">): void {
+    const isFree = message.term === this.#term && (this.#vote ?? from) === from;
+    const granted = isFree && this.log.compareEnd(message) >= 0;
+    if (granted) {
+      this.#timerStart = this.#fx.now;
+      this.#become("follower", this.#term, from, this.#leader);
+    }
+    this.#fx.send(from, { kind: "VOTE_REPLY", term: this.#term, granted });
+  }
+}

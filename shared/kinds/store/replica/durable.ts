@@ -1,0 +1,116 @@
+/**
+ * Converts the data that the core wants to keep to mutations of tables, and back.
+ *
+ * The core uses log entries, hints, members and incarnations; a host stores rows. Only this module knows both. So each
+ * kind of log and snapshot, in a process or in the simulator, stores the same rows, and none of them knows the core.
+ * Rows are the core's own objects, never copies.
+ *
+ * Tables: `kv.keys`: key to KeyState, with its provenance; `kv.hints`: "target key" to Hint; `node.self`: incarnation,
+ * members, topology, broadcast, and the two marks `aside` and `rebuild`. Reducers and Raft make mutations themselves.
+ */
+import type { BroadcastState } from "../broadcast/types.ts";
+import type { KeyState } from "../../../clock/dotted.ts";
+import type { Key, NodeId } from "../../../ids.ts";
+import type { Claim } from "../membership/types.ts";
+import type { PurgedKey } from "../replication/purged-tombstones.ts";
+import type { MissedState } from "../replication/rebalance/missed-purges.ts";
+import type { TopologyRecord } from "../replication/rebalance/records.ts";
+import type { Hint, OperationLogItem } from "../replication/types.ts";
+import { belongsToRaft } from "../tables/modules/strong.ts";
+import type { Tables } from "../../../node/tables/tables.ts";
+import type { Mutation, Row } from "../../../node/tables/types.ts";
+import { isMemberName } from "../strong/rows.ts";
+import type { Disk } from "../../../node/types.ts";
+import type { DurableRecord, Restored } from "./types.ts";
+
+export function mutationOf(record: DurableRecord): Mutation {
+  switch (record.kind) {
+    case "entry": {
+      const { index, term, op, key, state, origin, replicas } = record.entry;
+      const from = { index, term, op, origin, replicas };
+      return { module: "kv", table: "keys", key, row: asRow(state), from };
+    }
+    case "dropped":
+      return { module: "kv", table: "keys", key: record.key, row: undefined };
+    case "hint":
+      return { module: "kv", table: "hints", key: hintName(record.hint), row: asRow(record.hint) };
+    case "hint-done":
+      return { module: "kv", table: "hints", key: hintName(record), row: undefined };
+    case "incarnation":
+      return self("incarnation", record.incarnation);
+    case "members":
+      return self("members", asRow(record.members));
+    case "topology":
+      return self("topology", asRow(record.records));
+    case "broadcast":
+      return self("broadcast", asRow(record.state));
+    case "forgotten":
+      return {
+        module: "kv",
+        table: "forgotten",
+        key: record.key,
+        row: record.row ? asRow(record.row) : undefined,
+      };
+    case "writer":
+      return self("writer", record.name);
+    case "missed":
+      return self("missed", asRow(record.state));
+    case "quarantine":
+      return { module: "node", table: "self", key: "aside", row: record.upTo ?? undefined };
+    case "rebuild-begun":
+      return { ...rebuildMark, row: undefined };
+  }
+}
+
+/** The state with which the core starts. `broadcast` is lost together with the clock. */
+export function restoredFrom({ tables, clock, operations }: Disk): Restored {
+  const own = <Value>(key: string, otherwise: Value) =>
+    (tables.row("node", "self", key) ?? otherwise) as unknown as Value;
+  const quarantinedUpTo = own<number | null>("aside", null);
+  return {
+    clock,
+    incarnation: own<number>("incarnation", 0),
+    members: own<readonly Claim[]>("members", []),
+    topology: own<readonly TopologyRecord[]>("topology", []),
+    forgotten: purgedIn(tables),
+    writer: own<NodeId | null>("writer", null),
+    missed: own<MissedState | undefined>("missed", undefined),
+    keys: keysOf(tables, (index) => quarantinedUpTo === null || index > quarantinedUpTo),
+    ...(quarantinedUpTo === null ? {} : { quarantined: keysOf(tables, (index) => index <= quarantinedUpTo) }),
+    hints: Array.from(tables.rows("kv", "hints"), ({ row }) => row as unknown as Hint),
+    logIndex: tables.index,
+    operations: operations as readonly OperationLogItem[],
+    broadcast: clock === null ? null : own<BroadcastState | null>("broadcast", null),
+    tables: tables.rowsBeside(["kv", "node"]),
+    rebuild: own("rebuild", false),
+  };
+}
+
+function* purgedIn(tables: Tables): Generator<readonly [Key, PurgedKey]> {
+  for (const { key, row } of tables.rows("kv", "forgotten")) yield [key as Key, row as unknown as PurgedKey];
+}
+
+const rebuildMark: Mutation = { module: "node", table: "self", key: "rebuild", row: true };
+
+/**
+ * The data with which a node continues when its keys are damaged but other nodes have them: everything about itself,
+ * and a mark that stays until its core has told the others. It must be the first transaction of the new log, so that a
+ * crash after it changes nothing. Strong keys stay until a leader replaces them, but the node is a new member of Raft.
+ */
+export const keptOnRebuild = (tables: Tables): Mutation[] => [
+  ...tables.rows("node", "self"),
+  ...tables.rowsBeside(["kv"]).filter((row) => belongsToRaft(row.module) && !isMemberName(row)),
+  rebuildMark,
+];
+
+/** A generator, because the keys are read only once, when the core starts. */
+function* keysOf(tables: Tables, counts: (index: number) => boolean): Generator<readonly [Key, KeyState]> {
+  for (const { key, row, from } of tables.rows("kv", "keys"))
+    if (counts(from?.index ?? 0)) yield [key as Key, row as unknown as KeyState];
+}
+
+const self = (key: string, row: Row): Mutation => ({ module: "node", table: "self", key, row });
+const hintName = ({ target, key }: Pick<Hint, "target" | "key">) => `${target} ${key}`;
+
+/** States, hints and records are JSON values, because they are sent between nodes and stored in SQLite. */
+const asRow = (value: object): Row => value as unknown as Row;

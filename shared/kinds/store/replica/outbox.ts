@@ -1,0 +1,34 @@
+/** The outbox of a node of the store. It adds the numbers of log entries, and turns records into mutations. */
+import { emptyClock } from "../../../clock/vector-clock.ts";
+import type { RequestId, TimeMs } from "../../../ids.ts";
+import { Outbox } from "../../../node/outbox.ts";
+import type { Mutation } from "../../../node/tables/types.ts";
+import type { About } from "../../../node/types.ts";
+import type { OperationOutcome } from "../replication/types.ts";
+import { replyDetail, sentDetail } from "./describe.ts";
+import { mutationOf } from "./durable.ts";
+import type { DurableRecord, MessageBody, ReplicaConfig, Restored } from "./types.ts";
+
+export class StoreOutbox extends Outbox<MessageBody> {
+  /** Number of the newest log entry. */
+  logIndex: number;
+
+  constructor(config: ReplicaConfig, { clock, logIndex }: Restored, now: TimeMs) {
+    super(config, clock ?? emptyClock, now, sentDetail);
+    this.logIndex = logIndex;
+  }
+
+  /** Answers a put, get or delete, and emits "reply". */
+  reply(request: RequestId, about: About, outcome: OperationOutcome, mayOvertake = false): void {
+    this.local("reply", about, () => replyDetail(outcome));
+    this.answer(request, outcome, mayOvertake);
+  }
+
+  record(record: DurableRecord): void {
+    this.save(mutationOf(record));
+  }
+
+  saveAll(mutations: readonly Mutation[], isClaimed = true): void {
+    for (const mutation of mutations) this.save(mutation, isClaimed);
+  }
+}

@@ -1,0 +1,195 @@
+/**
+ * The parts of a node, and the choice of the part that gets a message.
+ *
+ * Each part has one task and knows other parts only through its arguments. ./replica combines them to a node. All parts
+ * start with the data on the disk, and none does anything before the first step.
+ */
+import { aboutMembership } from "./describe.ts";
+import { createRandom } from "../../../random.ts";
+import type { StoreOutbox } from "./outbox.ts";
+import { LiveView, Topology } from "./topology.ts";
+import type { ReplicaConfig, Restored } from "./types.ts";
+import { noRarePaths } from "../../../buggify.ts";
+import type { TimeMs } from "../../../ids.ts";
+import { Membership } from "../membership/membership.ts";
+import { AntiEntropy } from "../replication/anti-entropy.ts";
+import { Coordinator } from "../replication/coordinator.ts";
+import { Handover } from "../replication/handover.ts";
+import { HintedHandoff } from "../replication/hinted-handoff.ts";
+import { FormerMembers } from "../replication/purge/former-members.ts";
+import { TombstonePurge } from "../replication/purge.ts";
+import { KeyStore } from "../replication/key-store.ts";
+import { Memory } from "../replication/memory.ts";
+import { MissedPurges } from "../replication/rebalance/missed-purges.ts";
+import { Rebalancer } from "../replication/rebalance/rebalancer.ts";
+import { Placements } from "../replication/rebalance/placements.ts";
+import { Seeds } from "../replication/rebalance/seeds.ts";
+import { Quarantine } from "../replication/rebalance/quarantine.ts";
+import { Records } from "../replication/rebalance/records.ts";
+import { OperationLog } from "../replication/operation-log.ts";
+import { problemOf } from "../replication/quorum.ts";
+import { problemOfSettings, replicationDefaults } from "../replication/settings.ts";
+import { Actor } from "../replication/actor.ts";
+import type {
+  ClusterView,
+  ReplicationConfig,
+  ReplicationEffects,
+  ReplicationPart,
+} from "../replication/types.ts";
+
+export class Parts {
+  readonly membership: Membership;
+  readonly topology: Topology;
+  readonly view: ClusterView;
+  readonly store: KeyStore;
+  readonly memory: Memory;
+  readonly operations: OperationLog;
+  readonly coordinator: Coordinator;
+  readonly hints: HintedHandoff;
+  readonly records: Records;
+  readonly placements: Placements;
+  readonly handover: Handover;
+  readonly seeds: Seeds;
+  readonly rebalancer: Rebalancer;
+  readonly missed: MissedPurges;
+  readonly purge: TombstonePurge;
+  readonly formerMembers: FormerMembers;
+  readonly antiEntropy: AntiEntropy;
+  readonly #byKind = new Map<string, ReplicationPart>();
+
+  /** Throws a RangeError when the configuration is not valid. */
+  constructor(config: ReplicaConfig, restored: Restored, out: StoreOutbox, now: TimeMs) {
+    const { stamps } = out;
+    const replication = replicationOf(config);
+    const { node, address, seeds, life } = config;
+    const { conflicts, tombstones } = replication;
+    this.store = new KeyStore(restored.keys, {
+      conflicts,
+      tombstones,
+      wall: now,
+      ...(restored.forgotten && { forgotten: restored.forgotten }),
+    });
+    const memory = new Memory(node, this.store);
+    this.memory = memory;
+    this.operations = new OperationLog(node, restored.operations, config.skipsMessages !== true);
+    const members = config.gossip ? restored.members : [];
+    this.membership = new Membership({
+      config: config.membership,
+      node,
+      address,
+      incarnation: restored.incarnation,
+      members,
+      seeds,
+      hasPlace: (other) => this.records.hasPlace(other),
+      random: createRandom(config.seed),
+      rare: config.rare ?? noRarePaths,
+      now,
+    });
+    this.topology = new Topology(node);
+    this.records = new Records(restored.topology);
+    this.placements = new Placements(this.records, config.virtualNodes);
+    const view = new LiveView(node, this);
+    this.view = view;
+    const common = { node, config: replication, view, store: this.store };
+    this.hints = new HintedHandoff({ ...common, restored: restored.hints });
+    const hasServed = restored.logIndex > 0 || this.store.all.size > 0;
+    const unique = createRandom(config.seed + life)() * 2 ** 32;
+    const writer = new Actor({
+      node,
+      store: this.store,
+      restored: restored.writer ?? null,
+      unique,
+      // Without its clock, the node writes under a new name from the start. So all dots with the old name are from
+      // earlier lives.
+      counter: restored.clock === null && hasServed ? Infinity : (restored.clock?.[node] ?? 0),
+    });
+    this.coordinator = new Coordinator({
+      ...common,
+      writer,
+      memory,
+      operations: this.operations,
+      hints: this.hints,
+    });
+    const missed = new MissedPurges(node, this.records, restored.missed);
+    this.missed = missed;
+    const ring = { ...common, address, records: this.records, placements: this.placements };
+    this.handover = new Handover(ring);
+    const quarantine = new Quarantine({
+      ...common,
+      hints: this.hints,
+      restored: restored.quarantined ?? null,
+    });
+    const otherSeeds = config.gossip ? seeds.filter((seed) => seed !== address) : [];
+    this.seeds = new Seeds(otherSeeds, this.records, (seed) =>
+      out.send({ node: null, address: seed }, { kind: "PING", sequence: 0, rumours: [] }, aboutMembership),
+    );
+    this.rebalancer = new Rebalancer({
+      ...ring,
+      handover: this.handover,
+      quarantine,
+      missed,
+      writer,
+      disk: (unique >>> 0).toString(36),
+      isAlone: !config.gossip || (seeds.every((seed) => seed === address) && members.length === 0),
+      seeds: this.seeds,
+      isClusterExisting: config.isClusterExisting === true && seeds.length > 0,
+      hasServed,
+      hasLost: restored.rebuild === true,
+      hasForgotten: restored.rebuild === true || (restored.clock === null && hasServed),
+      audience: () => this.topology.reachable,
+    });
+    this.purge = new TombstonePurge({ ...common, hasHint: (key) => this.hints.has(key), missed, now });
+    this.formerMembers = new FormerMembers({ ...common, stamps, now });
+    // Its own random sequence, so that comparisons do not change the random numbers of membership.
+    const random = createRandom(config.seed + 1);
+    this.antiEntropy = new AntiEntropy({ ...common, life, random, now });
+    const receivers = [
+      this.coordinator,
+      this.hints,
+      this.handover,
+      this.rebalancer,
+      this.purge,
+      this.antiEntropy,
+    ];
+    for (const part of receivers) for (const kind of part.kinds) this.#byKind.set(kind, part);
+  }
+
+  /** The part of replication that handles messages of this kind. */
+  for(kind: string): ReplicationPart | undefined {
+    return this.#byKind.get(kind);
+  }
+
+  /**
+   * When the next part of replication is due; Infinity when none is. Here and in `tick` the parts are named one by
+   * one, because in a loop over a list, JavaScript engines would look up each property again in every step.
+   */
+  get deadline(): TimeMs {
+    return Math.min(
+      this.coordinator.deadline,
+      this.hints.deadline,
+      this.handover.deadline,
+      this.rebalancer.deadline,
+      this.purge.deadline,
+      this.formerMembers.deadline,
+      this.antiEntropy.deadline,
+    );
+  }
+
+  tick(fx: ReplicationEffects): void {
+    this.coordinator.tick(fx);
+    this.hints.tick(fx);
+    this.handover.tick(fx);
+    this.rebalancer.tick(fx);
+    this.purge.tick(fx);
+    this.formerMembers.tick(fx);
+    this.antiEntropy.tick(fx);
+  }
+}
+
+function replicationOf(config: ReplicaConfig): ReplicationConfig {
+  const replication = { ...replicationDefaults, ...config.replication };
+  const problem =
+    problemOf(replication, Infinity) ?? problemOfSettings(replication, replication.requestTimeout);
+  if (problem !== null) throw new RangeError(problem);
+  return replication;
+}

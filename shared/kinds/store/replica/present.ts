@@ -1,0 +1,98 @@
+/** The present state of a node of the store, as events (shared/trace/present.ts). Reading it changes nothing. */
+import { formatDot } from "../../../clock/dotted.ts";
+import type { TimeMs } from "../../../ids.ts";
+import { firstHeld } from "../../../node/recovered-event.ts";
+import type { Emitted } from "../../../node/types.ts";
+import { number } from "../../../trace/detail.ts";
+import type { Detail, Operation } from "../../../trace/event.ts";
+import { isTracedWhole } from "../../../trace/traced-value.ts";
+import { isCounted } from "../replication/rebalance/records.ts";
+import type { ReplicationSettings } from "../replication/settings.ts";
+import type { Hint } from "../replication/types.ts";
+import { nodeOfMember, originOf } from "../strong/charter.ts";
+import { tracedEntry, tracedLog, tracedRole } from "../strong/describe.ts";
+import type { Group } from "../strong/group.ts";
+import { heldDetail } from "./recovered-event.ts";
+import type { Replica } from "./replica.ts";
+
+/** As many as the Raft view shows. */
+const entriesMax = 48;
+const hintsMax = 500;
+
+type Fact = Pick<Emitted, "op" | "name" | "key"> & { readonly detail: Detail };
+
+/** The store's part of the detail of the event "present". */
+export function presentDetail(replica: Replica, strategies: ReplicationSettings["conflicts"]): Detail {
+  const { epoch, nodes } = replica.topology;
+  const held = heldDetail(replica.keys, strategies);
+  return {
+    keys: replica.keys.size,
+    ...held,
+    heldValues: firstHeld(shortValues(replica, replica.keys.size - (number(held["more"]) ?? 0))),
+    epoch,
+    onRing: nodes.filter(isCounted).map(({ node }) => node),
+    offRing: nodes.filter((record) => !isCounted(record)).map(({ node }) => node),
+  };
+}
+
+/** The rows of `heldValues` for the node's first keys. */
+function* shortValues({ keys }: Replica, count: number): Generator<string[]> {
+  for (const [key, { versions }] of keys.entries().take(count))
+    for (const { dot, value } of versions) {
+      if (value === null) yield [key, formatDot(dot)];
+      else if (isTracedWhole(value)) yield [key, formatDot(dot), value];
+    }
+}
+
+/** The events that follow "present". */
+export function restatedEvents(replica: Replica, at: TimeMs): Emitted[] {
+  const moves = replica.topology.moves.filter(({ phase }) => phase !== "");
+  const facts = [
+    ...replica
+      .members()
+      .map(({ node: about, status, incarnation, address }) =>
+        fact("membership", "member", { about, status, previous: status, incarnation, address }),
+      ),
+    ...moves.map((move) => fact("internal", "move", move)),
+    ...replica.allHints().slice(0, hintsMax).map(hintFact),
+    ...raftFacts(replica, at),
+  ];
+  return facts.map(({ detail, ...about }) => ({
+    at,
+    type: "local",
+    clock: null,
+    ...about,
+    detail: { ...detail, restated: true },
+  }));
+}
+
+const fact = (op: Operation, name: string, detail: Detail): Fact => ({ op, name, detail });
+
+function hintFact({ target, key, state: { versions } }: Hint): Fact {
+  const op = versions.every(({ value }) => value === null) ? "delete" : "put";
+  return { ...fact(op, "hint-kept", { target, dots: versions.map(({ dot }) => formatDot(dot)) }), key };
+}
+
+function raftFacts({ strong: { charter, groups } }: Replica, at: TimeMs): Fact[] {
+  if (charter === null) return [];
+  const { id, generation } = charter;
+  const splits = charter.groups.slice(1).map(({ from }) => from);
+  return [
+    fact("consensus", "raft-charter", { charter: id, generation, splits }),
+    ...groups.flatMap((group) => groupFacts(group, originOf(charter, group.number)!, at)),
+  ];
+}
+
+function groupFacts({ number: group, raft, violation }: Group, charter: string, at: TimeMs): Fact[] {
+  const { log, self: member, leading } = raft;
+  const after = Math.max(log.base.index, log.lastIndex - entriesMax);
+  const entries = log.between(after, log.lastIndex).map(tracedEntry);
+  const matches = Array.from(leading?.followers ?? [], ([other, { match }]) => [nodeOfMember(other), match]);
+  const said = (name: string, detail: Detail) => fact("consensus", name, { group, ...detail });
+  return [
+    said("raft-log", { charter, member, reason: "present", ...tracedLog(log) }),
+    ...(entries.length === 0 ? [] : [said("raft-append", { index: after + 1, entries, requests: [] })]),
+    said("raft-role", { ...tracedRole(raft, at), matches }),
+    ...(violation === null ? [] : [said("raft-violation", { invariant: "an invariant", why: violation })]),
+  ];
+}

@@ -1,0 +1,93 @@
+/**
+ * What a lab's node adds to the first event of a request: how the client asked. A session needs that to be saved as a
+ * scenario. Other nodes do not record it, so the traces of scenarios do not depend on it.
+ */
+import { withoutAbsent } from "../../../fields.ts";
+import type { RequestId, TimeMs } from "../../../ids.ts";
+import { tracedValue } from "../../../trace/traced-value.ts";
+import type { TransactionStep } from "../strong/operations.ts";
+import type { Detail } from "../../../trace/event.ts";
+import type { Emitted } from "../../../node/types.ts";
+import type { DataRequest, Output, StoreRequest, StrongAsk } from "./types.ts";
+
+/** Keeps how clients asked, until the first event of each request comes. */
+export class RequestOptions {
+  readonly #details = new Map<RequestId, Detail>();
+  /** The events of this step for the two requests that have no event of their own. */
+  readonly #ordered: Emitted[] = [];
+
+  note(id: RequestId, request: StoreRequest, at: TimeMs): void {
+    if (request.kind !== "data" && request.kind !== "strong") return;
+    const detail = request.kind === "data" ? dataDetail(request) : strongDetail(request.asked, request.token);
+    if (detail === null) return;
+    if (detail["action"] === "campaign" || detail["action"] === "recover")
+      this.#ordered.push({ at, type: "local", op: "consensus", name: "ordered", clock: null, detail });
+    else this.#details.set(id, detail);
+  }
+
+  addedTo(output: Output): Output {
+    if (this.#details.size + this.#ordered.length === 0) return output;
+    return {
+      ...output,
+      events: [...this.#ordered.splice(0), ...output.events.map((each) => this.#completed(each))],
+    };
+  }
+
+  #completed(event: Emitted): Emitted {
+    if (event.name !== "request" && event.name !== "raft-request") return event;
+    const request = event.request ?? (event.detail?.["request"] as RequestId);
+    const asked = this.#details.get(request);
+    this.#details.delete(request);
+    return asked === undefined ? event : { ...event, detail: { ...event.detail, ...asked } };
+  }
+}
+
+/** Null for a request that leaves everything to the cluster's settings. */
+function dataDetail(request: DataRequest): Detail | null {
+  if (request.isLoad === true) return { load: true };
+  const { quorum, sloppy, consistency, token, expected, session = {}, forward, waitFor } = request;
+  const options = withoutAbsent({
+    ...quorum,
+    sloppy,
+    consistency,
+    token,
+    if: expected && shortened(expected),
+    session: Object.keys(session).length > 0 || undefined,
+    forward,
+    wait: waitFor,
+  });
+  return Object.keys(options).length === 0 ? null : { options };
+}
+
+/** The request as the action of a scenario, without its node. Null when there is no such action. */
+function strongDetail(asked: StrongAsk, token: string | undefined): Detail | null {
+  switch (asked.kind) {
+    case "transaction": {
+      const { compare, success, failure } = asked;
+      const lists = {
+        compare: compare.map(shortened),
+        success: success.map(step),
+        failure: failure.map(step),
+      };
+      const options = Object.fromEntries(Object.entries(lists).filter(([, list]) => list.length > 0));
+      return { action: asked.kind, options: { ...options, ...withoutAbsent({ token }) } };
+    }
+    case "transfer":
+    case "voters":
+    case "campaign":
+    case "cluster-snapshot": {
+      const { kind, ...options } = asked;
+      return { action: kind, options };
+    }
+    case "recover":
+      return asked.isDryRun === true ? null : { action: asked.kind, options: {} };
+    default:
+      return null;
+  }
+}
+
+const step = ({ kind, key, ...others }: TransactionStep): Detail => ({ [kind]: key, ...shortened(others) });
+
+/** With the value as events have it. */
+export const shortened = (fields: Detail): Detail =>
+  typeof fields["value"] === "string" ? { ...fields, value: tracedValue(fields["value"]) } : fields;

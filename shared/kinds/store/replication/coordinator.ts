@@ -1,0 +1,372 @@
+/**
+ * Quorum replication: every owner of a key keeps a copy, and an operation is done when enough owners have answered.
+ *
+ * A node takes part in three ways, each in its own file. It coordinates writes (write-path) and reads (read-path) of
+ * keys that it owns. It keeps copies for other coordinators (copies). And it forwards requests for keys that it does
+ * not own (forwarder). This module passes each request and message to one of these.
+ *
+ * The coordinator of an operation is one of the owners. For a write, it must not be an owner that is being refilled
+ * after it lost its disk: that node might use a dot again, and the other replicas would take the new write for an old
+ * one. If no owner can be reached and the request is sloppy, the node that the client spoke to coordinates. That is
+ * safe, because it keeps every key that it has ever written, and dots need nothing more.
+ *
+ * Source: DeCandia et al. 2007, "Dynamo: Amazon's Highly Available Key-value Store", §4.5 to 5.
+ */
+import { entriesText } from "../../../clock/vector-clock.ts";
+import type { MessageId, NodeId, TimeMs } from "../../../ids.ts";
+import type { About } from "../../../node/types.ts";
+import { Copies } from "./copies.ts";
+import { EarlyRequests } from "./early-requests.ts";
+import { Forwarder } from "./forwarder.ts";
+import type { HintedHandoff } from "./hinted-handoff.ts";
+import type { KeyStore } from "./key-store.ts";
+import { errorToSend, type Memory, outcomeReceived } from "./memory.ts";
+import type { Message, ReplicationMessage } from "./messages.ts";
+import type { OperationLog } from "./operation-log.ts";
+import { relay } from "./outcomes.ts";
+import { respondents, type OperationStart } from "./pending.ts";
+import { checkRequest, refusal, describePendingOwners, describeUncheckedRetry } from "./quorum.ts";
+import { ReadPath } from "./read-path.ts";
+import { RecentRequests } from "./recent-requests.ts";
+import { isTracedWhole, tracedValue } from "../../../trace/traced-value.ts";
+import type {
+  ClientRequest,
+  ClusterView,
+  OperationError,
+  OperationOutcome,
+  PartOptions,
+  Placement,
+  ReplicationConfig,
+  ReplicationEffects,
+  ReplicationPart,
+} from "./types.ts";
+import { WritePath } from "./write-path.ts";
+import {
+  withFoundContext,
+  contextOutOfReach,
+  isKnownHere,
+  mayLoseToItsContext,
+  needsReadQuorum,
+} from "./writing.ts";
+import type { Actor } from "./actor.ts";
+
+export interface CoordinatorOptions extends PartOptions {
+  readonly operations: OperationLog;
+  readonly hints: HintedHandoff;
+  readonly memory: Memory;
+  readonly writer: Pick<Actor, "name">;
+}
+
+export class Coordinator implements ReplicationPart {
+  readonly kinds = [
+    "FORWARD",
+    "FORWARD_REPLY",
+    "REPLICATE",
+    "REPLICATE_ACK",
+    "READ",
+    "READ_REPLY",
+    "STALE",
+  ] as const;
+  readonly #node: NodeId;
+  readonly #config: ReplicationConfig;
+  readonly #view: ClusterView;
+  readonly #store: KeyStore;
+  readonly #memory: Memory;
+  readonly #copies: Copies;
+  readonly #writes: WritePath;
+  readonly #reads: ReadPath;
+  readonly #forwarder: Forwarder;
+  readonly #early: EarlyRequests;
+  readonly #forwarded = new RecentRequests();
+  #leaving = false;
+  #isStopping = false;
+
+  constructor(options: CoordinatorOptions) {
+    this.#node = options.node;
+    this.#config = options.config;
+    this.#view = options.view;
+    this.#store = options.store;
+    this.#memory = options.memory;
+    this.#copies = new Copies(options);
+    this.#writes = new WritePath(options);
+    this.#reads = new ReadPath(options);
+    this.#forwarder = new Forwarder(options.config, options.view);
+    this.#early = new EarlyRequests(options.view, options.config.requestTimeout);
+  }
+
+  /** A lower bound of the next time-out. */
+  get deadline(): TimeMs {
+    return Math.min(
+      this.#copies.deadline,
+      this.#writes.deadline,
+      this.#reads.deadline,
+      this.#forwarder.deadline,
+      this.#early.deadline,
+    );
+  }
+
+  /** True when no request of a client or of another node is under way here. */
+  get isIdle(): boolean {
+    const isWorking = !this.#writes.isIdle || !this.#reads.isIdle || !this.#forwarder.isIdle;
+    return !isWorking && this.#early.isEmpty && this.#copies.deadline === Infinity;
+  }
+
+  /**
+   * From now on, clients are refused with "leaving". Requests under way are finished. A leave may take long, so other
+   * nodes may still forward requests for the keys that this node owns.
+   */
+  leave(): void {
+    this.#leaving = true;
+  }
+
+  /** Like `leave`, for a node that keeps its place: forwarded requests are refused too, so another owner gets them. */
+  stop(): void {
+    this.#leaving = true;
+    this.#isStopping = true;
+  }
+
+  /** Handles a request of a client of this node. */
+  request(fx: ReplicationEffects, request: ClientRequest): void {
+    const { id, op, key, value, context } = request;
+    const about: About = { op, key, request: id };
+    const checked = this.#check(fx, request);
+    const placement = "error" in checked ? null : this.#view.placement(key, checked.quorum.n);
+    const owners = placement?.owners ?? [];
+    const coordinator = placement ? this.#coordinatorOf(placement, request) : undefined;
+    fx.local("request", about, () => {
+      const detail: Record<string, string | readonly string[]> = {
+        coordinator: coordinator ?? this.#node,
+        replicas: owners,
+      };
+      if (value !== undefined) detail[isTracedWhole(value) ? "value" : "digest"] = tracedValue(value);
+      if (context !== undefined) detail.context = entriesText(context);
+      return detail;
+    });
+    if (this.#leaving) fx.reply(id, about, { ok: false, error: this.#leavingError(owners) });
+    else if ("error" in checked) fx.reply(id, about, { ok: false, error: checked.error });
+    else {
+      const start = { request, about, quorum: checked.quorum, placement: placement!, since: fx.now };
+      this.#route(fx, start, coordinator);
+    }
+  }
+
+  receive(fx: ReplicationEffects, from: NodeId, message: ReplicationMessage, about: About): void {
+    switch (message.kind) {
+      case "FORWARD":
+        this.#receiveForward(fx, from, message, about);
+        break;
+      case "FORWARD_REPLY":
+        this.#forwarder.answered(fx, message.request, outcomeReceived(message.outcome));
+        break;
+      case "REPLICATE":
+        this.#copies.replicate(fx, from, message, about);
+        break;
+      case "REPLICATE_ACK":
+        if (message.op === "get") this.#reads.acknowledged(fx, from, message);
+        else this.#writes.acknowledged(fx, from, message);
+        break;
+      case "READ":
+        this.#copies.read(fx, from, message, about);
+        break;
+      case "READ_REPLY":
+        this.#reads.answered(fx, from, message);
+        break;
+      case "STALE":
+        this.#view.behind?.(message.epoch, from);
+        this.#forwarder.stale(message.request, from, message.epoch);
+        this.placementChanged(fx);
+        break;
+      default:
+        throw new Error(`${message.kind} is not the coordinator's to receive`);
+    }
+  }
+
+  /**
+   * The network cannot reach `peer`, or membership thinks that it is gone, so waiting for it is useless. An answer that
+   * still comes counts. The node may also have carried out its requests, except those in `undelivered`.
+   */
+  unreachable(fx: ReplicationEffects, peer: NodeId, undelivered: readonly MessageId[]): void {
+    this.#writes.unreachable(fx, peer);
+    this.#reads.unreachable(fx, peer);
+    this.#forwarder.unreachable(fx, peer, undelivered);
+  }
+
+  /** The view's epoch has grown, so requests under way get a new placement. */
+  placementChanged(fx: ReplicationEffects): void {
+    this.#writes.placementChanged(fx);
+    this.#reads.placementChanged(fx);
+    for (const asked of this.#forwarder.takeStale()) this.#reroute(fx, asked);
+    for (const start of this.#early.take()) {
+      if (start.replyTo === null) this.#reroute(fx, start);
+      else this.#coordinate(fx, { ...start, placement: this.#placementOf(start) });
+    }
+  }
+
+  tick(fx: ReplicationEffects): void {
+    this.#forwarder.tick(fx);
+    this.#copies.tick(fx);
+    this.#writes.tick(fx);
+    this.#reads.tick(fx);
+    if (fx.now >= this.#early.deadline) for (const start of this.#early.take()) this.#coordinate(fx, start);
+  }
+
+  #check(fx: ReplicationEffects, request: ClientRequest): ReturnType<typeof checkRequest> {
+    const error = this.#memory.refusalOf(request);
+    return error === null ? checkRequest(request, this.#config, this.#view.ring.nodes.length, fx) : { error };
+  }
+
+  /** Undefined when no node can coordinate. */
+  #coordinatorOf(placement: Placement, request: ClientRequest): NodeId | undefined {
+    const able = this.#ownersAble(placement, request);
+    if (able.includes(this.#node)) return this.#node;
+    const { owners } = placement;
+    const mayBeFallback = owners.length > 0 && !owners.includes(this.#node) && this.#isSloppy(request);
+    return this.#forwarder.choose(able) ?? (mayBeFallback ? this.#node : undefined);
+  }
+
+  /** The owners that may coordinate this request. */
+  #ownersAble({ owners, rebuilding }: Placement, { op }: ClientRequest): readonly NodeId[] {
+    if (rebuilding === undefined || op === "get" || this.#view.isWithoutCluster?.() === true) return owners;
+    return owners.filter((owner) => !rebuilding.includes(owner));
+  }
+
+  #isSloppy({ sloppy }: ClientRequest): boolean {
+    return this.#config.hints && (sloppy ?? this.#config.sloppy);
+  }
+
+  #placementOf({ request, quorum }: Pick<OperationStart, "request" | "quorum">): Placement {
+    return this.#view.placement(request.key, quorum.n);
+  }
+
+  #reroute(
+    fx: ReplicationEffects,
+    { request, about, since }: Pick<OperationStart, "request" | "about" | "since">,
+  ): void {
+    const quorum = { ...this.#config, ...request.quorum };
+    const placement = this.#placementOf({ request, quorum });
+    const coordinator = this.#coordinatorOf(placement, request);
+    this.#route(fx, { request, about, quorum, placement, since }, coordinator);
+  }
+
+  #route(
+    fx: ReplicationEffects,
+    asked: Omit<OperationStart, "isSloppy" | "replyTo">,
+    coordinator: NodeId | undefined,
+  ): void {
+    const { request, about, quorum, placement, since } = asked;
+    const { epoch } = placement;
+    const able = this.#ownersAble(placement, request);
+    if (coordinator !== this.#node) this.#forwarder.forward(fx, request, about, able, epoch, since);
+    else if (able.length > 1 && fx.rare.buggify("a request forwarded by an owner")) {
+      const others = able.filter((owner) => owner !== this.#node);
+      this.#forwarder.forward(fx, request, about, others, epoch, since);
+    } else
+      this.#coordinate(fx, {
+        request,
+        about,
+        quorum,
+        placement,
+        since,
+        isSloppy: this.#isSloppy(request),
+        replyTo: null,
+      });
+  }
+
+  #coordinate(fx: ReplicationEffects, start: OperationStart): void {
+    const { request, placement } = start;
+    const coming = this.#early.waitedFor(start);
+    if (coming.length > 0 && !this.#early.isOver(start, fx.now)) {
+      fx.rare.reached("a request waits for room on the ring");
+      this.#early.add(start);
+    } else if (coming.length > 0) {
+      const message = describePendingOwners(start, coming, this.#config.requestTimeout);
+      this.#answer(fx, start, {
+        ok: false,
+        error: refusal("quorum_not_met", message, placement.owners),
+      });
+    } else if (request.op === "get") this.#reads.begin(fx, start);
+    else if (isKnownHere(this.#store, request)) this.#writes.begin(fx, start);
+    else this.#readBeforeWrite(fx, start);
+  }
+
+  /** Reads the key from all owners in reach first. The write continues when they have answered. */
+  #readBeforeWrite(fx: ReplicationEffects, start: OperationStart): void {
+    const { request, quorum, placement: asked } = start;
+    const { id, key } = request;
+    fx.rare.reached("a write that had to ask first");
+    const resumeWrite: OperationStart["resumeWrite"] = (later, found, isEnough) => {
+      const placement = this.#view.placement(key, quorum.n);
+      const next = { ...start, placement, request: withFoundContext(request, found.state) };
+      const successful = respondents(found);
+      const failed = asked.owners.filter((owner) => !successful.includes(owner));
+      const isJudged = isEnough || isKnownHere(this.#store, request);
+      // If all owners have answered and none knows the context, waiting does not help: its versions are gone.
+      const isEarly = failed.length > 0 && mayLoseToItsContext(this.#store, request);
+      if (isJudged && !isEarly) return this.#writes.begin(later, next);
+      later.rare.reached(
+        isJudged ? "a context that nobody in reach knows" : "a named write that nobody could judge",
+      );
+      const error = isJudged
+        ? refusal("not_yet", contextOutOfReach, asked.owners, failed)
+        : refusal("quorum_not_met", describeUncheckedRetry(found), asked.owners, failed);
+      this.#answer(later, start, { ok: false, error: { ...error, successful } });
+    };
+    const r = needsReadQuorum(start) ? quorum.r : 0;
+    const reading = { ...start, quorum: { ...quorum, r }, request: { id, op: "get", key } as const };
+    this.#reads.begin(fx, { ...reading, replyTo: null, resumeWrite });
+  }
+
+  #answer(
+    fx: ReplicationEffects,
+    { request, about, replyTo }: OperationStart,
+    outcome: OperationOutcome,
+  ): void {
+    if (replyTo === null) fx.reply(request.id, about, outcome);
+    else relay(fx, replyTo, request, about, outcome);
+  }
+
+  #receiveForward(fx: ReplicationEffects, from: NodeId, message: Message<"FORWARD">, about: About): void {
+    const { request, epoch } = message;
+    const { id, op, key } = request;
+    const checked = this.#check(fx, request);
+    if ("error" in checked || this.#isStopping || (this.#leaving && !this.#owns(key, checked.quorum.n))) {
+      const error = "error" in checked ? errorToSend(checked.error) : this.#leavingError([]);
+      if (this.#forwarded.meet(id)) relay(fx, from, request, about, { ok: false, error });
+      return;
+    }
+    const placement = this.#view.placement(key, checked.quorum.n);
+    if (epoch > placement.epoch) this.#view.behind?.(epoch, from);
+    const isOwner = placement.owners.includes(this.#node);
+    const isAble = this.#ownersAble(placement, request).includes(this.#node);
+    if (epoch < placement.epoch && !isAble) {
+      fx.rare.reached("a stale request");
+      fx.send(from, { kind: "STALE", request: id, op, key, epoch: placement.epoch }, about);
+      return;
+    }
+    if (!this.#forwarded.meet(id)) return fx.rare.reached("a request forwarded twice");
+    if (isOwner && !isAble) {
+      fx.rare.reached("a write sent to an owner that is being refilled");
+      const message = `${this.#node} has lost its data and is being refilled; ask another node.`;
+      relay(fx, from, request, about, {
+        ok: false,
+        error: refusal("unavailable", message, placement.owners),
+      });
+      return;
+    }
+    // If the two nodes have different rings for a moment and this one does not own the key, it coordinates
+    // nevertheless. That is safe, because it keeps every key that it has ever written. But its own copy then does not
+    // count.
+    const { quorum } = checked;
+    const isSloppy = this.#isSloppy(request);
+    this.#coordinate(fx, { request, about, quorum, placement, isSloppy, replyTo: from, since: fx.now });
+  }
+
+  #owns(key: ClientRequest["key"], n: number): boolean {
+    return this.#view.placement(key, n).owners.includes(this.#node);
+  }
+
+  #leavingError(owners: readonly NodeId[]): OperationError {
+    const what = this.#isStopping ? "stopping" : "leaving the cluster";
+    return refusal("leaving", `${this.#node} is ${what}; ask another node.`, owners);
+  }
+}

@@ -1,0 +1,61 @@
+/**
+ * Requests that wait because too few nodes count on the ring yet, while others are joining.
+ *
+ * A cluster that has just been started is in this state for a moment, and its first client should not notice that. Such
+ * a request waits until enough nodes count, but not longer than any other request. If it fails, the error names the
+ * nodes that it waited for.
+ */
+import type { NodeId, TimeMs } from "../../../ids.ts";
+import { none } from "../../../lists.ts";
+import type { OperationStart } from "./pending.ts";
+import type { ClusterView } from "./types.ts";
+
+export class EarlyRequests {
+  readonly #view: ClusterView;
+  readonly #requestTimeout: TimeMs;
+  #waiting: OperationStart[] = [];
+
+  constructor(view: ClusterView, requestTimeout: TimeMs) {
+    this.#view = view;
+    this.#requestTimeout = requestTimeout;
+  }
+
+  get isEmpty(): boolean {
+    return this.#waiting.length === 0;
+  }
+
+  get deadline(): TimeMs {
+    if (this.isEmpty) return Infinity;
+    return Math.min(...this.#waiting.map(({ since }) => since)) + this.#requestTimeout;
+  }
+
+  /** The nodes that this request must wait for. Empty when it can begin, or when waiting would not help. */
+  waitedFor({
+    request: { op },
+    quorum,
+    placement: { owners, rebuilding = none },
+  }: OperationStart): readonly NodeId[] {
+    // A node that is being refilled takes writes but answers no reads.
+    const absent = op === "get" ? rebuilding : none;
+    const needed = op === "get" ? quorum.r : quorum.w;
+    const missing = needed - (owners.length - absent.length);
+    if (missing <= 0) return none;
+    const coming = [...absent, ...(this.#view.entering?.() ?? [])];
+    return coming.length < missing ? [] : coming;
+  }
+
+  add(start: OperationStart): void {
+    this.#waiting.push(start);
+  }
+
+  /** Removes and returns all waiting requests, so that they are checked again. */
+  take(): readonly OperationStart[] {
+    const taken = this.#waiting;
+    this.#waiting = [];
+    return taken;
+  }
+
+  isOver({ since }: OperationStart, now: TimeMs): boolean {
+    return now >= since + this.#requestTimeout;
+  }
+}

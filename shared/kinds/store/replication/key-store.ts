@@ -1,0 +1,245 @@
+/**
+ * The keys of this node. All changes go through this module, and each makes a log entry and an event.
+ *
+ * A key stays here when the node does not own it any more: a coordinator must know every write of a key for which it
+ * ever used a dot, because its next dot would hide them otherwise (see shared/clock/dotted). A key is removed only when
+ * it is deleted everywhere and all members agree (see replication/purge).
+ *
+ * The conflict strategy of a key decides how it is written, merged and read. The hybrid clock is here because it
+ * follows from the stored data: it takes in the stamp of every new version, and after a restart the stamps of all
+ * stored versions. So it does not have to be saved.
+ */
+import { absentKey, formatDot, gainedVersions, type KeyState, type Version } from "../../../clock/dotted.ts";
+import { above, compareTimes, HybridClock, type Stamp, stampOf } from "../../../clock/hybrid.ts";
+import type { VectorClock } from "../../../clock/vector-clock.ts";
+import type { Key, NodeId, TimeMs } from "../../../ids.ts";
+import type { About } from "../../../node/types.ts";
+import { PurgedTombstones, type PurgedKey } from "./purged-tombstones.ts";
+import type { ConflictStrategy } from "./settings.ts";
+import type { Behaviour } from "./strategies/behaviour.ts";
+import { behaviourOf, keepsSiblings, Strategies } from "./strategies/behaviours.ts";
+import { Losses } from "./strategies/losses.ts";
+import { isTracedWhole } from "../../../trace/traced-value.ts";
+import type { LogEntry, ReplicationEffects } from "./types.ts";
+
+/** Where a new state comes from. */
+export interface Provenance {
+  readonly op: LogEntry["op"];
+  readonly origin: NodeId;
+  readonly replicas: readonly NodeId[];
+  /** Epoch of the placement under which the write was made; 0 when absent. */
+  readonly term?: number;
+}
+
+/**
+ * Called for each key whose state has just changed, with the time. The state is `absentKey` when the key was purged.
+ */
+export type KeyWatcher = (key: Key, state: KeyState, at: TimeMs) => void;
+
+/** Called with both states of a key when one replaces the other. */
+export type ReplacementWatcher = (key: Key, before: KeyState, state: KeyState, from: Provenance) => void;
+
+interface KeyStoreOptions {
+  /** Strategies by key prefix. */
+  readonly conflicts?: Readonly<Record<string, ConflictStrategy>>;
+  /** The time of the wall clock. */
+  readonly wall?: TimeMs;
+  /** False: a deleted key is purged at once. */
+  readonly tombstones?: boolean;
+  /** The writes that all members agreed to purge in earlier lives. */
+  readonly forgotten?: Iterable<readonly [Key, PurgedKey]>;
+}
+
+export class KeyStore {
+  readonly #keys: Map<Key, KeyState>;
+  readonly #strategies: Strategies;
+  readonly #clock = new HybridClock();
+  readonly #losses = new Losses();
+  readonly #purged: PurgedTombstones;
+  readonly #watchers: KeyWatcher[] = [];
+  readonly #replacementWatchers: ReplacementWatcher[] = [];
+  readonly #conflicts = new Set<Key>();
+  readonly #tombstones: boolean;
+
+  constructor(
+    entries: Iterable<readonly [Key, KeyState]>,
+    { conflicts = {}, wall = Infinity, tombstones = true, forgotten = [] }: KeyStoreOptions = {},
+  ) {
+    this.#purged = new PurgedTombstones(forgotten);
+    for (const stamp of this.#purged.stamps()) this.#clock.met(stamp, wall);
+    this.#tombstones = tombstones;
+    this.#keys = new Map(entries);
+    this.#strategies = new Strategies(conflicts);
+    for (const [key, state] of this.#keys) {
+      this.#noteConflict(key, state);
+      for (const version of state.versions) this.#clock.met(stampOf(version), wall);
+    }
+  }
+
+  get all(): ReadonlyMap<Key, KeyState> {
+    return this.#keys;
+  }
+
+  /** Keys with several visible values. */
+  get conflicts(): ReadonlySet<Key> {
+    return this.#conflicts;
+  }
+
+  /** The strategy of a key, from the longest matching prefix. */
+  strategyOf(key: Key): ConflictStrategy {
+    return this.#strategies.of(key);
+  }
+
+  behaviour(key: Key): Behaviour {
+    return behaviourOf(this.#strategies.of(key));
+  }
+
+  /**
+   * The stamp for the next version of a key. It is above all stamps in `known`, even those that are too far in the
+   * future for the clock to follow.
+   */
+  nextStamp(known: KeyState, wall: TimeMs): Stamp {
+    let stamp = this.#clock.next(wall);
+    for (const version of known.versions) {
+      if (compareTimes(stampOf(version), stamp) >= 0) stamp = above(stampOf(version));
+    }
+    return stamp;
+  }
+
+  get(key: Key): KeyState {
+    return this.#keys.get(key) ?? absentKey;
+  }
+
+  /** The watcher is called in the step that changes a key, so its own changes are durable together with that. */
+  watch(watcher: KeyWatcher): void {
+    this.#watchers.push(watcher);
+  }
+
+  watchReplacements(watcher: ReplacementWatcher): void {
+    this.#replacementWatchers.push(watcher);
+  }
+
+  /** Removes a key and its log entries. Only for keys that every member has agreed to purge. */
+  purge(fx: ReplicationEffects, key: Key): void {
+    const { context, versions } = this.get(key);
+    this.#purged.add(fx, key, context, latestOf(versions));
+    this.#keys.delete(key);
+    this.#conflicts.delete(key);
+    fx.record({ kind: "dropped", key });
+    this.#changed(key, absentKey, fx.now);
+  }
+
+  /** Removes all keys from memory, but not from the disk. The caller must handle that. */
+  takeAll(now: TimeMs): ReadonlyMap<Key, KeyState> {
+    const taken = new Map(this.#keys);
+    this.#keys.clear();
+    this.#conflicts.clear();
+    for (const key of taken.keys()) this.#changed(key, absentKey, now);
+    return taken;
+  }
+
+  /** Takes back a state that is still on the disk, unless the key was written since. */
+  takeBack(fx: ReplicationEffects, key: Key, stored: KeyState): void {
+    for (const version of stored.versions) this.#clock.met(stampOf(version), fx.wall);
+    const known = this.#keys.get(key);
+    if (known !== undefined) {
+      const origin = known.versions.at(-1)!.dot.node;
+      const from = { op: "repair", origin, replicas: [] } as const;
+      return this.replace(fx, key, this.merge(key, known, stored), { op: "internal" }, from);
+    }
+    this.#keys.set(key, stored);
+    this.#noteConflict(key, stored);
+    this.#changed(key, stored, fx.now);
+  }
+
+  /** The writes of `key` that are not known any more because all members agreed to purge them. */
+  purged(key: Key): VectorClock {
+    return this.#purged.of(key);
+  }
+
+  /**
+   * Merges two states of `key`. Returns `a` or `b` itself when the other adds nothing. With last-write-wins, it
+   * remembers for {@link replace} which versions were lost.
+   */
+  merge(key: Key, a: KeyState, b: KeyState): KeyState {
+    const strategy = this.#strategies.of(key);
+    const state = behaviourOf(strategy).merge(a, b);
+    if (strategy === "last-write-wins") this.#losses.merged(a, b, state);
+    return state;
+  }
+
+  /**
+   * Replaces the state of a key. Makes an event "stored" for each new version, "conflict" when a new version is not the
+   * only one, and "discarded" for each lost version. The log entry comes last. `state` must descend from the present
+   * one.
+   */
+  replace(fx: ReplicationEffects, key: Key, state: KeyState, about: About, from: Provenance): void {
+    const before = this.get(key);
+    const gained = gainedVersions(before, state);
+    const strategy = this.#strategies.of(key);
+    this.#keys.set(key, state);
+    if (from.op === "prune") {
+      this.#purged.add(fx, key, without(before.context, state.context), latestOf(before.versions));
+    }
+    this.#noteConflict(key, state);
+    for (const version of gained) this.#clock.met(stampOf(version), fx.wall);
+    let dots: string[] | undefined;
+    const dotsOf = () => (dots ??= state.versions.map(({ dot }) => formatDot(dot)));
+    // A handover moves many keys at once and has its own event.
+    if (from.op !== "handover") {
+      for (const version of gained) {
+        fx.local("stored", withOp(about, version.value), () => {
+          const all = dotsOf();
+          return { dot: all[state.versions.indexOf(version)]!, siblings: all.length, dots: all };
+        });
+      }
+    }
+    if (gained.length === 0 && state.versions.length < before.versions.length && from.op !== "handover") {
+      fx.local("overtaken", { ...about, op: "put", key }, { dots: dotsOf() });
+    }
+    if (gained.length > 0 && state.versions.length > 1 && keepsSiblings(strategy)) {
+      fx.rare.reached("a conflict stored");
+      fx.local("conflict", { ...withOp(about, gained[0]!.value), key }, { dots: dotsOf() });
+    }
+    if (strategy === "last-write-wins") {
+      for (const version of this.#losses.found(before, state))
+        this.#discarded(fx, key, about, version, state);
+    }
+    const { op, origin, replicas, term = 0 } = from;
+    fx.append({ term, op, key, state, origin, replicas });
+    for (const watcher of this.#replacementWatchers) watcher(key, before, state, from);
+    this.#changed(key, state, fx.now);
+    if (!this.#tombstones && state.versions.every(({ value }) => value === null)) this.purge(fx, key);
+  }
+
+  #discarded(fx: ReplicationEffects, key: Key, about: About, lost: Version, { versions }: KeyState): void {
+    fx.rare.reached("a version lost to a later one");
+    const { dot, value } = lost;
+    const detail = { dot: formatDot(dot), by: formatDot(versions[0]!.dot) };
+    const isShort = value !== null && isTracedWhole(value);
+    fx.local("discarded", { ...withOp(about, value), key }, isShort ? { ...detail, value } : detail);
+  }
+
+  #noteConflict(key: Key, state: KeyState): void {
+    const isConflict = state.versions.length > 1 && this.behaviour(key).values(state).length > 1;
+    if (isConflict) this.#conflicts.add(key);
+    else this.#conflicts.delete(key);
+  }
+
+  #changed(key: Key, state: KeyState, at: TimeMs): void {
+    for (const watcher of this.#watchers) watcher(key, state, at);
+  }
+}
+
+const latestOf = (versions: readonly Version[]): Stamp =>
+  versions.map(stampOf).reduce((a, b) => (compareTimes(a, b) > 0 ? a : b), { at: 0, tick: 0 });
+
+/** The entries of `clock` whose nodes are not in `other`. */
+const without = (clock: VectorClock, other: VectorClock): VectorClock =>
+  Object.fromEntries(Object.entries(clock).filter(([node]) => !(node in other)));
+
+/** A stored version is a put or a delete, even when another operation (a read that repairs, a handover) brought it. */
+function withOp(about: About, value: string | null): About {
+  const op = value === null ? "delete" : "put";
+  return about.op === op ? about : { ...about, op };
+}

@@ -1,0 +1,78 @@
+/**
+ * What a node still stores when its memory runs short. All data of a node lives in memory, and a process that runs out of
+ * it would die again at every start.
+ *
+ * The host measures and reports the level. Clients are refused first, because they can get the reason. Copies from
+ * other nodes are dropped only later: to their senders they are lost messages, which hints and anti-entropy make up
+ * for. Deleting what the node holds works at every level, and makes room.
+ */
+import { isSeen, type KeyState } from "../../../clock/dotted.ts";
+import type { Key, NodeId } from "../../../ids.ts";
+import type { KeyStore } from "./key-store.ts";
+import { refusal } from "./quorum.ts";
+import type { ClientRequest, OperationError, OperationOutcome } from "./types.ts";
+
+/**
+ * Each level includes the one before.
+ *
+ * - `no-writes`: clients cannot add data through this node.
+ * - `no-copies`: other nodes cannot either.
+ * - `no-keys`: not even a tombstone is stored for a key that the node does not hold.
+ */
+export type MemoryLevel = "free" | "no-writes" | "no-copies" | "no-keys";
+
+const remedy = "delete data, or restart it with a larger heap (NODE_OPTIONS=--max-old-space-size=MEGABYTES).";
+
+export class Memory {
+  level: MemoryLevel = "free";
+  readonly #node: NodeId;
+  readonly #store: KeyStore;
+
+  constructor(node: NodeId, store: KeyStore) {
+    this.#node = node;
+    this.#store = store;
+  }
+
+  get takesCopies(): boolean {
+    return this.level === "free" || this.level === "no-writes";
+  }
+
+  get waitsFor(): readonly string[] {
+    return this.takesCopies
+      ? []
+      : [`${this.#node} waits for memory to store the copies of other nodes: ${remedy}`];
+  }
+
+  /** The answer to a client that wants to add data; null while there is room. */
+  get refusal(): OperationError | null {
+    if (this.level === "free") return null;
+    return refusal("out_of_memory", `${this.#node} has no memory for more data: ${remedy}`);
+  }
+
+  /** Null when the request may be carried out. */
+  refusalOf({ op, key }: ClientRequest): OperationError | null {
+    return op === "put" || (op === "delete" && !this.#hasRoomFor(key)) ? this.refusal : null;
+  }
+
+  /** Whether this state from another node may be merged. */
+  takes(key: Key, { versions }: KeyState): boolean {
+    if (this.takesCopies) return true;
+    const { context } = this.#store.get(key);
+    const hasNewValue = versions.some(({ dot, value }) => value !== null && !isSeen(dot, context));
+    return !hasNewValue && this.#hasRoomFor(key);
+  }
+
+  #hasRoomFor(key: Key): boolean {
+    return this.level !== "no-keys" || this.#store.all.has(key);
+  }
+}
+
+/** Earlier releases have no HTTP status for "out_of_memory". So between nodes it travels as "too_large", with a mark. */
+export function errorToSend(error: OperationError): OperationError {
+  return error.code === "out_of_memory" ? { ...error, code: "too_large", isOutOfMemory: true } : error;
+}
+
+export function outcomeReceived(outcome: OperationOutcome): OperationOutcome {
+  if (outcome.ok || outcome.error.isOutOfMemory !== true) return outcome;
+  return { ok: false, error: { ...outcome.error, code: "out_of_memory" } };
+}

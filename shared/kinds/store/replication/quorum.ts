@@ -1,0 +1,109 @@
+/** Checks the quorum that a request asks for, and explains failures in sentences. */
+import { listed } from "../../../text/listed.ts";
+import type { VectorClock } from "../../../clock/vector-clock.ts";
+import type { NodeId } from "../../../ids.ts";
+import { respondents, type OperationStart, type Pending } from "./pending.ts";
+import { contextSeen } from "./session.ts";
+import type { ClientRequest, OperationError, OperationErrorCode, Quorum } from "./types.ts";
+
+/**
+ * A client may have read from a node that this one has not heard of for a while. But no node gets this many events
+ * ahead meanwhile. A context that claims more is forged, and would raise real counters beyond exact integers. The limit
+ * is relative to the known counters. With a fixed limit, a node that had reached it would refuse its own contexts.
+ */
+const contextLeadMax = 2 ** 36;
+/**
+ * Most nodes in a context. A context names the nodes that have coordinated writes of the key. With more of them, every
+ * answer for the key would be too large.
+ */
+export const contextNodesMax = 1_000;
+
+/** An error from before anything was sent or stored. */
+export function refusal(
+  code: OperationErrorCode,
+  message: string,
+  replicas: readonly NodeId[] = [],
+  failed: readonly NodeId[] = [],
+): OperationError {
+  return { code, message, definite: true, replicas, successful: [], failed };
+}
+
+/** The named consistency levels, and how many of a key's `n` replicas each means. */
+export const ackLevels = {
+  one: () => 1,
+  quorum: (n: number) => Math.floor(n / 2) + 1,
+  all: (n: number) => n,
+  /** Only the coordinator's own copy. The others follow later. */
+  asynchronous: () => 1,
+  /** Every replica must have the write before the client gets its answer. */
+  synchronous: (n: number) => n,
+} as const;
+
+/** Returns the quorum of the request, or an error when the request could never be served. */
+export function checkRequest(
+  request: ClientRequest,
+  config: Quorum,
+  members: number,
+  node: { readonly clock: VectorClock },
+): { readonly quorum: Quorum } | { readonly error: OperationError } {
+  const { quorum: asked, context, session, key } = request;
+  const met = session && contextSeen(session, key);
+  if ((context && !isPlausible(context, node.clock)) || (met && !isPlausible(met, node.clock))) {
+    const message =
+      "The context was not issued by this cluster; read the key and send back the context you get.";
+    return { error: refusal("bad_context", message) };
+  }
+  if (!asked) return { quorum: config };
+  const quorum = { n: asked.n ?? config.n, r: asked.r ?? config.r, w: asked.w ?? config.w };
+  const message = problemOf(quorum, asked.n === undefined ? Infinity : members);
+  return message === null ? { quorum } : { error: refusal("bad_quorum", message) };
+}
+
+/** Returns null when `quorum` is valid: whole numbers, 1 ≤ r, w ≤ n ≤ members. */
+export function problemOf({ n, r, w }: Quorum, members: number): string | null {
+  if (!Number.isInteger(n) || n < 1) return `n = ${n} replicas make no sense; use a whole number from 1.`;
+  if (n > members)
+    return `n = ${n} replicas need ${n} nodes, but this node knows ${members}: add nodes or ask for fewer replicas.`;
+  if (!Number.isInteger(r) || r < 1 || r > n)
+    return `r = ${r} cannot be met; use a whole number from 1 to n = ${n}.`;
+  if (!Number.isInteger(w) || w < 1 || w > n)
+    return `w = ${w} cannot be met; use a whole number from 1 to n = ${n}.`;
+  return null;
+}
+
+function isPlausible(context: VectorClock, heard: VectorClock): boolean {
+  for (const node in context) if (!(context[node]! <= (heard[node] ?? 0) + contextLeadMax)) return false;
+  return Object.keys(context).length <= contextNodesMax;
+}
+
+/** Explains why an operation was given up: there are too few owners, or too few can be reached. */
+export function describeQuorumFailure(pending: Pending, needed: number, isDefinite: boolean): string {
+  const { request, placement, quorum, isSloppy, failed } = pending;
+  const { op } = request;
+  const what = op === "get" ? `${needed} replies (r)` : `${needed} durable copies (w)`;
+  if (placement.owners.length < needed) {
+    return `A ${op} needs ${what}, but there is room for only ${placement.owners.length} of ${quorum.n} replicas: add nodes or ask for a smaller quorum.`;
+  }
+  const successful = respondents(pending);
+  const answered = successful.length === 0 ? "" : `only ${listed(successful)} answered and `;
+  const instead = isSloppy ? ", and too few nodes can stand in for them" : "";
+  const effect = isDefinite ? "" : " It may have happened.";
+  return `A ${op} needs ${what}, but ${answered}${listed(failed)} cannot be reached${instead}: try again later or ask for a smaller quorum.${effect}`;
+}
+
+/** Explains why an idempotent write was refused: too few owners have said whether they know it. */
+export function describeUncheckedRetry(asked: Pending): string {
+  const { needed } = asked;
+  return `A write under a name (Idempotency-Key) needs ${needed} replies (r) first, so that it is not carried out twice, but only ${listed(respondents(asked))} answered: try again later, under the same name.`;
+}
+
+/** Explains why a request was given up that waited until other nodes had their place or their data. */
+export function describePendingOwners(
+  { request: { op }, quorum }: OperationStart,
+  coming: readonly NodeId[],
+  waited: number,
+): string {
+  const what = op === "get" ? `${quorum.r} replies (r)` : `${quorum.w} durable copies (w)`;
+  const are = coming.length === 1 ? "is" : "are";
+  return `A ${op} needs ${what}, but ${listed(coming)} ${are} still entering the ring or being refilled after ${waited} ms: try again in a moment, or ask for a smaller quorum.`;
+}

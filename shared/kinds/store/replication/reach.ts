@@ -1,0 +1,44 @@
+/**
+ * Decides which nodes are asked, and which nodes are the fallbacks for those that cannot be reached.
+ *
+ * Suspected nodes are asked, because a suspicion may be wrong. Dead nodes and those that left are not, so a coordinator
+ * can refuse a request at once that could only time out.
+ *
+ * A fallback is the next node on the ring after those that are asked anyway. All coordinators that think the same nodes
+ * are dead choose the same fallbacks, so a sloppy read asks the nodes that a sloppy write went to. In one operation, a
+ * node is the fallback for only one owner, because two copies on one disk count as one.
+ *
+ * Source: DeCandia et al. 2007, "Dynamo", §4.6 (sloppy quorum and hinted handoff).
+ */
+import type { NodeId } from "../../../ids.ts";
+import type { Pending } from "./pending.ts";
+import type { ClusterView, Placement } from "./types.ts";
+
+export function isReachable(view: ClusterView, self: NodeId, node: NodeId): boolean {
+  if (node === self) return true;
+  const status = view.status(node);
+  return status === "alive" || status === "suspect";
+}
+
+/** The present and new owners that cannot be reached. */
+export function unreachableOwners(view: ClusterView, self: NodeId, { owners, pending }: Placement): NodeId[] {
+  const failed = owners.filter((owner) => !isReachable(view, self, owner));
+  for (const node of pending) if (!isReachable(view, self, node)) failed.push(node);
+  return failed;
+}
+
+/** The nodes that could be the fallback for an owner of this operation, in ring order. */
+export function fallbacksLeft(
+  view: ClusterView,
+  self: NodeId,
+  { request, placement, fallbacks }: Pick<Pending, "request" | "placement" | "fallbacks">,
+): NodeId[] {
+  const walk = view.placement(request.key, view.ring.nodes.length).owners;
+  return walk.filter(
+    (node) =>
+      !placement.owners.includes(node) &&
+      !placement.pending.includes(node) &&
+      !fallbacks.some((taken) => taken.node === node) &&
+      (node === self || view.status(node) === "alive"),
+  );
+}

@@ -1,0 +1,240 @@
+/**
+ * Carries out moves: this node's own, and those of nodes that cannot do it themselves any more.
+ *
+ * A move takes its next step when enough owners have agreed (./required-owners). While keys are collected, an owner agrees when
+ * it has sent all its keys. After the ring has changed, it agrees when it has heard of that. An event says what a move
+ * waits for, and for which nodes, whenever that changes. So a move that does not continue says why.
+ */
+import type { NodeId, TimeMs } from "../../../../ids.ts";
+import type { Message } from "../messages.ts";
+import { isReachable } from "../reach.ts";
+import type { ReplicationEffects } from "../types.ts";
+import { internal } from "../../../../node/outbox.ts";
+import type { RebalanceOptions } from "./options.ts";
+import { agreementOf, ownersBefore } from "./required-owners.ts";
+import { initialProgress, isAhead, type Move, type MoveProgress, phaseAfter } from "./progress.ts";
+import {
+  canRefill,
+  hasData,
+  isCollecting,
+  isCounted,
+  isReturning,
+  isEvicted,
+  type Phase,
+  recordIn,
+  type TopologyRecord,
+} from "./records.ts";
+import type { TopologyBroadcast } from "./topology-broadcast.ts";
+
+export interface MoveDriverOptions extends RebalanceOptions {
+  readonly broadcast: TopologyBroadcast;
+  /** True when there are no other nodes to look for, or when the search for them is over. */
+  readonly hasSearched: () => boolean;
+  readonly raise: (fx: ReplicationEffects, phase: Phase, about: NodeId) => void;
+}
+
+export class MoveDriver {
+  readonly #options: MoveDriverOptions;
+  /** By the node that moves. */
+  readonly #moves = new Map<NodeId, Move>();
+  /**
+   * Sets of nodes that are gone or have lost their data, and that together may have had the only copies of acknowledged
+   * writes.
+   */
+  readonly losses: (readonly NodeId[])[] = [];
+  /** Time of the latest tick. */
+  #now: TimeMs = 0;
+
+  constructor(options: MoveDriverOptions) {
+    this.#options = options;
+  }
+
+  /** When waiting for silent nodes ends next; Infinity when no move waits for them. */
+  get deadline(): TimeMs {
+    let earliest = Infinity;
+    if (this.#moves.size === 0) return earliest;
+    for (const { waitUntil } of this.#moves.values()) {
+      if (waitUntil > this.#now) earliest = Math.min(earliest, waitUntil);
+    }
+    return earliest;
+  }
+
+  get isIdle(): boolean {
+    return this.#moves.size === 0;
+  }
+
+  /** The progress of the moves. */
+  get progress(): readonly MoveProgress[] {
+    return [...this.#moves.values()].map(({ progress }) => progress);
+  }
+
+  /** True while a move of `about` has not ended, or while not all reachable nodes know that it has. */
+  has(about: NodeId): boolean {
+    return this.#moves.has(about);
+  }
+
+  /** Agreements were given for the earlier ring, so they are dropped when the ring changes. */
+  ringChanged(): void {
+    const ring = this.#options.placements.ring.name;
+    for (const move of this.#moves.values()) {
+      if (move.ring === ring) continue;
+      move.agreed.clear();
+      move.ring = ring;
+    }
+  }
+
+  /** Records that `from` has sent all its keys, unless that is out of date. */
+  agree(fx: ReplicationEffects, from: NodeId, report: Message<"HANDOVER_DONE">): void {
+    const { about, version, ring, records } = report;
+    const move = this.#moves.get(about);
+    if (move?.record.version !== version || move.ring !== ring) return;
+    const sender = recordIn(records, from);
+    const wasWhole = sender === undefined || hasData(sender);
+    if (move.agreed.get(from) === true || move.agreed.get(from) === wasWhole) return;
+    move.agreed.set(from, wasWhole);
+    move.waitUntil = fx.now + this.#options.config.requestTimeout;
+  }
+
+  /** Takes all steps that are possible now. */
+  tick(fx: ReplicationEffects): void {
+    const { records, node } = this.#options;
+    this.#now = fx.now;
+    for (const record of records.unfinished) if (record.by === node) this.#drive(fx, record);
+    for (const [about, move] of this.#moves) {
+      if (records.get(about) !== move.record) this.#end(fx, move);
+    }
+  }
+
+  #drive(fx: ReplicationEffects, record: TopologyRecord): void {
+    const { placements, config, view, node, handover } = this.#options;
+    const { node: about, phase } = record;
+    const rings = placements.rings(record);
+    const { before, after, coming } = rings;
+    const move = this.#moveOf(record);
+    if (move.ranges?.before !== before || move.ranges.after !== after || move.ranges.coming !== coming)
+      move.ranges = { ...rings, lists: ownersBefore(record, rings, config.n) };
+    const { lists } = move.ranges;
+    const isCollector = isCollecting(record);
+    const hasAgreed = (owner: NodeId) => {
+      if (owner === node) return !isCollector || isReturning(record) || handover.isDone(record);
+      if (!isCollector) return this.#options.broadcast.knows(owner, move.epoch);
+      // An owner whose own rebuild has ended since its report has more to send.
+      const wasWhole = move.agreed.get(owner);
+      return wasWhole === false ? !hasData(this.#options.records.get(owner)!) : wasWhole === true;
+    };
+    const { isEnough, missing } = agreementOf(
+      record,
+      lists,
+      config,
+      this.#options.records,
+      hasAgreed,
+      (each) => isReachable(view, node, each),
+    );
+    if (!isEnough) move.waitUntil = Infinity;
+    else if (move.waitUntil === Infinity) move.waitUntil = fx.now + config.requestTimeout;
+    const isReady = missing.length === 0 || (isEnough && fx.now >= move.waitUntil);
+    const ahead = isCollector ? this.#ahead(move) : [];
+    // Nodes that bootstrap a cluster wait for each other, and the last node of a cluster has no node to which it could
+    // leave its keys.
+    const isAmongNone = (phase === "joining" && before.nodes.length === 0) || after.nodes.length === 0;
+    // When no counting node can refill it, a node that does not count yet may still come.
+    const isSearching =
+      phase === "rebuilding" &&
+      !isReturning(record) &&
+      !this.#options.hasSearched() &&
+      !this.#options.records.all.some(canRefill);
+    if (isReady && ahead.length === 0 && !isAmongNone && !isSearching) {
+      if (isCollector) {
+        // The lists of a rebuild name only the other owners, but the node's own copies are lost too.
+        const isLost = phase === "rebuilding" && !isReturning(record);
+        this.#tracePossibleLoss(fx, isLost ? lists.map((list) => [...list, about]) : lists);
+      }
+      this.#options.raise(fx, phaseAfter(phase), about);
+    } else if (isReady) this.#trace(fx, move, "waiting", ahead);
+    else this.#trace(fx, move, isCollector ? "receiving" : "switching", missing);
+  }
+
+  /**
+   * A move does not wait for nodes that cannot answer. If a write quorum of them is gone, writes may be lost, and an
+   * event says so once.
+   */
+  #tracePossibleLoss(fx: ReplicationEffects, lists: readonly (readonly NodeId[])[]): void {
+    const { records, config } = this.#options;
+    const isGone = (node: NodeId) => {
+      const record = records.get(node);
+      return record !== undefined && (isEvicted(record) || (isCounted(record) && !hasData(record)));
+    };
+    const gone = new Set(
+      lists.flatMap((list) => {
+        const missing = list.filter(isGone);
+        return missing.length >= Math.min(config.w, list.length) ? missing : [];
+      }),
+    );
+    const nodes = [...gone].sort();
+    if (nodes.length === 0 || this.losses.some((progress) => nodes.every((node) => progress.includes(node))))
+      return;
+    this.losses.push(nodes);
+    fx.local("may-be-lost", internal, { nodes });
+  }
+
+  #moveOf(record: TopologyRecord): Move {
+    const { records, placements } = this.#options;
+    const known = this.#moves.get(record.node);
+    if (known?.record === record) return known;
+    const move: Move = {
+      record,
+      ring: placements.ring.name,
+      epoch: records.epoch,
+      agreed: new Map(),
+      progress: initialProgress(record),
+      ranges: null,
+      waitUntil: Infinity,
+      endedAt: null,
+    };
+    this.#moves.set(record.node, move);
+    return move;
+  }
+
+  /**
+   * The moves in reach for which this one must wait. A leaving node also waits for nodes that may know of such a move:
+   * two that exit together would take along the keys that they have handed to each other.
+   */
+  #ahead({ record, epoch }: Move): NodeId[] {
+    const { records, view, node, placements, broadcast, audience } = this.#options;
+    // The last node that counts cannot leave before another one has joined.
+    const isLast = (other: TopologyRecord) => other.phase === "leaving" && placements.ring.nodes.length === 1;
+    const isWaitedFor = (other: TopologyRecord) =>
+      isAhead(other, record) && !isLast(other) && isReachable(view, node, other.by);
+    const moves = records.unfinished.filter(isWaitedFor).map((other) => other.node);
+    if (moves.length > 0 || record.node !== node || record.phase !== "leaving") return moves;
+    return audience().filter((other) => !broadcast.knows(other, epoch) || broadcast.knowsMore(other));
+  }
+
+  #trace(
+    fx: ReplicationEffects,
+    move: Move,
+    phase: MoveProgress["phase"],
+    waitingFor: readonly NodeId[] = [],
+  ): void {
+    const { records, handover, node } = this.#options;
+    const { progress } = move;
+    if (progress.phase === phase && progress.waitingFor?.join() === waitingFor.join()) return;
+    const keys = progress.about === node ? { keys: handover.received } : {};
+    move.progress = { ...progress, phase, epoch: records.epoch, ...keys, waitingFor };
+    fx.local("move", internal, { ...move.progress });
+  }
+
+  /**
+   * The record of a move has changed, so this node has no next step for it. The move is done when all reachable nodes
+   * know that.
+   */
+  #end(fx: ReplicationEffects, move: Move): void {
+    const { records, node, audience } = this.#options;
+    const { about } = move.progress;
+    const isOwn = records.get(about)!.by === node;
+    const epoch = (move.endedAt ??= records.epoch);
+    if (isOwn && !audience().every((other) => this.#options.broadcast.knows(other, epoch))) return;
+    this.#moves.delete(about);
+    this.#trace(fx, move, isOwn ? "done" : "given up");
+  }
+}

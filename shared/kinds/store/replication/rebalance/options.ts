@@ -1,0 +1,35 @@
+/** The options of the rebalancer and its parts: the node, its view of the ring, and the data that it holds. */
+import type { NodeId } from "../../../../ids.ts";
+import type { Handover } from "../handover.ts";
+import type { PartOptions } from "../types.ts";
+import type { Actor } from "../actor.ts";
+import type { MissedPurges } from "./missed-purges.ts";
+import type { Placements } from "./placements.ts";
+import type { Records } from "./records.ts";
+import type { Seeds } from "./seeds.ts";
+import type { Quarantine } from "./quarantine.ts";
+
+export interface RebalanceOptions extends PartOptions {
+  readonly address: string;
+  readonly records: Records;
+  readonly placements: Placements;
+  readonly handover: Handover;
+  readonly quarantine: Quarantine;
+  readonly missed: MissedPurges;
+  readonly writer: Actor;
+  /** A name for this node's disk, used if the disk is new. */
+  readonly disk: string;
+  /** True when there are no other nodes to look for, so that the node serves at once. */
+  readonly isAlone: boolean;
+  readonly seeds: Seeds;
+  /** True when the cluster has served before, so that a silent seed may have its data. */
+  readonly isClusterExisting: boolean;
+  /** True when the node stored data in an earlier life. */
+  readonly hasServed: boolean;
+  /** True when that data is lost. */
+  readonly hasLost: boolean;
+  /** True when the data or the clock is lost, so that the node may use its numbers again. */
+  readonly hasForgotten: boolean;
+  /** Members that are alive or suspected, without this node, by name. */
+  readonly audience: () => readonly NodeId[];
+}

@@ -1,0 +1,418 @@
+/**
+ * Rebalancing: how a node joins the ring, is decommissioned (leaves) or is evicted, while reads and writes continue.
+ * One such change of one node is a move.
+ *
+ * A joining node first announces itself (`joining`). From then on it gets all writes for its future keys, and each
+ * present owner sends it the keys that it holds and reports when that is done. When enough owners have reported, reads
+ * may count the new node (`entering`). When enough owners have heard of that, the owner that it replaces is not needed
+ * any more (`serving`). Leaving works in the same way, mirrored: the new owners get the writes and the keys
+ * (`leaving`), then they count (`exiting`), and the node is gone when enough owners have heard of that (`left`). What
+ * "enough" means is explained in ./required-owners, why every read meets every acknowledged write in ./placements, and how nodes
+ * tell each other in ./topology-broadcast.
+ *
+ * - If a node was evicted by an operator, or disappeared without leaving, another node carries out its move.
+ * - A node that lost data keeps its place and is refilled (./lost-data). The first nodes have nobody to let them in
+ *   (./bootstrap). All changes of a phase are listed in ./transitions.
+ * - Moves wait for each other. Before a move changes the counting ring, it waits for each reachable move that is ahead
+ *   of it: first those that are entering or exiting, then by name. The report of an owner carries its records, so two
+ *   moves with a common owner learn of each other there. A leaving node also asks all nodes in reach. Only if two
+ *   other moves have all reports before either has heard of the other do they continue together. Each then completes
+ *   on its own, and anti-entropy repairs what reads may miss.
+ *
+ * Progress survives every crash: records are durable before they are sent, an owner that restarts goes through its keys
+ * again, and an owner that is done repeats its report when the moving node comes back.
+ */
+import type { NodeId, TimeMs } from "../../../../ids.ts";
+import { listed } from "../../../../text/listed.ts";
+import type { ReplicationMessage, TopologyMessage } from "../messages.ts";
+import { isReachable } from "../reach.ts";
+import type { ReplicationEffects, ReplicationPart } from "../types.ts";
+import { internal } from "../../../../node/outbox.ts";
+import { Bootstrap } from "./bootstrap.ts";
+import { MoveDriver, type MoveDriverOptions } from "./driver.ts";
+import { disksUnknownToSender, LostData } from "./lost-data.ts";
+import type { RebalanceOptions } from "./options.ts";
+import type { TopologyView } from "./progress.ts";
+import {
+  hasData,
+  isCounted,
+  isReturning,
+  isEvicted,
+  isUnfinished,
+  mayLeave,
+  type Phase,
+  recordIn,
+  type TopologyRecord,
+} from "./records.ts";
+import { aboutTopology, TopologyBroadcast } from "./topology-broadcast.ts";
+import { assertTransition, type Transition } from "./transitions.ts";
+import { HandoverReports } from "./handover-reports.ts";
+
+export class Rebalancer implements ReplicationPart {
+  readonly kinds = ["TOPOLOGY", "TOPOLOGY_ACK", "HANDOVER_DONE", "HANDOVER_DONE_ACK"] as const;
+  readonly #options: RebalanceOptions;
+  readonly #broadcast: TopologyBroadcast;
+  readonly #driver: MoveDriver;
+  readonly #reports: HandoverReports;
+  readonly #bootstrap: Bootstrap;
+  readonly #lostData: LostData;
+  /** Nodes that are gone and whose move no node carries out, with the time at which another node takes over. */
+  readonly #orphans = new Map<NodeId, TimeMs>();
+  /** The records and members among which orphans were last looked for. */
+  #checked: { readonly revision: number; readonly audience: readonly NodeId[] } | null = null;
+  #isLeaving = false;
+  /** True when this life has exchanged records with another node. */
+  #hasExchanged = false;
+
+  constructor(options: RebalanceOptions) {
+    this.#options = options;
+    const broadcast = new TopologyBroadcast(options);
+    this.#broadcast = broadcast;
+    const transition = this.#transition;
+    this.#bootstrap = new Bootstrap({ ...options, broadcast, transition });
+    this.#lostData = new LostData({ ...options, transition, isLeaving: () => this.#isLeaving });
+    const raise: MoveDriverOptions["raise"] = (fx, phase, node) =>
+      transition(fx, phase, "owners agreed", { node });
+    this.#driver = new MoveDriver({
+      ...options,
+      broadcast,
+      raise,
+      hasSearched: () => this.#bootstrap.hasSearched,
+    });
+    this.#reports = new HandoverReports(options);
+  }
+
+  get deadline(): TimeMs {
+    const earliest = Math.min(
+      this.#bootstrap.deadline,
+      this.#broadcast.deadline,
+      this.#driver.deadline,
+      this.#reports.deadline,
+      this.#options.quarantine.deadline,
+    );
+    return this.#orphans.size === 0 ? earliest : Math.min(earliest, ...this.#orphans.values());
+  }
+
+  /**
+   * The state of every node on the ring, as far as this node knows, and the progress of the moves that it carries out.
+   */
+  get topology(): TopologyView {
+    const { records } = this.#options;
+    return {
+      epoch: records.epoch,
+      nodes: records.all,
+      moves: this.#driver.progress,
+      losses: this.#driver.losses,
+    };
+  }
+
+  /** One sentence for each thing that this node's place in the ring waits for. */
+  get waitsFor(): readonly string[] {
+    const { node, view } = this.#options;
+    const move = this.#driver.progress.find(({ about, kind }) => about === node && kind !== "leave");
+    const absent = move?.waitingFor.filter((other) => !isReachable(view, node, other)) ?? [];
+    if (absent.length === 0) return this.#bootstrap.waitsFor;
+    return [
+      ...this.#bootstrap.waitsFor,
+      `${node} cannot finish its ${move!.kind} without ${listed(absent)}. Start each missing node, or take it out with POST /gossip/leave if it is gone for good.`,
+    ];
+  }
+
+  /** True while only a silent seed could bring this node its data (./bootstrap). */
+  get isWithoutCluster(): boolean {
+    return this.#bootstrap.isWithoutCluster;
+  }
+
+  /** True when no known node is moving, and all reachable nodes know this node's records. */
+  get isSettled(): boolean {
+    const { records, audience } = this.#options;
+    if (!this.#driver.isIdle || !this.#broadcast.isAcknowledgedByAll || records.all.some(isUnfinished))
+      return false;
+    return audience().every((node) => records.get(node) !== undefined);
+  }
+
+  /** True when a leave is complete, or when there is no node that could take over. */
+  get isOut(): boolean {
+    if (this.#own?.phase === "left") return !this.#driver.has(this.#options.node);
+    return this.#successors().length === 0;
+  }
+
+  /**
+   * Whether a read that was placed at `epoch` may be answered with this node's data. A node that is still collecting
+   * its keys must not answer. Neither must a node that knows no others but is asked by a node that knows more, because
+   * it may have had a place and forgotten it.
+   */
+  mayAnswer(epoch: number): boolean {
+    const { records } = this.#options;
+    const phase = this.#own?.phase;
+    if (phase === undefined || phase === "joining" || phase === "rebuilding" || phase === "left")
+      return false;
+    return records.all.length > 1 || epoch <= records.epoch;
+  }
+
+  /** Called in the first step of a life. */
+  begin(fx: ReplicationEffects): void {
+    const own = this.#own;
+    this.#bootstrap.search(fx.now);
+    this.#lostData.begin(fx);
+    if (own === undefined) this.#bootstrap.enter(fx);
+    else if (!this.#options.hasLost) this.#resume(fx, own);
+    if (own !== undefined && isRefilled(own)) this.#options.quarantine.drop(fx);
+    this.tick(fx);
+  }
+
+  /** A restart cancels a decommission. */
+  #resume(fx: ReplicationEffects, { node, phase, by }: TopologyRecord): void {
+    if (phase === "exiting" || phase === "left") this.#lostData.rejoin(fx);
+    else if (phase === "leaving" && by === node) this.#transition(fx, "serving", "restart");
+    else if (phase === "leaving") this.#transition(fx, "rebuilding", "back while evicted");
+  }
+
+  /** The seed address is the node's own, so there are no other nodes to look for. */
+  metItself(fx: ReplicationEffects): void {
+    this.#bootstrap.metItself();
+    this.tick(fx);
+  }
+
+  /** `node` has become reachable. */
+  met(node: NodeId): void {
+    this.#broadcast.met(node);
+    this.#reports.repeat(node);
+  }
+
+  /** `from` knows more than this node. It gets this node's records, and answers with newer ones. */
+  behind(from: NodeId): void {
+    this.#broadcast.ask(from);
+  }
+
+  /** This node was started on an old copy of its disk. It keeps its keys, and gets the newer ones from the others. */
+  noteLostData(fx: ReplicationEffects): void {
+    this.#lostData.onLaterIncarnation(fx);
+  }
+
+  leave(fx: ReplicationEffects): void {
+    const own = this.#own;
+    this.#isLeaving = true;
+    if (own === undefined || this.#successors().length === 0) return;
+    // A node that is cut off would raise its record with each stop and start, until it is above the one that says that
+    // it was evicted. It would then count again with its old data.
+    if (isCounted(own) && !this.#hasExchanged) return;
+    if (!isCounted(own)) this.#transition(fx, "left", "leave");
+    else if (!hasData(own)) this.#transition(fx, "leaving", "leave", { by: this.#successors()[0] });
+    else if (own.phase !== "leaving") this.#transition(fx, "leaving", "leave");
+    this.tick(fx);
+  }
+
+  /**
+   * An operator says that `node` will not return. Every node may get this command, so the first one by name begins the
+   * move, and the others take over if it fails.
+   */
+  evict(fx: ReplicationEffects, node: NodeId): void {
+    const record = this.#options.records.get(node);
+    if (node === this.#options.node || record === undefined) return;
+    if (this.#isFirst && record.by === record.node) this.#adopt(fx, record);
+    this.tick(fx);
+  }
+
+  receive(fx: ReplicationEffects, from: NodeId, message: ReplicationMessage): void {
+    const { records } = this.#options;
+    const { epoch } = message as TopologyMessage;
+    switch (message.kind) {
+      case "TOPOLOGY":
+        this.#learn(fx, message.records, message.missed);
+        if (records.winsTie(message.records)) this.#broadcast.ask(from);
+        else this.#broadcast.heard(from, epoch);
+        this.#reports.repeat(from);
+        this.#recordsExchanged(fx);
+        fx.send(
+          from,
+          {
+            kind: "TOPOLOGY_ACK",
+            of: epoch,
+            epoch: records.epoch,
+            ...this.#options.missed.wireFields,
+            ...(records.unfinished.length > 0 && { handedOver: this.#options.handover.sent }),
+            ...disksUnknownToSender(records.get(from), message.records),
+          },
+          aboutTopology,
+        );
+        break;
+      case "TOPOLOGY_ACK":
+        this.#learn(fx, [], message.missed);
+        this.#lostData.onDisks(fx, message.disks);
+        this.#broadcast.acknowledged(from, message.of, epoch);
+        if (epoch <= records.epoch) this.#lostData.confirmLife(fx);
+        this.#recordsExchanged(fx);
+        break;
+      case "HANDOVER_DONE": {
+        this.#learn(fx, message.records, message.missed);
+        const { about, version, ring } = message;
+        this.#driver.agree(fx, from, message);
+        fx.send(from, { kind: "HANDOVER_DONE_ACK", about, version, ring, epoch: records.epoch }, internal);
+        this.#broadcast.noteEpoch(from, epoch);
+        break;
+      }
+      case "HANDOVER_DONE_ACK":
+        this.#reports.acknowledged(message.about, message.version, message.ring, epoch);
+        this.#broadcast.noteEpoch(from, epoch);
+        break;
+      default:
+        return;
+    }
+    this.tick(fx);
+  }
+
+  tick(fx: ReplicationEffects): void {
+    const { records } = this.#options;
+    this.#bootstrap.tick(fx.now);
+    this.#adoptOrphans(fx);
+    for (let before = -1; before !== records.revision;) {
+      before = records.revision;
+      if (!this.#isLeaving) this.#bootstrap.advance(fx);
+      this.#driver.tick(fx);
+    }
+    this.#broadcast.tick(fx);
+    this.#reports.tick(fx);
+    this.#options.quarantine.tick(fx);
+  }
+
+  get #own(): TopologyRecord | undefined {
+    return this.#options.records.get(this.#options.node);
+  }
+
+  /** Reachable nodes that could take over from this node. */
+  #successors(): NodeId[] {
+    const { records, audience } = this.#options;
+    return audience().filter((node) => {
+      const record = records.get(node);
+      return record !== undefined && hasData(record);
+    });
+  }
+
+  /**
+   * True when this node is the first by name among the reachable serving nodes, or among all reachable nodes when none
+   * serves. It does the tasks that exactly one node must do.
+   */
+  get #isFirst(): boolean {
+    const { node, records, audience } = this.#options;
+    const all = [node, ...audience()].sort();
+    const serving = all.filter((each) => records.get(each)?.phase === "serving");
+    return (serving[0] ?? all[0]) === node;
+  }
+
+  /** The only place at which this node changes a record. */
+  readonly #transition: Transition = (fx, phase, reason, fields = {}) => {
+    const { records, address, node: self, disk } = this.#options;
+    const { node = self, by = self } = fields;
+    const known = records.get(node);
+    assertTransition(node, known?.phase ?? "new", phase, reason);
+    const isOwn = node === self;
+    const holds = "holds" in fields || !isOwn ? fields.holds : this.#announcedData(phase);
+    const disks = fields.disks ?? (isOwn && known?.disks === undefined ? [disk] : undefined);
+    records.learn({
+      node,
+      address: isOwn ? address : known!.address,
+      phase,
+      version: (known?.version ?? 0) + 1,
+      by,
+      ...(holds && { holds }),
+      ...(disks && { disks }),
+      ...(known !== undefined && mayLeave(known) && { wasLeaving: true }),
+    });
+    this.#changed(fx);
+    if (isOwn && isRefilled(this.#own!)) this.#refilled(fx);
+    this.#broadcast.sendToAll();
+  };
+
+  /**
+   * The value of `holds` in this node's join record. A rebuilt node has none; see ./bootstrap for nodes that return.
+   */
+  #announcedData(phase: Phase): TopologyRecord["holds"] {
+    const { store, quarantine } = this.#options;
+    if (phase !== "joining") return undefined;
+    if (quarantine.hasData) return "old";
+    return store.all.size > 0 ? "all" : undefined;
+  }
+
+  /**
+   * The node counts now and has got its keys from the others. Data that was quarantined is dropped only if another node
+   * had data to send.
+   */
+  #refilled(fx: ReplicationEffects): void {
+    const { node, records, quarantine, missed } = this.#options;
+    if (records.all.some((other) => other.node !== node && hasData(other))) quarantine.drop(fx);
+    else quarantine.restore(fx);
+    missed.markHandled(fx);
+  }
+
+  #changed(fx: ReplicationEffects): void {
+    fx.record({ kind: "topology", records: this.#options.records.all });
+    this.#driver.ringChanged();
+  }
+
+  /**
+   * Learns the records of another node. Others cannot know a newer record of this node, unless this node has forgotten
+   * it.
+   */
+  #learn(fx: ReplicationEffects, received: readonly TopologyRecord[], notes: unknown): void {
+    const { records, missed } = this.#options;
+    missed.learn(fx, notes);
+    const before = this.#own!;
+    const ownDisks = recordIn(received, before.node)?.disks;
+    const { isWithoutCluster } = this;
+    const known = records.all;
+    const news = (Array.isArray(received) ? received : []).filter((record) => records.learn(record));
+    if (news.length > 0) this.#changed(fx);
+    if (this.#own !== before) return this.#lostData.onNewerRecord(fx);
+    const isComing = before.phase === "joining" || isReturning(before);
+    if (missed.isOutdated && isComing && !this.#isLeaving) return this.#lostData.rejoin(fx);
+    this.#lostData.onDisks(fx, ownDisks);
+    if (news.length === 0) return;
+    const wasKnown = new Set(known.map(({ node }) => node));
+    const counted = news.filter((record) => isCounted(record) && !wasKnown.has(record.node));
+    if (this.#own !== before) this.#lostData.onNewerRecord(fx);
+    else this.#bootstrap.met(fx, counted, isWithoutCluster);
+  }
+
+  /** A leave that has waited for the first exchange of records begins now. */
+  #recordsExchanged(fx: ReplicationEffects): void {
+    if (this.#hasExchanged) return;
+    this.#hasExchanged = true;
+    if (this.#isLeaving && isCounted(this.#own!)) this.leave(fx);
+  }
+
+  /** The first serving node evicts nodes that left or are gone for good without a record that says so. */
+  #adoptOrphans(fx: ReplicationEffects): void {
+    const { records, view, node, config, audience } = this.#options;
+    // Each change of a member makes a new audience, and is followed by a tick.
+    const isChecked = this.#checked?.revision === records.revision && this.#checked.audience === audience();
+    if (isChecked && this.#orphans.size === 0) return;
+    this.#checked = { revision: records.revision, audience: audience() };
+    for (const record of records.all) {
+      const { node: about, by, phase } = record;
+      const status = view.status(about);
+      // A joining or exiting node that died blocks writes, because they also need a quorum that includes it. No read
+      // depends on it, and if it comes back, it joins again.
+      const isLost = status === "dead" && !isCounted(record);
+      const isGone = phase !== "left" && about !== node && (status === "left" || isLost || isEvicted(record));
+      const isCaredFor = isGone && by !== about && isReachable(view, node, by);
+      if (!isGone || isCaredFor) {
+        if (this.#orphans.size > 0) this.#orphans.delete(about);
+        continue;
+      }
+      const since = this.#orphans.get(about);
+      if (since !== undefined && since > fx.now) continue;
+      this.#orphans.set(about, fx.now + config.requestTimeout);
+      if (since !== undefined && this.#isFirst) this.#adopt(fx, record);
+    }
+  }
+
+  #adopt(fx: ReplicationEffects, record: TopologyRecord): void {
+    if (record.phase === "left") return;
+    const phase = record.phase === "exiting" ? "exiting" : isCounted(record) ? "leaving" : "left";
+    this.#transition(fx, phase, "evicted", { node: record.node });
+  }
+}
+
+/** True when the node has got its keys from the other owners. */
+const isRefilled = ({ phase }: TopologyRecord) => phase === "entering" || phase === "serving";

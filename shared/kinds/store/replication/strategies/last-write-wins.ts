@@ -1,0 +1,54 @@
+/**
+ * Last write wins: the version with the highest hybrid stamp is the value, and the others are dropped.
+ *
+ * This strategy keeps one value and needs nothing from clients, but it loses acknowledged writes. Of two concurrent
+ * writes, one is always lost, and if wall clocks differ, that may even be the later one. This cannot be avoided. But
+ * all replicas lose the same writes, and they report which ones.
+ *
+ * The state consists of the greatest version and the union of the contexts. Each is a semilattice of its own. Unlike
+ * with siblings, a context must not remove versions: a later write may have a lower stamp. Then the context would
+ * remove one version and the stamp the other, and the key would be empty.
+ *
+ * A version also says what its writer had seen. So every node can distinguish a lost write from one that was read and
+ * then overwritten.
+ *
+ * Source: Johnson, Thomas 1975, "The Maintenance of Duplicate Databases" (RFC 677); Shapiro, Preguiça, Baquero,
+ * Zawirski 2011, "A comprehensive study of Convergent and Commutative Replicated Data Types", §3.2.1 (LWW-Register).
+ */
+import { isSeen, joinedState, liveValues, sameDot, stateOf, type Version } from "../../../../clock/dotted.ts";
+import { compareStamps } from "../../../../clock/hybrid.ts";
+import { merge, type VectorClock } from "../../../../clock/vector-clock.ts";
+import type { Behaviour } from "./behaviour.ts";
+
+interface Facts {
+  /** What the writer of this version had seen. */
+  readonly seen: VectorClock;
+}
+
+export const lastWriteWins: Behaviour = {
+  write(known, version, context) {
+    const facts: Facts = { seen: context };
+    const seen = merge(merge(known.context, context), { [version.dot.node]: version.dot.counter });
+    return stateOf(seen, latest([...known.versions, { ...version, facts }]), known.marks);
+  },
+
+  merge: (a, b) => joinedState(a, b, latest([...a.versions, ...b.versions])),
+
+  values: liveValues,
+};
+
+/** The version with the highest stamp. The list has at most one. */
+function latest(versions: readonly Version[]): readonly Version[] {
+  const [first, ...rest] = versions;
+  if (first === undefined) return versions;
+  return [rest.reduce((winner, version) => (compareStamps(version, winner) > 0 ? version : winner), first)];
+}
+
+/**
+ * True when the writer of `winner` had not seen `loser`, so that `loser` is lost and not overwritten. If `winner` was
+ * written under another strategy, that is not known.
+ */
+export function isLost(loser: Version, winner: Version): boolean {
+  const { seen } = (winner.facts ?? {}) as Partial<Facts>;
+  return seen !== undefined && !sameDot(loser.dot, winner.dot) && !isSeen(loser.dot, seen);
+}

@@ -1,0 +1,311 @@
+/** Types of client operations, of the coordinator's view of the cluster, and of the data that replication stores. */
+import type { RarePaths } from "../../../buggify.ts";
+import type { KeyState } from "../../../clock/dotted.ts";
+import type { VectorClock } from "../../../clock/vector-clock.ts";
+import type { Key, MessageId, NodeId, RequestId, TimeMs } from "../../../ids.ts";
+import type { Member } from "../membership/types.ts";
+import type { Ring } from "../ring/ring.ts";
+import type { About, DataOperation } from "../../../node/types.ts";
+import type { KeyStore } from "./key-store.ts";
+import type { PurgedKey } from "./purged-tombstones.ts";
+import type { MissedState } from "./rebalance/missed-purges.ts";
+import type { TopologyRecord } from "./rebalance/records.ts";
+import type { ReplicationMessage } from "./messages.ts";
+import type { ReplicationSettings } from "./settings.ts";
+
+export interface Quorum {
+  /** Number of replicas of a key. */
+  readonly n: number;
+  /** Number of replies that a read waits for. */
+  readonly r: number;
+  /** Number of durable copies that a write waits for. */
+  readonly w: number;
+}
+
+export interface ClientRequest {
+  readonly id: RequestId;
+  readonly op: DataOperation;
+  readonly key: Key;
+  /** Present on put: at most valueBytesMax bytes of UTF-8. */
+  readonly value?: string;
+  /**
+   * The context that the client had read. When absent, everything that the coordinator has seen, so that sequential
+   * writes do not conflict. An empty context makes a blind write, which is concurrent with all existing versions.
+   */
+  readonly context?: VectorClock;
+  readonly quorum?: Partial<Quorum>;
+  /** Makes this request sloppy or strict. */
+  readonly sloppy?: boolean;
+  /** The client's own name for a write. A retry with the same token is not carried out twice. */
+  readonly token?: string;
+  /** When absent, the setting for the key's prefix. */
+  readonly consistency?: Consistency;
+  /** For a strong put or delete: it is carried out only if the key is like this (compare-and-set). */
+  readonly expected?: Expected;
+  /** For a strong request. False: a node that is not the leader refuses it and names the leader. */
+  readonly forward?: boolean;
+  /** For a causal request: everything that its client has read and written so far. */
+  readonly session?: Session;
+  /**
+   * How long a causal read may wait for the writes that its session has seen. The request time-out is the maximum and
+   * the default.
+   */
+  readonly waitFor?: TimeMs;
+}
+
+/**
+ * - `eventual`: the result contains what the quorum knows.
+ * - `causal`: the result includes everything that the client has read or written, on any node.
+ * - `strong`: linearizable, through Raft. Strong keys are a store of their own (shared/kinds/store/strong).
+ */
+export type Consistency = "eventual" | "causal" | "strong";
+
+/** The value or the version of a strong key. An absent key has the value null and the version 0. */
+export type Expected = { readonly value: string | null } | { readonly version: number };
+
+/** By key, oldest first: the context that a client has seen. Each later read of the key must descend from it. */
+export type Session = Readonly<Record<string, VectorClock>>;
+
+/** The reply to a client. The HTTP API has its own names for these fields. */
+export interface OperationResult {
+  readonly op: DataOperation;
+  readonly key: Key;
+  readonly state: KeyState;
+  /** The values that readers see, if these are not simply the live versions; see {@link valuesShown}. */
+  readonly values?: readonly string[];
+  /** The coordinator: the first live owner that the client's node could reach, often that node itself. */
+  readonly coordinator: NodeId;
+  /** The coordinator's name in dots, if it is not its id; see ./actor. */
+  readonly writer?: NodeId;
+  /** The owners of the key in ring order: the preference list. */
+  readonly replicas: readonly NodeId[];
+  readonly successful: readonly NodeId[];
+  readonly failed: readonly NodeId[];
+  /** The coordinator's vector clock when it replied. */
+  readonly clock: VectorClock;
+  /** Number of PUT, GET and DELETE operations that this coordinator has logged so far. */
+  readonly eventCount: number;
+  /** SHA-256 in hex. It covers this operation and, through the previous hashes, its causal past. */
+  readonly hash: string;
+  /** For a causal request: the session after it. */
+  readonly session?: Session;
+  /** True when the session was cut, now or earlier. */
+  readonly isSessionCut?: true;
+  /** True when an earlier attempt with the same token was already carried out, so that this one was not. */
+  readonly repeated?: true;
+  /** For a strong request: the entry that carried it out or that it read at, and the key's version after it. */
+  readonly raft?: {
+    readonly group: number;
+    readonly term: number;
+    readonly index: number;
+    readonly version: number;
+  };
+}
+
+export type OperationErrorCode =
+  | "quorum_not_met"
+  | "timed_out"
+  | "bad_quorum"
+  /** The context cannot come from this cluster. */
+  | "bad_context"
+  | "unavailable"
+  | "leaving"
+  /** A strong request that may not be forwarded reached another node than the leader. */
+  | "not_leader"
+  /** The key is not what a compare-and-set expected. */
+  | "compare_failed"
+  /** For a causal read: no reachable replica has all writes that the session has seen. */
+  | "not_yet"
+  /** The session has more keys than a client can carry. */
+  /** Only from a coordinator of an earlier version. */
+  | "session_too_large"
+  /** The key's conflict strategy cannot use the value. */
+  | "bad_value"
+  /** The key already has too many concurrent versions. */
+  | "too_large"
+  /** The node has no memory for more data. */
+  | "out_of_memory";
+
+export interface OperationError {
+  readonly code: OperationErrorCode;
+  /** One sentence that says what happened and what to do. */
+  readonly message: string;
+  /** True when the operation certainly had no effect. False when it may have been carried out, or still may be. */
+  readonly definite: boolean;
+  /** With "not_leader"; null when no leader is known. */
+  readonly leader?: NodeId | null;
+  /** Between nodes: the code stands for "out_of_memory"; see memory. */
+  readonly isOutOfMemory?: true;
+  readonly replicas: readonly NodeId[];
+  readonly successful: readonly NodeId[];
+  readonly failed: readonly NodeId[];
+}
+
+export type OperationOutcome =
+  | { readonly ok: true; readonly result: OperationResult }
+  | { readonly ok: false; readonly error: OperationError };
+
+/** An entry of the node's durable log. Applying all entries in order rebuilds the store. */
+export interface LogEntry {
+  readonly index: number;
+  /** The epoch of the topology; 0 when there is none. */
+  readonly term: number;
+  readonly op: DataOperation | "repair" | "handover" | "hint" | "anti-entropy" | "prune";
+  readonly key: Key;
+  /** The key's whole state after this entry, so that a replay only replaces states. */
+  readonly state: KeyState;
+  /** The node that coordinated the write. */
+  readonly origin: NodeId;
+  readonly replicas: readonly NodeId[];
+  /** This node's clock at the entry. */
+  readonly clock: VectorClock;
+  readonly at: TimeMs;
+}
+
+/** A write that a node keeps for an owner that could not be reached. The node may not own the key itself. */
+export interface Hint {
+  readonly target: NodeId;
+  readonly key: Key;
+  /** Hints for the same target and key are merged. */
+  readonly state: KeyState;
+  /** The time at which the hint is given up, by this node's clock for timers. */
+  readonly expires: TimeMs;
+}
+
+/** Data that replication stores on the disk besides the log. */
+export type ReplicationRecord =
+  /** Replaces the hint for the same target and key. */
+  | { readonly kind: "hint"; readonly hint: Hint }
+  | { readonly kind: "hint-done"; readonly target: NodeId; readonly key: Key }
+  /** Replaces all records of the nodes on the ring. */
+  | { readonly kind: "topology"; readonly records: readonly TopologyRecord[] }
+  /**
+   * Keys whose newest entry has at most this number are quarantined, until they are dropped. Null when no keys are
+   * quarantined any more.
+   */
+  | { readonly kind: "quarantine"; readonly upTo: number | null }
+  /** The writes of a key that all members agreed to purge. Null when they need not be remembered any more. */
+  | { readonly kind: "forgotten"; readonly key: Key; readonly row: PurgedKey | null }
+  /** The name under which this node writes from now on. */
+  | { readonly kind: "writer"; readonly name: NodeId }
+  /** Replaces the notes about deletions that were purged without absent nodes. */
+  | { readonly kind: "missed"; readonly state: MissedState }
+  /** This node has announced that its data is lost. */
+  | { readonly kind: "rebuild-begun" }
+  /** The key and its log entries are removed from this node, because every member has agreed. */
+  | { readonly kind: "dropped"; readonly key: Key };
+
+/** One line of GET /api/v1/vector-clock's event log. */
+export interface OperationLogItem {
+  readonly id: string;
+  readonly op: DataOperation;
+  readonly key: Key;
+  /**
+   * The written value, or the values that a read found: null when there were none, a JSON list when there were
+   * siblings. Long values are cut off.
+   */
+  readonly value: string | null;
+  readonly clock: VectorClock;
+  readonly hash: string;
+  readonly at: TimeMs;
+  readonly node: NodeId;
+}
+
+export interface ReplicationConfig extends Quorum, ReplicationSettings {
+  /** How long a coordinator waits for its replicas. */
+  readonly requestTimeout: TimeMs;
+}
+
+/** The nodes that keep a key. */
+export interface Placement {
+  /** The first N nodes of the preference list, among those that serve. Only their answers count. */
+  readonly owners: readonly NodeId[];
+  /**
+   * New and former owners while the ring changes. They get every write in addition to the quorum, and a write is done
+   * only when the reachable ones have it too. Normally empty.
+   */
+  readonly pending: readonly NodeId[];
+  /**
+   * The preference lists that are one step of a move away. A write is done only when W owners of each of them have it
+   * too. Together they contain all pending nodes. Normally absent.
+   */
+  readonly others?: readonly (readonly NodeId[])[];
+  /**
+   * Owners that lost their data and are being refilled. They take writes but answer no reads. Absent when there are
+   * none.
+   */
+  readonly rebuilding?: readonly NodeId[];
+  /**
+   * The epoch of the topology from which this was calculated. It only grows, and is 0 until the ring changes for the
+   * first time.
+   */
+  readonly epoch: number;
+}
+
+/** The cluster as this node sees it now. */
+export interface ClusterView {
+  readonly ring: Ring;
+  placement(key: Key, n: number): Placement;
+  /** `from` has mentioned an epoch that this node does not have yet, so this node must ask for it. */
+  behind?(epoch: number, from: NodeId): void;
+  /** Undefined for an unknown node. */
+  status(node: NodeId): Member["status"] | undefined;
+  /** Reachable nodes that are joining and do not count yet. */
+  entering?(): readonly NodeId[];
+  /**
+   * True while this node has not taken its place yet. Its earlier data may be older than deletions that others have
+   * purged, so no other node may get it. When absent, false.
+   */
+  isJoining?(): boolean;
+  /** True while no known node has data, and this one waits for its seeds. Owners without data then coordinate writes. */
+  isWithoutCluster?(): boolean;
+}
+
+/** The detail of an event: names and shapes as in shared/trace/names. */
+type EventDetail = Readonly<Record<string, string | number | boolean | readonly string[]>>;
+
+/** What every part of replication gets from its node. */
+export interface PartOptions {
+  readonly node: NodeId;
+  readonly config: ReplicationConfig;
+  readonly view: ClusterView;
+  readonly store: KeyStore;
+}
+
+/** A part of replication with its own messages and timers. */
+export interface ReplicationPart {
+  /** The kinds of messages that this part handles. */
+  readonly kinds: readonly ReplicationMessage["kind"][];
+  /** A lower bound of the next time when something is due; Infinity when nothing waits for a time. */
+  readonly deadline: TimeMs;
+  receive(fx: ReplicationEffects, from: NodeId, message: ReplicationMessage, about: About): void;
+  tick(fx: ReplicationEffects): void;
+}
+
+/**
+ * The functions of the replica that replication uses. The replica stamps and traces events, and passes the rest on to
+ * its host.
+ */
+export interface ReplicationEffects {
+  readonly now: TimeMs;
+  /** The time of this node's wall clock. It is only for people, and nothing may be decided by it. */
+  readonly wall: TimeMs;
+  /** The clock of this node's latest event. */
+  readonly clock: VectorClock;
+  /** The counter of this node's next event. It is first raised above `floor` if necessary. */
+  nextCounter(floor: number): number;
+  /** Emits a local event. A detail that takes work can be a function, which is called only when the event is seen. */
+  local(name: string, about: About, detail: EventDetail | (() => EventDetail)): void;
+  /** Number of the newest log entry. */
+  readonly logIndex: number;
+  /** Makes a key's new state durable before anything else of this step leaves. */
+  append(entry: Omit<LogEntry, "index" | "clock" | "at">): void;
+  /** Makes this record durable before anything else of this step leaves. */
+  record(record: ReplicationRecord): void;
+  send(to: NodeId, message: ReplicationMessage, about: About): MessageId;
+  /** Answers a client of this node and emits "reply". `mayOvertake`: the answer relies on durable records only. */
+  reply(request: RequestId, about: About, outcome: OperationOutcome, mayOvertake?: boolean): void;
+  readonly rare: RarePaths;
+  /** Adds a line to this node's operation log. */
+  logged(item: OperationLogItem): void;
+}

@@ -1,0 +1,51 @@
+/**
+ * The expectation that the cuts of cluster snapshots are consistent. It uses program order and message edges, not the
+ * epochs on the messages. A causal path from behind a cut to before it must have one message that crosses backwards.
+ */
+import type { MessageId } from "../../../../ids.ts";
+import { cutsIn, epochOfCut } from "../../trace/cuts.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { History } from "../../../../trace/history.ts";
+import { plural } from "../../../../text/phrases.ts";
+import { result } from "../../../../scenario/expectations/subject.ts";
+import type { Judge } from "./subject.ts";
+
+const text = "no message is sent after the cut of a snapshot and received before it";
+/** After these acts of the lab, a node cannot know that it has cut. */
+const losses: readonly string[] = ["wipe", "old-disk", "damage"];
+
+export const judgeCuts: Judge<"consistent-cuts"> = (_, { history }) => {
+  const cuts = cutsIn(history);
+  if (cuts.size === 0) return result(text, "violated", "No node made a cut.");
+  const sentAfter = cutsBeforeSends(history);
+  for (const node of history.lanes) {
+    let reached = 0;
+    for (const event of history.lane(node)) {
+      reached = Math.max(reached, epochOfCut(event) ?? 0);
+      const cut = event.type === "receive" ? sentAfter.get(event.message!) : undefined;
+      if (cut === undefined || epochOfCut(cut)! <= reached) continue;
+      const found = `${cut.node} sent ${event.name} after its cut for snapshot ${epochOfCut(cut)}, and ${node} received it before its own.`;
+      return result(text, "violated", found, [cut, history.send(event.message!)!, event]);
+    }
+  }
+  const found = `The nodes cut for ${plural(cuts.size, "snapshot")}, and no message crossed a cut backwards.`;
+  return result(text, "holds", found, [...cuts.get(Math.max(...cuts.keys()))!.values()]);
+};
+
+/** For each message: the last cut that its sender had made. */
+function cutsBeforeSends(history: History): Map<MessageId, RecordedEvent> {
+  const cuts = new Map<MessageId, RecordedEvent>();
+  for (const node of history.lanes) {
+    const lost = history.lab.filter(({ name, detail }) => losses.includes(name) && detail?.["node"] === node);
+    let cut: RecordedEvent | null = null;
+    let startedAt = -Infinity;
+    for (const event of history.lane(node)) {
+      if (event.name === "start") {
+        if (lost.some(({ at }) => at > startedAt && at <= event.at)) cut = null;
+        startedAt = event.at;
+      } else if (epochOfCut(event) !== null) cut = event;
+      else if (event.type === "send" && cut !== null) cuts.set(event.message!, cut);
+    }
+  }
+  return cuts;
+}

@@ -1,0 +1,150 @@
+/**
+ * Finds, for every write of a run, the versions that it overwrote. For answered writes, clients know that. For the
+ * others, the trace is used.
+ *
+ * A put without a context overwrites everything that its coordinator has stored. The client learns that from the
+ * answer. Without an answer, an acknowledged write may rightly be gone, and no client could know why. But the trace
+ * shows it: the dot of a version names the event that wrote it, and the earlier events in the same lane show what that
+ * node had stored or had got when the ring changed.
+ */
+import type { WrittenVersion } from "../../../../checks/invariants/durability.ts";
+import type { Access } from "../../../../checks/invariants/fresh-reads.ts";
+import { isNameOf, parseDot } from "../../../../clock/dotted.ts";
+import { emptyClock, merge, type VectorClock } from "../../../../clock/vector-clock.ts";
+import type { NodeId } from "../../../../ids.ts";
+import { text, texts } from "../../../../trace/detail.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import { storeHistoryOf } from "../client.ts";
+import type { CallRecord } from "../../../../scenario/run.types.ts";
+import { isWrite } from "../../../../scenario/expectations/clients.ts";
+import { perSubject } from "../../../../scenario/expectations/subject.ts";
+import type { Subject } from "./subject.ts";
+
+/** The puts, gets and deletes in the order of invocation, each with its operation in the history. */
+export const dataCallsOf = perSubject(({ record }: Subject) => {
+  const calls = record.calls.filter(({ call }) => call.request.kind === "data");
+  calls.sort((a, b) => a.invoked - b.invoked);
+  const history = storeHistoryOf({ calls, events: record.events });
+  return history.map((operation, index) => ({ operation, record: calls[index]! }));
+});
+
+/** The data operations that were answered, with the context of the answer, in the order of invocation. */
+export function accessesOf(subject: Subject, isWanted: (call: CallRecord) => boolean = () => true): Access[] {
+  const accesses: Access[] = [];
+  for (const { operation, record } of dataCallsOf(subject)) {
+    const { answer } = record;
+    if (!answer?.ok || !isWanted(record)) continue;
+    const dot = isWrite(record) ? (answer.dots?.[0] ?? null) : null;
+    accesses.push({ operation, dot, seen: answer.context! });
+  }
+  return accesses;
+}
+
+/** The writes that clients asked for, as their answers describe them. */
+export function requestedVersions(subject: Subject): readonly WrittenVersion[] {
+  /** The answer to a repeated write shows the present state of the key, not the state of the first attempt. */
+  const overwroteFirst = (dot: string | undefined) =>
+    tracedWrites(subject).find((write) => write.dot === dot)?.overwrote;
+  return writesOf(subject).map(({ operation, record }): WrittenVersion => {
+    const answered = record.answer?.ok === true ? record.answer : null;
+    const seen = answered?.repeated === true ? overwroteFirst(answered.dots?.[0]) : answered?.context;
+    return { operation, dot: answered?.dots?.[0] ?? null, overwrote: contextOf(record) ?? seen ?? null };
+  });
+}
+
+const contextOf = ({ call: { request } }: CallRecord) =>
+  request.kind === "data" ? request.context : undefined;
+const writesOf = (subject: Subject) => dataCallsOf(subject).filter(({ record }) => isWrite(record));
+
+/** The requested versions, and those that only the trace shows. These can only explain why others are gone. */
+export function writtenVersions(subject: Subject): readonly WrittenVersion[] {
+  const requested = requestedVersions(subject);
+  const known = new Set(requested.map(({ dot }) => dot));
+  // It is not known which of the unanswered writes had their own context. So for their keys, none of these writes
+  // explains a missing version.
+  const guarded = new Set<string | null>();
+  for (const { operation, record } of writesOf(subject)) {
+    if (contextOf(record) !== undefined && record.outcome !== "ok") guarded.add(operation.key);
+  }
+  const unanswered = tracedWrites(subject).filter(
+    ({ dot, operation }) => !known.has(dot) && !guarded.has(operation.key),
+  );
+  return [...requested, ...unanswered];
+}
+
+/** The versions that each node had stored, calculated from the events of the trace. */
+class Holdings {
+  /** By node and key, ascending by the node's own counter. */
+  readonly #nodes = new Map<
+    NodeId,
+    Map<string, { readonly since: number; readonly context: VectorClock }[]>
+  >();
+
+  /** The node came back with an empty disk. */
+  lost(node: NodeId): void {
+    this.#nodes.delete(node);
+  }
+
+  /** The context of the key when the node's own counter was `at`. */
+  of(node: NodeId, key: string, at = Infinity): VectorClock {
+    const held = this.#nodes.get(node)?.get(key);
+    return held?.findLast(({ since }) => since <= at)?.context ?? emptyClock;
+  }
+
+  gained({ node, clock }: RecordedEvent, key: string, context: VectorClock): void {
+    let keys = this.#nodes.get(node);
+    if (!keys) this.#nodes.set(node, (keys = new Map()));
+    let held = keys.get(key);
+    if (!held) keys.set(key, (held = []));
+    held.push({ since: clock?.[node] ?? 0, context: merge(held.at(-1)?.context ?? emptyClock, context) });
+  }
+}
+
+/** Every version that a coordinator wrote, with everything of its key that it had stored or got from others before. */
+const tracedWrites = perSubject(({ inTime }: Subject): WrittenVersion[] => {
+  const writes: WrittenVersion[] = [];
+  const holdings = new Holdings();
+  for (const event of inTime) {
+    const { type, name, node, key, detail } = event;
+    if (type !== "local") continue;
+    if (name === "start" && detail?.["keys"] === 0) holdings.lost(node);
+    if (name === "handover") addHanded(holdings, event);
+    const dot = name === "stored" ? text(detail?.["dot"]) : null;
+    if (dot === null || key === undefined) continue;
+    const { node: writer, counter } = parseDot(dot);
+    if (isNameOf(writer, (each) => each === node)) writes.push(written(event, dot, holdings.of(node, key)));
+    holdings.gained(event, key, { [writer]: counter });
+  }
+  return writes;
+});
+
+/** One event for many keys. The node gets them in the state that the sender had when this node last heard from it. */
+function addHanded(holdings: Holdings, event: RecordedEvent): void {
+  const from = text(event.detail?.["from"]) as NodeId | null;
+  if (from === null) return;
+  for (const key of texts(event.detail?.["keys"])) {
+    holdings.gained(event, key, holdings.of(from, key, event.clock?.[from]));
+  }
+}
+
+/**
+ * The version as a write without an answer. It may be missing, but it also explains why the versions that it overwrote
+ * are gone.
+ */
+function written(event: RecordedEvent, dot: string, overwrote: VectorClock): WrittenVersion {
+  const { id, node, op, key = null } = event;
+  const operation = {
+    id,
+    process: node,
+    f: op,
+    key,
+    input: null,
+    output: null,
+    outcome: "unknown",
+    invoked: 0,
+    returned: Infinity,
+    invokedNs: 0,
+    returnedNs: null,
+  } as const;
+  return { operation, dot, overwrote };
+}

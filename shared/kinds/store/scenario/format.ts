@@ -1,0 +1,142 @@
+/** Everything that the store adds to the format of scenario files, by the part of the file. */
+import { z } from "zod";
+import { membershipSchema } from "../membership/settings.ts";
+import { presets } from "../membership/types.ts";
+import { settingsSchema } from "../replication/settings.ts";
+import { codeFileEnding } from "../../../text/code-file.ts";
+import { duration } from "../../../text/duration.ts";
+import { nodeIds, share } from "../../../scenario/schema/terms.ts";
+import {
+  group,
+  quorum,
+  readOptions,
+  requestOptions,
+  someNode,
+  storeActions,
+  storeLabActions,
+  virtualNodes,
+  writeOptions,
+} from "./schema/actions.ts";
+import { storeExpectations } from "./schema/expectations.ts";
+import { disksSchema } from "./schema/pictures/disks.ts";
+import { linksSchema } from "./schema/pictures/links.ts";
+import { logsSchema } from "./schema/pictures/logs.ts";
+import { merkleSchema } from "./schema/pictures/merkle.ts";
+import { ringSchema } from "./schema/pictures/ring.ts";
+import { spreadSchema } from "./schema/pictures/spread.ts";
+
+const cluster = {
+  preset: z.enum(presets).default("lab").describe("The timing of failure detection and gossip."),
+  ...quorum,
+  virtualNodes: virtualNodes.default(150).describe("The number of places of each node on the ring."),
+  gossip: z.boolean().default(true).describe("Whether nodes look for each other."),
+  membership: membershipSchema.optional().describe("Single values that replace those of the preset."),
+  requestTimeout: duration.default(1_000).describe("How long a coordinator waits for its quorum."),
+  replication: settingsSchema.optional().describe("How keys are replicated, beyond n, r and w."),
+  modules: z
+    .array(z.string().regex(codeFileEnding, "must be a JavaScript or TypeScript file, such as ./stock.js"))
+    .optional()
+    .describe("The files of your own modules. A relative path counts from the scenario's file."),
+};
+
+const eachTime = <Schema extends z.ZodType>(schema: Schema, name: string) =>
+  z
+    .union([schema, z.literal("any")])
+    .optional()
+    .describe(`The ${name} of the requests. "any": a random one for each.`);
+
+const load = {
+  contexts: share
+    .default(0)
+    .describe("Share of writes whose client reads the key first and replaces the versions that it read."),
+  retries: share
+    .default(0)
+    .describe(
+      "Share of the writes to every other key that have a token and are repeated with it some time later, at any node.",
+    ),
+  n: quorum.n,
+  r: eachTime(quorum.r, "read quorum"),
+  w: eachTime(quorum.w, "write quorum"),
+  sloppy: eachTime(requestOptions.sloppy, "option sloppy"),
+  consistency: eachTime(requestOptions.consistency, "consistency"),
+};
+
+const weight = z.number().min(0);
+const mix = {
+  mint: weight.default(0).describe("Asks for a unique id."),
+  cas: weight
+    .optional()
+    .describe("Reads a strong key, and writes it if it still has that value. For other keys, a put."),
+  append: weight
+    .optional()
+    .describe("Transactions that append to two strong keys of their own, such as k1-a and k1-c."),
+};
+
+const conditions = {
+  settled: z
+    .strictObject({ settled: z.union([z.literal(true), nodeIds]) })
+    .describe(
+      "Every running node sees exactly these nodes alive, and no keys move. With true: the running nodes.",
+    ),
+  leader: z
+    .strictObject({ leader: z.union([z.literal(true), someNode]), group })
+    .describe(
+      "This node, one of these, or with true any node leads the group, and has committed an entry of its term.",
+    ),
+  "caught-up": z
+    .strictObject({ "caught-up": z.literal(true) })
+    .describe("Every Raft group has a leader, and every running node has its whole log."),
+};
+
+const faults = {
+  join: "A new node joins, and is removed again.",
+  leave: "A node is removed, and joins again.",
+  "slow-leave": "A node stops while its handovers are delayed by seconds, and starts again.",
+  "lose-disk": "Fewer than w nodes, but at least one, are killed, and start again with empty disks.",
+  "lose-owners": "As many nodes as a key has replicas are killed, and start again with empty disks.",
+  replace: "Fewer than w nodes, but at least one, are killed and removed. New ones join under their names.",
+  "lose-node": "A node is killed and removed for good. At least n nodes remain.",
+  settings: "All nodes stop, and start with other values of n, r, w and virtualNodes.",
+  rot: "A node is killed, a bit of its stored data flips, and it starts again.",
+  "kill-leader": "The leader of a Raft group is killed, and starts again.",
+  "pause-leader": "The leader of a Raft group is paused, and resumed.",
+  "isolate-leader": "The leader of a Raft group is cut off, until the network heals.",
+  transfer: "An operator makes a random node the leader.",
+  voters: "An operator pins random voters, and later lets the cluster choose again.",
+  campaign: "The election timer of a node runs out.",
+  recover: "An operator asks for a recovery, while at most one node is away and no link is disturbed.",
+};
+
+export const storeFormat = {
+  cluster,
+  load,
+  mix,
+  faults,
+  conditions,
+  requestOptions,
+  readOptions,
+  writeOptions,
+  actions: storeActions,
+  labActions: storeLabActions,
+  expectations: storeExpectations,
+  /** The names under which the expectation "operations" finds its requests. */
+  operations: [
+    "mint",
+    "transaction",
+    "reduce",
+    "query",
+    "transfer",
+    "voters",
+    "campaign",
+    "recover",
+    "cluster-snapshot",
+  ],
+  figures: {
+    links: linksSchema,
+    logs: logsSchema,
+    disks: disksSchema,
+    merkle: merkleSchema,
+    ring: ringSchema,
+    spread: spreadSchema,
+  },
+} as const;

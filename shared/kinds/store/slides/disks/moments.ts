@@ -1,0 +1,101 @@
+/** The moments of one key in a run: writes, copies, replies, faults and starts, each in a column of the figure. */
+import type { Key, NodeId } from "../../../../ids.ts";
+import { stepOf } from "../../../../pictures/story/steps.ts";
+import { keyPast } from "../../trace/copies.ts";
+import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
+import { type History, timeOrder } from "../../../../trace/history.ts";
+import { holderOf } from "../../../../trace/holdings.ts";
+
+/** The ways in which a process ends. After "failed flush", it has ended itself. */
+const endings = ["power cut", "failed flush", "killed", "stopped"] as const;
+type Ending = (typeof endings)[number];
+
+export interface Moment {
+  /** "write": it takes a client's value. "copy": it stores that of another node. "found": it reads its disk. */
+  readonly kind: "write" | "copy" | "reply" | "rot" | "start" | "found" | Ending;
+  readonly event: RecordedEvent;
+  readonly node: NodeId;
+  /** From 1; 0 for what came before the first slide. */
+  readonly column: number;
+  /** The versions that the node holds after a write or copy, or that it has found. */
+  readonly dots?: readonly string[];
+  /** The send of the message that brought the copy, or whose flush failed. */
+  readonly carrier?: RecordedEvent | undefined;
+}
+
+type Unplaced = Omit<Moment, "column">;
+
+export const isEnd = ({ kind }: Unplaced): boolean => endings.some((ending) => ending === kind);
+
+export function momentsOf(history: History, key: Key, start: RecordedEvent): Moment[] {
+  const others = history.all.flatMap((event) => otherMoment(history, key, event) ?? []);
+  const failed = new Set(others.flatMap(({ carrier }) => carrier ?? []));
+  const copies = holdings(history, key).filter(
+    ({ carrier }) => carrier === undefined || !failed.has(carrier),
+  );
+  const placed: Moment[] = [];
+  const shared = new Map<string, number>();
+  let columns = 0;
+  for (const moment of [...others, ...copies].sort((a, b) => timeOrder(a.event, b.event))) {
+    const { kind, node, event, carrier } = moment;
+    const own = placed.findLast((each) => each.node === node)?.column ?? 0;
+    // The copies of one write share a column, and so does the same fault or start on several nodes.
+    const group = carrier?.request ?? kind;
+    const alike = shared.get(group) ?? 0;
+    const isShared =
+      alike > own && (carrier !== undefined || (alike === columns && kind !== "write" && kind !== "reply"));
+    const column = timeOrder(event, start) < 0 ? 0 : kind === "found" ? own : isShared ? alike : ++columns;
+    shared.set(group, column);
+    placed.push({ ...moment, column });
+  }
+  return placed;
+}
+
+function holdings(history: History, key: Key): Unplaced[] {
+  return [...keyPast(history, key).held].flatMap(([node, changes]) =>
+    changes.flatMap(({ event, versions }, index): Unplaced[] => {
+      const dots = versions.map(({ dot }) => dot);
+      if (event.name === "start" || event.name === "recovered" || event.node === labLane)
+        return [{ kind: "found", event, node, dots }];
+      if (dots.join() === changes[index - 1]?.versions.map(({ dot }) => dot).join()) return [];
+      const [first] = stepOf(history, event);
+      const carrier = first!.type === "receive" ? history.send(first!.message!) : undefined;
+      const isCopy = carrier !== undefined && carrier.name !== "FORWARD";
+      return [isCopy ? { kind: "copy", event, node, dots, carrier } : { kind: "write", event, node, dots }];
+    }),
+  );
+}
+
+function otherMoment(history: History, key: Key, event: RecordedEvent): Unplaced | null {
+  const [{ name, detail }, node] = [event, holderOf(event)];
+  if (name === "reply" && event.key === key) return { kind: "reply", event, node };
+  if (event.node !== labLane) return name === "start" ? { kind: "start", event, node } : null;
+  if (name === "disk" && detail?.["rot"] !== undefined) return { kind: "rot", event, node };
+  const kind = name === "exited" ? endingOf(history, event) : null;
+  if (kind !== "failed flush") return kind === null ? null : { kind, event, node };
+  const isUnanswered = (send: RecordedEvent) =>
+    !history.all.some(
+      ({ name: answer, type, peer, request }) =>
+        answer === "REPLICATE_ACK" && type === "receive" && peer === node && request === send.request,
+    );
+  const sends = history.all.filter(
+    (send) => send.type === "send" && send.name === "REPLICATE" && send.peer === node && send.key === key,
+  );
+  return {
+    kind,
+    event,
+    node,
+    carrier: sends.findLast((send) => timeOrder(send, event) < 0 && isUnanswered(send)),
+  };
+}
+
+/** Null for the end of a process when the run is over. */
+function endingOf({ lab }: History, exited: RecordedEvent): Ending | null {
+  const own = lab.filter((event) => holderOf(event) === holderOf(exited) && timeOrder(event, exited) < 0);
+  const life = own.slice(own.findLastIndex(({ name }) => name === "node-started") + 1);
+  const had = (fault: string) => life.some(({ name, detail }) => name === "disk" && Boolean(detail?.[fault]));
+  const was = (act: string) => life.some(({ name }) => name === act);
+  if (exited.detail?.["expected"] === false) return had("fail") ? "failed flush" : "stopped";
+  if (had("power-cut") || (was("kill") && had("tear"))) return "power cut";
+  return was("kill") ? "killed" : was("stop") ? "stopped" : null;
+}

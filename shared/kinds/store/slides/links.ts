@@ -1,0 +1,134 @@
+/** Who reaches whom in a Raft group: its nodes with their roles, the links that work, its leaders and its clients. */
+import type { LinksOptions } from "../scenario/schema/pictures/links.ts";
+import type { Shot } from "../../../pictures/slides/shot.ts";
+import type { Figure } from "../../../pictures/slides/types.ts";
+import { type Actor, castOf, noGroup, roleColour } from "./raft/cast.ts";
+import { drawGraph, type Graph } from "./raft/draw-graph.ts";
+import { type Link, linksIn, placesIn } from "./raft/network.ts";
+import { Pen } from "./raft/pen.ts";
+import { chipRowHeight, type ChipRow, clientsOf, drawChips, leadersOf } from "./raft/progress.ts";
+import { type Remark, remarksOf, describeRemark, spoken } from "./raft/remarks.ts";
+
+export function linksOf(options: LinksOptions, shot: Shot): Figure {
+  const cast = castOf(shot);
+  const links = linksIn(shot, cast);
+  const said = remarksOf(options.say, shot);
+  const remarks = [...(options.votes === true ? votesOf(cast, shot) : []), ...said];
+  const roles = cast.flatMap((actor) => roleOf(actor, cast, links, said, shot));
+  const rows = [leadersOf(shot), clientsOf(shot)];
+  const pairs = links.map(([a, b]) => `${a.node} and ${b.node}`).join(", ");
+  const sentences = [
+    cast.length === 0 ? noGroup : `The links that work: ${pairs || "none"}`,
+    ...[...roles, ...remarks].map(describeRemark),
+    ...rows.map(describeRow),
+  ];
+  return {
+    isWide: false,
+    description: spoken(sentences),
+    draw(canvas, selected) {
+      if (cast.length === 0) return { layers: [], missing: [noGroup] };
+      const graph = { cast, links, roles, remarks };
+      return layouts
+        .map((layout) => draw(new Pen(canvas), graph, rows, options, layout).finish(selected))
+        .reduce((best, drawn) => (drawn.missing.length < best.missing.length ? drawn : best));
+    },
+  };
+}
+
+/**
+ * The room above the nodes as a share of the height, and that for a line of words as a share of the width. The first
+ * layout in which all words have room is taken.
+ */
+const layouts = [
+  { above: 0.25, textWidth: 0.42 },
+  { above: 0.25, textWidth: 0.55 },
+  { above: 0.36, textWidth: 0.55 },
+  { above: 0.36, textWidth: 0.28 },
+];
+
+/** From the middle of a node to the top of a role in two lines. */
+const roleHeight = 116;
+
+function draw(
+  pen: Pen,
+  graph: Graph,
+  rows: readonly ChipRow[],
+  { places }: LinksOptions,
+  { above, textWidth }: (typeof layouts)[number],
+): Pen {
+  const { cast, links } = graph;
+  const bottom = pen.height - rows.length * chipRowHeight - 8;
+  const bounds = { left: pen.margin / 2, top: 2, right: pen.width - pen.margin / 2, bottom };
+  const across = pen.width * (pen.isNarrow ? 0.17 : 0.2);
+  const top = Math.max(bottom * above, Math.min(roleHeight, bottom / 2));
+  const room = { left: across, right: pen.width - across, top, bottom: bottom * 0.8 };
+  drawGraph(pen, graph, placesIn(room, cast, places), bounds, Math.min(pen.width, 810) * textWidth);
+  pen.rule(pen.margin, pen.width - pen.margin, bottom + 2);
+  const ends = rows.map((row, place) => drawChips(pen, row, bottom + 8 + (place + 0.5) * chipRowHeight));
+  if (links.length < pairsOf(cast))
+    drawKey(
+      pen,
+      `${links.length} of ${pairsOf(cast)} links work`,
+      ends.at(-1)!,
+      pen.height - chipRowHeight / 2,
+    );
+  return pen;
+}
+
+const pairsOf = ({ length }: readonly Actor[]): number => (length * (length - 1)) / 2;
+
+/** Says what the lines are, if there is room right of `left`. */
+function drawKey(pen: Pen, text: string, left: number, y: number): void {
+  const lines = [{ text, font: pen.font(24, 600), fill: "cut" }];
+  const start = pen.width - pen.margin - pen.widest(lines);
+  if (start - 70 < left) return;
+  pen.rule(start - 56, start - 14, y, "faint", 5);
+  pen.writeLines(lines, [start, y], 0);
+}
+
+const describeRow = ({ name, chips }: ChipRow): string =>
+  chips.length === 0 ? "" : `The ${name}: ${chips.map(({ forms }) => forms[0]).join("; ")}`;
+
+const about = ({ node, event }: Actor, { history }: Shot) =>
+  ({ event: history.event(event)!, node, message: null, note: null, isLoud: false }) as const;
+
+const votesOf = (cast: readonly Actor[], shot: Shot): Remark[] =>
+  cast
+    .filter(({ vote }) => vote !== null)
+    .map((actor) => ({
+      ...about(actor, shot),
+      message: { from: actor.node, to: actor.vote!, isLost: false },
+      text: "vote",
+      colour: "consensus",
+    }));
+
+/** The lesson's own words at a node replace those of its role, unless it leads. */
+function roleOf(
+  actor: Actor,
+  cast: readonly Actor[],
+  links: readonly Link[],
+  said: readonly Remark[],
+  shot: Shot,
+): Remark[] {
+  const { node, role, isLeader, isDown } = actor;
+  const isSpokenOf = said.some(
+    (remark) => remark.node === node && remark.message === null && remark.text !== null,
+  );
+  const reached = 1 + links.filter((link) => link.includes(actor)).length;
+  const isAlone = reached === 1 && cast.length > 1 && !isDown && !isLeader;
+  if (!isLeader && (isSpokenOf || (role.length === 0 && !isAlone))) return [];
+  const isWhole = links.length === pairsOf(cast);
+  return [
+    {
+      ...about(actor, shot),
+      text: isAlone
+        ? "cut off"
+        : actor.member.role === "pre-candidate" && !isDown
+          ? "hears no leader"
+          : role.join(", "),
+      note: isLeader && !isWhole && !isSpokenOf ? `reaches ${reached} of ${cast.length}` : null,
+      isLoud: !isSpokenOf && shot.look.some(({ id }) => id === actor.event),
+      colour: isAlone ? "cut" : roleColour(actor),
+    },
+  ];
+}

@@ -1,0 +1,132 @@
+/** The figure "merkle": the way that a recorded comparison took through two nodes' trees, down to the keys. */
+import { plural } from "../../../text/phrases.ts";
+import type { MerkleOptions } from "../scenario/schema/pictures/merkle.ts";
+import type { Box, Point } from "../../../pictures/story/picture/shapes.ts";
+import type { Shot } from "../../../pictures/slides/shot.ts";
+import type { Figure } from "../../../pictures/slides/types.ts";
+import {
+  type Easel,
+  easelFigure,
+  fonts,
+  type TextRun,
+  withCommas,
+} from "../../../pictures/slides/figures/easel.ts";
+import { type Comparison, comparisonOf, type Twig } from "./merkle/comparison.ts";
+import { cardHeight, drawCard } from "./merkle/draw-card.ts";
+import { drawClosed, drawLevels, drawRoot, placesOf } from "./merkle/draw-tree.ts";
+
+const nothing = "No two nodes compare their trees in this run.";
+
+export function merkleOf({ nth = 1 }: MerkleOptions, shot: Shot): Figure {
+  const comparison = comparisonOf(shot, nth);
+  const description = comparison === null ? nothing : describeComparison(comparison);
+  return easelFigure(description, (easel) => {
+    if (comparison === null) easel.note(nothing);
+    else drawComparison(easel, comparison);
+  });
+}
+
+function drawComparison(easel: Easel, comparison: Comparison): void {
+  const { levels, depth, differences } = comparison;
+  const { width, height, margin, isNarrow } = easel;
+  const left = margin + (isNarrow ? 122 : 224);
+  const bottom = Math.min(height - cardHeight - 62, 44 + 150 * Math.max(3, depth - 1));
+  const room = { left, right: width - margin, top: 44, bottom };
+  const step = (bottom - room.top) / Math.max(3, depth - 1);
+  const places = placesOf(levels, room, step);
+  if (levels.length > 1) drawLevels(easel, levels, places);
+  else drawClosed(easel, { ...room, bottom: bottom - 30 }, step);
+  drawRoot(easel, levels[0]?.[0], places[0]![0]!);
+  drawExplanation(easel, comparison, room, step);
+  if (differences.length === 0) return;
+  const found = levels.flatMap((level, index) =>
+    level.flatMap(({ key, verdict }, at) =>
+      key !== null && verdict === "differs" ? [places[index]![at]!] : [],
+    ),
+  );
+  const box = cardBox(easel, found, room);
+  for (const from of found)
+    easel.lines.push({ kind: "path", points: [from, [from[0], box.top]], stroke: "danger", width: 4 });
+  drawCard(easel, comparison, box, found.length > 0);
+}
+
+/** The card lies below all keys that were found, and else below the middle of the tree. */
+function cardBox({ isNarrow, margin }: Easel, found: readonly Point[], room: Box): Box {
+  const xs = found.map(([x]) => x);
+  const [middle, half] = [(room.left + room.right) / 2, isNarrow ? 190 : 250];
+  const wanted = Math.min(
+    Math.max(middle - half, ...xs.map((x) => x + 30 - 2 * half)),
+    ...xs.map((x) => x - 30),
+  );
+  const left = Math.max(margin, Math.min(wanted, room.right - 2 * half));
+  const right = Math.min(room.right, Math.max(left + 2 * half, ...xs.map((x) => x + 30)));
+  return { left, right, top: room.bottom + 44, bottom: room.bottom + 44 + cardHeight };
+}
+
+function drawExplanation(easel: Easel, comparison: Comparison, room: Box, step: number): void {
+  const { levels, ended, pair, keys } = comparison;
+  const { margin, isNarrow } = easel;
+  const [strong, plain] = isNarrow ? [fonts.strong, fonts.small] : [fonts.loud, fonts.note];
+  const middle = (room.left + room.right) / 2;
+  const verdict = levels[0]?.[0]?.verdict ?? "open";
+  const fill = { open: "text-3", equal: "ok", differs: "danger" }[verdict];
+  const top: TextRun = { text: describeRoots(comparison), font: strong, fill };
+  easel.writeAll(easel.wrapped([top], Math.min(middle - margin - 40, 270)), [margin, room.top], 0.5);
+  for (const [index, level] of levels.entries()) {
+    if (index === 0) continue;
+    const lines = describeLevel(level).map((text) => ({ text, font: plain, fill: "text-2" }));
+    const fitted = easel.wrapped(isNarrow ? lines.slice(0, 1) : lines, room.left - margin);
+    easel.writeAll(fitted, [margin, room.top + index * step], 0.5);
+  }
+  if (levels.length < 2) {
+    const text = `${withCommas(keys)} keys each on ${pair[0]} and ${pair[1]}`;
+    easel.writeAll(
+      easel.wrapped([{ text, font: plain, fill: "text-2" }], room.right - room.left),
+      [middle, room.bottom - 22],
+      0,
+      { align: "centre" },
+    );
+  }
+  if (ended === null) return;
+  const hashes = plural(ended.hashes, "hash", "hashes");
+  const cost = [
+    { text: isNarrow ? hashes : `${hashes} compared`, font: strong, fill: "text" },
+    { text: isNarrow ? "compared" : `for ${withCommas(keys)} keys`, font: plain, fill: "text-2" },
+  ];
+  easel.writeAll(easel.wrapped(cost, room.right - middle - 30), [room.right, room.top], 0.5, {
+    align: "right",
+    event: ended.event,
+  });
+}
+
+function describeRoots({ levels, pair: [a, b] }: Comparison): string {
+  const verdict = levels[0]?.[0]?.verdict ?? "open";
+  if (verdict === "open") return "the root: one hash over all keys";
+  return `the root hashes of ${a}\u00a0and\u00a0${b} ${verdict === "equal" ? "are equal" : "differ"}`;
+}
+
+function describeLevel(level: readonly Twig[]): string[] {
+  const areKeys = level.every(({ key }) => key !== null);
+  if (level.every(({ verdict }) => verdict === "open"))
+    return [`${level.length} ${areKeys ? "keys" : "branches"}`];
+  const equal = `${level.filter(({ verdict }) => verdict === "equal").length} of ${level.length}`;
+  return areKeys ? [`${equal} keys equal`] : [`${equal} equal`, "so not opened"];
+}
+
+function describeComparison(comparison: Comparison): string {
+  const { pair, keys, levels, differences, ended } = comparison;
+  return [
+    `The Merkle trees of ${pair.join(" and ")} over ${withCommas(keys)} keys`,
+    `At the top, ${describeRoots(comparison)}`,
+    ...levels.slice(1).map((level, index) => `Level ${index + 1}: ${describeLevel(level).join(" ")}`),
+    ...differences
+      .slice(0, 3)
+      .map(
+        ({ key, values, isRepaired }) =>
+          `Key ${key}: ${values[0]} on ${pair[0]}, ${values[1]} on ${pair[1]}${isRepaired ? ", now repaired" : ""}`,
+      ),
+    ...(ended === null ? [] : [`${plural(ended.hashes, "hash was", "hashes were")} compared`]),
+  ]
+    .map((sentence) => `${sentence}.`)
+    .join(" ");
+}

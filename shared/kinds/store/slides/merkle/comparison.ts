@@ -1,0 +1,132 @@
+/** One comparison of two Merkle trees in a shot: the levels that its messages have opened, and the keys that differ. */
+import type { Key, NodeId } from "../../../../ids.ts";
+import { Ring } from "../../ring/ring.ts";
+import { valueLabel } from "../../../../pictures/story/labels.ts";
+import { dottedCopiesAt } from "../../trace/copies.ts";
+import { isRecord, text } from "../../../../trace/detail.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import {
+  type Branch,
+  type MerkleExchange,
+  exchangeOf,
+  type KeyPair,
+  treesAfter,
+  type Verdict,
+} from "../../trace/exchange.ts";
+import type { History } from "../../../../trace/history.ts";
+import type { Shot } from "../../../../pictures/slides/shot.ts";
+
+export interface Twig {
+  readonly verdict: Verdict;
+  /** Its index in the level above. */
+  readonly parent: number;
+  /** Null for a branch. */
+  readonly key: string | null;
+  /** The message that asked about it. */
+  readonly event: RecordedEvent | undefined;
+}
+
+export interface Difference {
+  readonly key: string;
+  /** What the two nodes held before the comparison. */
+  readonly values: readonly [string, string];
+  /** The side that has the newest version, if only one has. */
+  readonly newer: 0 | 1 | null;
+  readonly isRepaired: boolean;
+  readonly event: RecordedEvent | undefined;
+}
+
+export interface Comparison {
+  readonly pair: readonly [NodeId, NodeId];
+  /** The number of keys that the first node holds. */
+  readonly keys: number;
+  /** From the root down. Empty before the comparison begins. */
+  readonly levels: readonly (readonly Twig[])[];
+  /** The number of levels when it is over. */
+  readonly depth: number;
+  /** The keys that differ by now, whether the comparison has found them yet or not. */
+  readonly differences: readonly Difference[];
+  readonly ended: MerkleExchange["ended"];
+}
+
+const digitsOf = (key: string): string =>
+  Ring.of([])
+    .position(key as Key)
+    .toString(16)
+    .padStart(8, "0");
+
+/** Null when the run has no such comparison. */
+export function comparisonOf({ history, whole }: Shot, nth: number): Comparison | null {
+  const longer = whole.size > history.size ? whole : history;
+  const began = longer.all.filter(({ name, type }) => name === "exchange" && type === "local")[nth - 1];
+  const id = text(began?.detail?.["exchange"]) ?? "";
+  const [now, last] = [exchangeOf(history, id), exchangeOf(longer, id)];
+  if (last === null) return null;
+  const [levels, lastLevels] = [levelsOf(now), levelsOf(last)];
+  const stored = history.lane(last.asker).filter(({ name }) => name === "stored");
+  const differing = lastLevels
+    .flat()
+    .flatMap(({ key, verdict }) => (verdict === "differs" ? (key ?? []) : []));
+  return {
+    pair: [last.asker, last.peer],
+    keys: new Set(stored.map(({ key }) => key)).size,
+    levels,
+    depth: lastLevels.length,
+    differences: differing.flatMap((key) => differenceOf(history, key as Key, last, now?.ended ?? null)),
+    ended: now?.ended ?? null,
+  };
+}
+
+function levelsOf(exchange: MerkleExchange | null): Twig[][] {
+  const root = exchange && treesAfter(exchange, exchange.messages.length, digitsOf);
+  if (exchange === null || root === null) return [];
+  const asking = (field: string, name: string) =>
+    exchange.messages.find(
+      ({ send: { detail } }) => isRecord(detail?.[field]) && Object.hasOwn(detail[field], name),
+    )?.send;
+  const twigOf = (part: Branch | KeyPair, parent: number): Twig => {
+    const key = "key" in part ? part.key : null;
+    const event = "key" in part ? asking("keys", part.key) : asking("asked", part.prefix || part.range);
+    return { verdict: part.verdict, parent, key, event };
+  };
+  const levels = [[twigOf(root, 0)]];
+  // The root of the only range has the same keys below it as the root of all ranges.
+  let above: readonly (Branch | KeyPair)[] = root.branches.length === 1 ? root.branches : [root];
+  for (;;) {
+    const below = above.flatMap((part, parent) =>
+      ("key" in part ? [] : [...part.branches, ...part.keys]).map((child) => ({ child, parent })),
+    );
+    if (below.length === 0) return levels;
+    levels.push(below.map(({ child, parent }) => twigOf(child, parent)));
+    above = below.map(({ child }) => child);
+  }
+}
+
+function differenceOf(
+  history: History,
+  key: Key,
+  { asker, peer, began }: MerkleExchange,
+  ended: MerkleExchange["ended"],
+): Difference[] {
+  const { copies, writes, newest } = dottedCopiesAt(history, key, began.at, [asker, peer]);
+  const sides = [asker, peer].map((node) => copies.find((copy) => copy.node === node)!);
+  const dots = sides.map(({ versions }) => versions.map(({ dot }) => dot));
+  if (dots[0]!.join() === dots[1]!.join()) return [];
+  const [first = "", second = ""] = dots.map((held) =>
+    held.length > 1
+      ? `${held.length} values`
+      : held.length === 0
+        ? "nothing"
+        : valueLabel(writes.get(held[0]!)?.value ?? null),
+  );
+  const [isFirstNew, isSecondNew] = sides.map(({ missing }) => missing.length === 0);
+  return [
+    {
+      key,
+      values: [first, second],
+      newer: isFirstNew === isSecondNew ? null : isFirstNew ? 0 : 1,
+      isRepaired: ended?.keys.includes(key) ?? false,
+      event: history.event(writes.get(newest[0] ?? "")?.stored ?? -1),
+    },
+  ];
+}

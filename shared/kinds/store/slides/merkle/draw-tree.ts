@@ -1,0 +1,98 @@
+/** Draws the levels of a comparison: each opened branch with a fan of its children, and the way down in red. */
+import { fanout } from "../../merkle/tree.ts";
+import { around, type Box, type Point } from "../../../../pictures/story/picture/shapes.ts";
+import { spread } from "../../../../pictures/story/picture/spread.ts";
+import { aimedAt, type Easel, fonts } from "../../../../pictures/slides/figures/easel.ts";
+import type { Twig } from "./comparison.ts";
+
+const pitchMax = 44;
+/** Each level is narrower than the one above, so that it looks like a part of it. */
+const narrowing = 0.8;
+
+/** The place of each twig. `step` is the distance between two levels. */
+export function placesOf(levels: readonly (readonly Twig[])[], room: Box, step: number): Point[][] {
+  const places: Point[][] = [[[(room.left + room.right) / 2, room.top]]];
+  for (const [index, level] of levels.slice(1).entries()) {
+    const fans = [...Map.groupBy(level, ({ parent }) => parent)];
+    const pitch = Math.min(
+      pitchMax * narrowing ** index,
+      (room.right - room.left) / (level.length + fans.length),
+    );
+    const middles = spread(
+      fans.map(([parent]) => places[index]![parent]![0]),
+      fans.map(([, twigs]) => (twigs.length + 1) * pitch),
+      room.left,
+      room.right,
+    );
+    const y = room.top + (index + 1) * step;
+    places.push(
+      fans.flatMap(([, { length }], fan) =>
+        Array.from({ length }, (_, at): Point => [middles[fan]! + (at - (length - 1) / 2) * pitch, y]),
+      ),
+    );
+  }
+  return places;
+}
+
+export function drawLevels(
+  easel: Easel,
+  levels: readonly (readonly Twig[])[],
+  places: readonly Point[][],
+): void {
+  for (const [index, level] of levels.slice(1).entries()) {
+    const [above, row] = [places[index]!, places[index + 1]!];
+    const pitch = row.length > 1 ? row[1]![0] - row[0]![0] : pitchMax;
+    for (const [at, { verdict, parent, event }] of level.entries()) {
+      const [centre, points] = [row[at]!, [above[parent]!, row[at]!]];
+      if (verdict === "differs") {
+        const look = { fill: "danger", stroke: "surface", width: 2, ...aimedAt(event) };
+        easel.lines.push({ kind: "path", points, stroke: "danger", width: easel.isNarrow ? 3.5 : 5 });
+        easel.marks.push({ kind: "circle", centre, radius: Math.max(8, Math.min(14, pitch * 0.5)), ...look });
+      } else {
+        const look = verdict === "equal" ? { fill: "faint" } : { fill: "surface", stroke: "faint", width: 2 };
+        easel.back.push({ kind: "path", points, stroke: "line", width: 1.2 });
+        easel.lines.push({
+          kind: "box",
+          box: around(centre, Math.min(9, pitch * 0.36)),
+          radius: 2,
+          ...look,
+          ...aimedAt(event),
+        });
+      }
+    }
+  }
+}
+
+const rootLooks = {
+  open: { text: "?", fill: "text-3" },
+  equal: { text: "=", fill: "ok" },
+  differs: { text: "≠", fill: "danger" },
+} as const;
+
+export function drawRoot(easel: Easel, root: Twig | undefined, centre: Point): void {
+  const { text, fill } = rootLooks[root?.verdict ?? "open"];
+  easel.marks.push({ kind: "circle", centre, radius: 21, fill, ...aimedAt(root?.event) });
+  easel.write({ text, font: fonts.loud, fill: "on-danger" }, centre, { align: "centre", event: root?.event });
+}
+
+/** The outline of a tree that nobody has opened: the branches of the root, each with all that is below it. */
+export function drawClosed(easel: Easel, room: Box, step: number): void {
+  const branches = Array.from({ length: fanout }, (): Twig => ({
+    verdict: "open",
+    parent: 0,
+    key: null,
+    event: undefined,
+  }));
+  const levels = [branches.slice(0, 1), branches];
+  const places = placesOf(levels, room, step);
+  const half = (places[1]![1]![0] - places[1]![0]![0]) * 0.45;
+  for (const [x, y] of places[1]!) {
+    const points: Point[] = [
+      [x, y],
+      [x + half, room.bottom],
+      [x - half, room.bottom],
+    ];
+    easel.back.push({ kind: "path", points, isClosed: true, fill: "surface-3" });
+  }
+  drawLevels(easel, levels, places);
+}

@@ -1,0 +1,145 @@
+/** Draws the nodes of a Raft group with the links that work, the messages on them, and the words around them. */
+import {
+  type Label,
+  type Line,
+  placeLabels,
+  type Places,
+} from "../../../../pictures/story/picture/labels.ts";
+import { between, type Box, type Point } from "../../../../pictures/story/picture/shapes.ts";
+import type { Actor } from "./cast.ts";
+import type { Link } from "./network.ts";
+import { grown, middleOf, type Pen, targetOf } from "./pen.ts";
+import type { Remark } from "./remarks.ts";
+
+export interface Graph {
+  readonly cast: readonly Actor[];
+  readonly links: readonly Link[];
+  /** For each node, its role and what is to be said about that. */
+  readonly roles: readonly Remark[];
+  readonly remarks: readonly Remark[];
+}
+
+type Segment = readonly [Point, Point];
+
+/** `centres` are in the order of the cast. All words stay within `bounds`, in lines of at most `width`. */
+export function drawGraph(
+  pen: Pen,
+  graph: Graph,
+  centres: readonly Point[],
+  bounds: Box,
+  width: number,
+): void {
+  const { cast, links, remarks } = graph;
+  const radius = pen.width < 700 ? 28 : 38;
+  const discs = new Map<string, Box>(
+    cast.map((actor, place) => [actor.node, pen.discOf(actor, centres[place]!, radius)]),
+  );
+  const lines = links.map((link): Segment => [
+    middleOf(discs.get(link[0].node)!),
+    middleOf(discs.get(link[1].node)!),
+  ]);
+  const labels: Label[] = [];
+  for (const [place, link] of links.entries()) {
+    const isUsed = remarks.some(({ message }) =>
+      link.every(({ node }) => node === message?.from || node === message?.to),
+    );
+    if (!isUsed) pen.back.push({ kind: "path", points: lines[place]!, stroke: "faint", width: 5 });
+  }
+  for (const actor of cast) {
+    const disc = discs.get(actor.node)!;
+    pen.node(actor, disc);
+    const own = [...graph.roles, ...remarks].filter(
+      ({ node, message }) => node === actor.node && message === null,
+    );
+    labels.push(
+      ...labelOf(
+        own,
+        own.flatMap((remark) => pen.linesOf(remark, width)),
+        aroundDisc(grown(disc, 12), bounds),
+      ),
+    );
+  }
+  for (const remark of remarks) {
+    const { message, colour, isLoud, event } = remark;
+    const [from, to] = [discs.get(message?.from ?? ""), discs.get(message?.to ?? "")];
+    if (message === null || from === undefined || to === undefined) continue;
+    const isCrossed = remarks.some(
+      (other) => other.message?.from === message.to && other.message.to === message.from,
+    );
+    const way = wayBetween(from, to, isCrossed ? 13 : 0);
+    pen.message(way, colour, isLoud, event.id, message.isLost);
+    lines.push(way);
+    labels.push(...labelOf([remark], pen.linesOf(remark, width), besideLine(way, isCrossed ? [1] : [1, -1])));
+  }
+  for (const remark of remarks.filter(({ node }) => node === null))
+    labels.push(...labelOf([remark], pen.linesOf(remark, width), inCorner(bounds, pen.margin / 2)));
+  const taken = [...discs.values()].map((disc) => grown(disc, 6));
+  const onLeftOut = (label: Label) => pen.missing.push(label.lines[0]!.text);
+  pen.texts.push(
+    ...placeLabels(labels, { bounds, taken, lines, groundAt: () => "surface", onLeftOut }, pen.measure),
+  );
+}
+
+function labelOf(remarks: readonly Remark[], lines: readonly Line[], places: Places): Label[] {
+  if (lines.length === 0) return [];
+  // Words along a message have the fewest places, so they choose first.
+  const importance =
+    lines.length + (remarks[0]!.message === null ? 0 : 20) + (remarks.some(({ isLoud }) => isLoud) ? 10 : 0);
+  return [{ lines, places, importance, target: targetOf(remarks.at(-1)!.event.id) }];
+}
+
+/** From the edge of one disc to that of the other, moved to the left by `aside`. */
+function wayBetween(from: Box, to: Box, aside: number): Segment {
+  const [a, b] = [middleOf(from), middleOf(to)];
+  const length = Math.hypot(b[0] - a[0], b[1] - a[1]) || 1;
+  const shifted = ([x, y]: Point): Point => [
+    x + ((b[1] - a[1]) / length) * aside,
+    y - ((b[0] - a[0]) / length) * aside,
+  ];
+  const share = ({ left, right }: Box) => ((right - left) / 2 + 10) / length;
+  return [shifted(between(a, b, share(from))), shifted(between(b, a, share(to)))];
+}
+
+/** Above, below and beside a node, the side that faces outwards first. */
+const aroundDisc =
+  (disc: Box, bounds: Box): Places =>
+  (width, height) => {
+    const [[x, y], middle] = [middleOf(disc), middleOf(bounds)];
+    const tops = y <= middle[1] ? [disc.top - height, disc.bottom] : [disc.bottom, disc.top - height];
+    const lefts = [4, 24, 44].flatMap((gap) => {
+      const sides = [disc.left - width - gap, disc.right + gap];
+      return x < middle[0] ? sides : sides.toReversed();
+    });
+    const within = (left: number) => Math.max(bounds.left, Math.min(bounds.right - width, left));
+    return [
+      ...tops.map((top): Point => [within(x - width / 2), top]),
+      ...[0.8, 0.2].flatMap((share) => tops.map((top): Point => [within(x - width * share), top])),
+      ...lefts.map((left): Point => [left, y - height / 2]),
+      ...[0.9, 0.1].flatMap((share) => lefts.slice(0, 2).map((left): Point => [left, y - height * share])),
+    ];
+  };
+
+/** On the left (1) or right (-1) of a line, so that the nearest corner of the words keeps its distance from it. */
+const besideLine =
+  ([a, b]: Segment, sides: readonly number[]): Places =>
+  (width, height) => {
+    const length = Math.hypot(b[0] - a[0], b[1] - a[1]) || 1;
+    const [nx, ny] = [(b[1] - a[1]) / length, (a[0] - b[0]) / length];
+    const away = 14 + (Math.abs(nx) * width + Math.abs(ny) * height) / 2;
+    return [0, 24, 48].flatMap((further) =>
+      [0.5, 0.35, 0.65].flatMap((share) =>
+        sides.map((sign): Point => {
+          const side = sign * (away + further);
+          const [x, y] = between(a, b, share);
+          return [x + nx * side - width / 2, y + ny * side - height / 2];
+        }),
+      ),
+    );
+  };
+
+const inCorner =
+  ({ left, top, right, bottom }: Box, inset: number): Places =>
+  (width, height) =>
+    [bottom - height - 4, top].flatMap((y) =>
+      [left + inset, right - inset - width].map((x): Point => [x, y]),
+    );

@@ -1,0 +1,132 @@
+/**
+ * Draws the remarks of a slide on the table of the logs. Words stand along their message if there is room, and
+ * otherwise beside their row or in a list below the table.
+ */
+import type { Line } from "../../../../pictures/story/picture/labels.ts";
+import type { Box, Point } from "../../../../pictures/story/picture/shapes.ts";
+import { boxOf, footHeight, type Grid } from "./draw-cells.ts";
+import type { LogTable } from "./log-table.ts";
+import { heightOfLines } from "../../../../pictures/slides/figures/easel.ts";
+import { middleOf, type Pen } from "./pen.ts";
+import { type Remark, describeRemark } from "./remarks.ts";
+
+export interface Stage {
+  readonly grid: Grid;
+  readonly table: LogTable;
+  readonly nodes: readonly string[];
+  readonly discs: readonly Box[];
+  /** The right edge of the table. */
+  readonly right: number;
+  /** Whether a message passes a row, in an arc at the right of the table. */
+  readonly hasArcs: boolean;
+}
+
+interface Note {
+  readonly lines: readonly Line[];
+  readonly event: number;
+}
+
+const arcWidth = 38;
+
+/** Entries and snapshots go from cell to cell, and other messages from node to node. */
+function wayOf({ grid, table, nodes, discs, right }: Stage, { message, event }: Remark): Point[] {
+  const [from, to] = [nodes.indexOf(message?.from ?? ""), nodes.indexOf(message?.to ?? "")];
+  if (from < 0 || to < 0) return [];
+  if (Math.abs(from - to) > 1) {
+    const [top, bottom] = [grid.rows[from]!, grid.rows[to]!];
+    const turns = [...Array.from({ length: 16 }, (_, part) => (part / 18) * Math.PI), Math.PI];
+    return turns.map((turn) => [
+      right + 6 + arcWidth * Math.sin(turn),
+      top + ((bottom - top) * (1 - Math.cos(turn))) / 2,
+    ]);
+  }
+  const index = Number(event.detail?.["previousIndex"] ?? 0) + 1;
+  const carried = table.columns.findIndex(({ kind, last }) => kind !== "lost" && last >= index);
+  const isCarrier = carried >= 0 && ["APPEND", "SNAPSHOT"].includes(event.name);
+  const [start, end] = [from, to].map((row) => (isCarrier ? boxOf(grid, row, carried) : discs[row]!)) as [
+    Box,
+    Box,
+  ];
+  const [x, gap] = [middleOf(start)[0], isCarrier ? 5 : 11];
+  return (from < to ? [start.bottom + gap, end.top - gap] : [start.top - gap, end.bottom + gap]).map((y) => [
+    x,
+    y,
+  ]);
+}
+
+/** Null when the message does not go straight to the next row, or its words do not fit between the two. */
+function along(pen: Pen, stage: Stage, remark: Remark): { lines: Line[]; at: Point } | null {
+  const [start, end, third] = wayOf(stage, remark);
+  if (start === undefined || end === undefined || third !== undefined) return null;
+  const { rows, cellHeight } = stage.grid;
+  const left = start[0] + 28;
+  const lines = pen.linesOf(remark, pen.width - pen.margin - left);
+  const fits = heightOfLines(lines) <= rows[1]! - rows[0]! - cellHeight - 4;
+  return fits ? { lines, at: [left, (start[1] + end[1]) / 2] } : null;
+}
+
+export const hasRoomAlong = (pen: Pen, stage: Stage, remark: Remark): boolean =>
+  along(pen, stage, remark) !== null;
+
+export function drawMessage(pen: Pen, stage: Stage, remark: Remark): void {
+  const { colour, isLoud, event, message } = remark;
+  const [way, text] = [wayOf(stage, remark), along(pen, stage, remark)];
+  if (way.length > 0) pen.message(way, colour, isLoud, event.id, message?.isLost);
+  if (text !== null) pen.writeLines(text.lines, text.at, 0, event.id);
+}
+
+/** In the list, each remark is one sentence that names its place. */
+export const listOf = (pen: Pen, remarks: readonly Remark[]): Note[] =>
+  remarks.map((remark) => ({
+    lines: pen.linesOf({ ...remark, text: describeRemark(remark), note: null }, pen.width - 2 * pen.margin),
+    event: remark.event.id,
+  }));
+
+export function drawNotes(pen: Pen, stage: Stage, beside: readonly Remark[], list: readonly Note[]): void {
+  const { grid, nodes, right, hasArcs } = stage;
+  let top = grid.rows.at(-1)! + grid.cellHeight / 2 + footHeight;
+  drawBeside(
+    pen,
+    right + 22 + (hasArcs ? arcWidth + 8 : 0),
+    top,
+    nodes.map((node, row) => ({
+      y: grid.rows[row]!,
+      remarks: beside.filter((remark) => (remark.message?.to ?? remark.node) === node),
+    })),
+  );
+  for (const { lines, event } of list) {
+    pen.writeLines(lines, [pen.margin, top + heightOfLines(lines) / 2], 0, event);
+    top += heightOfLines(lines);
+  }
+}
+
+/** Words that are higher than their row push those of the next rows down, and the last ones push back up. */
+function drawBeside(
+  pen: Pen,
+  left: number,
+  bottom: number,
+  rows: readonly { readonly y: number; readonly remarks: readonly Remark[] }[],
+): void {
+  let free = 0;
+  const notes = rows.flatMap(({ y, remarks }) => {
+    const own = remarks.map((remark) => ({
+      lines: pen.linesOf(remark, pen.width - 24 - left),
+      event: remark.event.id,
+    }));
+    const start = y - heightOfLines(own.flatMap(({ lines }) => lines)) / 2;
+    return own
+      .filter(({ lines }) => lines.length > 0)
+      .map((note) => {
+        const top = Math.max(start, free);
+        free = top + heightOfLines(note.lines) + 8;
+        return { ...note, top };
+      });
+  });
+  let limit = bottom;
+  for (const { lines, event, top } of notes.toReversed()) {
+    const height = heightOfLines(lines);
+    limit = Math.min(top, limit - height) - 8;
+    if (limit < -8) pen.missing.push(lines[0]!.text);
+    else pen.writeLines(lines, [left, limit + 8 + height / 2], 0, event);
+  }
+}

@@ -1,0 +1,110 @@
+/** Draws the ring itself: an arc for each token, the keys as dots inside it, and what the newcomer takes. */
+import { type Arc, arcsOf, movesBetween, turnOf } from "../../ring/arcs.ts";
+import type { Point } from "../../../../pictures/story/picture/shapes.ts";
+import { warpFor } from "../../../../pictures/story/picture/spread.ts";
+import { aimedAt, type Easel, fonts, type TextRun } from "../../../../pictures/slides/figures/easel.ts";
+import { type Join, describeMoved } from "./join.ts";
+
+/** With more tokens, their discs would cover the arcs. */
+const discsMax = 16;
+const discRadius = 25;
+/** A dot is drawn this far from the one before it, if need be nearer to the centre. */
+const dotPitch = 17;
+const dotRowsMax = 3;
+
+/** The point at a share of a full turn, at this distance outside the ring. */
+type PointAt = (turn: number, outside?: number) => Point;
+
+const hasDiscs = ({ after }: Join): boolean => after.points.length <= discsMax;
+
+export function drawRing(easel: Easel, join: Join, centre: Point, radius: number): void {
+  const turns = join.after.points.map(({ position }) => turnOf(position));
+  const gap = Math.min((discRadius * 2.1) / (2 * Math.PI * radius), 0.9 / turns.length);
+  const warp = hasDiscs(join) ? warpFor(turns, gap) : (turn: number) => turn;
+  const place: PointAt = (turn, outside = 0) => [
+    centre[0] + (radius + outside) * Math.sin(warp(turn) * 2 * Math.PI),
+    centre[1] - (radius + outside) * Math.cos(warp(turn) * 2 * Math.PI),
+  ];
+  for (const arc of arcsOf(join.after.points)) {
+    const isNew = arc.node === join.newcomer?.node;
+    const half = isNew ? 16 : 11;
+    const points = [...along(arc, place, half), ...along(arc, place, -half).toReversed()];
+    const fill = `${join.toneOf(arc.node)}${isNew ? "" : "-soft"}`;
+    easel.back.push({ kind: "path", points, isClosed: true, fill });
+  }
+  drawKeys(easel, join, place, Math.min(1, radius / 222));
+  if (hasDiscs(join)) drawTokens(easel, join, place);
+  easel.writeAll(easel.wrapped(centreLabel(join, radius), radius * (radius < 190 ? 1 : 1.2)), centre, 0.5, {
+    align: "centre",
+  });
+}
+
+function along(
+  { from, to }: Pick<Arc, "from" | "to">,
+  place: PointAt,
+  outside: number,
+  perTurn = 120,
+): Point[] {
+  const count = Math.max(1, Math.ceil((to - from) * perTurn));
+  return Array.from({ length: count + 1 }, (_, index) =>
+    place(from + ((to - from) * index) / count, outside),
+  );
+}
+
+function drawKeys(easel: Easel, { keys, newcomer, toneOf }: Join, place: PointAt, scale: number): void {
+  const lasts: Point[] = [];
+  const pitch = dotPitch * scale;
+  for (const { turn, owner, hasMoved, event } of keys) {
+    const places = Array.from({ length: dotRowsMax }, (_, row) => place(turn, -18 - (row + 1) * pitch));
+    const isFree = ([x, y]: Point, row: number) =>
+      lasts[row] === undefined || Math.hypot(x - lasts[row][0], y - lasts[row][1]) >= pitch;
+    const row = Math.max(0, places.findIndex(isFree));
+    lasts[row] = places[row]!;
+    const fill = newcomer === null ? toneOf(owner) : hasMoved ? toneOf(newcomer.node) : "faint";
+    easel.marks.push({
+      kind: "circle",
+      centre: places[row]!,
+      radius: (hasMoved ? 9 : 6.5) * scale,
+      fill,
+      ...aimedAt(event),
+    });
+  }
+}
+
+function drawTokens(easel: Easel, { before, after, newcomer, toneOf }: Join, place: PointAt): void {
+  for (const { node, position } of after.points) {
+    const [centre, fill] = [place(turnOf(position)), toneOf(node)];
+    const event = node === newcomer?.node ? newcomer.added : undefined;
+    const look = { fill, stroke: "surface", width: 3, ...aimedAt(event) };
+    easel.marks.push({ kind: "circle", centre, radius: discRadius, ...look });
+    const text = node
+      .replace(/^node-/, "")
+      .slice(0, 2)
+      .toWellFormed();
+    easel.write({ text, font: fonts.loud, fill: "on-node" }, centre, { align: "centre", event });
+  }
+  if (newcomer === null || after.virtualNodes > 1) return;
+  const [move] = movesBetween(before.points, after.points);
+  if (move === undefined) return;
+  const fill = toneOf(newcomer.node);
+  const outside = (text: string, turn: number, distance: number) => {
+    const label = { text, font: easel.isNarrow ? fonts.strong : fonts.loud, fill };
+    const reach = Math.abs(Math.sin(turn * 2 * Math.PI)) * (easel.widthOf(label) / 2 - 12);
+    easel.write(label, place(turn, distance + reach), { align: "centre", event: newcomer.added });
+  };
+  outside("new", move.to, discRadius + 22);
+  if (move.to - move.from < 0.15) return;
+  if (easel.width >= 600) outside(`was ${move.node}’s`, (move.from + move.to) / 2, 42);
+  const way = along({ from: move.from + 0.04, to: move.to - 0.035 }, place, 0, 60);
+  easel.arrow(way, "on-node", 3.5);
+}
+
+function centreLabel(join: Join, radius: number): TextRun[] {
+  const [moved, isSmall] = [describeMoved(join), radius < 190];
+  const fill = moved === null ? "text-3" : join.toneOf(join.newcomer!.node);
+  const [count, way = ""] = moved ?? [`${join.keys.length} keys`];
+  return [
+    { text: count, font: isSmall ? fonts.strong : fonts.loudest, fill },
+    { text: way, font: isSmall ? fonts.small : fonts.note, fill },
+  ];
+}

@@ -1,0 +1,79 @@
+/**
+ * The figure "spread": a column of dots for each round of gossip, one dot for each node that knows the news. A line
+ * leads to each new dot from the node that told it, so one sees that the tellers multiply.
+ */
+import { plural } from "../../../text/phrases.ts";
+import type { SpreadOptions } from "../scenario/schema/pictures/spread.ts";
+import type { Shot } from "../../../pictures/slides/shot.ts";
+import type { Figure } from "../../../pictures/slides/types.ts";
+import { type Easel, easelFigure, fonts, heightOfLines } from "../../../pictures/slides/figures/easel.ts";
+import { drawNodes, drawRounds, tones } from "./spread/draw-rounds.ts";
+import { type Rumour, rumourOf } from "./spread/rounds.ts";
+
+/** The axis does not take its length from the whole run, because that would give the answer away. */
+export function spreadOf({ about, rounds = 4, repeats = false }: SpreadOptions, shot: Shot): Figure {
+  const rumour = rumourOf(shot, about);
+  const { counts, listeners, source, hearers } = rumour;
+  const remark = remarkOn(rumour, repeats);
+  const description = [
+    `The news of a node spreads among ${plural(listeners, "node")}.`,
+    ...counts.map((count, index) => `After round ${index + 1}, ${count} know.`),
+    `${remark.text}.`,
+  ].join(" ");
+  return easelFigure(description, (easel) => {
+    if (source === undefined && hearers.length === 0) drawNodes(easel, rumour);
+    else {
+      const top = drawExplanation(easel, rumour, remark);
+      drawRounds(easel, rumour, Math.max(rounds, counts.length), top, repeats ? rumour.repeats : []);
+    }
+  });
+}
+
+interface Remark {
+  readonly text: string;
+  readonly fill: string;
+}
+
+function remarkOn({ lost, sent, fanout, repeats, hearers }: Rumour, hasRepeats: boolean): Remark {
+  const [most] = [...Map.groupBy(repeats, ({ round }) => round).values()].sort((a, b) => b.length - a.length);
+  if (hasRepeats && most !== undefined) {
+    const { round } = most[0]!;
+    const all = most.length + hearers.filter((hearer) => hearer.round === round).length;
+    return {
+      text: `In round ${round}, ${most.length} of ${all} messages are old news`,
+      fill: "warning",
+    };
+  }
+  if (lost > 0) return { text: `${lost} of ${sent} messages are lost`, fill: "danger" };
+  return { text: `Each node that knows tells ${plural(fanout, "other")} per round`, fill: "text" };
+}
+
+/** Returns where the words end. */
+function drawExplanation(easel: Easel, { hearers, listeners, counts }: Rumour, remark: Remark): number {
+  const { width, margin, isNarrow } = easel;
+  const isOver = hearers.length === listeners;
+  const result = {
+    text: isOver
+      ? `all ${listeners} know after ${plural(counts.length, "round")}`
+      : `${hearers.length} of ${listeners} nodes know`,
+    font: isNarrow ? fonts.loud : fonts.loudest,
+    fill: isOver ? tones.hearer : "text-3",
+  };
+  const event = hearers.at(-1)?.event;
+  if (isNarrow) {
+    easel.writeAll(
+      easel.wrapped([result, { ...remark, font: fonts.small }], width - 2 * margin),
+      [margin, 8],
+      0,
+      { event },
+    );
+    return 80;
+  }
+  const lines = easel.wrapped(
+    [{ ...remark, font: fonts.loud }],
+    Math.min(340, width - 2 * margin - easel.widthOf(result) - 30),
+  );
+  easel.writeAll(lines, [margin, 14], 0);
+  easel.write(result, [width - margin, 34], { align: "right", event });
+  return Math.max(62, heightOfLines(lines) - 6);
+}

@@ -1,0 +1,124 @@
+/** Draws a column of dots for each round, and a line to each dot from the node that told it. */
+import type { Point } from "../../../../pictures/story/picture/shapes.ts";
+import { aimedAt, type Easel, fonts } from "../../../../pictures/slides/figures/easel.ts";
+import type { Rumour, Telling } from "./rounds.ts";
+
+export const tones = { source: "node-5", hearer: "node-1" } as const;
+
+interface Grid {
+  /** The distance between two columns, and the size of a dot. */
+  readonly pitch: number;
+  readonly radius: number;
+  /** The place of the nth node that heard, from 0, in the column of a round. */
+  readonly at: (round: number, index: number) => Point;
+}
+
+/** `top`: the room above it is left for words. `repeats`: messages that are drawn besides those that brought news. */
+export function drawRounds(
+  easel: Easel,
+  rumour: Rumour,
+  rounds: number,
+  top: number,
+  repeats: readonly Telling[],
+): void {
+  const { width, height, margin, isNarrow } = easel;
+  const [left, right] = isNarrow ? [margin + 44, width - margin - 14] : [margin + 60, width - margin - 30];
+  const pitch = (right - left) / rounds;
+  const rise = (height - 58 - top - 40) / Math.max(1, rumour.listeners - 1);
+  const grid: Grid = {
+    pitch,
+    radius: Math.min(11, rise * 0.43, pitch * 0.3),
+    at: (round, index) => [left + round * pitch, height - 58 - index * rise],
+  };
+  for (let round = 1; round <= rounds; round++) drawColumn(easel, grid, rumour, round);
+  drawAxis(easel, grid, rounds);
+  const line = ({ from, to, round }: Telling): Point[] => [
+    from < 0 ? grid.at(0, 0) : grid.at(Math.max(round - 1, rumour.hearers[from]!.round), from),
+    grid.at(round, to),
+  ];
+  for (const repeat of repeats.filter(({ from }) => from >= 0))
+    easel.back.push({
+      kind: "path",
+      points: line(repeat),
+      stroke: "warning",
+      width: 1.5,
+      opacity: 0.55,
+      ...aimedAt(repeat.event),
+    });
+  for (const hearer of rumour.hearers) {
+    const stroke = hearer.from < 0 ? tones.source : tones.hearer;
+    easel.lines.push({
+      kind: "path",
+      points: line(hearer),
+      stroke,
+      width: isNarrow ? 1.3 : 2.5,
+      opacity: 0.75,
+    });
+  }
+  drawSource(easel, grid, rumour);
+}
+
+function drawColumn(
+  easel: Easel,
+  { pitch, radius, at }: Grid,
+  { hearers, counts, listeners }: Rumour,
+  round: number,
+): void {
+  const count = counts[round - 1] ?? 0;
+  for (const [index, hearer] of hearers.slice(0, count).entries()) {
+    const fill = `${tones.hearer}${hearer.round === round ? "" : "-soft"}`;
+    easel.marks.push({ kind: "circle", centre: at(round, index), radius, fill, ...aimedAt(hearer.event) });
+  }
+  const [x, top] = at(round, count - 1);
+  const label = { text: String(count), font: easel.isNarrow ? fonts.small : fonts.loud, fill: tones.hearer };
+  const isCounted = count > 0 && easel.widthOf(label) < pitch - 2;
+  if (isCounted) easel.write(label, [x, top - radius - 18], { align: "centre" });
+  for (let index = count; index < listeners; index++) {
+    const centre = at(round, index);
+    if (!isCounted || centre[1] < top - radius - 36)
+      easel.back.push({ kind: "circle", centre, radius: radius * 0.35, fill: "line" });
+  }
+}
+
+function drawAxis(easel: Easel, { pitch, at }: Grid, rounds: number): void {
+  const label = (text: string) => ({ text, font: easel.isNarrow ? fonts.small : fonts.note, fill: "text-3" });
+  const y = at(0, 0)[1] + 36;
+  easel.write(label("round"), [easel.margin, y]);
+  const [every, least] = [Math.ceil(30 / pitch), easel.margin + easel.widthOf(label("round")) + 14];
+  for (let round = every; round <= rounds; round += every)
+    if (at(round, 0)[0] > least) easel.write(label(String(round)), [at(round, 0)[0], y], { align: "centre" });
+}
+
+function drawSource(easel: Easel, { pitch, radius, at }: Grid, { source, about }: Rumour): void {
+  if (source === undefined) return;
+  const [x, y] = at(0, 0);
+  easel.marks.push({
+    kind: "circle",
+    centre: [x, y],
+    radius: radius + 3,
+    fill: tones.source,
+    ...aimedAt(source),
+  });
+  const label = { text: about, font: easel.isNarrow ? fonts.strong : fonts.loud, fill: tones.source };
+  if (easel.margin + easel.widthOf(label) < x + pitch - 24)
+    easel.write(label, [easel.margin, y - 42], { event: source });
+}
+
+/** Before the news begins there are no rounds, only the nodes in a circle. */
+export function drawNodes(easel: Easel, { listeners }: Rumour): void {
+  const centre: Point = [easel.width / 2, easel.height / 2];
+  const reach = Math.min(centre[0], centre[1]) - 30;
+  for (let index = 0; index < listeners; index++) {
+    const angle = (index / listeners) * 2 * Math.PI;
+    const place: Point = [centre[0] + reach * Math.sin(angle), centre[1] - reach * Math.cos(angle)];
+    easel.marks.push({
+      kind: "circle",
+      centre: place,
+      radius: Math.min(16, (reach * 2.4) / listeners),
+      fill: "faint",
+    });
+  }
+  easel.write({ text: `${listeners} nodes`, font: fonts.loudest, fill: "text-3" }, centre, {
+    align: "centre",
+  });
+}

@@ -1,0 +1,93 @@
+/** What a story shows of Raft: the values of a strong key, and the roles of the nodes. */
+import type { Key, NodeId, RequestId, TimeMs } from "../../../ids.ts";
+import { memoise } from "../../../memoise.ts";
+import { number, text } from "../../../trace/detail.ts";
+import { listOf } from "../../../trace/event-list.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { type History, timeOrder } from "../../../trace/history.ts";
+import { modelAt } from "../../../trace/model.ts";
+import { beginsStrong } from "../../../trace/requests.ts";
+import { groupOfKey } from "../trace/raft/groups.ts";
+import { roleSpans } from "../trace/raft/role-spans.ts";
+import { numberIn } from "../trace/raft/state.ts";
+import { strongVersions } from "../trace/raft/versions.ts";
+import { eventsOfKey, inTime } from "../../../trace/subjects.ts";
+import { valueLabel } from "../../../pictures/story/labels.ts";
+import { tonesInTurn } from "../../../pictures/story/tones.ts";
+import type { RoleBand, Value } from "../../../pictures/story/types.ts";
+import type { Change, Values } from "../../../pictures/story/values.ts";
+
+const logsIn = memoise((history: History) =>
+  listOf(history, ({ name, detail }) => name === "raft-log" && detail?.["reason"] !== "compacted"),
+);
+
+/** Null unless the latest request for the key was strong. */
+export function strongValues(
+  history: History,
+  key: Key,
+  until: TimeMs | null,
+  newFrom: RecordedEvent | null,
+): Values | null {
+  const request = eventsOfKey(history, key).findLast(({ name }) => name === "request");
+  if (request === undefined || !beginsStrong(request)) return null;
+  const versions = strongVersions(history, key, until);
+  const written = new Map<RequestId, Value>();
+  const coloured =
+    newFrom === null ? versions.slice(-1) : versions.filter(({ event }) => timeOrder(newFrom, event) < 0);
+  const toneOf = tonesInTurn(coloured.map(({ request }) => request));
+  for (const version of versions) {
+    const tone = toneOf(version.request);
+    const label = version.value === null ? "deleted" : valueLabel(version.value);
+    written.set(version.request, { id: String(version.index), text: label, tone });
+  }
+  const at = ({ name, detail }: RecordedEvent): Value | null => {
+    const value = name === "raft-apply" ? written.get(text(detail?.["request"]) as RequestId) : undefined;
+    return value?.id === String(number(detail?.["index"])) ? value : null;
+  };
+  const applied = eventsOfKey(history, key).filter((event) => at(event) !== null);
+  // A start or a snapshot replaces the whole log. The node then holds what is committed in the new one.
+  const group = versions[0]?.event.detail?.["group"];
+  const replaced = logsIn(history)().filter(({ detail }) => detail?.["group"] === group);
+  const heldAfter = (event: RecordedEvent): Value | null => {
+    if (event.name !== "raft-log") return at(event);
+    const [charter, commit, base] = [
+      text(event.detail?.["charter"]),
+      numberIn(event, "commit"),
+      numberIn(event, "base"),
+    ];
+    const version = versions.findLast((each) => each.index <= (each.charter === charter ? commit : base));
+    return (version && written.get(version.request)) ?? null;
+  };
+  const changes = new Map<NodeId, Change[]>();
+  const all = inTime(applied, replaced).filter((event) => event.at <= (until ?? Infinity));
+  for (const [node, events] of Map.groupBy(all, (event) => event.node))
+    changes.set(
+      node,
+      events.map((event) => ({ event, values: [heldAfter(event)].filter((value) => value !== null) })),
+    );
+  return { changes, written, at, isStrong: true };
+}
+
+/** The leaders and candidates of the key's Raft group, or of the first group. */
+export function roleBands(
+  history: History,
+  key: Key | null,
+  nodes: readonly NodeId[],
+  span: { readonly from: TimeMs; readonly to: TimeMs },
+  placeOf: (at: TimeMs, node: NodeId) => number,
+): RoleBand[] {
+  return nodes.flatMap((node) => {
+    const { spans, hasGroups } = roleSpans(history, node);
+    const group = key !== null && hasGroups ? groupOfKey(modelAt(history, null).raft, key) : 0;
+    return spans
+      .filter(({ group: its, role }) => its === group && role !== "pre-candidate")
+      .filter(({ from, to }) => from <= span.to && (to ?? Infinity) > span.from)
+      .map(({ role, term, from, to }) => ({
+        node,
+        text: `${role}, term ${term}`,
+        isLeader: role === "leader",
+        from: placeOf(from, node),
+        to: to === null || to > span.to ? null : placeOf(to, node),
+      }));
+  });
+}

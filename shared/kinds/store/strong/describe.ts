@@ -1,0 +1,146 @@
+/** Describes the entries, logs and messages of Raft for the trace. */
+import type { RaftLog } from "../raft/log.ts";
+import type { Configuration, Entry } from "../raft/types.ts";
+import { asKey, type TimeMs } from "../../../ids.ts";
+import type { Detail } from "../../../trace/event.ts";
+import type { RaftEventDetails, TracedEntry } from "../trace/raft-names.ts";
+import { nodeOfMember } from "./charter.ts";
+import { type Command, keysOf, type Operation, type Proposal, type Versioned } from "./operations.ts";
+import type { Group } from "./group.ts";
+import type { Marked } from "./heartbeats.ts";
+import type { StrongMessage } from "./types.ts";
+import type { Mutation } from "../../../node/tables/types.ts";
+import type { About } from "../../../node/types.ts";
+
+export const aboutConsensus: About = { op: "consensus" };
+
+const shownMax = 40;
+const short = (text: string): string =>
+  text.length > shownMax ? `${text.slice(0, shownMax).toWellFormed()}…` : text;
+
+export function operationText(operation: Operation): string {
+  switch (operation.kind) {
+    case "put":
+      return `put ${short(operation.key)} = ${short(operation.value)}`;
+    case "get":
+    case "delete":
+      return `${operation.kind} ${short(operation.key)}`;
+    case "transaction":
+      return `transaction on ${short([...new Set(keysOf(operation))].join(", "))}`;
+    case "call":
+      return short(`${operation.module}.${operation.reducer}`);
+    case "query":
+      return short(`${operation.module}.${operation.query}`);
+    case "take-over":
+      return "take over a node's own rows";
+    case "snapshot":
+      return "begin a cluster snapshot";
+    case "raise-versions":
+      return `raise the versions above ${operation.above}`;
+    case "replace-rows":
+      return "restore the replicated tables";
+    case "transfer":
+      return `make ${operation.to} the leader`;
+    case "voters":
+      return `voters: ${operation.nodes?.join(", ") ?? "automatic"}`;
+  }
+}
+
+export const tracedMembers = ({ voters, outgoing, learners }: Configuration) => ({
+  voters,
+  outgoing,
+  learners,
+});
+
+export function tracedEntry({ term, command, configuration }: Entry<Command>): TracedEntry {
+  if (command !== undefined) return { term, text: operationText(command.write), request: command.request };
+  if (configuration === undefined) return { term, text: "no-op" };
+  const members = tracedMembers(configuration);
+  const parts = Object.entries(members).filter(([, list]) => list.length > 0);
+  return {
+    term,
+    text: parts.map(([name, list]) => `${name} ${list.map(nodeOfMember).join(", ")}`).join("; "),
+    members,
+  };
+}
+
+export function tracedLog(
+  log: RaftLog<Command>,
+): Omit<RaftEventDetails["raft-log"], "group" | "charter" | "member" | "reason"> {
+  const { base, lastIndex: last, commit } = log;
+  const terms: [index: number, term: number][] = [];
+  for (let index = base.index + 1; index <= last; index++) {
+    if (log.termAt(index) !== terms.at(-1)?.[1]) terms.push([index, log.termAt(index)!]);
+  }
+  return {
+    base: base.index,
+    baseTerm: base.term,
+    terms,
+    last,
+    commit,
+    members: tracedMembers(log.configuration),
+  };
+}
+
+export function tracedRole(raft: Group["raft"], now: TimeMs): Omit<RaftEventDetails["raft-role"], "group"> {
+  const { role, term, vote, leader, timeout, deadline } = raft;
+  return {
+    role,
+    term,
+    vote,
+    leader,
+    timeout: Math.round(timeout),
+    due: Math.max(0, Math.round(deadline - now)),
+  };
+}
+
+export const isOfKey = ({ module, table }: Mutation): boolean => module === "strong" && table === "keys";
+
+export function tracedKeys(
+  changes: readonly Mutation[],
+): Pick<RaftEventDetails["raft-apply"], "keys" | "values"> {
+  const ofKeys = changes.filter(isOfKey);
+  const values = ofKeys.map(({ row }) => (row as Versioned | undefined)?.value ?? null);
+  return { keys: ofKeys.map(({ key }) => key), values: values.map((value) => value && short(value)) };
+}
+
+/**
+ * A message with a single put or delete is about that key, so that rules and filters by key find it. A heartbeat that
+ * only detects failures counts as membership chatter.
+ */
+export function aboutStrongMessage(message: Marked<StrongMessage>): About {
+  const isHeartbeat = message.kind === "HEARTBEAT" || message.kind === "HEARTBEAT_ACK";
+  if (isHeartbeat && message.purpose === undefined) return { op: "membership" };
+  let only: Proposal | undefined;
+  if (message.kind === "APPEND" && message.entries.length === 1) only = message.entries[0]!.command;
+  if (message.kind === "PROPOSE" && message.proposals.length === 1) [, only] = message.proposals[0]!;
+  if (only === undefined || !("key" in only.write)) return aboutConsensus;
+  return { op: "consensus", key: asKey(only.write.key), request: only.request };
+}
+
+/** The small fields of the message. Instead of entries and proposals, it has their count and their requests. */
+export function strongMessageDetail(message: Marked<StrongMessage>): Detail {
+  if (message.kind === "RAFT_HELLO") return { member: message.member, charter: message.charter?.id ?? null };
+  const { group, term, purpose } = message;
+  switch (message.kind) {
+    case "APPEND": {
+      const { previousIndex, previousTerm, entries, commit } = message;
+      const requests = entries.flatMap(({ command }) => command?.request ?? []);
+      return { group, term, previousIndex, previousTerm, entries: entries.length, commit, requests };
+    }
+    case "PROPOSE":
+      return { group, term, requests: message.proposals.map(([, { request }]) => request) };
+    case "SNAPSHOT":
+      return { group, term, index: message.base.index, number: message.number, total: message.total };
+    case "STEER":
+      return { group, term, order: operationText(message.order) };
+    case "HEARTBEAT":
+      return { group, term, round: message.round, commit: message.commit, ...(purpose && { purpose }) };
+    case "HEARTBEAT_ACK":
+      return { group, term, round: message.round };
+    default: {
+      const { kind: _kind, charter: _charter, from: _from, to: _to, ...fields } = message;
+      return fields;
+    }
+  }
+}

@@ -1,0 +1,41 @@
+/** Notices the groups that have had no leader for longer than an election takes, and says what they need. */
+import type { MemberId } from "../raft/types.ts";
+import type { NodeId, TimeMs } from "../../../ids.ts";
+import { listed } from "../../../text/listed.ts";
+import { nodeOfMember } from "./charter.ts";
+import type { Group } from "./group.ts";
+
+const electionsMax = 5;
+
+export class Leaderless {
+  readonly #since = new WeakMap<Group, TimeMs>();
+
+  /** To be called a few times a second. */
+  check(groups: readonly Group[], now: TimeMs): void {
+    for (const group of groups) {
+      if (group.raft.leader !== null) this.#since.delete(group);
+      else if (!this.#since.has(group)) this.#since.set(group, now);
+    }
+  }
+
+  /** `introduced`: the member that each node is now, as far as that is known. */
+  sentences(groups: readonly Group[], introduced: ReadonlyMap<NodeId, MemberId>, now: TimeMs): string[] {
+    const isOverdue = (group: Group): boolean =>
+      now - (this.#since.get(group) ?? now) > electionsMax * group.raft.timers.election;
+    return groups
+      .filter((group) => group.raft.leader === null && group.violation === null && isOverdue(group))
+      .map((group) => sentenceOf(group, introduced));
+  }
+}
+
+function sentenceOf({ number, raft }: Group, introduced: ReadonlyMap<NodeId, MemberId>): string {
+  const { voters } = raft.log.configuration;
+  if (voters.length === 0)
+    return `${nodeOfMember(raft.self)} has no log of Raft group ${number}, and waits for a leader to send it. If the node has had one, check that --data-dir is the right folder.`;
+  const replaced = voters.filter((voter) => (introduced.get(nodeOfMember(voter)) ?? voter) !== voter);
+  const folders =
+    replaced.length === 0
+      ? ""
+      : ` The vote of ${listed(replaced.map(nodeOfMember))} is on another data folder than the one in use.`;
+  return `Raft group ${number} waits for a leader, which needs a majority of ${listed(voters.map(nodeOfMember))}.${folders} Start them on their own data folders. If a majority of those is lost for good, send POST /api/v1/raft/recover.`;
+}

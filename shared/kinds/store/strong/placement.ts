@@ -1,0 +1,74 @@
+/**
+ * Chooses the members of a group, so that they follow the ring without an operator.
+ *
+ * Every node is a member: it begins as a learner, and gets a free vote when it is up to date. A voter that is only dead
+ * keeps its vote. A voter whose node left or lost its disk is replaced. Without a replacement, the group shrinks, but
+ * not below three voters: when a cluster is stopped node by node, the last disk must not become the only one that counts.
+ */
+import { membersOf } from "../raft/quorum.ts";
+import type { Configuration, MemberId } from "../raft/types.ts";
+import type { NodeId } from "../../../ids.ts";
+import { nodeOfMember } from "./charter.ts";
+
+const votersMin = 3;
+
+const isSame = (a: readonly MemberId[], b: readonly MemberId[]) =>
+  a.toSorted().join() === b.toSorted().join();
+
+export interface Surroundings {
+  /** The nodes that have not left, in the order in which they get a vote. */
+  readonly nodes: readonly NodeId[];
+  /** The member as which each node last introduced itself. */
+  readonly introduced: ReadonlyMap<NodeId, MemberId>;
+  readonly votersMax: number;
+  readonly isUpToDate: (member: MemberId) => boolean;
+}
+
+/** True when the vote of a node that has left is still to be passed on or given up. `nodes` have not left. */
+export function isVoteMoving(
+  { voters, outgoing, isPinned }: Configuration,
+  nodes: readonly NodeId[],
+): boolean {
+  if (outgoing.length > 0) return true;
+  const staying = voters.filter((voter) => nodes.includes(nodeOfMember(voter))).length;
+  const canDecide = 2 * staying > voters.length;
+  return (
+    !isPinned && canDecide && staying < voters.length && (staying < nodes.length || voters.length > votersMin)
+  );
+}
+
+/** The next configuration, or null when the present one is right. */
+export function nextConfiguration(
+  present: Configuration,
+  { nodes, introduced, votersMax, isUpToDate }: Surroundings,
+): Omit<Configuration, "outgoing"> | null {
+  const isGone = (member: MemberId): boolean => {
+    const node = nodeOfMember(member);
+    return !isUpToDate(member) && (!nodes.includes(node) || (introduced.get(node) ?? member) !== member);
+  };
+  const { isPinned } = present;
+  const wanted = isPinned ? present.voters.length : votersMax;
+  const voters: MemberId[] = [];
+  const fill = (count: number, members: readonly MemberId[]): void => {
+    for (const member of members) {
+      const hasVote = voters.some((voter) => nodeOfMember(voter) === nodeOfMember(member));
+      if (voters.length < count && !hasVote) voters.push(member);
+    }
+  };
+  const eligible = isPinned ? present.voters.map(nodeOfMember) : nodes;
+  const ready = present.learners.filter(isUpToDate);
+  fill(
+    wanted,
+    present.voters.filter((member) => !isGone(member)),
+  );
+  fill(
+    wanted,
+    eligible.flatMap((node) => ready.filter((member) => nodeOfMember(member) === node)),
+  );
+  fill(isPinned ? wanted : Math.min(wanted, votersMin), present.voters);
+
+  const known = new Set([...membersOf(present), ...nodes.flatMap((node) => introduced.get(node) ?? [])]);
+  const learners = [...known].filter((member) => !voters.includes(member) && !isGone(member));
+  if (isSame(voters, present.voters) && isSame(learners, present.learners)) return null;
+  return { voters: voters.sort(), learners: learners.sort(), isPinned };
+}

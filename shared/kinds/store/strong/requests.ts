@@ -1,0 +1,251 @@
+/**
+ * The requests of this node's clients for one group, from their arrival to their answers.
+ *
+ * Every node applies the log, so the node that was asked also answers: a write when it applies the entry, a read when
+ * it has applied the read index. The leader gets only proposals and questions for a read index, many in one message.
+ *
+ * A proposal is valid in one term only. When this node applies an entry of a later term and has not met the proposal,
+ * it can never be committed, so it is proposed again. That way a write survives a change of leader and is still carried
+ * out once, even without a token. Within a term, the leader recognises repeated proposals by their numbers.
+ */
+import type { Raft } from "../raft/raft.ts";
+import type { MemberId } from "../raft/types.ts";
+import type { RequestId, TimeMs } from "../../../ids.ts";
+import { nodeOfMember } from "./charter.ts";
+import type { LeaderRequests } from "./leader-requests.ts";
+import type { Chunk } from "./machine.ts";
+import {
+  type Command,
+  failure,
+  inBatches,
+  isAdminCommand,
+  isRead,
+  operationSizeMax,
+  type AdminCommand,
+  type Outcome,
+  type Proposal,
+  type Read,
+  type Write,
+} from "./operations.ts";
+import { isApplied } from "./admin-commands.ts";
+import type { ForwardMessage, StrongEffects, Ticket } from "./types.ts";
+
+export interface RequestsOptions {
+  readonly group: number;
+  readonly raft: Raft<Command, Chunk>;
+  readonly leaderRequests: LeaderRequests;
+  readonly fx: StrongEffects;
+  readonly send: (to: MemberId, message: ForwardMessage) => void;
+  readonly read: (read: Read) => Outcome;
+}
+
+interface Waiting<Asked extends Write | Read | AdminCommand = Write | Read | AdminCommand> {
+  readonly ticket: Ticket<Asked>;
+  /** The term of the leader that got it. Null when no leader can carry it out without being asked again. */
+  term: number | null;
+  /** When it is sent again in that term. */
+  retryAt: TimeMs;
+  /** For a read: its read index, once that is known. */
+  index: number;
+}
+
+export class Requests {
+  /** When `tick` is due. */
+  deadline: TimeMs = Infinity;
+  readonly #options: RequestsOptions;
+  /** Each map is in the order of the tickets' numbers. */
+  readonly #writes = new Map<RequestId, Waiting<Write>>();
+  readonly #reads = new Map<RequestId, Waiting<Read>>();
+  readonly #adminCommands = new Map<RequestId, Waiting<AdminCommand>>();
+  readonly #all: readonly Map<RequestId, Waiting>[] = [this.#writes, this.#reads, this.#adminCommands];
+  #appliedTerm = 0;
+
+  constructor(options: RequestsOptions) {
+    this.#options = options;
+  }
+
+  get isIdle(): boolean {
+    return this.#all.every(({ size }) => size === 0);
+  }
+
+  /** The request leaves with the next tick, which is due at once. So all requests of a turn share their messages. */
+  add(ticket: Ticket): void {
+    const { operation } = ticket;
+    const list: Map<RequestId, Waiting> = isRead(operation)
+      ? this.#reads
+      : isAdminCommand(operation)
+        ? this.#adminCommands
+        : this.#writes;
+    list.set(ticket.id, { ticket, term: null, retryAt: 0, index: Infinity });
+    this.wake();
+  }
+
+  /** Makes a tick due, because requests may be able to go on. */
+  wake(): void {
+    if (!this.isIdle) this.deadline = this.#options.fx.now;
+  }
+
+  tick(): void {
+    const { raft, fx } = this.#options;
+    if (fx.now < this.deadline) return;
+    this.deadline = fx.now + raft.timers.heartbeat;
+    for (const list of this.#all) {
+      for (const waiting of list.values()) {
+        const { id, until } = waiting.ticket;
+        if (until <= fx.now) this.settle(id, this.#timedOut(waiting));
+        else this.deadline = Math.min(this.deadline, until);
+      }
+    }
+    this.#sendWrites();
+    this.#sendReads();
+    this.#sendAdminCommands();
+    if (this.isIdle) this.deadline = Infinity;
+  }
+
+  /** Answers the request, if its client waits at this node. */
+  settle(id: RequestId, outcome: Outcome): void {
+    for (const list of this.#all) {
+      const waiting = list.get(id);
+      if (waiting === undefined) continue;
+      list.delete(id);
+      return waiting.ticket.done(outcome);
+    }
+  }
+
+  /** The state machine has moved on to an entry of this term. */
+  applied(term: number): void {
+    if (term > this.#appliedTerm) {
+      this.#appliedTerm = term;
+      for (const write of this.#writes.values()) if ((write.term ?? term) < term) write.term = null;
+      this.wake();
+    }
+    if (this.#adminCommands.size > 0) this.wake();
+    this.#answerReads();
+  }
+
+  /** A snapshot up to an entry of this term was installed. It does not say which proposals it contains. */
+  skipped(term: number): void {
+    for (const [id, write] of this.#writes) {
+      if ((write.term ?? Infinity) <= term) this.settle(id, this.#unknown("caught up by a snapshot"));
+    }
+    this.applied(term);
+  }
+
+  /** The reads up to `number` had begun when a leader confirmed this index. */
+  confirmed(number: number, index: number): void {
+    for (const read of this.#reads.values()) {
+      if (read.ticket.number <= number) read.index = Math.min(read.index, index);
+    }
+    this.#answerReads();
+  }
+
+  /** The member ends. Returns the requests that may be made again; the others are answered. */
+  takeAll(): Ticket[] {
+    for (const [id, { term }] of this.#writes)
+      if (term !== null) this.settle(id, this.#unknown("left the group"));
+    const tickets = this.#all.flatMap((list) => Array.from(list.values(), ({ ticket }) => ticket));
+    for (const list of this.#all) list.clear();
+    return tickets;
+  }
+
+  #answerReads(): void {
+    const { raft, read } = this.#options;
+    for (const [id, { ticket, index }] of this.#reads) {
+      if (index <= raft.log.commit) this.settle(id, read(ticket.operation));
+    }
+  }
+
+  /** Marks those as sent that the present leader has not got, or has not answered for too long, and returns them. */
+  #takeDue<Item extends Waiting>(list: Iterable<Item>): Item[] {
+    const { raft, fx } = this.#options;
+    if (raft.leader === null) return [];
+    const due = [...list].filter(({ term, retryAt }) => term !== raft.term || retryAt <= fx.now);
+    for (const waiting of due) {
+      waiting.term = raft.term;
+      waiting.retryAt = raft.role === "leader" ? Infinity : fx.now + raft.timers.election;
+    }
+    return due;
+  }
+
+  #sendWrites(): void {
+    const { raft, leaderRequests, fx, send } = this.#options;
+    // A snapshot does not say which proposals it contains, so new ones wait for it. Otherwise their outcome
+    // would be unknown.
+    const mayLeave = (write: Waiting) => (write.term === null ? !raft.isBehind : write.term === term);
+    const { term, leader } = raft;
+    // A node that has not caught up may get a snapshot, and then could not tell what became of its proposals.
+    if (raft.log.lastTerm !== term) return;
+    const due = this.#takeDue(this.#writes.values().filter(mayLeave));
+    if (due.length === 0) return;
+    const proposalOf = ({ ticket: { id, operation, token } }: Waiting<Write>): Proposal => ({
+      request: id,
+      write: operation,
+      at: Math.round(fx.wall),
+      ...(token !== undefined && { token }),
+    });
+    if (leader === raft.self) {
+      const taken = leaderRequests.propose(due.map(proposalOf));
+      for (const write of due.slice(taken)) write.term = null;
+      return;
+    }
+    const floor = this.#writes.values().next().value!.ticket.number;
+    const numbered = due.map((write) => [write.ticket.number, proposalOf(write)] as const);
+    for (const proposals of inBatches(numbered, operationSizeMax))
+      send(leader!, { kind: "PROPOSE", term, life: fx.life, floor, proposals });
+  }
+
+  #sendReads(): void {
+    const { raft, fx, send } = this.#options;
+    const number = this.#takeDue(this.#reads.values().filter(({ index }) => index === Infinity)).at(-1)
+      ?.ticket.number;
+    if (number === undefined) return;
+    if (raft.role === "leader") raft.read((index) => this.confirmed(number, index));
+    else send(raft.leader!, { kind: "READ_INDEX", term: raft.term, life: fx.life, number });
+  }
+
+  /** An admin command is repeated until this node sees its result, because a busy leader does not keep it. */
+  #sendAdminCommands(): void {
+    const { raft, leaderRequests, fx, send } = this.#options;
+    for (const [request, waiting] of this.#adminCommands) {
+      const order = waiting.ticket.operation;
+      if (isApplied(order, raft)) {
+        this.settle(request, { ok: true, result: null, changed: 0, index: raft.log.commit });
+      } else if (this.#takeDue([waiting]).length > 0) {
+        waiting.retryAt = fx.now + raft.timers.heartbeat;
+        if (raft.role === "leader") this.refused(request, leaderRequests.applyAdminCommand(order));
+        else send(raft.leader!, { kind: "STEER", term: raft.term, request, order });
+      }
+    }
+  }
+
+  /** `why`: the leader's reason for refusing an admin command, or null when it did not. */
+  refused(request: RequestId, why: string | null): void {
+    if (why !== null) this.settle(request, failure("refused", why));
+  }
+
+  #unknown(what: string): Outcome {
+    const message = `${this.#options.fx.node} ${what} while the write was under way. ${mayHaveHappened}`;
+    return failure("timed_out", message, false);
+  }
+
+  #timedOut({ ticket, term }: Waiting): Outcome {
+    const { group, raft, fx } = this.#options;
+    const voters = raft.log.configuration.voters.map(nodeOfMember);
+    const majority = voters.length === 0 ? "a majority of its voters" : `a majority of ${voters.join(", ")}`;
+    const slowness =
+      "If they are up and connected, their disks or links may be too slow: raise raft.electionTimeout.";
+    const cause =
+      raft.leader === null
+        ? `${fx.node} reaches no leader of Raft group ${group}, which needs ${majority}. ${slowness}`
+        : `${nodeOfMember(raft.leader)}, the leader of Raft group ${group}, did not confirm the request in time.`;
+    if (term === null || isRead(ticket.operation))
+      return failure("quorum_not_met", `${cause} The request had no effect: try again, or ask another node.`);
+    const advice = isAdminCommand(ticket.operation)
+      ? "It may still happen: see GET /api/v1/raft."
+      : mayHaveHappened;
+    return failure("timed_out", `${cause} ${advice}`, false);
+  }
+}
+
+const mayHaveHappened =
+  "It may have happened: read before you try again, or retry under the same Idempotency-Key.";

@@ -1,0 +1,123 @@
+/**
+ * Explains where a value came from: the client's write, and each node that kept it on its way to a replica or a reader.
+ * Nodes that only passed a request on are left out.
+ */
+import type { Key } from "../../../../ids.ts";
+import { listed } from "../../../../text/listed.ts";
+import type { Write } from "../../../../trace/versions.ts";
+import { isSeen } from "../copies.ts";
+import { text, texts } from "../../../../trace/detail.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import { eventsOfRequest } from "../../../../trace/subjects.ts";
+import { describeWrite, describeVersion } from "../../../../trace/describe-version.ts";
+import { type Explanation, type Inquiry, say, type Sentence } from "../../../../trace/causes/explanation.ts";
+import { isJoined } from "../../../../trace/cluster.ts";
+import { keyStoryOf, type Read } from "./key-story.ts";
+
+const means: ReadonlyMap<string, string> = new Map([
+  ["REPLICATE", "replication"],
+  ["HINTS", "hinted handoff"],
+  ["REPAIR", "anti-entropy"],
+  ["REPAIRED", "anti-entropy"],
+  ["HANDOVER", "a handover, because the ring changed"],
+]);
+
+const unknown = "The write is not among these events.";
+
+/** `stored`: the event at which a node stored the version. */
+export function explainCopy(inquiry: Inquiry, key: Key, stored: RecordedEvent): Explanation {
+  const write = keyStoryOf(inquiry, key).past.writes.get(text(stored.detail?.["dot"]) ?? "");
+  const question = `Where did the copy of ${key} at ${stored.node} come from?`;
+  if (write === undefined) return { question, answer: unknown, sentences: [inquiry.tell(stored)] };
+  return { question, answer: describeWriter(write), sentences: wayTo(inquiry, key, write, stored) };
+}
+
+export function explainRead(inquiry: Inquiry, { flow, reply, answers }: Read): Explanation {
+  const { past } = keyStoryOf(inquiry, flow.key);
+  const held = new Set(answers.flatMap(({ dots }) => dots));
+  // An answer that has seen a version and does not hold it has replaced it.
+  const live = [...held]
+    .filter((dot) => !answers.some(({ dots, context }) => isSeen(dot, context) && !dots.includes(dot)))
+    .flatMap((dot) => past.writes.get(dot) ?? []);
+  // Last write wins shows one of the versions as it is; other strategies make one value of all.
+  const shown = live.filter(({ value }) => value !== null && texts(reply.detail?.["values"]).includes(value));
+  // A replica may have got another version while the lab did not hear it.
+  const writes = shown.length > 0 || isJoined(inquiry.history) ? shown : live;
+  const ways = writes.flatMap((write) => {
+    const { node, event } = answers.find(({ dots }) => dots.includes(write.dot))!;
+    const given =
+      node === reply.node ? [] : [say(`${node} gave ${describeVersion(write)} to the read.`, event)];
+    return [...wayTo(inquiry, flow.key, write, past.gainOf(write.dot, event)), ...given];
+  });
+  const nothing =
+    held.size > 0 || isJoined(inquiry.history)
+      ? unknown
+      : `${listed(answers.map(({ node }) => node))} had no version of the key.`;
+  return {
+    question: `Where did the answer to the read of ${flow.key} at ${flow.node} come from?`,
+    answer: writes.length === 0 ? nothing : writes.map(describeWriter).join(" "),
+    sentences: [...ways, inquiry.tell(reply)],
+  };
+}
+
+const describeWriter = (write: Write): string =>
+  write.request === null ? unknown : `A client ${describeWrite(write)}, and ${write.node} stored that first.`;
+
+/** From the client's request to the event at which a node gained the version. */
+function wayTo(inquiry: Inquiry, key: Key, write: Write, last: RecordedEvent | undefined): Sentence[] {
+  const { history } = inquiry;
+  const version = describeVersion(write);
+  const hops: Sentence[] = [];
+  const visited = new Set([write.stored]);
+  for (let gain = last; gain !== undefined && !visited.has(gain.id);) {
+    visited.add(gain.id);
+    const source = sourceOf(inquiry, key, write.dot, gain);
+    const target = text(gain.detail?.["target"]);
+    const kept = `${gain.node} stored ${version}${target === null ? "" : ` as a hint for ${target}`}`;
+    hops.unshift(
+      source === undefined
+        ? say(gain.name === "recovered" ? `${gain.node} found ${version} on its disk.` : `${kept}.`, gain)
+        : say(
+            `${kept}. It came from ${source.send.node} by ${source.means}.`,
+            source.send,
+            source.receive,
+            gain,
+          ),
+    );
+    gain = source?.gain;
+  }
+  const request = history.event(write.request ?? 0);
+  return [
+    ...(request === undefined ? [] : [inquiry.tell(request)]),
+    say(`${write.node} stored ${version}.`, history.event(write.stored)),
+    ...hops,
+  ];
+}
+
+interface Source {
+  readonly send: RecordedEvent;
+  readonly receive: RecordedEvent;
+  readonly means: string;
+  /** Where the sender had gained the version. */
+  readonly gain: RecordedEvent;
+}
+
+function sourceOf(inquiry: Inquiry, key: Key, dot: string, gained: RecordedEvent): Source | undefined {
+  const ofRequest = gained.request === undefined ? [] : eventsOfRequest(inquiry.history, gained.request);
+  // A read repair brings what any replica has answered, and that need not be the last message.
+  const replies = ofRequest.filter(
+    ({ name, type, at }) => name === "READ_REPLY" && type === "receive" && at <= gained.at,
+  );
+  for (const receive of [inquiry.triggerOf(gained), ...replies]) {
+    const send = inquiry.sendOf(receive);
+    const gain = send && keyStoryOf(inquiry, key).past.gainOf(dot, send);
+    if (receive === undefined || send === undefined || gain === undefined) continue;
+    return {
+      send,
+      receive,
+      gain,
+      means: send.op === "get" ? "read repair" : (means.get(send.name) ?? send.name),
+    };
+  }
+  return undefined;
+}

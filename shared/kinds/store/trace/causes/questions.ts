@@ -1,0 +1,125 @@
+/** The questions about the store's own events: conflicts, stale reads, failed requests and suspicions. */
+import type { Key } from "../../../../ids.ts";
+import type { Explanation, Inquiry } from "../../../../trace/causes/explanation.ts";
+import type { Question } from "../../../../trace/causes/question.ts";
+import { describeVersion } from "../../../../trace/describe-version.ts";
+import { text, texts } from "../../../../trace/detail.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import { isRestated } from "../../../../trace/present.ts";
+import { beginsStrong, isReply, requestOf } from "../../../../trace/requests.ts";
+import { eventsOfRequest } from "../../../../trace/subjects.ts";
+import { pairsOf, proofOf } from "../conflict.ts";
+import { strongFlowOf } from "../raft/flow.ts";
+import { describeConflict } from "./describe-conflict.ts";
+import { keyStoryOf } from "./key-story.ts";
+import { explainCopy, explainRead } from "./origin.ts";
+import { explainRefusal } from "./refusal.ts";
+import { explainStaleRead } from "./stale-read.ts";
+import {
+  explainStrongOrigin,
+  explainStrongRefusal,
+  explainStrongStaleRead,
+  missedStrongWrite,
+} from "./strong.ts";
+import { explainSuspicion, isSuspicion, rumourFor } from "./suspicion.ts";
+
+/** Names what an event finds, so that what several nodes report is listed once. Null when it finds nothing new. */
+export function findingOf(inquiry: Inquiry, event: RecordedEvent): string | null {
+  if (isRestated(event)) return null;
+  const isConflict = event.name === "conflict" || event.name === "discarded";
+  if (!isConflict && (!isSuspicion(event) || rumourFor(inquiry, event) !== undefined)) return null;
+  const { about, incarnation } = event.detail ?? {};
+  return JSON.stringify([event.key, dotsOf(event).sort(), about, incarnation]);
+}
+
+export function storeQuestions(inquiry: Inquiry, event: RecordedEvent): Question[] {
+  const { key, name, type, detail, request } = event;
+  const ask = (kind: Question["kind"], explain: () => Explanation): Question[] => [{ kind, event, explain }];
+  if (isRestated(event)) return [];
+  if (isSuspicion(event)) return ask("suspicion", () => explainSuspicion(inquiry, event));
+  const strong = strongQuestions(inquiry, event);
+  if (strong !== null) return strong;
+  if (type !== "local" || key === undefined) return [];
+  switch (name) {
+    case "conflict":
+      return ask("conflict", () => explainConflict(inquiry, key, event));
+    case "discarded":
+      return ask("discarded write", () => explainConflict(inquiry, key, event));
+    case "stored":
+      return ask("origin", () => explainCopy(inquiry, key, event));
+    case "request": {
+      const reply =
+        request && eventsOfRequest(inquiry.history, request).find((each) => each.name === "reply");
+      return reply ? storeQuestions(inquiry, reply) : [];
+    }
+    case "reply": {
+      if (detail?.["ok"] === false) return ask("failed request", () => explainRefusal(inquiry, event));
+      const read = event.op === "get" ? keyStoryOf(inquiry, key).readOf(event) : null;
+      if (read === null) return [];
+      const missed = keyStoryOf(inquiry, key).missedBy(read);
+      return [
+        ...(missed === undefined ? [] : ask("stale read", () => explainStaleRead(inquiry, read, missed))),
+        ...ask("origin", () => explainRead(inquiry, read)),
+      ];
+    }
+    default:
+      return [];
+  }
+}
+
+/** Null unless the event is the beginning, the answer or the effect of a strong request. */
+function strongQuestions(inquiry: Inquiry, asked: RecordedEvent): Question[] | null {
+  const [written] = asked.name === "raft-apply" ? texts(asked.detail?.["keys"]) : [];
+  if (written !== undefined)
+    return [
+      { kind: "origin", event: asked, explain: () => explainStrongOrigin(inquiry, written as Key, asked) },
+    ];
+  const request = requestOf(asked);
+  if (request === undefined || !(beginsStrong(asked) || isReply(asked))) return null;
+  const events = eventsOfRequest(inquiry.history, request);
+  const [began, event] = [events.find(beginsStrong), events.find(isReply)];
+  if (began === undefined || event === undefined) return null;
+  const { key, op, detail } = event;
+  if (detail?.["ok"] === false) {
+    const explain = () => explainStrongRefusal(inquiry, strongFlowOf(inquiry.history, request)!, event);
+    return [{ kind: "failed request", event, explain }];
+  }
+  if (op !== "get" || key === undefined) return [];
+  const origin: Question = { kind: "origin", event, explain: () => explainStrongOrigin(inquiry, key, event) };
+  const missed = missedStrongWrite(inquiry, key, began, event);
+  if (missed === undefined) return [origin];
+  return [
+    { kind: "stale read", event, explain: () => explainStrongStaleRead(inquiry, began, event, missed) },
+    origin,
+  ];
+}
+
+const dotsOf = ({ name, detail = {} }: RecordedEvent): string[] =>
+  name === "discarded" ? [text(detail["dot"]) ?? "", text(detail["by"]) ?? ""] : texts(detail["dots"]);
+
+function explainConflict(inquiry: Inquiry, key: Key, event: RecordedEvent): Explanation {
+  const { history, causality } = inquiry;
+  const dots = dotsOf(event);
+  const isDiscarded = event.name === "discarded";
+  const { writes } = keyStoryOf(inquiry, key).past;
+  const [loser = "a write", winner = "the other write"] = dots.map((dot) => {
+    const write = writes.get(dot);
+    return write && describeVersion(write);
+  });
+  const question = isDiscarded ? `Why did ${key} lose ${loser}?` : `Why is there a conflict in ${key}?`;
+  for (const pair of pairsOf(dots)) {
+    const proof = proofOf(history, causality, key, pair);
+    if (proof === null) continue;
+    const { cause, bothStay, sentences } = describeConflict(inquiry, proof);
+    const outcome = isDiscarded
+      ? `Last write wins keeps the one with the higher timestamp, ${winner}, whichever was really written last.`
+      : bothStay;
+    return { question, answer: `${cause} ${outcome}`, sentences: [...sentences, inquiry.tell(event)] };
+  }
+  const requests = dots.flatMap((dot) => history.event(writes.get(dot)?.request ?? 0) ?? []);
+  const answer =
+    requests.length < dots.length
+      ? "One of the writes is not among these events."
+      : "A write replaces only what its client has read. These events do not say what the clients had read.";
+  return { question, answer, sentences: [...requests, event].map((each) => inquiry.tell(each)) };
+}

@@ -1,0 +1,91 @@
+/** Explains a request that failed: what its error means, and why each replica that did not count was missing. */
+import { listed } from "../../../../text/listed.ts";
+import { text, texts } from "../../../../trace/detail.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import { flowOf, type Leg, type RequestFlow } from "../flow.ts";
+import { causeOf } from "../../../../trace/causes/cause.ts";
+import {
+  distinct,
+  type Explanation,
+  type Inquiry,
+  say,
+  type Sentence,
+} from "../../../../trace/causes/explanation.ts";
+import { avoidanceOf, diskSentences, silenceOf } from "../../../../trace/causes/hindrance.ts";
+import { keyStoryOf } from "./key-story.ts";
+
+const meanings: ReadonlyMap<string, string> = new Map([
+  ["quorum_not_met", "Too few replicas could be reached for the quorum."],
+  ["timed_out", "The request timed out while it waited for answers."],
+  ["unavailable", "No node that could carry it out was available."],
+  ["not_yet", "No replica that answered had all the writes that the client had already seen."],
+  ["out_of_memory", "The node had no memory for more data."],
+  ["leaving", "The node was leaving the cluster."],
+  ["bad_quorum", "It asked for a quorum that this cluster cannot form."],
+  ["bad_context", "Its context cannot have come from this cluster."],
+  ["bad_value", "The key's conflict strategy cannot use this value."],
+  ["too_large", "The key already has too many concurrent versions."],
+  ["session_too_large", "The client's session has too many keys."],
+]);
+
+/** Errors that missing replicas can cause. */
+const ofReplicas = new Set(["quorum_not_met", "timed_out", "unavailable", "not_yet"]);
+
+export function explainRefusal(inquiry: Inquiry, reply: RecordedEvent): Explanation {
+  const error = text(reply.detail?.["error"]) ?? "unknown";
+  const question = `Why did the ${reply.op} of ${reply.key ?? "a key"} at ${reply.node} fail?`;
+  const meaning = meanings.get(error) ?? `It was refused with the error ${error}.`;
+  const flow = reply.request === undefined ? null : flowOf(inquiry.history, reply.request);
+  if (flow === null) return { question, answer: meaning, sentences: [inquiry.tell(reply)] };
+  if (!ofReplicas.has(error))
+    return { question, answer: meaning, sentences: [inquiry.tell(flow.began), inquiry.tell(reply)] };
+  const answered = texts(reply.detail?.["answered"]);
+  const count =
+    answered.length === 0 ? "" : ` The key belongs to ${listed(flow.owners)}; ${listed(answered)} answered.`;
+  const obstacles = missing(inquiry, flow, reply, answered);
+  return {
+    question,
+    answer: causeOf(inquiry.history, obstacles, reply) + meaning + count,
+    sentences: distinct([
+      ...inquiry.inTime([inquiry.tell(flow.began), ...obstacles]),
+      inquiry.tell(reply),
+      ...remains(inquiry, flow),
+    ]),
+  };
+}
+
+function missing(
+  inquiry: Inquiry,
+  flow: RequestFlow,
+  reply: RecordedEvent,
+  answered: readonly string[],
+): Sentence[] {
+  const decided = flow.decided !== null && flow.decided.at <= reply.at ? flow.decided : reply;
+  const legs = flow.legs.filter(({ sentAt }) => sentAt <= reply.at);
+  const isAnswer = ({ request, name }: RecordedEvent) =>
+    request === flow.request && /_(ACK|REPLY)$/.test(name);
+  const silence = ({ sent, refused, kind, to }: Leg): Sentence[] => {
+    if (refused !== null)
+      return [{ words: `${to} refused, because the ring had changed.`, events: [refused] }];
+    return silenceOf(inquiry, inquiry.history.event(sent)!, kind === "forward" ? reply : decided, isAnswer);
+  };
+  const absent = flow.owners.filter((owner) => !answered.includes(owner) && owner !== decided.node);
+  return absent
+    .flatMap((owner) => {
+      const asked = legs.findLast(({ to }) => to === owner);
+      return asked === undefined ? avoidanceOf(inquiry, decided, owner) : silence(asked);
+    })
+    .concat(legs.filter(({ kind }) => kind === "forward").flatMap(silence))
+    .concat(answered.includes(decided.node) ? [] : diskSentences(inquiry, decided.node, decided));
+}
+
+/** A write that failed is not taken back, which surprises most people. */
+function remains(inquiry: Inquiry, { op, key, request }: RequestFlow): Sentence[] {
+  if (op === "get") return [];
+  const stored = keyStoryOf(inquiry, key).events.find(
+    (event) => event.name === "stored" && event.request === request,
+  );
+  return stored === undefined
+    ? []
+    : [say(`${stored.node} has stored the write all the same, so later reads may see it.`, stored)];
+}

@@ -1,0 +1,49 @@
+/** The cuts of cluster snapshots in a trace. */
+import { memoise } from "../../../memoise.ts";
+import { number, text } from "../../../trace/detail.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { Following, type History } from "../../../trace/history.ts";
+
+export interface SnapshotEventDetails {
+  /**
+   * The node set its data apart for the snapshot with this epoch. `from` sent the message that it handles next, or is
+   * null when the epoch came from the node's Raft log. `keys` is the number of its eventual keys.
+   */
+  "snapshot-cut": { epoch: number; from: string | null; keys: number };
+}
+
+/** Null for an event that is not a cut. */
+export const epochOfCut = ({ name, detail }: RecordedEvent): number | null =>
+  name === "snapshot-cut" ? number(detail?.["epoch"]) : null;
+
+/** By epoch, then by node: the node's first cut. Only a node that lost its disk makes a second one. */
+type Cuts = ReadonlyMap<number, ReadonlyMap<string, RecordedEvent>>;
+
+const indexOf = memoise((history: History) => {
+  const cuts = new Map<number, Map<string, RecordedEvent>>();
+  const add = (event: RecordedEvent): void => {
+    const epoch = epochOfCut(event);
+    if (epoch === null) return;
+    const byNode = cuts.get(epoch) ?? new Map<string, RecordedEvent>();
+    if (event.life < (byNode.get(event.node)?.life ?? Infinity))
+      cuts.set(epoch, byNode.set(event.node, event));
+  };
+  const following = new Following(history, { again: () => cuts.clear(), later: add });
+  return { cuts, following };
+});
+
+/** Reads only the events that were added since the last call. */
+export function cutsIn(history: History): Cuts {
+  const { cuts, following } = indexOf(history);
+  following.catchUp();
+  return cuts;
+}
+
+export function cutSentence(event: RecordedEvent): string {
+  const from = text(event.detail?.["from"]);
+  const when =
+    from === null
+      ? "when Raft had agreed on it"
+      : `before it handled a message that ${from} sent after its own cut`;
+  return `${event.node} made its cut for cluster snapshot ${epochOfCut(event) ?? "?"}, ${when}.`;
+}

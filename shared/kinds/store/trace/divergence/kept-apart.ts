@@ -1,0 +1,29 @@
+/**
+ * The message rules that keep a difference alive for a demonstration, until somebody asks for a comparison.
+ *
+ * Nodes compare every few seconds by themselves, so a difference would be gone before a class has seen it.
+ */
+import type { Key, NodeId } from "../../../../ids.ts";
+import { text } from "../../../../trace/detail.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { History } from "../../../../trace/history.ts";
+
+export const keptApartName = "keep the difference";
+
+/** No comparison reaches the node or leaves it, and no read repair of the key reaches it. */
+export const keepingApart = (node: NodeId, key: string) =>
+  [
+    { do: "drop", message: "COMPARE", from: node, name: keptApartName },
+    { do: "drop", message: "COMPARE", to: node, name: keptApartName },
+    { do: "drop", message: "REPLICATE", to: node, key, name: keptApartName },
+  ] as const;
+
+const concerns = ({ name, detail }: RecordedEvent) =>
+  name === "heal" ? detail?.["rules"] === true : detail?.["name"] === keptApartName;
+
+/** The node and the key for which these rules are in force at the end of the history; null when they are not. */
+export function keptApartIn(history: History): { readonly node: NodeId; readonly key: Key } | null {
+  const last = history.lab.findLast(concerns) ?? history.lasting.findLast(concerns);
+  const [node, key] = [text(last?.detail?.["to"]), text(last?.detail?.["key"])];
+  return node === null || key === null ? null : { node: node as NodeId, key: key as Key };
+}

@@ -1,0 +1,358 @@
+/**
+ * The ledger: which versions each node holds of each key, at any moment, according to the recorded events.
+ *
+ * trace/copies.ts tells the whole story of one key. Comparing two replicas needs little about every key, several times
+ * a second. So each event that changes a copy is filed once, by key and node, and a moment is found by binary search.
+ * The order in which events arrive does not matter.
+ *
+ * A copy that the events do not tell is unknown, never "nothing": the page may hold only a part of a long session, and
+ * a node that starts with many keys does not list them all, and a copy may change in a gap.
+ */
+import type { Key, NodeId, TimeMs } from "../../../../ids.ts";
+import { oncePer } from "../../../../memoise.ts";
+import { isJoined } from "../../../../trace/cluster.ts";
+import { dottedCopiesAt } from "../copies.ts";
+import { isRecord, number, text, texts } from "../../../../trace/detail.ts";
+import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
+import { Following, type History, insertSorted, lowerBound, timeOrder } from "../../../../trace/history.ts";
+import { holderOf, isEmptying, listsAllKeys } from "../../../../trace/holdings.ts";
+import type { Keyframe } from "../../../../trace/keyframes.ts";
+
+/** The dots of a copy, sorted and joined by spaces, so that equal copies are equal texts. Null when unknown. */
+export type StoredDots = string | null;
+
+/** What brought a version to a replica. */
+export type Carrier = "write" | "hint" | "read repair" | "comparison" | "other";
+
+export interface Change {
+  readonly event: RecordedEvent;
+  readonly key: Key;
+  readonly by: Carrier;
+  /** Undefined for a handover until somebody asks, because its event does not name versions. */
+  held: StoredDots | undefined;
+}
+
+/** An event that tells of many keys of a node at once. */
+interface Report {
+  readonly event: RecordedEvent;
+  readonly held: ReadonlyMap<Key, string>;
+  /** Whether the node holds no other keys. */
+  readonly isWhole: boolean;
+  /** True where a gap begins: what was known before may have changed. */
+  readonly isGap: boolean;
+}
+
+interface Entry {
+  readonly changes: Map<NodeId, Change[]>;
+  /** For each node, the times at which a write of the key failed to reach it. */
+  missed: Map<NodeId, TimeMs[]> | null;
+  /** The time of the newest change. */
+  last: TimeMs;
+  /** The last answer of `heldBy` for a moment after every change. Most keys rest, and are asked about again and again. */
+  resting: { readonly nodes: readonly NodeId[]; readonly held: readonly StoredDots[] } | null;
+}
+
+/** Of a part with more earlier keys than this, they are not listed: placing them would take seconds. */
+const earlierKeysMax = 50_000;
+
+const inTime = (a: { readonly event: RecordedEvent }, b: { readonly event: RecordedEvent }) =>
+  timeOrder(a.event, b.event);
+const countUntil = (items: readonly { readonly event: RecordedEvent }[], at: TimeMs) =>
+  (items.at(-1)?.event.at ?? at) <= at ? items.length : lowerBound(items, ({ event }) => event.at <= at);
+const joinedDots = (dots: readonly string[]) => (dots.length === 1 ? dots[0]! : dots.toSorted().join(" "));
+const pairName = (a: string, b: string) => (a < b ? `${a} ${b}` : `${b} ${a}`);
+
+export const dotsOf = (held: string): string[] => (held === "" ? [] : held.split(" "));
+
+export class Ledger {
+  /** Grows whenever an answer may have changed. */
+  revision = 0;
+  /** The time of the newest event that was filed. */
+  last: TimeMs = Number.NEGATIVE_INFINITY;
+  readonly #history: History;
+  readonly #following: Following;
+  readonly #entries = new Map<Key, Entry>();
+  readonly #reports = new Map<NodeId, Report[]>();
+  /** Changes that a hint or a read repair made. */
+  #mends: Change[] = [];
+  /** By pair, the ends of comparisons that went through both trees. */
+  readonly #agreements = new Map<string, { readonly event: RecordedEvent }[]>();
+  /** The message that each node is handling. */
+  readonly #received = new Map<NodeId, RecordedEvent>();
+  /** The time of the newest report. */
+  #reportedAt: TimeMs = Number.NEGATIVE_INFINITY;
+  #hasTombstones = true;
+  /** For a part of a session: the keys that were stored before it, and the nodes that can hold no others. */
+  #earlier = { keyframe: null as Keyframe | null, keys: new Set<Key>(), nodes: new Set<NodeId>() };
+
+  constructor(history: History) {
+    this.#history = history;
+    this.#following = new Following(history, {
+      again: () => this.#clear(),
+      earlier: (events) => this.#fileEarlier(events),
+      later: (event) => this.#file(event),
+    });
+  }
+
+  catchUp(): void {
+    this.#following.catchUp();
+    const { wholeFrom, keyframes } = this.#history;
+    const keyframe = wholeFrom === null ? null : (keyframes.at(-1) ?? null);
+    if (keyframe !== this.#earlier.keyframe) this.#begin(keyframe);
+  }
+
+  /** Every key that a node has held at some time. */
+  get keys(): Iterable<Key> {
+    return this.#entries.keys();
+  }
+
+  heldAt(key: Key, node: NodeId, at: TimeMs): StoredDots {
+    const change = this.changeAt(key, node, at);
+    const reports = this.#reports.get(node) ?? [];
+    for (let index = countUntil(reports, at) - 1; index >= 0; index--) {
+      const report = reports[index]!;
+      if (change !== undefined && inTime(report, change) < 0) break;
+      if (report.isGap) return null;
+      const held = report.held.get(key);
+      if (held !== undefined || report.isWhole) return held ?? "";
+    }
+    if (change !== undefined) return this.#heldAfter(change);
+    return this.#earlier.nodes.has(node) && !this.#earlier.keys.has(key) ? "" : null;
+  }
+
+  /** `heldAt` for several nodes. It is fast when `nodes` is the same array each time. */
+  heldBy(key: Key, nodes: readonly NodeId[], at: TimeMs): readonly StoredDots[] {
+    const entry = this.#entries.get(key);
+    const isResting = entry !== undefined && at >= entry.last && at >= this.#reportedAt;
+    if (isResting && entry.resting?.nodes === nodes) return entry.resting.held;
+    const held = nodes.map((node) => this.heldAt(key, node, at));
+    if (isResting) entry.resting = { nodes, held };
+    return held;
+  }
+
+  /** Whether any copy of the key changes after this time. */
+  changesAfter(key: Key, at: TimeMs): boolean {
+    return (this.#entries.get(key)?.last ?? at) > at;
+  }
+
+  /** Everything that the node held of the key at some moment between two times. */
+  heldDuring(key: Key, node: NodeId, from: TimeMs, to: TimeMs): StoredDots[] {
+    const changes = this.#entries.get(key)?.changes.get(node) ?? [];
+    const since = changes.slice(countUntil(changes, from), countUntil(changes, to));
+    return [this.heldAt(key, node, from), ...since.map((change) => this.#heldAfter(change))];
+  }
+
+  /** The newest change of this copy until then. */
+  changeAt(key: Key, node: NodeId, at: TimeMs): Change | undefined {
+    const changes = this.#entries.get(key)?.changes.get(node);
+    return changes?.[countUntil(changes, at) - 1];
+  }
+
+  /** Whether a write of the key is known to have failed to reach the node between two times. */
+  hasMissed(key: Key, node: NodeId, from: TimeMs, to: TimeMs): boolean {
+    const times = this.#entries.get(key)?.missed?.get(node) ?? [];
+    return (times[lowerBound(times, (time) => time < from)] ?? Number.POSITIVE_INFINITY) <= to;
+  }
+
+  /** False when the node may hold keys or versions of which the events do not tell. */
+  isListed(node: NodeId, at: TimeMs): boolean {
+    return this.#reportAt(node, at)?.isWhole ?? this.#earlier.nodes.has(node);
+  }
+
+  /** The end of the newest comparison that left both nodes equal, unless one of them has started again since. */
+  agreementAt(a: NodeId, b: NodeId, at: TimeMs): RecordedEvent | undefined {
+    const ends = this.#agreements.get(pairName(a, b)) ?? [];
+    const end = ends[countUntil(ends, at) - 1];
+    const isOutdated = (node: NodeId) => (this.#reportAt(node, at)?.event.at ?? -Infinity) > end!.event.at;
+    return end === undefined || isOutdated(a) || isOutdated(b) ? undefined : end.event;
+  }
+
+  /** What hints and read repairs changed between two times, oldest first. */
+  mendsBetween(from: TimeMs, to: TimeMs): readonly Change[] {
+    const start = lowerBound(this.#mends, ({ event }) => event.at < from);
+    return this.#mends.slice(start, countUntil(this.#mends, to));
+  }
+
+  #reportAt(node: NodeId, at: TimeMs): Report | undefined {
+    const reports = this.#reports.get(node) ?? [];
+    return reports[countUntil(reports, at) - 1];
+  }
+
+  #heldAfter(change: Change): StoredDots {
+    if (change.held !== undefined) return change.held;
+    const { node, at } = change.event;
+    const copy = dottedCopiesAt(this.#history, change.key, at).copies.find((each) => each.node === node);
+    return (change.held = copy === undefined ? null : joinedDots(copy.versions.map(({ dot }) => dot)));
+  }
+
+  #clear(): void {
+    for (const map of [this.#entries, this.#reports, this.#agreements, this.#received]) map.clear();
+    this.#mends = [];
+    this.#begin(null);
+  }
+
+  #begin(keyframe: Keyframe | null): void {
+    this.revision += 1;
+    this.#wake();
+    this.#earlier = { keyframe, keys: new Set(), nodes: new Set() };
+    if (keyframe === null || keyframe.state.keys.length > earlierKeysMax) return;
+    for (const [key, { siblings }] of keyframe.state.keys) if (siblings > 0) this.#earlier.keys.add(key);
+    for (const key of this.#earlier.keys) this.#entryOf(key);
+    const starts = this.#history.lasting.filter(({ name, node }) => name === "start" && node !== labLane);
+    const firsts = [...Map.groupBy(starts, ({ node }) => node).values()].map(([first]) => first!);
+    // A cluster that was resumed began with keys that no event of this session has stored.
+    if (firsts.every(isEmptying) && !isJoined(this.#history))
+      for (const { node } of firsts) this.#earlier.nodes.add(node);
+  }
+
+  #fileEarlier(events: readonly RecordedEvent[]): void {
+    const received = [...this.#received];
+    this.#received.clear();
+    for (const event of events) this.#file(event);
+    for (const [node, event] of received) this.#received.set(node, event);
+  }
+
+  #file(event: RecordedEvent): void {
+    const { node, type, name, key, peer, detail } = event;
+    if (type === "receive") this.#received.set(node, event);
+    else if (type === "lost") {
+      if (name === "REPLICATE" && key !== undefined && peer !== undefined) this.#miss(event, key, peer);
+    } else if (type !== "local") return;
+    else if (isEmptying(event)) this.#report(event, new Map(), true);
+    else if (node !== labLane) this.#fileLocal(event);
+    else if (name === "gap" || (name === "disconnected" && detail?.["ended"] !== true))
+      this.#report({ ...event, at: number(detail?.["from"]) ?? event.at }, new Map(), false, true);
+    else if (name === "connected") this.#heardAgain(event);
+    else if (name === "cluster" && isRecord(detail?.["replication"]))
+      this.#hasTombstones = detail["replication"]["tombstones"] !== false;
+  }
+
+  #fileLocal(event: RecordedEvent): void {
+    const { node, name, key, detail = {} } = event;
+    if (key !== undefined) {
+      if (name === "stored" || name === "overtaken") this.#stored(event, key);
+      else if (name === "hint-kept") this.#miss(event, key, text(detail["target"]) as NodeId);
+    } else if (name === "handover" || name === "reaped") {
+      const held = name === "reaped" ? "" : undefined;
+      for (const each of texts(detail["keys"])) this.#change({ event, key: each as Key, by: "other", held });
+    } else if (listsAllKeys(event)) this.#recovered(event);
+    else if (name === "old-data" && detail["became"] === "taken back") this.#takenBack(event);
+    else if (name === "exchange-ended" && detail["outcome"] !== "given up") {
+      const ends = listIn(this.#agreements, pairName(node, text(detail["peer"]) ?? ""));
+      insertSorted(ends, { event }, inTime);
+      this.#touch(event);
+    }
+  }
+
+  /** The node sends what the lab has missed. If it cannot, an event "gap" says so. */
+  #heardAgain(event: RecordedEvent): void {
+    const node = holderOf(event);
+    const isOver = ({ event: { name, at } }: Report) => name === "disconnected" && at <= event.at;
+    this.#reports.set(node, this.#reports.get(node)?.filter((report) => !isOver(report)) ?? []);
+    this.#wake();
+    this.#touch(event);
+  }
+
+  #stored(event: RecordedEvent, key: Key): void {
+    const { op, detail = {} } = event;
+    const isSingle = (number(detail["siblings"]) ?? 1) === 1;
+    // Older sessions name only the new version.
+    const dots = detail["dots"] ?? (isSingle ? [detail["dot"] ?? null] : null);
+    const isForgotten = !this.#hasTombstones && op === "delete" && isSingle;
+    const held = isForgotten ? "" : dots === null ? undefined : joinedDots(texts(dots));
+    const change = { event, key, by: carrierOf(event, this.#received.get(event.node)), held };
+    this.#change(change);
+    if (change.by === "hint" || change.by === "read repair") insertSorted(this.#mends, change, inTime);
+  }
+
+  #change(change: Change): void {
+    const entry = this.#entryOf(change.key);
+    const { changes } = entry;
+    entry.last = Math.max(entry.last, change.event.at);
+    entry.resting = null;
+    insertSorted(listIn(changes, change.event.node), change, inTime);
+    this.#touch(change.event);
+    // What a handover brought follows from earlier events, and this may be one that came late.
+    for (const list of changes.values()) {
+      const newest = list.at(-1)!;
+      if (newest.event.name === "handover" && inTime(newest, change) > 0) newest.held = undefined;
+    }
+  }
+
+  #miss(event: RecordedEvent, key: Key, node: NodeId): void {
+    const missed = (this.#entryOf(key).missed ??= new Map<NodeId, TimeMs[]>());
+    insertSorted(listIn(missed, node), event.at, (a, b) => a - b);
+    this.#touch(event);
+  }
+
+  #recovered(event: RecordedEvent): void {
+    const { held, more } = event.detail!;
+    const rows = Array.isArray(held) ? held.map(texts) : [];
+    const copies = new Map(rows.map(([key = "", ...dots]) => [key as Key, joinedDots(dots)]));
+    this.#report(event, copies, more === undefined);
+  }
+
+  /** The node had set its keys aside, and takes back those that were not written since. */
+  #takenBack(event: RecordedEvent): void {
+    const { node, at } = event;
+    const aside = this.#reports.get(node)?.findLast((report) => report.event.name === "old-data");
+    const copies = new Map<Key, string>();
+    for (const key of aside === undefined ? [] : this.#entries.keys()) {
+      const held = this.heldAt(key, node, at) || this.heldAt(key, node, justBefore(aside!.event.at));
+      if (held) copies.set(key, held);
+    }
+    this.#report(event, copies, false);
+  }
+
+  #report(event: RecordedEvent, held: ReadonlyMap<Key, string>, isWhole: boolean, isGap = false): void {
+    for (const key of held.keys()) this.#entryOf(key);
+    insertSorted(listIn(this.#reports, holderOf(event)), { event, held, isWhole, isGap }, inTime);
+    this.#reportedAt = Math.max(this.#reportedAt, event.at);
+    this.#wake();
+    this.#touch(event);
+  }
+
+  #wake(): void {
+    for (const entry of this.#entries.values()) entry.resting = null;
+  }
+
+  #entryOf(key: Key): Entry {
+    let entry = this.#entries.get(key);
+    if (entry === undefined) {
+      entry = { changes: new Map(), missed: null, last: Number.NEGATIVE_INFINITY, resting: null };
+      this.#entries.set(key, entry);
+    }
+    return entry;
+  }
+
+  #touch({ at }: RecordedEvent): void {
+    this.revision += 1;
+    if (at > this.last) this.last = at;
+  }
+}
+
+/** The last moment before an event of this time. */
+export const justBefore = (at: TimeMs): TimeMs => at - 0.001;
+
+function listIn<Name, Item>(lists: Map<Name, Item[]>, name: Name): Item[] {
+  let list = lists.get(name);
+  if (list === undefined) lists.set(name, (list = []));
+  return list;
+}
+
+/** A node stores a version in the step in which it receives it, so the last message tells what brought it. */
+function carrierOf({ request }: RecordedEvent, received: RecordedEvent | undefined): Carrier {
+  if (request !== undefined)
+    return received?.request === request && received.op === "get" ? "read repair" : "write";
+  if (received?.name === "HINTS") return "hint";
+  return received?.name === "REPAIR" || received?.name === "REPAIRED" ? "comparison" : "other";
+}
+
+const ledgers = oncePer((history: History) => new Ledger(history));
+
+/** The ledger of a history, with every event that it has now. */
+export function ledgerOf(history: History): Ledger {
+  const ledger = ledgers(history);
+  ledger.catchUp();
+  return ledger;
+}

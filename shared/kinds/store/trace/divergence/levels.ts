@@ -1,0 +1,160 @@
+/**
+ * Two Merkle trees laid over each other, as the levels on the way from the root to one key.
+ *
+ * The shape is that of the nodes' trees (shared/kinds/store/merkle): one hash over all shared ranges, the root of each range, 16
+ * branches wherever a node has more keys than a leaf holds, and the keys of a leaf. Of each level, only the children of
+ * the branch on the way are listed. If the nodes share only one range, its root and the overall root are one level.
+ */
+import { depthMax, fanout, leafMax } from "../../merkle/tree.ts";
+import { compareText } from "../../../../text/canonical.ts";
+import type { Branch, KeyPair, Verdict } from "../exchange.ts";
+import type { PairDiff, SharedKey } from "./differences.ts";
+import type { LeafPosition } from "./placement.ts";
+
+export interface Twig {
+  /** The name of a range, a prefix, or a key. */
+  readonly name: string;
+  /** "open": a comparison has not come here yet. "unknown": the events do not tell. */
+  readonly verdict: Verdict | "unknown";
+  /** True when neither node has a key here. */
+  readonly isEmpty: boolean;
+  /** Number of differing keys below it, as far as they are known. */
+  readonly differing: number;
+  /** As a comparison sent them: that of the asking node, and that of the other. */
+  readonly hashes?: readonly [string, string];
+}
+
+export interface Level {
+  readonly kind: "root" | "ranges" | "branches" | "keys";
+  readonly twigs: readonly Twig[];
+  /** Index of the twig through which the way leads; -1 when it ends above. */
+  readonly way: number;
+}
+
+/** Empty ranges fill the level up to this many twigs. A large cluster has hundreds. */
+const rangesMax = 16;
+
+/** The trees as they follow from what both nodes hold. Without keys, the way ends at the empty places of one range. */
+export function levelsOf(diff: PairDiff, lead: LeafPosition | null): Level[] {
+  const twigOf = (name: string, keys: readonly SharedKey[] = []): Twig => {
+    const differing = keys.filter(({ verdict }) => verdict === "differs").length;
+    const isKnown = diff.isListed && keys.every(({ verdict }) => verdict !== "unknown");
+    const verdict = differing > 0 ? "differs" : isKnown ? "equal" : "unknown";
+    return { name, verdict, isEmpty: keys.length === 0, differing };
+  };
+  const levels = [levelOf("root", [twigOf("", diff.keys)], "")];
+  const byRange = Map.groupBy(diff.keys, ({ place }) => place.range.name);
+  if (diff.ranges.length > 1) {
+    let room = rangesMax - byRange.size;
+    const shown = diff.ranges.filter(({ name }) => byRange.has(name) || (room -= 1) >= 0);
+    const twigs = shown.map(({ name }) => twigOf(name, byRange.get(name)));
+    levels.push(levelOf("ranges", twigs, (lead?.range ?? shown[shown.length >> 1])?.name));
+  }
+  if (lead === null) {
+    const places = childrenOf("").map((name) => twigOf(name));
+    return [...levels, levelOf("branches", places, undefined)];
+  }
+  let keys = byRange.get(lead.range.name) ?? [];
+  for (let depth = 1; depth <= depthMax && isInner(keys); depth++) {
+    const byPrefix = Map.groupBy(keys, ({ place }) => place.digits.slice(0, depth));
+    const prefix = lead.digits.slice(0, depth);
+    const twigs = childrenOf(prefix.slice(0, -1)).map((name) => twigOf(name, byPrefix.get(name)));
+    levels.push(levelOf("branches", twigs, prefix));
+    keys = byPrefix.get(prefix) ?? [];
+  }
+  const twigs = keys
+    .toSorted((a, b) => compareText(a.place.digits, b.place.digits))
+    .map((each) => twigOf(each.place.key, [each]));
+  return twigs.length === 0 ? levels : [...levels, levelOf("keys", twigs, lead.key)];
+}
+
+/** A comparison opens a branch if it is not a leaf on one of the nodes. */
+const isInner = (keys: readonly SharedKey[]) =>
+  [0, 1].some((side) => keys.filter(({ held }) => held[side] !== "").length > leafMax);
+
+const childrenOf = (prefix: string) =>
+  Array.from({ length: fanout }, (_, digit) => prefix + digit.toString(16));
+
+const levelOf = (kind: Level["kind"], twigs: readonly Twig[], way: string | undefined): Level => ({
+  kind,
+  twigs,
+  way: twigs.findIndex(({ name }) => name === way),
+});
+
+/** The levels from `depth` on as not compared yet. */
+export const openFrom = (levels: readonly Level[], depth: number): Level[] =>
+  levels.map((level, index) =>
+    index < depth
+      ? level
+      : {
+          ...level,
+          twigs: level.twigs.map(({ name, isEmpty }) => ({ name, verdict: "open", isEmpty, differing: 0 })),
+        },
+  );
+
+/**
+ * The trees as the messages of a comparison tell them. `expected` are the levels by `levelsOf` when it began: they
+ * stand in, open, for those that it has not reached, so that the picture does not jump.
+ */
+export function comparedLevels(
+  root: Branch | null,
+  expected: readonly Level[],
+  lead: LeafPosition | null,
+  digitsOf: (key: string) => string,
+): Level[] {
+  if (root === null) return openFrom(expected, 0);
+  const levels = [levelOf("root", [branchTwig("", root)], "")];
+  const ranges = expected.find(({ kind }) => kind === "ranges")?.twigs ?? [];
+  let branch = wayOn(root.branches, lead, ({ range }) => range === lead?.range.name);
+  if (root.branches.length > 1 || (root.branches.length === 1 && ranges.length > 0)) {
+    const asked = root.branches.map((each) => branchTwig(each.range, each));
+    const isAnswered = asked.every(({ verdict }) => verdict !== "open");
+    const empty = ranges
+      .filter(({ name }) => !asked.some((twig) => twig.name === name))
+      .map(({ name }): Twig => ({
+        name,
+        verdict: isAnswered ? "equal" : "open",
+        isEmpty: true,
+        differing: 0,
+      }));
+    const twigs = [...asked, ...empty].sort((a, b) => compareText(a.name, b.name));
+    levels.push(levelOf("ranges", twigs, branch?.range));
+  }
+  while (branch !== undefined && branch.branches.length > 0) {
+    const twigs = branch.branches.map((each) => branchTwig(each.prefix, each));
+    branch = wayOn(branch.branches, lead, ({ prefix }) => lead!.digits.startsWith(prefix));
+    levels.push(levelOf("branches", twigs, branch?.prefix));
+  }
+  if (branch !== undefined && branch.keys.length > 0) {
+    const keys = branch.keys.toSorted((a, b) => compareText(digitsOf(a.key), digitsOf(b.key)));
+    const level = levelOf("keys", keys.map(keyTwig), lead?.key);
+    // A key that only the answering node holds is not in the question.
+    if (level.way >= 0 || lead === null || keys.every(({ verdict }) => verdict !== "open"))
+      return [...levels, level];
+  }
+  return [...levels, ...openFrom(expected, 0).slice(levels.length)];
+}
+
+const wayOn = (
+  branches: readonly Branch[],
+  lead: LeafPosition | null,
+  isOnWay: (branch: Branch) => boolean,
+) => branches.find(lead === null ? ({ verdict }) => verdict === "differs" : isOnWay);
+
+/** Every key that a comparison has asked about. */
+export const keysBelow = ({ keys, branches }: Branch): KeyPair[] => [...keys, ...branches.flatMap(keysBelow)];
+
+function branchTwig(name: string, branch: Branch): Twig {
+  const { verdict, asked, answered } = branch;
+  const differing = keysBelow(branch).filter((pair) => pair.verdict === "differs").length;
+  const isEmpty = asked === "" && !answered;
+  return { name, verdict, isEmpty, differing, ...(answered !== null && { hashes: [asked, answered] }) };
+}
+
+const keyTwig = ({ key, verdict, asked, answered }: KeyPair): Twig => ({
+  name: key,
+  verdict,
+  isEmpty: false,
+  differing: verdict === "differs" ? 1 : 0,
+  ...(answered !== null && { hashes: [asked, answered] }),
+});

@@ -1,0 +1,136 @@
+/** The store's part of a session's state: its settings, Raft groups, siblings, discarded writes and moves. */
+import type { Key, NodeId, TimeMs } from "../../../ids.ts";
+import { startsCluster } from "../../../trace/cluster.ts";
+import { isRecord, number, text, texts } from "../../../trace/detail.ts";
+import { type Detail, type Json, type RecordedEvent } from "../../../trace/event.ts";
+import type { ModelNode } from "../../../trace/model.ts";
+import { isPresent } from "../../../trace/present.ts";
+import type { Loss } from "../../../trace/versions.ts";
+import { lossOf } from "./copies.ts";
+import { foldRaft, noRaft, type RaftState } from "./raft/state.ts";
+import { conflictsOf, foldSiblings, type ModelConflict, type SiblingsState } from "./siblings.ts";
+
+export interface Replication {
+  readonly n: number;
+  readonly r: number;
+  readonly w: number;
+  readonly virtualNodes: number;
+  /** Conflict strategies by key prefix, except for the default one. */
+  readonly conflicts: Readonly<Record<string, string>>;
+  /** "strong" or "eventual" by key prefix, for requests that do not say. */
+  readonly consistency: Readonly<Record<string, string>>;
+}
+
+/** What one node reports about a move of the ring for a node that joins or leaves. */
+export interface ModelMove {
+  readonly node: NodeId;
+  readonly about: NodeId;
+  /** "join", "leave", or another word that the node uses. */
+  readonly kind: string;
+  readonly phase: string;
+  readonly epoch: number;
+  /** Keys that have arrived so far. */
+  readonly keys: number;
+  readonly waitingFor: readonly string[];
+  readonly at: TimeMs;
+  readonly event: number;
+}
+
+export interface StoreState extends SiblingsState {
+  /** Null unless the session has a cluster of the store. */
+  replication: Replication | null;
+  raft: RaftState;
+  /** Versions that last-write-wins threw away, each once, by key and dot. */
+  readonly losses: Map<string, Loss>;
+  /** The newest report of each node on each move, finished ones included, by both names. */
+  readonly moves: Map<string, ModelMove>;
+}
+
+export interface StoreModel extends Readonly<Omit<StoreState, "siblings">> {
+  /** Keys of which at least one replica holds concurrent versions. */
+  readonly conflicts: ReadonlyMap<Key, ModelConflict>;
+}
+
+export const emptyStoreState = (): StoreState => ({
+  replication: null,
+  raft: noRaft,
+  siblings: new Map(),
+  losses: new Map(),
+  moves: new Map(),
+});
+
+export function storeModelOf(state: StoreState, nodes: ReadonlyMap<NodeId, ModelNode>): StoreModel {
+  const { replication, raft, losses, moves } = state;
+  return { replication, raft, losses, moves, conflicts: conflictsOf(state, nodes) };
+}
+
+export function foldStore(state: StoreState, event: RecordedEvent): void {
+  const { name, op, key, detail = {} } = event;
+  foldSiblings(state, event);
+  state.raft = foldRaft(state.raft, event);
+  if (startsCluster(event)) state.replication = replicationOf(detail);
+  else if (isPresent(event)) foldRing(state, event, detail);
+  else if (name === "move" && op === "internal") foldMove(state, event, detail);
+  else if (name === "discarded" && key !== undefined) {
+    const dot = text(detail["dot"]) ?? "";
+    if (!state.losses.has(`${key}\n${dot}`)) state.losses.set(`${key}\n${dot}`, lossOf(event, dot));
+  }
+}
+
+const replicationOf = (detail: Detail): Replication => ({
+  n: number(detail["n"]) ?? 0,
+  r: number(detail["r"]) ?? 0,
+  w: number(detail["w"]) ?? 0,
+  virtualNodes: number(detail["virtualNodes"]) ?? 0,
+  conflicts: byPrefix(detail["replication"], "conflicts"),
+  consistency: byPrefix(detail["replication"], "consistency"),
+});
+
+/** A setting by key prefix. A single word is for all keys. */
+function byPrefix(replication: Json | undefined, field: string): Record<string, string> {
+  const setting = isRecord(replication) ? replication[field] : undefined;
+  const named = Object.entries(isRecord(setting) ? setting : { "": setting });
+  return Object.fromEntries(
+    named.flatMap(([prefix, name]) => (text(name) === null ? [] : [[prefix, text(name)!]])),
+  );
+}
+
+/**
+ * The moves that made the ring were not recorded, so each node's place stands for one that is over and moved no keys.
+ * The moves that this node still carries out are restated next.
+ */
+function foldRing({ moves }: StoreState, { node, at, id }: RecordedEvent, detail: Detail): void {
+  const over = {
+    node,
+    kind: "join",
+    epoch: number(detail["epoch"]) ?? 0,
+    keys: 0,
+    waitingFor: [],
+    at,
+    event: id,
+  };
+  for (const [field, phase] of [
+    ["onRing", "done"],
+    ["offRing", "given up"],
+  ] as const) {
+    for (const about of texts(detail[field]) as NodeId[])
+      moves.set(`${about} ${node}`, { ...over, about, phase });
+  }
+}
+
+function foldMove(state: StoreState, event: RecordedEvent, detail: Detail): void {
+  const about = text(detail["about"]) as NodeId | null;
+  if (about === null) return;
+  const { node, at, id } = event;
+  state.moves.set(`${about} ${node}`, {
+    node,
+    about,
+    kind: text(detail["kind"]) ?? "",
+    phase: text(detail["phase"]) ?? "",
+    epoch: number(detail["epoch"]) ?? 0,
+    keys: number(detail["keys"]) ?? 0,
+    waitingFor: texts(detail["waitingFor"]),
+    at,
+    event: id,
+  });
+}

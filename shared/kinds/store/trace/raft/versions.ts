@@ -1,0 +1,77 @@
+/** The versions of a strong key. Every node applies the same log, so its commit index says which version it has. */
+import type { Key, RequestId, TimeMs } from "../../../../ids.ts";
+import { text, texts } from "../../../../trace/detail.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { History } from "../../../../trace/history.ts";
+import { eventsOfKey } from "../../../../trace/subjects.ts";
+import type { Copy, KeyCopies, Write } from "../../../../trace/versions.ts";
+import { groupOfKey } from "./groups.ts";
+import { numberIn, type RaftMember, type RaftState } from "./state.ts";
+
+export interface StrongVersion {
+  readonly index: number;
+  readonly charter: string | null;
+  /** Null for a deletion. */
+  readonly value: string | null;
+  readonly request: RequestId;
+  /** The nodes that applied it themselves, and not by a snapshot. */
+  readonly nodes: Set<string>;
+  /** Where it was applied first. */
+  readonly event: RecordedEvent;
+}
+
+/** The versions that the session has seen up to a moment, oldest first. */
+export function strongVersions(history: History, key: Key, at: TimeMs | null): StrongVersion[] {
+  const versions = new Map<string, StrongVersion>();
+  for (const event of eventsOfKey(history, key)) {
+    if (at !== null && event.at > at) break;
+    if (event.name !== "raft-apply") continue;
+    const { keys, values, request, charter: founding } = event.detail ?? {};
+    const [index, charter] = [numberIn(event, "index"), text(founding)];
+    const name = `${charter} ${index} ${text(request)}`;
+    versions.get(name)?.nodes.add(event.node);
+    if (versions.has(name)) continue;
+    const value = Array.isArray(values) ? text(values[texts(keys).lastIndexOf(key)]) : null;
+    versions.set(name, {
+      nodes: new Set([event.node]),
+      index,
+      charter,
+      value,
+      request: (text(request) ?? "") as RequestId,
+      event,
+    });
+  }
+  return [...versions.values()];
+}
+
+export function versionAt(member: RaftMember, versions: readonly StrongVersion[]): StrongVersion | undefined {
+  // A version from before a recovery can only be in the member's snapshot.
+  const newest = versions.findLast(
+    ({ index, charter }) => index <= (charter === member.charter ? member.commit : member.base),
+  );
+  // Where a lesson breaks Raft, nodes apply different writes at one index.
+  return versions.findLast(({ index, nodes }) => index === newest?.index && nodes.has(member.node)) ?? newest;
+}
+
+/** The version that each member of the key's group has applied. Null when the key has no strong version. */
+export function strongCopies(
+  raft: RaftState,
+  key: Key,
+  versions: readonly StrongVersion[],
+): KeyCopies | null {
+  if (versions.length === 0) return null;
+  const nameOf = ({ event }: StrongVersion) => String(event.id);
+  const writes = versions.map((version): [string, Write] => {
+    const [dot, { value, event }] = [nameOf(version), version];
+    const op = value === null ? "delete" : "put";
+    return [dot, { dot, op, value, node: event.node, at: event.at, stored: event.id, request: null }];
+  });
+  const newest = [nameOf(versions.at(-1)!)];
+  const members = raft.members.filter(({ group }) => group === groupOfKey(raft, key));
+  const copies = members.map((member): Copy => {
+    const applied = versionAt(member, versions);
+    const own = applied ? [{ dot: nameOf(applied), at: applied.event.at, event: applied.event.id }] : [];
+    return { node: member.node, versions: own, missing: applied === versions.at(-1) ? [] : newest };
+  });
+  return { writes: new Map(writes), copies, newest, hints: [], losses: [] };
+}

@@ -1,0 +1,81 @@
+/** Refuses the commands that need something which real servers lack, each with what to do instead. */
+import type { CommandName } from "../../../contract/contract.ts";
+import { featureNeededBy } from "../../../contract/needs.ts";
+import type { LinkSettings } from "../../../contract/state.ts";
+import { isAble } from "../../../node/features.ts";
+import type { SystemInfo } from "../schema.ts";
+import { listed } from "../../../text/listed.ts";
+import { systemFeatures } from "./settings.ts";
+
+/** The parameters that decide, of all commands. */
+interface Params {
+  readonly pace?: string;
+  readonly clock?: string;
+  readonly clockStore?: string;
+  readonly storage?: object;
+  readonly running?: boolean;
+  readonly request?: { readonly kind: string };
+  readonly settings?: Partial<LinkSettings>;
+}
+
+/** Null when nothing that the system lacks is in the way. */
+export function refusalForSystem(
+  system: SystemInfo,
+  command: CommandName,
+  params: Params = {},
+): string | null {
+  const { name } = system;
+  switch (command) {
+    case "pace.set":
+      return params.pace === "real"
+        ? null
+        : `${name} runs at real speed, because its timers are real: delay its links, or replay the recording slowly.`;
+    case "node.restart":
+      return params.clock === "lose" ||
+        params.clockStore !== undefined ||
+        Object.keys(params.storage ?? {}).length > 0
+        ? `The lab does not manage the clock or the storage of ${name}: restart the node in the usual way.`
+        : null;
+    case "node.add":
+    case "node.remove":
+      return `The nodes of ${name} are fixed at its start: start a new cluster with other nodes.`;
+    case "data.put":
+    case "data.get":
+    case "data.delete":
+      return lackedOperation(system, command.slice("data.".length));
+    case "node.call":
+      return params.request === undefined ? null : lackedOperation(system, params.request.kind);
+    case "load.set":
+      return params.running === false || isAble(systemFeatures(system), "load")
+        ? null
+        : `A load needs a driver with the operation put or add, which ${name} lacks: use your own client.`;
+    case "link.set":
+    case "links.set":
+      return lackedUdp(system, params.settings ?? {});
+    default:
+      return lackedFeature(system, command);
+  }
+}
+
+function lackedOperation({ name, operations }: SystemInfo, operation: string): string | null {
+  if (operations.includes(operation)) return null;
+  return operations.length === 0
+    ? `${name} has no driver with operations: use your own client, or add a driver to its system file.`
+    : `The driver of ${name} has no operation "${operation}": it has ${listed(operations)}.`;
+}
+
+function lackedUdp(
+  { name, hasUdp }: SystemInfo,
+  { loss, duplicate, reorder }: Partial<LinkSettings>,
+): string | null {
+  if (hasUdp || ![loss, duplicate, reorder].some((share = 0) => share > 0)) return null;
+  return `${name} uses only TCP, which never loses, duplicates or reorders bytes: cut, delay or reset the link instead.`;
+}
+
+function lackedFeature(system: SystemInfo, command: CommandName): string | null {
+  const needed = featureNeededBy(command);
+  if (needed === undefined || isAble(systemFeatures(system), needed)) return null;
+  return needed === "storage"
+    ? `The lab cannot read or break the disks of ${system.name}: kill a node and wipe its folder, or change its files yourself.`
+    : `${command} is a command of Lightcone's own store, so ${system.name} does not have it.`;
+}

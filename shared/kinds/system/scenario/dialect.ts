@@ -1,0 +1,23 @@
+/** What real servers add to the checking, playing and judging of scenarios. */
+import { text } from "../../../trace/detail.ts";
+import type { Dialect } from "../../../scenario/dialect.ts";
+import { fatalIn, isMisbehaviour } from "../../../scenario/misbehaviour.ts";
+import { withSystemDefaults } from "./defaults.ts";
+import { systemProblems } from "./problems.ts";
+import { systemStorm } from "./storm.ts";
+import { SystemWatch } from "./watch.ts";
+import { operationOf, systemClient } from "./client.ts";
+
+export const systemDialect: Dialect = {
+  withDefaults: withSystemDefaults,
+  problems: systemProblems,
+  watch: (cluster) => new SystemWatch(cluster),
+  storm: systemStorm,
+  client: systemClient,
+  operationOf,
+  // Faults do not reach nodes that talk past the lab, so the rest of such a run would prove nothing.
+  fatalIn: (event) =>
+    isMisbehaviour(event) && event.detail?.["kind"] === "bypass"
+      ? text(event.detail["text"])
+      : fatalIn(event),
+};

@@ -1,0 +1,57 @@
+/** Everything that real servers add to the format of scenario files. */
+import { z } from "zod";
+import { leaderFaultNames } from "../../../scenario/run/leader-faults.ts";
+import { nodeId, nodeIds } from "../../../scenario/schema/terms.ts";
+
+const weight = z.number().min(0).optional();
+
+export const systemFormat = {
+  conditions: {
+    role: z
+      .strictObject({
+        role: z.strictObject({
+          is: z.string().min(1).describe("A role, as the driver names it."),
+          node: z
+            .union([nodeId, nodeIds])
+            .optional()
+            .describe("This node has the role, or all of these. With count, only these are counted."),
+          count: z.number().int().min(0).optional().describe("Exactly so many nodes have it."),
+        }),
+      })
+      .describe("A running server has the role, by its latest sample."),
+  },
+  mix: {
+    add: weight.describe("For real servers: adds a new number to one set."),
+    read: weight.describe("For real servers: reads that set."),
+  },
+  faults: {
+    "slow-link": "One link or all links carry only 1 to 50 KB a second.",
+    reset: "The connections between two nodes, or between all, are reset.",
+    wipe: "A server is killed, and starts again with an empty folder.",
+  },
+  /** The names under which the expectation "operations" finds a driver's operations, besides put, get and delete. */
+  operations: ["cas", "add", "read"],
+} as const;
+
+export type RoleCondition = z.infer<typeof systemFormat.conditions.role>;
+export type SystemFault = keyof typeof systemFormat.faults;
+
+/** TCP never loses, duplicates or reorders bytes. */
+export const udpFaults = ["loss", "duplicate", "reorder"] as const;
+export const systemFaults = [
+  "partition",
+  "isolate",
+  "one-way",
+  "flap",
+  "delay",
+  "slow-link",
+  "reset",
+  "kill",
+  "pause",
+  "stop",
+  "stop-several",
+  "stop-all",
+  "wipe",
+  ...leaderFaultNames,
+  ...udpFaults,
+] as const;

@@ -1,0 +1,98 @@
+/** Follows the roles of real servers in a run. A role is the latest sample of what a node believes. */
+import type { NodeId } from "../../../ids.ts";
+import { listed } from "../../../text/listed.ts";
+import { text } from "../../../trace/detail.ts";
+import type { RecordedEvent, TraceEvent } from "../../../trace/event.ts";
+import type { KindActs, KindWatch } from "../../../scenario/dialect.ts";
+import type { Acts } from "../../../scenario/run/acts.ts";
+import { hitLeader, isLeaderFault, type LeaderFaultName } from "../../../scenario/run/leader-faults.ts";
+import type { Action, Scenario } from "../../../scenario/schema.ts";
+import type { RoleCondition } from "./format.ts";
+import type { NodeView } from "../../../scenario/run.types.ts";
+
+export class SystemWatch implements KindWatch {
+  readonly isReady = true;
+  readonly #count: number;
+  readonly #leading: readonly string[];
+  /** The latest change comes last. */
+  readonly #roles = new Map<NodeId, string>();
+  /** The first role that each node had. */
+  readonly #first = new Map<NodeId, string>();
+
+  constructor({ system, nodes }: Scenario["cluster"]) {
+    this.#count = nodes.length;
+    this.#leading = system?.info.leaders ?? [];
+  }
+
+  start(): void {}
+
+  heeds({ type, name }: Pick<TraceEvent, "type" | "name">): boolean {
+    return type === "local" && (name === "role" || name === "start");
+  }
+
+  see(event: RecordedEvent): void {
+    if (!this.heeds(event)) return;
+    const { node, detail } = event;
+    const role = text(detail?.["role"]);
+    this.#roles.delete(node);
+    if (role === null) return;
+    this.#roles.set(node, role);
+    if (!this.#first.has(node)) this.#first.set(node, role);
+  }
+
+  forget(node: NodeId): void {
+    this.#roles.delete(node);
+  }
+
+  missing(condition: Parameters<KindWatch["missing"]>[0], running: readonly NodeId[]): string | null {
+    const { is, node, count } = (condition as RoleCondition).role;
+    const asked = node === undefined ? running : [node].flat();
+    const { length } = asked.filter((each) => running.includes(each) && this.#roles.get(each) === is);
+    const holds =
+      count !== undefined ? length === count : node === undefined ? length > 0 : length === asked.length;
+    return holds ? null : this.#describe(asked, running);
+  }
+
+  unready(running: readonly NodeId[], views: readonly NodeView[]): string | null {
+    // A driver's `ready` may count the other nodes.
+    const view =
+      running.length === this.#count ? views.find(({ unready }) => unready !== undefined) : undefined;
+    return (
+      this.#unsettled(running) ?? (view === undefined ? null : `${view.node} is not ready (${view.unready})`)
+    );
+  }
+
+  /** A clause that names the roles, while no node leads or more nodes lead than at the beginning. Otherwise null. */
+  #unsettled(running: readonly NodeId[]): string | null {
+    const atFirst = [...this.#first.values()].filter((role) => this.#leading.includes(role)).length;
+    const { length } = this.#leaders(running);
+    return atFirst === 0 || (length > 0 && length <= atFirst) ? null : this.#describe(running, running);
+  }
+
+  acts(acts: Acts): KindActs {
+    return {
+      withOptions: (request) => ({ request }),
+      perform: (action, done) => {
+        if (!isLeaderFault(action.name)) return done(`Real servers have no action "${action.name}".`);
+        // Of two leaders, the newer one.
+        const leader = this.#leaders(acts.running).at(-1);
+        if (leader === undefined) return done(`No running node is ${listed(this.#leading, "or")} now.`);
+        return hitLeader(acts, action as Action<LeaderFaultName>, leader, done);
+      },
+    };
+  }
+
+  #leaders(running: readonly NodeId[]): NodeId[] {
+    return [...this.#roles]
+      .filter(([node, role]) => running.includes(node) && this.#leading.includes(role))
+      .map(([node]) => node);
+  }
+
+  #describe(nodes: readonly NodeId[], running: readonly NodeId[]): string {
+    const stateOf = (node: NodeId) => {
+      if (!running.includes(node)) return "does not run";
+      return this.#roles.has(node) ? `is ${this.#roles.get(node)}` : "has no role";
+    };
+    return nodes.length === 0 ? "no node runs" : listed(nodes.map((node) => `${node} ${stateOf(node)}`));
+  }
+}

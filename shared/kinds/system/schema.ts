@@ -1,0 +1,184 @@
+/**
+ * The schema of a system file: how to start a node of an unmodified server. Texts may have placeholders in braces
+ * (docs/system-files.md). Commands are lists, and no shell reads them.
+ */
+import { z } from "zod";
+import { duration } from "../../text/duration.ts";
+
+export const decoderNames = ["http", "resp", "etcd-raft", "postgres"] as const;
+export type DecoderName = (typeof decoderNames)[number];
+
+const stopSignals = ["SIGTERM", "SIGINT", "SIGQUIT"] as const;
+
+const name = z.string().regex(/^[A-Za-z][\w-]*$/u, "must be a letter, and then letters, digits, - or _");
+const scalar = z.union([z.string(), z.number(), z.boolean()]);
+const word = scalar.transform(String);
+
+/** Limits a part to some nodes, or to some values of the settings. */
+const placed = {
+  only: z.array(z.string()).optional().describe('The nodes that have it. "first" is the first node.'),
+  except: z
+    .array(z.string())
+    .optional()
+    .describe('The nodes that do not have it. "first" is the first node.'),
+  if: z
+    .record(z.string(), z.union([scalar, z.array(scalar)]))
+    .optional()
+    .describe("It counts only when these settings have these values."),
+};
+export type Placed = z.infer<z.ZodObject<typeof placed>>;
+
+const groupSchema = z.strictObject({
+  args: z.array(word).min(1).describe("Arguments that only some nodes have, or that are repeated."),
+  for: z
+    .enum(["all", "others"])
+    .optional()
+    .describe("Repeats the arguments for these nodes. The placeholders are then those of each node."),
+  ...placed,
+});
+
+const command = {
+  run: z
+    .array(z.union([word, groupSchema]))
+    .min(1)
+    .describe("The program and its arguments. No shell reads them."),
+  env: z.record(z.string(), word).default({}).describe("Environment variables."),
+  cwd: z.string().optional().describe("The working directory. By default the node's folder."),
+  ...placed,
+};
+export type SystemCommand = z.infer<z.ZodObject<typeof command>>;
+
+const portSchema = z.strictObject({
+  "between-nodes": z
+    .enum(["tcp", "udp", "both"])
+    .optional()
+    .describe("Other nodes dial this port. It then has a second address, which the lab holds."),
+  follows: z
+    .strictObject({ port: name, by: z.int().min(1).max(30_000) })
+    .optional()
+    .describe("The server derives this port by adding a number to another one."),
+  decode: z.enum(decoderNames).optional().describe("The protocol, so that its messages get names."),
+  heartbeats: z.string().optional().describe("A regular expression for the messages that are folded."),
+  setting: z
+    .string()
+    .optional()
+    .describe("The server's setting that advertises the port. The warning about a bypass names it."),
+});
+
+const processSchema = z.strictObject({
+  ...command,
+  after: z.array(name).default([]).describe("The processes of this node that must listen first."),
+  listens: z
+    .array(name)
+    .optional()
+    .describe("The ports that it opens. By default all, for a single process."),
+  stop: z.enum(stopSignals).optional().describe("The signal that ends it gracefully. By default SIGTERM."),
+});
+
+const setupSchema = z.strictObject({
+  ...command,
+  stdin: z.string().optional().describe("The text that the command reads."),
+  needs: z
+    .array(z.string())
+    .default([])
+    .describe('The nodes that must listen first. "first" is the first node.'),
+});
+
+const readySchema = z.strictObject({
+  ...command,
+  prints: z.string().optional().describe("A regular expression that its output must match."),
+});
+
+const listSchema = z.strictObject({
+  each: z.string().describe("The text for one node. The placeholders are those of that node."),
+  join: z.string().default(",").describe("What stands between two texts."),
+  others: z.boolean().default(false).describe("Leaves the node itself out."),
+  self: z.string().optional().describe("Another text for the node itself."),
+  ...placed,
+});
+
+const fileSchema = z.strictObject({
+  path: z.string().describe("Inside the node's folder."),
+  text: z.string().describe("Parts with the same path are joined in their order."),
+  "before-setup": z.boolean().default(false).describe("Writes it before the set-up, which needs it."),
+  ...placed,
+});
+
+const programSchema = z.strictObject({
+  folders: z.array(z.string()).default([]).describe("Where to look after the PATH. * matches any name."),
+  install: z
+    .strictObject({
+      debian: z.string().optional(),
+      macos: z.string().optional(),
+      other: z.string().optional(),
+    })
+    .default({})
+    .describe("The command that installs it."),
+});
+
+const settingSchema = z.strictObject({
+  default: scalar,
+  choices: z.array(z.union([z.string(), z.number()])).optional(),
+  about: z.string().default(""),
+});
+
+export const systemSchema = z.strictObject({
+  format: z.literal(1).default(1),
+  name: z.string().min(1).max(100),
+  about: z.string().default(""),
+  nodes: z.array(name).min(1).describe("The names of the nodes, unless a scenario or a flag gives others."),
+  settings: z.record(name, settingSchema).default({}).describe("What a scenario or a user may choose."),
+  ports: z
+    .record(name, portSchema)
+    .default({})
+    .describe("The ports of a node. The lab chooses their numbers."),
+  lists: z.record(name, listSchema).default({}).describe("Placeholders with a text for each node, joined."),
+  programs: z
+    .record(z.string(), programSchema)
+    .default({})
+    .describe("Where programs are, and how to install them."),
+  setup: z
+    .array(setupSchema)
+    .default([])
+    .describe("Commands that run once, before the first start. Each must end with 0."),
+  files: z.array(fileSchema).default([]).describe("Files that are written once, after the set-up."),
+  processes: z
+    .record(name, processSchema)
+    .describe("The servers of a node. They must stay in the foreground."),
+  ready: z
+    .array(readySchema)
+    .default([])
+    .describe("Commands for the first start, once the node listens. Each is repeated until it ends with 0."),
+  root: z.boolean().default(true).describe('False: when the lab runs as root, the node runs as "nobody".'),
+  "ready-within": duration.default(20_000).describe("How long the first start may take."),
+  driver: z.string().optional().describe("A JavaScript file, counted from this file."),
+  operations: z.array(name).default([]).describe("The operations that the driver's invoke takes."),
+  timeout: duration.default(2_000).describe("How long an operation may take."),
+  leaders: z
+    .array(z.string())
+    .default([])
+    .describe("The roles that lead, which pictures show most strongly."),
+  log: z
+    .strictObject({
+      show: z.string().optional().describe("A regular expression for the lines that become notes."),
+    })
+    .default({}),
+});
+export type System = z.infer<typeof systemSchema>;
+export type SystemSettings = Readonly<Record<string, string | number | boolean>>;
+
+/** What the lab, the window and a recording know of a system. It has no command. */
+export interface SystemInfo extends Pick<
+  System,
+  "name" | "about" | "nodes" | "settings" | "operations" | "leaders"
+> {
+  readonly hasDriver: boolean;
+  readonly hasUdp: boolean;
+}
+
+/** A system file that has been read and checked. */
+export interface LoadedSystem {
+  readonly system: System;
+  /** The full path of the file. */
+  readonly path: string;
+}

@@ -1,0 +1,128 @@
+/**
+ * Chooses what the story tells of a live lab's load. A request each second would push a fault and its consequences out
+ * of sight at once. So the whole load is told only in calm times. After a fault or a request by hand, each side of the
+ * network has its first successful write, its first failure, and its first read of an old value.
+ */
+import type { TimeMs } from "../../../ids.ts";
+import { type Band, bands } from "../../../trace/bands.ts";
+import { listOf } from "../../../trace/event-list.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+import { operationOf } from "../../program/trace/session.ts";
+import { isReply, isRequest } from "../../../trace/requests.ts";
+import { leadersAt } from "../trace/roles.ts";
+import { isOfLoad, leadersIn } from "../trace/session.ts";
+
+/** It is calm again this long after the last fault has ended, and after the last request by hand. */
+const calmAfterMs = 30_000;
+const electionMs = 10_000;
+const replacingMs = 4_000;
+
+const standing = (history: History, at: TimeMs): Band[] =>
+  bands(history).filter(({ from, to }) => from <= at && at < (to ?? Infinity));
+
+/** The latest moment up to `at` at which a fault began or ended. */
+const turnBefore = (history: History, at: TimeMs): TimeMs =>
+  bands(history)
+    .flatMap(({ from, to }) => [from, to ?? from])
+    .reduce((latest, turn) => (turn <= at ? Math.max(latest, turn) : latest), -Infinity);
+
+/** Equal for the nodes that the faults hinder in the same way. */
+function sideOf(history: History, { node, at }: RecordedEvent): string {
+  const hindrances = standing(history, at).flatMap((band) =>
+    (band.kind === "partition" ? band.cut : band.kind === "link" ? [band.link] : [])
+      .filter((link) => link.startsWith(`${node}>`))
+      .map((link) => link.slice(node.length)),
+  );
+  return hindrances.sort().join();
+}
+
+/** Tells whether a request or a reply is told with all others of its time. It reads the events in their order. */
+export function calmReader(history: History): (event: RecordedEvent) => boolean {
+  let byHand = -Infinity;
+  return (event) => {
+    if (!isRequest(event) && !isReply(event)) return false;
+    if (!isOfLoad(event)) {
+      byHand = event.at;
+      return true;
+    }
+    const { at } = operationOf(history, event).asked ?? event;
+    const latest = Math.max(turnBefore(history, at), byHand <= at ? byHand : -Infinity);
+    return at - latest > calmAfterMs && standing(history, at).length === 0;
+  };
+}
+
+/** Whether the node could reach one that had reported to lead. True in a system without leaders. */
+function hasLeader(history: History, { node, at }: RecordedEvent): boolean {
+  const cut = standing(history, at).flatMap((band) => (band.kind === "partition" ? band.cut : []));
+  return (
+    leadersIn(history).length === 0 ||
+    leadersAt(history, at).some((leader) => !cut.includes(`${node}>${leader.node}`))
+  );
+}
+
+/** Tells the outcome of each reply of the load. Null: it is not worth a bar. It reads the events in their order. */
+function outcomeReader(history: History): (event: RecordedEvent) => string | null {
+  const floors = new Map<string | undefined, number>();
+  /** The load writes rising numbers. This is the highest that was acknowledged. */
+  let highest = 0;
+  return (event) => {
+    const { op, request, detail = {} } = event;
+    if (isRequest(event)) floors.set(request, highest);
+    const asked = isReply(event) ? operationOf(history, event).asked : undefined;
+    if (asked === undefined) return null;
+    const floor = floors.get(request) ?? 0;
+    floors.delete(request);
+    if (detail["ok"] !== true) return "failed";
+    if (op === "get") {
+      const isOld = [detail["value"] ?? 0].flat().every((value) => Number(value) < floor);
+      return isOld && detail["size"] === undefined ? "old" : null;
+    }
+    highest = Math.max(highest, Number(asked.detail?.["value"]) || 0);
+    // A write that has waited through an election would cover it. The next one tells the same.
+    const isEarly = asked.at - turnBefore(history, asked.at) < electionMs && !hasLeader(history, asked);
+    return isEarly ? null : "written";
+  };
+}
+
+/** Whether a reply says more than the first one with its outcome. `failure`: the failure that is told on their side. */
+function replaces(
+  history: History,
+  reply: RecordedEvent,
+  first: RecordedEvent,
+  failure: RecordedEvent | undefined,
+): boolean {
+  if (reply.op === "get") return false;
+  const [asked, earlier] = [reply, first].map((each) => operationOf(history, each).asked ?? each);
+  // A success shows that the failures are over only if it begins after them.
+  if (reply.detail?.["ok"] === true)
+    return (
+      failure !== undefined &&
+      earlier!.at < failure.at &&
+      failure.at < Math.min(asked!.at, first.at + replacingMs)
+    );
+  // The failed write of a leader has a message that was held, and a read has none.
+  const leads = leadersAt(history, asked!.at).some(({ node }) => node === reply.node);
+  return leads && first.op === "get" && reply.at - first.at < replacingMs;
+}
+
+/** Returns the replies of the load that are the first with their outcome, on their side and since the latest fault. */
+export function firstOutcomes(history: History): () => readonly RecordedEvent[] {
+  const [outcomeOf, firsts] = [outcomeReader(history), new Map<string, RecordedEvent>()];
+  const replaced = new Set<number>();
+  const list = listOf(history, (event) => {
+    const outcome = isOfLoad(event) ? outcomeOf(event) : null;
+    if (outcome === null) return false;
+    const asked = operationOf(history, event).asked!;
+    // A fault that begins during a request is the cause of its failure.
+    const moment = outcome === "failed" && standing(history, asked.at).length === 0 ? event : asked;
+    const side = `${turnBefore(history, moment.at)} ${sideOf(history, moment)}`;
+    const [name, failure] = [`${side} ${outcome}`, firsts.get(`${side} failed`)];
+    const first = firsts.get(name);
+    const isBetter = first !== undefined && replaces(history, event, first, failure);
+    if (isBetter) replaced.add(first.id);
+    if (first === undefined || isBetter) firsts.set(name, event);
+    return firsts.get(name)!.id === event.id;
+  });
+  return () => list().filter(({ id }) => !replaced.has(id));
+}

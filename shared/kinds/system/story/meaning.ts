@@ -1,0 +1,90 @@
+/** What the steps, messages and faults of real servers mean to a reader. */
+import { isLocal } from "../../algorithm/trace/session.ts";
+import type { Band } from "../../../trace/bands.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+import { isRequest } from "../../../trace/requests.ts";
+import { heldAmount } from "../trace/held.ts";
+import { plainName } from "../trace/plain-names.ts";
+import { roleOf } from "../trace/roles.ts";
+import { isHeld, leadersIn } from "../trace/session.ts";
+import { operationText, outcomeText, sentName, sentText, systemText } from "../trace/words.ts";
+import type { Chosen } from "../../../pictures/story/choose.ts";
+import type { TimedFault } from "../../../pictures/story/faults.ts";
+import { shortened } from "../../../pictures/story/labels.ts";
+import type { NodeStep } from "../../../pictures/story/marks.ts";
+import type { Meaning } from "../../../pictures/story/meaning.ts";
+import type { Arrow, Mark, MarkKind } from "../../../pictures/story/types.ts";
+import type { Values } from "../../../pictures/story/values.ts";
+
+const lettersMax = 36;
+
+/** A message with a longer line has only its name. */
+const messageLettersMax = 20;
+
+export function systemMessageWords(send: RecordedEvent): Pick<Arrow, "label" | "shortLabel"> {
+  const [plain, line] = [plainName(send), sentText(send)];
+  const shortLabel = plain ?? shortened(sentName(send), messageLettersMax);
+  return { label: plain === null && line.length <= messageLettersMax ? line : shortLabel, shortLabel };
+}
+
+/** A message has no colour: the lab does not know what it carries. */
+export const systemArrow = (send: RecordedEvent, from: Mark, to: Mark): Arrow => ({
+  from,
+  to,
+  value: null,
+  ...systemMessageWords(send),
+  ...(isHeld(send) && { wasHeld: true }),
+});
+
+export const systemOutcome = (reply: RecordedEvent): string => shortened(outcomeText(reply), lettersMax);
+
+/** A bar is long enough for its words. */
+export const systemBarRoom = (history: History, reply: RecordedEvent): number =>
+  Math.min(lettersMax, operationText(history, reply).length + 2) * 0.33;
+
+function kindOf(event: RecordedEvent): MarkKind {
+  if (isRequest(event)) return event.op === "get" ? "read" : "write";
+  if (isLocal(event, "misbehaved")) return "failure";
+  return isLocal(event, "start") ? "start" : "step";
+}
+
+function labelOf(history: History, event: RecordedEvent): string | null {
+  if (isLocal(event, "start")) return history.lane(event.node)[0] === event ? "starts" : "restarted";
+  // The band says the role.
+  if (event.type !== "local" || event.name === "reply" || roleOf(event) !== null) return null;
+  return shortened(systemText(history, event), lettersMax);
+}
+
+export function systemMeaning(history: History, step: NodeStep, values: Values): Meaning {
+  const lead = step.chosen.includes(step.events[0]!) ? step.events[0]! : step.chosen[0]!;
+  const [kind, label] = [kindOf(lead), labelOf(history, lead)];
+  const isLeading = leadersIn(history).some((role) => role === roleOf(lead));
+  return { lead, kind, label, isLeading, value: values.at(lead), request: lead.request ?? null };
+}
+
+/** A zigzag between two lanes does not say on which side the other nodes are. */
+export function withLoner(timed: TimedFault): TimedFault {
+  const { fault } = timed;
+  if (fault.kind !== "partition" || fault.groups?.length !== 2) return timed;
+  const [loner, others] = fault.groups.toSorted((a, b) => a.length - b.length);
+  const isAlone = loner!.length === 1 && others!.length > 1 && fault.cut?.length === 2 * others!.length;
+  return isAlone ? { ...timed, fault: { ...fault, text: `network cut: ${loner![0]} is alone` } } : timed;
+}
+
+/** A fault says how much it has held. `own` are its bands: several, when one act has blocked several links. */
+export function withHeld(
+  history: History,
+  chosen: Chosen,
+  timed: TimedFault,
+  own: readonly Band[],
+): TimedFault {
+  const { fault, end } = timed;
+  const isCounted = chosen.countsHeld === true || (chosen.countsHeld === "ended" && end !== null);
+  const amount = isCounted ? heldAmount(history, own, chosen.until ?? Infinity) : null;
+  if (amount === null) return timed;
+  return {
+    ...timed,
+    fault: { ...fault, text: `${fault.text}, ${end === null ? "holds" : "held"} ${amount}` },
+  };
+}

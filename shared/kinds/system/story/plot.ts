@@ -1,0 +1,99 @@
+/**
+ * Chooses what the story of real servers tells: operations, roles, notes, warnings, and a few messages. Those are
+ * the first ones of each write, and those that are news (news.ts). Of a live lab's load it tells a part (load.ts).
+ */
+import type { TimeMs } from "../../../ids.ts";
+import { memoise } from "../../../memoise.ts";
+import { listOf } from "../../../trace/event-list.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { type History, lowerBound, timeOrder } from "../../../trace/history.ts";
+import { operationOf } from "../../program/trace/session.ts";
+import { isRequest } from "../../../trace/requests.ts";
+import { leadersAt, samplesIn } from "../trace/roles.ts";
+import { isHeartbeat, isHeld, isOfLoad, isWarning, leadersIn, serverOf } from "../trace/session.ts";
+import { type ProgramPlot, sampler, type Take } from "../../program/story/plot.ts";
+import { calmReader, firstOutcomes } from "./load.ts";
+import { isPlainSend, newsReader, noteReader } from "./news.ts";
+
+/** Nobody can follow so many operations in this time. */
+const crowded = { operations: 40, ms: 8_000 };
+/** So many items of a list are taken on either side of the moment. */
+const most = { operations: 60, samples: 12, others: 100 };
+/** The messages of a write may leave so long after its reply. So many events of a lane are searched for them. */
+const following = { ms: 50, events: 200, messages: 4 };
+
+const listsIn = memoise((history: History) => {
+  const isSample = sampler();
+  const [isCalm, isCalmToo] = [calmReader(history), calmReader(history)];
+  return {
+    operations: listOf(history, (event) => isCalm(event) && isRequest(event)),
+    samples: listOf(history, (event) => isCalmToo(event) && isSample(event)),
+    outcomes: firstOutcomes(history),
+    news: listOf(history, newsReader(history)),
+    notes: listOf(history, noteReader()),
+    warnings: listOf(history, isWarning),
+    heartbeats: listOf(history, (event) => event.type === "send" && isHeartbeat(event)),
+  };
+});
+
+/** Null means the end of the session. */
+export const heartbeatsUntil = (history: History, until: TimeMs | null): number =>
+  lowerBound(listsIn(history).heartbeats(), ({ at }) => at <= (until ?? Infinity));
+
+/** Whether the lab's own load has sent a request. */
+export const hasLoad = (history: History): boolean => listsIn(history).outcomes().length > 0;
+
+/**
+ * The first bytes that the node of a write sent to each other node meanwhile, and the first that came back in time. If
+ * a write of the load has failed or got nowhere, it has only the first bytes of a leader that a fault held.
+ */
+function messagesOf(history: History, asked: RecordedEvent): RecordedEvent[] {
+  const [node, { reply }] = [serverOf(history, asked), operationOf(history, asked)];
+  const [start, end] = history.span(node, asked.at, (reply?.at ?? history.last) + following.ms);
+  const firsts = new Map<string, RecordedEvent>();
+  const events = history.lane(node).slice(start, Math.min(end, start + following.events));
+  for (const event of events) {
+    const send = event.message === undefined ? undefined : history.send(event.message);
+    if (send === undefined || !isPlainSend(send) || isHeld(send) || send.at < asked.at) continue;
+    const isAnswer = firsts.has(`${node}>${send.node}`) && event.at <= (reply?.at ?? Infinity);
+    const link = `${send.node}>${send.peer}`;
+    if ((send.node === node || isAnswer) && !firsts.has(link)) firsts.set(link, send);
+  }
+  const isStuck = isOfLoad(asked) && (firsts.size === 0 || reply?.detail?.["ok"] === false);
+  if (!isStuck) return [...firsts.values()].slice(0, following.messages);
+  const held = events.find((send) => isPlainSend(send) && isHeld(send));
+  const leads = leadersAt(history, asked.at).some((leader) => leader.node === node);
+  return held !== undefined && (leads || leadersIn(history).length === 0) ? [held] : [];
+}
+
+function isCrowded(operations: readonly RecordedEvent[], moment: TimeMs): boolean {
+  const middle = lowerBound(operations, ({ at }) => at <= moment);
+  return [middle - 1 - crowded.operations, middle - crowded.operations / 2, middle].some(
+    (first) =>
+      (operations[first + crowded.operations]?.at ?? NaN) - (operations[first]?.at ?? NaN) < crowded.ms,
+  );
+}
+
+/** `pointedAt`: the selected and the marked events. */
+export function systemPlot(
+  history: History,
+  take: Take,
+  moment: TimeMs,
+  pointedAt: readonly RecordedEvent[],
+): ProgramPlot {
+  const { operations, samples, outcomes, news, notes, warnings } = listsIn(history);
+  const isSampled = isCrowded(operations(), moment);
+  const told = [
+    ...(isSampled ? take(samples(), most.samples) : take(operations(), most.operations)),
+    ...take(outcomes(), most.operations),
+  ];
+  const ends = [...told, ...pointedAt.filter(({ request }) => request !== undefined)].flatMap((event) =>
+    Object.values(operationOf(history, event)),
+  );
+  const events = [
+    ...ends,
+    ...ends.flatMap((event) => (isRequest(event) && event.op !== "get" ? messagesOf(history, event) : [])),
+    ...[samplesIn(history), news(), notes(), warnings()].flatMap((list) => take(list, most.others)),
+  ];
+  return { events: events.sort(timeOrder), way: undefined, isSampled };
+}

@@ -1,0 +1,130 @@
+/**
+ * The story of a proof about real servers. The proof names operations. The story adds what lay between the write and
+ * the read that missed it, and the roles of the nodes meanwhile. It has nothing else.
+ */
+import type { NodeId } from "../../../ids.ts";
+import { bands } from "../../../trace/bands.ts";
+import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { type History, timeOrder } from "../../../trace/history.ts";
+import type { Proof, ProofStep } from "../../../trace/proof.ts";
+import {
+  type Between,
+  betweenOf,
+  operationsIn,
+  type ProofOperation,
+  tellingWrite,
+} from "../trace/between.ts";
+import { roleSpans } from "../trace/roles.ts";
+import { isWarning, serverOf } from "../trace/session.ts";
+import { operationText, viaText } from "../trace/words.ts";
+import type { Chosen } from "../../../pictures/story/choose.ts";
+import { shortened } from "../../../pictures/story/labels.ts";
+import type { Lane } from "../../../pictures/story/picture/rows.ts";
+import type { Stressed } from "../../../pictures/story/picture/sheet.ts";
+import type { ProofStory } from "../../program/story/proof-story.ts";
+import { storyOf } from "../../../pictures/story/story.ts";
+import type { Bar, Mark, Story } from "../../../pictures/story/types.ts";
+import { causesOf } from "./proof-causes.ts";
+import { withBeliefs } from "./values.ts";
+
+const lettersMax = 44;
+/** With more changes of roles, and on a lane without a step, only the roles at the steps of the proof are drawn. */
+const rolesMax = 10;
+/** In a larger cluster, a node without a part in the proof has no lane. */
+const idleLanesUpTo = 3;
+const colours: Partial<Record<ProofStep["role"], string>> = { wrong: "danger", write: "value-1" };
+
+function chosenOf(history: History, own: readonly RecordedEvent[], between: Between | null): Chosen {
+  const { faults = [], successor } = between ?? {};
+  const events = [...own, ...(successor ? [successor.event] : [])].sort(timeOrder);
+  const [from, to] = [Math.min(events[0]!.at, ...faults.map((band) => band.from)), events.at(-1)!.at];
+  const spans = roleSpans(history).filter((span) => span.from <= to && (span.to ?? Infinity) > from);
+  const idle = spans.filter(
+    (span) => !events.some(({ at }) => span.from <= at && at < (span.to ?? Infinity)),
+  );
+  const isCrowded = spans.filter((span) => span.from > from).length > rolesMax;
+  const busy = new Set(events.flatMap((event) => [event.node, serverOf(history, event)]));
+  const leftOut = new Set(idle.flatMap(({ node, event }) => (isCrowded || !busy.has(node) ? event.id : [])));
+  const asked = new Set(events.map(({ id }) => id));
+  const hides = ({ node, id }: RecordedEvent) => node !== labLane && !asked.has(id);
+  const whole = { keys: [], until: null, hasEarlier: false, hasLater: false };
+  const shown = bands(history).filter((band) => faults.includes(band));
+  return { ...whole, events, asked, bands: shown, from, to, hides, leftOut, apart: asked };
+}
+
+/** An answered operation has one mark, on the lane of the node that served it. Its bar says where it began. */
+function withRepliesAtServers(history: History, story: Story): Story {
+  const replies = new Map(
+    story.bars.flatMap(({ asked, answered }): [Mark, Mark][] => {
+      if (answered === null) return [];
+      const served = { ...answered, node: serverOf(history, answered.lead) };
+      return [asked, answered].map((mark) => [mark, served]);
+    }),
+  );
+  const replaced = (mark: Mark): Mark => replies.get(mark) ?? mark;
+  return {
+    ...story,
+    marks: [...new Set(story.marks.map(replaced))].sort((a, b) => a.x - b.x),
+    markOf: new Map([...story.markOf].map(([id, mark]) => [id, replaced(mark)])),
+    bars: story.bars.map((bar) => ({ ...bar, answered: bar.answered && replaced(bar.answered) })),
+  };
+}
+
+function lanesOf({ order, marks, faults }: Story): Lane[] {
+  const busy = new Set<NodeId | undefined>([
+    ...marks.map(({ node }) => node),
+    ...faults.flatMap((fault) => ("node" in fault ? fault.node : [])),
+  ]);
+  const shown = order.filter((node) => order.length <= idleLanesUpTo || busy.has(node));
+  return shown.map((node) => ({ name: node, nodes: [node] }));
+}
+
+/** A row is named after its client's location. Bars that would overlap get rows of their own. */
+function rowOf(bars: readonly Bar[], bar: Bar, hasOwnRow: boolean): string {
+  const before = bars.slice(0, bars.indexOf(bar));
+  const isCrowded = before.some(
+    ({ asked, to }) => asked.node === bar.asked.node && (to ?? Infinity) > bar.from,
+  );
+  return `client at ${bar.asked.node}${hasOwnRow || isCrowded ? " ".repeat(before.length) : ""}`;
+}
+
+/** `letterRoom`: the room on the axis for a letter of a bar. Null when the history has none of the proof's events. */
+export function systemProofStoryOf(history: History, proof: Proof, letterRoom: number): ProofStory | null {
+  const operations = operationsIn(history, proof);
+  const warnings = proof.steps.flatMap(({ event }) => history.event(event) ?? []).filter(isWarning);
+  const own = [...operations.flatMap(({ asked, reply }) => (reply ? [asked, reply] : [asked])), ...warnings];
+  if (own.length === 0) return null;
+  const writes = operations.filter(({ role }) => role === "write");
+  const read = operations.findLast(({ role }) => role === "wrong")?.reply;
+  const write = read && tellingWrite(history, writes, read);
+  const between = write && read ? betweenOf(history, write, read) : null;
+  const missed = write === writes[0] ? `the write${writes.length > 1 ? "s" : ""}` : "the later writes";
+  const operationAt = (request: string | undefined) =>
+    operations.find(({ asked }) => asked.request === request)!;
+  const textOf = ({ label, asked, reply }: ProofOperation) =>
+    label === ""
+      ? shortened(operationText(history, asked), lettersMax)
+      : `${shortened(label, lettersMax)}${viaText(reply ?? asked)}`;
+  const barRoom = ({ request }: RecordedEvent) => (textOf(operationAt(request)).length + 2) * letterRoom;
+  const causes = write && read && between ? causesOf(history, between, write, read, missed) : undefined;
+  const told = storyOf(history, { ...chosenOf(history, own, between), barRoom }, (meaning) =>
+    causes?.has(meaning.lead) === true ? { ...meaning, cause: causes.get(meaning.lead)! } : meaning,
+  );
+  const plain = withBeliefs(withRepliesAtServers(history, told));
+  const stress = new Map<Stressed, string>();
+  const bars = plain.bars.map((bar): Bar => {
+    const operation = operationAt(bar.request);
+    const named = { ...bar, client: rowOf(plain.bars, bar, letterRoom === 0), text: textOf(operation) };
+    const colour = colours[operation.role] ?? "value-old";
+    for (const part of [named, bar.asked, bar.answered ?? bar.asked]) stress.set(part, colour);
+    return named;
+  });
+  for (const mark of plain.marks) if (mark.kind === "failure") stress.set(mark, "danger");
+  const lanes = lanesOf(plain);
+  const story = {
+    ...plain,
+    order: lanes.flatMap(({ nodes }) => nodes),
+    bars,
+  };
+  return { story, lanes, stress, next: null };
+}

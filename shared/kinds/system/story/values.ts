@@ -1,0 +1,79 @@
+/** The colours of a story of real servers. Lanes show roles, because nobody knows what a server holds. */
+import type { NodeId } from "../../../ids.ts";
+import { valueText } from "../../algorithm/trace/words.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+import { operationOf } from "../../program/trace/session.ts";
+import { isRequest } from "../../../trace/requests.ts";
+import { roleOf, roleSpans, samplesIn } from "../trace/roles.ts";
+import { isOfLoad } from "../trace/session.ts";
+import type { Chosen } from "../../../pictures/story/choose.ts";
+import { shortened, valueLabel } from "../../../pictures/story/labels.ts";
+import type { ValueTone } from "../../../pictures/story/tones.ts";
+import type { Story, Value } from "../../../pictures/story/types.ts";
+import type { Change, Values } from "../../../pictures/story/values.ts";
+
+/** Blue is a leader, and red one that still leads after another has begun to. */
+const tones = ["value-2", "value-1", "value-4", "value-5"] as const;
+
+const still = "still ";
+
+const asBelief = (value: Value): Value =>
+  value.id.startsWith(still) ? { ...value, text: `thinks it is ${value.text}` } : value;
+
+/** A slide and a proof have room to say that a role is only what a node believes. */
+export const withBeliefs = (story: Story): Story => ({
+  ...story,
+  bands: story.bands.map((band) => ({ ...band, values: band.values.map(asBelief) })),
+});
+
+function roleChanges(history: History, { until, labelTones, leftOut }: Chosen): Map<NodeId, Change[]> {
+  const valueOf = (id: string, tone: ValueTone): Value => ({
+    id,
+    text: shortened(id, 32),
+    tone: labelTones?.get(id) ?? tone,
+  });
+  const changes = roleSpans(history).flatMap(({ node, role, isLeader, event, rival }): Change[] =>
+    [
+      { event, values: [valueOf(role, isLeader ? "value-3" : "value-old")] },
+      ...(rival === null ? [] : [{ event: { ...rival, node }, values: [valueOf(still + role, "danger")] }]),
+    ].map((change) => (leftOut?.has(event.id) === true ? { ...change, values: [] } : change)),
+  );
+  const ends = [
+    ...samplesIn(history).filter((sample) => roleOf(sample) === null),
+    ...history.lab.flatMap((act) =>
+      act.name === "exited" ? { ...act, node: act.detail?.["node"] as NodeId } : [],
+    ),
+  ];
+  const all = [...changes, ...ends.map((event) => ({ event, values: [] }))]
+    .filter(({ event }) => event.at <= (until ?? Infinity))
+    .sort((a, b) => a.event.at - b.event.at);
+  return Map.groupBy(all, ({ event }) => event.node);
+}
+
+/** The value that a request writes to a key, or reads from it. */
+function registerValueOf(history: History, asked: RecordedEvent): string | undefined {
+  const { reply } = operationOf(history, asked);
+  // A failure is red, and leaves the few colours to the others.
+  if (reply?.detail?.["ok"] === false && isOfLoad(asked)) return undefined;
+  const { detail } = (asked.op === "get" ? reply : asked) ?? {};
+  const value = detail?.["value"] ?? null;
+  return asked.key === undefined || value === null || Array.isArray(value) ? undefined : valueText(value);
+}
+
+export function systemValues(history: History, chosen: Chosen): Values {
+  const ofRequests = new Map(
+    chosen.events.filter(isRequest).map((asked) => [asked, registerValueOf(history, asked)]),
+  );
+  const ids = [...new Set(ofRequests.values())].filter((id) => id !== undefined);
+  return {
+    changes: roleChanges(history, chosen),
+    written: new Map(),
+    at(event) {
+      const id = ofRequests.get(event);
+      if (id === undefined) return null;
+      const tone = chosen.labelTones?.get(id) ?? tones[ids.indexOf(id) % tones.length]!;
+      return { id, text: valueLabel(id), tone };
+    },
+  };
+}

@@ -1,0 +1,50 @@
+/** The bytes that cuts and pauses hold. */
+import type { TimeMs } from "../../../ids.ts";
+import { memoise } from "../../../memoise.ts";
+import { bytesText } from "../../../text/size.ts";
+import type { Band } from "../../../trace/bands.ts";
+import { number } from "../../../trace/detail.ts";
+import { listOf } from "../../../trace/event-list.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { type History, lowerBound } from "../../../trace/history.ts";
+import { blindnessOf } from "./reach.ts";
+import { isHeld } from "./session.ts";
+
+const heldIn = memoise((history: History) => listOf(history, isHeld));
+
+/** The sends that were held between two moments, in the order of time. */
+function heldBetween(history: History, from: TimeMs, to: TimeMs): readonly RecordedEvent[] {
+  const all = heldIn(history)();
+  return all.slice(
+    lowerBound(all, ({ at }) => at < from),
+    lowerBound(all, ({ at }) => at <= to),
+  );
+}
+
+function holds(band: Band, { node, peer }: RecordedEvent): boolean {
+  if (band.kind === "partition") return band.cut.includes(`${node}>${peer}`);
+  if (band.kind === "link") return band.isBlocked && band.link === `${node}>${peer}`;
+  return band.kind === "paused" && band.node === peer;
+}
+
+export const heldBy = (history: History, band: Band, until: TimeMs = Infinity): readonly RecordedEvent[] =>
+  heldBetween(history, band.from, Math.min(until, band.to ?? Infinity)).filter((send) => holds(band, send));
+
+export const bytesOf = ({ detail }: RecordedEvent): number => number(detail?.["bytes"]) ?? 0;
+
+/** How much some faults have held: "3.1 kB". Null when that is nothing. */
+export function heldAmount(
+  history: History,
+  faults: readonly Band[],
+  until: TimeMs = Infinity,
+): string | null {
+  const sends = faults.flatMap((band) => heldBy(history, band, until));
+  if (sends.length === 0) return null;
+  const isPartial = faults.some(
+    ({ from, to }) =>
+      from < (history.wholeFrom ?? from) ||
+      (to ?? Infinity) > (history.wholeTo ?? Infinity) ||
+      blindnessOf(history, from, to ?? Infinity) !== null,
+  );
+  return `${isPartial ? "at least " : ""}${bytesText(sends.reduce((sum, send) => sum + bytesOf(send), 0))}`;
+}

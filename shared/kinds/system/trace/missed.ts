@@ -1,0 +1,73 @@
+/** Finds the acknowledged writes that a read of real servers has missed. It names only those that it can prove. */
+import { memoise } from "../../../memoise.ts";
+import { valueText } from "../../algorithm/trace/words.ts";
+import { listOf } from "../../../trace/event-list.ts";
+import type { Json, RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+import { operationOf } from "../../program/trace/session.ts";
+import { isRequest } from "../../../trace/requests.ts";
+import { lacksOperations } from "./reach.ts";
+
+export interface Write {
+  readonly asked: RecordedEvent;
+  readonly reply: RecordedEvent | undefined;
+}
+
+const requestsIn = memoise((history: History) =>
+  listOf(history, (event) => isRequest(event) && event.op !== "get"),
+);
+
+const isAcknowledged = ({ reply }: Write): boolean =>
+  reply?.detail?.["ok"] === true && reply.detail["value"] !== false;
+
+const hadNoEffect = (write: Write): boolean =>
+  write.reply?.detail?.["definite"] === true ||
+  (write.reply?.detail?.["ok"] === true && !isAcknowledged(write));
+
+/** The value or element that a request writes; undefined for an operation whose meaning is not known. */
+function writtenBy({ detail = {} }: RecordedEvent): Json | undefined {
+  const { f, value = null } = detail;
+  if (f === "cas") return Array.isArray(value) ? (value[1] as Json) : undefined;
+  return f === "delete" ? null : f === "put" || f === "add" ? value : undefined;
+}
+
+/** The writes that began before the reply, and that may have changed what it reads. */
+function writesBefore(history: History, reply: RecordedEvent, isOfSet: boolean): Write[] {
+  return requestsIn(history)()
+    .filter(
+      ({ at, key, detail }) => at <= reply.at && key === reply.key && (detail?.["f"] === "add") === isOfSet,
+    )
+    .filter((asked) => writtenBy(asked) !== undefined)
+    .map((asked) => ({ asked, reply: operationOf(history, asked).reply }))
+    .filter((write) => !hadNoEffect(write));
+}
+
+export interface Reading {
+  /** The writes of the value that was read. Empty for a set. */
+  readonly sources: readonly Write[];
+  /** The elements that a set lacks, oldest first, or the writes that had replaced the value. */
+  readonly missed: readonly Write[];
+}
+
+/** Null unless the event is the recorded answer to a read. */
+export function readingOf(history: History, reply: RecordedEvent): Reading | null {
+  const { asked } = operationOf(history, reply);
+  const { ok, size, value = null } = reply.detail ?? {};
+  if (asked === undefined || reply.op !== "get" || ok !== true || size !== undefined) return null;
+  const isOfSet = asked.detail?.["f"] === "read" && Array.isArray(value);
+  const writes = writesBefore(history, reply, isOfSet);
+  const seen = new Set((isOfSet ? (value as Json[]) : [value]).map(valueText));
+  const isSeen = (write: Write) => seen.has(valueText(writtenBy(write.asked)));
+  const unseen = writes.filter(
+    (write) => isAcknowledged(write) && write.reply!.at < asked.at && !isSeen(write),
+  );
+  if (isOfSet) return { sources: [], missed: unseen };
+  // A write that is left out may have written the same value.
+  if (lacksOperations(history, reply.at)) return { sources: [], missed: [] };
+  const sources = writes.filter(isSeen);
+  // Another client may have written the value, and a write without an answer may take effect at any time.
+  if ((sources.length === 0 && value !== null) || !sources.every(isAcknowledged))
+    return { sources, missed: [] };
+  const replacedAt = sources.reduce((latest, source) => Math.max(latest, source.reply!.at), -Infinity);
+  return { sources, missed: unseen.filter((write) => write.asked.at > replacedAt) };
+}

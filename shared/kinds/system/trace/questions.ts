@@ -1,0 +1,236 @@
+/** Explains the events of real servers. The lab cannot see into them, so it tells what a node could have known. */
+import { listed } from "../../../text/listed.ts";
+import { plural } from "../../../text/phrases.ts";
+import { duration } from "../../../text/time.ts";
+import { type Band, bands } from "../../../trace/bands.ts";
+import { causeOf } from "../../../trace/causes/cause.ts";
+import { type Explanation, type Inquiry, say, type Sentence } from "../../../trace/causes/explanation.ts";
+import { faultOn, faultSentences, sentenceAt } from "../../../trace/causes/hindrance.ts";
+import type { Question } from "../../../trace/causes/question.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+import { isProof, type Proof, proofOf } from "../../../trace/proof.ts";
+import { operationOf } from "../../program/trace/session.ts";
+import { isReply, isRequest } from "../../../trace/requests.ts";
+import { sentenceOf } from "../../../trace/sentences.ts";
+import { type Between, betweenOf, operationsIn, tellingWrite } from "./between.ts";
+import { heldAmount } from "./held.ts";
+import { type Reading, readingOf, type Write } from "./missed.ts";
+import { blindnessOf, chainOf, coneCaveat } from "./reach.ts";
+import { otherLeaders, roleSpans } from "./roles.ts";
+import { caveatOf } from "./sentences.ts";
+import { isHeld, isObservation, serverOf } from "./session.ts";
+import { requestText } from "./words.ts";
+
+export function systemQuestions(inquiry: Inquiry, event: RecordedEvent): Question[] {
+  const { history } = inquiry;
+  const proof = isProof(event) ? proofOf(event.detail) : null;
+  if (proof !== null) return [{ kind: "failed run", event, explain: () => explainProof(inquiry, proof) }];
+  if (isObservation(event))
+    return [{ kind: "knowledge", event, explain: () => explainKnown(inquiry, event) }];
+  const send = inquiry.sendOf(event);
+  if (send !== undefined && isHeld(send))
+    return [{ kind: "held message", event, explain: () => explainHeld(inquiry, send) }];
+  const lost = event.message === undefined ? undefined : history.lost(event.message);
+  if (lost !== undefined && (event === lost || history.receives(lost.message!).length === 0))
+    return [{ kind: "lost message", event, explain: () => explainLost(inquiry, send ?? lost, lost) }];
+  const { asked, reply } = isRequest(event) || isReply(event) ? operationOf(history, event) : {};
+  if (asked === undefined || reply === undefined) return [];
+  const ask = (kind: Question["kind"], explain: () => Explanation) => [{ kind, event: reply, explain }];
+  if (reply.detail?.["ok"] !== true) return ask("failed request", () => explainFailed(inquiry, asked, reply));
+  const reading = readingOf(history, reply);
+  return reading === null || reading.missed.length === 0
+    ? ask("knowledge", () => explainKnown(inquiry, reply, reading?.sources.at(-1)))
+    : ask("stale read", () => explainMissed(inquiry, asked, reply, reading));
+}
+
+const quoted = (asked: RecordedEvent): string => `“${requestText(asked)}”`;
+
+/** Each with how much it held. */
+const faultsTold = (inquiry: Inquiry, faults: readonly Band[]): Sentence[] =>
+  faults.flatMap((fault) => {
+    const amount = heldAmount(inquiry.history, [fault]);
+    return faultSentences(inquiry, fault).map(({ words, events }) => ({
+      words: amount === null ? words : `${words} That held ${amount}.`,
+      events,
+    }));
+  });
+
+/** The faults that closed or slowed the ways into and out of a node. */
+function faultsAround(history: History, { node, at: from }: Pick<RecordedEvent, "node" | "at">, to: number) {
+  const ways = history.lanes.flatMap((other) => [
+    { sender: node, receiver: other, from, to },
+    { sender: other, receiver: node, from, to },
+  ]);
+  const found = new Set(ways.map((way) => faultOn(history, way)));
+  return bands(history).filter((band) => found.has(band));
+}
+
+/** The sample of a node's role that was the latest at a moment. */
+const roleTold = (inquiry: Inquiry, node: string, at: number): Sentence[] =>
+  roleSpans(inquiry.history)
+    .filter((span) => span.node === node && span.from <= at && at < (span.to ?? Infinity))
+    .map(({ event }) => inquiry.tell(event));
+
+function reachSentence(history: History, write: Write, read: RecordedEvent, between: Between): string {
+  const { writer, reader, isOutOfReach, successor } = between;
+  if (isOutOfReach)
+    return `No bytes that ${writer} sent after ${quoted(write.asked)} began had reached ${reader}, not even through others. So ${reader} could not have known of it.`;
+  if (successor !== undefined)
+    return `${successor.node} became ${successor.role} before any bytes that ${writer} sent after ${quoted(write.asked)} began could reach it.`;
+  if (writer === reader) return `${reader} has served both, and the lab cannot see why it answered so.`;
+  const blindness = blindnessOf(history, write.asked.at, read.at);
+  return blindness === null
+    ? `Bytes from ${writer} had reached ${reader} meanwhile, so it could have known of the write. The lab cannot see whether they carried it.`
+    : `The lab cannot tell whether ${reader} could have known of the write, because ${blindness}.`;
+}
+
+/** What lay between a write and the reply of the read that missed it. */
+function explainBetween(inquiry: Inquiry, write: Write, read: RecordedEvent): Omit<Explanation, "question"> {
+  const between = betweenOf(inquiry.history, write, read);
+  const obstacles = faultsTold(inquiry, between.faults);
+  const events = [write.reply, between.held, between.successor?.event, read].filter(
+    (event) => event !== undefined,
+  );
+  return {
+    answer: `${causeOf(inquiry.history, obstacles, read)}${reachSentence(inquiry.history, write, read, between)}`,
+    sentences: [
+      ...events.map((event) => inquiry.tell(event)),
+      ...obstacles,
+      ...roleTold(inquiry, between.reader, read.at),
+    ],
+  };
+}
+
+function explainMissed(
+  inquiry: Inquiry,
+  asked: RecordedEvent,
+  reply: RecordedEvent,
+  { missed, sources }: Reading,
+): Explanation {
+  const [{ history }, write] = [inquiry, missed[0]!];
+  const { answer, sentences } = explainBetween(inquiry, write, reply);
+  const more = missed.length === 1 ? "" : ` and ${plural(missed.length - 1, "later write")}`;
+  return {
+    question: `Why did ${quoted(asked)} at ${asked.node} miss a write?`,
+    answer: `It missed ${quoted(write.asked)}${more}. ${serverOf(history, write.asked)} had acknowledged that write ${duration(asked.at - write.reply!.at)} before the read began. ${answer}`,
+    sentences: inquiry.inTime([
+      ...sources.slice(-1).map((source) => inquiry.tell(source.reply!)),
+      ...sentences,
+    ]),
+  };
+}
+
+/** The proof names the operations. The answer adds what lay between them. */
+export function explainProof(inquiry: Inquiry, proof: Proof): Explanation {
+  const operations = operationsIn(inquiry.history, proof);
+  const read = operations.findLast(({ role }) => role === "wrong")?.reply;
+  const writes = operations.filter(({ role }) => role === "write");
+  const write = read && tellingWrite(inquiry.history, writes, read);
+  const { answer = "", sentences = [] } = write && read ? explainBetween(inquiry, write, read) : {};
+  const steps = proof.steps.flatMap(({ event }) => sentenceAt(inquiry, event));
+  return {
+    question: "What did the check find?",
+    answer: `${proof.text} ${answer}`.trimEnd(),
+    sentences: inquiry.inTime([...steps, ...sentences]),
+  };
+}
+
+function explainFailed(inquiry: Inquiry, asked: RecordedEvent, reply: RecordedEvent): Explanation {
+  const [{ history }, node] = [inquiry, serverOf(inquiry.history, reply)];
+  const obstacles = faultsTold(inquiry, faultsAround(history, { node, at: asked.at }, reply.at));
+  const meanwhile = causeOf(history, obstacles, { ...reply, node }).replace(/^The /, "the ");
+  return {
+    question: `Why did ${quoted(asked)} at ${asked.node} fail?`,
+    answer: `${sentenceOf(reply, history)} ${meanwhile === "" ? "No fault was in force meanwhile." : `Meanwhile, ${meanwhile.trim()}`}`,
+    sentences: inquiry.inTime([
+      ...[asked, reply].map((event) => inquiry.tell(event)),
+      ...obstacles,
+      ...roleTold(inquiry, node, reply.at),
+    ]),
+  };
+}
+
+function explainHeld(inquiry: Inquiry, send: RecordedEvent): Explanation {
+  const { history } = inquiry;
+  const fault = faultOn(history, { sender: send.node, receiver: send.peer!, from: send.at, to: send.at });
+  const obstacles = faultsTold(inquiry, fault === undefined ? [] : [fault]);
+  const end = history.receives(send.message!)[0] ?? history.lost(send.message!);
+  return {
+    question: `Why were the bytes from ${send.node} to ${send.peer} held?`,
+    answer: `${causeOf(history, obstacles, send)}The lab keeps such bytes in their order, and delivers them when the fault ends.`,
+    sentences: [...obstacles, ...[send, end ?? []].flat().map((event) => inquiry.tell(event))],
+  };
+}
+
+/** Whether a fault can lose bytes for the reason that was recorded. */
+function explainsLoss(band: Band, { node, peer, detail }: RecordedEvent): boolean {
+  const [link, reason] = [`${node}>${peer}`, detail?.["reason"]];
+  if (band.kind === "link") return band.link === link && reason === (band.isBlocked ? "blocked" : "loss");
+  if (band.kind === "partition") return band.cut.includes(link) && reason === "blocked";
+  return band.kind === "down" && band.node === peer && reason === "unreachable";
+}
+
+/** `first`: the send, or the loss itself when the history lacks the send. */
+function explainLost(inquiry: Inquiry, first: RecordedEvent, lost: RecordedEvent): Explanation {
+  const fault = bands(inquiry.history).findLast(
+    (band) => band.from <= lost.at && first.at < (band.to ?? Infinity) && explainsLoss(band, lost),
+  );
+  const [obstacles, loss] = [faultSentences(inquiry, fault), inquiry.tell(lost)];
+  const cause = fault === undefined ? "" : causeOf(inquiry.history, [...obstacles, loss], lost);
+  return {
+    question: `Why were the bytes from ${lost.node} to ${lost.peer} lost?`,
+    answer: `${cause}${sentenceOf(lost, inquiry.history)}`,
+    sentences: [...obstacles, loss],
+  };
+}
+
+/** A node that has been silent for so long is worth a word. */
+const silentMs = 500;
+
+/** For each other node, the latest bytes that were delivered from it in this life. */
+function latestDeliveries(history: History, node: RecordedEvent["node"], at: number): RecordedEvent[] {
+  const [lane, latest] = [history.lane(node), new Map<unknown, RecordedEvent>()];
+  const end = history.span(node, at, at)[1] - 1;
+  for (let index = end; index >= 0 && latest.size < history.lanes.length - 1; index--) {
+    const event = lane[index]!;
+    if (event.life !== lane[end]!.life) break;
+    if (event.type === "receive" && !latest.has(event.peer)) latest.set(event.peer, event);
+  }
+  return [...latest.values()];
+}
+
+/** `source`: the write of the value that a read has returned. */
+export function explainKnown(inquiry: Inquiry, event: RecordedEvent, source?: Write): Explanation {
+  const [{ history }, { at }] = [inquiry, event];
+  const node = isReply(event) ? serverOf(history, event) : event.node;
+  const deliveries = latestDeliveries(history, node, at);
+  const silent = deliveries.filter((delivery) => at - delivery.at > silentMs);
+  const obstacles = faultsTold(inquiry, faultsAround(history, { node, at }, at));
+  const heard =
+    deliveries.length === 0
+      ? `No bytes from another node are recorded at ${node} before this.`
+      : silent.length === 0
+        ? `Bytes from ${listed(deliveries.map(({ peer }) => peer!).sort())} had just been delivered to ${node}.`
+        : `${node} had got nothing ${listed(silent.map(({ peer, at: last }) => `from ${peer} for ${duration(at - last)}`))}.`;
+  const since = deliveries.length === 0 ? -Infinity : Math.min(...silent.map((delivery) => delivery.at));
+  const blindness = since === Infinity ? null : blindnessOf(history, since, at);
+  const doubt = blindness === null ? "" : ` More may have come, because ${blindness}.`;
+  const writer = source && { node: serverOf(history, source.asked), at: source.asked.at };
+  const chain = writer && chainOf(history, writer, { node, at });
+  const origin = source && `The value is that of ${quoted(source.asked)} at ${writer!.node}. `;
+  const caveat = isObservation(event) ? caveatOf(event) : coneCaveat(history);
+  return {
+    question: `What could ${node} have known?`,
+    answer: `${origin ?? ""}${causeOf(history, obstacles, { ...event, node })}${heard}${doubt} ${caveat}`,
+    sentences: inquiry.inTime([
+      ...[...(chain ?? []), ...deliveries, source?.reply ?? [], event]
+        .flat()
+        .map((each) => inquiry.tell(each)),
+      ...obstacles,
+      ...(event.name === "role" ? otherLeaders(history, event) : []).map((span) =>
+        say(`${span.node} had last reported the role “${span.role}”.`, span.event),
+      ),
+    ]),
+  };
+}

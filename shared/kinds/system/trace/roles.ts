@@ -1,0 +1,86 @@
+/** The roles of real servers over time. Each is a sample of what its node believes, so two nodes may lead at once. */
+import type { NodeId, TimeMs } from "../../../ids.ts";
+import { isLocal } from "../../algorithm/trace/session.ts";
+import { bands } from "../../../trace/bands.ts";
+import { text } from "../../../trace/detail.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+import type { LaneReader } from "../../../trace/lane-reader.ts";
+import { lastingList, leadersIn, runsSystem } from "./session.ts";
+
+export interface RoleSpan {
+  readonly node: NodeId;
+  readonly role: string;
+  readonly isLeader: boolean;
+  /** The sample with which it begins. */
+  readonly event: RecordedEvent;
+  readonly from: TimeMs;
+  /** Null while it lasts. */
+  readonly to: TimeMs | null;
+  /** The sample of a node that took the lead later, while this one still led. */
+  readonly rival: RecordedEvent | null;
+}
+
+/** Nodes are sampled one after the other, so a shorter overlap without a cut between them may be a clean change. */
+const overlapMs = 300;
+
+export const samplesIn = lastingList((event) => isLocal(event, "role"));
+
+/** Null: the node did not answer. */
+export const roleOf = ({ detail }: RecordedEvent): string | null => text(detail?.["role"]);
+
+const isCut = (history: History, link: string, at: TimeMs): boolean =>
+  bands(history).some(
+    (band) =>
+      band.kind === "partition" && band.cut.includes(link) && band.from <= at && at < (band.to ?? Infinity),
+  );
+
+/** In the order in which they began. A node that is down or does not answer has none. */
+export function roleSpans(history: History): RoleSpan[] {
+  const leaders = leadersIn(history);
+  const downs = bands(history).filter((band) => band.kind === "down");
+  const spans = [...Map.groupBy(samplesIn(history), ({ node }) => node)]
+    .flatMap(([node, samples]) =>
+      samples.flatMap((event, index) => {
+        const role = roleOf(event);
+        const down = downs.find((band) => band.node === node && band.from >= event.at);
+        const end = Math.min(samples[index + 1]?.at ?? Infinity, down?.from ?? Infinity);
+        const to = end === Infinity ? null : end;
+        return role === null
+          ? []
+          : { node, role, isLeader: leaders.includes(role), event, from: event.at, to };
+      }),
+    )
+    .sort((a, b) => a.from - b.from);
+  const leading = spans.filter(({ isLeader }) => isLeader);
+  return spans.map((span) => {
+    const overlaps = ({ node, from }: (typeof spans)[number]) =>
+      span.from < from &&
+      from < (span.to ?? Infinity) &&
+      (from + overlapMs <= (span.to ?? history.last) || isCut(history, `${node}>${span.node}`, from));
+    const rival = span.isLeader && leading.find(overlaps);
+    return { ...span, rival: rival ? rival.event : null };
+  });
+}
+
+/** The nodes that believed at a moment that they lead. */
+export const leadersAt = (history: History, at: TimeMs): RoleSpan[] =>
+  roleSpans(history).filter(({ isLeader, from, to }) => isLeader && from <= at && at < (to ?? Infinity));
+
+export const otherLeaders = (
+  history: History,
+  { node, at }: Pick<RecordedEvent, "node" | "at">,
+): RoleSpan[] => leadersAt(history, at).filter((span) => span.node !== node);
+
+/** What real servers add to the lanes of the timeline's finer levels. */
+export const systemLanes: LaneReader = {
+  roles: (history, node) =>
+    (runsSystem(history) ? roleSpans(history) : [])
+      .filter((span) => span.node === node)
+      .flatMap(({ role, isLeader, from, to, rival }) => [
+        { text: role, isLeader, from, to: rival?.at ?? to },
+        ...(rival === null
+          ? []
+          : [{ text: `still ${role}`, isLeader, isRivalled: true, from: rival.at, to }]),
+      ]),
+};

@@ -1,0 +1,119 @@
+/** The sentences about the events of real servers. The lab sees them from outside, and says no more than it saw. */
+import { listed } from "../../../text/listed.ts";
+import { plural } from "../../../text/phrases.ts";
+import { bytesText } from "../../../text/size.ts";
+import { messageOfLine } from "../../../text/log-line.ts";
+import { duration } from "../../../text/time.ts";
+import { valueText } from "../../algorithm/trace/words.ts";
+import { number, text } from "../../../trace/detail.ts";
+import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+import { cut } from "../../program/trace/sentences.ts";
+import { operationOf } from "../../program/trace/session.ts";
+import { linesOf } from "../../program/trace/words.ts";
+import { bytesOf } from "./held.ts";
+import { otherLeaders, roleOf } from "./roles.ts";
+import { isHeld, leadersIn, serverOf } from "./session.ts";
+import { requestText, sentText } from "./words.ts";
+import { isProof } from "../../../trace/proof.ts";
+
+/** "“SET k 1” (31 B)", or only the size. */
+function contentOf(send: RecordedEvent): string {
+  const [size, count] = [bytesText(bytesOf(send)), number(send.detail?.["messages"]) ?? 1];
+  if (send.name === "DATA") return size;
+  const first = sentText({ ...send, detail: { ...send.detail, messages: 1 } });
+  return `“${cut(first)}”${count > 1 ? ` and ${plural(count - 1, "more message")}` : ""} (${size})`;
+}
+
+const lossReasons: ReadonlyMap<string | null, string> = new Map([
+  ["blocked", "the link was cut"],
+  ["loss", "the link drops a share of its datagrams"],
+]);
+
+export const lossOf = ({ detail }: RecordedEvent): string =>
+  lossReasons.get(text(detail?.["reason"])) ?? "its connection ended, or nothing listened";
+
+function messageSentence(event: RecordedEvent, history: History): string {
+  const send = history.send(event.message!);
+  if (send === undefined)
+    return event.type === "lost"
+      ? `Bytes from ${event.node} were never delivered to ${event.peer}: ${lossOf(event)}.`
+      : `The lab delivered bytes from ${event.peer} to ${event.node}.`;
+  const [[delivery], lost] = [history.receives(event.message!), history.lost(event.message!)];
+  const [what, held] = [contentOf(send), isHeld(send) ? "held it, and " : ""];
+  if (event.type === "lost")
+    return `${what} from ${send.node} was never delivered to ${send.peer}: ${lossOf(event)}.`;
+  if (event.type === "receive") {
+    const waited = isHeld(send) ? `, after it had held it for ${duration(event.at - send.at)}` : "";
+    return `The lab delivered ${what} from ${send.node} to ${event.node}${waited}.`;
+  }
+  const fate =
+    delivery !== undefined
+      ? `The lab ${held}delivered it after ${duration(delivery.at - send.at)}.`
+      : lost !== undefined
+        ? `The lab ${held}never delivered it: ${lossOf(lost)}.`
+        : `The lab ${held}has not delivered it.`;
+  return `${send.node} sent ${what} to ${send.peer}. ${fate}`;
+}
+
+/** A longer list is counted. */
+const listedMax = 12;
+
+function replySentence(reply: RecordedEvent, history: History): string {
+  const [{ asked }, server] = [operationOf(history, reply), serverOf(history, reply)];
+  const { ok, value = null, size, error, definite } = reply.detail ?? {};
+  const what = `${asked === undefined ? "a request" : `“${cut(requestText(asked))}”`} of the client at ${reply.node}`;
+  const after = asked === undefined ? "" : ` after ${duration(reply.at - asked.at)}`;
+  if (ok === true) {
+    const answer =
+      value === null
+        ? reply.op === "get"
+          ? "nothing"
+          : "ok"
+        : Array.isArray(value) && value.length > listedMax
+          ? plural(value.length, "value")
+          : cut(valueText(value));
+    return `${server} answered ${what}${after}: ${answer}${size === undefined ? "" : " (only the beginning is recorded)"}.`;
+  }
+  const effect =
+    reply.op === "get" ? "" : definite === true ? " It had no effect." : " It may have had an effect.";
+  const where = server === reply.node ? "" : ` at ${server}`;
+  if (error === "timeout") return `No answer came to ${what}${where}, and it gave up${after}.${effect}`;
+  return `${what.replace(/^a/, "A")} failed${where}${after}: ${cut(text(error) ?? "no reason is recorded").replace(/\.$/, "")}.${effect}`;
+}
+
+function roleSentence(sample: RecordedEvent, history: History): string {
+  const role = roleOf(sample);
+  if (role === null) return `${sample.node} did not answer when the lab asked for its role.`;
+  const others = leadersIn(history).includes(role) ? otherLeaders(history, sample) : [];
+  const rivals =
+    others.length === 0 ? "" : ` By the latest samples, so did ${listed(others.map(({ node }) => node))}.`;
+  return `${sample.node} reported the role “${role}”.${rivals}`;
+}
+
+/** The whole sentence. Null when the general one is enough. */
+export function systemSentence(event: RecordedEvent, history: History): string | null {
+  const { name, node, message, detail } = event;
+  if (node === labLane) return isProof(event) ? text(detail?.["text"]) : null;
+  if (message !== undefined) return messageSentence(event, history);
+  if (name === "request") return `The client at ${node} began “${cut(requestText(event))}”.`;
+  if (name === "reply") return replySentence(event, history);
+  if (name === "role") return roleSentence(event, history);
+  if (name === "unknown-sender")
+    return `An unknown sender sent ${bytesText(bytesOf(event))} to ${node}.${detail?.["held"] === true ? " The lab held them." : ""}`;
+  if (name === "log")
+    return `${node} logged: ${cut(text(detail?.["note"]) ?? linesOf(event).map(messageOfLine).join(" ⏎ "))}`;
+  return name === "misbehaved" || name === "limited" ? text(detail?.["text"]) : null;
+}
+
+/** What the lab does not know about an event of this kind. Null when there is nothing to add. */
+export function caveatOf({ type, name }: RecordedEvent): string | null {
+  if (type === "send" || type === "receive")
+    return "“Delivered” means that the lab has written the bytes to the server's socket. Nobody knows when the server read them.";
+  if (name === "role")
+    return "A role is a sample of what the node believes. It changed at some time since the sample before, and two nodes may both believe that they lead.";
+  if (name === "log") return "A log line reaches the lab late, so its place on the lane proves no order.";
+  return name === "request" || name === "reply"
+    ? "A client shares the cuts of the node at which it is located. Its own traffic has no arrows."
+    : null;
+}

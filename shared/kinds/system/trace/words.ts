@@ -1,0 +1,89 @@
+/** A few words for each event of real servers: "put k = 1", "get k: 1", "SET k 1", "212 B". */
+import { plural } from "../../../text/phrases.ts";
+import { bytesText } from "../../../text/size.ts";
+import { messageOfLine } from "../../../text/log-line.ts";
+import { valueText } from "../../algorithm/trace/words.ts";
+import { number, text } from "../../../trace/detail.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+import { operationOf } from "../../program/trace/session.ts";
+import { linesOf } from "../../program/trace/words.ts";
+import { bytesOf } from "./held.ts";
+import { roleOf } from "./roles.ts";
+
+/** A longer list is counted. */
+const listLettersMax = 20;
+/** A shorter error of a read stands for its answer. */
+const errorLettersMax = 20;
+
+export function requestText({ op, key, detail }: RecordedEvent): string {
+  const [f, value] = [text(detail?.["f"]) ?? op, detail?.["value"] ?? null];
+  const asked = key === undefined ? f : `${f} ${key}`;
+  if (value === null) return asked;
+  if (f === "cas" && Array.isArray(value)) return `${asked} ${value.map(valueText).join(" → ")}`;
+  return `${asked}${key === undefined ? "" : " ="} ${valueText(value)}`;
+}
+
+function answerText({ op, detail = {} }: RecordedEvent): string {
+  const { ok, value = null, size, error, definite } = detail;
+  if (error === "timeout") return "timed out";
+  if (ok !== true && definite === true) return "refused";
+  if (ok !== true && op !== "get") return "not known";
+  if (ok !== true) return typeof error === "string" && error.length <= errorLettersMax ? error : "failed";
+  if (op !== "get") return value === false ? "no" : "ok";
+  if (size !== undefined) return "a long answer";
+  if (value === null) return "nothing";
+  if (!Array.isArray(value)) return valueText(value);
+  const all = value.map(valueText).join(", ");
+  return value.length === 0 ? "nothing" : all.length > listLettersMax ? plural(value.length, "value") : all;
+}
+
+/** Names the node that has served a reply, if that is not the client's location. */
+export function viaText({ node, detail }: RecordedEvent): string {
+  const server = text(detail?.["servedBy"]) ?? node;
+  return server === node ? "" : ` (via ${server})`;
+}
+
+/** What the client was told. */
+export const outcomeText = (reply: RecordedEvent): string => `${answerText(reply)}${viaText(reply)}`;
+
+/** A request with its outcome. */
+export function operationText(history: History, event: RecordedEvent): string {
+  const { asked, reply } = operationOf(history, event);
+  return `${asked === undefined ? "reply" : requestText(asked)}: ${reply === undefined ? "no answer" : outcomeText(reply)}`;
+}
+
+/** The name that a decoder has found, or else the size. */
+export const sentName = (send: RecordedEvent): string =>
+  send.name === "DATA" ? bytesText(bytesOf(send)) : send.name;
+
+/** The same with the decoder's line. */
+export function sentText(send: RecordedEvent): string {
+  const [name, line] = [sentName(send), text(send.detail?.["text"])];
+  const more = (number(send.detail?.["messages"]) ?? 1) - 1;
+  const said = line === null ? name : line.toUpperCase().startsWith(name) ? line : `${name} ${line}`;
+  return more > 0 ? `${said}, and ${more} more` : said;
+}
+
+const warnings: ReadonlyMap<string, string> = new Map([
+  ["bypass", "talks past the lab"],
+  ["ended", "ended by itself"],
+]);
+
+/** The words for any event on a lane. */
+export function systemText(history: History, event: RecordedEvent): string {
+  const { type, name, message, detail } = event;
+  if (type !== "local") {
+    const send = message && history.send(message);
+    return send === undefined ? name : sentText(send);
+  }
+  if (name === "request") return requestText(event);
+  if (name === "reply") return operationText(history, event);
+  if (name === "role") return roleOf(event) ?? "no answer";
+  if (name === "log") return `log: ${text(detail?.["note"]) ?? messageOfLine(linesOf(event)[0] ?? "")}`;
+  if (name === "unknown-sender") return "from an unknown sender";
+  if (name === "limited")
+    return detail?.["isOver"] === true ? "recording complete again" : "recording limited";
+  const kind = name === "misbehaved" ? text(detail?.["kind"]) : null;
+  return kind === null ? name : (warnings.get(kind) ?? kind.replaceAll("-", " "));
+}

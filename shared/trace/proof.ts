@@ -1,0 +1,101 @@
+/**
+ * The proof of a program's failure: a few sentences, and the few events that show it. A failed run's recording ends
+ * with it, as the lab's event "workload-failed", and opens there. shared/kinds/program/explain makes it.
+ */
+import { memoise } from "../memoise.ts";
+import { isRecord, number, text, texts } from "./detail.ts";
+import { listOf } from "./event-list.ts";
+import { type Json, labLane, type RecordedEvent } from "./event.ts";
+import type { History } from "./history.ts";
+
+/**
+ * - `write`: the "request" or "reply" of the client's operation whose effect the proof follows.
+ * - `hop`: the "send" of a message that arrived and that matters, mostly because it carried the value.
+ * - `dropped`: the "send" of a message that never arrived. It has a "lost" if the network dropped it.
+ * - `fault`: an event of the lab, such as "partition", "kill" or "exited".
+ * - `wrong`: the event that shows the failure, such as the "reply" of the read that missed the value.
+ * - `context`: any other event that the sentences mention, such as a "log" or a "heal".
+ */
+const proofRoles = ["write", "hop", "dropped", "fault", "wrong", "context"] as const;
+export type ProofRole = (typeof proofRoles)[number];
+
+export type ProofStep = {
+  /** The id of the event. A message is named by its "send". */
+  readonly event: number;
+  readonly role: ProofRole;
+  /** A few words for the picture: "17 dropped". */
+  readonly label: string;
+  /** The cause in a few words, for the picture: "answers without asking lin-kv". */
+  readonly note?: string;
+  /** What the event's node has from here on. For a hop, that is its receiver. */
+  readonly holds?: string;
+};
+
+export type Proof = {
+  /** What went wrong, as one sentence without a full stop: "Value 17 never reached n3 and n4". */
+  readonly headline: string;
+  /** All sentences. The first is the headline. */
+  readonly text: string;
+  /** The value that the proof follows, as short JSON text. Null when there is none, as for a crash. */
+  readonly value: string | null;
+  /** In the order of time, about a dozen at most. Empty when the recording has none of the events. */
+  readonly steps: readonly ProofStep[];
+  /** The nodes that lack the value or have misbehaved. */
+  readonly nodes: readonly string[];
+};
+
+export const isProof = ({ node, name }: RecordedEvent): boolean =>
+  node === labLane && name === "workload-failed";
+
+function stepsOf(step: Json): ProofStep[] {
+  if (!isRecord(step)) return [];
+  const [event, holds, note] = [number(step["event"]), text(step["holds"]), text(step["note"])];
+  const role = proofRoles.find((each) => each === step["role"]) ?? "context";
+  const optional = { ...(holds !== null && { holds }), ...(note !== null && { note }) };
+  return event === null ? [] : [{ event, role, label: text(step["label"]) ?? "", ...optional }];
+}
+
+/** Reads a proof from the detail of its event, which may come from any file. Null when it is not one. */
+export function proofOf(detail: Json | undefined): Proof | null {
+  if (!isRecord(detail)) return null;
+  const { headline, text: all, value, steps, nodes } = detail;
+  if (typeof headline !== "string") return null;
+  return {
+    headline,
+    text: text(all) ?? `${headline}.`,
+    value: text(value),
+    steps: Array.isArray(steps) ? steps.flatMap(stepsOf) : [],
+    nodes: texts(nodes),
+  };
+}
+
+const eventsIn = memoise((history: History) => listOf(history, isProof));
+
+/** The proofs of a session, each with the lab's event that reports it. The first is the one to show. */
+export const proofsIn = (history: History): (Proof & { readonly event: RecordedEvent })[] =>
+  [...history.lasting.filter(isProof), ...eventsIn(history)()].flatMap((event) => {
+    const proof = proofOf(event.detail);
+    return proof === null ? [] : [{ ...proof, event }];
+  });
+
+/** The event for a session in which events have new ids. The proof loses the steps that have none. */
+export function withNewIds(
+  event: RecordedEvent,
+  ids: ReadonlyMap<number | undefined, number>,
+): RecordedEvent {
+  const proof = isProof(event) ? proofOf(event.detail) : null;
+  if (proof === null) return event;
+  const steps = proof.steps.flatMap((step) =>
+    ids.has(step.event) ? { ...step, event: ids.get(step.event)! } : [],
+  );
+  return { ...event, detail: { ...proof, steps } };
+}
+
+/** The fields of a violated expectation's result. The recording of the run takes the proof from `detail`. */
+export const resultFieldsOf = (
+  proof: Proof,
+): { found: string; proof: number[]; detail: { proof: Proof } } => ({
+  found: proof.text,
+  proof: proof.steps.map(({ event }) => event),
+  detail: { proof },
+});

@@ -1,0 +1,142 @@
+/** Step by hand, by clicks and keys, in a real browser over the real lab. */
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
+import { cliEntry } from "../../../../entries.ts";
+import { RealWindow } from "../../../shell/real-window.ts";
+import { dropFile } from "../../../transfer/ways.ts";
+import { click, forgetfulAcceptor, openByHand, takeDiskAway } from "./by-hand.ts";
+
+const real = new RealWindow(2);
+const folder = mkdtempSync(join(tmpdir(), "lightcone-by-hand-"));
+const saved = join(folder, "paxos-by-hand.yaml");
+
+const lightcone = (...words: string[]) =>
+  spawnSync(process.execPath, [cliEntry, ...words], { cwd: folder, encoding: "utf8" });
+const properties = () => real.page.getByRole("list", { name: "Properties" }).innerText();
+const steps = () => real.page.getByRole("region", { name: "Steps" });
+const currentStep = () => steps().locator("[aria-current]").textContent();
+const drawnWords = () => real.panel("hand").locator("[data-timeline] svg text").allTextContents();
+
+async function press(...keys: string[]): Promise<void> {
+  for (const key of keys) {
+    await real.page.keyboard.press(key);
+    await real.idle();
+  }
+}
+
+async function openScenario(path: string): Promise<void> {
+  const chooser = real.page.waitForEvent("filechooser");
+  await real.command("Open a scenario by hand");
+  await (await chooser).setFiles(path);
+}
+
+beforeAll(async () => {
+  await real.start();
+  await real.open({ width: 1440, height: 860 });
+});
+afterAll(async () => {
+  await real.end();
+  rmSync(folder, { recursive: true, force: true });
+});
+afterEach(() => {
+  expect(real.complaints.splice(0)).toEqual([]);
+});
+
+it("breaks Paxos without a disk by clicks, and goes back", async () => {
+  await openByHand(real.page, "Paxos");
+  await takeDiskAway(real.page);
+  await click(real.page, ...forgetfulAcceptor);
+  expect(await properties()).toContain("“one value is chosen” is broken");
+  expect(await drawnWords()).toEqual(expect.arrayContaining(["propose milk", "chose milk", "chose eggs"]));
+
+  await click(real.page, "Back");
+  expect(await properties()).toContain("“one value is chosen” holds so far");
+  expect(await drawnWords()).not.toContain("chose eggs");
+  await real.button("Drop ACCEPTED B → C").hover();
+  await expect.poll(drawnWords).toContain("drop ACCEPTED");
+  await click(real.page, "Forward");
+  expect(await properties()).toContain("is broken");
+});
+
+it("saves a scenario that the simulator finds violated, and that real processes refuse", async () => {
+  const download = real.page.waitForEvent("download");
+  await click(real.page, "Save as scenario");
+  expect((await download).suggestedFilename()).toBe("paxos-by-hand.yaml");
+  await (await download).saveAs(saved);
+
+  expect(lightcone("simulate", saved)).toMatchObject({
+    status: 1,
+    stdout: expect.stringContaining('"one value is chosen" is false'),
+  });
+  expect(lightcone("run", saved).stderr).toContain("cannot be played on real processes");
+  expect(readdirSync(join(folder, "run-paxos-by-hand-1"))).toContain("verdict.json");
+});
+
+it("does not break Paxos by the same choices with the disk, and judges the end when it has been let run", async () => {
+  await real.page.getByRole("button", { name: /^Back to: .*disk/ }).click();
+  await real.idle();
+  expect(await currentStep()).toBe("12 deliver ACCEPTED B → C");
+  expect(await properties()).toContain("“one value is chosen” holds so far");
+  await click(real.page, "Let it run");
+  expect(await properties()).toMatch(/chosen” holds\s+“every proposer knows” holds$/);
+});
+
+it("is used by keys alone, also in lecture mode", async () => {
+  await press("Home", "PageDown", "l", "ArrowDown", "ArrowDown", "c", "x", "2", "l");
+  expect(await steps().getByRole("button").allTextContents()).toEqual([
+    "0 the nodes start",
+    '1 propose "milk" at A',
+    "2 duplicate PREPARE A → B",
+    "3 drop PREPARE A → B",
+    "4 deliver PREPARE A → B",
+  ]);
+  await click(real.page, "Bring them back");
+  expect(await steps().getByRole("button").count()).toBe(14);
+});
+
+it("opens the saved scenario with its algorithm and its assumptions, to step on", async () => {
+  await openByHand(real.page, "Ricart-Agrawala");
+  const wrong = join(folder, "wrong.yaml");
+  writeFileSync(wrong, readFileSync(saved, "utf8").replace("PROMISE", "PROMISED"));
+  await openScenario(wrong);
+  await real.page
+    .getByText(/wrong\.yaml:\d+: Paxos has no message "PROMISED"/)
+    .first()
+    .waitFor();
+
+  await openScenario(saved);
+  await real.page.getByText("is broken").first().waitFor();
+  await click(real.page, "Deliver CHOSEN A → B");
+  expect(await currentStep()).toBe("13 deliver CHOSEN A → B");
+});
+
+it("keeps the later steps when an edit makes one impossible", async () => {
+  await click(real.page, "paxos.ts");
+  const code = readFileSync(join(import.meta.dirname, "../../../../../assets/algorithms/paxos.ts"), "utf8");
+  const paste = async (text: string) => {
+    await real.page.getByRole("region", { name: "Code" }).getByRole("textbox").press("ControlOrMeta+A");
+    await real.page.keyboard.insertText(text);
+    await press("ControlOrMeta+Enter");
+  };
+  await paste(code.replace('send(all, "ACCEPT"', 'send("C", "ACCEPT"'));
+  await real.page.getByRole("alert").getByText("No ACCEPT waits from A to B").waitFor();
+  expect([await currentStep(), await steps().getByRole("button").count()]).toEqual([
+    "3 deliver PROMISE B → A",
+    14,
+  ]);
+  await paste(code);
+  expect(await currentStep()).toBe("13 deliver CHOSEN A → B");
+});
+
+it("plays the saved scenario in the Lab, like any other", async () => {
+  await real.goTo("Lab");
+  await dropFile(real.page, "paxos-by-hand.yaml", readFileSync(saved));
+  await expect
+    .poll(() => real.page.evaluate("window.__lightcone.lab().studio.run?.verdict?.verdict"), {
+      timeout: 60_000,
+    })
+    .toBe("violated");
+});

@@ -1,0 +1,68 @@
+/** The Merkle diff in a real browser, over real nodes. */
+import { describe, expect, it } from "vitest";
+import { Axe } from "../../../shell/axe.ts";
+import { useRealWindow } from "../../../shell/real-window.ts";
+
+describe("the Merkle diff", () => {
+  const real = useRealWindow();
+  const view = () => real.panel("merkle");
+  const tree = (words: RegExp) => view().getByRole("img", { name: words });
+
+  it("shows a repair on demand, and steps back through its messages when enlarged", async () => {
+    const { page, button, complaints } = real;
+    const axe = new Axe(real);
+    await view().getByText("No keys yet.").waitFor();
+    await tree(/node-1 and node-2: the roots are equal/).waitFor();
+    await button("Make these two differ").focus();
+    await page.keyboard.press("Enter");
+    await view().getByText("1 of 40 keys differs.").waitFor();
+    await tree(/the roots differ; 15 of 16 equal/).waitFor();
+    await view().getByText("1: milk").waitFor();
+    await view().getByText("2: bread").waitFor();
+    await page.getByText("rule: keep the difference").first().waitFor();
+    await axe.look("a difference", '[data-part="merkle"]');
+    await button("Compare and repair").and(page.locator(":focus")).waitFor();
+    await page.keyboard.press("Enter");
+    await view().getByText("1 of 40 keys was repaired.").waitFor();
+    await view().getByText("repairs", { exact: true }).waitFor({ state: "attached" });
+
+    await real.enlarge("merkle");
+    await view()
+      .getByRole("button", { name: /1 key repaired/ })
+      .click();
+    await axe.look("a repair", '[data-part="merkle"]');
+    await button("First message").click();
+    await view()
+      .getByText(/one hash over all the keys both own/)
+      .waitFor();
+    await tree(/not compared yet/).waitFor();
+    await button("Next message").click();
+    await tree(/: the roots differ$/).waitFor();
+    await view().getByLabel("against").selectOption("node-3");
+    await button("Compare now").click();
+    await view().getByText("One hash was enough.").waitFor();
+    expect(axe.found).toEqual([]);
+    expect(complaints).toEqual([]);
+  });
+
+  it("finds the two sides of a partition by itself", async () => {
+    const { running, complaints } = real;
+    await running.call("data.put", { node: "node-1", key: "cart", value: "bread", w: 3 });
+    await running.call("partition.make", { kind: "isolate", node: "node-3" });
+    await running.call("data.put", { node: "node-1", key: "cart", value: "milk", w: 1 });
+    await running.call("data.put", { node: "node-3", key: "cart", value: "eggs", w: 1 });
+    await view().getByText("Heal the network to see the repair.").waitFor();
+    await view()
+      .getByText(/node-[12] against node-3/)
+      .waitFor();
+    await view()
+      .getByText(/[12]: milk/)
+      .waitFor();
+    await view().getByText("3: eggs").waitFor();
+    await running.call("partition.heal", {});
+    await view()
+      .getByText(/Repaired (meanwhile )?by a hint|was repaired/)
+      .waitFor();
+    expect(complaints).toEqual([]);
+  });
+});

@@ -1,0 +1,159 @@
+/** What the Merkle diff picks and says, over simulated clusters. */
+import { describe, expect, it } from "vitest";
+import {
+  describeCost,
+  describeMessage,
+  describeOutcome,
+} from "../../../../../renderer/kinds/store/merkle/describe.ts";
+import {
+  descentOf,
+  describeLevel,
+  type Scene,
+  sceneOf,
+} from "../../../../../renderer/kinds/store/merkle/scene.ts";
+import { type Focus, focusAt } from "../../../../../shared/kinds/store/trace/divergence/focus.ts";
+import { asKey, asNodeId } from "../../../../../shared/ids.ts";
+import { exchangesAt } from "../../../../../shared/kinds/store/trace/exchange.ts";
+import { modelAt } from "../../../../../shared/trace/model.ts";
+import { onlyComparisons, pair, Watched } from "../../../../shared/kinds/store/trace/divergence/watched.ts";
+
+const nodes = ["A", "B", "C"];
+const [A, C] = pair("A", "C");
+
+function scenesOf({ history }: Watched, focus: Focus): Scene[] {
+  const { exchange } = focus;
+  const model = modelAt(history, null);
+  if (exchange === null) return [sceneOf(focus, { history, model, followed: null, canAct: true })];
+  const descent = descentOf(focus, exchange, exchange.messages.length, history);
+  return Array.from({ length: descent.stages + 1 }, (_, stage) => descent.sceneAt(stage));
+}
+
+const said = (watched: Watched, focus = watched.focus()) =>
+  scenesOf(watched, focus).at(-1)!.sentences.join(" ");
+
+const shown = ({ diff, lead }: Focus) => `${diff.pair.join("")} ${lead!.key}`;
+
+describe("the scene of the Merkle diff", () => {
+  it("is calm without keys and with equal ones", () => {
+    const watched = Watched.of(nodes);
+    expect(said(watched)).toBe("No keys yet. Equal roots mean equal data.");
+    watched.fill(3);
+    expect(said(watched)).toBe("All 3 keys are equal. One hash proves it.");
+  });
+
+  it("shows a difference during a partition, then the hint that repaired it, and then nothing", () => {
+    const watched = Watched.of(nodes, { antiEntropyInterval: 0 });
+    watched.fill(3);
+    watched.lab.act({ name: "isolate", value: C });
+    watched.lab.put("A", "key-1", "new");
+    expect(watched.focus()).toMatchObject({ diff: { pair: ["A", "C"] }, lead: { key: "key-1" } });
+    expect(said(watched)).toBe("1 of 3 keys differs. Heal the network to see the repair.");
+    watched.lab.run(1_500);
+    watched.lab.act({ name: "heal", value: "cuts" });
+    watched.lab.until(() => watched.lab.events.at(-1)!.name === "hints-delivered", 60_000);
+    watched.lab.run(5_000);
+    expect(said(watched)).toBe("1 of 3 keys differed. Repaired by a hint.");
+    watched.lab.run(15_000);
+    expect(said(watched)).toBe("All 3 keys are equal. One hash proves it.");
+  });
+
+  it("names no total when the nodes hold keys that the recording does not know", () => {
+    const watched = Watched.of(nodes, onlyComparisons);
+    watched.fill(5);
+    const joined = watched.history.last;
+    const saidAfter = (act: () => void) => {
+      act();
+      watched.lab.run(20_000);
+      watched.lab.get("A", "key-0");
+      const history = watched.joinedAt(joined);
+      const model = modelAt(history, null);
+      const focus = focusAt(history, model, null, {
+        followed: null,
+        pair: [A, C],
+        exchange: null,
+        before: null,
+      })!;
+      return sceneOf(focus, { history, model, followed: null, canAct: true }).sentences[0];
+    };
+    expect(saidAfter(() => watched.compare("A", "C"))).toBe("All their keys are equal.");
+    expect(saidAfter(() => watched.lab.put("A", "key-1", "new"))).toBe("All their keys are equal.");
+    expect(saidAfter(() => watched.writeWithout("C", ["key-2"]))).toBe("1 key differs.");
+  });
+
+  it("leads to the followed key, and otherwise stays where it was", () => {
+    const watched = Watched.of(nodes, onlyComparisons);
+    watched.writeWithout("B", ["one"]);
+    watched.writeWithout("C", ["two", "three"]);
+    const before = { pair: pair("B", "C"), key: asKey("two") };
+    expect(shown(watched.focus({ followed: asKey("three") }))).toBe("AC three");
+    expect(shown(watched.focus({ followed: asKey("other"), before }))).toBe("BC two");
+    expect(shown(watched.focus({ followed: asKey("three"), pair: pair("A", "B") }))).toBe("AB one");
+  });
+
+  it("descends with a comparison, and keeps its repair when a second one finds nothing", () => {
+    const watched = Watched.of(nodes, onlyComparisons);
+    watched.fill(100);
+    watched.writeWithout("C", ["key-7"]);
+    for (const _ of [1, 2]) {
+      watched.compare("A", "C");
+      watched.lab.run(1_000);
+    }
+    const scenes = scenesOf(watched, watched.focus());
+    expect(scenes.map(({ values, sentences }) => `${values}: ${sentences.join(" ")}`)).toMatchInlineSnapshot(`
+      [
+        "open: A sends its root. Does C have the same?",
+        "open: The roots differ. So some key must differ.",
+        "open: 15 of 16 equal. Only what differs is opened.",
+        "differs: Comparing 24 hashes finds 1 key. The nodes check once more.",
+        "travels: Comparing 24 hashes finds 1 key. The repair travels.",
+        "repaired: 1 of 100 keys was repaired. Comparing 24 hashes found it.",
+      ]
+    `);
+    expect(scenes.at(-1)!.levels.map((level) => describeLevel(level, true))).toMatchInlineSnapshot(`
+      [
+        "the roots differed",
+        "15 of 16 equal",
+        "4 of 5 keys equal",
+      ]
+    `);
+  });
+
+  it("says that a read was faster than the comparison, and never equal above roots that differ", () => {
+    const watched = Watched.of(nodes, { ...onlyComparisons, readRepair: "background" });
+    watched.writeWithout("C", ["cart"]);
+    watched.compare("A", "C");
+    watched.lab.run(100);
+    watched.lab.get("C", "cart");
+    watched.lab.run(1_000);
+    const exchange = exchangesAt(watched.history, null, 1)[0]!;
+    expect(exchange.ended?.outcome).toBe("equal");
+    expect(describeOutcome(watched.history, exchange)).toBe("repaired meanwhile by a read repair");
+    const before = { pair: pair("A", "C"), key: null };
+    expect(said(watched, watched.focus({ before }))).toBe(
+      "1 of 1 key differed. Repaired meanwhile by a read repair.",
+    );
+    expect(said(watched, watched.focus({ exchange }))).toBe(
+      "The roots differed. Repaired meanwhile by a read repair.",
+    );
+  });
+
+  it("does not call the roots equal when that answer came after the comparison was given up", () => {
+    const watched = Watched.of(nodes, onlyComparisons);
+    watched.fill(1);
+    const late = { do: "delay", message: "COMPARED", from: asNodeId("C"), to: A, by: 1_500 } as const;
+    watched.lab.act({ name: "rule", value: late });
+    watched.compare("A", "C");
+    watched.lab.run(2_000);
+    const focus = watched.focus();
+    expect(said(watched, focus)).toBe("The comparison was given up. No answer came from C in time.");
+    expect(scenesOf(watched, focus).at(-1)!.levels[0]!.twigs[0]!.verdict).toBe("open");
+    expect(describeMessage(focus.exchange!, focus.exchange!.messages[1]!)).toBe(
+      "C answers. The message did not arrive in time.",
+    );
+  });
+
+  it("speaks of a saving only when there was one", () => {
+    expect(describeCost(1_200, 48_000)).toBe("1.2 kB instead of 48 kB for all keys (2.5 %)");
+    expect(describeCost(1_600, 654)).toBe("1.6 kB");
+  });
+});

@@ -1,0 +1,39 @@
+/** What the window says of a group whose nodes the lab does not all hear. */
+import { expect, it } from "vitest";
+import { factsOf } from "../../../../../renderer/cluster/node-facts.ts";
+import { describeGroup } from "../../../../../renderer/kinds/store/raft/describe.ts";
+import { modelAt } from "../../../../../shared/trace/model.ts";
+import { groupsOf } from "../../../../../shared/kinds/store/trace/raft/groups.ts";
+import { Watched } from "../../../../shared/kinds/store/trace/divergence/watched.ts";
+
+const watched = Watched.of(["A", "B", "C"], { consistency: "strong" });
+const joined = watched.history.first - 1;
+watched.lab.put("A", "key", "value");
+watched.lab.run(1_000);
+const { node, term } = groupsOf(modelAt(watched.history, null))[0]!.leader!;
+
+function withoutLeader(from: number) {
+  const lost = [from, "disconnected", { node }] as const;
+  const history = watched.joinedAt(joined, [lost], (event) => event.node === node && event.at > from);
+  return modelAt(history, null);
+}
+
+const saidWithoutLeader = (from: number) => describeGroup(groupsOf(withoutLeader(from))[0]!);
+
+it("gives no crown in the cluster view to a leader that the lab has lost", () => {
+  const models = [modelAt(watched.history, null), withoutLeader(watched.history.last)];
+  const leads = models.map(
+    (model) => factsOf(model, [], new Map()).find((each) => each.node === node)!.leads,
+  );
+  expect(leads).toEqual([expect.stringMatching(/^lead/), null]);
+});
+
+it("does not say that a node still leads when the lab has lost it", () => {
+  expect(saidWithoutLeader(watched.history.last)).toContain(
+    `${node} led term ${term} when the lab last heard it.`,
+  );
+});
+
+it("does not say that nobody leads when the lab has never heard the leader", () => {
+  expect(saidWithoutLeader(joined)).toContain("None of the nodes that the lab hears leads.");
+});

@@ -1,0 +1,40 @@
+import { describe, expect, it } from "vitest";
+import { changeAt, nextName } from "../../../../../renderer/kinds/store/ring/change.ts";
+import { type Detail, labLane } from "../../../../../shared/trace/event.ts";
+import { modelAt } from "../../../../../shared/trace/model.ts";
+import { recorded, TraceBuilder } from "../../../../shared/trace/events.ts";
+
+describe("the join or leave that the ring shows", () => {
+  const trace = new TraceBuilder();
+  const happen = (node: string, name: string, detail: Detail) => {
+    trace.local(node, name, { op: node === labLane ? "lab" : "internal", detail });
+    return trace.events.at(-1)!.at;
+  };
+  happen(labLane, "cluster", { nodes: ["node-1", "node-2"], n: 1, virtualNodes: 150 });
+  happen(labLane, "node-added", { node: "node-1" });
+  const founded = happen(labLane, "node-added", { node: "node-2" });
+  const added = happen(labLane, "node-added", { node: "node-3" });
+  happen("node-3", "start", {});
+  const receiving = happen("node-3", "move", { about: "node-3", kind: "join", phase: "receiving" });
+  const done = happen("node-3", "move", { about: "node-3", kind: "join", phase: "done" });
+  const leaving = happen("node-3", "move", { about: "node-3", kind: "leave", phase: "receiving" });
+  const removed = happen(labLane, "node-removed", { node: "node-3" });
+  const { history } = recorded(trace.events);
+  const shown = (at: number, recentMs: number) => changeAt(history.lab, modelAt(history, at), recentMs);
+
+  it("is the newest one before the cursor, and never the start of the cluster", () => {
+    expect(shown(founded, 60_000)).toBeNull();
+    expect(shown(added, 60_000)).toMatchObject({ kind: "join", node: "node-3" });
+    expect(shown(leaving, 60_000)).toMatchObject({ kind: "leave", node: "node-3" });
+    expect(shown(removed, 60_000)).toMatchObject({ kind: "leave", node: "node-3" });
+  });
+
+  it("stays beyond its time only while keys are on their way", () => {
+    expect(shown(receiving, 0)).toMatchObject({ kind: "join", node: "node-3" });
+    expect(shown(done, 0)).toBeNull();
+  });
+
+  it("is previewed with a number that no removed node had", () => {
+    expect(nextName(modelAt(history, null))).toBe("node-4");
+  });
+});

@@ -1,0 +1,76 @@
+/** The ring and the cluster picture in the whole window, over real nodes. */
+import { describe, expect, it } from "vitest";
+import { Axe } from "../../../shell/axe.ts";
+import { useRealWindow } from "../../../shell/real-window.ts";
+
+const real = useRealWindow();
+
+const drawn = (view: string, text: string | RegExp) =>
+  real.panel(view).locator("svg text").getByText(text, { exact: true });
+
+describe("ring and cluster", () => {
+  it("follow a key into a partition, and a selected node", async () => {
+    const { page, running, panel } = real;
+    await drawn("ring", "150 places each").waitFor();
+    await running.call("data.put", { node: "node-1", key: "cart", value: "bread", w: 3 });
+    await drawn("ring", "nodes 1, 2, 3").waitFor();
+    await expect.poll(() => drawn("cluster", "bread").count()).toBe(3);
+
+    await running.call("partition.make", { kind: "isolate", node: "node-3" });
+    await running.call("data.put", { node: "node-1", key: "cart", value: "milk" });
+    await panel("cluster").getByText("Copies of cart · node-3 cut off").waitFor();
+    await expect.poll(() => drawn("cluster", "milk").count()).toBe(2);
+    expect(await drawn("cluster", "bread").count()).toBe(1);
+    expect(await panel("cluster").locator("[data-link]").count()).toBe(1);
+
+    await page.locator("[data-node=node-3]").click();
+    await panel("ring").locator("[data-loud=node-3]").waitFor();
+    await drawn("cluster", /^(suspected|thought dead)/).waitFor();
+    const axe = new Axe(real);
+    for (const view of ["cluster", "ring"]) await axe.look(view, `[data-part="${view}"]`);
+    expect([...axe.found, ...real.complaints]).toEqual([]);
+  });
+
+  it("show with the slider why a node has many places, and say that it is a what-if", async () => {
+    const { page, panel } = real;
+    await real.enlarge("ring");
+    const shares = panel("ring").getByRole("region", { name: "Share of the ring" }).getByRole("button");
+    const spread = async () => {
+      const percents = (await shares.locator("b").allInnerTexts()).map((text) => Number.parseInt(text, 10));
+      return Math.max(...percents) - Math.min(...percents);
+    };
+    await expect.poll(() => shares.count()).toBe(3);
+    expect(await spread()).toBeLessThan(10);
+    await page.getByRole("slider", { name: "Places for each node" }).press("Home");
+    await page.getByText("Only a what-if: this cluster has 150.").waitFor();
+    expect(await spread()).toBeGreaterThan(20);
+    expect(await panel("ring").locator("[data-look]").count()).toBe(3);
+    for (const fold of await panel("ring").locator("summary").all()) await fold.click();
+    const axe = new Axe(real);
+    await axe.look("large ring", '[data-part="ring"]');
+    expect([...axe.found, ...real.complaints]).toEqual([]);
+  });
+
+  it("show a join and a leave when they happen, and a removed node on no side", async () => {
+    const { running, panel } = real;
+    await running.call("node.add", {});
+    await panel("ring")
+      .locator("figcaption")
+      .getByText("node-4 joins, and takes keys from all others")
+      .waitFor();
+    await drawn("ring", "new").waitFor();
+    await running.call("node.kill", { node: "node-4" });
+    await drawn("cluster", "killed").waitFor();
+    await running.call("partition.make", {
+      kind: "custom",
+      groups: [["node-1", "node-2"], ["node-3"], ["node-4"]],
+    });
+    await panel("cluster").getByText("cut into 3 sides").waitFor();
+    await running.call("node.remove", { node: "node-4" });
+    await panel("ring")
+      .locator("figcaption")
+      .getByText("node-4 leaves, and its keys go to all others")
+      .waitFor();
+    await panel("cluster").getByText("node-3 cut off").waitFor();
+  });
+});

@@ -1,0 +1,133 @@
+import * as fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { distance } from "../../../../../renderer/cluster/geometry.ts";
+import { arcsOf, movesBetween, sharesOf, walk } from "../../../../../shared/kinds/store/ring/arcs.ts";
+import { keysToCount, previewOf } from "../../../../../renderer/kinds/store/ring/preview.ts";
+import { sceneOf } from "../../../../../renderer/kinds/store/ring/scene.ts";
+import type { RingSubject } from "../../../../../renderer/kinds/store/ring/subject.ts";
+import { captionOf, headlineOf, middleOf } from "../../../../../renderer/kinds/store/ring/captions.ts";
+import { asKey, asNodeId } from "../../../../../shared/ids.ts";
+import { Ring } from "../../../../../shared/kinds/store/ring/ring.ts";
+
+const small = { width: 340, height: 250, em: 13 };
+const large = { width: 720, height: 680, em: 13 };
+const numbered = (count: number, places: number) =>
+  Ring.of(
+    Array.from({ length: count }, (_, i) => asNodeId(`node-${i + 1}`)),
+    places,
+  );
+
+function subjectOf(ring: Ring, topic: RingSubject["topic"], dots: readonly number[] = []): RingSubject {
+  return {
+    ring,
+    topic,
+    shares: sharesOf(arcsOf(ring.points)),
+    down: new Map(),
+    active: null,
+    dots,
+    leaders: [],
+  };
+}
+
+function walking(ring: Ring, key: string, n: number, standIns: readonly string[] = []): RingSubject {
+  const position = ring.position(asKey(key));
+  return subjectOf(ring, { kind: "key", key, position, steps: walk(ring.points, position, n, standIns) });
+}
+
+function changing(ring: Ring, kind: "join" | "leave", name: string): RingSubject {
+  const node = asNodeId(name);
+  const [before, after] = kind === "join" ? [ring.without(node), ring] : [ring, ring.without(node)];
+  const keys = keysToCount([]);
+  const [moves, preview] = [
+    movesBetween(before.points, after.points),
+    previewOf(keys.drawn, before, after, 3),
+  ];
+  const change = { kind, node, isPreview: false };
+  return subjectOf(ring, { kind: "change", change, before, after, moves, keys, preview }, keys.drawn);
+}
+
+const anyRing = fc
+  .tuple(fc.integer({ min: 2, max: 32 }), fc.constantFrom(1, 2, 3, 8, 20, 150))
+  .map(([count, places]) => numbered(count, places));
+
+describe("the picture of the ring", () => {
+  it("has a full disc for each owner of the key and for no other node, all apart and inside", () => {
+    const key = fc.string({ minLength: 1 });
+    const property = fc.property(
+      anyRing,
+      key,
+      fc.integer({ min: 1, max: 7 }),
+      fc.boolean(),
+      (ring, name, n, isLarge) => {
+        const size = isLarge ? large : small;
+        const { centre, lens, ring: track } = sceneOf(walking(ring, name, n), size, isLarge);
+        const { discs } = lens ?? track;
+        const full = discs.filter(({ look }) => look === "full").map(({ node }) => node);
+        expect(full.toSorted()).toEqual(ring.owners(asKey(name), n).toSorted());
+        for (const [index, disc] of discs.entries()) {
+          const [x, y] = [centre.x + disc.x, centre.y + disc.y];
+          expect(Math.min(x, y, size.width - x, size.height - y)).toBeGreaterThanOrEqual(disc.radius);
+          for (const other of discs.slice(index + 1))
+            expect(distance(disc, other)).toBeGreaterThanOrEqual(disc.radius + other.radius);
+        }
+      },
+    );
+    fc.assert(property);
+  });
+
+  it("names the node that joins or leaves, and has something loud, however many places there are", () => {
+    const property = fc.property(
+      anyRing,
+      fc.constantFrom("join", "leave"),
+      fc.boolean(),
+      (ring, kind, isLarge) => {
+        const scene = sceneOf(changing(ring, kind, "node-2"), isLarge ? large : small, isLarge);
+        const { discs, bands } = scene.lens ?? scene.ring;
+        expect(discs.map(({ node }) => node)).toContain("node-2");
+        const loud = bands.filter(({ isLoud }) => isLoud);
+        expect(loud.length).toBeGreaterThan(0);
+        for (const { node } of loud) expect(node === "node-2").toBe(kind === "join");
+      },
+    );
+    fc.assert(property);
+  });
+
+  it("is magnified only when the places do not fit on the ring", () => {
+    expect(sceneOf(walking(numbered(5, 3), "cart", 3), small, false).lens).toBeNull();
+    expect(sceneOf(walking(numbered(5, 8), "cart", 3), large, true).lens).toBeNull();
+    expect(sceneOf(walking(numbered(5, 150), "cart", 3), small, false).lens).not.toBeNull();
+  });
+
+  it("tells a dead owner and its stand-in apart", () => {
+    const subject = {
+      ...walking(numbered(5, 150), "cart", 3, ["node-3"]),
+      down: new Map([["node-2", "killed"]]),
+    };
+    const { lens, notes } = sceneOf(subject, small, false);
+    expect(lens!.discs.map(({ node, look }) => `${node} ${look}`)).toEqual([
+      "node-2 down",
+      "node-5 full",
+      "node-1 full",
+      "node-3 stand-in",
+    ]);
+    expect(notes.map(({ text }) => text)).toEqual(["cart", "killed", "stand-in"]);
+    expect(captionOf(subject, true)).toBe("Owner node-2 is killed; node-3 stands in");
+  });
+
+  it("says in the small lens whose arc a joining node has taken", () => {
+    const { notes } = sceneOf(changing(numbered(6, 150), "join", "node-6"), small, false);
+    expect(notes.map(({ text }) => text)).toEqual(["new", "was node-2’s"]);
+  });
+
+  it("says how many keys a join moves, and has that many loud dots", () => {
+    const subject = changing(Ring.of(["A", "B", "C", "D", "E"].map(asNodeId), 1), "join", "E");
+    const { dots, notes } = sceneOf(subject, large, true);
+    const moved = dots.filter(({ receiver }) => receiver === "E").length;
+    expect(middleOf(subject, true).map(({ text }) => text)).toEqual([
+      `${moved} of 20 keys`,
+      "move from C to E",
+    ]);
+    expect(notes.map(({ text }) => text)).toEqual(["new", "was C’s"]);
+    expect(headlineOf(subject)[0]).toBe("E joins, and takes keys from C only.");
+  });
+});

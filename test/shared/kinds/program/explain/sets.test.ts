@@ -1,0 +1,201 @@
+/** How an element of a set was lost, for each way to lose one and each way to write it into a body. */
+import { expect, it } from "vitest";
+import type { Detail } from "../../../../../shared/trace/event.ts";
+import { expectTranscripts, Stage } from "./stage.ts";
+
+type Wording = (value: number) => Detail;
+const plain: Wording = (message) => ({ message });
+const upTo = (count: number) => Array.from({ length: count }, (_, index) => index);
+const [some, all] = [upTo(17), upTo(18)];
+
+/** Nodes in a line, through which the values 0 to 16 have passed. */
+function line(count: number, wording = plain): Stage {
+  const stage = new Stage("broadcast", count);
+  for (const message of some) {
+    stage.call("n0", { kind: "broadcast", message });
+    for (let to = 1; to < count; to++)
+      stage.pass(`n${to - 1}`, `n${to}`, { type: "gossip", ...wording(message) });
+    stage.wait(180);
+  }
+  return stage;
+}
+
+const gossip = (wording = plain) => ({ type: "gossip", ...wording(17) });
+const broadcast = (stage: Stage) => stage.call("n0", { kind: "broadcast", message: 17 });
+
+/** 17 is dropped on its way to n1. Afterwards n0 sends what `later` gives. */
+function dropped(wording: Wording, later?: Detail): Stage {
+  const stage = line(3, wording);
+  stage.partition(["n0"], ["n1", "n2"]);
+  broadcast(stage);
+  stage.lose("n0", "n1", gossip(wording));
+  stage.wait(2_000);
+  stage.heal();
+  if (later !== undefined) stage.pass("n0", "n1", { type: "gossip", ...later });
+  stage.readAll(all, some, some);
+  return stage;
+}
+
+const opaque: Wording = (value) => ({ data: btoa(`value ${value}`) });
+
+it("tells how an element was lost", () =>
+  expectTranscripts("sets", {
+    "dropped and never sent again": () => dropped(plain).transcript(),
+    "dropped after two hops, and in two retries"() {
+      const stage = line(4);
+      stage.partition(["n0", "n1", "n2"], ["n3"]);
+      broadcast(stage);
+      stage.pass("n0", "n1", gossip());
+      stage.pass("n1", "n2", gossip());
+      for (let retry = 0; retry < 3; retry++) {
+        stage.lose("n2", "n3", gossip());
+        stage.wait(1_000);
+      }
+      stage.heal();
+      stage.readAll(all, all, all, some);
+      return stage.transcript();
+    },
+    "dropped by a cut that never ends"() {
+      const stage = line(2);
+      stage.partition(["n0"], ["n1"]);
+      broadcast(stage);
+      stage.lose("n0", "n1", gossip());
+      stage.readAll(all, some);
+      return stage.transcript();
+    },
+    "not passed on"() {
+      const stage = line(3);
+      broadcast(stage);
+      stage.pass("n0", "n1", gossip());
+      stage.readAll(all, all, some);
+      return stage.transcript();
+    },
+    "no message at all"() {
+      const stage = new Stage("broadcast", 3);
+      for (const message of upTo(3)) stage.call("n0", { kind: "broadcast", message });
+      stage.readAll(upTo(3), [], []);
+      return stage.transcript();
+    },
+    "delivered but not read"() {
+      const stage = line(2);
+      broadcast(stage);
+      stage.pass("n0", "n1", gossip());
+      stage.readAll(all, some);
+      return stage.transcript();
+    },
+    "read, and then replaced by an older set"() {
+      const stage = line(2, (value) => ({ set: upTo(value + 1) }));
+      broadcast(stage);
+      stage.call("n0", { kind: "read" }, all);
+      stage.wait(300);
+      stage.pass("n1", "n0", { type: "gossip", set: some });
+      stage.readAll(some, some);
+      return stage.transcript();
+    },
+    "lost with the memory of a killed node"() {
+      const stage = line(2);
+      broadcast(stage);
+      stage.wait(200);
+      stage.killAndRestart("n0");
+      stage.pass("n1", "n0", { type: "sync", messages: some });
+      stage.readAll(some, some);
+      return stage.transcript();
+    },
+    "still under way"() {
+      const stage = line(2);
+      broadcast(stage);
+      stage.send("n0", "n1", gossip());
+      stage.readAll(all, some);
+      return stage.transcript();
+    },
+    "opaque bodies, and no later message": () => dropped(opaque).transcript(),
+    "opaque bodies, and a later message": () => dropped(opaque, opaque(3)).transcript(),
+    "a later body was cut"() {
+      const stage = dropped(plain, { messages: all });
+      const cut = stage.events.findLast(({ type }) => type === "send")!;
+      Object.assign(cut, { detail: { body: '{"type":"gossip","messages":[0,1', length: 80 } });
+      return stage.transcript();
+    },
+    "the recording was limited"() {
+      const stage = line(2);
+      broadcast(stage);
+      stage.wait(300);
+      stage.local("n0", "limited", { what: "messages", text: "" });
+      stage.readAll(all, some);
+      return stage.transcript();
+    },
+    "the nodes were busy with a storm"() {
+      const stage = new Stage("broadcast", 2);
+      broadcast(stage);
+      for (let hop = 0; hop < 2_000; hop++) stage.deliver(stage.send("n1", "n0", { type: "ping" }));
+      stage.readAll([17], []);
+      return stage.transcript();
+    },
+    "a read has what nobody added"() {
+      const stage = line(2);
+      stage.readAll(some, [...some, 99]);
+      return stage.transcript();
+    },
+  }));
+
+const neverAgain =
+  "Value 17 never reached n1 and n2. n0 acknowledged it at 4.1 s and sent it to n1 in a GOSSIP, which the partition dropped. No node sent it to them again.";
+
+it.each<[string, Wording]>([
+  ["in a list", (value) => ({ x: [value] })],
+  ["as a key", (value) => ({ x: { [value]: true } })],
+  ["as a text", (value) => ({ x: String(value) })],
+  ["nested", (value) => ({ x: [{ y: { z: value }, time: 1e12 + value }] })],
+  ["below a node's name", (value) => ({ x: { [`n${value % 3}`]: [value] } })],
+  ["in pairs with a time", (value) => ({ x: [[value, 1e12]] })],
+])("finds an element %s", (_, wording) => {
+  expect(dropped(wording).explain().text).toBe(neverAgain);
+});
+
+it.each<[string, Wording, Detail]>([
+  ["msg_id", (value) => ({ msg_id: value }), { msg_id: 17 }],
+  ["in_reply_to", (value) => ({ in_reply_to: value }), { in_reply_to: 17 }],
+  ["a count that runs ahead", (value) => ({ count: value + 1 }), { count: 17 }],
+  ["a clock", (value) => ({ clock: { n0: 3 * value } }), { clock: { n0: 17 } }],
+  ["a part of a number", () => ({}), { message: 3, time: 1_717 }],
+])("does not take %s for the element", (_, other, later) => {
+  expect(dropped((message) => ({ message, ...other(message) }), later).explain().text).toBe(neverAgain);
+});
+
+it("has doubts about a slow counter, and does not blame the receiver", () => {
+  const { text } = dropped((message) => ({ message, round: Math.floor(message / 5) }), {
+    round: 17,
+  }).explain();
+  expect(text).toContain("The recording does not show whether 1 other message");
+  expect(text).not.toMatch(/received it|never reached|again/);
+});
+
+it("does not read bodies when a node has shown an element that no body had", () => {
+  const stage = new Stage("broadcast", 2);
+  for (const message of all) {
+    stage.call("n0", { kind: "broadcast", message });
+    if (message % 4 === 3) stage.pass("n0", "n1", { type: "gossip", range: [message - 3, message] });
+  }
+  stage.pass("n0", "n1", { type: "ping" });
+  stage.readAll(all, upTo(16));
+  expect(stage.explain().text).toContain("their bodies do not show which values they carry");
+});
+
+it("chooses the loss with the smallest proof, and counts the others", () => {
+  const stage = line(4);
+  stage.partition(["n0", "n1", "n2"], ["n3"]);
+  broadcast(stage);
+  stage.pass("n0", "n1", gossip());
+  stage.pass("n1", "n2", gossip());
+  stage.lose("n2", "n3", gossip());
+  stage.call("n2", { kind: "broadcast", message: 18 });
+  stage.lose("n2", "n3", { type: "gossip", message: 18 });
+  stage.pass("n2", "n1", { type: "gossip", message: 18 });
+  stage.heal();
+  stage.readAll(all, upTo(19), upTo(19), some);
+  const { value, text } = stage.explain();
+  expect([value, text]).toEqual([
+    "18",
+    expect.stringMatching(/ 1 more value is missing from a final read\.$/),
+  ]);
+});

@@ -1,0 +1,62 @@
+import { describe, expect, it } from "vitest";
+import { textOf } from "../../../../assets/scenarios.ts";
+import { lessonOf } from "../../../pictures/slides/decks.ts";
+import { circlesOf, edited, figureOn, idOf, layoutFaults, textsOf } from "./pictures.ts";
+
+const file = "15-merkle-anti-entropy.yaml";
+const { deck, history } = lessonOf(textOf(file));
+
+describe("the figure of a Merkle tree", () => {
+  it("shows no difference before there is one", () => {
+    const scene = figureOn(deck, "scene");
+    expect(textsOf(scene)).toContain("1,000 keys each on A and B");
+    expect(textsOf(scene)).not.toContain("cart:ada");
+    expect(circlesOf(scene, "danger")).toEqual([]);
+  });
+
+  it("goes down only as far as the messages have come", () => {
+    const reds = [0, 1, 2, 3].map((later) => circlesOf(figureOn(deck, "step", later), "danger").length);
+    expect(reds).toEqual([0, 1, 2, 4]);
+  });
+
+  it("leads from each branch on the way to the message that asked about it", () => {
+    const asked = circlesOf(figureOn(deck, "answer"), "danger").map((mark) => history.event(idOf(mark))!);
+    expect(
+      asked.map(({ name, detail }) => `${name} ${JSON.stringify(detail!["level"] ?? "keys")}`).sort(),
+    ).toEqual(["COMPARE 0", "COMPARE 2", "COMPARE 3", 'COMPARE_KEYS "keys"']);
+  });
+
+  it("shows the key with both values, and the recorded number of hashes", () => {
+    const answer = figureOn(deck, "answer");
+    expect(textsOf(answer)).toEqual(
+      expect.arrayContaining(["15 of 16 equal", "cart:ada", "A: milk", "B: bread", "39 hashes compared"]),
+    );
+    expect(answer.description).toContain("Key cart:ada: milk on A, bread on B, now repaired.");
+  });
+
+  it("opens nothing below equal roots, and one way for each key that differs", () => {
+    const [none, three] = [0, 1].map((later) => figureOn(deck, "change", later, 1));
+    expect(circlesOf(none!, "danger")).toEqual([]);
+    expect(textsOf(none!)).toContain("1 hash compared");
+    expect(circlesOf(three!, "danger")).toHaveLength(1 + 3 * 3);
+  });
+
+  it("says so when the run has no such comparison", () => {
+    const other = edited(file, ["keys: 999", "keys: 9"], ["merkle: {}", "merkle: { nth: 2 }"]);
+    expect(textsOf(figureOn(other.deck, "scene"))).toEqual(["No two nodes compare their trees in this run."]);
+  });
+
+  it("fits every canvas, also with several ranges", () => {
+    expect(layoutFaults(deck)).toEqual([]);
+    const edits = [
+      ["[A, B]", "[A, B, C, D]"],
+      ["n: 2", "n: 3"],
+      ["keys: 999", "keys: 200"],
+      ["with: B }", "with: C }"],
+      ["to: B,", "to: C,"],
+    ] as const;
+    const ranges = edited(file, ...edits).deck;
+    expect(figureOn(ranges, "answer").description).toContain("Level 1: 1 of 2 equal");
+    expect(layoutFaults(ranges)).toEqual([]);
+  });
+});

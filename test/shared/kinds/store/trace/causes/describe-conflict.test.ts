@@ -1,0 +1,76 @@
+import { expect, it } from "vitest";
+import { describeConflict } from "../../../../../../shared/kinds/store/trace/causes/describe-conflict.ts";
+import { Inquiry } from "../../../../../../shared/trace/causes/explanation.ts";
+import { asKey, type RequestId } from "../../../../../../shared/ids.ts";
+import { proofOf } from "../../../../../../shared/kinds/store/trace/conflict.ts";
+import { recorded, TraceBuilder } from "../../../../trace/events.ts";
+
+type Act = (trace: TraceBuilder) => unknown;
+const key = asKey("cart");
+const of = (request: string) => ({ op: "put", key, request: request as RequestId }) as const;
+
+interface Story {
+  readonly before?: Act;
+  readonly between?: Act;
+  readonly after?: Act;
+  /** What the second client had read. */
+  readonly context?: string[];
+}
+
+/** A client writes milk at A, whose copy leaves for B. Another writes eggs at B. */
+function explained({ before, between, after, context }: Story): string[] {
+  const trace = new TraceBuilder();
+  before?.(trace);
+  trace.local("A", "request", { ...of("one"), detail: { value: "milk" } });
+  trace.local("A", "stored", { ...of("one"), detail: { dot: "A:436", dots: ["A:436"] } });
+  trace.send("A", "B", "copy", of("one"));
+  between?.(trace);
+  trace.local("B", "request", { ...of("two"), detail: { value: "eggs", ...(context && { context }) } });
+  trace.local("B", "stored", { ...of("two"), detail: { dot: "B:9", dots: ["B:9"] } });
+  after?.(trace);
+  const { history, causality } = recorded(trace.events);
+  const proof = proofOf(history, causality, key, ["B:9", "A:436"])!;
+  const { cause, sentences } = describeConflict(new Inquiry(history, causality), proof);
+  return [cause, ...sentences.map(({ words }) => words)];
+}
+
+const cut: Act = (trace) => trace.lab("partition", { groups: [["A"], ["B"]], cut: ["A>B", "B>A"] });
+const arrives: Act = (trace) => [
+  trace.receive("B", "copy", of("one")),
+  trace.local("B", "stored", { ...of("one"), detail: { dot: "A:436" } }),
+];
+
+it("begins with the cut, also when the second client had read nothing", () => {
+  const cause = "The network was cut between them, so neither write knew of the other.";
+  const chain = ["The lab cut the network: A | B.", "A client wrote “milk” at A."];
+  expect(explained({ before: cut })).toEqual([
+    cause,
+    ...chain,
+    "A client wrote “eggs” at B, which did not have “milk” yet.",
+  ]);
+  expect(explained({ before: cut, context: [] })).toEqual([
+    cause,
+    ...chain,
+    "A client wrote “eggs” at B, without reading the key first.",
+  ]);
+});
+
+it.each<[string, Story]>([
+  [
+    "B was down when A could have told it",
+    { before: (trace) => trace.lab("kill", { node: "B" }), between: (trace) => trace.restart("B", "keep") },
+  ],
+  [
+    "The link from A to B was blocked",
+    { before: (trace) => trace.lab("link", { from: "A", to: "B", settings: { blocked: true } }) },
+  ],
+  ["The message from A to B was lost", { between: (trace) => trace.lost("copy", "loss") }],
+  ["B took “eggs” before it had “milk”, which arrived 1 ms later", { after: arrives }],
+  ["The second client had not read “milk”", { between: arrives, context: ["A:1"] }],
+  [
+    "The second client had not read “milk”",
+    { before: cut, between: (trace) => [trace.lab("heal", {}), arrives(trace)], context: [] },
+  ],
+])("begins with the real cause: %s", (cause, story) => {
+  expect(explained(story)[0]!.slice(0, cause.length)).toBe(cause);
+});

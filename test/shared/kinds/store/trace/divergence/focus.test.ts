@@ -1,0 +1,13 @@
+import { expect, it } from "vitest";
+import { focusAt } from "../../../../../../shared/kinds/store/trace/divergence/focus.ts";
+import { asKey } from "../../../../../../shared/ids.ts";
+import { modelAt } from "../../../../../../shared/trace/model.ts";
+import { played } from "../../../../trace/causes/played.ts";
+
+it("at the cursor, a write that has reached only one replica is a difference", () => {
+  const { history } = played("12-quorum-not-linearizable");
+  const { at } = history.all.findLast(({ name, op }) => name === "reply" && op === "get")!;
+  const wishes = { followed: asKey("k"), pair: null, exchange: null, before: null };
+  const { diff } = focusAt(history, modelAt(history, at), at, wishes)!;
+  expect([diff.pair, diff.differing.map(({ key }) => key)]).toEqual([["A", "B"], ["k"]]);
+});

@@ -1,0 +1,108 @@
+import { describe, expect, it } from "vitest";
+import { Causality } from "../../../../../shared/trace/causality.ts";
+import { Inquiry } from "../../../../../shared/trace/causes/explanation.ts";
+import { explainPath } from "../../../../../shared/trace/causes/path.ts";
+import { findingsOf, questionsAbout } from "../../../../../shared/trace/causes/questions.ts";
+import { finish } from "../../../../../shared/trace/causes/work.ts";
+import type { RecordedEvent } from "../../../../../shared/trace/event.ts";
+import { sentenceOf } from "../../../../../shared/trace/sentences.ts";
+import { blindnessOf } from "../../../../../shared/kinds/system/trace/reach.ts";
+import { lostWrites, staleRead, SystemRun } from "../../../pictures/story/system-run.ts";
+
+const inquiryOf = ({ history }: SystemRun) => new Inquiry(history, new Causality(history));
+const why = (run: SystemRun, event: RecordedEvent) =>
+  questionsAbout(inquiryOf(run), event)[0]!.explain().answer;
+const findings = (run: SystemRun) => finish(findingsOf(inquiryOf(run))).map(({ kind }) => kind);
+
+describe("why, for real servers", () => {
+  it("names the write that a read has missed, and the cut between them", () => {
+    const { run, read } = staleRead();
+    expect(why(run, read)).toMatch(
+      /^It missed “put k = new”\. B had .* A was cut off\. .* A could not have known of it\.$/,
+    );
+    expect(findings(run)).toEqual(["stale read"]);
+  });
+
+  it("names the node that took over without the lost writes", () => {
+    const { run, read } = lostWrites(3);
+    expect(why(run, read)).toMatch(
+      /“add 1” and 2 later writes.* A was cut off\. C became leader before any bytes/,
+    );
+  });
+
+  it("does not call a read stale that a write without an answer may explain", () => {
+    const run = new SystemRun();
+    run.call("A", "put", "old", { ok: false, error: "timeout" });
+    run.call("A", "put", "new");
+    run.call("B", "get", "old");
+    expect(findings(run)).toEqual(["failed request"]);
+  });
+
+  it("says for how long a node had heard nothing before its role changed", () => {
+    const { run, elected } = staleRead();
+    expect(why(run, elected)).toMatch(
+      /^A was cut off\. B had got nothing from A for 1\.\d+ s\. A role is a sample/,
+    );
+  });
+
+  it("says “could have known” of a path, and gives up after a bypass", () => {
+    const { run, old, write, read } = staleRead();
+    const path = (a: RecordedEvent, b: RecordedEvent) => explainPath(inquiryOf(run), a, b).answer;
+    expect(path(run.history.event(old.id - 5)!, write)).toMatch(
+      /^Yes: “put k = new: ok” at B could have known of/,
+    );
+    expect(path(write, read)).toMatch(/^No: they are concurrent/);
+    run.local("A", "misbehaved", { kind: "bypass", text: "A dials B directly." });
+    expect(path(write, read)).toMatch(/^Not known: .* nodes talk past the lab/);
+    expect(why(run, read)).toMatch(/cannot tell whether A could have known/);
+  });
+
+  it("is not limited by an unknown sender that comes later", () => {
+    const { run, read } = staleRead();
+    run.idle(2_000);
+    run.local("A", "misbehaved", { kind: "unknown-sender", text: "Somebody has dialled A." });
+    expect(why(run, read)).toMatch(/A could not have known of it/);
+  });
+
+  it("is not limited by an unknown sender while a cut stops its bytes at every node", () => {
+    const run = new SystemRun();
+    run.local("A", "misbehaved", { kind: "unknown-sender", text: "Somebody has dialled A." });
+    const before = run.history.last;
+    run.idle(100);
+    run.isolate("A");
+    const during = run.history.last;
+    run.idle(100);
+    const blindness = (from: number) => blindnessOf(run.history, from, run.history.last);
+    expect([before, during].map(blindness)).toEqual(["the sender of some bytes is unknown", null]);
+    run.heal();
+    run.idle(100);
+    expect(blindness(during)).toBe("the sender of some bytes is unknown");
+  });
+
+  it("says why a datagram was lost, at both of its events", () => {
+    const run = new SystemRun();
+    run.lab("link", { from: "B", to: "C", settings: { loss: 0.5 } });
+    run.isolate("A");
+    const answers = [
+      run.lose("A", "B", "blocked"),
+      run.lose("B", "C", "loss"),
+      run.lose("C", "B", "unreachable"),
+    ].map((ends) => [...new Set(ends.map((event) => why(run, event)))]);
+    expect(answers).toEqual([
+      [expect.stringMatching(/^A was cut off\. 50 B from A was never delivered to B: the link was cut\.$/)],
+      [expect.stringMatching(/^The link from B to C lost messages\. .* drops a share of its datagrams\.$/)],
+      [expect.stringMatching(/^50 B from C was never delivered to B: .* nothing listened\.$/)],
+    ]);
+    expect(findings(run)).toEqual([]);
+  });
+
+  it("says that bytes were delivered, and never that they were received", () => {
+    const { history } = lostWrites(1).run;
+    const sentences = history.all.map((event) => sentenceOf(event, history));
+    expect(sentences.filter((sentence) => /receiv|arriv|clock/.test(sentence))).toEqual([]);
+    expect(sentences).toContain("C reported the role “leader”. By the latest samples, so did A.");
+    expect(sentences.join("\n")).toMatch(
+      /The lab delivered “APPEND” \(50 B\) from A to B, after it had held it for 1/,
+    );
+  });
+});
