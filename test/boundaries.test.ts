@@ -26,139 +26,25 @@ const allowed: Record<string, readonly string[]> = {
   ...Object.fromEntries(basics.map((part) => [part, []])),
   // What every kind of node has in common.
   "shared/node": ["shared/trace"],
-  "shared/kinds/algorithm": ["shared/node", "shared/trace", "assets/algorithms"],
   "shared/workloads": ["shared/trace", "shared/checks"],
-  "shared/kinds/program": ["shared/trace", "shared/checks", "shared/workloads"],
-  "shared/kinds/system": ["shared/trace", "shared/checks", "shared/contract/errors.ts"],
-  "shared/kinds/cores.ts": ["shared/node", "shared/kinds/algorithm", "shared/kinds/store"],
-  // The store.
-  "shared/kinds/store/ring": [],
-  "shared/kinds/store/merkle": [],
-  "shared/kinds/store/raft": [],
-  "shared/kinds/store/broadcast": [],
-  "shared/kinds/store/tables": ["shared/node"],
-  "shared/kinds/store/membership": ["shared/node", "shared/trace"],
-  "shared/kinds/store/replication": [
-    "shared/trace/traced-value.ts",
-    "shared/node",
-    "shared/kinds/store/ring",
-    "shared/kinds/store/merkle",
-    "shared/kinds/store/membership",
-  ],
-  "shared/kinds/store/strong": [
-    "shared/node",
-    "shared/trace",
-    "shared/kinds/store/ring",
-    "shared/kinds/store/raft",
-    "shared/kinds/store/replication",
-    "shared/kinds/store/tables",
-  ],
-  "shared/kinds/store/cluster-snapshots": [
-    "shared/node",
-    "shared/trace",
-    "shared/kinds/store/ring",
-    "shared/kinds/store/replication",
-    "shared/kinds/store/tables",
-    "shared/kinds/store/strong",
-  ],
-  "shared/kinds/store/replica": ["shared/node", "shared/trace", "shared/kinds/store"],
   // The lab.
-  "shared/trace": ["shared/kinds/algorithm/types.ts", "shared/node/features.ts", "shared/node/types.ts"],
+  "shared/trace": ["shared/node/features.ts", "shared/node/types.ts"],
   "shared/trace/causes": ["shared/trace", "shared/checks"],
-  "shared/kinds/store/trace": ["shared/trace", "shared/kinds/store"],
   "shared/checks": ["shared/trace"],
-  "shared/scenario": [
-    "shared/node",
-    "shared/kinds/algorithm",
-    "shared/kinds/program",
-    "shared/kinds/system",
-    "shared/kinds/cores.ts",
-    "shared/trace",
-    "shared/checks",
-    "shared/workloads",
-  ],
-  "shared/kinds/store/scenario": [
-    "shared/workloads",
-    "shared/node",
-    "shared/kinds/store",
-    "shared/trace",
-    "shared/checks",
-    "shared/scenario",
-  ],
-  "shared/scenario/from-session": [
-    "shared/kinds/system/kind.ts",
-    "shared/kinds/algorithm",
-    "shared/kinds/algorithm/lab/settings.ts",
-    "shared/trace",
-    "shared/scenario",
-    "shared/simulation",
-    "shared/contract",
-  ],
+  "shared/scenario": ["shared/node", "shared/trace", "shared/checks", "shared/workloads"],
+  "shared/scenario/from-session": ["shared/trace", "shared/scenario", "shared/simulation", "shared/contract"],
   "shared/simulation": [
-    "shared/kinds/algorithm",
     "shared/node",
-    "shared/kinds/cores.ts",
     "shared/trace",
     "shared/checks",
     "shared/scenario",
     "shared/contract",
     "shared/lab/network",
   ],
-  "shared/kinds/store/simulation": [
-    "shared/node",
-    "shared/kinds/store",
-    "shared/trace",
-    "shared/scenario",
-    "shared/simulation",
-  ],
-  "shared/contract": [
-    "shared/node",
-    "shared/kinds/algorithm",
-    "shared/kinds/system",
-    "shared/trace",
-    "shared/scenario",
-  ],
-  "shared/lab": [
-    "shared/kinds/system",
-    "shared/kinds/program",
-    "shared/node",
-    "shared/kinds/algorithm",
-    "shared/kinds/cores.ts",
-    "shared/trace",
-    "shared/scenario",
-    "shared/contract",
-  ],
-  "shared/kinds/algorithm/lab": [
-    "shared/kinds/algorithm",
-    "shared/node",
-    "shared/trace",
-    "shared/scenario",
-    "shared/simulation",
-    "shared/contract",
-  ],
-  "shared/kinds/store/lab": [
-    "shared/node",
-    "shared/kinds/store",
-    "shared/trace",
-    "shared/contract",
-    "shared/lab",
-  ],
+  "shared/contract": ["shared/node", "shared/trace", "shared/scenario"],
+  "shared/lab": ["shared/node", "shared/trace", "shared/scenario", "shared/contract"],
   "shared/lab/simulated": [
-    "shared/kinds/system/kind.ts",
-    "shared/kinds/program/settings.ts",
-    "shared/kinds/algorithm",
     "shared/node",
-    "shared/kinds/cores.ts",
-    "shared/trace",
-    "shared/scenario",
-    "shared/simulation",
-    "shared/contract",
-    "shared/lab",
-  ],
-  "shared/kinds/store/lab/simulated": [
-    "shared/node",
-    "shared/kinds/cores.ts",
-    "shared/kinds/store",
     "shared/trace",
     "shared/scenario",
     "shared/simulation",
@@ -167,13 +53,11 @@ const allowed: Record<string, readonly string[]> = {
   ],
   "shared/pictures/story": ["shared/trace"],
   "shared/pictures/sketch": ["shared/trace", "shared/contract"],
-  "shared/kinds/store/slides": ["shared/kinds/store", "shared/trace", "shared/scenario", "shared/pictures"],
   "shared/pictures/slides": [
     "shared/trace",
     "shared/scenario",
     "shared/simulation",
     "shared/contract",
-    "shared/kinds/system/kind.ts",
     "shared/pictures/story",
     "shared/pictures/sketch",
   ],
@@ -213,28 +97,15 @@ const allowed: Record<string, readonly string[]> = {
   "main/files": ["shared"],
   "main/terminal": ["shared"],
   "main/http": ["main/files"],
-  "main/plug-ins": ["shared/node", "shared/kinds/store/tables", "main/files"],
-  "main/storage": [
-    "shared/node",
-    "shared/kinds/store",
-    "shared/trace",
-    "shared/contract",
-    "main/files",
-    "main/plug-ins",
-  ],
+  "main/plug-ins": ["shared/node", "main/files"],
+  "main/storage": ["shared/node", "shared/trace", "shared/contract", "main/files", "main/plug-ins"],
   "main/worker": [
-    "shared/kinds/algorithm",
-    "shared/kinds/algorithm/lab/settings.ts",
-    "main/kinds/algorithm/read.ts",
     "shared/node",
-    "shared/kinds/cores.ts",
-    "shared/kinds/store",
     "shared/trace",
     "shared/contract",
     "shared/checks/describe.ts",
     "shared/lab/network",
     "shared/lab/pacer.ts",
-    "shared/kinds/store/lab/settings.ts",
     "shared/scenario/schema/actions.ts",
     "package.json",
     "main/time.ts",
@@ -246,7 +117,6 @@ const allowed: Record<string, readonly string[]> = {
   ],
   "main/sessions": ["shared", "main/time.ts", "main/files", "main/storage"],
   "main/lab": [
-    "main/kinds/algorithm",
     "shared",
     "main/sessions",
     "main/time.ts",
@@ -263,10 +133,8 @@ const allowed: Record<string, readonly string[]> = {
     "main/worker/peers/frames.ts",
   ],
   "main/transfer": ["shared", "main/sessions", "main/files", "main/lab"],
-  "main/kinds/algorithm": ["shared", "main/files", "main/scenario/native-hasher.ts"],
   "main/scenario": [
     "main/time.ts",
-    "main/kinds/algorithm",
     "shared",
     "main/sessions",
     "main/files",
@@ -274,15 +142,7 @@ const allowed: Record<string, readonly string[]> = {
     "main/lab",
     "main/transfer",
   ],
-  "main/hunt": [
-    "main/kinds/algorithm",
-    "shared",
-    "main/files",
-    "main/plug-ins",
-    "main/storage",
-    "main/lab",
-    "main/scenario",
-  ],
+  "main/hunt": ["shared", "main/files", "main/plug-ins", "main/storage", "main/lab", "main/scenario"],
   "main/speed": [
     "shared",
     "main/files",
@@ -290,15 +150,7 @@ const allowed: Record<string, readonly string[]> = {
     "main/terminal/environment.ts",
     "main/terminal/notices.ts",
   ],
-  "main/studio": [
-    "main/kinds/algorithm",
-    "shared",
-    "main/speed",
-    "main/files",
-    "main/lab",
-    "main/scenario",
-    "main/hunt",
-  ],
+  "main/studio": ["shared", "main/speed", "main/files", "main/lab", "main/scenario", "main/hunt"],
   "main/site": ["shared", "main/studio", "package.json"],
   "main/web": ["shared", "main/files", "main/http", "main/lab"],
   "main/electron": [
@@ -312,10 +164,9 @@ const allowed: Record<string, readonly string[]> = {
     "main/web",
     "package.json",
   ],
-  "main/client": ["shared", "main/kinds/backends.ts", "main/lab/data-dir.ts", "main/web"],
+  "main/client": ["shared", "main/lab/data-dir.ts", "main/web"],
   "main/library": ["shared", "main/files", "main/storage", "main/cli/storage"],
   "main/cli": [
-    "main/kinds/algorithm",
     "shared",
     "main/sessions",
     "main/client",
@@ -353,22 +204,9 @@ const allowed: Record<string, readonly string[]> = {
     "renderer/cluster",
     "renderer/data",
     "renderer/hosting",
-    "renderer/kinds/program",
-    "renderer/kinds/system",
   ],
   "renderer/data": ["shared", "renderer/base", "renderer/actions"],
-  "renderer/kinds/store/key": [
-    "shared",
-    "renderer/base",
-    "renderer/actions",
-    "renderer/causes",
-    "renderer/data",
-  ],
   "renderer/lessons": ["shared", "renderer/base", "renderer/actions"],
-  "renderer/kinds/store/merkle": ["shared", "renderer/base", "renderer/actions"],
-  "renderer/kinds/store/raft": ["shared", "renderer/base", "renderer/actions"],
-  "renderer/kinds/store/speed": ["shared", "renderer/base", "renderer/scenarios"],
-  "renderer/kinds/store/ring": ["shared", "renderer/base", "renderer/actions", "renderer/cluster"],
   "renderer/scenarios": [
     "shared",
     "renderer/base",
@@ -378,22 +216,7 @@ const allowed: Record<string, readonly string[]> = {
   ],
   "renderer/slides": ["shared", "renderer/base", "renderer/scenarios", "renderer/timeline"],
   "renderer/session": ["shared", "renderer/base", "renderer/actions"],
-  "renderer/kinds/algorithm/states": ["shared", "renderer/base", "renderer/actions"],
   "renderer/hosting": ["shared", "renderer/base", "renderer/actions"],
-  "renderer/kinds/program": [
-    "shared",
-    "renderer/base",
-    "renderer/actions",
-    "renderer/hosting",
-    "renderer/kinds/algorithm/states",
-  ],
-  "renderer/kinds/system": [
-    "shared",
-    "renderer/base",
-    "renderer/actions",
-    "renderer/cluster",
-    "renderer/hosting",
-  ],
   "renderer/storage": ["shared", "renderer/base", "renderer/actions"],
   "renderer/timeline": ["shared", "renderer/base", "renderer/actions", "renderer/causes"],
   "renderer/inspector": [
@@ -404,9 +227,6 @@ const allowed: Record<string, readonly string[]> = {
     "renderer/cluster",
     "renderer/data",
     "renderer/hosting",
-    "renderer/kinds/program",
-    "renderer/kinds/system",
-    "renderer/kinds/algorithm/states",
     "renderer/timeline",
   ],
   "renderer/causes": ["shared", "renderer/base"],
@@ -418,18 +238,7 @@ const allowed: Record<string, readonly string[]> = {
     "renderer/timeline",
   ],
   "renderer/compare": ["shared", "renderer/base", "renderer/timeline", "renderer/scenarios"],
-  "renderer/kinds/store/snapshots": ["shared", "renderer/base"],
   "renderer/editor": [],
-  "renderer/kinds/algorithm/place": [
-    "shared",
-    "renderer/base",
-    "renderer/actions",
-    "renderer/editor",
-    "renderer/scenarios",
-    "renderer/kinds/algorithm/states",
-    "renderer/timeline",
-    "renderer/transfer",
-  ],
   "renderer/sketch": [
     "assets/sketches",
     "shared",
@@ -463,53 +272,70 @@ const allowed: Record<string, readonly string[]> = {
   "renderer/entry.site.tsx": ["renderer/base", "renderer/site", "renderer/shell"],
   "renderer/entry.web.tsx": ["renderer/base", "renderer/shell", "renderer/transfer"],
   "renderer/entry.electron.tsx": ["renderer/base", "renderer/shell", "renderer/transfer"],
+  // A kind may use the whole frame.
+  "shared/kinds": ["shared", "assets/algorithms"],
+  "main/kinds": ["shared", "main", "package.json"],
+  "renderer/kinds": ["shared", "renderer"],
+  // The store's node.
+  "shared/kinds/store/ring": [],
+  "shared/kinds/store/merkle": [],
+  "shared/kinds/store/raft": [],
+  "shared/kinds/store/broadcast": [],
+  "shared/kinds/store/tables": ["shared/node"],
+  "shared/kinds/store/membership": ["shared/node", "shared/trace"],
+  "shared/kinds/store/replication": [
+    "shared/trace/traced-value.ts",
+    "shared/node",
+    "shared/kinds/store/ring",
+    "shared/kinds/store/merkle",
+    "shared/kinds/store/membership",
+  ],
+  "shared/kinds/store/strong": [
+    "shared/kinds/store/trace/raft-names.ts",
+    "shared/node",
+    "shared/trace",
+    "shared/kinds/store/ring",
+    "shared/kinds/store/raft",
+    "shared/kinds/store/replication",
+    "shared/kinds/store/tables",
+  ],
+  "shared/kinds/store/cluster-snapshots": [
+    "shared/kinds/store/trace/cuts.ts",
+    "shared/node",
+    "shared/trace",
+    "shared/kinds/store/ring",
+    "shared/kinds/store/replication",
+    "shared/kinds/store/tables",
+    "shared/kinds/store/strong",
+  ],
+  "shared/kinds/store/replica": [
+    "shared/node",
+    "shared/trace",
+    "shared/kinds/store/broadcast",
+    "shared/kinds/store/cluster-snapshots",
+    "shared/kinds/store/membership",
+    "shared/kinds/store/merkle",
+    "shared/kinds/store/raft",
+    "shared/kinds/store/replication",
+    "shared/kinds/store/ring",
+    "shared/kinds/store/strong",
+    "shared/kinds/store/tables",
+  ],
 };
 
 /** Packages that only one folder may name. */
 const onlyIn: Record<string, RegExp> = {
   electron: /^main\/electron\//,
-  "better-sqlite3": /^main\/(storage|sessions|lab)\//,
+  "better-sqlite3": /^main\/(storage|sessions|lab|kinds\/store\/storage)\//,
   react: /^renderer\//,
 };
 
-/**
- * The only places outside the store that may import it. All other code knows a node by `shared/node`, so it works for
- * every kind of node.
- */
-const storeImporters = [
-  "shared/kinds/cores.ts",
-  "shared/kinds/store/trace",
-  "shared/kinds/store/scenario",
-  "shared/kinds/store/slides",
-  "shared/kinds/store/lab",
-  "shared/kinds/store/simulation",
-  "main/kinds/store/storage",
-  "main/kinds/store/worker",
-  "main/kinds/store/lab",
-  "main/kinds/store/cli",
-  "main/library/log.ts",
-  "main/kinds/store/library",
-  "main/plug-ins/modules.ts",
-  "renderer/kinds/store/ring",
-  "renderer/kinds/store/new-cluster",
-];
-
-const storeViews = ["key", "merkle", "raft", "ring", "snapshots"].map((name) => `renderer/${name}`);
-
-/**
- * The only places in the session model, the story and the window that may import what a `store` folder knows about the
- * store's events. All other code asks `shared/trace/kinds` or the extensions that `renderer/kinds/index.ts` registers,
- * and gets an answer for every kind of node.
- */
-const storeEventReaders = [
-  "shared/trace/kinds",
-  "shared/pictures/story/story.ts",
-  "renderer/kinds/index.ts",
-  ...storeViews,
-];
-
 const isIn = (path: string, place: string) => path === place || path.startsWith(`${place}/`);
-const isView = (path: string) => storeViews.some((view) => isIn(path, view));
+
+/** The kind whose folder has this path, if any. */
+const kindOf = (path: string): string | undefined => /^\w+\/kinds\/([^/]+)\//.exec(path)?.[1];
+/** The files beside the kinds' folders choose among the kinds. */
+const isIndex = (path: string): boolean => /^\w+\/kinds\/[^/]+$/.test(path);
 
 const folderOf = (file: string): string | undefined =>
   Object.keys(allowed)
@@ -542,6 +368,9 @@ describe("imports", () => {
     const wrong = imports.filter(({ file, isPackage, target }) => {
       const folder = folderOf(file);
       if (isPackage || folder === undefined) return false;
+      // The frame reaches kinds by the rule below, but only those that its environment can run.
+      if (!/^\w+\/kinds\//.test(file) && /^\w+\/kinds\//.test(target))
+        return !isIn(target, "shared") && !isIn(target, file.split("/")[0]!);
       return ![folder, ...basics, ...allowed[folder]!].some((other) => isIn(target, other));
     });
     expect(listed(wrong)).toEqual([]);
@@ -556,57 +385,14 @@ describe("imports", () => {
     expect(listed(wrong)).toEqual([]);
   });
 
-  it("only a few places of the window read the store's events", () => {
-    const wrong = imports.filter(
-      ({ file, target }) =>
-        ["shared/trace", "shared/pictures/story", "renderer"].some((area) => isIn(file, area)) &&
-        target.includes("/store/") &&
-        !file.includes("/store/") &&
-        !storeEventReaders.some((place) => isIn(file, place)),
-    );
-    expect(listed(wrong)).toEqual([]);
-  });
-
-  it("the window reaches the store's views in one place", () => {
-    const reaching = imports.filter(({ file, target }) => isView(target) && !isView(file));
-    expect([...new Set(reaching.map(({ file }) => file))]).toEqual(["renderer/kinds/index.ts"]);
-  });
-
-  it("the code for Node.js reaches the store's parts only in the places that choose them", () => {
-    const places = [
-      "worker/kinds.ts",
-      "lab/backends.ts",
-      "cli/program.ts",
-      "studio/speeds.ts",
-      "library/log.ts",
-      "plug-ins/modules.ts",
-    ];
-    const wrong = imports.filter(
-      ({ file, target }) =>
-        isIn(file, "main") &&
-        target.includes("/store/") &&
-        !file.includes("/store/") &&
-        !places.some((place) => file === `main/${place}`),
-    );
-    expect(listed(wrong)).toEqual([]);
-  });
-
-  it("only a few places import the store", () => {
-    const places = ["shared/kinds/store", ...storeImporters];
-    const wrong = imports.filter(
-      ({ file, target }) => isIn(target, "shared/kinds/store") && !places.some((place) => isIn(file, place)),
-    );
-    expect(listed(wrong)).toEqual([]);
-  });
-
-  it.each([
-    ["shared/scenario", "kinds.ts"],
-    ["shared/pictures/slides", "figures.ts"],
-  ])("%s reaches its folder of the store only in %s", (area, place) => {
-    const own = `${area}/store`;
+  it("only an index imports a kind, but for the files of kind-imports.txt", () => {
     const reaching = imports.filter(
-      ({ file, target }) => isIn(file, area) && !isIn(file, own) && isIn(target, own),
+      ({ file, target }) => kindOf(target) !== undefined && kindOf(target) !== kindOf(file) && !isIndex(file),
     );
-    expect([...new Set(reaching.map(({ file }) => file))]).toEqual([`${area}/${place}`]);
+    const lines = [...Map.groupBy(reaching, ({ file }) => file)].map(
+      ([file, all]) => `${file}: ${[...new Set(all.map(({ target }) => kindOf(target)!))].sort().join(", ")}`,
+    );
+    const known = readFileSync(join(root, "test", "kind-imports.txt"), "utf8").split(/\r?\n/);
+    expect(lines.sort()).toEqual(known.filter((line) => /^\w/.test(line)));
   });
 });
