@@ -1,8 +1,9 @@
 /** The moment that the views of an algorithm show. */
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import { stepOf } from "../../shared/pictures/story/steps.ts";
-import { inOwnOrder, runsAlgorithm } from "../../shared/kinds/algorithm/trace/session.ts";
+import { runsAlgorithm } from "../../shared/kinds/algorithm/trace/session.ts";
 import { type NodeAt, nodeAt } from "../../shared/kinds/algorithm/trace/states.ts";
+import { inOwnOrder } from "../../shared/trace/cluster.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { selectedEvent, useLab } from "./store.ts";

@@ -1,13 +1,12 @@
 /** The latest requests and lines of output before the cursor. */
 import type { TimeMs } from "../../shared/ids.ts";
 import { memoise } from "../../shared/memoise.ts";
-import { isLocal } from "../../shared/kinds/algorithm/trace/session.ts";
+import { operationOf } from "../../shared/trace/clients.ts";
 import { number } from "../../shared/trace/detail.ts";
 import { listOf } from "../../shared/trace/event-list.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
+import { isLocal, type RecordedEvent } from "../../shared/trace/event.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
-import { operationOf } from "../../shared/kinds/program/trace/session.ts";
-import { linesOf } from "../../shared/kinds/program/trace/words.ts";
+import { linesOf } from "../../shared/trace/words.ts";
 
 const logsIn = memoise((history: History) => listOf(history, (event) => isLocal(event, "log")));
 const requestsIn = memoise((history: History) =>

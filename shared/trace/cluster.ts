@@ -54,3 +54,10 @@ export function isJoined({ lab, lasting }: History): boolean {
 }
 
 export const isStore = ({ kind }: Cluster): boolean => kind === defaultCluster.kind;
+
+/** The nodes in the order of the algorithm's file or scenario, which may put a coordinator first. */
+export function inOwnOrder<Node extends string>({ lab, lasting }: History, nodes: readonly Node[]): Node[] {
+  const named = texts((lasting[0] ?? lab[0])?.detail?.["nodes"]);
+  const rank = (node: string) => (named.includes(node) ? named.indexOf(node) : named.length);
+  return nodes.toSorted((a, b) => rank(a) - rank(b));
+}

@@ -6,9 +6,8 @@
  */
 import { parseDuration } from "../text/duration.ts";
 import type { Causality, Relation } from "./causality.ts";
-import { isLocal } from "../kinds/algorithm/trace/session.ts";
 import { text, texts } from "./detail.ts";
-import { labLane, type RecordedEvent } from "./event.ts";
+import { isLocal, labLane, type RecordedEvent } from "./event.ts";
 import { History } from "./history.ts";
 import { failureOf, guessesOf, hostOf, traceOf } from "./imported.ts";
 import { laneName } from "./sketched.ts";

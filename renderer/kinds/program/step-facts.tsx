@@ -1,10 +1,9 @@
 /** A step of a program in the inspector: the body of its message, what it logged, and what it sent. All of it is text. */
 import { stepOf } from "../../../shared/pictures/story/steps.ts";
-import { isLocal } from "../../../shared/kinds/algorithm/trace/session.ts";
+import { operationOf } from "../../../shared/trace/clients.ts";
 import { number, text } from "../../../shared/trace/detail.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import { isLocal, type RecordedEvent } from "../../../shared/trace/event.ts";
 import type { History } from "../../../shared/trace/history.ts";
-import { operationOf } from "../../../shared/kinds/program/trace/session.ts";
 import { readableBody, sentText } from "../../../shared/kinds/program/trace/words.ts";
 import { groupedCount, plural } from "../../base/format.ts";
 import { Section } from "../../base/ui/event-parts.tsx";

@@ -1,10 +1,10 @@
 /** An event of real servers in the inspector: all that was recorded of it, and what the lab does not know about it. */
 import { structuredLine } from "../../../shared/text/log-line.ts";
 import { bands } from "../../../shared/trace/bands.ts";
+import { clientOf } from "../../../shared/trace/clients.ts";
 import { number, text } from "../../../shared/trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
 import type { History } from "../../../shared/trace/history.ts";
-import { clientOf } from "../../../shared/kinds/program/trace/session.ts";
 import { heldAmount, heldBy } from "../../../shared/kinds/system/trace/held.ts";
 import { coneCaveat } from "../../../shared/kinds/system/trace/reach.ts";
 import { caveatOf } from "../../../shared/kinds/system/trace/sentences.ts";

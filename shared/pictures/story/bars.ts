@@ -1,9 +1,9 @@
 /** The clients' requests as bars. A request that one step takes and answers has no length, and so no bar. */
+import { clientOf } from "../../trace/clients.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import type { Bar, Fault, Mark, Story, Value } from "./types.ts";
 import { heldAt, type Values } from "./values.ts";
 import { outcomeLabel, quorumLabel, readValues } from "./labels.ts";
-import { clientOf } from "../../kinds/program/trace/session.ts";
 import { programOutcome } from "../../kinds/program/story/meaning.ts";
 import { systemOutcome } from "../../kinds/system/story/meaning.ts";
 

@@ -6,7 +6,7 @@
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { memoise } from "../../memoise.ts";
 import { type Band, bands, bandsUntil } from "../../trace/bands.ts";
-import { clusterIn, isStore } from "../../trace/cluster.ts";
+import { clusterIn, inOwnOrder, isStore } from "../../trace/cluster.ts";
 import { text, texts } from "../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { type History, lowerBound, timeOrder } from "../../trace/history.ts";
@@ -18,7 +18,7 @@ import { listOf } from "../../trace/event-list.ts";
 import { isWritten } from "../../trace/imported.ts";
 import { isRestated } from "../../trace/present.ts";
 import { type Trace, tracesOf } from "../../trace/traces.ts";
-import { inOwnOrder, runsAlgorithm } from "../../kinds/algorithm/trace/session.ts";
+import { runsAlgorithm } from "../../kinds/algorithm/trace/session.ts";
 import { type Violation, violationsIn } from "../../kinds/algorithm/trace/verdicts.ts";
 import { isForeign } from "./steps.ts";
 import { isAlgorithmPlot, withTimers } from "../../kinds/algorithm/story/meaning.ts";

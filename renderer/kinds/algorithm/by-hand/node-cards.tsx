@@ -5,7 +5,7 @@ import type { Choice, HandRun, MessageChoices, NodeChoices } from "../../../../s
 import type { NodeId } from "../../../../shared/ids.ts";
 import { labelTone } from "../../../../shared/kinds/algorithm/story/labels.ts";
 import { formatDuration } from "../../../../shared/scenario/phrases.ts";
-import { valueText } from "../../../../shared/kinds/algorithm/trace/words.ts";
+import { valueText } from "../../../../shared/trace/words.ts";
 import { colourOf, useNodeColours } from "../../../base/colours.ts";
 import { useLab } from "../../../base/store.ts";
 import { ChoiceButton } from "./choice-button.tsx";

@@ -2,7 +2,6 @@
 import type { NodeId } from "../../../../shared/ids.ts";
 import { stepOf } from "../../../../shared/pictures/story/steps.ts";
 import { handlerOf } from "../../../../shared/kinds/algorithm/trace/sentences.ts";
-import { isLocal } from "../../../../shared/kinds/algorithm/trace/session.ts";
 import {
   type Field,
   fieldsBetween,
@@ -10,10 +9,10 @@ import {
   snapshotAfter,
   snapshotBefore,
 } from "../../../../shared/kinds/algorithm/trace/states.ts";
-import { messageText } from "../../../../shared/kinds/algorithm/trace/words.ts";
 import { number, text } from "../../../../shared/trace/detail.ts";
-import type { Detail, RecordedEvent } from "../../../../shared/trace/event.ts";
+import { type Detail, isLocal, type RecordedEvent } from "../../../../shared/trace/event.ts";
 import type { History } from "../../../../shared/trace/history.ts";
+import { messageText } from "../../../../shared/trace/words.ts";
 import { plural } from "../../../base/format.ts";
 import { selectEvent } from "../../../base/store.ts";
 import { Aloud } from "../../../base/ui/aloud.tsx";

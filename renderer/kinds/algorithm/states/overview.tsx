@@ -9,12 +9,12 @@ import {
   type Violation,
   violationsIn,
 } from "../../../../shared/kinds/algorithm/trace/verdicts.ts";
-import { valueText } from "../../../../shared/kinds/algorithm/trace/words.ts";
 import { clusterIn } from "../../../../shared/trace/cluster.ts";
 import { isRecord } from "../../../../shared/trace/detail.ts";
 import { type Detail, labLane } from "../../../../shared/trace/event.ts";
 import { type History, timeOrder } from "../../../../shared/trace/history.ts";
 import { sentenceOf } from "../../../../shared/trace/sentences.ts";
+import { valueText } from "../../../../shared/trace/words.ts";
 import { presentActions } from "../actions/actions.ts";
 import { isSimulated, selectEvent, useLab } from "../../../base/store.ts";
 import { Link, Section } from "../../../base/ui/event-parts.tsx";

@@ -1,8 +1,8 @@
 /** What the views and the inspector of an algorithm share. */
 import { labelTone } from "../../../../shared/kinds/algorithm/story/labels.ts";
 import type { NodeAt } from "../../../../shared/kinds/algorithm/trace/states.ts";
-import { valueText } from "../../../../shared/kinds/algorithm/trace/words.ts";
 import type { Json } from "../../../../shared/trace/event.ts";
+import { valueText } from "../../../../shared/trace/words.ts";
 import { colourOf } from "../../../base/colours.ts";
 import { useLab } from "../../../base/store.ts";
 import styles from "./states.module.css";

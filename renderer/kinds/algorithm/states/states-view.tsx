@@ -7,9 +7,9 @@ import {
   type Snapshot,
   snapshotBefore,
 } from "../../../../shared/kinds/algorithm/trace/states.ts";
-import { valueText } from "../../../../shared/kinds/algorithm/trace/words.ts";
 import type { Detail, Json } from "../../../../shared/trace/event.ts";
 import { timeOrder } from "../../../../shared/trace/history.ts";
+import { valueText } from "../../../../shared/trace/words.ts";
 import { useNodeColours } from "../../../base/colours.ts";
 import { Aloud } from "../../../base/ui/aloud.tsx";
 import { EmptyState } from "../../../base/ui/empty-state.tsx";

@@ -1,6 +1,5 @@
 /** The story of a run by hand shows the chosen steps. What a node does by itself in between would take half its width. */
-import { isLocal } from "../trace/session.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import { isLocal, type RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import type { Chosen } from "../../../pictures/story/choose.ts";
 

@@ -1,5 +1,5 @@
 /** The messages of an algorithm: their words, and those that a cut holds. */
-import { messageText } from "../trace/words.ts";
+import { messageText } from "../../../trace/words.ts";
 import { bands } from "../../../trace/bands.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";

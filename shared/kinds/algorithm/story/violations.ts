@@ -1,10 +1,9 @@
 /** The broken properties of a story, each with the steps that broke it and a reason in a few words. */
-import { isLocal } from "../trace/session.ts";
 import { nodeAt } from "../trace/states.ts";
 import type { Violation } from "../trace/verdicts.ts";
 import { localText } from "../trace/words.ts";
 import { text } from "../../../trace/detail.ts";
-import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { isLocal, labLane, type RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";

@@ -6,7 +6,8 @@ import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { describeLink } from "../../../trace/faults.ts";
 import { labSentence } from "../../../trace/lab-sentences.ts";
 import { reasonOf } from "../../../trace/sentences.ts";
-import { localText, messageText } from "./words.ts";
+import { messageText } from "../../../trace/words.ts";
+import { localText } from "./words.ts";
 
 export interface Told {
   /** Since the run began. */

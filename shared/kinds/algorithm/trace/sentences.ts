@@ -1,11 +1,10 @@
 /** Describes each event of an algorithm in a sentence, and a whole step in a few. */
 import { listed } from "../../../text/listed.ts";
 import { isRecord, number, text, texts } from "../../../trace/detail.ts";
-import type { Detail, RecordedEvent } from "../../../trace/event.ts";
+import { type Detail, isLocal, type RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
-import { isLocal } from "./session.ts";
+import { valueText } from "../../../trace/words.ts";
 import { fieldsBetween, snapshotAfter, snapshotBefore } from "./states.ts";
-import { valueText } from "./words.ts";
 
 const lettersMax = 200;
 const changesMax = 4;

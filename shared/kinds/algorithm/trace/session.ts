@@ -3,7 +3,7 @@ import type { AlgorithmInfo } from "../types.ts";
 import { memoise } from "../../../memoise.ts";
 import { clusterIn } from "../../../trace/cluster.ts";
 import { isRecord, number, text, texts } from "../../../trace/detail.ts";
-import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { isLocal, type RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 
 export const runsAlgorithm = (history: History): boolean => clusterIn(history).features.includes("algorithm");
@@ -35,17 +35,6 @@ const describedBy = memoise(({ detail = {} }: RecordedEvent): Described => {
 /** Null for a session of another kind of node. */
 export const algorithmIn = (history: History): Described | null =>
   runsAlgorithm(history) ? describedBy(history.lasting[0] ?? history.lab[0]!) : null;
-
-/** The nodes in the order of the algorithm's file or scenario, which may put a coordinator first. */
-export function inOwnOrder<Node extends string>({ lab, lasting }: History, nodes: readonly Node[]): Node[] {
-  const named = texts((lasting[0] ?? lab[0])?.detail?.["nodes"]);
-  const rank = (node: string) => (named.includes(node) ? named.indexOf(node) : named.length);
-  return nodes.toSorted((a, b) => rank(a) - rank(b));
-}
-
-/** Whether it is a node's local event with one of these names. The lab has events of the same names. */
-export const isLocal = ({ node, type, name }: RecordedEvent, ...names: readonly string[]): boolean =>
-  type === "local" && node !== labLane && names.includes(name);
 
 /** Whether the event follows the cause of its step. Every other event begins a step. */
 export const isEffect = (event: RecordedEvent): boolean =>

@@ -4,9 +4,8 @@ import { canonicalText } from "../../../text/canonical.ts";
 import { bands } from "../../../trace/bands.ts";
 import { clusterIn } from "../../../trace/cluster.ts";
 import { isRecord, text } from "../../../trace/detail.ts";
-import type { Detail, Json, RecordedEvent } from "../../../trace/event.ts";
+import { type Detail, isLocal, type Json, type RecordedEvent } from "../../../trace/event.ts";
 import { type History, lowerBound, programOrder, timeOrder } from "../../../trace/history.ts";
-import { isLocal } from "./session.ts";
 
 export interface Snapshot {
   readonly state: Detail;

@@ -1,8 +1,8 @@
 /** What the steps and messages of a program mean to a reader. */
-import { isLocal } from "../../algorithm/trace/session.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import { isLocal, type RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
-import { linesOf, operationText, outcomeText, programText, sentText } from "../trace/words.ts";
+import { linesOf } from "../../../trace/words.ts";
+import { operationText, outcomeText, programText, sentText } from "../trace/words.ts";
 import { isRequest } from "../../../trace/requests.ts";
 import { nameLabel, shortened } from "../../../pictures/story/labels.ts";
 import type { NodeStep } from "../../../pictures/story/marks.ts";

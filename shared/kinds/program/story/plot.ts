@@ -5,12 +5,11 @@
  */
 import type { TimeMs } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
-import { isLocal } from "../../algorithm/trace/session.ts";
+import { operationOf } from "../../../trace/clients.ts";
 import { text } from "../../../trace/detail.ts";
 import { listOf } from "../../../trace/event-list.ts";
-import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { isLocal, labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
-import { operationOf } from "../trace/session.ts";
 import { wayOfRequest } from "../trace/way.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";

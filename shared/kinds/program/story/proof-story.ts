@@ -1,13 +1,13 @@
 /** The story of a proof: only its own events, its faults and its lanes, in its own words. */
 import { listed } from "../../../text/listed.ts";
-import { isLocal } from "../../algorithm/trace/session.ts";
 import { type Band, bands } from "../../../trace/bands.ts";
 import { faultOn } from "../../../trace/causes/hindrance.ts";
+import { operationOf } from "../../../trace/clients.ts";
 import { text } from "../../../trace/detail.ts";
-import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { isLocal, labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type History, naturalOrder, programOrder, timeOrder } from "../../../trace/history.ts";
 import type { Proof, ProofStep } from "../../../trace/proof.ts";
-import { operationOf, workloadIn } from "../trace/session.ts";
+import { workloadIn } from "../trace/session.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import { type Chosen, withOtherEnds } from "../../../pictures/story/choose.ts";
 import { shortened } from "../../../pictures/story/labels.ts";

@@ -3,11 +3,11 @@ import { causeOf } from "../../../trace/causes/cause.ts";
 import type { Explanation, Inquiry } from "../../../trace/causes/explanation.ts";
 import { faultOn, faultSentences, hindranceOf } from "../../../trace/causes/hindrance.ts";
 import type { Question } from "../../../trace/causes/question.ts";
+import { operationOf } from "../../../trace/clients.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import { sentenceOf } from "../../../trace/sentences.ts";
 import { isProof, type Proof, proofOf } from "../../../trace/proof.ts";
-import { operationOf } from "./session.ts";
 import { requestText } from "./words.ts";
 
 const lostMax = 3;

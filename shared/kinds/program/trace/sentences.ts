@@ -1,11 +1,12 @@
 /** The sentences about the events of programs. */
 import { duration } from "../../../text/time.ts";
-import { valueText } from "../../algorithm/trace/words.ts";
+import { clientOf, operationOf } from "../../../trace/clients.ts";
+import { linesOf, valueText } from "../../../trace/words.ts";
 import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
-import { clientOf, fieldsOf, operationOf } from "./session.ts";
-import { linesOf, outcomeText, requestText } from "./words.ts";
+import { fieldsOf } from "./session.ts";
+import { outcomeText, requestText } from "./words.ts";
 
 const lettersMax = 160;
 

@@ -1,12 +1,9 @@
 /** A session of programs, as its events tell it (names.ts). */
 import { memoise } from "../../../memoise.ts";
-import { isLocal } from "../../algorithm/trace/session.ts";
 import { clusterIn } from "../../../trace/cluster.ts";
 import { isRecord, text } from "../../../trace/detail.ts";
-import type { Detail, Json, RecordedEvent } from "../../../trace/event.ts";
+import { type Detail, isLocal, type Json, type RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
-import { isReply, isRequest } from "../../../trace/requests.ts";
-import { eventsOfRequest } from "../../../trace/subjects.ts";
 
 export const runsProgram = (history: History): boolean => clusterIn(history).features.includes("program");
 
@@ -35,18 +32,6 @@ export const fieldsOf = memoise(({ detail }: RecordedEvent): Detail => {
     return {};
   }
 });
-
-export const clientOf = ({ detail }: RecordedEvent): string => text(detail?.["client"]) ?? "a client";
-
-/** The request and the reply of the operation that one of them belongs to, as far as they are recorded. */
-export function operationOf(
-  history: History,
-  event: RecordedEvent,
-): Partial<Record<"asked" | "reply", RecordedEvent>> {
-  const events = event.request === undefined ? [event] : eventsOfRequest(history, event.request);
-  const [asked, reply] = [events.find(isRequest), events.find(isReply)];
-  return { ...(asked && { asked }), ...(reply && { reply }) };
-}
 
 /** Output that follows within this time belongs to the same step. */
 const stepGapMs = 20;

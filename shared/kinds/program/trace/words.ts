@@ -1,10 +1,11 @@
 /** A few words for each event of a program. They are those of its workload: "broadcast 7", "read: 12 values". */
 import { plural } from "../../../text/phrases.ts";
-import { messageText, valueText } from "../../algorithm/trace/words.ts";
+import { operationOf } from "../../../trace/clients.ts";
+import { linesOf, messageText, valueText } from "../../../trace/words.ts";
 import { isRecord, text } from "../../../trace/detail.ts";
 import type { Json, RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
-import { fieldsOf, operationOf } from "./session.ts";
+import { fieldsOf } from "./session.ts";
 
 const listIn = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : []);
 
@@ -66,10 +67,6 @@ export function readableBody(body: string): string {
     return sign === "," && depth === 1 ? ",\n  " : `${sign} `;
   });
 }
-
-/** The lines of a "log". */
-export const linesOf = ({ detail }: RecordedEvent): string[] =>
-  (text(detail?.["text"]) ?? "").split("\n").filter((line) => line.trim() !== "");
 
 /** The words for any event on a lane. `most`: the letters that the body of a message may take. */
 export function programText(history: History, event: RecordedEvent, most: number): string {

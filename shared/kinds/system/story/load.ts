@@ -5,10 +5,10 @@
  */
 import type { TimeMs } from "../../../ids.ts";
 import { type Band, bands } from "../../../trace/bands.ts";
+import { operationOf } from "../../../trace/clients.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
-import { operationOf } from "../../program/trace/session.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import { leadersAt } from "../trace/roles.ts";
 import { isOfLoad, leadersIn } from "../trace/session.ts";

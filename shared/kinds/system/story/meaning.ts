@@ -1,7 +1,6 @@
 /** What the steps, messages and faults of real servers mean to a reader. */
-import { isLocal } from "../../algorithm/trace/session.ts";
 import type { Band } from "../../../trace/bands.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import { isLocal, type RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { isRequest } from "../../../trace/requests.ts";
 import { heldAmount } from "../trace/held.ts";

@@ -4,10 +4,10 @@
  */
 import type { TimeMs } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
+import { operationOf } from "../../../trace/clients.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type History, lowerBound, timeOrder } from "../../../trace/history.ts";
-import { operationOf } from "../../program/trace/session.ts";
 import { isRequest } from "../../../trace/requests.ts";
 import { leadersAt, samplesIn } from "../trace/roles.ts";
 import { isHeartbeat, isHeld, isOfLoad, isWarning, leadersIn, serverOf } from "../trace/session.ts";

@@ -1,8 +1,8 @@
 /** The labels that say why in a proof about real servers. They say only what the recorded bytes prove. */
 import type { NodeId } from "../../../ids.ts";
+import { operationOf } from "../../../trace/clients.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
-import { operationOf } from "../../program/trace/session.ts";
 import type { Between } from "../trace/between.ts";
 import type { Write } from "../trace/missed.ts";
 

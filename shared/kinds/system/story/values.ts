@@ -1,9 +1,9 @@
 /** The colours of a story of real servers. Lanes show roles, because nobody knows what a server holds. */
 import type { NodeId } from "../../../ids.ts";
-import { valueText } from "../../algorithm/trace/words.ts";
+import { operationOf } from "../../../trace/clients.ts";
+import { valueText } from "../../../trace/words.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
-import { operationOf } from "../../program/trace/session.ts";
 import { isRequest } from "../../../trace/requests.ts";
 import { roleOf, roleSpans, samplesIn } from "../trace/roles.ts";
 import { isOfLoad } from "../trace/session.ts";

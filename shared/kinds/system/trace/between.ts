@@ -2,6 +2,7 @@
 import type { NodeId } from "../../../ids.ts";
 import { type Band, bands } from "../../../trace/bands.ts";
 import { faultOn } from "../../../trace/causes/hindrance.ts";
+import { operationOf } from "../../../trace/clients.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
 import { heldBy } from "./held.ts";
@@ -9,7 +10,6 @@ import type { Write } from "./missed.ts";
 import { blindnessOf, chainOf } from "./reach.ts";
 import { roleSpans, type RoleSpan } from "./roles.ts";
 import { isHeartbeat, serverOf } from "./session.ts";
-import { operationOf } from "../../program/trace/session.ts";
 import type { Proof, ProofStep } from "../../../trace/proof.ts";
 
 export interface Between {

@@ -4,10 +4,9 @@
  * nodes talk past the lab.
  */
 import type { NodeId, TimeMs } from "../../../ids.ts";
-import { isLocal } from "../../algorithm/trace/session.ts";
 import { bands } from "../../../trace/bands.ts";
 import { text } from "../../../trace/detail.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import { isLocal, type RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { lastingList } from "./session.ts";
 

@@ -1,9 +1,8 @@
 /** The roles of real servers over time. Each is a sample of what its node believes, so two nodes may lead at once. */
 import type { NodeId, TimeMs } from "../../../ids.ts";
-import { isLocal } from "../../algorithm/trace/session.ts";
 import { bands } from "../../../trace/bands.ts";
 import { text } from "../../../trace/detail.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import { isLocal, type RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import type { LaneReader } from "../../../trace/lane-reader.ts";
 import { lastingList, leadersIn, runsSystem } from "./session.ts";

@@ -1,13 +1,12 @@
 /** A session of real servers, as its events tell it (names.ts). No reader needs the system file. */
 import { memoise } from "../../../memoise.ts";
-import { isLocal } from "../../algorithm/trace/session.ts";
+import { operationOf } from "../../../trace/clients.ts";
 import { clusterIn } from "../../../trace/cluster.ts";
 import { isRecord, text, texts } from "../../../trace/detail.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { NodeId } from "../../../ids.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import { isLocal, type RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
-import { operationOf } from "../../program/trace/session.ts";
 
 export const runsSystem = (history: History): boolean => clusterIn(history).features.includes("system");
 

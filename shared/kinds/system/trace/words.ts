@@ -2,12 +2,11 @@
 import { plural } from "../../../text/phrases.ts";
 import { bytesText } from "../../../text/size.ts";
 import { messageOfLine } from "../../../text/log-line.ts";
-import { valueText } from "../../algorithm/trace/words.ts";
+import { operationOf } from "../../../trace/clients.ts";
+import { linesOf, valueText } from "../../../trace/words.ts";
 import { number, text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
-import { operationOf } from "../../program/trace/session.ts";
-import { linesOf } from "../../program/trace/words.ts";
 import { bytesOf } from "./held.ts";
 import { roleOf } from "./roles.ts";
 

@@ -1,0 +1,18 @@
+/** The operations of clients whose requests and replies are recorded as events of their own. */
+import { text } from "./detail.ts";
+import type { RecordedEvent } from "./event.ts";
+import type { History } from "./history.ts";
+import { isReply, isRequest } from "./requests.ts";
+import { eventsOfRequest } from "./subjects.ts";
+
+export const clientOf = ({ detail }: RecordedEvent): string => text(detail?.["client"]) ?? "a client";
+
+/** The request and the reply of the operation that one of them belongs to, as far as they are recorded. */
+export function operationOf(
+  history: History,
+  event: RecordedEvent,
+): Partial<Record<"asked" | "reply", RecordedEvent>> {
+  const events = event.request === undefined ? [event] : eventsOfRequest(history, event.request);
+  const [asked, reply] = [events.find(isRequest), events.find(isReply)];
+  return { ...(asked && { asked }), ...(reply && { reply }) };
+}
