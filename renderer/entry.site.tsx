@@ -3,7 +3,7 @@ import { registerCommands } from "./base/commands.ts";
 import { labStore } from "./base/store.ts";
 import { startWindow } from "./shell/start.tsx";
 import { followAddress } from "./site/address.ts";
-import { algorithmsOf } from "./site/algorithms.ts";
+import { algorithmsOf } from "./kinds/algorithm/site/jobs.ts";
 import { addClusterOnDemand } from "./site/cluster/on-demand.ts";
 import { siteCommands } from "./site/commands.ts";
 import { SiteLab } from "./site/lab.ts";

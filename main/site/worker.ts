@@ -21,7 +21,7 @@ export const siteWorker = (root: string): Plugin => ({
           target: "es2023",
           chunkSizeWarningLimit: Infinity,
           rolldownOptions: {
-            input: join(root, "renderer", "site", "algorithm-worker.ts"),
+            input: join(root, "renderer", "kinds", "algorithm", "site", "worker.ts"),
             output: { format: "iife", strict: true },
           },
         },

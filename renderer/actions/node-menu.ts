@@ -1,4 +1,4 @@
-import { extensions } from "../base/extensions.ts";
+import { extensions } from "../base/kind-views.ts";
 import { labStore } from "../base/store.ts";
 import type { MenuEntry } from "../base/ui/menu.tsx";
 import { actionEntries } from "./act.ts";

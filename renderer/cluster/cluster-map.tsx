@@ -30,7 +30,7 @@ import { backgroundEntries, linkEntries, nodeEntries } from "./map-menu.ts";
 import { MessageDots } from "./message-dots.tsx";
 import { blockedPairs, settingsOf } from "./network.ts";
 import { describeNode, factsOf, type NodeFacts, withLabels } from "./node-facts.ts";
-import { describeAlarm, useHeld, withRoles } from "./servers.ts";
+import { describeAlarm, useHeld, withRoles } from "../kinds/system/map.ts";
 import { type ShownLink, shownLinks } from "./shown-links.ts";
 import { useCopies, useShownKeys } from "./use-copies.ts";
 import { type Gesture, type Target, useMapGesture } from "./use-map-gesture.ts";

@@ -15,7 +15,7 @@ import styles from "./link-matrix.module.css";
 import { tallyOf } from "./link-tally.ts";
 import { shortCount, describeLink, settingTexts } from "./describe-link.ts";
 import { settingsOf } from "./network.ts";
-import { useHeld, heldText } from "./servers.ts";
+import { useHeld, heldText } from "../kinds/system/map.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 
 export function LinkMatrix() {

@@ -15,7 +15,7 @@ import { MapLink } from "./map-links.tsx";
 import { MapNode } from "./map-nodes.tsx";
 import { blockedCount } from "./network.ts";
 import type { NodeFacts } from "./node-facts.ts";
-import type { Held } from "./servers.ts";
+import type { Held } from "../kinds/system/map.ts";
 import type { ShownLink } from "./shown-links.ts";
 import type { Gesture } from "./use-map-gesture.ts";
 

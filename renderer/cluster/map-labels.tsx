@@ -10,7 +10,7 @@ import type { MapLayout } from "./map-layout.ts";
 import { faultTexts } from "./map-links.tsx";
 import type { NodeFacts } from "./node-facts.ts";
 import { type Label, labelEms, labelForms, labelOf } from "./node-label.ts";
-import { type Held, heldText } from "./servers.ts";
+import { type Held, heldText } from "../kinds/system/map.ts";
 import type { ShownLink } from "./shown-links.ts";
 
 /** With more faulty links than this, they have no words. */

@@ -5,7 +5,7 @@ import { modelAt } from "../../shared/trace/model.ts";
 import type { Link } from "../actions/actions.ts";
 import { diskEntries } from "../actions/disk-menu.ts";
 import { actionOf, linkRefusal, perform } from "../actions/act.ts";
-import { extensions } from "../base/extensions.ts";
+import { extensions } from "../base/kind-views.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { commandItem } from "../base/commands.ts";
 import { labStore, useLab } from "../base/store.ts";

@@ -15,7 +15,7 @@ import { KeyInspector } from "./key-inspector.tsx";
 import { LinkInspector } from "./link-inspector.tsx";
 import { NodeInspector } from "./node-inspector.tsx";
 import { useProof } from "../base/shown-proof.ts";
-import { ProofOverview } from "../kinds/program/proof-parts.tsx";
+import { ProofOverview } from "../hosting/proof-parts.tsx";
 
 export function Inspector() {
   const selection = useLateSelection();

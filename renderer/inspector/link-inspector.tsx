@@ -17,7 +17,7 @@ import { useSteadyModel } from "../base/use-steady-model.ts";
 import { plural } from "../base/format.ts";
 import { LinkDialog } from "../cluster/link-form.tsx";
 import { settingsOf } from "../cluster/network.ts";
-import { useHeld, heldText } from "../cluster/servers.ts";
+import { useHeld, heldText } from "../kinds/system/map.ts";
 import parts from "./parts.module.css";
 import { Faults, NodeDot } from "./parts.tsx";
 

@@ -23,7 +23,7 @@ import { Tooltip } from "../base/ui/tooltip.tsx";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { duration, groupedCount, plural } from "../base/format.ts";
 import { ActionButtons } from "../kinds/algorithm/actions/action-buttons.tsx";
-import { heldSize, useHeld } from "../cluster/servers.ts";
+import { heldSize, useHeld } from "../kinds/system/map.ts";
 import { RequestButtons } from "../hosting/buttons.tsx";
 import { ProgramNode } from "../kinds/program/node.tsx";
 import { NodeState } from "../kinds/algorithm/states/fields.tsx";

@@ -1,7 +1,7 @@
 /** The one place where kinds of node join the window, with their views, dialogs, forms, commands and menus. */
 import type { KindInfo, LabState } from "../../shared/contract/state.ts";
 import { raftCommands, raftCommandsOf, raftMenu, raftMenus } from "./store/raft/actions.ts";
-import { extensions } from "../base/extensions.ts";
+import { extensions } from "../base/kind-views.ts";
 import { KeyPanel } from "./store/key/key-panel.tsx";
 import { KeysView } from "./store/key/keys-view.tsx";
 import { MerklePair, MerklePanel } from "./store/merkle/merkle-panel.tsx";
@@ -13,14 +13,14 @@ import { storeWayOf } from "./store/request-way.ts";
 import { algorithmCommandsOf, algorithmMenu } from "./algorithm/actions/actions.ts";
 import { PropertiesView } from "./algorithm/states/properties-view.tsx";
 import { StatesSubtitle, StatesView } from "./algorithm/states/states-view.tsx";
-import type { KindForm } from "../shell/new-cluster/kind-fields.tsx";
+import type { KindForm } from "../base/ui/kind-fields.tsx";
 import { hostingCommands, requestCommandsOf, requestMenu } from "../hosting/actions.ts";
 import { OutputSubtitle, OutputView, RequestsView } from "../hosting/views.tsx";
 import { useProgramForm } from "./program/cluster-form.tsx";
 import { useSystemForms } from "./system/cluster-form.tsx";
 import { useStoreForm } from "./store/new-cluster/store-form.tsx";
 import type { View } from "../shell/views.ts";
-import { ArgumentDialog } from "../shell/argument-dialog.tsx";
+import { ArgumentDialog } from "./algorithm/actions/argument-dialog.tsx";
 
 export function registerKinds(): void {
   extensions.push({

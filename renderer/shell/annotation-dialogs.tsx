@@ -14,7 +14,7 @@ import { FormDialog } from "../base/ui/form.tsx";
 import { selectedLane } from "../timeline/lanes/lane-commands.ts";
 import { grouped, groupOf } from "../timeline/lanes/lanes.ts";
 import { useDraft } from "../timeline/notes.ts";
-import styles from "./dialogs.module.css";
+import styles from "../base/ui/dialog-form.module.css";
 
 /** The dialog stays open if the change cannot be saved, so that the text is not lost. */
 function finish(text: string, change: AnnotationChange): void {

@@ -1,7 +1,7 @@
 import { CircleOff, Unplug } from "lucide-react";
 import { lacksCluster, useLab } from "../base/store.ts";
-import styles from "./banners.module.css";
-import { ChangedCode } from "./changed-code.tsx";
+import styles from "../base/ui/banner.module.css";
+import { ChangedCode } from "../kinds/algorithm/changed-code.tsx";
 
 /** Notes about the picture: it is old, it is not being recorded, or some events are still missing. */
 export function Banners() {

@@ -7,7 +7,7 @@ import { DiskDialog } from "../storage/disk-dialog.tsx";
 import { RestartDialog } from "../storage/restart-dialog.tsx";
 import { GroupDialog, NoteDialog } from "./annotation-dialogs.tsx";
 import { Transfers } from "../transfer/transfers.tsx";
-import styles from "./dialogs.module.css";
+import styles from "../base/ui/dialog-form.module.css";
 import { KeysSheet } from "./keys-sheet.tsx";
 import { kindDialogs } from "../kinds/index.ts";
 import { NewCluster } from "./new-cluster/new-cluster.tsx";

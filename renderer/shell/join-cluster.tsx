@@ -5,7 +5,7 @@ import { closeOverlay, labStore, lacksCluster } from "../base/store.ts";
 import { Field, Input, InputField } from "../base/ui/field.tsx";
 import { FormDialog, Problem } from "../base/ui/form.tsx";
 import { offerBack } from "../session/clusters.ts";
-import styles from "./dialogs.module.css";
+import styles from "../base/ui/dialog-form.module.css";
 
 const caBytesMax = 1_000_000;
 

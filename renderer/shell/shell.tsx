@@ -1,7 +1,7 @@
 import { useEffect } from "react";
 import { watchAnnotations } from "../base/session/annotations.ts";
 import { registerCommands } from "../base/commands.ts";
-import { extensions } from "../base/extensions.ts";
+import { extensions } from "../base/kind-views.ts";
 import { useLab } from "../base/store.ts";
 import { Question } from "../base/ui/question.tsx";
 import { Toaster } from "../base/ui/toaster.tsx";
@@ -33,7 +33,7 @@ import { watchPresenting } from "../slides/present.ts";
 import { TransferMenu } from "../transfer/transfer-menu.tsx";
 import { watchRecordings } from "../slides/recording.ts";
 import { useSlides } from "../slides/store.ts";
-import { watchViolations } from "../base/show-violation.ts";
+import { watchViolations } from "../kinds/algorithm/show-violation.ts";
 import { watchProofs } from "../base/shown-proof.ts";
 
 registerKinds();

@@ -6,7 +6,7 @@ import { Dialog } from "../base/ui/dialog.tsx";
 import { SelectField } from "../base/ui/field.tsx";
 import { Toggle } from "../base/ui/toggle.tsx";
 import { tidyUp } from "../session/clusters.ts";
-import styles from "./dialogs.module.css";
+import styles from "../base/ui/dialog-form.module.css";
 import { useSessions, watchSessions } from "../session/sessions.ts";
 import { bytesText, dateText, plural } from "../base/format.ts";
 

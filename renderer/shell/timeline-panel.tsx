@@ -20,7 +20,7 @@ import { Overview } from "../session/overview.tsx";
 import { Transport } from "../session/transport.tsx";
 import { TraceSteps } from "../timeline/trace-steps.tsx";
 import { useShownProof } from "../base/shown-proof.ts";
-import { ProofHeadline } from "../kinds/program/proof-parts.tsx";
+import { ProofHeadline } from "../hosting/proof-parts.tsx";
 
 const axes = ["1", "2", "3"] as const;
 const axisLabels = { "1": "Time", "2": "Events", "3": "Depth" } as const;

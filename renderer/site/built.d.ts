@@ -17,6 +17,6 @@ declare module "virtual:site/recordings" {
 }
 
 declare module "virtual:site/worker" {
-  /** The script of algorithm-worker.ts. */
+  /** The script of kinds/algorithm/site/worker.ts. */
   export const code: string;
 }

@@ -1,7 +1,7 @@
 import type { RequestId } from "../../shared/ids.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { messageFlowOf } from "../../shared/trace/requests.ts";
-import { extensions } from "../base/extensions.ts";
+import { extensions } from "../base/kind-views.ts";
 import { describeOutcome, type Way, wayOfSteps } from "../base/request-way.ts";
 import { selectEvent } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";

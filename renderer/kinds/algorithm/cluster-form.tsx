@@ -5,7 +5,7 @@ import { assumptionsOf, linkWords } from "../../../shared/kinds/algorithm/trace/
 import { InputField, SelectField } from "../../base/ui/field.tsx";
 import { Disclosure } from "../../base/ui/form.tsx";
 import { Toggle } from "../../base/ui/toggle.tsx";
-import styles from "../../shell/dialogs.module.css";
+import styles from "../../base/ui/dialog-form.module.css";
 
 type Values = Readonly<Record<string, unknown>>;
 

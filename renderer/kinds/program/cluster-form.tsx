@@ -13,9 +13,9 @@ import {
 import { readKept, writeKept } from "../../base/host/kept.ts";
 import { InputField, SelectField } from "../../base/ui/field.tsx";
 import { Problem } from "../../base/ui/form.tsx";
-import styles from "../../shell/dialogs.module.css";
-import { PathField, rateProblem, useStart } from "../../shell/new-cluster/hosted-parts.tsx";
-import type { KindForm } from "../../shell/new-cluster/kind-fields.tsx";
+import styles from "../../base/ui/dialog-form.module.css";
+import { PathField, rateProblem, useStart } from "../../hosting/form-parts.tsx";
+import type { KindForm } from "../../base/ui/kind-fields.tsx";
 
 const keptKey = "lightcone.program.1";
 

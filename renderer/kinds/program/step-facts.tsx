@@ -9,7 +9,7 @@ import { groupedCount, plural } from "../../base/format.ts";
 import { Section } from "../../base/ui/event-parts.tsx";
 import inspector from "../../base/ui/inspector.module.css";
 import { Sent } from "../algorithm/states/fields.tsx";
-import styles from "./program.module.css";
+import styles from "../../hosting/proof.module.css";
 
 function Body({ title, of }: { readonly title: string; readonly of: RecordedEvent | undefined }) {
   const [body, length] = [text(of?.detail?.["body"]), number(of?.detail?.["length"])];

@@ -11,9 +11,9 @@ import { readKept, writeKept } from "../../base/host/kept.ts";
 import { labStore } from "../../base/store.ts";
 import { InputField } from "../../base/ui/field.tsx";
 import { Problem } from "../../base/ui/form.tsx";
-import styles from "../../shell/dialogs.module.css";
-import { PathField, rateProblem, useStart } from "../../shell/new-cluster/hosted-parts.tsx";
-import { KindFields, type KindForm } from "../../shell/new-cluster/kind-fields.tsx";
+import styles from "../../base/ui/dialog-form.module.css";
+import { PathField, rateProblem, useStart } from "../../hosting/form-parts.tsx";
+import { KindFields, type KindForm } from "../../base/ui/kind-fields.tsx";
 
 /** It stands among the kinds for any file of the user. */
 export const systemFileKind: KindInfo = {

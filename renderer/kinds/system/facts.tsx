@@ -13,7 +13,7 @@ import { plural } from "../../base/format.ts";
 import { Fact, Section } from "../../base/ui/event-parts.tsx";
 import { Fold } from "../../base/ui/fold.tsx";
 import styles from "../../base/ui/inspector.module.css";
-import program from "../program/program.module.css";
+import program from "../../hosting/proof.module.css";
 import { EventList } from "../../inspector/event-list.tsx";
 
 interface Props {

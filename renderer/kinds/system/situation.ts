@@ -7,7 +7,7 @@ import { endsOf } from "../../../shared/trace/fault-labels.ts";
 import type { History } from "../../../shared/trace/history.ts";
 import { type RoleSpan, roleSpans } from "../../../shared/kinds/system/trace/roles.ts";
 import { leadersIn } from "../../../shared/kinds/system/trace/session.ts";
-import { rivalsText } from "../../cluster/servers.ts";
+import { rivalsText } from "./map.ts";
 import { latestExchanges } from "../../hosting/latest.ts";
 
 export interface Situation {

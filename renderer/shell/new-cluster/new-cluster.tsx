@@ -11,10 +11,10 @@ import { FormDialog } from "../../base/ui/form.tsx";
 import { type StorageForm, StorageFields } from "../../storage/storage-fields.tsx";
 import { offerBack } from "../../session/clusters.ts";
 import { plural } from "../../base/format.ts";
-import styles from "../dialogs.module.css";
+import styles from "../../base/ui/dialog-form.module.css";
 import { useKindForms } from "../../kinds/index.ts";
 import { countProblem } from "./count.ts";
-import { KindFields, type KindForm } from "./kind-fields.tsx";
+import { KindFields, type KindForm } from "../../base/ui/kind-fields.tsx";
 import { AlgorithmFields } from "../../kinds/algorithm/cluster-form.tsx";
 import { systemFileKind } from "../../kinds/system/cluster-form.tsx";
 

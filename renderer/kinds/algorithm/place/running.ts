@@ -2,7 +2,7 @@
 import { type AlgorithmRun, type Code, mistakeOf } from "../../../../shared/contract/algorithm.ts";
 import { groupedCount, plural } from "../../../base/format.ts";
 import { runCommand } from "../../../base/commands.ts";
-import { showFirstFailure } from "../../../base/show-violation.ts";
+import { showFirstFailure } from "../show-violation.ts";
 import { labStore } from "../../../base/store.ts";
 import { cancelJobs, runJob } from "./jobs.ts";
 import { check } from "./opening.ts";

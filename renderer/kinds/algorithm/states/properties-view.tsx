@@ -3,7 +3,7 @@ import { Check, CircleDashed, type LucideIcon, X } from "lucide-react";
 import { algorithmIn } from "../../../../shared/kinds/algorithm/trace/session.ts";
 import { heldIn, type Violation, violationsIn } from "../../../../shared/kinds/algorithm/trace/verdicts.ts";
 import { elapsed } from "../../../../shared/text/time.ts";
-import { showViolation } from "../../../base/show-violation.ts";
+import { showViolation } from "../show-violation.ts";
 import { useLab } from "../../../base/store.ts";
 import { Link } from "../../../base/ui/event-parts.tsx";
 import { useScrollFocus } from "../../../base/ui/use-scroll-focus.ts";

@@ -4,7 +4,7 @@ import { Button, IconButton } from "../../../base/ui/button.tsx";
 import { Input, InputField, Select, SelectField } from "../../../base/ui/field.tsx";
 import { Disclosure } from "../../../base/ui/form.tsx";
 import { Toggle } from "../../../base/ui/toggle.tsx";
-import styles from "../../../shell/dialogs.module.css";
+import styles from "../../../base/ui/dialog-form.module.css";
 import type { ReplicationForm, Strategy } from "./replication.ts";
 
 const strategyLabels: Record<Strategy, string> = {

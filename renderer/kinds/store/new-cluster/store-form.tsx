@@ -3,7 +3,7 @@ import { useState } from "react";
 import { type LabState, presets } from "../../../../shared/contract/state.ts";
 import { membershipPresets } from "../../../../shared/kinds/store/membership/presets.ts";
 import { InputField, SelectField } from "../../../base/ui/field.tsx";
-import type { KindForm } from "../../../shell/new-cluster/kind-fields.tsx";
+import type { KindForm } from "../../../base/ui/kind-fields.tsx";
 import { quorumHint, quorumProblem } from "./quorum.ts";
 import { ReplicationFields } from "./replication-fields.tsx";
 import { firstReplication, replicationProblem, settingsFrom } from "./replication.ts";

@@ -1,16 +1,16 @@
 /** What the cluster picture shows of real servers: their roles, their warnings, and the bytes that faults hold. */
-import type { TimeMs } from "../../shared/ids.ts";
-import { listed } from "../../shared/text/listed.ts";
-import { bytesText } from "../../shared/text/size.ts";
-import { bands } from "../../shared/trace/bands.ts";
-import { text } from "../../shared/trace/detail.ts";
-import type { History } from "../../shared/trace/history.ts";
-import { bytesOf, heldBy } from "../../shared/kinds/system/trace/held.ts";
-import { roleSpans } from "../../shared/kinds/system/trace/roles.ts";
-import { isWarning, lastingList, runsSystem } from "../../shared/kinds/system/trace/session.ts";
-import { pairName } from "../base/nodes.ts";
-import { labStore, type LabStore, useLab } from "../base/store.ts";
-import type { NodeFacts } from "./node-facts.ts";
+import type { TimeMs } from "../../../shared/ids.ts";
+import { listed } from "../../../shared/text/listed.ts";
+import { bytesText } from "../../../shared/text/size.ts";
+import { bands } from "../../../shared/trace/bands.ts";
+import { text } from "../../../shared/trace/detail.ts";
+import type { History } from "../../../shared/trace/history.ts";
+import { bytesOf, heldBy } from "../../../shared/kinds/system/trace/held.ts";
+import { roleSpans } from "../../../shared/kinds/system/trace/roles.ts";
+import { isWarning, lastingList, runsSystem } from "../../../shared/kinds/system/trace/session.ts";
+import { pairName } from "../../base/nodes.ts";
+import { labStore, type LabStore, useLab } from "../../base/store.ts";
+import type { NodeFacts } from "../../cluster/node-facts.ts";
 
 /** Bytes by ordered pair "a>b". A link that holds nothing is absent. */
 export type Held = ReadonlyMap<string, number>;

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
-import { factsOf } from "../../../renderer/cluster/node-facts.ts";
-import { describeAlarm, withRoles } from "../../../renderer/cluster/servers.ts";
-import { modelAt } from "../../../shared/trace/model.ts";
-import { SystemRun } from "../../shared/pictures/story/system-run.ts";
+import { factsOf } from "../../../../renderer/cluster/node-facts.ts";
+import { describeAlarm, withRoles } from "../../../../renderer/kinds/system/map.ts";
+import { modelAt } from "../../../../shared/trace/model.ts";
+import { SystemRun } from "../../../shared/pictures/story/system-run.ts";
 
 function captionOf({ history }: SystemRun): string | null {
   const nodes = factsOf(modelAt(history, null), [], new Map());

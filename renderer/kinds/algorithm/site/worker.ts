@@ -1,8 +1,8 @@
 /** The Web Worker in which the site runs the jobs of the place Algorithm. It is built as one script (main/site/worker.ts). */
-import { loadAlgorithm } from "../../shared/kinds/algorithm/load.ts";
-import { answerJob } from "../../shared/kinds/algorithm/lab/jobs.ts";
-import type { JobRequest } from "../../shared/kinds/algorithm/lab/queue.ts";
-import { portableHasher } from "../../shared/simulation/canonical.ts";
+import { loadAlgorithm } from "../../../../shared/kinds/algorithm/load.ts";
+import { answerJob } from "../../../../shared/kinds/algorithm/lab/jobs.ts";
+import type { JobRequest } from "../../../../shared/kinds/algorithm/lab/queue.ts";
+import { portableHasher } from "../../../../shared/simulation/canonical.ts";
 
 const scope = globalThis as unknown as {
   importScripts(address: string): void;

@@ -1,9 +1,9 @@
 /** Says that the live cluster runs an older text of the file that the lab watches, and offers a restart. */
 import { FileCode } from "lucide-react";
-import { startAlgorithm } from "../actions/algorithm-cluster.ts";
-import { labStore, type LabStore, useLab } from "../base/store.ts";
-import { Button } from "../base/ui/button.tsx";
-import styles from "./banners.module.css";
+import { startAlgorithm } from "../../actions/algorithm-cluster.ts";
+import { labStore, type LabStore, useLab } from "../../base/store.ts";
+import { Button } from "../../base/ui/button.tsx";
+import styles from "../../base/ui/banner.module.css";
 
 function changedFile({ lab, mode, place }: LabStore): string | null {
   const [running, watched] = [lab?.cluster.source, lab?.studio.algorithm];

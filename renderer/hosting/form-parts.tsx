@@ -1,13 +1,13 @@
 /** What the forms of a program and of real servers share. */
 import { useRef, useState } from "react";
-import type { CommandParams } from "../../../shared/contract/contract.ts";
-import { messageOf } from "../../../shared/text/phrases.ts";
-import { startAgreed } from "../../base/allow-code.ts";
-import { labStore, useLab } from "../../base/store.ts";
-import { Button } from "../../base/ui/button.tsx";
-import { Field, Input } from "../../base/ui/field.tsx";
-import { failureIn } from "../../hosting/actions.ts";
-import styles from "../dialogs.module.css";
+import type { CommandParams } from "../../shared/contract/contract.ts";
+import { messageOf } from "../../shared/text/phrases.ts";
+import { startAgreed } from "../base/allow-code.ts";
+import { labStore, useLab } from "../base/store.ts";
+import { Button } from "../base/ui/button.tsx";
+import { Field, Input } from "../base/ui/field.tsx";
+import { failureIn } from "./actions.ts";
+import styles from "../base/ui/dialog-form.module.css";
 
 export function rateProblem(rate: string): string | null {
   const isRate = Number(rate) === 0 || (Number(rate) >= 0.1 && Number(rate) <= 1000);

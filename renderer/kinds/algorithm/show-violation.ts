@@ -1,7 +1,7 @@
 /** Brings a broken property of an algorithm into view, or a mistake in its file. */
-import { mistakesIn, type Violation, violationsIn } from "../../shared/kinds/algorithm/trace/verdicts.ts";
-import { showEvent } from "./show-event.ts";
-import { labStore, type LabStore } from "./store.ts";
+import { mistakesIn, type Violation, violationsIn } from "../../../shared/kinds/algorithm/trace/verdicts.ts";
+import { showEvent } from "../../base/show-event.ts";
+import { labStore, type LabStore } from "../../base/store.ts";
 
 type Failure = Pick<Violation, "proof" | "at" | "isAtEnd">;
 

@@ -1,11 +1,15 @@
 /** The jobs of the place Algorithm on the site. A user's code runs in a Web Worker, and never in the page. */
 import { version } from "virtual:site";
-import type { JobAnswer, JobName } from "../../shared/contract/algorithm.ts";
-import type { Handlers } from "../../shared/contract/handlers.ts";
-import { JobQueue, type JobThread, type ThreadListener } from "../../shared/kinds/algorithm/lab/queue.ts";
-import { messageOf } from "../../shared/text/phrases.ts";
-import { scheduleInWindow } from "../base/schedule.ts";
-import type { SiteLab, SitePart } from "./lab.ts";
+import type { JobAnswer, JobName } from "../../../../shared/contract/algorithm.ts";
+import type { Handlers } from "../../../../shared/contract/handlers.ts";
+import {
+  JobQueue,
+  type JobThread,
+  type ThreadListener,
+} from "../../../../shared/kinds/algorithm/lab/queue.ts";
+import { messageOf } from "../../../../shared/text/phrases.ts";
+import { scheduleInWindow } from "../../../base/schedule.ts";
+import type { SiteLab, SitePart } from "../../../site/lab.ts";
 
 let address: Promise<string> | null = null;
 

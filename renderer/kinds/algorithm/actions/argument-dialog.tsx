@@ -1,12 +1,12 @@
 /** Asks for the argument of an algorithm's action. */
 import { useState } from "react";
-import { parseJson } from "../../shared/text/json.ts";
-import { capitalised } from "../../shared/text/phrases.ts";
-import { send, useTypedAction } from "../kinds/algorithm/actions/actions.ts";
-import { closeOverlay } from "../base/store.ts";
-import { InputField } from "../base/ui/field.tsx";
-import { FormDialog } from "../base/ui/form.tsx";
-import styles from "./dialogs.module.css";
+import { parseJson } from "../../../../shared/text/json.ts";
+import { capitalised } from "../../../../shared/text/phrases.ts";
+import { send, useTypedAction } from "./actions.ts";
+import { closeOverlay } from "../../../base/store.ts";
+import { InputField } from "../../../base/ui/field.tsx";
+import { FormDialog } from "../../../base/ui/form.tsx";
+import styles from "../../../base/ui/dialog-form.module.css";
 
 export function ArgumentDialog() {
   const { action, node } = useTypedAction();

@@ -2,8 +2,8 @@
 import type { ReactNode } from "react";
 import type { CommandParams } from "../../../shared/contract/contract.ts";
 import type { KindInfo } from "../../../shared/contract/state.ts";
-import { InputField, SelectField } from "../../base/ui/field.tsx";
-import { Toggle } from "../../base/ui/toggle.tsx";
+import { InputField, SelectField } from "./field.tsx";
+import { Toggle } from "./toggle.tsx";
 
 /** A kind's part of the dialog New cluster. */
 export interface KindForm {
