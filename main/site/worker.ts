@@ -5,6 +5,16 @@ import { noPrograms } from "./no-programs.ts";
 
 const id = "virtual:site/worker";
 
+/** The page has the store already, and a second copy would be a sixth of the worker. */
+const noStore = (root: string): Plugin => ({
+  name: "site-worker-no-store",
+  enforce: "pre",
+  resolveId: {
+    filter: { id: /\/replica\.ts$/ },
+    handler: () => join(root, "renderer", "site", "no-store.ts"),
+  },
+});
+
 export const siteWorker = (root: string): Plugin => ({
   name: "site-worker",
   enforce: "pre",
@@ -15,7 +25,7 @@ export const siteWorker = (root: string): Plugin => ({
         configFile: false,
         root,
         logLevel: "error",
-        plugins: [noPrograms(root)],
+        plugins: [noPrograms(root), noStore(root)],
         build: {
           write: false,
           target: "es2023",
