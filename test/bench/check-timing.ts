@@ -5,8 +5,9 @@
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { checkAnswers } from "../../shared/checks/check-answers.ts";
+import { evidenceOf } from "../../shared/checks/evidence.ts";
 import { HistoryReader } from "../../shared/checks/read-history.ts";
-import type { History } from "../../shared/checks/types.ts";
+import type { History, ModelOptions } from "../../shared/checks/types.ts";
 
 export interface HistoryFile {
   readonly path: string;
@@ -26,8 +27,14 @@ export function read({ path }: HistoryFile): History {
     );
 }
 
-export const withProof = ({ model }: HistoryFile, history: History) =>
-  checkAnswers(model, history, limits).verdict;
+/** The rule of evidence takes its time, but Porcupine has none. So the verdict to compare is that of the model alone. */
+function verdictOf({ model }: HistoryFile, history: History, options: ModelOptions): string {
+  const { verdict } = checkAnswers(model, history, limits, options);
+  evidenceOf(model, history);
+  return verdict;
+}
+
+export const withProof = (file: HistoryFile, history: History) => verdictOf(file, history, {});
 
 const verdictIsCertain = new Error("invalid");
 
@@ -35,9 +42,9 @@ function leaveOutProof(): never {
   throw verdictIsCertain;
 }
 
-export function untilVerdict({ model }: HistoryFile, history: History): string {
+export function untilVerdict(file: HistoryFile, history: History): string {
   try {
-    return checkAnswers(model, history, limits, { onInvalid: leaveOutProof }).verdict;
+    return verdictOf(file, history, { onInvalid: leaveOutProof });
   } catch (error) {
     if (error !== verdictIsCertain) throw error;
     return "invalid";
