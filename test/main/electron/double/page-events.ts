@@ -9,9 +9,15 @@ function listenInPage(): void {
   // Each handler of the page has had its turn by the next task.
   const ifLeftAlone = (event: Event, name: string, value: unknown) =>
     setTimeout(() => event.defaultPrevented || doubleReport(name, value));
+  let wasFull = false;
   addEventListener(
     "fullscreenchange",
-    () => doubleReport("full-screen", document.fullscreenElement !== null),
+    () => {
+      const isFull = document.fullscreenElement !== null;
+      // The event waits for the next frame, and the page may have changed back by then. Electron hears both changes.
+      if (isFull === wasFull) doubleReport("full-screen", !isFull);
+      doubleReport("full-screen", (wasFull = isFull));
+    },
     true,
   );
   addEventListener(
