@@ -1,19 +1,9 @@
-import { globSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { defineConfig } from "vitest/config";
 import { packedFiles } from "./main/transfer/packed-plugin.ts";
-
-/** The product's pure part has no state that one test file could leave to the next. */
-const pure = "test/shared/**/*.test.ts";
-const long = "test/**/*.long.test.ts";
-/** The window's views in a browser, the build, the packages and the wrong systems. `npm run test:slow` runs them, and so does CI. */
-const slow = [
-  "test/**/*.browser.test.ts",
-  "test/main/build.test.ts",
-  "test/packaging/**/*.test.ts",
-  "test/broken/systems/**/*.test.ts",
-];
+import { filesOf, type Suite } from "./test/suites.ts";
 
 /** Mocks, fake timers, the environment, trusted certificates and electron-builder's signals belong to the whole process. */
 const changesProcess =
@@ -21,16 +11,26 @@ const changesProcess =
 /** The window keeps its state in modules. */
 const changesWindow = /\b(get|set)State\(|fake-lab/;
 
+/** The product's pure part has no state that one test file could leave to the next. */
+function leavesState(file: string): boolean {
+  if (file.startsWith("test/shared/")) return false;
+  const text = readFileSync(join(import.meta.dirname, file), "utf8");
+  return changesProcess.test(text) || changesWindow.test(text);
+}
+
 /**
  * A new process costs a file about a second, because it loads and compiles the product again. So files share their
- * processes, except for these, which could leave something to the next file.
+ * processes, except for those that could leave something to the next file.
  */
-const alone = globSync("test/**/*.test.ts", { cwd: import.meta.dirname, exclude: [pure, long, ...slow] })
-  .map((file) => file.replaceAll("\\", "/"))
-  .filter((file) => {
-    const text = readFileSync(join(import.meta.dirname, file), "utf8");
-    return changesProcess.test(text) || changesWindow.test(text);
-  });
+function projectsOf(suite: Suite) {
+  const { alone = [], sharing = [] } = Object.groupBy(filesOf(suite), (file) =>
+    leavesState(file) ? "alone" : "sharing",
+  );
+  return [
+    { extends: true as const, test: { name: `${suite}-alone`, include: alone } },
+    { extends: true as const, test: { name: suite, include: sharing, isolate: false } },
+  ];
+}
 
 export default defineConfig({
   plugins: [packedFiles],
@@ -45,18 +45,9 @@ export default defineConfig({
     maxWorkers: 2,
     expect: { poll: { timeout: 60_000 } },
     projects: [
-      { extends: true, test: { name: "alone", include: alone } },
-      { extends: true, test: { name: "pure", include: [pure], exclude: [long], isolate: false } },
-      {
-        extends: true,
-        test: {
-          name: "real",
-          include: ["test/**/*.test.ts"],
-          exclude: [long, pure, ...slow, ...alone],
-          isolate: false,
-        },
-      },
-      { extends: true, test: { name: "slow", include: slow } },
+      ...projectsOf("quick"),
+      ...projectsOf("real"),
+      { extends: true, test: { name: "slow", include: filesOf("slow") } },
     ],
   },
 });

@@ -1,5 +1,6 @@
 import { defineConfig } from "vitest/config";
 import { packedFiles } from "../main/transfer/packed-plugin.ts";
+import { filesOf } from "./suites.ts";
 
 /**
  * Suites of many minutes, and the property tests of the quick suite with fresh seeds, round after round:
@@ -23,6 +24,6 @@ export default defineConfig({
     testTimeout: 30 * 60_000,
     hookTimeout: 60_000,
     fileParallelism: false,
-    projects: [{ extends: true, test: { name: "long", include: ["test/**/*.long.test.ts"] } }, ...rounds],
+    projects: [{ extends: true, test: { name: "long", include: filesOf("long") } }, ...rounds],
   },
 });

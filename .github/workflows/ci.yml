@@ -34,11 +34,12 @@ jobs:
       # With its binary here, the tests drive the real Electron too.
       - run: npx install-electron
       - run: npm test
+      - run: npm run -s test:real
         if: runner.os != 'Linux'
       - run: sudo env "PATH=$PATH" .ci/tools
         if: runner.os == 'Linux'
       # There Electron lacks a display, and the right to build its sandbox.
-      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 && NEED_SERVERS=1 xvfb-run -a npm test
+      - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 && NEED_SERVERS=1 xvfb-run -a npm run -s test:real
         if: runner.os == 'Linux'
       - run: npm run -s test:slow
       - run: npm run -s test:broken
