@@ -26,7 +26,7 @@ import {
 } from "../electron/locate.ts";
 import { addCredentialFlags, type CredentialFlags } from "../http/credentials.ts";
 import { connect } from "../client/main.ts";
-import { clusterConsistencies, parseMergeFile } from "../kinds/backends.ts";
+import { clusterConsistencies, parseMergeFile } from "../kinds/hosts.ts";
 import { loadModules } from "../plug-ins/modules.ts";
 import { Clusters } from "../lab/clusters.ts";
 import { defaultDataDir } from "../lab/data-dir.ts";

@@ -34,5 +34,5 @@ export async function setupOf(typed: string, flags: TypedFlags, given: TypedFlag
       `${foreign} is a flag of the store: a node of kind ${kind} takes --peer and --settings.`,
     );
   if (known !== null && !known.features.includes("algorithm")) return genericSetup(known, flags);
-  return (await import("../worker/generic/algorithm.ts")).algorithmSetup(kind, flags);
+  return (await import("./algorithm/node-setup.ts")).algorithmSetup(kind, flags);
 }

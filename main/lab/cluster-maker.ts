@@ -22,7 +22,7 @@ import type { CommandParams } from "../../shared/contract/contract.ts";
 import { algorithmOf, type KindSettings, kindSettingsFor, nodesFor } from "../../shared/kinds/labs.ts";
 import { describeNamed, settingsOfCopy, writeCopy } from "../kinds/algorithm/lab/code.ts";
 import type { NodeBackend } from "./backend.ts";
-import { backendFor, withMerges, withModules } from "../kinds/backends.ts";
+import { backendFor, withMerges, withModules } from "../kinds/hosts.ts";
 import { JoinedNodes } from "./joined/joined-nodes.ts";
 import { meet, type Meeting } from "./joined/meeting.ts";
 import { withWholeCommand } from "../kinds/program/lab/named.ts";

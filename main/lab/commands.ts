@@ -6,7 +6,7 @@ import { asKey } from "../../shared/ids.ts";
 import { clusterHandlers } from "../../shared/lab/commands.ts";
 import { listKinds } from "../../shared/kinds/labs.ts";
 import { userPath } from "../files/path.ts";
-import { backendHandlers } from "../kinds/backends.ts";
+import { backendHandlers } from "../kinds/hosts.ts";
 import type { Cluster } from "./cluster.ts";
 import type { Clusters } from "./clusters.ts";
 import { diskHandlers } from "./disks/commands.ts";

@@ -32,7 +32,7 @@ import { isSystemKind } from "../../shared/kinds/system/kind.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { NodeBackend } from "./backend.ts";
-import { backendFor } from "../kinds/backends.ts";
+import { backendFor } from "../kinds/hosts.ts";
 import type { Cluster } from "./cluster.ts";
 import { ClusterMaker, type Prepared } from "./cluster-maker.ts";
 import { createHandlers } from "./commands.ts";

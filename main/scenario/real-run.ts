@@ -32,7 +32,7 @@ import { listed } from "../../shared/text/listed.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { NodeBackend } from "../lab/backend.ts";
-import { backendFor, kindSettingsOf } from "../kinds/backends.ts";
+import { backendFor, kindSettingsOf } from "../kinds/hosts.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
 import { now } from "../time.ts";
 import { RealAlgorithm } from "../kinds/algorithm/real-run.ts";

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vites
 import { HandEvents } from "../../../shared/scenario/from-session/hand-events.ts";
 import { savedScenario } from "../../../shared/scenario/from-session/saved-scenario.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
-import { backendFor } from "../../../main/kinds/backends.ts";
+import { backendFor } from "../../../main/kinds/hosts.ts";
 import { workerEntry } from "../../entries.ts";
 import { eventually, RunningLab } from "./running-lab.ts";
 

@@ -1,6 +1,6 @@
 /** A scenario on a backend that cannot cause every fault. */
 import { expect, it, vi } from "vitest";
-import { backendFor } from "../../../main/kinds/backends.ts";
+import { backendFor } from "../../../main/kinds/hosts.ts";
 import { runScenario } from "../../../main/scenario/real-run.ts";
 import type { KindSettings } from "../../../shared/kinds/labs.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";

@@ -9,7 +9,7 @@ import { nemesisFaults } from "../../../../shared/kinds/program/scenario/format.
 import type { Scenario } from "../../../../shared/scenario/schema.ts";
 import { listed } from "../../../../shared/text/listed.ts";
 import { shellWord } from "../../../hunt/describe-gap.ts";
-import { kindSettingsOf } from "../../backends.ts";
+import { kindSettingsOf } from "../../hosts.ts";
 import { ProgramBackend } from "../lab/backend.ts";
 import { type RealRunResult, runScenario } from "../../../scenario/real-run.ts";
 import { runFiles } from "../../../scenario/run-files.ts";

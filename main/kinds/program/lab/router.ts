@@ -17,7 +17,7 @@ import { createServices } from "../../../../shared/kinds/program/services/all.ts
 import type { ProgramSettings } from "../../../../shared/kinds/program/settings.ts";
 import type { Body, Service } from "../../../../shared/kinds/program/types.ts";
 import { now } from "../../../time.ts";
-import { Delays } from "./delays.ts";
+import { Delays } from "../../../lab/hosting/delays.ts";
 import type { Envelope } from "./envelope.ts";
 import type { Inbox } from "./inbox.ts";
 import type { Misbehaviours } from "../../../lab/hosting/misbehaviours.ts";

@@ -6,7 +6,7 @@ import Database from "better-sqlite3";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { checkFile } from "../../../../main/cli/check.ts";
 import { checkSessionFile } from "../../../../main/cli/storage/check-session.ts";
-import { backendFor } from "../../../../main/kinds/backends.ts";
+import { backendFor } from "../../../../main/kinds/hosts.ts";
 import { JoinedNodes } from "../../../../main/lab/joined/joined-nodes.ts";
 import { meet } from "../../../../main/lab/joined/meeting.ts";
 import { now } from "../../../../main/time.ts";

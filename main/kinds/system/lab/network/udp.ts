@@ -10,7 +10,7 @@ import { once } from "node:events";
 import { pass } from "../../../../../shared/lab/network/rules.ts";
 import { now } from "../../../../time.ts";
 import { loopback } from "../../../../lab/processes/ports.ts";
-import { Delays } from "../../../program/lab/delays.ts";
+import { Delays } from "../../../../lab/hosting/delays.ts";
 import { costOf, keepable, queueBytesMax } from "./budget.ts";
 import type { Stream } from "./journal.ts";
 import type { Held, Party, SystemLink } from "./links.ts";

@@ -17,11 +17,11 @@ import type { Emitted } from "../../../shared/node/types.ts";
 import { sha256Hex } from "../../../shared/text/sha256.ts";
 import { canonicalText } from "../../../shared/text/canonical.ts";
 import type { Detail } from "../../../shared/trace/event.ts";
-import { readAlgorithm } from "../../kinds/algorithm/read.ts";
+import { readAlgorithm } from "./read.ts";
 import { TextError } from "../../files/text.ts";
-import type { Adapter, Extension, NodeCallbacks, NodeParts, NodeSetup } from "../adapter.ts";
-import { OptionsError, type TypedFlags } from "../options.ts";
-import { genericSetup } from "./adapter.ts";
+import type { Adapter, Extension, NodeCallbacks, NodeParts, NodeSetup } from "../../worker/adapter.ts";
+import { OptionsError, type TypedFlags } from "../../worker/options.ts";
+import { genericSetup } from "../../worker/generic/adapter.ts";
 
 /** `named` is a shipped algorithm or the path of a file. Throws OptionsError. */
 export function algorithmSetup(named: string, flags: TypedFlags): NodeSetup {

@@ -1,5 +1,5 @@
 /** Runs actions at their times, in the order of these times, with one real timer. None runs early. */
-import { VirtualTime } from "../../../../shared/simulation/virtual-time.ts";
+import { VirtualTime } from "../../../shared/simulation/virtual-time.ts";
 
 export class Delays {
   #schedule = new VirtualTime();
