@@ -4,8 +4,9 @@ import { memoise } from "../../shared/memoise.ts";
 import { operationOf } from "../../shared/trace/clients.ts";
 import { number } from "../../shared/trace/detail.ts";
 import { listOf } from "../../shared/trace/event-list.ts";
-import { isLocal, type RecordedEvent } from "../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
+import { isLocal } from "../../shared/trace/typed.ts";
 import { linesOf } from "../../shared/trace/words.ts";
 
 const logsIn = memoise((history: History) => listOf(history, (event) => isLocal(event, "log")));

@@ -61,7 +61,3 @@ export const isOfClient = (name: string): boolean => name === "request" || name 
 export interface RecordedEvent extends TraceEvent {
   readonly id: number;
 }
-
-/** Whether it is a node's local event with one of these names. The lab has events of the same names. */
-export const isLocal = ({ node, type, name }: RecordedEvent, ...names: readonly string[]): boolean =>
-  type === "local" && node !== labLane && names.includes(name);

@@ -7,16 +7,8 @@ import { isRecord, number, text, texts } from "./detail.ts";
 import { listOf } from "./event-list.ts";
 import { type Json, labLane, type RecordedEvent } from "./event.ts";
 import type { History } from "./history.ts";
+import { proofRoles } from "./names.ts";
 
-/**
- * - `write`: the "request" or "reply" of the client's operation whose effect the proof follows.
- * - `hop`: the "send" of a message that arrived and that matters, mostly because it carried the value.
- * - `dropped`: the "send" of a message that never arrived. It has a "lost" if the network dropped it.
- * - `fault`: an event of the lab, such as "partition", "kill" or "exited".
- * - `wrong`: the event that shows the failure, such as the "reply" of the read that missed the value.
- * - `context`: any other event that the sentences mention, such as a "log" or a "heal".
- */
-const proofRoles = ["write", "hop", "dropped", "fault", "wrong", "context"] as const;
 export type ProofRole = (typeof proofRoles)[number];
 
 export type ProofStep = {

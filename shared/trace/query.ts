@@ -7,10 +7,11 @@
 import { parseDuration } from "../text/duration.ts";
 import type { Causality, Relation } from "./causality.ts";
 import { text, texts } from "./detail.ts";
-import { isLocal, labLane, type RecordedEvent } from "./event.ts";
+import { labLane, type RecordedEvent } from "./event.ts";
 import { History } from "./history.ts";
 import { failureOf, guessesOf, hostOf, traceOf } from "./imported.ts";
 import { laneName } from "./sketched.ts";
+import { isLocal } from "./typed.ts";
 
 /** The session that is searched. Without `order`, causal relations cannot be asked for. */
 export interface QueryScope {

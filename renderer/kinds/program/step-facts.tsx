@@ -2,9 +2,10 @@
 import { stepOf } from "../../../shared/pictures/story/steps.ts";
 import { operationOf } from "../../../shared/trace/clients.ts";
 import { number, text } from "../../../shared/trace/detail.ts";
-import { isLocal, type RecordedEvent } from "../../../shared/trace/event.ts";
+import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import type { History } from "../../../shared/trace/history.ts";
 import { readableBody, sentText } from "../../../shared/kinds/program/trace/words.ts";
+import { isLocal } from "../../../shared/trace/typed.ts";
 import { groupedCount, plural } from "../../base/format.ts";
 import { Section } from "../../base/ui/event-parts.tsx";
 import inspector from "../../base/ui/inspector.module.css";

@@ -21,7 +21,8 @@ import { mistakeIn } from "./mistake.ts";
 import { continued, lagOf, noSlowdown, type Slowdown } from "./pace.ts";
 import type { AlgorithmRequest, AlgorithmSettings } from "./settings.ts";
 import { firstSnapshot, type Snapshot } from "./snapshot.ts";
-import type { AlgorithmEvents, AlgorithmInfo, AnyNode, Fields, LoadedAlgorithm } from "./types.ts";
+import type { AlgorithmEvents } from "./trace/names.ts";
+import type { AlgorithmInfo, AnyNode, Fields, LoadedAlgorithm } from "./types.ts";
 
 export interface AlgorithmMessage {
   readonly kind: string;

@@ -10,7 +10,8 @@ import { frozenFields, frozenJson, textOf } from "./json.ts";
 import { inOrder } from "./members.ts";
 import { mistakeIn } from "./mistake.ts";
 import { firstSnapshot } from "./snapshot.ts";
-import type { AlgorithmEvents, LoadedAlgorithm } from "./types.ts";
+import type { AlgorithmEvents } from "./trace/names.ts";
+import type { LoadedAlgorithm } from "./types.ts";
 
 type Observed = ObservedNode<object, object>;
 export type PropertyGroup = "always" | "atEnd";

@@ -50,27 +50,3 @@ export type AlgorithmInfo = {
   readonly always: readonly string[];
   readonly atEnd: readonly string[];
 };
-
-/**
- * The local events of an algorithm's node, with their details. The events of a message have its body as their detail.
- *
- * One step has these events in this order: its cause ("start", "action", "timer", "traitor" or a receive), any
- * "print", any "output", "label" if that has changed, "state" if anything has changed, and the sends. A step that fails
- * has only its cause, any "print", and "error".
- */
-export interface AlgorithmEvents {
-  action: { action: string; value?: Json };
-  timer: { timer: string };
-  /** The node is a traitor from now on. */
-  traitor: Record<string, never>;
-  /** One call of `console.log` in the handler. */
-  print: { text: string; line: number };
-  output: { value: Json; text: string };
-  label: { text: string };
-  /** The whole state. `handler` is the part of the file that has run, such as "on.ASK". */
-  state: { state: Fields; disk: Fields; handler: string; traitor?: true };
-  /** The node crashes between two sends, as it was told to. `unsent` has the receivers that get nothing. */
-  crash: { unsent: readonly string[] };
-  /** A mistake in the file has crashed the node. `text` is one sentence with the file and the line. */
-  error: { text: string; handler: string };
-}

@@ -1,6 +1,6 @@
 /** The state of a session: the part that every kind of node has, and the store's, which stays empty for other kinds. */
 import { isStore } from "../cluster.ts";
-import { isLocal, type RecordedEvent } from "../event.ts";
+import type { RecordedEvent } from "../event.ts";
 import { type CommonState, emptyCommonState, foldCommon } from "../fold.ts";
 import { text } from "../detail.ts";
 import type { CommonModel } from "../model.ts";
@@ -13,6 +13,7 @@ import {
 } from "../../kinds/store/trace/fold.ts";
 import { changesRole } from "../../kinds/store/trace/raft/role-spans.ts";
 import { numberIn } from "../../kinds/store/trace/raft/state.ts";
+import { isLocal } from "../typed.ts";
 
 /** Raise it when the state gets another shape or meaning, so that stored keyframes are made again. */
 export const stateVersion = 3;

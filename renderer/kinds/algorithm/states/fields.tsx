@@ -10,8 +10,9 @@ import {
   snapshotBefore,
 } from "../../../../shared/kinds/algorithm/trace/states.ts";
 import { number, text } from "../../../../shared/trace/detail.ts";
-import { type Detail, isLocal, type RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { Detail, RecordedEvent } from "../../../../shared/trace/event.ts";
 import type { History } from "../../../../shared/trace/history.ts";
+import { isLocal } from "../../../../shared/trace/typed.ts";
 import { messageText } from "../../../../shared/trace/words.ts";
 import { plural } from "../../../base/format.ts";
 import { selectEvent } from "../../../base/store.ts";

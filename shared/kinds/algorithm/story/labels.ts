@@ -4,7 +4,7 @@ import { memoise } from "../../../memoise.ts";
 import { inOwnOrder } from "../../../trace/cluster.ts";
 import { text } from "../../../trace/detail.ts";
 import { listOf } from "../../../trace/event-list.ts";
-import { isLocal, type RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
 import { blindSpot } from "../../../trace/gaps.ts";
 import { type History, lowerBound } from "../../../trace/history.ts";
 import type { Chosen } from "../../../pictures/story/choose.ts";
@@ -13,6 +13,7 @@ import { stepOf } from "../../../pictures/story/steps.ts";
 import type { ValueTone } from "../../../pictures/story/tones.ts";
 import type { Value } from "../../../pictures/story/types.ts";
 import type { Change, Values } from "../../../pictures/story/values.ts";
+import { isLocal } from "../../../trace/typed.ts";
 
 /** Green comes late, because a reader takes it for "good". */
 const tones: readonly ValueTone[] = ["value-3", "value-2", "value-4", "value-5", "value-1", "value-6"];

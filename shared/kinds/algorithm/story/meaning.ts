@@ -1,9 +1,10 @@
 /** The steps of an algorithm that a story draws, and what each means to a reader. */
+import { isLocal } from "../../../trace/typed.ts";
 import { valueText } from "../../../trace/words.ts";
 import { diskAtStart } from "../trace/states.ts";
 import { localText } from "../trace/words.ts";
 import { text } from "../../../trace/detail.ts";
-import { isLocal, type RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import type { Chosen } from "../../../pictures/story/choose.ts";
 import { shortened } from "../../../pictures/story/labels.ts";

@@ -4,9 +4,10 @@
  * A round is a timer's step with all steps that its messages cause. It is idle if none of them changes anything. Where
  * the same idle round repeats, and nothing else happens meanwhile, only the first and the last are kept.
  */
-import { isLocal, type RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
 import { type History, lowerBound, timeOrder } from "../../../trace/history.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
+import { isLocal } from "../../../trace/typed.ts";
 
 interface Round {
   readonly timer: RecordedEvent;

@@ -1,9 +1,10 @@
 /** The broken properties of a story, each with the steps that broke it and a reason in a few words. */
+import { type EventName, isLocal } from "../../../trace/typed.ts";
 import { nodeAt } from "../trace/states.ts";
 import type { Violation } from "../trace/verdicts.ts";
 import { localText } from "../trace/words.ts";
 import { text } from "../../../trace/detail.ts";
-import { isLocal, labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
@@ -41,7 +42,7 @@ export function breachOf(
 function partOf(history: History, event: RecordedEvent, { isAtEnd, at }: Violation): string {
   if (event.node === labLane) return `${text(event.detail?.["node"]) ?? "a node"} crashed`;
   const step = stepOf(history, event);
-  const own = (name: string) => step.find((each) => isLocal(each, name));
+  const own = (name: EventName) => step.find((each) => isLocal(each, name));
   const [label, output] = [text(own("label")?.detail?.["text"]), own("output")];
   const lasting = nodeAt(history, event.node, isAtEnd ? null : at).label;
   return `${event.node}: ${label || (output && localText(output)) || lasting || "this step"}`;

@@ -1,8 +1,9 @@
 /** Describes each event of an algorithm in a sentence, and a whole step in a few. */
 import { listed } from "../../../text/listed.ts";
 import { isRecord, number, text, texts } from "../../../trace/detail.ts";
-import { type Detail, isLocal, type RecordedEvent } from "../../../trace/event.ts";
+import type { Detail, RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
+import { type EventName, isLocal } from "../../../trace/typed.ts";
 import { valueText } from "../../../trace/words.ts";
 import { fieldsBetween, snapshotAfter, snapshotBefore } from "./states.ts";
 
@@ -72,7 +73,7 @@ const changesOf = (before: Detail, after: Detail, prefix: string): string[] =>
 /** What a step did, without its cause: "It became “inside”, and sent OK to B and C." */
 export function effectSentence(step: readonly RecordedEvent[]): string {
   if (step.some((event) => isLocal(event, "error"))) return "Nothing of this step was saved or sent.";
-  const named = (name: string) =>
+  const named = (name: EventName) =>
     step.filter((event) => isLocal(event, name)).map(({ detail = {} }) => detail);
   const sends = Map.groupBy(
     step.filter(({ type }) => type === "send"),

@@ -1,9 +1,10 @@
 /** A session of an algorithm, as its events tell it (../types.ts). No reader needs the algorithm's code. */
+import { isLocal } from "../../../trace/typed.ts";
 import type { AlgorithmInfo } from "../types.ts";
 import { memoise } from "../../../memoise.ts";
 import { clusterIn } from "../../../trace/cluster.ts";
 import { isRecord, number, text, texts } from "../../../trace/detail.ts";
-import { isLocal, type RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 
 export const runsAlgorithm = (history: History): boolean => clusterIn(history).features.includes("algorithm");

@@ -4,8 +4,9 @@ import { canonicalText } from "../../../text/canonical.ts";
 import { bands } from "../../../trace/bands.ts";
 import { clusterIn } from "../../../trace/cluster.ts";
 import { isRecord, text } from "../../../trace/detail.ts";
-import { type Detail, isLocal, type Json, type RecordedEvent } from "../../../trace/event.ts";
+import type { Detail, Json, RecordedEvent } from "../../../trace/event.ts";
 import { type History, lowerBound, programOrder, timeOrder } from "../../../trace/history.ts";
+import { type EventName, isLocal } from "../../../trace/typed.ts";
 
 export interface Snapshot {
   readonly state: Detail;
@@ -32,7 +33,7 @@ function snapshotOf(event: RecordedEvent): Snapshot {
 function lastUpTo(
   history: History,
   upTo: RecordedEvent,
-  ...names: readonly string[]
+  ...names: readonly EventName[]
 ): RecordedEvent | undefined {
   const lane = history.lane(upTo.node);
   for (let at = lowerBound(lane, (other) => programOrder(other, upTo) <= 0) - 1; at >= 0; at--)

@@ -3,8 +3,9 @@ import type { TimeMs } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
 import { number, text } from "../../../trace/detail.ts";
 import { listOf } from "../../../trace/event-list.ts";
-import { isLocal, type Json, labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { type Json, labLane, type RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
+import { isLocal } from "../../../trace/typed.ts";
 import { algorithmIn } from "./session.ts";
 
 export const isVerdict = ({ node, name }: RecordedEvent): boolean =>

@@ -1,6 +1,7 @@
 /** What the steps and messages of a program mean to a reader. */
-import { isLocal, type RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
+import { isLocal } from "../../../trace/typed.ts";
 import { linesOf } from "../../../trace/words.ts";
 import { operationText, outcomeText, programText, sentText } from "../trace/words.ts";
 import { isRequest } from "../../../trace/requests.ts";

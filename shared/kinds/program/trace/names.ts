@@ -5,34 +5,45 @@
  * The name of a message is its `type` in capitals. Its "send" is on the lane of the process that printed it, whatever
  * its `src` says. Its "receive" means that it was written to stdin, not that the program has read it.
  */
+import {
+  boolean,
+  mark,
+  number,
+  oneOf,
+  optional,
+  text,
+  type Written,
+  type WrittenDetails,
+} from "../../../trace/schema.ts";
 
 /** A body as the JSON text that was sent. */
-export interface TracedBody {
-  body: string;
+const tracedBody = {
+  body: text,
   /** The length of the whole text, when `body` is only its beginning. */
-  length?: number;
-}
+  length: optional(number),
+};
+export type TracedBody = Written<typeof tracedBody>;
 
-/** @public */
-export interface ProgramEventDetails {
+export const programEvents = {
   /** The detail of each event of the type "send". A "receive" and a "lost" have no body. `src`: it names another sender. */
-  send: TracedBody & { src?: string };
+  send: { ...tracedBody, src: optional(text) },
   /** The process was started. Each life of a node begins with it. */
-  start: Record<string, never>;
+  start: {},
   /** A client's message was delivered. The op is "get" for one that only reads, "internal" for set-up, otherwise "put". */
-  request: TracedBody & { client: string; type: string };
+  request: { ...tracedBody, client: text, type: text },
   /**
    * The process printed the reply, which may be for a request that another node has got. When the client gave up, this
    * is on the lane of the request, with the error "timeout" and without a body.
    */
-  reply: Partial<TracedBody> & { client: string; ok: boolean; error?: string };
+  reply: { body: optional(text), length: optional(number), client: text, ok: boolean, error: optional(text) },
   /** Lines of stderr. `more` counts lines that were not recorded. */
-  log: { text: string; more?: number };
+  log: { text, more: optional(number) },
   /** The program broke the protocol. `text` says how, and what to do. `isFatal`: this fails the run. */
-  misbehaved: { kind: string; text: string; isFatal?: true };
+  misbehaved: { kind: text, text, isFatal: mark },
   /**
    * From here on, the recording lacks something on all lanes, until an event with the same `what` and `isOver`. Without
    * "messages" it still has requests, replies and the messages that were lost at once; without "lost" it lacks the last.
    */
-  limited: { what: "messages" | "lost" | "bodies" | "log"; text: string; isOver?: true };
-}
+  limited: { what: oneOf("messages", "lost", "bodies", "log"), text, isOver: mark },
+};
+export type ProgramEventDetails = WrittenDetails<typeof programEvents>;

@@ -2,8 +2,9 @@
 import { memoise } from "../../../memoise.ts";
 import { clusterIn } from "../../../trace/cluster.ts";
 import { isRecord, text } from "../../../trace/detail.ts";
-import { type Detail, isLocal, type Json, type RecordedEvent } from "../../../trace/event.ts";
+import type { Detail, Json, RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
+import { isLocal } from "../../../trace/typed.ts";
 
 export const runsProgram = (history: History): boolean => clusterIn(history).features.includes("program");
 

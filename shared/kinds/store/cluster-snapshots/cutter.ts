@@ -13,7 +13,7 @@
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import type { Mutation } from "../../../node/tables/types.ts";
 import { raftRow } from "../strong/rows.ts";
-import type { SnapshotEventDetails } from "../trace/cuts.ts";
+import type { StoreEventDetails } from "../trace/names.ts";
 import type { Cut } from "./cut.ts";
 
 /** Between hosts, about the stored parts. The core only carries and traces these messages. */
@@ -35,7 +35,7 @@ export interface CutterEffects {
   /** All later messages carry this epoch. */
   mark(epoch: number): void;
   save(mutation: Mutation): void;
-  note(detail: SnapshotEventDetails["snapshot-cut"]): void;
+  note(detail: StoreEventDetails["snapshot-cut"]): void;
 }
 
 const epochKey = "snapshot-epoch";

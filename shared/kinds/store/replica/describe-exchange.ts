@@ -1,6 +1,6 @@
 /**
  * The details of messages that compare Merkle trees. They are enough to draw both trees and the way through them, live
- * or from a recording. See ExchangeMessageDetails in shared/trace/names.
+ * or from a recording. See storeMessages in ../trace/names.ts.
  */
 import type { AntiEntropyMessage } from "../replication/anti-entropy/messages.ts";
 import type { Detail, Json } from "../../../trace/event.ts";

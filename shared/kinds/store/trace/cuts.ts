@@ -4,14 +4,6 @@ import { number, text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { Following, type History } from "../../../trace/history.ts";
 
-export interface SnapshotEventDetails {
-  /**
-   * The node set its data apart for the snapshot with this epoch. `from` sent the message that it handles next, or is
-   * null when the epoch came from the node's Raft log. `keys` is the number of its eventual keys.
-   */
-  "snapshot-cut": { epoch: number; from: string | null; keys: number };
-}
-
 /** Null for an event that is not a cut. */
 export const epochOfCut = ({ name, detail }: RecordedEvent): number | null =>
   name === "snapshot-cut" ? number(detail?.["epoch"]) : null;

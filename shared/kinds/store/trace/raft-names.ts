@@ -1,83 +1,137 @@
 /**
- * The local events of Raft, with the fields of their `detail`. All have the op "consensus". A member is a node with one
+ * The events of Raft, with the fields of their `detail`. The local ones have the op "consensus". A member is a node with one
  * memory, written `node-1/k3x9a2`. The events of a node are enough to follow its role, term, vote and log.
  */
-import type { Detail } from "../../../trace/event.ts";
+import {
+  boolean,
+  json,
+  list,
+  nullable,
+  number,
+  object,
+  oneOf,
+  optional,
+  pair,
+  record,
+  text,
+  texts,
+  type Written,
+  type WrittenDetails,
+} from "../../../trace/schema.ts";
 
-type Members = { voters: readonly string[]; outgoing: readonly string[]; learners: readonly string[] };
+const members = object({ voters: texts, outgoing: texts, learners: texts });
 
 /** `text` says in a few words what the entry does. `request` is that of the client, `members` a new configuration. */
-export type TracedEntry = { term: number; text: string; request?: string; members?: Members };
+const entry = { term: number, text, request: optional(text), members: optional(members) };
+export type TracedEntry = Written<typeof entry>;
 
-export interface RaftEventDetails {
+export const raftEvents = {
   /** The node founded the groups, or learned of them. `splits` are the first keys of the groups after group 0. */
-  "raft-charter": { charter: string; generation: number; splits: readonly string[] };
+  "raft-charter": { charter: text, generation: number, splits: texts },
   /**
    * The whole log of a group: at the `start` of a life or a member, after a `snapshot` replaced it, after it was
    * `compacted`, or as part of the `present` state. `terms` has the first index and the term of each run of entries after the base.
    */
   "raft-log": {
-    group: number;
-    charter: string;
-    member: string;
-    reason: "start" | "snapshot" | "compacted" | "present";
-    base: number;
-    baseTerm: number;
-    terms: readonly (readonly [index: number, term: number])[];
-    last: number;
-    commit: number;
-    members: Members;
-  };
+    group: number,
+    charter: text,
+    member: text,
+    reason: oneOf("start", "snapshot", "compacted", "present"),
+    base: number,
+    baseTerm: number,
+    terms: list(pair(number, number)),
+    last: number,
+    commit: number,
+    members: members,
+  },
   /**
    * Role, term, vote or leader changed. The election timer fires `due` ms after this event. Each APPEND, HEARTBEAT,
    * COMMIT or SNAPSHOT of the present term sets it to `timeout` ms again.
    */
   "raft-role": {
-    group: number;
-    role: "follower" | "pre-candidate" | "candidate" | "leader";
-    term: number;
-    vote: string | null;
-    leader: string | null;
-    timeout: number;
-    due: number;
+    group: number,
+    role: oneOf("follower", "pre-candidate", "candidate", "leader"),
+    term: number,
+    vote: nullable(text),
+    leader: nullable(text),
+    timeout: number,
+    due: number,
     /** When a leader restates its role: how far each node has acknowledged its log. */
-    matches?: readonly (readonly [node: string, index: number])[];
-  };
+    matches: optional(list(pair(text, number))),
+  },
   /** These entries replace everything from `index` on. `members` is the configuration in force, if that changed. */
   "raft-append": {
-    group: number;
-    index: number;
-    entries: readonly TracedEntry[];
-    requests: readonly string[];
-    members?: Members;
-  };
+    group: number,
+    index: number,
+    entries: list(object(entry)),
+    requests: texts,
+    members: optional(members),
+  },
   /** The entries up to `index` are committed, and were applied in the same step. `requests` are those among them. */
-  "raft-commit": { group: number; index: number; requests: readonly string[] };
+  "raft-commit": { group: number, index: number, requests: texts },
   /** An entry changed strong keys. `values` has the beginning of each new value, or null for a deletion. */
   "raft-apply": {
-    group: number;
-    charter: string;
-    index: number;
-    request: string;
-    keys: readonly string[];
-    values: readonly (string | null)[];
-  };
+    group: number,
+    charter: text,
+    index: number,
+    request: text,
+    keys: texts,
+    values: list(nullable(text)),
+  },
   /** The node found that it had lost something durable, and goes on as a new member. */
-  "raft-amnesia": { member: string; why: string };
+  "raft-amnesia": { member: text, why: text },
   /** An invariant is broken. The node takes no part in this group until it is restarted. */
-  "raft-violation": { group: number; invariant: string; why: string };
+  "raft-violation": { group: number, invariant: text, why: text },
   /** An operator has recovered. The node gives up its log of these groups, and takes the data of the recovery. */
-  "raft-recovery": { generation: number; groups: readonly number[] };
+  "raft-recovery": { generation: number, groups: list(number) },
   /** `node` belongs to groups that were founded apart from this node's. */
-  "raft-rival": { node: string };
+  "raft-rival": { node: text },
   /** A client asked for something other than a put, get or delete. `keys` are the strong keys that it may write. */
   "raft-request": {
-    request: string;
-    text: string;
-    keys: readonly string[];
+    request: text,
+    text,
+    keys: texts,
     /** On a lab's real nodes: the request as the action of a scenario, if there is one. */
-    action?: string;
-    options?: Detail;
-  };
-  "raft-reply": { request: string; ok: boolean; error?: string };
-}
+    action: optional(text),
+    options: optional(record(json)),
+  },
+  "raft-reply": { request: text, ok: boolean, error: optional(text) },
+};
+export type RaftEventDetails = WrittenDetails<typeof raftEvents>;
+
+/** `purpose` marks a heartbeat that does more than detect failures. */
+const ofGroup = { group: number, term: number, purpose: optional(text) };
+const logEnd = { ...ofGroup, lastIndex: number, lastTerm: number };
+
+/** The small fields of each message (../raft/types.ts). Instead of entries and proposals, it has their count and their requests. */
+export const raftMessages = {
+  RAFT_HELLO: { member: text, charter: nullable(text) },
+  PRE_VOTE: { ...logEnd, round: number },
+  PRE_VOTE_REPLY: { ...ofGroup, round: number, granted: boolean },
+  VOTE: { ...logEnd, transfer: boolean },
+  VOTE_REPLY: { ...ofGroup, granted: boolean },
+  APPEND: {
+    ...ofGroup,
+    previousIndex: number,
+    previousTerm: number,
+    entries: number,
+    commit: number,
+    requests: texts,
+  },
+  APPEND_ACK: { ...ofGroup, match: number },
+  APPEND_REJECT: { ...ofGroup, previousIndex: number, hintIndex: number, hintTerm: number },
+  HEARTBEAT: { ...ofGroup, round: number, commit: number },
+  HEARTBEAT_ACK: { ...ofGroup, round: number },
+  COMMIT: { ...ofGroup, commit: number },
+  SNAPSHOT: { ...ofGroup, index: number, number, total: number },
+  SNAPSHOT_ACK: { ...ofGroup, transfer: number, next: number },
+  TIMEOUT_NOW: logEnd,
+  NOT_READY: ofGroup,
+  STALE_TERM: ofGroup,
+  PROPOSE: { ...ofGroup, requests: texts },
+  READ_INDEX: { ...ofGroup, life: number, number },
+  READ_INDEX_REPLY: { ...ofGroup, life: number, number, index: number },
+  STEER: { ...ofGroup, order: text },
+  STEER_REFUSED: { ...ofGroup, request: text, why: text },
+  NOT_LEADER: { ...ofGroup, leader: nullable(text) },
+};

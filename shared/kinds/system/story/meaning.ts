@@ -1,8 +1,9 @@
 /** What the steps, messages and faults of real servers mean to a reader. */
 import type { Band } from "../../../trace/bands.ts";
-import { isLocal, type RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { isRequest } from "../../../trace/requests.ts";
+import { isLocal } from "../../../trace/typed.ts";
 import { heldAmount } from "../trace/held.ts";
 import { plainName } from "../trace/plain-names.ts";
 import { roleOf } from "../trace/roles.ts";

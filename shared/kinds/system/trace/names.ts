@@ -5,48 +5,60 @@
  * of the first message in them that is not a heartbeat, or "DATA" without a decoder. Bytes that a cut holds have their
  * "receive" after the heal. They are "lost" only when their connection ends first, or as a datagram.
  */
-import type { Json } from "../../../trace/event.ts";
+import {
+  boolean,
+  json,
+  mark,
+  nullable,
+  number,
+  oneOf,
+  optional,
+  text,
+  type WrittenDetails,
+} from "../../../trace/schema.ts";
 
-/** @public */
-export interface SystemEventDetails {
-  /**
-   * `messages`: how many it has, when more than one. `held`: a cut or a pause kept it waiting from the start.
-   * `chunks`: under load, it stands for this many transfers, of which it was the last.
-   */
-  send: {
-    port: string;
-    bytes: number;
-    chunks?: number;
-    text?: string;
-    messages?: number;
-    heartbeat?: true;
-    held?: true;
-  };
+/**
+ * `messages`: how many it has, when more than one. `held`: a cut or a pause kept it waiting from the start.
+ * `chunks`: under load, it stands for this many transfers, of which it was the last.
+ */
+const transfer = {
+  port: text,
+  bytes: number,
+  chunks: optional(number),
+  text: optional(text),
+  messages: optional(number),
+  heartbeat: mark,
+  held: mark,
+};
+
+export const systemEvents = {
+  send: transfer,
   /** On the receiver's lane: the lab has read bytes whose sender it could not find. `first` is the name of a send. */
-  "unknown-sender": SystemEventDetails["send"] & { first: string };
+  "unknown-sender": { ...transfer, first: text },
   /** Each life of a node begins with it. */
-  start: Record<string, never>;
+  start: {},
   /** A sample of what the node believes. Recorded when it differs from the last one. Null: it does not answer. */
-  role: { role: string | null };
+  role: { role: nullable(text) },
   /** On the lane of the client's location. The op is "get" for "get" and "read", "delete" for "delete", otherwise "put". */
-  request: { client: string; f: string; value?: Json };
+  request: { client: text, f: text, value: optional(json) },
   /** `servedBy`: the node that the client has dialled, when that is not its location. `size`: of a value that was cut. */
   reply: {
-    client: string;
-    ok: boolean;
-    value?: Json;
-    size?: number;
-    error?: string;
-    definite?: boolean;
-    servedBy?: string;
-  };
+    client: text,
+    ok: boolean,
+    value: optional(json),
+    size: optional(number),
+    error: optional(text),
+    definite: optional(boolean),
+    servedBy: optional(text),
+  },
   /** A line of a process's output. It arrives late, so it is never a cause. `note`: the part that `log.show` chose. */
-  log: { process: string; text: string; note?: string; more?: number };
+  log: { process: text, text, note: optional(text), more: optional(number) },
   /** `text` is a sentence that says what to do. Kinds include "bypass", "unknown-sender", "ended" and "driver-hangs". */
-  misbehaved: { kind: string; text: string; isFatal?: true };
+  misbehaved: { kind: text, text, isFatal: mark },
   /**
    * From here on, the recording lacks something, until an event with the same `what` and `isOver`. "excerpt": the page
    * of a long run leaves out messages, operations and log lines.
    */
-  limited: { what: "messages" | "log" | "excerpt"; text: string; isOver?: true };
-}
+  limited: { what: oneOf("messages", "log", "excerpt"), text, isOver: mark },
+};
+export type SystemEventDetails = WrittenDetails<typeof systemEvents>;

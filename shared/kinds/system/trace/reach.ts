@@ -6,8 +6,9 @@
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import { bands } from "../../../trace/bands.ts";
 import { text } from "../../../trace/detail.ts";
-import { isLocal, type RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
+import { isLocal } from "../../../trace/typed.ts";
 import { lastingList } from "./session.ts";
 
 /**

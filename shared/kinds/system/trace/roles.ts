@@ -2,9 +2,10 @@
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import { bands } from "../../../trace/bands.ts";
 import { text } from "../../../trace/detail.ts";
-import { isLocal, type RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import type { LaneReader } from "../../../trace/lane-reader.ts";
+import { isLocal } from "../../../trace/typed.ts";
 import { lastingList, leadersIn, runsSystem } from "./session.ts";
 
 export interface RoleSpan {

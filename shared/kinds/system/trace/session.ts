@@ -5,8 +5,9 @@ import { clusterIn } from "../../../trace/cluster.ts";
 import { isRecord, text, texts } from "../../../trace/detail.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { NodeId } from "../../../ids.ts";
-import { isLocal, type RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
+import { isLocal } from "../../../trace/typed.ts";
 
 export const runsSystem = (history: History): boolean => clusterIn(history).features.includes("system");
 

@@ -1,5 +1,6 @@
 /** Builds the story that a script asks for: the story level's own choice of events, less and more as the script says. */
 import { isReply, isRequest, requestOf } from "../../../trace/requests.ts";
+import { isLocal } from "../../../trace/typed.ts";
 import { choose, type Chosen } from "../../story/choose.ts";
 import type { NodeStep } from "../../story/marks.ts";
 import type { Meaning } from "../../story/meaning.ts";
@@ -9,7 +10,7 @@ import { withBeliefs } from "../../../kinds/system/story/values.ts";
 import type { Story } from "../../story/types.ts";
 import { outcomeLabel } from "../../story/labels.ts";
 import { carriesDataIn } from "../../../trace/data-messages.ts";
-import { isLocal, labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
 import { isDrawnAsFault } from "../../../kinds/algorithm/story/faults.ts";
 import type { Script } from "./script.ts";

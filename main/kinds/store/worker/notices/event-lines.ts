@@ -2,6 +2,7 @@
 import { nodeOfMember } from "../../../../../shared/kinds/store/strong/charter.ts";
 import { listed } from "../../../../../shared/text/listed.ts";
 import type { NodeEventDetails } from "../../../../../shared/trace/names.ts";
+import type { StoreEventDetails } from "../../../../../shared/kinds/store/trace/names.ts";
 import type { RaftEventDetails } from "../../../../../shared/kinds/store/trace/raft-names.ts";
 import type { Emitted } from "../../../../../shared/node/types.ts";
 
@@ -13,7 +14,7 @@ export interface Line {
   readonly isInfo?: boolean;
 }
 
-type Details = NodeEventDetails & RaftEventDetails;
+type Details = NodeEventDetails & StoreEventDetails & RaftEventDetails;
 
 const finished = { rebuild: "has been refilled", leave: "is off the ring" } as const;
 

@@ -11,7 +11,7 @@ import type {
   OperationOutcome,
   Quorum,
 } from "../../../../../shared/kinds/store/replication/types.ts";
-import type { NodeEventDetails } from "../../../../../shared/trace/names.ts";
+import type { StoreEventDetails } from "../../../../../shared/kinds/store/trace/names.ts";
 import { checkCommands } from "../../../transcript.ts";
 import type { DataOperation, Emitted } from "../../../../../shared/node/types.ts";
 import { Cluster, type Happening } from "./cluster.ts";
@@ -165,7 +165,7 @@ function local(session: Session, name: string, detail: Readonly<Record<string, u
     case "hints-dropped":
       return `hints for ${String(detail["target"])} dropped, ${String(detail["reason"])}: ${list(detail["keys"])}`;
     case "move": {
-      const { about, kind, phase, waitingFor } = detail as unknown as NodeEventDetails["move"];
+      const { about, kind, phase, waitingFor } = detail as unknown as StoreEventDetails["move"];
       const waits = waitingFor?.length ? `, waiting for ${waitingFor.join(" ")}` : "";
       return `move: ${kind} of ${about}: ${phase}${waits}`;
     }

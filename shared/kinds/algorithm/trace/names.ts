@@ -1,0 +1,35 @@
+/**
+ * The local events of an algorithm's node, with their details. The events of a message have its body as their detail.
+ *
+ * One step has these events in this order: its cause ("start", "action", "timer", "traitor" or a receive), any
+ * "print", any "output", "label" if that has changed, "state" if anything has changed, and the sends. A step that fails
+ * has only its cause, any "print", and "error".
+ */
+import {
+  json,
+  mark,
+  number,
+  optional,
+  record,
+  text,
+  texts,
+  type WrittenDetails,
+} from "../../../trace/schema.ts";
+
+export const algorithmEvents = {
+  action: { action: text, value: optional(json) },
+  timer: { timer: text },
+  /** The node is a traitor from now on. */
+  traitor: {},
+  /** One call of `console.log` in the handler. */
+  print: { text, line: number },
+  output: { value: json, text },
+  label: { text },
+  /** The whole state. `handler` is the part of the file that has run, such as "on.ASK". */
+  state: { state: record(json), disk: record(json), handler: text, traitor: mark },
+  /** The node crashes between two sends, as it was told to. `unsent` has the receivers that get nothing. */
+  crash: { unsent: texts },
+  /** A mistake in the file has crashed the node. `text` is one sentence with the file and the line. */
+  error: { text, handler: text },
+};
+export type AlgorithmEvents = WrittenDetails<typeof algorithmEvents>;

@@ -1,0 +1,20 @@
+/** The tables of all events: the common ones, and those that each kind of node brings. shared/trace/typed.ts joins them. */
+import { labEvents, nodeEvents, sketchedEvents } from "../trace/names.ts";
+import { algorithmEvents } from "./algorithm/trace/names.ts";
+import { programEvents } from "./program/trace/names.ts";
+import { storeEvents, storeMessages } from "./store/trace/names.ts";
+import { raftEvents, raftMessages } from "./store/trace/raft-names.ts";
+import { systemEvents } from "./system/trace/names.ts";
+
+export const eventTables = [
+  labEvents,
+  nodeEvents,
+  sketchedEvents,
+  storeEvents,
+  storeMessages,
+  raftEvents,
+  raftMessages,
+  algorithmEvents,
+  programEvents,
+  systemEvents,
+] as const;

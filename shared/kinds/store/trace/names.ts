@@ -1,0 +1,232 @@
+/** The events of the store, with the fields of their `detail`. Those of Raft are in ./raft-names.ts. */
+import { memberStatus } from "../../../trace/names.ts";
+import {
+  boolean,
+  json,
+  jsonObject,
+  mark,
+  nullable,
+  number,
+  object,
+  oneOf,
+  optional,
+  pair,
+  record,
+  text,
+  texts,
+  type WrittenDetails,
+} from "../../../trace/schema.ts";
+
+/** The clocks of the application. */
+const stamp = { vector: record(number), lamport: number, wall: number };
+const broadcast = { text, order: text, origin: text, number };
+
+export const storeEvents = {
+  /** op put, get, delete: what the store adds to the common fields. `if` is the condition of a strong request. */
+  request: {
+    coordinator: text,
+    replicas: texts,
+    consistency: optional(oneOf("strong")),
+    token: optional(text),
+    if: optional(record(json)),
+    /** What the client said it had read, as "node:counter"; absent when it left that to the coordinator. */
+    context: optional(texts),
+    /** On a lab's real nodes: the request belongs to the background load. */
+    load: mark,
+    /**
+     * On a lab's real nodes, what the client named itself: n, r, w, sloppy, consistency, token, if, forward and wait.
+     * `session` is true when it continued a causal session.
+     */
+    options: optional(jsonObject),
+  },
+  /** The same for a reply. `hash` is the causal hash of the operation. A strong one names its entry in the log. */
+  reply: {
+    hash: optional(text),
+    /** Nodes whose answers the coordinator had counted by then, itself included. */
+    answered: optional(texts),
+    group: optional(number),
+    term: optional(number),
+    index: optional(number),
+  },
+  /** op internal: once a second while a leave progresses. `unsent` of the node's `keys` are not handed over yet. */
+  "leave-progress": { unsent: number, keys: number, hints: number, waitingFor: texts },
+  /** op membership: this node heard itself called suspect or dead and raised its incarnation. */
+  refute: { incarnation: number, was: memberStatus },
+  /** op consensus, on a lab's real nodes: an operator told the node to start an election, or to recover the groups. */
+  ordered: { action: oneOf("campaign", "recover"), options: object({ group: optional(number) }) },
+  /**
+   * op put: versions were dropped without a new one, because the replica had already seen and replaced what arrived.
+   */
+  overtaken: {
+    /** The dots of the remaining versions. */
+    dots: texts,
+  },
+  /** op put or delete: storing made two or more concurrent versions stand side by side. `dots` as "node:counter". */
+  conflict: { dots: texts },
+  /** op put or delete: last write wins, and this version lost to a concurrent one. */
+  discarded: { dot: text, by: text, value: optional(text) },
+  /** op put or delete: a retry of a write that was carried out before under its token. Nothing was written. */
+  repeated: { token: text, dot: text },
+  /** op put or delete: this node keeps a write for `target`, an owner that cannot be reached. */
+  "hint-kept": { target: text, dots: texts },
+  /** op internal: `target` has made the kept writes durable. */
+  "hints-delivered": { target: text, keys: texts },
+  /** op internal: this node leaves the cluster, and `to` keeps the hints from now on. */
+  "hints-passed": { target: text, keys: texts, to: text },
+  /** op internal: the hints were dropped, because their lifetime was over, `target` left for good, or they are outdated. */
+  "hints-dropped": { target: text, keys: texts, reason: oneOf("expired", "left", "outdated") },
+  /** op internal: a comparison with `peer` began, over the key ranges both own. Its messages carry the same number. */
+  exchange: { exchange: text, peer: text, ranges: texts, reason: oneOf("interval", "command") },
+  /** op internal. `bytes` counts both directions; `everything` is what sending every key would have taken. */
+  "exchange-ended": {
+    exchange: text,
+    peer: text,
+    outcome: oneOf("equal", "repaired", "given up"),
+    hashes: number,
+    /** Keys that were transferred. If there are more than a thousand, `more` counts the rest. */
+    keys: texts,
+    more: optional(number),
+    bytes: number,
+    everything: number,
+  },
+  /** op internal: the tree's hashes of these keys did not match the stored data, so the trees are built again. */
+  "tree-mismatch": { keys: texts },
+  /** op internal: the ring moves for `about`. `waitingFor` lists nodes that must answer before the move goes on. */
+  move: {
+    about: text,
+    kind: oneOf("join", "leave", "rebuild"),
+    phase: oneOf("waiting", "receiving", "switching", "done", "given up"),
+    epoch: number,
+    keys: optional(number),
+    waitingFor: optional(texts),
+  },
+  /** op internal: tombstones that every member has agreed to forget. */
+  reaped: { keys: texts },
+  /** op internal: entries of nodes that left for good were taken out of clocks and contexts. */
+  pruned: {
+    nodes: texts,
+    /** The keys whose contexts changed. When empty, the entries were removed from this node's stamps. */
+    keys: texts,
+  },
+  /**
+   * op internal: this node was away while deletions were forgotten. `became` says what happened to this many old keys:
+   * they were set aside, dropped, or taken back.
+   */
+  "old-data": { keys: number, became: text },
+  /** op internal: these nodes were removed or lost their data. Writes that only they had acknowledged are gone. */
+  "may-be-lost": { nodes: texts },
+  /** op internal: the write of a node that had lost its memory got a new dot, under the node's new name. */
+  renamed: { dot: text, was: text },
+  /** op internal: a client's call of a reducer was carried out or refused here. `changed` is the number of rows. */
+  reducer: { module: text, reducer: text, ok: boolean, changed: optional(number), error: optional(text) },
+  /** op internal: this node has got keys from `from`, which leaves. */
+  handover: { from: text, keys: texts },
+  /**
+   * The node set its data apart for the snapshot with this epoch. `from` sent the message that it handles next, or is
+   * null when the epoch came from the node's Raft log. `keys` is the number of its eventual keys.
+   */
+  "snapshot-cut": { epoch: number, from: nullable(text), keys: number },
+  /** These five are the application's (../broadcast/types.ts). */
+  event: { text, ...stamp },
+  minted: { id: text, ...stamp },
+  broadcast: { ...broadcast, ...stamp },
+  /** It is received, but not delivered yet. */
+  held: { text, origin: text, number, waitsFor: text },
+  delivered: { ...broadcast, ...stamp, sentWall: number, sentVector: record(number) },
+};
+export type StoreEventDetails = WrittenDetails<typeof storeEvents>;
+
+/**
+ * In each message of an exchange. `exchange` connects it to the events "exchange" and "exchange-ended"; an answer has the
+ * `step` of its question. Hashes are cut to eight digits, and "" means that there is no key. Long lists are cut off, and
+ * `more` counts the rest.
+ */
+const exchangeStep = { exchange: text, step: number, bytes: number };
+/** Each rumour is "node status incarnation", and so is each of the `members` of a join. */
+const gossip = { rumours: optional(texts) };
+
+/** The send and the receive of a message have the same detail. */
+export const storeMessages = {
+  /**
+   * Hashes of the asking side. Level 0: one hash over all shared ranges, named "". Level 1: the root of each range.
+   * From level 2 on: nodes of one range's tree, by prefix (one hexadecimal digit less than `level`), below the nodes
+   * that differ.
+   */
+  COMPARE: { ...exchangeStep, level: number, range: text, asked: record(text), more: optional(number) },
+  /** The hashes that differ, as the answering side has them. An empty list means that all are equal. */
+  COMPARED: {
+    ...exchangeStep,
+    level: number,
+    range: text,
+    differ: record(text),
+    /** Entries of `differ` that are leaves on the answering side. */
+    leaves: texts,
+    more: optional(number),
+  },
+  /**
+   * The digests of the keys under these leaves. `again`: asked once more after a wait, only about keys that differed,
+   * because writes may have been under way.
+   */
+  COMPARE_KEYS: {
+    ...exchangeStep,
+    range: text,
+    prefixes: texts,
+    keys: record(text),
+    again: boolean,
+    more: optional(number),
+  },
+  /** For each key that differs: the digest in the question, and that of the answering side. */
+  COMPARED_KEYS: { ...exchangeStep, range: text, differ: record(pair(text, text)), more: optional(number) },
+  /** The states of keys: first those of the asking side; the answer has the ones of which the other side knew more. */
+  REPAIR: { ...exchangeStep, keys: texts },
+  REPAIRED: { ...exchangeStep, keys: texts },
+  DECLINE: { ...exchangeStep, reason: oneOf("ring") },
+  /**
+   * Offers keys that the sender holds but does not own to an owner. They are sent with REPAIR if the owner lacks a
+   * write.
+   */
+  OFFER: { ...exchangeStep, keys: texts },
+  WANTED: { ...exchangeStep, keys: texts },
+  PING: gossip,
+  ACK: gossip,
+  PING_REQ: gossip,
+  NACK: gossip,
+  GOSSIP: gossip,
+  JOIN: { members: texts },
+  JOIN_REPLY: { members: texts },
+  TOPOLOGY: { epoch: number, records: texts },
+  REPLICATE: { hintFor: optional(text) },
+  REPLICATE_ACK: { hintFor: optional(text) },
+  READ: { insteadOf: optional(text) },
+  READ_REPLY: { insteadOf: optional(text) },
+  REAP_ASK: { keys: texts },
+  REAP_ANSWER: { keys: texts },
+  REAP: { keys: texts },
+  PRUNE_ASK: { keys: texts },
+  PRUNE_ANSWER: { keys: texts },
+  PRUNE: { keys: texts },
+  CATCH_UP: { keys: texts },
+  TELL: { text, ...stamp },
+  /** Its receive has the order and the number; its send has the stamp. */
+  BROADCAST: {
+    text,
+    order: optional(text),
+    origin: optional(text),
+    number: optional(number),
+    vector: optional(record(number)),
+    lamport: optional(number),
+    wall: optional(number),
+  },
+  ORDER: { origin: text, number, position: number },
+  FORWARD: {},
+  FORWARD_REPLY: {},
+  STALE: {},
+  HANDOVER: {},
+  HANDOVER_ACK: {},
+  HANDOVER_DONE: {},
+  HANDOVER_DONE_ACK: {},
+  HINTS: {},
+  HINTS_ACK: {},
+  PART_ASK: {},
+  PART_REPLY: {},
+};
