@@ -6,7 +6,7 @@ import {
   describeDiskFailure,
   describeDiskFaults,
   describeSlowDisk,
-} from "../../shared/trace/describe-disk.ts";
+} from "../../shared/faults/describe-disk.ts";
 
 export interface DiskGesture {
   /** The last part of the command's id. */

@@ -4,7 +4,7 @@ import type { Band } from "../../shared/trace/bands.ts";
 import { text } from "../../shared/trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import { stepText } from "../base/format.ts";
-import { diskFlag } from "../../shared/trace/describe-disk.ts";
+import { diskFlag } from "../../shared/faults/describe-disk.ts";
 import { smallerSide } from "../../shared/trace/network.ts";
 import type { SceneInput } from "./scene.ts";
 import { pxAt } from "./navigation/view.ts";

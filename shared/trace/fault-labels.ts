@@ -1,7 +1,7 @@
 /** Names a fault in a few words, and tells which nodes and links it is about. */
 import { duration } from "../text/time.ts";
 import { isRecord, number } from "./detail.ts";
-import { describeDiskFailure } from "./describe-disk.ts";
+import { describeDiskFailure } from "../faults/describe-disk.ts";
 import type { Detail } from "./event.ts";
 import type { Fault } from "./faults.ts";
 import { naturalOrder } from "./history.ts";

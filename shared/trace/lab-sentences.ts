@@ -3,7 +3,7 @@ import { listed } from "../text/listed.ts";
 import { plural } from "../text/phrases.ts";
 import { duration } from "../text/time.ts";
 import { isRecord, number, numbers, text, texts } from "./detail.ts";
-import { diskSentence } from "./describe-disk.ts";
+import { diskSentence } from "../faults/describe-disk.ts";
 import type { Detail, Json, RecordedEvent } from "./event.ts";
 import { describeClock, describeLink } from "./faults.ts";
 

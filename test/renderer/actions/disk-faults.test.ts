@@ -13,7 +13,7 @@ import { liveDiskFaultSchema } from "../../../shared/contract/storage.ts";
 import { asNodeId } from "../../../shared/ids.ts";
 import { labLane, type TraceEvent } from "../../../shared/trace/event.ts";
 import { eventOf } from "../fake-lab.ts";
-import { describeDiskFaults } from "../../../shared/trace/describe-disk.ts";
+import { describeDiskFaults } from "../../../shared/faults/describe-disk.ts";
 
 const lab = (id: number, name: string, detail: TraceEvent["detail"]) =>
   eventOf(id, { node: asNodeId(labLane), op: "lab", name, ...(detail === undefined ? {} : { detail }) });

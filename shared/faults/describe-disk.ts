@@ -1,6 +1,6 @@
 /** Describes the lab's actions on a node's disk, for the timeline, the inspector and recordings. */
-import { isRecord, number, text } from "./detail.ts";
-import type { Detail, RecordedEvent } from "./event.ts";
+import { isRecord, number, text } from "../trace/detail.ts";
+import type { Detail, RecordedEvent } from "../trace/event.ts";
 
 /** A sentence for such an event; null for any other. */
 export function diskSentence({ name, detail }: RecordedEvent): string | null {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { diskFlag, diskSentence } from "../../../shared/trace/describe-disk.ts";
+import { diskFlag, diskSentence } from "../../../shared/faults/describe-disk.ts";
 import type { TraceEvent } from "../../../shared/trace/event.ts";
 import { eventOf } from "../../renderer/fake-lab.ts";
 
