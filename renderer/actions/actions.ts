@@ -10,27 +10,12 @@ import {
   type NodeStatus,
   restingLink,
 } from "../../shared/contract/state.ts";
+import type { FaultCommand } from "../../shared/faults/table.ts";
 import { listed } from "../../shared/text/listed.ts";
 import { isImpaired } from "../base/nodes.ts";
 
 type CallOf<Name extends CommandName> = { readonly command: Name; readonly params: CommandParams<Name> };
-type Acts =
-  | "node.kill"
-  | "node.pause"
-  | "node.resume"
-  | "node.stop"
-  | "node.restart"
-  | "node.remove"
-  | "node.wipe"
-  | "node.add"
-  | "disk.fault"
-  | "link.set"
-  | "links.set"
-  | "link.reset"
-  | "partition.make"
-  | "partition.heal"
-  | "rule.end"
-  | Extract<CommandName, `raft.${string}`>;
+type Acts = FaultCommand | Extract<CommandName, `raft.${string}`>;
 export type Call = { [Name in Acts]: CallOf<Name> }[Acts];
 
 export type Target =

@@ -14,7 +14,7 @@ const by = (title: string, call: Call, problem: string | null = null): Ending =>
   calls: [call],
 });
 
-/** Null for the faults that only a scenario makes and ends: wrong clocks and message rules without a name. */
+/** Null for the faults that only a scenario makes and ends: settings such as a wrong clock, and message rules without a name. */
 export function endingOf(fault: Fault, lab: Lab): Ending | null {
   const ending = declaredEnding(fault, lab);
   return ending && withRefusal(ending, lab);
@@ -50,10 +50,8 @@ function declaredEnding(fault: Fault, lab: Lab): Ending | null {
       return fault.name === null
         ? null
         : by("End this rule", { command: "rule.end", params: { name: fault.name } });
-    case "clock":
-      return null;
     default:
-      return fault satisfies never;
+      return null;
   }
 }
 

@@ -4,7 +4,7 @@ import type { Band } from "../../shared/trace/bands.ts";
 import { text } from "../../shared/trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import { stepText } from "../base/format.ts";
-import { diskFlag } from "../../shared/faults/describe-disk.ts";
+import { faultFlag } from "../../shared/faults/table.ts";
 import { smallerSide } from "../../shared/trace/network.ts";
 import type { SceneInput } from "./scene.ts";
 import { pxAt } from "./navigation/view.ts";
@@ -89,6 +89,6 @@ function flagText(event: RecordedEvent, bands: readonly Band[]): string {
     case "end-rule":
       return `end the rule “${text(event.detail?.["name"]) ?? ""}”`;
     default:
-      return diskFlag(event) ?? `${event.name} ${node}`.trim();
+      return faultFlag(event) ?? `${event.name} ${node}`.trim();
   }
 }

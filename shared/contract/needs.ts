@@ -1,4 +1,5 @@
 /** What a window can know about a command before it sends it: the feature that it needs, and why a lab would refuse it. */
+import { faultOfCommand } from "../faults/table.ts";
 import type { Ability } from "../node/features.ts";
 import type { CommandName } from "./contract.ts";
 import type { LabState, LinkSettings } from "./state.ts";
@@ -8,19 +9,15 @@ type Group = CommandName extends infer Name ? (Name extends `${infer Head}.${str
 
 type Needed = Exclude<Ability, "foreign">;
 
-/** By the name of a command, or by the part before its dot. */
+/** By the name of a command, or by the part before its dot. The commands of faults have their needs in their rows. */
 const features: Partial<Record<CommandName | Group, Needed>> = {
   data: "keys",
   load: "load",
   merkle: "ring",
   raft: "raft",
   snapshot: "ring",
-  disk: "storage",
   "node.storage": "storage",
   "node.records": "storage",
-  "link.reset": "system",
-  "node.add": "membership",
-  "node.remove": "membership",
 };
 
 /** Why a program's cluster refuses the command with these parameters. Undefined when it does not need Lightcone's host. */
@@ -30,18 +27,16 @@ export function refusalForProgram(command: CommandName, params: object = {}): st
     return "A program runs at real speed, because its timers are real: give it a latency, or replay the recording slowly.";
   if (command === "node.restart" && clock === "lose")
     return "A program has no clock to lose: restart it in the usual way.";
-  if (command === "node.stop") return "A program has no graceful stop: kill it.";
-  return command === "node.wipe"
-    ? "A program has no data in the lab: a restart empties its memory."
-    : undefined;
+  return faultOfCommand(command)?.withoutFolder;
 }
 
 export function featureNeededBy(command: CommandName, params?: object): Needed | undefined {
-  if (command === "node.wipe" || command === "node.stop") return "folder";
+  const fault = faultOfCommand(command);
+  if (fault?.withoutFolder !== undefined) return "folder";
   const { settings }: { settings?: Partial<LinkSettings> } = params ?? {};
   if (settings?.bandwidth) return "system";
   if (refusalForProgram(command, params) !== undefined) return "host";
-  return features[command] ?? features[command.split(".")[0] as Group];
+  return fault?.needs[0] ?? features[command] ?? features[command.split(".")[0] as Group];
 }
 
 /** Why a joined cluster refuses the command, for this node if one is given. Undefined when nothing is in the way. */

@@ -1,63 +1,27 @@
-/** Describes the lab's actions on a node's disk, for the timeline, the inspector and recordings. */
+/** Describes the lab's acts on a node's disk, for the timeline, the inspector and recordings. */
 import { isRecord, number, text } from "../trace/detail.ts";
-import type { Detail, RecordedEvent } from "../trace/event.ts";
+import type { Detail } from "../trace/event.ts";
 
-/** A sentence for such an event; null for any other. */
-export function diskSentence({ name, detail }: RecordedEvent): string | null {
-  const node = text(detail?.["node"]) ?? "a node";
-  switch (name) {
-    case "disk": {
-      if (detail?.["power-cut"] === true)
-        return `The lab cut the power of ${node}: what it had not flushed is gone.`;
-      if (detail?.["heal"] === true) return `The lab healed the disk of ${node}.`;
-      const faults = describeDiskFaults(detail);
-      return `The lab broke the disk of ${node}${faults.length === 0 ? "" : `: ${faults.join("; ")}`}.`;
-    }
-    case "damage":
-      return `The lab broke ${text(detail?.["file"]) ?? "a file"} of ${node}: ${describeDamage(detail)}.`;
-    case "disk-copy":
-      return `The lab keeps a copy of the directory of ${node} as “${text(detail?.["label"]) ?? "?"}”.`;
-    case "old-disk":
-      return `The lab put an old copy of the directory of ${node} back: “${text(detail?.["of"]) ?? "?"}”.`;
-    case "wipe":
-      return `The lab wiped the disk of ${node}.`;
-    default:
-      return null;
-  }
+export function diskSentence(node: string, detail: Detail): string {
+  if (detail["power-cut"] === true)
+    return `The lab cut the power of ${node}: what it had not flushed is gone.`;
+  if (detail["heal"] === true) return `The lab healed the disk of ${node}.`;
+  const faults = describeDiskFaults(detail);
+  return `The lab broke the disk of ${node}${faults.length === 0 ? "" : `: ${faults.join("; ")}`}.`;
 }
 
-/** A few words for a flag; null for any other event. */
-export function diskFlag({ name, detail }: RecordedEvent): string | null {
-  const node = text(detail?.["node"]) ?? "";
-  switch (name) {
-    case "disk":
-      if (detail?.["power-cut"] === true) return `power cut ${node}`;
-      if (detail?.["heal"] === true) return `heal disk ${node}`;
-      return `${shortly(detail)} ${node}`;
-    case "damage":
-      return `break ${text(detail?.["file"]) ?? "a file"} of ${node}`;
-    case "disk-copy":
-      return `copy disk ${node}`;
-    case "old-disk":
-      return `old disk ${node}`;
-    case "wipe":
-      return `wipe disk ${node}`;
-    default:
-      return null;
-  }
+export function diskFlag(node: string, detail: Detail): string {
+  const failing = detail["fail"];
+  if (detail["power-cut"] === true) return `power cut ${node}`;
+  if (detail["heal"] === true) return `heal disk ${node}`;
+  if (isRecord(failing)) return `fail ${text(failing["operation"]) ?? "disk"} ${node}`;
+  if (detail["full"] === true) return `full disk ${node}`;
+  return `${(number(detail["slow"]) ?? 0) > 0 ? "slow" : "break"} disk ${node}`;
 }
 
-function shortly(detail: RecordedEvent["detail"]): string {
-  const failing = detail?.["fail"];
-  if (isRecord(failing)) return `fail ${text(failing["operation"]) ?? "disk"}`;
-  if (detail?.["full"] === true) return "full disk";
-  if ((number(detail?.["slow"]) ?? 0) > 0) return "slow disk";
-  return "break disk";
-}
-
-function describeDamage(detail: RecordedEvent["detail"]): string {
-  const at = (field: string) => number(detail?.[field]) ?? "?";
-  switch (text(detail?.["kind"])) {
+export function describeDamage(detail: Detail): string {
+  const at = (field: string) => number(detail[field]) ?? "?";
+  switch (text(detail["kind"])) {
     case "record":
       return `one bit of the record at ${at("offset")} is flipped`;
     case "flip-bit":
@@ -73,10 +37,10 @@ function describeDamage(detail: RecordedEvent["detail"]): string {
   }
 }
 
-const operationLabels: Readonly<Record<string, string>> = {
-  write: "write",
-  sync: "flush",
-  rename: "rename",
+export const operationLabels: Readonly<Record<string, readonly [one: string, several: string]>> = {
+  write: ["write", "writes"],
+  sync: ["flush", "flushes"],
+  rename: ["rename", "renames"],
 };
 
 const ordinal = (nth: number) => {
@@ -87,7 +51,7 @@ const ordinal = (nth: number) => {
 export function describeDiskFailure(failure: Detail): string {
   const operation = text(failure["operation"]) ?? "write";
   const nth = number(failure["nth"]) ?? 1;
-  const what = operationLabels[operation] ?? operation;
+  const what = operationLabels[operation]?.[0] ?? operation;
   if (failure["lasts"] === "always")
     return nth === 1 ? `every ${what} fails` : `every ${what} from the ${ordinal(nth)} on fails`;
   return nth === 1 ? `the next ${what} fails` : `the ${ordinal(nth)} ${what} fails`;

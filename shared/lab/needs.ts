@@ -3,50 +3,32 @@ import { type CommandName, commandSchemas } from "../contract/contract.ts";
 import { LabError } from "../contract/errors.ts";
 import { featureNeededBy, refusalForProgram } from "../contract/needs.ts";
 import type { Refusals } from "../contract/state.ts";
+import type { FaultFamily } from "../faults/row.ts";
+import { faultNamed, faultOfCommand } from "../faults/table.ts";
 import { type Feature, featureNames, isAble } from "../node/features.ts";
 import { allActionsOf } from "../scenario/parse/names.ts";
 import { expand } from "../scenario/plan.ts";
 import type { ActionName, Scenario } from "../scenario/schema.ts";
 import { refusalForSystem } from "../kinds/system/lab/refusals.ts";
-import type { DataRequest, LabBackend } from "./types.ts";
+import type { Access, DataRequest, LabBackend, Need } from "./types.ts";
 
 type Use = CommandName | ActionName;
 
-/** The faults that a backend may offer, each with the commands and the actions of scenarios that cause it. */
-const faultUses = {
-  kill: ["node.kill", "node.restart", "raft.killLeader", "kill", "restart", "kill-leader"],
-  pause: ["node.pause", "node.resume", "pause", "resume", "pause-leader"],
-  stop: ["node.stop", "node.remove", "stop", "remove"],
-  wipe: ["node.wipe", "wipe"],
-  disk: ["disk.fault", "disk.damage", "disk.copy", "disk.putBack", "disk", "old-disk"],
-  link: [
-    "link.set",
-    "links.set",
-    "link.reset",
-    "partition.make",
-    "pace.set",
-    "raft.isolateLeader",
-    "merkle.differ",
-    "link",
-    "partition",
-    "isolate",
-    "isolate-leader",
-    "cut",
-    "flap",
-    "clog",
-    "reset",
-    "rule",
-  ],
-  clock: ["clock"],
-} satisfies Record<string, Use[]>;
+/** What causes a fault of the table on its way to something else. */
+const indirectUses: Readonly<Partial<Record<Use, FaultFamily>>> = {
+  "raft.killLeader": "kill",
+  "kill-leader": "kill",
+  "pause-leader": "pause",
+  "raft.isolateLeader": "link",
+  "isolate-leader": "link",
+  "pace.set": "link",
+  "merkle.differ": "link",
+};
 
-/** What a backend has unless it names an obstacle, each with the commands that need it. */
-const accessUses = {
-  /** It starts nodes. */
+/** The commands that need each access. */
+const accessUses: Readonly<Record<Access, readonly Use[]>> = {
   start: ["node.add"],
-  /** It reads and writes the files of nodes. */
   files: ["node.records", "disk.damage", "disk.copy", "disk.putBack"],
-  /** It reaches the node that the command names. */
   reach: [
     "data.put",
     "data.get",
@@ -60,7 +42,6 @@ const accessUses = {
     "merkle.differ",
     "raft.campaign",
   ],
-  /** These two are rights of its token. */
   write: ["data.put", "data.delete", "node.call", "load.set", "merkle.differ"],
   operate: [
     "merkle.compare",
@@ -72,14 +53,7 @@ const accessUses = {
     "snapshot.restore",
     "snapshot.cancel",
   ],
-} satisfies Record<string, CommandName[]>;
-
-export type Fault = keyof typeof faultUses;
-export const allFaults = Object.keys(faultUses) as readonly Fault[];
-export type Need = Fault | keyof typeof accessUses;
-
-const uses: Readonly<Record<Need, readonly Use[]>> = { ...accessUses, ...faultUses };
-const needsOf = (use: Use) => (Object.keys(uses) as Need[]).filter((need) => uses[need].includes(use));
+};
 
 /** What no lab can do to nodes that it did not start, because it could not take it back. */
 export const joinedObstacles: Readonly<Partial<Record<Need, string>>> = {
@@ -107,12 +81,12 @@ const optionFeatures = {
 export function checkCommand(backend: LabBackend, command: CommandName, params: object = {}): void {
   const { node, from } = params as { node?: string; from?: string };
   refuse(refusalOf(backend, command, params));
-  if (uses.reach.includes(command)) refuse(lackedNeed(backend, command, command, node ?? from));
+  if (accessUses.reach.includes(command)) refuse(lackedNeed(backend, command, command, node ?? from));
 }
 
 /** The sentences of `checkCommand`: for the whole cluster, or those that only this node adds. */
 export function refusalsOf(backend: LabBackend, node?: string): Refusals {
-  const commands = (node === undefined ? Object.keys(commandSchemas) : uses.reach) as CommandName[];
+  const commands = (node === undefined ? Object.keys(commandSchemas) : accessUses.reach) as CommandName[];
   const entries = commands.flatMap((command) => {
     const general = refusalOf(backend, command);
     if (node === undefined) return general === null ? [] : [[command, general]];
@@ -169,13 +143,14 @@ function lackedFeature(
 }
 
 function lackedNeed(backend: LabBackend, use: Use, subject: string, node?: string): string | null {
-  for (const need of needsOf(use)) {
+  const family = (faultNamed(use) ?? faultOfCommand(use))?.family ?? indirectUses[use];
+  const accesses = (Object.keys(accessUses) as Access[]).filter((access) => accessUses[access].includes(use));
+  for (const need of family === undefined ? accesses : [...accesses, family]) {
     const obstacle = backend.obstacle?.(need, node) ?? null;
     if (obstacle !== null) return obstacle;
-    if (need in faultUses && !backend.faults.includes(need as Fault))
-      return `${subject} is not possible: this cluster allows no ${need} faults.`;
   }
-  return null;
+  if (family === undefined || backend.faults.includes(family)) return null;
+  return `${subject} is not possible: this cluster allows no ${family} faults.`;
 }
 
 function refuse(sentence: string | null): void {

@@ -3,37 +3,23 @@ import { LabError } from "../contract/errors.ts";
 import type { Handlers } from "../contract/handlers.ts";
 import type { NodeStatus } from "../contract/state.ts";
 import type { LiveDiskFault } from "../contract/storage.ts";
+import { faultTable, type FaultWith } from "../faults/table.ts";
 import { withoutAbsent } from "../fields.ts";
-import type { LabCluster } from "./types.ts";
+import type { NodeId } from "../ids.ts";
+import type { LabCluster, LabSupervisor } from "./types.ts";
 
 export function nodeHandlers(cluster: () => LabCluster) {
+  const act = async (name: "kill" | "pause" | "resume", node: string) => {
+    const running = cluster();
+    await running.faults[name](node);
+    offerUndo(running, name, node);
+  };
   return {
-    "node.kill": async ({ node }) => {
-      await cluster().faults.kill(node);
-      offerRestart(cluster(), node, "killed", `Restart ${node}`);
-    },
-    "node.pause": async ({ node }) => {
-      const { faults, undo } = cluster();
-      await faults.pause(node);
-      undo.push({
-        label: `Resume ${node}`,
-        now: `${node} is running again`,
-        stands: standing(cluster(), node, "paused"),
-        undo: () => faults.resume(node),
-      });
-    },
-    "node.resume": async ({ node }) => {
-      const { faults, undo } = cluster();
-      await faults.resume(node);
-      undo.push({
-        label: `Pause ${node} again`,
-        now: `${node} is paused again`,
-        stands: standing(cluster(), node, "running"),
-        undo: () => faults.pause(node),
-      });
-    },
+    "node.kill": ({ node }) => act("kill", node),
+    "node.pause": ({ node }) => act("pause", node),
+    "node.resume": ({ node }) => act("resume", node),
     "node.stop": async ({ node }) => {
-      const offer = () => offerRestart(cluster(), node, "stopped", `Start ${node} again`);
+      const offer = () => offerUndo(cluster(), "stop", node);
       await cluster()
         .faults.stop(node)
         .then(offer, (error: unknown) => {
@@ -48,19 +34,15 @@ export function nodeHandlers(cluster: () => LabCluster) {
         storage: withoutAbsent(storage),
       }),
     "node.add": async () => {
-      const { faults, undo, supervisor, network, notify } = cluster();
+      const running = cluster();
+      const { faults, network, notify } = running;
       const node = await faults.add();
       if (network.partition !== null)
         notify(
           "info",
           `${node} is not on any side of the partition: its links are open, so it connects the sides. Cut the network again to put it on one.`,
         );
-      undo.push({
-        label: `Remove ${node}`,
-        now: `${node} does not belong to the cluster any more`,
-        stands: () => supervisor.statusOf(node) !== undefined,
-        undo: () => faults.remove(node),
-      });
+      offerUndo(running, "add", node);
       return { node };
     },
     "node.remove": ({ node }) => cluster().faults.remove(node),
@@ -69,18 +51,20 @@ export function nodeHandlers(cluster: () => LabCluster) {
   } satisfies Partial<Handlers>;
 }
 
-function offerRestart(cluster: LabCluster, node: string, status: NodeStatus, label: string): void {
-  const undo = () => cluster.faults.restart(node, "keep");
-  cluster.undo.push({
-    label,
-    now: `${node} is running again`,
-    stands: standing(cluster, node, status),
-    undo,
+function offerUndo({ faults, undo, supervisor }: LabCluster, name: FaultWith<"offer">, node: string): void {
+  const row = faultTable[name];
+  const { status, ...words } = row.offer(node);
+  const by = row.undo(node as NodeId).name;
+  undo.push({
+    ...words,
+    stands: standing(supervisor, node, status),
+    undo: () => (by === "restart" ? faults.restart(node, "keep") : faults[by](node)),
   });
 }
 
-/** Whether the node is still in this state, in the same process. */
-function standing({ supervisor }: LabCluster, node: string, status: NodeStatus): () => boolean {
+/** Whether the node is still in this state, in the same process. Without a state, whether it is still there. */
+function standing(supervisor: LabSupervisor, node: string, status: NodeStatus | null): () => boolean {
+  if (status === null) return () => supervisor.statusOf(node) !== undefined;
   // A node that was killed while it was being removed is gone already.
   if (supervisor.statusOf(node) === undefined) return () => false;
   const { life } = supervisor.get(node);
@@ -90,7 +74,7 @@ function standing({ supervisor }: LabCluster, node: string, status: NodeStatus):
 async function breakDisk(cluster: LabCluster, id: string, fault: LiveDiskFault): Promise<void> {
   const { disks, undo, supervisor } = cluster;
   await disks.break(id, fault);
-  if (fault.kind === "power-cut") offerRestart(cluster, id, "killed", `Restart ${id}`);
+  if (fault.kind === "power-cut") offerUndo(cluster, "kill", id);
   else if (fault.kind !== "heal") {
     undo.push({
       label: `Heal the disk of ${id}`,

@@ -5,10 +5,10 @@
 import type { CommandParams, DataAnswer, LabEvents } from "../contract/contract.ts";
 import type { ClockStoreKind, LabState, NodeStatus } from "../contract/state.ts";
 import type { LiveDiskFault, StorageSettings } from "../contract/storage.ts";
+import type { FaultFamily } from "../faults/row.ts";
 import type { Feature } from "../node/features.ts";
 import type { NodeKind, Tagged } from "../node/types.ts";
 import type { LabEventDetails } from "../trace/names.ts";
-import type { Fault, Need } from "./needs.ts";
 import type { Network } from "./network/network.ts";
 import type { PaceTimers } from "./pacer.ts";
 import type { Tempo } from "./tempo.ts";
@@ -76,11 +76,18 @@ export interface LabKind {
   readonly timers: PaceTimers | null;
 }
 
+/**
+ * What a backend has unless it names an obstacle. "start": it starts nodes. "files": it reads and writes their files.
+ * "reach": it reaches the node that the command names. "write" and "operate" are rights of its token.
+ */
+export type Access = "start" | "files" | "reach" | "write" | "operate";
+export type Need = Access | FaultFamily;
+
 /** Reaches the nodes of one cluster, as their clients would. Requests reject with LabError. */
 export interface LabBackend {
   readonly kind: LabKind;
   /** The faults that it can cause. Commands and scenarios that need another one are refused. */
-  readonly faults: readonly Fault[];
+  readonly faults: readonly FaultFamily[];
   /** The sentence that says why it lacks something now, on every node or on this one. Null when it has it. */
   obstacle?(need: Need, node?: string): string | null;
   /** For a kind with the feature "keys". */

@@ -2,6 +2,7 @@
  * The features that each part of a scenario needs from its kind of node. A scenario that uses a part without them is
  * refused (parse/features.ts). The types make every table complete, so a new part does not compile without its line.
  */
+import { byFault, faultTable } from "../faults/table.ts";
 import type { Feature } from "../node/features.ts";
 import type {
   Action,
@@ -30,9 +31,14 @@ const program = ["program"] as const;
 const system = ["system"] as const;
 const leaders = ["raft"] as const;
 const raftOrDriver = ["raft"] as const;
-const folders = ["storage"] as const;
+const folders = Object.values(faultTable).flatMap((row) => ("withoutFolder" in row ? [row.needs] : []));
 /** Real servers meet these needs without the features. Their dialect checks them against the system file. */
-export const metBySystems: ReadonlySet<readonly Feature[]> = new Set([keys, leaders, raftOrDriver, folders]);
+export const metBySystems: ReadonlySet<readonly Feature[]> = new Set([
+  keys,
+  leaders,
+  raftOrDriver,
+  ...folders,
+]);
 const dotsOnRing = ["dots", "ring"] as const;
 
 export const clusterNeeds: Needs<Exclude<keyof Scenario["cluster"], "system">> = {
@@ -68,29 +74,9 @@ export const actionNeeds: Needs<ActionName> = {
   duplicate: algorithm,
   fire: algorithm,
   release: algorithm,
-  kill: nothing,
-  pause: nothing,
-  resume: nothing,
-  stop: nothing,
-  restart: nothing,
-  partition: nothing,
-  isolate: nothing,
-  cut: nothing,
-  flap: nothing,
-  heal: nothing,
-  link: nothing,
-  clog: nothing,
-  reset: system,
-  rule: nothing,
-  "end-rule": nothing,
-  clock: nothing,
+  ...byFault(({ needs }) => needs),
   snapshot: nothing,
   note: nothing,
-  wipe: folders,
-  "old-disk": storage,
-  disk: storage,
-  add: membership,
-  remove: membership,
   compare: ring,
   settings: ring,
   local: broadcast,

@@ -23,7 +23,7 @@ import type { NamedSystem } from "../kinds/system/scenario/cluster.ts";
 import { systemFormat } from "../kinds/system/scenario/format.ts";
 import { workloadNames } from "../workloads/all.ts";
 
-export type { Action, ActionName, DataAction, KindAction, MessageRule } from "./schema/actions.ts";
+export type { Action, ActionName, DataAction, KindAction } from "./schema/actions.ts";
 export type { Expectation, ExpectationName } from "./schema/expectations.ts";
 export type { Show } from "./schema/show.ts";
 export { eventMatchSchema, type EventMatch } from "./schema/terms.ts";

@@ -7,10 +7,12 @@
  * So the result is 1-minimal in each list: no single fault, operation or step can be removed. All lists are reduced
  * again and again until nothing more can be removed, or the budget is spent.
  */
+import { faultNamed } from "../faults/table.ts";
 import { isAlgorithm } from "../kinds/algorithm/shipped.ts";
 import type { NodeId } from "../ids.ts";
 import { semanticProblems } from "../scenario/parse/problems.ts";
 import { expand } from "../scenario/plan.ts";
+import { leaderFaultNames } from "../scenario/run/leader-faults.ts";
 import type { Action, Expectation, Scenario, Step } from "../scenario/schema.ts";
 import { crashesByRestart, fairnessOf, keepsRestarts } from "./minimise-algorithm.ts";
 
@@ -40,31 +42,13 @@ export interface Minimised {
   readonly isMinimal: boolean;
 }
 
-const faultNames = new Set<Action["name"]>([
-  "kill",
-  "crash",
-  "betray",
-  "pause",
-  "stop",
-  "wipe",
-  "old-disk",
-  "partition",
-  "isolate",
-  "cut",
-  "flap",
-  "link",
-  "clog",
-  "reset",
-  "rule",
-  "clock",
-  "disk",
-  "restart",
-  "resume",
-  "heal",
-  "kill-leader",
-  "pause-leader",
-  "isolate-leader",
-]);
+/** The faults that kinds of node add to those of the table. */
+const kindFaults = new Set<Action["name"]>(["crash", "betray", ...leaderFaultNames]);
+
+function countsAsFault({ name }: Action): boolean {
+  const fault = faultNamed(name);
+  return fault === undefined ? kindFaults.has(name) : fault.isOperation !== true;
+}
 
 /** The storm and the load count only when they are a plan. */
 export function sizesOf(scenario: Scenario): Sizes {
@@ -72,8 +56,8 @@ export function sizesOf(scenario: Scenario): Sizes {
   let faults = planned.faults.length;
   let operations = planned.operations.length;
   for (const { do: actions, repeat } of scenario.steps) {
-    for (const { name } of actions) {
-      if (faultNames.has(name)) faults += repeat?.times ?? 1;
+    for (const action of actions) {
+      if (countsAsFault(action)) faults += repeat?.times ?? 1;
       else operations += repeat?.times ?? 1;
     }
   }
@@ -146,7 +130,7 @@ class Search {
   reduce(whole: Scenario): Scenario {
     let smallest = whole;
     const fails = (twin: Scenario) => semanticProblems(twin).length === 0 && this.#options.fails(twin);
-    this.#isFair = fairnessOf(whole, fails, ({ name }) => faultNames.has(name));
+    this.#isFair = fairnessOf(whole, fails, countsAsFault);
     do {
       this.#hasProgressed = false;
       smallest = this.#withoutSettings(smallest);

@@ -31,12 +31,10 @@ export function faultLabel(fault: Fault): string {
       return `${fault.node} ${fault.status}`;
     case "disk":
       return `${fault.node}: ${diskLabel(fault.setting)}`;
-    case "clock":
-      return `${fault.node}: clock ${fault.how}`;
     case "rule":
       return `rule: ${fault.how}`;
     default:
-      return fault satisfies never;
+      return `${fault.node}: ${fault.part} ${fault.how}`;
   }
 }
 

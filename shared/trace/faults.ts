@@ -5,10 +5,11 @@
  * Few events change them. These are folded once into periods, and an event finds its period by binary search. Single
  * acts, such as a flipped bit or a wiped disk, do not last and are not listed.
  */
+import { describeLink } from "../faults/describe-network.ts";
+import { faultTable, type FaultWith, hasChip } from "../faults/table.ts";
 import type { NodeId, TimeMs } from "../ids.ts";
 import { none } from "../lists.ts";
 import { memoise } from "../memoise.ts";
-import { bytesText } from "../text/size.ts";
 import { duration } from "../text/time.ts";
 import { isTurn } from "./bands.ts";
 import { isRecord, number, text } from "./detail.ts";
@@ -28,9 +29,17 @@ export type Fault =
   | { readonly kind: "process"; readonly node: string; readonly status: ModelNodeStatus }
   /** `setting` has one of the fields slow, full and fail. */
   | { readonly kind: "disk"; readonly node: string; readonly setting: Detail }
-  | { readonly kind: "clock"; readonly node: string; readonly how: string }
+  | Setting
   /** Rules with the same name end together, so they are one fault. */
   | { readonly kind: "rule"; readonly how: string; readonly name: string | null };
+
+/** What is wrong with one part of a node, such as its clock, in the words of its row in the table of faults. */
+interface Setting {
+  readonly kind: FaultWith<"chip">;
+  readonly node: string;
+  readonly part: string;
+  readonly how: string;
+}
 
 type Moment = Pick<RecordedEvent, "at" | "id">;
 interface Period {
@@ -48,13 +57,13 @@ export interface NodeFault {
   readonly label: string;
 }
 
-const acts: ReadonlySet<string> = new Set(["rule", "end-rule", "clock", "disk", "step"]);
+const acts: ReadonlySet<string> = new Set(["rule", "end-rule", "disk", "step"]);
 /** More links than this with the same fault are counted instead of named. */
 const linksNamedMax = 4;
 
 /** Whether `faultsAt` needs this event. */
 export const changesFaults = (event: RecordedEvent): boolean =>
-  isTurn(event) || (event.node === labLane && acts.has(event.name));
+  isTurn(event) || (event.node === labLane && (acts.has(event.name) || hasChip(event.name)));
 
 /** One phrase for each fault, including one that the event itself begins. The same array until the faults change. */
 export function faultsAt(history: History, moment: Moment): readonly string[] {
@@ -139,7 +148,8 @@ class Periods {
 class FaultState {
   readonly #network: NetworkState = { partition: null, links: new Map() };
   readonly #statuses = new Map<NodeId, ModelNodeStatus>();
-  readonly #clocks = new Map<string, Detail>();
+  /** By fault and node. */
+  readonly #parts = new Map<string, Setting>();
   /** The faults of each disk, oldest first, each with one field. */
   readonly #disks = new Map<string, readonly Detail[]>();
   readonly #linkTexts = new WeakMap<object, string>();
@@ -158,18 +168,21 @@ class FaultState {
     foldNetwork(this.#network, event);
     const { name, detail = {} } = event;
     const node = text(detail["node"]) ?? "";
-    if (name === "step") this.#isScenario = true;
+    if (hasChip(name)) {
+      const { part, how } = faultTable[name].chip;
+      this.#parts.set(`${name} ${node}`, { kind: name, node, part, how: how(detail) });
+    } else if (name === "step") this.#isScenario = true;
     else if (name === "rule") this.#rules.push(detail);
     else if (name === "end-rule") this.#rules = this.#rules.filter((rule) => rule["name"] !== detail["name"]);
     else if (name === "heal" && detail["rules"] === true) this.#rules = [];
-    else if (name === "clock") this.#clocks.set(node, detail);
     else if (name === "disk")
       this.#disks.set(node, changedDisk(this.#disks.get(node) ?? [], detail, this.#isScenario));
   }
 
   #turn(node: NodeId, status: ModelNodeStatus): void {
     this.#statuses.set(node, status);
-    if (status === "removed") this.#clocks.delete(node);
+    if (status === "removed")
+      for (const [place, setting] of this.#parts) if (setting.node === node) this.#parts.delete(place);
     if (!isDown(status)) return;
     if (!this.#isScenario || status === "removed") this.#disks.delete(node);
     else this.#disks.set(node, this.#disks.get(node)?.filter((fault) => !("fail" in fault)) ?? []);
@@ -187,7 +200,7 @@ class FaultState {
         label: same[0]!.label,
       })),
       ...[...this.#disks].map(([node, disk]) => ({ node, part: "disk", label: describeDisk(disk) })),
-      ...[...this.#clocks].map(([node, clock]) => ({ node, part: "clock", label: describeClock(clock) })),
+      ...this.#settings().map(({ node, part, how }) => ({ node, part, label: how })),
     ].filter(({ label }) => label !== "");
   }
 
@@ -205,7 +218,7 @@ class FaultState {
       ...[...alike].map(([label, same]) => `${linkNames(same.map(([link]) => link))}: ${label}`),
       ...this.#notRunning().map(([node, status]) => `${node} ${status}`),
       ...this.#rules.map((rule) => `rule: ${describeRule(rule)}`),
-      ...[...this.#clocks].flatMap(([node, clock]) => about(`clock of ${node}`, describeClock(clock))),
+      ...this.#settings().map(({ node, part, how }) => `${part} of ${node}: ${how}`),
       ...[...this.#disks].flatMap(([node, disk]) => about(`disk of ${node}`, describeDisk(disk))),
     ];
   }
@@ -219,11 +232,13 @@ class FaultState {
       ...[...this.#disks].flatMap(([node, disk]) =>
         disk.map((setting): Fault => ({ kind: "disk", node, setting })),
       ),
-      ...[...this.#clocks]
-        .map(([node, clock]) => ({ kind: "clock", node, how: describeClock(clock) }) as const)
-        .filter(({ how }) => how !== ""),
+      ...this.#settings(),
       ...[...Map.groupBy(this.#rules, (rule) => rule["name"] ?? rule).values()].map(ruleFault),
     ];
+  }
+
+  #settings(): Setting[] {
+    return [...this.#parts.values()].filter(({ how }) => how !== "");
   }
 
   #notRunning(): [NodeId, ModelNodeStatus][] {
@@ -281,20 +296,6 @@ function linkNames(links: readonly string[]): string {
   return `${links.length === 1 ? "link" : "links"} ${links.join(", ").replaceAll(">", " to ")}`;
 }
 
-export function describeLink(settings: Detail): string {
-  const { blocked, clogged, latency } = settings;
-  const share = (name: string) =>
-    amount(settings[name]) > 0 && `${name} ${Number((100 * amount(settings[name])).toPrecision(3))} %`;
-  const delays = isRecord(latency) ? Object.values(latency).filter((ms) => typeof ms === "number") : [];
-  return joined([
-    blocked === true && "cut",
-    clogged === true && "clogged",
-    delays.length > 0 && `delay ${delays.map(duration).join(" to ")}`,
-    ...["loss", "duplicate", "reorder"].map(share),
-    amount(settings["bandwidth"]) > 0 && `limit ${bytesText(amount(settings["bandwidth"]))}/s`,
-  ]);
-}
-
 function ruleFault([rule = {}, ...more]: readonly Detail[]): Fault {
   const name = text(rule["name"]);
   return { kind: "rule", how: more.length > 0 && name !== null ? name : describeRule(rule), name };
@@ -307,13 +308,6 @@ function describeRule(rule: Detail): string {
   });
   return `${text(rule["do"]) ?? "change"} ${text(rule["message"]) ?? "messages"}${terms.join("")}`;
 }
-
-export const describeClock = ({ offset, drift }: Detail) =>
-  joined([
-    amount(offset) !== 0 &&
-      `${duration(Math.abs(amount(offset)))} ${amount(offset) < 0 ? "behind" : "ahead"}`,
-    amount(drift) !== 0 && `drifts by ${amount(drift)} ppm`,
-  ]);
 
 function describeDisk(disk: readonly Detail[]): string {
   const { slow, full, fail } = Object.fromEntries(disk.flatMap((fault) => Object.entries(fault)));

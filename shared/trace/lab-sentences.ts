@@ -1,11 +1,9 @@
-/** Describes each of the lab's own events in one sentence. */
+/** Describes each of the lab's own events in one sentence. Those of faults have theirs in the table of faults. */
+import { faultSentence } from "../faults/table.ts";
 import { listed } from "../text/listed.ts";
 import { plural } from "../text/phrases.ts";
-import { duration } from "../text/time.ts";
 import { isRecord, number, numbers, text, texts } from "./detail.ts";
-import { diskSentence } from "../faults/describe-disk.ts";
 import type { Detail, Json, RecordedEvent } from "./event.ts";
-import { describeClock, describeLink } from "./faults.ts";
 
 /** `isSimulated`: the nodes are not processes. */
 export function labSentence(event: RecordedEvent, isSimulated: boolean): string {
@@ -14,23 +12,9 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
   switch (event.name) {
     case "cluster":
       return `The lab ${detail?.["joined"] === undefined ? "started" : "joined"} a cluster of ${texts(detail?.["nodes"]).length} nodes.`;
-    case "kill":
-      return `The lab killed ${node}${isSimulated ? "" : " (SIGKILL)"}.`;
-    case "pause":
-      return `The lab paused ${node}.`;
-    case "resume":
-      return `The lab let ${node} go on.`;
-    case "stop":
-      return `The lab asked ${node} to stop.`;
-    case "restart":
-      return `The lab restarted ${node}${detail?.["clock"] === "lose" ? " without its clock" : ""}.`;
     case "exited":
       if (isSimulated) return `${node} ${detail?.["expected"] === false ? "failed" : "ended"}.`;
       return `The process of ${node} ended${text(detail?.["signal"]) === null ? ` with code ${number(detail?.["code"]) ?? "unknown"}` : ` by ${text(detail?.["signal"])}`}${detail?.["expected"] === false ? ", which nobody had asked for" : ""}.`;
-    case "node-added":
-      return `The lab added ${node}.`;
-    case "node-removed":
-      return `The lab removed ${node}.`;
     case "node-started":
       return isSimulated ? `${node} runs.` : `The process of ${node} runs.`;
     case "connected":
@@ -49,22 +33,8 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
       return `The property “${text(detail?.["name"]) ?? "?"}” has held.`;
     case "workload-failed":
       return `The run has failed. ${text(detail?.["text"]) ?? "The recording does not say why."}`;
-    case "partition":
-      return `The lab cut the network: ${sidesOf(event)}.`;
-    case "heal":
-      return "The lab healed the network.";
-    case "reset":
-      return resetSentence(detail ?? {});
-    case "link": {
-      const link = `the link from ${text(detail?.["from"]) ?? "a node"} to ${text(detail?.["to"]) ?? "another"}`;
-      const settings = detail?.["settings"];
-      const faults = isRecord(settings) ? describeLink(settings) : "";
-      return `The lab ${faults === "" ? `healed ${link}` : `changed ${link}: ${faults}`}.`;
-    }
     case "effect":
       return effectSentence(detail ?? {});
-    case "clock":
-      return `The lab set the wall clock of ${node}: ${describeClock(detail ?? {}) || "right again"}.`;
     case "load":
       return detail?.["running"] === true
         ? `The lab started a load of ${plural(number(detail["opsPerSecond"]) ?? 0, "request")} a second.`
@@ -78,10 +48,6 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
         callSentence(node, detail?.["request"]) ??
         `The lab sent ${node} the request ${JSON.stringify(detail?.["request"] ?? {})}.`
       );
-    case "end-rule":
-      return `The lab ended the rule “${text(detail?.["name"]) ?? "?"}”.`;
-    case "rule":
-      return ruleSentence(detail ?? {});
     case "step":
       return `Step ${number(detail?.["number"]) ?? "?"} of the scenario: ${stepText(detail).replace(/\.$/, "")}.`;
     case "pace":
@@ -91,7 +57,7 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
     case "note":
       return text(detail?.["text"]) ?? "A note.";
     default:
-      return diskSentence(event) ?? `The lab: ${event.name}.`;
+      return faultSentence(event, isSimulated) ?? `The lab: ${event.name}.`;
   }
 }
 
@@ -103,14 +69,6 @@ function callSentence(node: string, request: Json | undefined): string | null {
   if (kind === "crash" && number(sends) !== null)
     return `The lab told ${node} to crash after ${plural(number(sends)!, "more message")}.`;
   return kind === "betray" ? `The lab made ${node} a traitor.` : null;
-}
-
-function resetSentence({ from, to, connections }: Detail): string {
-  const ends = Object.entries({ from, to }).flatMap(([word, node]) =>
-    text(node) === null ? [] : ` ${word} ${text(node)}`,
-  );
-  const links = ends.length === 0 ? "all links" : `the link${ends.length === 1 ? "s" : ""}${ends.join("")}`;
-  return `The lab reset ${plural(number(connections) ?? 0, "connection")} on ${links}.`;
 }
 
 function effectSentence(totals: Detail): string {
@@ -131,20 +89,6 @@ function settingsSentence(settings: Detail): string {
     ...(places === null ? [] : [`${plural(places, "place")} on the ring`]),
   ];
   return `The lab changed the settings of ${text(settings["node"]) ?? "all nodes"}, from the next start on${changes.length === 0 ? "" : `: ${changes.join(", ")}`}.`;
-}
-
-function ruleSentence(rule: Detail): string {
-  const terms = Object.entries({ key: "for key", from: "from", to: "to" }).flatMap(([field, word]) =>
-    text(rule[field]) === null ? [] : ` ${word} ${text(rule[field])}`,
-  );
-  const by = number(rule["by"]);
-  return `The lab set a rule: ${text(rule["do"]) ?? "change"} ${text(rule["message"]) ?? "messages"}${terms.join("")}${by === null ? "" : ` by ${duration(by)}`}.`;
-}
-
-function sidesOf(event: RecordedEvent): string {
-  const groups = event.detail?.["groups"];
-  if (!Array.isArray(groups) || groups.length === 0) return `${texts(event.detail?.["cut"]).length} links`;
-  return groups.map((group) => texts(group).join(", ")).join(" | ");
 }
 
 /** The actions of a scenario's step. Where a note is followed by other actions, its full stop is left out. */

@@ -18,7 +18,9 @@ import {
   isBelieved,
   type Member,
 } from "../../../shared/lab/joined/members.ts";
-import { allFaults, joinedObstacles, type Need } from "../../../shared/lab/needs.ts";
+import { faultFamilies } from "../../../shared/faults/row.ts";
+import { joinedObstacles } from "../../../shared/lab/needs.ts";
+import type { Need } from "../../../shared/lab/types.ts";
 import { listed } from "../../../shared/text/listed.ts";
 import { naturalOrder } from "../../../shared/trace/history.ts";
 import { labLane } from "../../../shared/trace/event.ts";
@@ -39,7 +41,7 @@ const nodesMax = 64;
 
 export class JoinedNodes implements NodeFinder {
   readonly role = "finder";
-  readonly faults = allFaults.filter((fault) => joinedObstacles[fault] === undefined);
+  readonly faults = faultFamilies.filter((fault) => joinedObstacles[fault] === undefined);
   readonly addresses: readonly string[];
   readonly members: NodeFinder["members"];
   readonly #meeting: Meeting;

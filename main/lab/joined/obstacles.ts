@@ -1,5 +1,6 @@
 /** Why a joined lab cannot do something now: by the rights of its token, the flags of the nodes, and its connections. */
-import { joinedObstacles, type Need } from "../../../shared/lab/needs.ts";
+import { joinedObstacles } from "../../../shared/lab/needs.ts";
+import type { Need } from "../../../shared/lab/types.ts";
 import type { Standing } from "../../worker/labs/protocol.ts";
 
 export interface NodeStanding {

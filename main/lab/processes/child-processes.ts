@@ -1,7 +1,7 @@
 /** Starts nodes as child processes of Lightcone's own node program, with their files on this machine. */
 import { LabError } from "../../../shared/contract/errors.ts";
 import { storageFlags } from "../../../shared/contract/storage.ts";
-import { allFaults } from "../../../shared/lab/needs.ts";
+import { faultFamilies } from "../../../shared/faults/row.ts";
 import { isCodeFile } from "../../../shared/text/code-file.ts";
 import { NodeClient } from "../../http/node-client.ts";
 import { readTraceAfter } from "../../storage/trace-blobs.ts";
@@ -14,7 +14,7 @@ import { startProcess } from "./process-host.ts";
 
 export class ChildProcesses implements NodeStarter {
   readonly role = "starter";
-  readonly faults = allFaults;
+  readonly faults = faultFamilies;
   readonly readTrace = readTraceAfter;
   readonly newestLife = newestLife;
   readonly #entry: string;

@@ -8,8 +8,8 @@ import { asRequestId } from "../../../shared/ids.ts";
 import { plainAnswer } from "../../../shared/lab/answers.ts";
 import { type KindSettings, labKindOf } from "../../../shared/kinds/labs.ts";
 import { inFlightMax } from "../../../shared/lab/load.ts";
-import type { Fault, Need } from "../../../shared/lab/needs.ts";
-import type { DataRequest, LabCluster, LabKind, LabNode } from "../../../shared/lab/types.ts";
+import type { FaultFamily } from "../../../shared/faults/row.ts";
+import type { DataRequest, LabCluster, LabKind, LabNode, Need } from "../../../shared/lab/types.ts";
 import type { Tagged } from "../../../shared/node/types.ts";
 import { callAnswered, failed } from "../../../shared/scenario/client-answers.ts";
 import type { CallAnswer, ClientCall } from "../../../shared/scenario/run.types.ts";
@@ -41,7 +41,7 @@ const valuesSchema = z.union([
 export class WorkerBackend implements NodeBackend {
   readonly kind: LabKind;
   readonly source: NodeStarter | NodeFinder;
-  readonly faults: readonly Fault[];
+  readonly faults: readonly FaultFamily[];
   /** The copy of a user's algorithm. */
   readonly #codeFile: string | undefined;
   /** Only the load keeps its connections open. */

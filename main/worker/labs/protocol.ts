@@ -11,7 +11,7 @@
 import { z } from "zod";
 import { linkCountsSchema, linkSettingsSchema, nodeIdSchema, paces } from "../../../shared/contract/state.ts";
 import { liveDiskFaultSchema } from "../../../shared/contract/storage.ts";
-import { ruleSchema } from "../../../shared/scenario/schema/actions.ts";
+import { ruleSchema } from "../../../shared/faults/network.ts";
 import { eventTypes, labLane, operations, type TraceEvent } from "../../../shared/trace/event.ts";
 import { isRecord } from "../../../shared/trace/detail.ts";
 

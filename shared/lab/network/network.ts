@@ -4,8 +4,9 @@
  */
 import { LabError } from "../../contract/errors.ts";
 import { type LinkState, type PartitionState, restingLink } from "../../contract/state.ts";
+import type { MessageRule, networkFaults } from "../../faults/network.ts";
+import type { ActionOf } from "../../faults/table.ts";
 import { withoutAbsent } from "../../fields.ts";
-import type { Action, MessageRule } from "../../scenario/schema.ts";
 import { isSameJson } from "../../text/canonical.ts";
 import type { LabRecorder } from "../types.ts";
 import type { Undoable } from "../undo.ts";
@@ -14,12 +15,7 @@ import type { LinkFaults } from "./link.ts";
 import { orderedPairs, pairName, type PartitionRequest, planPartition } from "./partition.ts";
 import type { RuleTable } from "./rule-table.ts";
 
-export type NetworkAction = Extract<
-  Action,
-  {
-    readonly name: "partition" | "isolate" | "cut" | "heal" | "link" | "clog" | "reset" | "rule" | "end-rule";
-  }
->;
+export type NetworkAction = ActionOf<Exclude<keyof typeof networkFaults, "flap">>;
 
 /** The nodes, which follow the tables from the moment at which they are sent to them. */
 interface Senders {
@@ -93,6 +89,8 @@ export class Network {
         return this.addRule(value);
       case "end-rule":
         return this.endRule(value);
+      default:
+        return name satisfies never;
     }
   }
 

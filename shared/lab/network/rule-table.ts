@@ -5,7 +5,7 @@
  * are also kept here, by sender, so that a restarted node continues to count.
  */
 import type { ActiveRule } from "./rules.ts";
-import type { MessageRule } from "../../scenario/schema.ts";
+import type { MessageRule } from "../../faults/network.ts";
 
 interface Rule {
   readonly id: number;

@@ -6,7 +6,7 @@
  * Every rule counts every message that it matches, even if another rule acts on it. If several rules act, the oldest
  * one decides. A rule that has acted `times` times stays but does nothing more.
  */
-import type { MessageRule } from "../../scenario/schema.ts";
+import type { MessageRule } from "../../faults/network.ts";
 
 /** The fields of a message that rules can match. `kind` is in capitals, as on the timeline. */
 export interface RuledMessage {

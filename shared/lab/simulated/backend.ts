@@ -4,7 +4,7 @@ import { LabError } from "../../contract/errors.ts";
 import { withoutAbsent } from "../../fields.ts";
 import type { KeyResult, Outcome, Tagged } from "../../node/types.ts";
 import { plainAnswer, refusalOf } from "../answers.ts";
-import { allFaults } from "../needs.ts";
+import { faultFamilies } from "../../faults/row.ts";
 import type { DataRequest, LabBackend, LabKind } from "../types.ts";
 import type { SimulatedParts } from "./faults.ts";
 import { keyProblem, valueProblem } from "../../node/key-problems.ts";
@@ -19,7 +19,7 @@ interface Answered<Result> {
 
 export class SimulatedBackend implements LabBackend {
   readonly kind: LabKind;
-  readonly faults = allFaults;
+  readonly faults = faultFamilies;
   protected readonly parts: SimulatedParts;
 
   constructor(kind: LabKind, parts: SimulatedParts) {

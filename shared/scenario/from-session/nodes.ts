@@ -1,4 +1,5 @@
 /** Turns the lab's events about processes and disks into steps. */
+import { isActOnNode } from "../../faults/table.ts";
 import { withoutAbsent } from "../../fields.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Action } from "../schema.ts";
@@ -52,11 +53,6 @@ class NodeReader {
       case "stop":
         machine.ending.push(this.#step(at, { name, value: node }));
         break;
-      case "pause":
-      case "resume":
-      case "wipe":
-        this.#step(at, { name, value: node });
-        break;
       case "call":
         // A node that is down for this request must not vanish into a quick restart.
         for (const each of this.#machines.values()) if (each.exitedAt !== null) each.ending = [];
@@ -94,6 +90,7 @@ class NodeReader {
         );
         break;
       default:
+        if (isActOnNode(name)) this.#step(at, { name, value: node });
     }
   }
 

@@ -1,4 +1,5 @@
 /** Finds the puts, gets and deletes among the events, each with its answer and with what the replicas held then. */
+import { faultEvent } from "../../faults/table.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import { text, texts } from "../../trace/detail.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
@@ -27,16 +28,13 @@ export interface Requests {
   readonly held: ReadonlyMap<string, ReadonlyMap<NodeId, readonly string[]>>;
 }
 
-/** After these acts of the lab, keys move or vanish without an event for each. */
-const moving: ReadonlySet<string> = new Set(["node-added", "node-removed", "stop", "wipe", "old-disk"]);
-
 export function requestsOf(events: readonly RecordedEvent[]): Requests {
   const byId = new Map<string | undefined, Request>();
   const known = new Map<string, Map<NodeId, readonly string[]>>();
   const held = new Map<string, Map<NodeId, readonly string[]>>();
   for (const event of events) {
     const { node, op, name, key, at, detail = {} } = event;
-    if (node === labLane && moving.has(name)) held.clear();
+    if (node === labLane && faultEvent(name)?.movesKeys === true) held.clear();
     if (key === undefined || (op !== "put" && op !== "get" && op !== "delete")) continue;
     const request = byId.get(event.request);
     if (name === "request" && event.request !== undefined) {

@@ -1,5 +1,6 @@
 /** Turns the lab's message rules into steps. The lab makes some when two replicas are made to differ. */
-import type { Action, MessageRule } from "../schema.ts";
+import type { MessageRule } from "../../faults/network.ts";
+import type { Action } from "../schema.ts";
 import { text } from "../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import type { TimedStep } from "./types.ts";

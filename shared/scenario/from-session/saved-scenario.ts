@@ -8,6 +8,7 @@
 import { isAlgorithmFile } from "../../kinds/algorithm/settings.ts";
 import type { AlgorithmInfo } from "../../kinds/algorithm/types.ts";
 import { LabError } from "../../contract/errors.ts";
+import { isActOnNode } from "../../faults/table.ts";
 import { withoutAbsent } from "../../fields.ts";
 import { algorithmInfoSchema } from "../../kinds/algorithm/lab/settings.ts";
 import { dialectOf } from "../../kinds/dialects.ts";
@@ -54,9 +55,9 @@ export interface SaveWish {
 /** More requests were not made by hand, and would not fit into a scenario file. */
 const requestsMax = 500;
 const notesMax = 5;
-/** The events of the lab that become steps, are named in a note, or do nothing to a cluster. */
+/** Besides the acts on one node: the events of the lab that become steps, are named in a note, or do nothing to a cluster. */
 const knownActs: ReadonlySet<string> = new Set(
-  `cluster load pace note node-added node-started node-removed exited kill stop pause resume restart wipe
+  `cluster load pace note node-added node-started node-removed exited restart
   disk disk-copy old-disk damage link partition heal rule end-rule call connected lease-ended property-broken`.split(
     /\s+/,
   ),
@@ -209,7 +210,8 @@ function warnOfSession(
       "Version 0.1.0 did not record the options of requests. R and W are taken from the answers, and the load is known by its keys.",
     );
   for (const { node, name, at } of events)
-    if (node === labLane && !knownActs.has(name)) warn(`The lab's act "${name}" is left out.`, at);
+    if (node === labLane && !knownActs.has(name) && !isActOnNode(name))
+      warn(`The lab's act "${name}" is left out.`, at);
   const firstAct = events.find(({ node, name }) => node === labLane && name === "restart")?.at ?? Infinity;
   if (events.some(({ name, at, detail }) => name === "start" && at < firstAct && detail?.["keys"] !== 0))
     warn("The cluster began with the data of an earlier session. The scenario begins without data.");

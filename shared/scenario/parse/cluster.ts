@@ -5,7 +5,7 @@ import { formatDuration } from "../phrases.ts";
 import { isProgram } from "../../kinds/program/scenario/cluster.ts";
 import type { FaultKind, Scenario } from "../schema.ts";
 import { settingWithoutFiles } from "../schema/storage.ts";
-import { latencyProblems } from "./actions.ts";
+import { latencyProblems } from "../../faults/network.ts";
 import type { Problem } from "../../text/settings/problem.ts";
 
 /** Most operations of a load and most faults of a storm. More are usually a mistake in a unit. */

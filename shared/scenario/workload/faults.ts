@@ -1,5 +1,6 @@
 /** The faults that a run has had, from the events of the lab: when each was in force, and which messages it stopped. */
 import type { Fault } from "../../checks/types.ts";
+import { faultEvent } from "../../faults/table.ts";
 import type { TimeMs } from "../../ids.ts";
 import { isSameJson } from "../../text/canonical.ts";
 import { listed } from "../../text/listed.ts";
@@ -35,8 +36,6 @@ type LinkBand = Extract<Band, { kind: "link" }>;
 
 /** One change of many links has a band for each. They begin within this time. */
 const togetherMs = 50;
-/** Acts of the lab that have no band. */
-const momentary = new Set(["reset", "rule", "clock", "disk", "node-added", "node-removed"]);
 
 /** The time of the events at which the run began. Older records do not have it, but their requests tell. */
 function startOf({ span, calls, events }: Run): TimeMs {
@@ -80,7 +79,7 @@ export function faultsIn(record: Run): FaultCase[] {
     // The nodes of the cluster are added before the run begins.
     .filter(
       ({ name, node, at }) =>
-        node === labLane && momentary.has(name) && (name !== "node-added" || at > first),
+        node === labLane && faultEvent(name)?.isMomentary === true && (name !== "node-added" || at > first),
     )
     .map((event) => caseOf(event, event.at, { name: nameOfAct(event), kind: "other", links: new Set() }));
   return [...lasting, ...others].sort((a, b) => a.from - b.from);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { diskFlag, diskSentence } from "../../../shared/faults/describe-disk.ts";
+import { faultFlag, faultSentence } from "../../../shared/faults/table.ts";
 import type { TraceEvent } from "../../../shared/trace/event.ts";
 import { eventOf } from "../../renderer/fake-lab.ts";
 
@@ -30,16 +30,16 @@ describe("the lab's acts on a disk in words", () => {
     ["old-disk", { of: "a" }, "The lab put an old copy of the directory of node-1 back: “a”."],
     ["wipe", {}, "The lab wiped the disk of node-1."],
   ])("%s %j", (name, detail, sentence) => {
-    expect(diskSentence(lab(name, detail))).toBe(sentence);
-    expect(diskFlag(lab(name, detail))).not.toBeNull();
+    expect(faultSentence(lab(name, detail))).toBe(sentence);
+    expect(faultFlag(lab(name, detail))).not.toBeNull();
   });
 
   it("is nothing of another act, and no nonsense of a strange one", () => {
-    expect([diskSentence(lab("kill", {})), diskFlag(lab("kill", {}))]).toEqual([null, null]);
-    expect(diskSentence(lab("damage", { kind: 7, file: "x" }))).toBe(
+    expect([faultSentence(lab("note", {})), faultFlag(lab("note", {}))]).toEqual([null, null]);
+    expect(faultSentence(lab("damage", { kind: 7, file: "x" }))).toBe(
       "The lab broke x of node-1: some of its bytes were changed.",
     );
-    expect(diskFlag(lab("disk", { fail: { operation: "sync" } }))).toBe("fail sync node-1");
-    expect(diskFlag(lab("disk", { fail: 3 }))).toBe("break disk node-1");
+    expect(faultFlag(lab("disk", { fail: { operation: "sync" } }))).toBe("fail sync node-1");
+    expect(faultFlag(lab("disk", { fail: 3 }))).toBe("break disk node-1");
   });
 });

@@ -34,7 +34,8 @@ function partsOf<Name extends string>(
   values: Readonly<Record<NoInfer<Name>, string>>,
   lines: (example: string, name: Name) => string,
 ): Part[] {
-  return (Object.keys(table) as Name[]).map((name) => {
+  // The reference lists the parts in the order of their examples.
+  return (Object.keys(values) as Name[]).map((name) => {
     const example = `${name}: ${values[name]}`;
     const fileFor = (kind: string) => {
       // A setting of the cluster replaces the usual one.
@@ -188,7 +189,7 @@ const loadOptions = partsOf(
 const mix = partsOf(
   needs.mixNeeds,
   loadShape.mix.unwrap().shape,
-  { put: "3", get: "2", delete: "1", mint: "1", cas: "1", append: "1", add: "1", read: "1" },
+  { put: "3", get: "2", delete: "1", mint: "1", cas: "1", add: "1", read: "1", append: "1" },
   (example, name) => `load: { for: 1s, mix: { ${example} }${name === "cas" ? ", consistency: strong" : ""} }`,
 );
 

@@ -7,9 +7,9 @@ import { LabError } from "../../../../shared/contract/errors.ts";
 import { withoutAbsent } from "../../../../shared/fields.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
 import { type KindSettings, labKindOf } from "../../../../shared/kinds/labs.ts";
-import type { Fault, Need } from "../../../../shared/lab/needs.ts";
+import type { FaultFamily } from "../../../../shared/faults/row.ts";
 import type { Proxies } from "../../../../shared/lab/network/network.ts";
-import type { DataRequest, LabKind, LabNode } from "../../../../shared/lab/types.ts";
+import type { DataRequest, LabKind, LabNode, Need } from "../../../../shared/lab/types.ts";
 import type { Tagged } from "../../../../shared/node/types.ts";
 import { failed } from "../../../../shared/scenario/client-answers.ts";
 import type { CallAnswer, ClientCall } from "../../../../shared/scenario/run.types.ts";
@@ -42,7 +42,7 @@ import { missingPrograms, sentenceOfMissing } from "./programs.ts";
 export class SystemBackend implements NodeBackend, NodeStarter {
   readonly role = "starter";
   readonly source: NodeStarter = this;
-  readonly faults: readonly Fault[] = ["kill", "pause", "stop", "wipe", "link"];
+  readonly faults: readonly FaultFamily[] = ["kill", "pause", "stop", "wipe", "link"];
   readonly kind: LabKind;
   readonly info: SystemInfo;
   readonly proxies: Proxies = {

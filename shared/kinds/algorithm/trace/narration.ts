@@ -3,7 +3,7 @@ import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
 import { isRecord, text } from "../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import { describeLink } from "../../../trace/faults.ts";
+import { describeLink } from "../../../faults/describe-network.ts";
 import { labSentence } from "../../../trace/lab-sentences.ts";
 import { reasonOf } from "../../../trace/sentences.ts";
 import { messageText } from "../../../trace/words.ts";

@@ -3,7 +3,7 @@ import { withoutAbsent } from "../../../fields.ts";
 import { problemOfSettings, replicationDefaults } from "../replication/settings.ts";
 import { strongSettingsOf } from "../replication/strong-settings.ts";
 import type { Path, Problem } from "../../../text/settings/problem.ts";
-import { nothingToDo } from "../../../scenario/parse/actions.ts";
+import { nothingToDo } from "../../../faults/row.ts";
 import { actionsOf, allActionsOf, asOf, type Names, undefinedName } from "../../../scenario/parse/names.ts";
 import type { Condition, Expectation, Scenario } from "../../../scenario/schema.ts";
 import { quorumOf } from "./quorum.ts";

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { restingLink } from "../../../../shared/contract/state.ts";
 import type { ActiveRule } from "../../../../shared/lab/network/rules.ts";
-import type { MessageRule } from "../../../../shared/scenario/schema.ts";
+import type { MessageRule } from "../../../../shared/faults/network.ts";
 import { eventually, patient, TestCluster, type TestNode } from "../cluster.ts";
 
 const active = (id: number, rule: object, seen: Record<string, number> = {}): ActiveRule => ({

@@ -3,7 +3,7 @@ import { restingLink } from "../../../../shared/contract/state.ts";
 import type { LinkFaults } from "../../../../shared/lab/network/link.ts";
 import { OutgoingLinks } from "../../../../shared/lab/network/outgoing-links.ts";
 import type { ActiveRule } from "../../../../shared/lab/network/rules.ts";
-import type { MessageRule } from "../../../../shared/scenario/schema.ts";
+import type { MessageRule } from "../../../../shared/faults/network.ts";
 
 let now: number;
 let timers: { at: number; action: () => void }[];

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type RuledMessage, RuleSet } from "../../../../shared/lab/network/rules.ts";
-import type { MessageRule } from "../../../../shared/scenario/schema.ts";
+import type { MessageRule } from "../../../../shared/faults/network.ts";
 
 type Written = Pick<MessageRule, "do"> & {
   readonly [Name in keyof RuledMessage as Name extends "kind" ? "message" : Name]?: string | undefined;

@@ -1,0 +1,47 @@
+/** The faults that replace the data of a node while it is down. */
+import { z } from "zod";
+import { quoted } from "../scenario/phrases.ts";
+import { label, nodeId } from "../scenario/schema/terms.ts";
+import { text } from "../trace/detail.ts";
+import { row } from "./row.ts";
+
+export const dataFaults = {
+  wipe: row(nodeId.describe("Empties the disk of a node that is down."), {
+    needs: ["storage"],
+    withoutFolder: "A program has no data in the lab: a restart empties its memory.",
+    family: "wipe",
+    commands: ["node.wipe"],
+    describe: (node) => `wipe the disk of ${node}`,
+    events: {
+      wipe: {
+        sentence: (node) => `The lab wiped the disk of ${node}.`,
+        flag: (node) => `wipe disk ${node}`,
+        movesKeys: true,
+      },
+    },
+  }),
+  "old-disk": row(
+    z
+      .strictObject({ node: nodeId, of: label })
+      .describe("Restores the disk as it was at this snapshot. The node must be down."),
+    {
+      needs: ["storage"],
+      family: "disk",
+      commands: ["disk.copy", "disk.putBack"],
+      describe: ({ node, of }) => `give ${node} its disk of ${quoted(of)} back`,
+      events: {
+        "disk-copy": {
+          sentence: (node, copy) =>
+            `The lab keeps a copy of the directory of ${node} as “${text(copy["label"]) ?? "?"}”.`,
+          flag: (node) => `copy disk ${node}`,
+        },
+        "old-disk": {
+          sentence: (node, { of }) =>
+            `The lab put an old copy of the directory of ${node} back: “${text(of) ?? "?"}”.`,
+          flag: (node) => `old disk ${node}`,
+          movesKeys: true,
+        },
+      },
+    },
+  ),
+};

@@ -1,0 +1,116 @@
+/** The faults of the machine under a node: its wall clock and its disk. */
+import { z } from "zod";
+import { formatDuration } from "../scenario/phrases.ts";
+import { count, nodeId } from "../scenario/schema/terms.ts";
+import { duration, offset } from "../text/duration.ts";
+import { listed } from "../text/listed.ts";
+import { duration as durationText } from "../text/time.ts";
+import { number, text } from "../trace/detail.ts";
+import type { Detail } from "../trace/event.ts";
+import { describeDamage, diskFlag, diskSentence, operationLabels } from "./describe-disk.ts";
+import { nothingToDo, row } from "./row.ts";
+
+const failureSchema = z.strictObject({
+  operation: z.enum(["write", "sync", "rename"]).describe("Simulated disks do not rename files."),
+  nth: z
+    .number()
+    .int()
+    .min(1)
+    .default(1)
+    .describe("Which operation fails, counted from now: 1 is the next one."),
+  lasts: z
+    .enum(["once", "always"])
+    .default("once")
+    .describe("Whether only that operation fails, or all later ones too."),
+});
+
+const diskSchema = z.strictObject({
+  node: nodeId,
+  slow: duration.optional().describe("Each flush takes this long, until it is 0 again."),
+  full: z
+    .boolean()
+    .optional()
+    .describe(
+      "Writes fail because the disk is full. The node stops, and can start again when there is room.",
+    ),
+  fail: failureSchema
+    .optional()
+    .describe("One operation of the disk fails, or all operations from then on until the process ends."),
+  tear: z
+    .boolean()
+    .optional()
+    .describe(
+      "The next kill is a power cut: data that was not flushed is lost, and the last write may be torn.",
+    ),
+  rot: count.optional().describe("Flips a bit in this many stored values. The next start finds that."),
+});
+
+export const machineFaults = {
+  clock: row(
+    z
+      .strictObject({
+        node: nodeId,
+        offset,
+        drift: z.number().min(-1e6).max(1e6).default(0).describe("In parts per million."),
+      })
+      .describe("Sets the node's wall clock wrong by this much from now on."),
+    {
+      needs: [],
+      family: "clock",
+      commands: [],
+      describe({ node, offset: ms, drift }) {
+        const drifting = drift === 0 ? "" : `, drifting by ${drift} ppm`;
+        return `set the clock of ${node} ${ms < 0 ? "back" : "forward"} by ${formatDuration(Math.abs(ms))}${drifting}`;
+      },
+      undo: ({ node }) => ({ name: "clock", value: { node, offset: 0, drift: 0 } }) as const,
+      chip: { part: "clock", how: describeClock },
+      events: {
+        clock: {
+          sentence: (node, clock) =>
+            `The lab set the wall clock of ${node}: ${describeClock(clock) || "right again"}.`,
+          isMomentary: true,
+        },
+      },
+    },
+  ),
+  disk: row(diskSchema.describe("Makes the disk of the node slow, full or faulty."), {
+    needs: ["storage"],
+    family: "disk",
+    commands: ["disk.fault", "disk.damage"],
+    describe: describeDiskChange,
+    problems: nothingToDo,
+    events: {
+      disk: { sentence: diskSentence, flag: diskFlag, isMomentary: true },
+      damage: {
+        sentence: (node, damage) =>
+          `The lab broke ${text(damage["file"]) ?? "a file"} of ${node}: ${describeDamage(damage)}.`,
+        flag: (node, { file }) => `break ${text(file) ?? "a file"} of ${node}`,
+      },
+    },
+  }),
+};
+
+function describeClock(clock: Detail): string {
+  const [ms, drift] = [number(clock["offset"]) ?? 0, number(clock["drift"]) ?? 0];
+  const errors = [
+    ms !== 0 && `${durationText(Math.abs(ms))} ${ms < 0 ? "behind" : "ahead"}`,
+    drift !== 0 && `drifts by ${drift} ppm`,
+  ];
+  return errors.filter(Boolean).join(", ");
+}
+
+function describeDiskChange({ node, slow, full, fail, tear, rot }: z.infer<typeof diskSchema>): string {
+  const changes: string[] = [];
+  if (slow !== undefined) changes.push(slow === 0 ? "as fast as ever" : `${formatDuration(slow)} a flush`);
+  if (full !== undefined) changes.push(full ? "full" : "no longer full");
+  if (fail !== undefined) changes.push(describeFailure(fail));
+  if (tear !== undefined) changes.push(tear ? "tears at the next crash" : "no longer tears");
+  if (rot !== undefined) changes.push(`${rot} values rot`);
+  return `disk of ${node}: ${listed(changes)}`;
+}
+
+function describeFailure({ operation, nth, lasts }: z.infer<typeof failureSchema>): string {
+  const [one, several] = operationLabels[operation]!;
+  const which = nth === 1 ? `the next ${one}` : `number ${nth} of the next ${several}`;
+  return `${which} fails${lasts === "always" ? ", and all after it" : ""}`;
+}

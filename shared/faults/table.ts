@@ -1,0 +1,95 @@
+/**
+ * The table of faults. A row has the schema of a fault's action, its needs, its undoing, its sentence and its chip
+ * (./row.ts). The parser, the lab, the trace and the window read it, and a backend only applies it.
+ *
+ * To add a fault, add its row, and the details of its event to `LabEventDetails`. The compiler then names the two
+ * backends that must apply it: shared/simulation/faults.ts and main/scenario/real-faults.ts.
+ *
+ * Every window and every exported page loads the table, so it must not import the interpreter or a kind.
+ */
+import type { z } from "zod";
+import type { NodeId } from "../ids.ts";
+import type { Path, Problem } from "../text/settings/problem.ts";
+import { text } from "../trace/detail.ts";
+import type { RecordedEvent } from "../trace/event.ts";
+import { dataFaults } from "./data.ts";
+import { machineFaults } from "./machine.ts";
+import { networkFaults } from "./network.ts";
+import { processFaults } from "./process.ts";
+import { type FaultEvent, isNodeSchema, type NodeNames, type Row } from "./row.ts";
+
+/** By the name of the action. The order is that of the schema of scenarios. */
+export const faultTable = { ...processFaults, ...dataFaults, ...networkFaults, ...machineFaults };
+
+type Table = typeof faultTable;
+export type FaultName = keyof Table;
+export type FaultCommand = Table[FaultName]["commands"][number];
+/** The faults whose rows have this optional field. */
+export type FaultWith<Field extends keyof Row<never>> = {
+  [Name in FaultName]: Field extends keyof Table[Name] ? Name : never;
+}[FaultName];
+
+type ValueOf<Name extends FaultName> = z.output<Table[Name]["schema"]>;
+/** The action of a scenario that causes one of these faults. */
+export type ActionOf<Names extends FaultName = FaultName> = {
+  readonly [Name in Names]: { readonly name: Name; readonly value: ValueOf<Name> };
+}[Names];
+
+/** The same table, typed so that an action's name selects the row for its value. */
+const rows: { readonly [Name in FaultName]: Row<ValueOf<Name>, ActionOf> } = faultTable;
+
+export const isFaultName = (name: string): name is FaultName => Object.hasOwn(rows, name);
+
+export const isFault = (action: { readonly name: string }): action is ActionOf => isFaultName(action.name);
+
+/** What a row says of its fault, whatever the value of the action. */
+export type FaultFacts = Omit<Row<never>, "describe" | "problems" | "undo">;
+
+export const faultNamed = (name: string): FaultFacts | undefined =>
+  isFaultName(name) ? rows[name] : undefined;
+
+export const hasChip = (name: string): name is FaultWith<"chip"> => faultNamed(name)?.chip !== undefined;
+
+/** Whether the lab's event has the name of an action that takes just a node, so that the event is that action. */
+export const isActOnNode = (name: string): name is Extract<ActionOf, { value: NodeId }>["name"] =>
+  isFaultName(name) && name in rows[name].events && isNodeSchema(faultTable[name].schema);
+
+/** One entry for each fault, in the order of the table. */
+export const byFault = <Entry>(entryOf: (row: Table[FaultName]) => Entry): Record<FaultName, Entry> =>
+  Object.fromEntries(Object.entries(faultTable).map(([name, row]) => [name, entryOf(row)])) as never;
+
+export const faultSchemas = byFault(({ schema }) => schema) as {
+  readonly [Name in FaultName]: Table[Name]["schema"];
+};
+
+/** Describes the action: "wipe the disk of A". */
+export const describeFault = <Name extends FaultName>({ name, value }: ActionOf<Name>): string =>
+  rows[name].describe(value);
+
+export const faultProblems = <Name extends FaultName>(
+  { name, value }: ActionOf<Name>,
+  path: Path,
+  names: NodeNames,
+): Problem[] => rows[name].problems?.(value, path, names) ?? [];
+
+/** The action that takes this one back. */
+export const undoingOf = <Name extends FaultWith<"undo">>({ name, value }: ActionOf<Name>): ActionOf =>
+  rows[name].undo!(value);
+
+const facts: readonly FaultFacts[] = Object.values(rows);
+const byCommand = new Map(facts.flatMap((row) => row.commands.map((command) => [command, row])));
+const byEvent = new Map(facts.flatMap(({ events }) => Object.entries(events)));
+
+/** The fault that a command of the lab causes. */
+export const faultOfCommand = (command: string): FaultFacts | undefined => byCommand.get(command);
+
+/** What the table says of the lab's events with this name. */
+export const faultEvent = (name: string): FaultEvent | undefined => byEvent.get(name);
+
+/** Null for an event of the lab that is not a fault. `isSimulated`: the nodes are not processes. */
+export const faultSentence = ({ name, detail = {} }: RecordedEvent, isSimulated = false): string | null =>
+  faultEvent(name)?.sentence(text(detail["node"]) ?? "a node", detail, isSimulated) ?? null;
+
+/** Null when the event's name and its node say enough. */
+export const faultFlag = ({ name, detail = {} }: RecordedEvent): string | null =>
+  faultEvent(name)?.flag?.(text(detail["node"]) ?? "", detail) ?? null;
