@@ -1,4 +1,4 @@
-import { extensions } from "../base/kind-views.ts";
+import { kinds } from "../base/kind-views.ts";
 import { labStore } from "../base/store.ts";
 import type { MenuEntry } from "../base/ui/menu.tsx";
 import { actionEntries } from "./act.ts";
@@ -15,7 +15,7 @@ export function nodeMenu(node: string, more: readonly MenuEntry[] = []): MenuEnt
     { heading: `${node}, ${status}` },
     ...actionEntries(target, ["run", "network"]),
     ...more,
-    ...extensions.flatMap((each) => each.nodeMenu?.(node) ?? []),
+    ...kinds.flatMap((each) => each.nodeMenu?.(node) ?? []),
     { label: "Disk", needs: ["storage"], entries: diskEntries(node, status) },
     "separator",
     ...actionEntries(target, ["end"]),

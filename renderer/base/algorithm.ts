@@ -1,9 +1,9 @@
-/** Leads to the place Algorithm. Its code is loaded only then, so the other places leave it a wish. */
+/** Opens the Algorithm tab. The tab loads lazily, so callers store a pending request. */
 import { type ReactNode, useEffect, useState } from "react";
 import { create } from "zustand";
-import type { AlgorithmSource } from "../../shared/kinds/algorithm/types.ts";
 import { registerCommands, type WindowCommand } from "./commands.ts";
 import { pageStorage } from "./host/page-storage.ts";
+import { type Example, kindPlace } from "./kind-views.ts";
 import { labStore } from "./store.ts";
 
 export interface LessonRun {
@@ -32,7 +32,7 @@ interface AlgorithmDoor {
   /** What lecture mode shows of the place, if its mode has a view of its own for that. */
   readonly lectureView: ReactNode;
   /** The open code, unless it is a shipped algorithm that is unchanged. A link has to carry it. */
-  readonly own: AlgorithmSource | null;
+  readonly own: { readonly file: string; readonly text: string } | null;
 }
 
 /** A copy of a user's file that the browser keeps, and the file on the lab's disk. No shipped algorithm has such a name. */
@@ -65,39 +65,18 @@ export function openAlgorithm(wish: AlgorithmWish): void {
   labStore.getState().openPlace("algorithm");
 }
 
-/** A lab that was started with a file shows it first. */
-export function openWatchedAtStart(): void {
-  labStore.subscribe(({ lab, mode }, before) => {
-    if (before.lab === null && lab?.studio.algorithm !== undefined && mode.kind === "live")
-      openAlgorithm({ kind: "watched" });
-  });
-}
-
-export interface ShippedAlgorithm {
-  readonly name: string;
-  readonly title: string;
-  readonly about: string;
-}
-
-/** An exported page has none, and neither has a window whose lab is out of reach. */
-async function loadShipped(): Promise<ShippedAlgorithm[]> {
-  if (labStore.getState().isPage) return [];
-  const module = await import("../../shared/kinds/algorithm/shipped.ts").catch(() => null);
-  return (module?.shippedAlgorithms ?? []).map(({ kind, definition: { name = kind, about = "" } }) => ({
-    name: kind,
-    title: name,
-    about,
-  }));
-}
+/** An exported page has none. */
+const loadShipped = async (): Promise<Example[]> =>
+  labStore.getState().isPage ? [] : ((await kindPlace("algorithm")?.examples()) ?? []);
 
 /** Empty until they are loaded. */
-export function useShippedAlgorithms(): readonly ShippedAlgorithm[] {
-  const [list, setList] = useState<readonly ShippedAlgorithm[]>([]);
+export function useShippedAlgorithms(): readonly Example[] {
+  const [list, setList] = useState<readonly Example[]>([]);
   useEffect(() => void loadShipped().then(setList), []);
   return list;
 }
 
-const commandOf = ({ name, title }: ShippedAlgorithm): WindowCommand => ({
+const commandOf = ({ name, title }: Example): WindowCommand => ({
   id: `code.${name}`,
   title: `Algorithm: ${title}`,
   group: "Algorithm",
@@ -110,7 +89,7 @@ const commandOf = ({ name, title }: ShippedAlgorithm): WindowCommand => ({
 export function useAlgorithmCommands(): number {
   const [count, setCount] = useState(0);
   useEffect(() => {
-    const add = (list: readonly ShippedAlgorithm[]) => {
+    const add = (list: readonly Example[]) => {
       registerCommands(list.map(commandOf));
       setCount(list.length);
     };

@@ -1,20 +1,260 @@
-/** What the kinds of node add to the general parts of the window. shell/kinds.ts registers them. */
-import type { RequestId } from "../../shared/ids.ts";
+/**
+ * KindViews: all that a kind of node adds to the window. Each kind declares it in one file, kinds/KIND/views.tsx.
+ * Every member is optional, so a plain kind such as the register needs no declaration.
+ */
+import type { ComponentType, ReactNode } from "react";
+import type { CommandParams } from "../../shared/contract/contract.ts";
+import type { KindInfo, LabState, ProgramState } from "../../shared/contract/state.ts";
+import type { NodeId, RequestId, TimeMs } from "../../shared/ids.ts";
+import type { Feature } from "../../shared/node/features.ts";
+import type { ValueTone } from "../../shared/pictures/story/tones.ts";
+import type { Mark } from "../../shared/pictures/story/types.ts";
+import type { Explanation } from "../../shared/trace/causes/explanation.ts";
+import { clusterIn, defaultCluster } from "../../shared/trace/cluster.ts";
+import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
+import type { SessionModel } from "../../shared/trace/model.ts";
+import type { Proof } from "../../shared/trace/proof.ts";
 import type { WindowCommand } from "./commands.ts";
+import { featuresOf } from "./features.ts";
+import type { ShownNode } from "./nodes.ts";
+import type { PlaceName } from "./places.ts";
+import type { Detail } from "./prefs.ts";
 import type { Way } from "./request-way.ts";
+import { labStore, type LabStore, type Overlay, useLab } from "./store.ts";
+import type { KindForm, SettingsProps } from "./ui/kind-fields.tsx";
 import type { MenuEntry } from "./ui/menu.tsx";
+import type { Facts, View } from "./view.ts";
 
-/** Every extension is asked in every session, and adds nothing where the session lacks what it is about. */
-interface Extension {
+/** `Own` names the facts of a session that only this kind's views need. */
+export interface KindViews<Own extends string = string> extends Additions<Own>, Parts<Own> {
+  /** The feature that only clusters of this kind have. */
+  readonly feature: Feature;
+}
+
+/** Every kind is asked for these in every session, and adds nothing where the session lacks what they are about. */
+interface Additions<Own extends string> {
+  /** Two kinds may list the same view or command. It then stands where the first one has it. */
+  readonly views?: readonly View<Own>[];
   readonly commands?: readonly WindowCommand[];
   /** Commands that are listed with the lab's own faults. */
   readonly faults?: readonly WindowCommand[];
-  faultsOfNode?(node: string): WindowCommand[];
-  clusterMenu?(): MenuEntry[];
-  nodeMenu?(node: string): MenuEntry[];
+  readonly faultsOfNode?: (node: string) => WindowCommand[];
+  readonly clusterMenu?: () => MenuEntry[];
+  readonly nodeMenu?: (node: string) => MenuEntry[];
   /** Undefined leaves the request to the general way, which lists its messages. Null shows no way. */
-  requestWay?(history: History, request: RequestId): Way | null | undefined;
+  readonly requestWay?: (history: History, request: RequestId) => Way | null | undefined;
+  readonly dialogs?: Partial<Record<NonNullable<Overlay>, ComponentType>>;
+  /** It stands below the top bar. */
+  readonly Banner?: ComponentType;
+  readonly place?: KindPlace;
+  readonly newCluster?: ClusterChoice;
+  /** Runs once, before the lab's first state arrives. */
+  readonly start?: () => void;
+  /** Follows the window's state once that is drawn. Returns the function that stops this. */
+  readonly watch?: () => () => void;
+  /** Brings the first failure of the session into view. Returns false when it knows of none. */
+  readonly showFailure?: () => boolean;
 }
 
-export const extensions: Extension[] = [];
+/** Only the kind of the session or of the running cluster is asked for these. */
+interface Parts<Own extends string> {
+  /** Its own facts, and general ones that it knows better. */
+  readonly factsOf?: (model: SessionModel, history: History) => Record<Own, boolean> & Partial<Facts>;
+  /** The name of the cluster in the lab's bar, in place of the kind's. */
+  readonly nameIn?: (history: History) => string | null;
+  /** The inspector while nothing is selected. With either, the cards about keys are absent. */
+  readonly Overview?: ComponentType;
+  readonly LiveOverview?: ComponentType;
+  readonly node?: NodeParts;
+  readonly event?: EventParts;
+  readonly buttons?: KindButtons;
+  readonly map?: MapParts;
+  readonly timeline?: TimelineParts;
+  /** Present when its links carry streams of bytes. A cut then holds what is sent, and connections can be reset. */
+  readonly streams?: Streams;
+  /** Present when its nodes are other people's processes. */
+  readonly hosting?: Hosting;
+  /** Present when its data ends with the cluster: the warnings before a new cluster, and before an earlier one. */
+  readonly ending?: { readonly forNew: string; readonly forResumed: string };
+}
+
+/** The parts of the Lab that a kind's place can lay out in its own way. */
+export interface LabParts {
+  readonly timeline: ReactNode;
+  readonly inspector: ReactNode;
+  /** Lays out two parts with a border that can be dragged. */
+  readonly split: (name: "code" | "verdict", first: ReactNode, second: ReactNode) => ReactNode;
+}
+
+export interface Example {
+  readonly name: string;
+  readonly title: string;
+  readonly about: string;
+}
+
+/** A place with an editor and a timeline. It takes the room of the Lab, and has its own undo and redo. */
+interface KindPlace {
+  readonly name: PlaceName;
+  readonly Content: ComponentType<LabParts>;
+  /** The shipped files that it can open. */
+  readonly examples: () => Promise<Example[]>;
+}
+
+/** What is chosen in the dialog New cluster. */
+export interface Chosen {
+  readonly lab: LabState | null;
+  readonly kind: KindInfo | undefined;
+  readonly nodes: number;
+  readonly setNodes: (count: string) => void;
+}
+
+/** A kind's part of the dialog New cluster. */
+interface ClusterChoice {
+  /** How the list of kinds shows one of this kind, and the number of nodes that is filled in for it. */
+  readonly entryOf?: (kind: KindInfo) => { group: string; label: string; nodes?: number | undefined };
+  /** A further entry of the list, which stands for any file of the user. */
+  readonly ownFile?: KindInfo;
+  /** Whether the name of a running cluster's kind is a file of the user. */
+  readonly isOwnFile?: (kind: string) => boolean;
+  /** By the name of the entry, the forms that replace the general fields. */
+  readonly useForms?: (chosen: Chosen) => Partial<Record<string, KindForm>>;
+  /** Replaces only the fields of the settings. */
+  readonly settingsOf?: (kind: KindInfo, props: SettingsProps) => ReactNode;
+}
+
+/** In the inspector of a node. */
+interface NodeParts {
+  /** Says how the node is. Null leaves that to the general sentence for its status. */
+  readonly sentence?: (node: NodeId, model: SessionModel, history: History) => string | null;
+  /** It stands above the node's buttons, and `Facts` below its faults. */
+  readonly State?: ComponentType<{ readonly node: NodeId }>;
+  readonly Facts?: ComponentType<{ readonly node: NodeId }>;
+}
+
+export interface EventProps {
+  readonly history: History;
+  readonly event: RecordedEvent;
+}
+
+/** In the inspector of an event. */
+interface EventParts {
+  /** The name and the sentence of the event as a mark of the story, where it stands for its whole step. */
+  readonly markName: (event: RecordedEvent, history: History, mark: Mark) => string;
+  readonly markSentence?: (history: History, event: RecordedEvent) => string | undefined;
+  readonly Facts: ComponentType<EventProps>;
+  /** The clock of an event is shown only beside that of a second one. */
+  readonly hidesClock?: boolean;
+  /** The lab sees only the bytes between the nodes. So an event has no clock, and a request has no way. */
+  readonly isSeenFromOutside?: boolean;
+}
+
+/** In the lab's bar, and with `node` in the inspector of that node. */
+interface KindButtons {
+  /** Whether the running cluster has something for `Actions`. */
+  readonly hasActions: (lab: LabState) => boolean;
+  readonly Actions: ComponentType<{ readonly node?: string }>;
+  readonly Faults?: ComponentType<{ readonly node?: string }>;
+  /** It ends the bar, in place of the switch for slow motion. */
+  readonly Last?: ComponentType;
+}
+
+/** What the cluster picture says about a node beyond its status and its keys. */
+export interface NodeMarks {
+  /** The label of an algorithm's node, or the role of a real server. */
+  readonly label?: { readonly kind: "value"; readonly text: string; readonly tone: ValueTone } | undefined;
+  readonly isTraitor?: boolean;
+  /** Whether its role leads. */
+  readonly isLeader?: boolean;
+  /** What is wrong with it, in a few words each. */
+  readonly warnings?: readonly string[];
+}
+
+/** Bytes by ordered pair "a>b". A link that holds nothing is absent. */
+export type Held = ReadonlyMap<string, number>;
+
+export interface MapMoment {
+  readonly history: History;
+  readonly at: TimeMs;
+  /** The end of the selected step, or else the time cursor. Null means the present. */
+  readonly upTo: RecordedEvent | TimeMs | null;
+  readonly held: Held;
+}
+
+interface MapParts {
+  readonly marksAt: (moment: MapMoment) => (node: ShownNode) => NodeMarks;
+  /** A caption that takes the place of the usual one. */
+  readonly alarmOf?: (nodes: readonly (ShownNode & NodeMarks)[]) => string | null;
+  /** The picture shows the moment of the selected step, as the kind's own views do. */
+  readonly followsSelection?: boolean;
+}
+
+interface TimelineParts {
+  /** What each level of detail shows. */
+  readonly levels?: Readonly<Record<Detail, string>>;
+  /** The finest level shows more than the one before it, although the kind has no gossip. */
+  readonly hasHeartbeats?: boolean;
+  /** What a live timeline says while it is empty. Null leaves that to the general sentence. */
+  readonly invitation: (lab: LabState | null) => string | null;
+}
+
+interface Streams {
+  readonly heldAt: (state: LabStore, at: TimeMs) => Held;
+  /** Only datagrams can be lost, delivered twice or reordered. */
+  readonly hasDatagrams: (lab: LabState) => boolean;
+}
+
+export type Request = CommandParams<"node.call">["request"];
+
+/** What the general parts in ../hosting need to know of a kind. */
+export interface Hosting {
+  /** The kinds of request that the running cluster takes. Empty for a cluster of another kind. */
+  readonly requestsOf: (lab: LabState | null) => readonly string[];
+  /** Those of them that have a button, if not all do. */
+  readonly usualOf?: (requests: readonly string[]) => readonly string[];
+  /** The form for a request with any fields, and the words on its button and above it. */
+  readonly form: { readonly label: string; readonly title: string; readonly Content: ComponentType };
+  /** Follows the name of a node that is starting. */
+  readonly notReady: string;
+  /** A request that was sent by hand, in a few words. Null leaves that to the general words. */
+  readonly callText?: (request: Request) => string | null;
+  /** The two halves of a row in the view Requests. */
+  readonly requestText: (request: RecordedEvent) => string;
+  readonly answerText: (reply: RecordedEvent) => string;
+  /** Fills that view while the running cluster takes no requests. */
+  readonly withoutRequests?: ReactNode;
+  readonly misbehavioursOf: (lab: LabState) => ProgramState["misbehaviours"] | undefined;
+  /** Starts all nodes again, where that takes more than a new cluster. Resolves to false when the person declines. */
+  readonly again?: {
+    readonly title: string;
+    readonly start: (lab: LabState, params: CommandParams<"cluster.new">) => Promise<boolean>;
+  };
+  /** Tells a proof in other sentences than those that were recorded with it. */
+  readonly explainProof?: (history: History, proof: Proof) => Explanation | null;
+}
+
+/** The shell fills it from kinds/index.ts. The kinds use the floors below the shell, so those cannot import the index. */
+export const kinds: KindViews[] = [];
+
+const plain: Partial<KindViews> = {};
+
+export const kindWith = (features: readonly Feature[]): Partial<KindViews> =>
+  kinds.find(({ feature }) => features.includes(feature)) ?? plain;
+
+export const kindIn = (history: History): Partial<KindViews> => kindWith(clusterIn(history).features);
+
+/** The kind that is shown. Of a live cluster, it is known before the first event. */
+export const shownKind = (state: LabStore): Partial<KindViews> => kindWith(featuresOf(state));
+
+export const useKind = (): Partial<KindViews> => useLab(shownKind);
+
+/** The kind of the running cluster, also while a recording is shown. */
+export const liveKind = ({ lab }: Pick<LabStore, "lab"> = labStore.getState()): Partial<KindViews> =>
+  kindWith(lab?.cluster.features ?? defaultCluster.features);
+
+/** Undefined for the places of the frame. */
+export const kindPlace = (name: PlaceName): KindPlace | undefined =>
+  kinds.find(({ place }) => place?.name === name)?.place;
+
+/** Returns false when no kind knows of a failure in the session. */
+export const showFirstFailure = (): boolean => kinds.some(({ showFailure }) => showFailure?.() === true);

@@ -2,11 +2,10 @@
 import { create } from "zustand";
 import type { History } from "../../shared/trace/history.ts";
 import { type Proof, proofsIn } from "../../shared/trace/proof.ts";
-import { runsProgram } from "../../shared/kinds/program/trace/session.ts";
+import { kindIn } from "./kind-views.ts";
 import { readProof } from "./session/read-proof.ts";
 import { showEvent } from "./show-event.ts";
 import { labStore, type LabStore, useLab } from "./store.ts";
-import { runsSystem } from "../../shared/kinds/system/trace/session.ts";
 
 export interface Proved {
   readonly proof: Proof;
@@ -53,7 +52,7 @@ export function showWholeRun(): void {
 
 async function provedIn({ history, connection, mode }: LabStore): Promise<Proved | null> {
   if (history.isPart && mode.kind === "recorded" && connection !== null)
-    return readProof(connection, mode.session);
+    return readProof(connection, mode.session, kindIn(history).streams !== undefined);
   const [proof] = proofsIn(history);
   return proof === undefined ? null : { proof, history };
 }
@@ -83,7 +82,7 @@ export function watchProofs(): () => void {
     else if (isAtMoment(state) && cursor !== before.cursor) leaveProof();
     const isRead =
       mode.kind === "recorded" && session === mode.session.id && loading === null && history.size > 0;
-    if (!isRead || opened === mode || !(runsProgram(history) || runsSystem(history))) return;
+    if (!isRead || opened === mode || kindIn(history).hosting === undefined) return;
     opened = mode;
     void open(state);
   };

@@ -1,11 +1,9 @@
-/** The moment that the views of an algorithm show. */
-import type { NodeId, TimeMs } from "../../shared/ids.ts";
+/** The moment that views show: that of the time cursor, or of the selected step where the kind of node follows it. */
+import type { TimeMs } from "../../shared/ids.ts";
 import { stepOf } from "../../shared/pictures/story/steps.ts";
-import { runsAlgorithm } from "../../shared/kinds/algorithm/trace/session.ts";
-import { type NodeAt, nodeAt } from "../../shared/kinds/algorithm/trace/states.ts";
-import { inOwnOrder } from "../../shared/trace/cluster.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
+import { kindIn } from "./kind-views.ts";
 import { selectedEvent, useLab } from "./store.ts";
 import { useSteadyModel } from "./use-steady-model.ts";
 
@@ -20,11 +18,10 @@ export function useMoment(): Moment {
   // It draws again when events arrive.
   useSteadyModel();
   const [history, cursor] = [useLab((state) => state.history), useLab((state) => state.cursor)];
-  const selected = useLab((state) => (runsAlgorithm(state.history) ? selectedEvent(state) : undefined));
+  const selected = useLab((state) =>
+    kindIn(state.history).map?.followsSelection ? selectedEvent(state) : undefined,
+  );
   if (selected === undefined || selected.node === labLane || selected.type === "lost")
     return { history, upTo: cursor, at: cursor ?? Infinity };
   return { history, upTo: stepOf(history, selected).at(-1)!, at: selected.at };
 }
-
-export const nodesAt = ({ history, upTo }: Moment): NodeAt[] =>
-  inOwnOrder<NodeId>(history, history.lanes).map((node) => nodeAt(history, node, upTo));

@@ -1,7 +1,8 @@
 /** The cards of a lesson, of an algorithm and of a path. */
 import { Play, Presentation } from "lucide-react";
 import type { ScenarioInfo } from "../../shared/contract/studio.ts";
-import { openAlgorithm, type ShippedAlgorithm } from "../base/algorithm.ts";
+import { openAlgorithm } from "../base/algorithm.ts";
+import type { Example } from "../base/kind-views.ts";
 import { Button } from "../base/ui/button.tsx";
 import { playLessons } from "../slides/open.ts";
 import styles from "./catalogue.module.css";
@@ -22,7 +23,7 @@ export function LessonCard({ lesson: { id, lesson, name, summary } }: { readonly
   );
 }
 
-export function AlgorithmCard({ name, title, about }: ShippedAlgorithm) {
+export function AlgorithmCard({ name, title, about }: Example) {
   return (
     <li>
       <button

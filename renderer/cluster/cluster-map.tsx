@@ -4,6 +4,7 @@ import { type ComponentProps, useMemo, useRef, useState } from "react";
 import { modelAt, type SessionModel } from "../../shared/trace/model.ts";
 import { act, linkRefusal } from "../actions/act.ts";
 import { useDiskFaults } from "../actions/use-disk-faults.ts";
+import { kindIn } from "../base/kind-views.ts";
 import { shownNodes, useNames } from "../base/nodes.ts";
 import { select, useLab } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
@@ -19,6 +20,7 @@ import { useRefusal } from "../base/joined.ts";
 import { tellProblem } from "../base/ui/refusal.tsx";
 import styles from "./cluster-map.module.css";
 import { crossedPairs, type CutPlan, cutCalls, describeCut, planCut, sidesOf, describeSides } from "./cut.ts";
+import { useHeld } from "./held.ts";
 import { LinkDialog } from "./link-form.tsx";
 import { describeLink } from "./describe-link.ts";
 import { MapButtons } from "./map-buttons.tsx";
@@ -29,8 +31,7 @@ import { layoutMap, type MapLayout } from "./map-layout.ts";
 import { backgroundEntries, linkEntries, nodeEntries } from "./map-menu.ts";
 import { MessageDots } from "./message-dots.tsx";
 import { blockedPairs, settingsOf } from "./network.ts";
-import { describeNode, factsOf, type NodeFacts, withLabels } from "./node-facts.ts";
-import { describeAlarm, useHeld, withRoles } from "../kinds/system/map.ts";
+import { describeNode, factsOf, type NodeFacts } from "./node-facts.ts";
 import { type ShownLink, shownLinks } from "./shown-links.ts";
 import { useCopies, useShownKeys } from "./use-copies.ts";
 import { type Gesture, type Target, useMapGesture } from "./use-map-gesture.ts";
@@ -39,7 +40,7 @@ import { describeCount, useNews } from "./use-news.ts";
 export function ClusterMap({ isLarge = false }: { readonly isLarge?: boolean }) {
   const [box, size] = useSize<HTMLDivElement>();
   const present = useSteadyModel();
-  // An algorithm's map shows the same moment as the table of its states.
+  // The map shows the same moment as the kind's own views.
   const { history, upTo } = useMoment();
   const isAtStep = typeof upTo === "object" && upTo !== null;
   const model = isAtStep ? modelAt(history, upTo.at) : present;
@@ -71,9 +72,13 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
   const copies = useCopies(model, useShownKeys());
   const { history, upTo } = useMoment();
   const held = useHeld(model.at);
-  const known = withLabels(factsOf(model, copies, useDiskFaults(model)), history, upTo);
-  const nodes = withRoles(known, history, model.at, held);
-  const alarm = describeAlarm(nodes);
+  const { map } = kindIn(history);
+  const marksOf = map?.marksAt({ history, at: model.at, upTo, held });
+  const nodes = factsOf(model, copies, useDiskFaults(model)).map((facts) => ({
+    ...facts,
+    ...marksOf?.(facts),
+  }));
+  const alarm = map?.alarmOf?.(nodes) ?? null;
   const names = useNames(nodes);
   const news = useNews(model);
   const settings = settingsOf(model);

@@ -1,5 +1,6 @@
 import { useState } from "react";
 import { type Latency, type LinkSettings, restingLink } from "../../shared/contract/state.ts";
+import { liveKind } from "../base/kind-views.ts";
 import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";
@@ -31,7 +32,11 @@ export function LinkDialog(props: {
   const [both, setBoth] = useState(JSON.stringify(there) === JSON.stringify(back));
   // The number fields keep what is typed, so a reset makes them anew.
   const [resets, setResets] = useState(0);
-  const system = useLab(({ lab }) => lab?.cluster.system);
+  // Undefined where links carry whole messages.
+  const hasDatagrams = useLab(({ lab }) =>
+    lab === null ? undefined : liveKind({ lab }).streams?.hasDatagrams(lab),
+  );
+  const hasStreams = hasDatagrams !== undefined;
   const problem = linkRefusal(from) ?? (both ? linkRefusal(to) : null) ?? settingsProblem(draft);
   const share = (name: "loss" | "duplicate" | "reorder", label: string) => (
     <ShareField label={label} value={draft[name]} onChange={(next) => setDraft({ ...draft, [name]: next })} />
@@ -57,7 +62,7 @@ export function LinkDialog(props: {
               setResets(resets + 1);
             }}
           >
-            {system === undefined ? "Reset the link" : "No faults"}
+            {hasStreams ? "No faults" : "Reset the link"}
           </Button>
           <Button onClick={onClose}>Cancel</Button>
           <Button variant="primary" disabled={problem !== null} onClick={save}>
@@ -68,16 +73,14 @@ export function LinkDialog(props: {
     >
       <Form key={resets} className={styles["form"]} onSubmit={() => problem === null && save()}>
         <Toggle
-          label={
-            system === undefined ? "Blocked: every message is dropped" : "Blocked: bytes wait until it opens"
-          }
+          label={hasStreams ? "Blocked: bytes wait until it opens" : "Blocked: every message is dropped"}
           checked={draft.blocked}
           onChange={(blocked) => setDraft({ ...draft, blocked })}
         />
         <LatencyFields draft={draft} onChange={setDraft} />
-        {system !== undefined && <BandwidthField draft={draft} onChange={setDraft} />}
-        {system?.hasUdp === true && <p>These three act only on UDP:</p>}
-        {system?.hasUdp !== false && (
+        {hasStreams && <BandwidthField draft={draft} onChange={setDraft} />}
+        {hasDatagrams === true && <p>These three act only on UDP:</p>}
+        {hasDatagrams !== false && (
           <div className={styles["row"]}>
             {share("loss", "Lost")}
             {share("duplicate", "Delivered twice")}

@@ -10,12 +10,12 @@ import { act, linkRefusal } from "../actions/act.ts";
 import { pairName, isImpaired, shownNodes } from "../base/nodes.ts";
 import { refusing } from "../base/ui/refusal.tsx";
 import { gridStep, type GridCell } from "./grid-keys.ts";
+import { heldText, useHeld } from "./held.ts";
 import { LinkDialog } from "./link-form.tsx";
 import styles from "./link-matrix.module.css";
 import { tallyOf } from "./link-tally.ts";
 import { shortCount, describeLink, settingTexts } from "./describe-link.ts";
 import { settingsOf } from "./network.ts";
-import { useHeld, heldText } from "../kinds/system/map.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 
 export function LinkMatrix() {

@@ -1,6 +1,7 @@
 /** The visible cluster picture. It is hidden from screen readers, which get the same in words. */
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { useNodeColours } from "../base/colours.ts";
+import type { Held } from "../base/kind-views.ts";
 import { mayRun } from "../base/nodes.ts";
 import { usePointed } from "../base/pointed.ts";
 import { showsMembership, useLab } from "../base/store.ts";
@@ -15,7 +16,6 @@ import { MapLink } from "./map-links.tsx";
 import { MapNode } from "./map-nodes.tsx";
 import { blockedCount } from "./network.ts";
 import type { NodeFacts } from "./node-facts.ts";
-import type { Held } from "../kinds/system/map.ts";
 import type { ShownLink } from "./shown-links.ts";
 import type { Gesture } from "./use-map-gesture.ts";
 

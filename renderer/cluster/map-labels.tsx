@@ -1,16 +1,17 @@
 /** The labels of the cluster picture: chips and notes beside the nodes, and the faults beside their links. */
 import { colourOf, useNodeColours } from "../base/colours.ts";
+import type { Held } from "../base/kind-views.ts";
 import { cx } from "../base/ui/cx.ts";
 import type { Size } from "../base/ui/use-size.ts";
 import styles from "./cluster-map.module.css";
 import { between, distance, pathOf, type Point } from "./geometry.ts";
+import { heldText } from "./held.ts";
 import { type Box, type Disc, placeLabels, type Wish } from "./labels.ts";
 import { along, type Route, routeOf } from "./link-route.ts";
 import type { MapLayout } from "./map-layout.ts";
 import { faultTexts } from "./map-links.tsx";
 import type { NodeFacts } from "./node-facts.ts";
 import { type Label, labelEms, labelForms, labelOf } from "./node-label.ts";
-import { type Held, heldText } from "../kinds/system/map.ts";
 import type { ShownLink } from "./shown-links.ts";
 
 /** With more faulty links than this, they have no words. */

@@ -1,28 +1,17 @@
 /** Everything that the cluster picture says about a node, for the eye and for screen readers. */
-import type { TimeMs } from "../../shared/ids.ts";
-import { labelTone } from "../../shared/kinds/algorithm/story/labels.ts";
-import { runsAlgorithm } from "../../shared/kinds/algorithm/trace/session.ts";
-import { nodeAt } from "../../shared/kinds/algorithm/trace/states.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
-import type { History } from "../../shared/trace/history.ts";
 import { describeLead } from "../../shared/trace/kinds/readers.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
+import type { NodeMarks } from "../base/kind-views.ts";
 import { type ShownNode, shownNodes } from "../base/nodes.ts";
 import { type Doubt, doubtsAbout, doubtText } from "./beliefs.ts";
 import { type ValueChip, chipsOf } from "./value-chips.ts";
 import type { ShownKey } from "./use-copies.ts";
 
-export interface NodeFacts extends ShownNode {
+export interface NodeFacts extends ShownNode, NodeMarks {
   readonly doubt: Doubt;
   /** Which Raft groups it leads, in words; null for none, and when the lab cannot know. */
   readonly leads: string | null;
   readonly diskFaults: readonly string[];
-  /** Of an algorithm's node: its label, and whether it lies. The label of a real server is its role. */
-  readonly label?: ValueChip | undefined;
-  readonly isTraitor?: boolean;
-  /** Of a real server: whether its role leads, and what is wrong with it in a few words each. */
-  readonly isLeader?: boolean;
-  readonly warnings?: readonly string[];
   /** Only keys that it holds or should hold. */
   readonly holds: readonly { readonly key: string; readonly values: readonly ValueChip[] }[];
 }
@@ -41,21 +30,6 @@ export function factsOf(
       .map(({ key, copies, owners }) => ({ key, values: chipsOf(shown.node, copies, owners) }))
       .filter(({ values }) => values.length > 0),
   }));
-}
-
-/** Adds what the nodes of an algorithm report at this moment. */
-export function withLabels(
-  nodes: NodeFacts[],
-  history: History,
-  at: RecordedEvent | TimeMs | null,
-): NodeFacts[] {
-  if (!runsAlgorithm(history)) return nodes;
-  return nodes.map((facts) => {
-    const { label: text, snapshot } = nodeAt(history, facts.node, at);
-    const label =
-      text === "" ? undefined : ({ kind: "value", text, tone: labelTone(history, text) } as const);
-    return { ...facts, label, isTraitor: snapshot?.isTraitor === true };
-  });
 }
 
 /** "node-1, running, suspected by 2 of 4, cart: milk" */

@@ -5,7 +5,7 @@ import { modelAt } from "../../shared/trace/model.ts";
 import type { Link } from "../actions/actions.ts";
 import { diskEntries } from "../actions/disk-menu.ts";
 import { actionOf, linkRefusal, perform } from "../actions/act.ts";
-import { extensions } from "../base/kind-views.ts";
+import { kinds } from "../base/kind-views.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { commandItem } from "../base/commands.ts";
 import { labStore, useLab } from "../base/store.ts";
@@ -74,7 +74,7 @@ function clusterEntries(openLink: (link: Link) => void): MenuEntry[] {
       needs: ["storage"],
       entries: forEachNode(({ id, status }) => ({ entries: [...diskEntries(id, status), wipeItem(id)] })),
     },
-    ...extensions.flatMap((each) => each.clusterMenu?.() ?? []),
+    ...kinds.flatMap((each) => each.clusterMenu?.() ?? []),
     ...(isInstalled ? ["separator" as const, item("snapshots"), item("speed")] : []),
     "separator",
     item("undo"),

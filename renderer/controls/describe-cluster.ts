@@ -2,10 +2,9 @@
 import { capitalised } from "../../shared/text/phrases.ts";
 import { describeSettings } from "../../shared/trace/kinds/readers.ts";
 import { plural } from "../base/format.ts";
+import { kindIn } from "../base/kind-views.ts";
 import { shownNodes } from "../base/nodes.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
-import { algorithmIn } from "../../shared/kinds/algorithm/trace/session.ts";
-import { systemNameIn } from "../../shared/kinds/system/trace/session.ts";
 import { useLab } from "../base/store.ts";
 
 /** "Store · 5 nodes · N 3, R 2, W 2" at the cursor; null when the session has no cluster. */
@@ -13,6 +12,6 @@ export function useClusterText(): string | null {
   const model = useSteadyModel(500);
   const history = useLab((state) => state.history);
   if (model.cluster === null) return null;
-  const kind = algorithmIn(history)?.name ?? systemNameIn(history) ?? capitalised(model.cluster.kind);
+  const kind = kindIn(history).nameIn?.(history) ?? capitalised(model.cluster.kind);
   return [kind, plural(shownNodes(model).length, "node"), ...describeSettings(model)].join(" · ");
 }

@@ -4,6 +4,7 @@ import { useFaults } from "../actions/use-faults.ts";
 import { registerCommands, runCommand } from "../base/commands.ts";
 import { useFeature } from "../base/features.ts";
 import { useRefusal } from "../base/joined.ts";
+import { liveKind } from "../base/kind-views.ts";
 import { isSimulated, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Popover } from "../base/ui/popover.tsx";
@@ -13,11 +14,6 @@ import { Tooltip } from "../base/ui/tooltip.tsx";
 import { DataForm } from "../data/data-form.tsx";
 import { useData } from "../data/operations.ts";
 import { closeRequest, type FormName, openRequest, requestCommands } from "../data/requests.ts";
-import { ActionButtons } from "../kinds/algorithm/actions/action-buttons.tsx";
-import { requestKinds } from "../hosting/actions.ts";
-import { AgainButton, FormButton, RequestButtons } from "../hosting/buttons.tsx";
-import { BodyForm } from "../kinds/program/body-form.tsx";
-import { OperationForm } from "../kinds/system/operation-form.tsx";
 import { ChipRow } from "./chip-row.tsx";
 import { ClusterMenu } from "./cluster-menu.tsx";
 import { useClusterText } from "./describe-cluster.ts";
@@ -35,10 +31,8 @@ export function LabBar() {
 function LiveBar() {
   const faults = useFaults();
   const hasKeys = useFeature("keys");
-  const isProgram = useFeature("program");
-  const isForeign = useFeature("foreign");
-  const hasRequests = useLab(({ lab }) => requestKinds(lab).length > 0);
-  const hasActions = useLab(({ lab }) => (lab?.cluster.algorithm?.actions.length ?? 0) > 0);
+  const { buttons } = useLab(liveKind);
+  const hasActions = useLab(({ lab }) => lab !== null && buttons?.hasActions(lab));
   useEffect(() => registerCommands(requestCommands), []);
   useEffect(() => closeRequest, []);
   return (
@@ -52,28 +46,14 @@ function LiveBar() {
           <RequestButton form="get" label="Read" />
         </div>
       )}
-      {hasRequests && (
+      {buttons && hasActions && (
         <div className={styles["buttons"]}>
-          <RequestButtons />
-          {isProgram ? (
-            <FormButton label="JSON…" title="Send a message">
-              <BodyForm />
-            </FormButton>
-          ) : (
-            <FormButton label="Request…" title="Send a request">
-              <OperationForm />
-            </FormButton>
-          )}
-        </div>
-      )}
-      {hasActions && (
-        <div className={styles["buttons"]}>
-          <ActionButtons />
+          <buttons.Actions />
         </div>
       )}
       <div className={styles["buttons"]}>
         <NodeButton id="node.kill" />
-        <ActionButtons faults />
+        {buttons?.Faults && <buttons.Faults />}
         <NodeButton id="node.pause" />
         <NodeButton id="node.restart" />
         <PartitionButton />
@@ -81,7 +61,7 @@ function LiveBar() {
       </div>
       <div className={styles["rest"]}>
         <ChipRow faults={faults} />
-        {isForeign ? <AgainButton /> : <SlowMotion />}
+        {buttons?.Last ? <buttons.Last /> : <SlowMotion />}
       </div>
     </section>
   );

@@ -2,18 +2,14 @@
  * What can be done to a cluster of programs or real servers: send a request, and start all nodes again. Each is
  * declared once here, for the lab's bar, the node's inspector and menu, and the palette.
  */
-import type { CommandParams } from "../../shared/contract/contract.ts";
 import type { LabState } from "../../shared/contract/state.ts";
-import { usualOperations } from "../../shared/kinds/system/live-operations.ts";
 import { capitalised, messageOf } from "../../shared/text/phrases.ts";
 import { showFailure, startAgreed } from "../base/allow-code.ts";
-import { confirm } from "../base/ask.ts";
 import type { WindowCommand } from "../base/commands.ts";
+import { liveKind, type Request } from "../base/kind-views.ts";
 import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import type { MenuEntry, MenuItem } from "../base/ui/menu.tsx";
-
-type Request = CommandParams<"node.call">["request"];
 
 export interface Answer {
   readonly isOk: boolean;
@@ -26,14 +22,12 @@ const titles: Readonly<Record<string, string>> = { cas: "CAS", txn: "Transact" }
 export const titleOf = (kind: string): string => titles[kind] ?? capitalised(kind);
 
 export const requestKinds = (lab: LabState | null = labStore.getState().lab): readonly string[] =>
-  lab?.program?.requests ?? lab?.cluster.system?.operations ?? [];
+  liveKind({ lab }).hosting?.requestsOf(lab) ?? [];
 
-/** The kinds that have a button. A driver may have many operations. */
+/** The kinds that have a button. */
 export function usualKinds(lab: LabState | null): readonly string[] {
   const all = requestKinds(lab);
-  if (lab?.cluster.system === undefined) return all;
-  const usual = usualOperations(all);
-  return usual.length > 0 ? usual : all.slice(0, 2);
+  return liveKind({ lab }).hosting?.usualOf?.(all) ?? all;
 }
 
 /** Why the node cannot take a request now; null when it can. */
@@ -41,21 +35,22 @@ export function problemOf(node: string): string | null {
   const { lab } = labStore.getState();
   const status = lab?.nodes.find(({ id }) => id === node)?.status ?? "not in the cluster";
   if (status === "running") return null;
-  if (status === "starting") return `${node} ${lab?.program ? "has not answered init" : "is not ready"} yet.`;
+  if (status === "starting") return `${node} ${liveKind().hosting?.notReady} yet.`;
   return `${node} is ${status === "failed" ? "down" : status}: ${status === "paused" ? "resume" : "restart"} it first.`;
 }
 
-function shortJson(value: unknown): string {
+export function shortJson(value: unknown): string {
   const text = JSON.stringify(value);
   if (text.length <= answerLettersMax) return text;
   const count = Array.isArray(value) ? ` (${value.length} values)` : "";
   return `${text.slice(0, answerLettersMax / 2)} … ${text.slice(-answerLettersMax / 2)}${count}`;
 }
 
-function requestText({ kind, ...fields }: Request): string {
+function requestText(request: Request): string {
+  const own = liveKind().hosting?.callText?.(request) ?? null;
+  if (own !== null) return own;
+  const { kind, ...fields } = request;
   const values = Object.values(fields);
-  if (labStore.getState().lab?.system !== undefined && typeof fields["key"] === "string")
-    return `${kind} ${fields["key"]}${"value" in fields ? ` = ${shortJson(fields["value"])}` : ""}`;
   return values.length === 0 ? kind : `${kind} ${shortJson(values.length === 1 ? values[0] : fields)}`;
 }
 
@@ -86,14 +81,14 @@ export const requestItem = (node: string, kind: string): Omit<MenuItem, "label">
 });
 
 /** For the menu of a node. */
-export function requestMenu(node: string): MenuEntry[] {
-  const entries = requestKinds().map((kind) => ({ label: titleOf(kind), ...requestItem(node, kind) }));
+export function requestMenu(node: string, requests: readonly string[]): MenuEntry[] {
+  const entries = requests.map((kind) => ({ label: titleOf(kind), ...requestItem(node, kind) }));
   return entries.length === 0 ? [] : ["separator", ...entries, "separator"];
 }
 
 /** For the palette: "Broadcast at n1". */
-export const requestCommandsOf = (node: string): WindowCommand[] =>
-  requestKinds().map((kind) => ({
+export const requestCommandsOf = (node: string, requests: readonly string[]): WindowCommand[] =>
+  requests.map((kind) => ({
     id: `node.request.${kind}.${node}`,
     title: `${titleOf(kind)} at ${node}`,
     group: "Cluster",
@@ -107,32 +102,25 @@ export const requestCommandsOf = (node: string): WindowCommand[] =>
 export const failureIn = (lab: LabState | null): string | null =>
   lab?.nodes.find(({ status }) => status === "failed")?.error ?? null;
 
-const beforeLoss = {
-  title: "Start all servers again?",
-  text: "They begin with empty folders, so their data is deleted. The recording is kept.",
-  confirm: "Start again",
-};
-
 /** New processes read the program or the system file anew, so this follows an edit. The settings and the load stay. */
 async function startAgain(): Promise<void> {
   const { lab, showPresent } = labStore.getState();
-  const { cluster, nodes, load, system } = lab!;
-  const hasData = system !== undefined && nodes.some(({ status }) => status !== "failed");
-  if (hasData && !(await confirm(beforeLoss))) return;
-  const named = { kind: cluster.kind!, settings: cluster.settings };
+  const { cluster, nodes, load } = lab!;
   const params = {
-    ...named,
+    kind: cluster.kind!,
+    settings: cluster.settings,
     nodes: nodes.map(({ id }) => id),
     load: load.running ? load.opsPerSecond : 0,
-    ...(system?.clientsAt != null && { clientsAt: system.clientsAt }),
   };
-  if ((await startAgreed("cluster.new", params, system && named).catch(showFailure)) === true) showPresent();
+  const started =
+    liveKind().hosting?.again?.start(lab!, params) ?? startAgreed("cluster.new", params, undefined);
+  if ((await started.catch(showFailure)) === true) showPresent();
 }
 
 export const hostingCommands: readonly WindowCommand[] = [
   {
     id: "cluster.again",
-    title: ({ lab }) => (lab?.system === undefined ? "Start the program again" : "Start all servers again"),
+    title: (state) => liveKind(state).hosting?.again?.title ?? "Start the program again",
     group: "Cluster",
     keys: ["Shift+R"],
     keywords: "restart reload edit changed all nodes",

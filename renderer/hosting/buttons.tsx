@@ -1,9 +1,10 @@
 /** The buttons of programs and real servers in the lab's bar and in a node's inspector. */
 import { RotateCw } from "lucide-react";
-import { type ReactNode, useState } from "react";
+import { useState } from "react";
 import { selectedNode } from "../actions/fault-commands.ts";
 import { forEachNode } from "../actions/node-entries.ts";
 import { runCommand } from "../base/commands.ts";
+import { type Hosting, liveKind } from "../base/kind-views.ts";
 import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Menu } from "../base/ui/menu.tsx";
@@ -11,13 +12,21 @@ import { Popover } from "../base/ui/popover.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
 import { problemOf, requestItem, sendNext, titleOf, usualKinds } from "./actions.ts";
 
-/** Without `node`, they act on the selected node or on the only one, and otherwise ask for one. */
+/** Without `node`, they act on the selected node or on the only one, and otherwise ask for one. The bar has the form too. */
 export function RequestButtons({ node }: { readonly node?: string }) {
   const lab = useLab((state) => state.lab);
   const nodes = lab?.nodes ?? [];
   const selected = useLab((state) => selectedNode(state));
   const clear = nodes.length === 1 ? nodes[0]!.id : selected?.status === "running" ? selected.id : undefined;
-  return usualKinds(lab).map((kind) => <RequestButton key={kind} kind={kind} node={node ?? clear} />);
+  const form = liveKind({ lab }).hosting?.form;
+  return (
+    <>
+      {usualKinds(lab).map((kind) => (
+        <RequestButton key={kind} kind={kind} node={node ?? clear} />
+      ))}
+      {node === undefined && form && <FormButton {...form} />}
+    </>
+  );
 }
 
 function RequestButton({ kind, node }: { readonly kind: string; readonly node: string | undefined }) {
@@ -45,20 +54,11 @@ function RequestButton({ kind, node }: { readonly kind: string; readonly node: s
 }
 
 /** Opens the form for a request with any fields. */
-export function FormButton(props: {
-  readonly label: string;
-  readonly title: string;
-  readonly children: ReactNode;
-}) {
+function FormButton({ label, title, Content }: Hosting["form"]) {
   const [isOpen, setOpen] = useState(false);
   return (
-    <Popover
-      label={props.title}
-      button={<Button>{props.label}</Button>}
-      isOpen={isOpen}
-      onOpenChange={setOpen}
-    >
-      {props.children}
+    <Popover label={title} button={<Button>{label}</Button>} isOpen={isOpen} onOpenChange={setOpen}>
+      <Content />
     </Popover>
   );
 }

@@ -3,6 +3,7 @@ import { TriangleAlert } from "lucide-react";
 import type { LabState, ProgramState } from "../../shared/contract/state.ts";
 import { runCommand } from "../base/commands.ts";
 import { groupedCount, plural } from "../base/format.ts";
+import { liveKind } from "../base/kind-views.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Section } from "../base/ui/event-parts.tsx";
@@ -44,11 +45,11 @@ export function LoadButton({ isRunning }: { readonly isRunning: boolean }) {
 }
 
 /** A fatal misbehaviour has ended its node, whose state says so. Only a storm ends no node. */
-const warningsIn = (program: Pick<ProgramState, "misbehaviours"> | undefined) =>
-  program?.misbehaviours.filter(({ kind, isFatal }) => !isFatal || kind === "storm") ?? [];
+const warningsIn = (misbehaviours: ProgramState["misbehaviours"] = []) =>
+  misbehaviours.filter(({ kind, isFatal }) => !isFatal || kind === "storm");
 
-export function Warnings(program: Pick<ProgramState, "misbehaviours">) {
-  const warnings = warningsIn(program);
+export function Warnings({ misbehaviours }: Pick<ProgramState, "misbehaviours">) {
+  const warnings = warningsIn(misbehaviours);
   if (warnings.length === 0) return null;
   return (
     <Section title="Warnings">
@@ -73,7 +74,9 @@ function showOverview(): void {
 /** For the top bar, so that warnings stay in sight while something is selected. */
 export function WarningsNotice({ className }: { readonly className: string | undefined }) {
   const count = useLab(({ mode, lab }) =>
-    mode.kind === "live" ? warningsIn(lab?.program ?? lab?.system).length : 0,
+    mode.kind === "live" && lab !== null
+      ? warningsIn(liveKind({ lab }).hosting?.misbehavioursOf(lab)).length
+      : 0,
   );
   return (
     count > 0 && (

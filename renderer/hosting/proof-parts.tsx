@@ -1,6 +1,7 @@
 /** The words of a proof: its headline above the timeline, and its sentences and steps in the inspector. */
 import { useMemo } from "react";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
+import { kindIn } from "../base/kind-views.ts";
 import { showEvent } from "../base/show-event.ts";
 import { type Proved, showProof, showWholeRun, useProof, useShownProof } from "../base/shown-proof.ts";
 import { labStore, selectEvent } from "../base/store.ts";
@@ -9,10 +10,6 @@ import { Link, Section } from "../base/ui/event-parts.tsx";
 import inspector from "../base/ui/inspector.module.css";
 import { elapsed } from "../base/format.ts";
 import styles from "./proof.module.css";
-import { runsSystem } from "../../shared/kinds/system/trace/session.ts";
-import { explainProof } from "../../shared/kinds/system/trace/questions.ts";
-import { Inquiry } from "../../shared/trace/causes/explanation.ts";
-import { Causality } from "../../shared/trace/causality.ts";
 
 /** It leads from the proof to the whole run, and back. */
 export function ProofHeadline() {
@@ -46,7 +43,7 @@ const sentencesOf = ({ text, headline }: Proved["proof"]): string[] =>
 
 export function ProofOverview({ proof, history }: Proved) {
   const told = useMemo(
-    () => (runsSystem(history) ? explainProof(new Inquiry(history, new Causality(history)), proof) : null),
+    () => kindIn(history).hosting?.explainProof?.(history, proof) ?? null,
     [history, proof],
   );
   const ids =

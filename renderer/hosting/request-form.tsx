@@ -1,8 +1,8 @@
 /** The frame of a form that sends one request to a node, as a client would, and shows the answer. */
 import { type ReactNode, useState } from "react";
 import { create } from "zustand";
-import type { CommandParams } from "../../shared/contract/contract.ts";
 import { selectedNode } from "../actions/fault-commands.ts";
+import type { Request } from "../base/kind-views.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { SelectField } from "../base/ui/field.tsx";
@@ -15,7 +15,7 @@ const useLastNode = create<{ readonly node: string | null }>()(() => ({ node: nu
 
 export function RequestForm(props: {
   /** A sentence when the fields do not make a request. */
-  readonly request: CommandParams<"node.call">["request"] | string;
+  readonly request: Request | string;
   readonly nodeLabel: string;
   readonly children: ReactNode;
 }) {

@@ -5,17 +5,16 @@ import type { NodeId } from "../../shared/ids.ts";
 import { messageOfLine, structuredLine } from "../../shared/text/log-line.ts";
 import { text } from "../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import * as ofProgram from "../../shared/kinds/program/trace/words.ts";
-import * as ofSystem from "../../shared/kinds/system/trace/words.ts";
 import { describeTime } from "../../shared/trace/times.ts";
 import { useNodeColours } from "../base/colours.ts";
-import { useFeature } from "../base/features.ts";
+import { useKind } from "../base/kind-views.ts";
 import { selectEvent, useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { Section } from "../base/ui/event-parts.tsx";
 import inspector from "../base/ui/inspector.module.css";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
 import { useAtCursor, useSteadyModel } from "../base/use-steady-model.ts";
+import { requestKinds } from "./actions.ts";
 import { latestExchanges, latestLines } from "./latest.ts";
 import styles from "./lab.module.css";
 
@@ -53,34 +52,16 @@ function Row(props: {
   );
 }
 
-/** An error has room for its name here: "precondition failed". */
-const programAnswer = (reply: RecordedEvent): string =>
-  text(reply.detail?.["error"])?.replaceAll("-", " ") ?? ofProgram.outcomeText(reply);
-
-function systemAnswer(reply: RecordedEvent): string {
-  const error = text(reply.detail?.["error"]) ?? "timeout";
-  const outcome = ofSystem.outcomeText(reply);
-  return error === "timeout" || outcome.startsWith(error) ? outcome : `${outcome}: ${error}`;
-}
-
 function NoRequests() {
-  const hasNoDriver = useLab(
-    ({ mode, lab }) => mode.kind === "live" && lab?.cluster.system?.operations.length === 0,
-  );
-  if (!hasNoDriver)
-    return <EmptyState icon={MessagesSquare} title="Requests of clients appear here, with their answers" />;
-  return (
-    <EmptyState icon={MessagesSquare} title="Use your own client">
-      The inspector has the addresses. With a driver in the system file, the lab sends requests itself.
-    </EmptyState>
-  );
+  const own = useKind().hosting?.withoutRequests;
+  const takesNone = useLab(({ mode, lab }) => mode.kind === "live" && requestKinds(lab).length === 0);
+  if (takesNone && own !== undefined) return own;
+  return <EmptyState icon={MessagesSquare} title="Requests of clients appear here, with their answers" />;
 }
 
 export function RequestsView({ isLarge = false }: ViewProps) {
   const box = useScrollFocus<HTMLDivElement>();
-  const [requestText, answerText] = useFeature("system")
-    ? [ofSystem.requestText, systemAnswer]
-    : [ofProgram.requestText, programAnswer];
+  const { requestText, answerText } = useKind().hosting ?? {};
   const exchanges = useAtCursor(
     ({ history, cursor }) => latestExchanges(history, cursor, rowsOf(isLarge)),
     [useSteadyModel(everyMs), isLarge],
@@ -91,12 +72,12 @@ export function RequestsView({ isLarge = false }: ViewProps) {
       <ol>
         {exchanges.map(({ request, reply }) => (
           <Row key={request.id} event={request} isLarge={isLarge}>
-            <span className={styles["asked"]}>{requestText(request)}</span>
+            <span className={styles["asked"]}>{requestText?.(request)}</span>
             <span
               className={styles["answered"]}
               data-outcome={reply === undefined ? "awaited" : reply.detail?.["ok"] === true ? "ok" : "failed"}
             >
-              {reply === undefined ? "waiting…" : answerText(reply)}
+              {reply === undefined ? "waiting…" : answerText?.(reply)}
             </span>
           </Row>
         ))}
@@ -113,21 +94,17 @@ export function OutputSubtitle() {
   return node !== undefined && `of ${node}`;
 }
 
-/** The output of the selected node, or else of all. */
-export function OutputView({ isLarge = false }: ViewProps) {
+/** The output of the selected node, or else of all. `whileEmpty` says what will appear. */
+export function OutputView({ isLarge = false, whileEmpty }: ViewProps & { readonly whileEmpty: string }) {
   const box = useScrollFocus<HTMLDivElement>();
   const node = useSelectedNode();
-  const isSystem = useFeature("system");
   const lines = useAtCursor(
     ({ history, cursor }) => latestLines(history, node, cursor, rowsOf(isLarge)),
     [useSteadyModel(everyMs), isLarge, node],
   );
-  const title = isSystem
-    ? "What the servers print appears here"
-    : "What the program writes to stderr appears here";
   return (
     <div ref={box} className={styles["list"]} data-large={isLarge} data-from-end={lines.length > 0}>
-      {lines.length === 0 && <EmptyState icon={SquareTerminal} title={title} />}
+      {lines.length === 0 && <EmptyState icon={SquareTerminal} title={whileEmpty} />}
       <ol>
         {lines.map(({ key, event, text: line }) => (
           <Row key={key} event={event} isLarge={isLarge}>

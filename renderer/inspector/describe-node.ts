@@ -21,21 +21,18 @@ const namedMax = 3;
 const some = (nodes: readonly string[]): string =>
   nodes.length > namedMax ? `${nodes.length} nodes` : listed(nodes, "or");
 
-/** `faults` are those that concern the node. `role`: a sentence that says more than that it is running. */
+/** `faults` are those that concern the node. `own`: what its kind says in place of the sentence for its status. */
 export function nodeSentence(
   { node, status, clockLost }: ModelNode,
   faults: readonly Fault[],
-  isProgram = false,
-  role: string | null = null,
+  own: string | null,
 ): string {
   if (status === "removed") return statusSentences.removed;
   const has = (kind: Fault["kind"]) => faults.some((fault) => fault.kind === kind);
   const parts = [
     status === "running" && clockLost
       ? "It runs without the clock it had: its stamps repeat."
-      : status === "killed" && isProgram
-        ? "It was killed. A restart begins with an empty memory."
-        : ((status === "running" ? role : null) ?? statusSentences[status]),
+      : (own ?? statusSentences[status]),
     ...reachSentences(node, faults),
     has("impaired") && "Some of its links are slow or unreliable.",
     has("disk") && diskSentence(faults),

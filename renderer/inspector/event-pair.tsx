@@ -8,6 +8,7 @@ import { laneName } from "../../shared/trace/sketched.ts";
 import { eventsOfRequest } from "../../shared/trace/subjects.ts";
 import { isTimed, describeTime } from "../../shared/trace/times.ts";
 import { runCommand } from "../base/commands.ts";
+import { kindIn } from "../base/kind-views.ts";
 import { conesOf, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Fact } from "../base/ui/event-parts.tsx";
@@ -19,7 +20,6 @@ import { useShownStory } from "../timeline/story/shown-story.ts";
 import { ClockTable } from "./clock-table.tsx";
 import { EventList } from "./event-list.tsx";
 import { shownEvent } from "./shown-event.ts";
-import { runsSystem } from "../../shared/kinds/system/trace/session.ts";
 
 export function EventPair({ one, other }: { readonly one: RecordedEvent; readonly other: RecordedEvent }) {
   const history = useLab((state) => state.history);
@@ -67,7 +67,9 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
           {caveat}
         </ClockTable>
       )}
-      {runsSystem(history) && caveat !== null && <p className={styles["quiet"]}>{caveat}</p>}
+      {kindIn(history).event?.isSeenFromOutside && caveat !== null && (
+        <p className={styles["quiet"]}>{caveat}</p>
+      )}
       <div className={styles["actions"]}>
         {canHeal && partition !== null && (
           <Button variant="primary" onClick={() => runCommand("fault.heal")}>

@@ -5,8 +5,8 @@ import type { Fault } from "../../shared/trace/faults.ts";
 import { actionOf, linkRefusal, perform } from "../actions/act.ts";
 import type { Link } from "../actions/actions.ts";
 import { useFaults } from "../actions/use-faults.ts";
+import { liveKind, useKind } from "../base/kind-views.ts";
 import { pairName } from "../base/nodes.ts";
-import { useFeature } from "../base/features.ts";
 import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { cx } from "../base/ui/cx.ts";
@@ -15,9 +15,9 @@ import { Fold } from "../base/ui/fold.tsx";
 import styles from "../base/ui/inspector.module.css";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { plural } from "../base/format.ts";
+import { heldText, useHeld } from "../cluster/held.ts";
 import { LinkDialog } from "../cluster/link-form.tsx";
 import { settingsOf } from "../cluster/network.ts";
-import { useHeld, heldText } from "../kinds/system/map.ts";
 import parts from "./parts.module.css";
 import { Faults, NodeDot } from "./parts.tsx";
 
@@ -29,7 +29,7 @@ export function LinkInspector({ from, to }: Link) {
     ({ mode, lab }) =>
       mode.kind === "live" && lab?.links.some((link) => link.from === from && link.to === to) === true,
   );
-  const isSystem = useFeature("system");
+  const hasStreams = useKind().streams !== undefined;
   const held = heldText(useHeld(model.at), (a, b) => ways.includes(pairName(a, b)));
   const [isEdited, setEdited] = useState(false);
   const close = useCallback(() => setEdited(false), []);
@@ -42,7 +42,7 @@ export function LinkInspector({ from, to }: Link) {
           {to}
         </h2>
         <p>
-          {linkSentence({ from, to }, faults, isSystem)}
+          {linkSentence({ from, to }, faults, hasStreams)}
           {held !== null && ` There are ${held}.`}
         </p>
       </header>
@@ -64,24 +64,24 @@ export function LinkInspector({ from, to }: Link) {
   );
 }
 
-function linkSentence({ from, to }: Link, faults: readonly Fault[], isSystem: boolean): string {
+function linkSentence({ from, to }: Link, faults: readonly Fault[], hasStreams: boolean): string {
   const cut = faults.flatMap((fault) => (fault.kind === "impaired" ? [] : linksOf(fault)));
   const [isOut, isBack] = [cut.includes(pairName(from, to)), cut.includes(pairName(to, from))];
   if (isOut && isBack) return "The link is cut: no message passes either way.";
   if (isOut || isBack)
-    return `Messages from ${isOut ? from : to} to ${isOut ? to : from} are ${isSystem ? "held" : "dropped"}. The other way is open.`;
+    return `Messages from ${isOut ? from : to} to ${isOut ? to : from} are ${hasStreams ? "held" : "dropped"}. The other way is open.`;
   return faults.length > 0 ? "The link is open, but slow or unreliable." : "The link is open both ways.";
 }
 
 function Actions({ from, to, edit }: Link & { readonly edit: () => void }) {
-  const isSystem = useLab((state) => state.lab)?.system !== undefined;
+  const hasStreams = liveKind({ lab: useLab((state) => state.lab) }).streams !== undefined;
   const target = { kind: "link", from, to } as const;
   const ids = [
     "fault.cut",
     "link.reconnect",
     `link.cut.${from}.${to}`,
     `link.cut.${to}.${from}`,
-    ...(isSystem ? ["fault.reset"] : []),
+    ...(hasStreams ? ["fault.reset"] : []),
   ];
   return (
     <div className={cx(styles["actions"], parts["pairs"])}>
@@ -98,7 +98,7 @@ function Actions({ from, to, edit }: Link & { readonly edit: () => void }) {
           </Button>
         ))}
       <Button problem={linkRefusal(from)} onClick={edit}>
-        {isSystem ? "Delay or slow…" : "Latency and loss…"}
+        {hasStreams ? "Delay or slow…" : "Latency and loss…"}
       </Button>
     </div>
   );

@@ -1,7 +1,6 @@
 /** The inspector of a node: how it is, what can be done to it, and what the others think of it. */
 import { ChevronDown } from "lucide-react";
 import type { NodeId } from "../../shared/ids.ts";
-import { serviceNames } from "../../shared/kinds/program/settings.ts";
 import { isJoined } from "../../shared/trace/cluster.ts";
 import { concerns } from "../../shared/trace/fault-labels.ts";
 import type { Belief, ModelNode, SessionModel } from "../../shared/trace/model.ts";
@@ -12,6 +11,7 @@ import { showStorage } from "../actions/disk-commands.ts";
 import { nodeMenu } from "../actions/node-menu.ts";
 import { useFaults } from "../actions/use-faults.ts";
 import { isSupported, useFeature } from "../base/features.ts";
+import { liveKind, useKind } from "../base/kind-views.ts";
 import { isSimulated, labStore, showsMembership, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { cx } from "../base/ui/cx.ts";
@@ -22,13 +22,7 @@ import { Menu } from "../base/ui/menu.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { duration, groupedCount, plural } from "../base/format.ts";
-import { ActionButtons } from "../kinds/algorithm/actions/action-buttons.tsx";
-import { heldSize, useHeld } from "../kinds/system/map.ts";
-import { RequestButtons } from "../hosting/buttons.tsx";
-import { ProgramNode } from "../kinds/program/node.tsx";
-import { NodeState } from "../kinds/algorithm/states/fields.tsx";
-import { NodeAddresses } from "../kinds/system/addresses.tsx";
-import { roleSentence } from "../kinds/system/situation.ts";
+import { heldSize, useHeld } from "../cluster/held.ts";
 import { LatestEvents } from "./latest-events.tsx";
 import { nodeSentence } from "./describe-node.ts";
 import { Gaps } from "./gaps.tsx";
@@ -41,15 +35,14 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
   const live = useLab(({ mode, lab }) =>
     mode.kind === "live" ? lab?.nodes.find(({ id }) => id === node) : undefined,
   );
-  const isAlgorithm = useFeature("algorithm");
-  const isProgram = useFeature("program");
+  const { sentence, State, Facts } = useKind().node ?? {};
   const hasGossip = useLab(showsMembership);
   const hasFiles = useLab(
     (state) => !isSimulated(state) && !isJoined(state.history) && isSupported({ needs: ["storage"] }, state),
   );
   const name = useLab(({ history }) => laneName(history, node));
   const known = model.nodes.get(node);
-  const role = roleSentence(labStore.getState().history, node, model.at);
+  const own = sentence?.(node, model, labStore.getState().history) ?? null;
   const held = heldSize(useHeld(model.at), (...ends) => ends.includes(node));
   const failure = known?.failure ?? live?.error;
   const opinions = opinionsOf(node, model);
@@ -62,16 +55,15 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
           {name}
         </h2>
         <p>
-          {known === undefined ? unknownSentence(node, model) : nodeSentence(known, faults, isProgram, role)}
+          {known === undefined ? (own ?? unknownSentence(node, model)) : nodeSentence(known, faults, own)}
           {held !== null && ` Its links hold ${held}.`}
         </p>
         {failure != null && <p className={styles["warning"]}>{failure}</p>}
       </header>
-      {isAlgorithm && <NodeState node={node} />}
+      {State && <State node={node} />}
       {live !== undefined && <Actions node={node} />}
       <Faults faults={faults.filter(({ kind }) => kind !== "process")} of={node} />
-      {isProgram && known !== undefined && <ProgramNode node={node} />}
-      <NodeAddresses node={node} />
+      {Facts && <Facts node={node} />}
       <Gaps node={node} until={model.at} />
       {doubts.length > 0 && (
         <Section title={`Doubted by ${doubts.length} of ${plural(opinions.length, "running node")}`}>
@@ -110,8 +102,6 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
 
 /** An imported log has processes, but says nothing of their states. */
 function unknownSentence(node: NodeId, { cluster }: SessionModel): string {
-  if (cluster?.features.includes("program") && serviceNames.some((name) => name === node))
-    return "It is a service that the lab offers to the nodes. No fault reaches it.";
   if (cluster !== null) return "Nothing is known of it at this moment.";
   return `A process of this log, with ${groupedCount(labStore.getState().history.lane(node).length)} events.`;
 }
@@ -122,6 +112,7 @@ function Actions({ node }: { readonly node: string }) {
     const links = lab?.links.filter(({ from, to }) => from === node || to === node) ?? [];
     return links.length > 0 && links.every(({ settings }) => settings.blocked);
   });
+  const { buttons } = useLab(liveKind);
   const hasDisk = useFeature("storage");
   const hasClock = useFeature("host");
   const actions = [
@@ -132,14 +123,13 @@ function Actions({ node }: { readonly node: string }) {
   ].map(of);
   return (
     <div className={cx(styles["actions"], parts["pairs"])}>
-      <ActionButtons node={node} />
-      <RequestButtons node={node} />
+      {buttons && <buttons.Actions node={node} />}
       {actions.map((action, place) => (
         // The place is the key, so that the focus stays when Isolate becomes Reconnect.
         // oxlint-disable-next-line react/no-array-index-key
         <ActionButton key={place} action={action} />
       ))}
-      <ActionButtons node={node} faults />
+      {buttons?.Faults && <buttons.Faults node={node} />}
       <Menu entries={() => nodeMenu(node)}>
         <Button variant="quiet" icon={ChevronDown}>
           {hasDisk ? "Clock, disk and more" : hasClock ? "Clock and more" : "More"}

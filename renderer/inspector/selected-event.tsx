@@ -5,6 +5,7 @@ import { conesWithGaps, gapOf } from "../../shared/trace/gaps.ts";
 import { isWritten } from "../../shared/trace/imported.ts";
 import { requestOf } from "../../shared/trace/requests.ts";
 import { openKey } from "../base/chosen-key.ts";
+import { kindIn } from "../base/kind-views.ts";
 import { conesOf, select, selectEvent, useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { EventQuestions } from "../causes/event-questions.tsx";
@@ -18,15 +19,8 @@ import { EventList } from "./event-list.tsx";
 import { EventPair } from "./event-pair.tsx";
 import { shownEvent } from "./shown-event.ts";
 import { RequestFlowSection } from "../timeline/request-flow.tsx";
-import { stepSentence } from "../kinds/algorithm/states/step-sentence.ts";
-import { runsAlgorithm } from "../../shared/kinds/algorithm/trace/session.ts";
-import { StepFacts } from "../kinds/algorithm/states/fields.tsx";
 import { SelectedGap } from "./gaps.tsx";
 import { ImportNotes } from "./import-notes.tsx";
-import { runsProgram } from "../../shared/kinds/program/trace/session.ts";
-import { ProgramStep } from "../kinds/program/step-facts.tsx";
-import { runsSystem } from "../../shared/kinds/system/trace/session.ts";
-import { SystemFacts } from "../kinds/system/facts.tsx";
 
 /** The finer levels of the timeline can count clocks only after their first frame. */
 function useRedrawAfterStory(): void {
@@ -58,8 +52,9 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
   const cones = useLab(conesOf);
   const story = useShownStory((shown) => shown.story);
   const shown = shownEvent(history, story, event);
-  const request = isWritten(event) || runsSystem(history) ? undefined : requestOf(event);
-  const isOfAlgorithm = runsAlgorithm(history) && event.node !== labLane;
+  const { markSentence, Facts, hidesClock, isSeenFromOutside } = kindIn(history).event ?? {};
+  const isOpaque = isWritten(event) || isSeenFromOutside === true;
+  const request = isOpaque ? undefined : requestOf(event);
   return (
     <article className={styles["inspector"]} aria-label="Selected event">
       <EventHeader
@@ -67,13 +62,11 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
         history={history}
         causality={causality}
         title={story === null ? undefined : shown.title}
-        sentence={isOfAlgorithm && story !== null ? stepSentence(history, event) : undefined}
+        sentence={story === null ? undefined : markSentence?.(history, event)}
       />
-      {isOfAlgorithm && <StepFacts history={history} event={event} />}
-      {runsProgram(history) && event.node !== labLane && <ProgramStep history={history} event={event} />}
-      {runsSystem(history) && <SystemFacts history={history} event={event} />}
+      {Facts && <Facts history={history} event={event} />}
       {isWritten(event) && <ImportNotes event={event} />}
-      {shown.clock !== null && !runsProgram(history) && (
+      {shown.clock !== null && !hidesClock && (
         <ClockTable events={[shown]} story={story}>
           For each node, the number of its {story === null ? "events" : "marks"} that lead here. Shift+click
           another one to compare.
@@ -81,10 +74,9 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
         </ClockTable>
       )}
       <EventQuestions event={event} />
-      {shown.mark !== undefined &&
-        ((!isWritten(event) && !runsSystem(history)) || shown.mark.events.length > 1) && (
-          <EventList title="Recorded events of this step" events={shown.mark.events} />
-        )}
+      {shown.mark !== undefined && (!isOpaque || shown.mark.events.length > 1) && (
+        <EventList title="Recorded events of this step" events={shown.mark.events} />
+      )}
       {request !== undefined && (
         <Fold title="The way of its request">
           <RequestFlowSection history={history} request={request} selected={event.id} />

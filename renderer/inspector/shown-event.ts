@@ -6,9 +6,9 @@ import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { isWritten } from "../../shared/trace/imported.ts";
 import { laneName } from "../../shared/trace/sketched.ts";
+import { kindIn } from "../base/kind-views.ts";
 import { shortName } from "../timeline/paint/paint-labels.ts";
 import { shownTimeline } from "../timeline/shown.ts";
-import { runsSystem } from "../../shared/kinds/system/trace/session.ts";
 
 export interface ShownEvent {
   readonly event: RecordedEvent;
@@ -31,14 +31,8 @@ function nameOf(history: History, story: Story | null, mark: Mark | undefined, e
       : `${story!.nameOf(fault.node)} ${fault.text}`;
   if (mark === undefined || isWritten(event)) return shortName(event, history);
   if (event.type === "lost") return "message lost";
-  if (story?.isSystem === true)
-    return `${shortName(event, history)}${event.type === "local" ? "" : event.type === "send" ? " sent" : " delivered"}`;
-  if (story?.isProgram === true)
-    return event.type === "local" ? shortName(event, history) : `${event.type} ${event.name}`;
-  if (story?.isAlgorithm === true) {
-    const cause = event.type === "send" ? event : mark.events[0]!;
-    return cause.type === "local" ? (mark.label ?? shortName(cause, history)) : `${cause.type} ${cause.name}`;
-  }
+  const own = kindIn(history).event?.markName(event, history, mark);
+  if (own !== undefined) return own;
   const answer = story?.bars.find(({ answered }) => answered === mark)?.text;
   const otherwise =
     mark.value !== null
@@ -53,7 +47,8 @@ export function shownEvent(history: History, story: Story | null, event: Recorde
   const mark = story?.markOf.get(event.id);
   const name = nameOf(history, story, mark, event);
   const lane = laneName(history, event.node);
-  const isCounted = event.node !== labLane && event.type !== "lost" && !runsSystem(history);
+  const isCounted =
+    event.node !== labLane && event.type !== "lost" && !kindIn(history).event?.isSeenFromOutside;
   return {
     event,
     mark,

@@ -6,7 +6,7 @@ import { labStore } from "../base/store.ts";
 import { openSession, pointAt } from "./open.ts";
 import styles from "./hunt.module.css";
 import { ScrollPart } from "../base/ui/scroll-part.tsx";
-import { showFirstFailure } from "../kinds/algorithm/show-violation.ts";
+import { showFirstFailure } from "../base/kind-views.ts";
 import panel from "./panel.module.css";
 import { startRun, useStudio } from "./studio.ts";
 

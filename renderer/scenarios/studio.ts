@@ -7,7 +7,7 @@ import { isPlayedInSteps } from "../../shared/trace/waits.ts";
 import { runAgreed } from "../base/allow-code.ts";
 import { type LabStore, labStore, selectedId } from "../base/store.ts";
 import { neighbourMoment, useReplay } from "../session/replay.ts";
-import { showFirstFailure } from "../kinds/algorithm/show-violation.ts";
+import { showFirstFailure } from "../base/kind-views.ts";
 import { openFromStart, openSession } from "./open.ts";
 import { createPlayer } from "./player.ts";
 import { lookAtStep, lookAway } from "./look.ts";

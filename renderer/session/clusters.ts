@@ -2,10 +2,14 @@ import type { ClusterInfo, SessionInfo } from "../../shared/contract/state.ts";
 import type { TidyPlan } from "../../shared/contract/tidy.ts";
 import { mayRunCode, showFailure, startAgreed } from "../base/allow-code.ts";
 import { confirm } from "../base/ask.ts";
+import { liveKind } from "../base/kind-views.ts";
 import { labStore, lacksCluster } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { readSessions } from "./sessions.ts";
 import { bytesText, dateText, plural } from "../base/format.ts";
+
+const usualEnding =
+  "The cluster that runs now ends; its data and its recording are kept, and it can be resumed as well.";
 
 /** Ends the running cluster and starts an earlier one again. */
 export async function resumeCluster(cluster: ClusterInfo): Promise<void> {
@@ -13,9 +17,7 @@ export async function resumeCluster(cluster: ClusterInfo): Promise<void> {
     ? ""
     : labStore.getState().lab?.joined !== undefined
       ? " The lab stops watching the joined cluster, which goes on running."
-      : labStore.getState().lab?.system !== undefined
-        ? " The servers that run now end, and their data is deleted. Their recording is kept."
-        : " The cluster that runs now ends; its data and its recording are kept, and it can be resumed as well.";
+      : ` ${liveKind().ending?.forResumed ?? usualEnding}`;
   const afresh = cluster.program ?? cluster.system?.kind;
   const yes = await confirm({
     title: `Resume the cluster of ${dateText(cluster.begunAt)}?`,

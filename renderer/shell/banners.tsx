@@ -1,7 +1,7 @@
 import { CircleOff, Unplug } from "lucide-react";
+import { kinds } from "../base/kind-views.ts";
 import { lacksCluster, useLab } from "../base/store.ts";
 import styles from "../base/ui/banner.module.css";
-import { ChangedCode } from "../kinds/algorithm/changed-code.tsx";
 
 /** Notes about the picture: it is old, it is not being recorded, or some events are still missing. */
 export function Banners() {
@@ -38,7 +38,7 @@ export function Banners() {
           <span>{trouble}</span>
         </div>
       )}
-      <ChangedCode />
+      {kinds.map(({ feature, Banner }) => Banner && <Banner key={feature} />)}
       {mode.kind === "recorded" && loading !== null && loading.last > 0 && (
         <progress
           className={styles["loading"]}

@@ -1,30 +1,15 @@
 /** What a session contains, which decides the views that it has. */
 import { useEffect, useState } from "react";
 import { shallow } from "zustand/shallow";
-import { type Feature, featureNames } from "../../shared/node/features.ts";
-import { algorithmIn } from "../../shared/kinds/algorithm/trace/session.ts";
+import { type Feature, featureNames, isAble } from "../../shared/node/features.ts";
 import { modelAt } from "../../shared/trace/model.ts";
 import { featuresOf } from "../base/features.ts";
+import { shownKind } from "../base/kind-views.ts";
 import { isSimulated, labStore, type LabStore } from "../base/store.ts";
+import type { Facts } from "../base/view.ts";
 
-/** The features of its kind of node, and further facts. An imported log may have keys, but no other feature. */
-export interface Contents extends Readonly<Record<Feature, boolean>> {
-  /** An installed lab answers questions about the session. An exported page and the site have none. */
-  readonly lab: boolean;
-  /** Nodes with their links. Logs of other programs have none. */
-  readonly cluster: boolean;
-  /** Its nodes have files. */
-  readonly files: boolean;
-  /** Keys are placed on a ring and repaired by Merkle trees, unless all of them are strong. */
-  readonly usesRing: boolean;
-  readonly usesRaft: boolean;
-  /** A cluster without these features shows its keys, or else its events, in the place of the ring. */
-  readonly lacksRing: boolean;
-  readonly lacksKeys: boolean;
-  readonly hasProperties: boolean;
-  /** Its nodes are programs or real servers. */
-  readonly foreign: boolean;
-}
+/** The general facts, and those that the session's kind of node adds. */
+export type Contents = Facts & Readonly<Record<string, boolean | undefined>>;
 
 /** Of the whole session, so that views do not come and go with the cursor. */
 export function contentsOf(state: LabStore): Contents {
@@ -37,22 +22,16 @@ export function contentsOf(state: LabStore): Contents {
       cluster && featuresOf(state).includes(feature as Feature),
     ]),
   ) as Record<Feature, boolean>;
-  const rules = model.replication?.consistency ?? {};
-  const isAllStrong = rules[""] === "strong" && !Object.values(rules).includes("eventual");
-  const { always = [], atEnd = [] } = algorithmIn(history) ?? {};
   return {
     ...has,
-    // The lab does not know what a real server holds.
-    keys: has.keys || (model.keys.size > 0 && !has.system),
+    keys: has.keys || model.keys.size > 0,
     lab: !isPage && !isSite,
     cluster,
     files: cluster && !isSimulated(state),
-    usesRing: has.ring && !isAllStrong,
-    usesRaft: model.raft.members.length > 0,
     lacksRing: cluster && !has.ring,
     lacksKeys: cluster && !has.keys,
-    foreign: has.program || has.system,
-    hasProperties: always.length + atEnd.length > 0,
+    foreign: cluster && isAble(featuresOf(state), "foreign"),
+    ...shownKind(state).factsOf?.(model, history),
   };
 }
 

@@ -1,20 +1,19 @@
-import { useState } from "react";
+import { type ComponentType, useState } from "react";
 import { closeOverlay, labStore, type Overlay, useLab } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { InputField } from "../base/ui/field.tsx";
 import { FormDialog } from "../base/ui/form.tsx";
+import { kindViews } from "../kinds/index.ts";
 import { DiskDialog } from "../storage/disk-dialog.tsx";
 import { RestartDialog } from "../storage/restart-dialog.tsx";
 import { GroupDialog, NoteDialog } from "./annotation-dialogs.tsx";
 import { Transfers } from "../transfer/transfers.tsx";
 import styles from "../base/ui/dialog-form.module.css";
 import { KeysSheet } from "./keys-sheet.tsx";
-import { kindDialogs } from "../kinds/index.ts";
 import { NewCluster } from "./new-cluster/new-cluster.tsx";
 import { Palette } from "./search/palette.tsx";
 import { Tidy } from "./tidy.tsx";
 import { dateText } from "../base/format.ts";
-import { SpeedDialog } from "../kinds/store/speed/speed-dialog.tsx";
 import { JoinCluster } from "./join-cluster.tsx";
 
 function Save() {
@@ -50,7 +49,7 @@ function Save() {
   );
 }
 
-const dialogs: Record<Exclude<Overlay, null>, () => React.ReactNode> = {
+const dialogs: Partial<Record<NonNullable<Overlay>, ComponentType>> = {
   palette: Palette,
   keys: KeysSheet,
   note: NoteDialog,
@@ -61,18 +60,17 @@ const dialogs: Record<Exclude<Overlay, null>, () => React.ReactNode> = {
   restart: RestartDialog,
   disk: DiskDialog,
   tidy: Tidy,
-  speed: SpeedDialog,
-  ...kindDialogs,
+  ...Object.fromEntries(kindViews.flatMap((kind) => Object.entries(kind.dialogs ?? {}))),
 };
 
 /** The dialog that is open, if any. */
 export function Dialogs() {
   const overlay = useLab((state) => state.overlay);
   const isPage = useLab((state) => state.isPage);
-  const Open = overlay === null ? null : dialogs[overlay];
+  const Open = overlay === null ? undefined : dialogs[overlay];
   return (
     <>
-      {Open !== null && <Open />}
+      {Open && <Open />}
       {!isPage && <Transfers />}
     </>
   );

@@ -1,5 +1,6 @@
 /** The tall column beside the timeline. It explains the selection, below whatever the person is in the middle of. */
 import { X } from "lucide-react";
+import { useKind } from "../base/kind-views.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { IconButton } from "../base/ui/button.tsx";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
@@ -9,7 +10,6 @@ import { Cards } from "../lessons/cards.tsx";
 import { useProgress } from "../lessons/progress.ts";
 import { PlayedRun } from "../scenarios/played-run.tsx";
 import { isAnswered, isExplorable, useSlides } from "../slides/store.ts";
-import { useFeature } from "../base/features.ts";
 import styles from "./inspector-column.module.css";
 
 export function InspectorColumn() {
@@ -27,10 +27,12 @@ export function InspectorColumn() {
   // Somebody who comes from a slide asks about its events, so the run stands below them.
   const hasSlides = useSlides(isExplorable);
   const isOut = useSlides(isAnswered);
-  // The cards are about keys. Algorithms, programs and servers introduce themselves.
-  const isAlgorithm = useFeature("algorithm");
-  const isForeign = useFeature("foreign");
-  const hasCards = isLive && !isAlgorithm && !isForeign && (isInCard || (!hasSelection && !isAsking));
+  // The cards are about keys. A kind with an overview introduces itself.
+  const { Overview, LiveOverview } = useKind();
+  const hasCards =
+    isLive && (Overview ?? LiveOverview) === undefined && (isInCard || (!hasSelection && !isAsking));
+  // An overview of the recording says more than the run does, so it comes first.
+  const isRunFirst = !hasSlides && Overview === undefined;
   return (
     <aside ref={column} className={styles["column"]} aria-label="Inspector" data-part="inspector">
       {isAsking && (
@@ -47,13 +49,13 @@ export function InspectorColumn() {
           <Cards />
         </div>
       )}
-      {run !== null && !hasSlides && !isAlgorithm && <PlayedRun run={run} />}
-      {(hasSelection || !(hasCards || isAsking || (run !== null && !hasSlides && !isAlgorithm))) && (
+      {run !== null && isRunFirst && <PlayedRun run={run} />}
+      {(hasSelection || !(hasCards || isAsking || (run !== null && isRunFirst))) && (
         <div>
           <Inspector />
         </div>
       )}
-      {run !== null && (hasSlides ? isOut : isAlgorithm) && <PlayedRun run={run} />}
+      {run !== null && (hasSlides ? isOut : !isRunFirst) && <PlayedRun run={run} />}
     </aside>
   );
 }

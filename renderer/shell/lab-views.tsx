@@ -9,9 +9,10 @@ import { IconButton } from "../base/ui/button.tsx";
 import { Panel } from "../base/ui/panel.tsx";
 import { Choice } from "../base/ui/toggle.tsx";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
+import type { Part, View } from "../base/view.ts";
 import styles from "./lab-views.module.css";
 import { shrink } from "./view-commands.ts";
-import { type OpenView, type Part, shownAlone, type View } from "./views.ts";
+import { type OpenView, shownAlone } from "./views.ts";
 
 const enlarge = (id: ViewId) => labStore.getState().openView(id, { isEnlarged: true });
 

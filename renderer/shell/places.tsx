@@ -1,5 +1,6 @@
 /** The place that is open, under the top bar. */
 import type { ReactNode } from "react";
+import { kindPlace, type LabParts } from "../base/kind-views.ts";
 import type { PlaceName } from "../base/places.ts";
 import { useLab } from "../base/store.ts";
 import { lazyPlace } from "../base/ui/lazy-place.tsx";
@@ -17,29 +18,18 @@ import { placeTitles } from "./view-commands.ts";
 const lab = <Lab />;
 
 const Sketch = lazyPlace("Sketch", async () => (await import("../sketch/place.tsx")).SketchPlace);
-const Algorithm = lazyPlace(
-  "Algorithm",
-  async () => (await import("../kinds/algorithm/place/place.tsx")).AlgorithmPlace,
-);
 
-const algorithm = (
-  <Algorithm
-    timeline={<TimelinePanel />}
-    inspector={<InspectorColumn />}
-    split={(name, first, second) => (
-      <Split name={name} second={second}>
-        {first}
-      </Split>
-    )}
-  />
-);
+const labParts: LabParts = {
+  timeline: <TimelinePanel />,
+  inspector: <InspectorColumn />,
+  split: (name, first, second) => (
+    <Split name={name} second={second}>
+      {first}
+    </Split>
+  ),
+};
 
-const pages: Readonly<
-  Record<
-    Exclude<PlaceName, "lab" | "sketch" | "algorithm">,
-    { readonly about: string; readonly content: ReactNode }
-  >
-> = {
+const pages: Partial<Record<PlaceName, { readonly about: string; readonly content: ReactNode }>> = {
   lessons: {
     about: "Predict what happens, watch the run, and then change one thing.",
     content: <LessonsPlace />,
@@ -64,22 +54,23 @@ const pages: Readonly<
 
 export function Places() {
   const place = useLab((state) => state.place);
+  const [own, listed] = [kindPlace(place), pages[place]];
   const page =
-    place === "lab" || place === "algorithm" ? null : place === "sketch" ? (
+    place === "sketch" ? (
       <Sketch />
-    ) : (
+    ) : listed === undefined ? null : (
       <div key={place} className={styles["page"]} data-part={place}>
         <header className={styles["head"]}>
           <h2>{placeTitles[place]}</h2>
-          <p>{pages[place].about}</p>
+          <p>{listed.about}</p>
         </header>
-        <div className={styles["body"]}>{pages[place].content}</div>
+        <div className={styles["body"]}>{listed.content}</div>
       </div>
     );
   return (
     <main className={styles["main"]} aria-label={placeTitles[place]}>
       {/* The window has one timeline at a time. */}
-      {place === "algorithm" ? algorithm : <Covered by={page}>{lab}</Covered>}
+      {own === undefined ? <Covered by={page}>{lab}</Covered> : <own.Content {...labParts} />}
     </main>
   );
 }

@@ -1,7 +1,7 @@
 import { useEffect } from "react";
 import { watchAnnotations } from "../base/session/annotations.ts";
 import { registerCommands } from "../base/commands.ts";
-import { extensions } from "../base/kind-views.ts";
+import { kinds } from "../base/kind-views.ts";
 import { useLab } from "../base/store.ts";
 import { Question } from "../base/ui/question.tsx";
 import { Toaster } from "../base/ui/toaster.tsx";
@@ -9,7 +9,6 @@ import { TooltipProvider } from "../base/ui/tooltip.tsx";
 import { scenarioCommands } from "../scenarios/commands.ts";
 import { watchRuns } from "../scenarios/studio.ts";
 import { storageOfNode } from "../actions/disk-commands.ts";
-import { requestKinds } from "../hosting/actions.ts";
 import { Banners } from "./banners.tsx";
 import { clusterCommands } from "../controls/cluster-commands.ts";
 import { faultCommands, faultsOfNode } from "../actions/fault-commands.ts";
@@ -18,7 +17,7 @@ import { transferCommands } from "../transfer/commands.ts";
 import { viewCommands } from "./view-commands.ts";
 import { CopyLink } from "./copy-link.tsx";
 import { Dialogs } from "./dialogs.tsx";
-import { registerKinds } from "../kinds/index.ts";
+import { kindViews } from "../kinds/index.ts";
 import { Places } from "./places.tsx";
 import styles from "./shell.module.css";
 import { lessonCommands } from "../lessons/commands.ts";
@@ -33,21 +32,20 @@ import { watchPresenting } from "../slides/present.ts";
 import { TransferMenu } from "../transfer/transfer-menu.tsx";
 import { watchRecordings } from "../slides/recording.ts";
 import { useSlides } from "../slides/store.ts";
-import { watchViolations } from "../kinds/algorithm/show-violation.ts";
 import { watchProofs } from "../base/shown-proof.ts";
 
-registerKinds();
+kinds.push(...kindViews);
 registerCommands([
   ...causeCommands,
   ...clusterCommands,
   ...faultCommands,
-  ...extensions.flatMap((each) => each.faults ?? []),
+  ...kinds.flatMap((each) => each.faults ?? []),
   ...lessonCommands,
   ...scenarioCommands,
   ...slideCommands,
   ...sessionCommands,
   ...transferCommands,
-  ...extensions.flatMap((each) => each.commands ?? []),
+  ...kinds.flatMap((each) => each.commands ?? []),
   ...viewCommands,
 ]);
 
@@ -55,18 +53,23 @@ registerCommands([
 function useNodeCommands(): void {
   const nodes = useLab((state) => state.lab?.nodes.map((node) => node.id).join(" ") ?? "");
   // Another algorithm or workload on the same nodes has other actions.
-  const actions = useLab(({ lab }) => JSON.stringify(lab?.cluster.algorithm ?? requestKinds(lab)));
+  const cluster = useLab(({ lab }) => JSON.stringify(lab?.cluster));
   useEffect(() => {
     const names = nodes.split(" ").filter(Boolean);
     return registerCommands(
       names.flatMap((node) => [
         ...faultsOfNode(node),
-        ...extensions.flatMap((each) => each.faultsOfNode?.(node) ?? []),
+        ...kinds.flatMap((each) => each.faultsOfNode?.(node) ?? []),
         ...storageOfNode(node),
       ]),
     );
     // oxlint-disable-next-line react/exhaustive-effect-dependencies
-  }, [nodes, actions]);
+  }, [nodes, cluster]);
+}
+
+function watchKinds(): () => void {
+  const stops = kinds.flatMap(({ watch }) => watch?.() ?? []);
+  return () => stops.forEach((stop) => stop());
 }
 
 const slideTools = (
@@ -84,7 +87,7 @@ export function Shell() {
   // A place that plays a deck of its own keeps its state below the slides.
   const isKept = useSlides(({ own }) => own !== null);
   useNodeCommands();
-  useEffect(watchViolations, []);
+  useEffect(watchKinds, []);
   useEffect(watchProofs, []);
   useEffect(watchRecordings, []);
   useEffect(watchPresenting, []);

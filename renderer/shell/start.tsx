@@ -1,12 +1,12 @@
 import "@fontsource-variable/inter";
 import "@fontsource-variable/jetbrains-mono";
+import { kinds } from "../base/kind-views.ts";
 import "../base/tokens.css";
 import "../base/global.css";
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import type { LabConnection } from "../../shared/contract/contract.ts";
 import { Shell } from "./shell.tsx";
-import { openWatchedAtStart } from "../base/algorithm.ts";
 import { handleKey } from "../base/commands.ts";
 import type { Files } from "../base/host/files.ts";
 import { exposeIdle } from "../base/idle.ts";
@@ -34,7 +34,7 @@ export function startWindow(connection: LabConnection, files: Files | null): voi
   });
   document.addEventListener("keydown", handleKey);
   releaseFocusAfterClicks();
-  openWatchedAtStart();
+  for (const { start } of kinds) start?.();
   exposeIdle(startSessionLoop(withPageRuns(connection), files));
   const { isPage, isSite } = labStore.getState();
   // These two follow their own addresses.

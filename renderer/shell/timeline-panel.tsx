@@ -1,5 +1,6 @@
 import { FilterX } from "lucide-react";
 import { hasGossip, useFeature } from "../base/features.ts";
+import { useKind } from "../base/kind-views.ts";
 import { isImported, useHasTimes, useShownAxis } from "../base/session/imported.ts";
 import { usePointed } from "../base/pointed.ts";
 import { type Detail, details } from "../base/prefs.ts";
@@ -37,12 +38,6 @@ const aboutsWithoutKeys: Readonly<Record<Detail, string>> = {
   everything: "Each recorded event",
 };
 
-const aboutsOfAlgorithm: Readonly<Record<Detail, string>> = {
-  story: "The labels of the nodes, their steps and their messages",
-  messages: "Each recorded event, on an axis of time",
-  everything: "Each recorded event, with all clocks",
-};
-
 function AxisChoice() {
   const [axis, hasTimes] = [useShownAxis(), useHasTimes()];
   const setAxis = useLab((state) => state.setAxis);
@@ -64,10 +59,10 @@ function Tools() {
   const detail = useLab((state) => state.detail);
   const setDetail = useLab((state) => state.setDetail);
   const only = usePointed((state) => state.only);
-  const [hasKeys, isAlgorithm] = [useFeature("keys"), useFeature("algorithm")];
-  const about = hasKeys ? abouts : isAlgorithm ? aboutsOfAlgorithm : aboutsWithoutKeys;
+  const [hasKeys, { timeline }] = [useFeature("keys"), useKind()];
+  const about = timeline?.levels ?? (hasKeys ? abouts : aboutsWithoutKeys);
   // Without gossip or heartbeats, the two finer levels are the same.
-  const hasFinest = [useLab(hasGossip), useFeature("system"), detail === "everything"].includes(true);
+  const hasFinest = [useLab(hasGossip), timeline?.hasHeartbeats, detail === "everything"].includes(true);
   const offered = hasFinest ? details : details.slice(0, -1);
   return (
     <>

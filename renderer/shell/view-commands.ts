@@ -1,13 +1,14 @@
 /** The commands that choose what the window shows, and how. */
 import { defaultCluster } from "../../shared/trace/cluster.ts";
 import { runCommand, type WindowCommand } from "../base/commands.ts";
+import { kindPlace } from "../base/kind-views.ts";
 import { installedPlaces, type PlaceName, places } from "../base/places.ts";
 import { details, themes } from "../base/prefs.ts";
 import { type LabStore, showsMembership } from "../base/store.ts";
 import { choose } from "../lessons/progress.ts";
 import { contentsOf } from "./contents.ts";
 import { sizeCommands } from "./sizes.ts";
-import { isOffered, openViewOf, type Part, usualViews, type View, views } from "./views.ts";
+import { isOffered, openViewOf, usualViews, views } from "./views.ts";
 
 export const placeTitles: Readonly<Record<PlaceName, string>> = {
   lab: "Lab",
@@ -55,7 +56,7 @@ export function shrink(state: LabStore): void {
 /** What Escape does now: it undoes one thing, the outermost first. Null when there is nothing to undo. */
 function escapeOf(state: LabStore): (() => void) | null {
   if (state.lecture !== "off") return () => state.setLecture("off");
-  if (state.place === "algorithm" && state.selection !== null) return () => state.select(null);
+  if (kindPlace(state.place) !== undefined && state.selection !== null) return () => state.select(null);
   if (state.place !== "lab") return null;
   if (state.enlarged !== null) return () => shrink(state);
   if (!state.hidden.views && openViewOf(state.view, contentsOf(state)) !== null) return state.closeView;
@@ -64,7 +65,7 @@ function escapeOf(state: LabStore): (() => void) | null {
 }
 
 const showCommands: readonly WindowCommand[] = views
-  .flatMap((view): (View | Part)[] => [
+  .flatMap((view) => [
     view,
     ...(view.parts ?? []).map((part) => ({ ...part, needs: [...(view.needs ?? []), ...(part.needs ?? [])] })),
   ])

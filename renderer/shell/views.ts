@@ -1,6 +1,6 @@
 /** The views of the lab, each declared once. Layout, palette, menu and lecture mode read this list. */
-import type { ComponentType } from "react";
-import type { PartName, ViewId, ViewName } from "../base/places.ts";
+import type { ViewId } from "../base/places.ts";
+import type { Content, Part, View } from "../base/view.ts";
 import { ClusterMap } from "../cluster/cluster-map.tsx";
 import { LinkMatrix } from "../cluster/link-matrix.tsx";
 import { Members } from "../cluster/members.tsx";
@@ -10,38 +10,6 @@ import { SqlPanel } from "../sql/sql-panel.tsx";
 import { StoragePanel } from "../storage/storage-panel.tsx";
 import type { Contents } from "./contents.ts";
 import { kindViews } from "../kinds/index.ts";
-
-/** Without `isLarge`, it shares the room below the timeline with two others, and has no controls. */
-type Content = ComponentType<{ readonly isLarge?: boolean }>;
-
-interface Declared {
-  readonly title: string;
-  /** The title inside a sentence: "Show the ring". */
-  readonly named: string;
-  /** More words by which the palette finds it. */
-  readonly keywords: string;
-  /** It is absent from sessions that lack one of these. */
-  readonly needs?: readonly (keyof Contents)[] | undefined;
-}
-
-export interface Part extends Declared {
-  readonly id: PartName;
-  readonly Content: Content;
-}
-
-export interface View extends Declared {
-  readonly id: ViewName;
-  /** A view with parts may have no content of its own. */
-  readonly Content?: Content;
-  /** A few words behind the title. */
-  readonly Subtitle?: ComponentType;
-  /** What stands for the content in a lecture, and among the usual views. */
-  readonly Presented?: Content;
-  /** One at a time stands beside the content while the view is open. */
-  readonly parts?: readonly Part[];
-  /** In a session with `when`, it is shown without being opened. The three of the lowest rank are. */
-  readonly usual?: { readonly when: keyof Contents; readonly rank: number };
-}
 
 const events: View = {
   id: "events",
@@ -96,7 +64,7 @@ export const views: readonly View[] = [
       },
     ],
   },
-  ...kindViews,
+  ...new Set(kindViews.flatMap((kind) => kind.views ?? [])),
   {
     id: "storage",
     title: "Storage",
@@ -108,7 +76,7 @@ export const views: readonly View[] = [
   events,
 ];
 
-export const isOffered = ({ needs = [] }: Pick<Declared, "needs">, contents: Contents): boolean =>
+export const isOffered = ({ needs = [] }: Pick<View, "needs">, contents: Contents): boolean =>
   needs.every((need) => contents[need]);
 
 const usualMax = 3;

@@ -1,7 +1,7 @@
 import type { RequestId } from "../../shared/ids.ts";
 import type { History } from "../../shared/trace/history.ts";
 import { messageFlowOf } from "../../shared/trace/requests.ts";
-import { extensions } from "../base/kind-views.ts";
+import { kinds } from "../base/kind-views.ts";
 import { describeOutcome, type Way, wayOfSteps } from "../base/request-way.ts";
 import { selectEvent } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
@@ -9,7 +9,7 @@ import { Section } from "../base/ui/event-parts.tsx";
 import styles from "./request-flow.module.css";
 
 function wayOf(history: History, request: RequestId): Way | null {
-  const own = extensions.map((each) => each.requestWay?.(history, request)).find((way) => way !== undefined);
+  const own = kinds.map((each) => each.requestWay?.(history, request)).find((way) => way !== undefined);
   if (own !== undefined) return own;
   const flow = messageFlowOf(history, request);
   return flow && wayOfSteps(history, flow, "Its messages", describeOutcome(flow));

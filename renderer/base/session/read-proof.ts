@@ -4,7 +4,7 @@ import type { SessionInfo } from "../../../shared/contract/state.ts";
 import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
 import { History } from "../../../shared/trace/history.ts";
 import { isProof, type Proof, proofOf } from "../../../shared/trace/proof.ts";
-import { isBlindSpot } from "../../../shared/kinds/system/trace/reach.ts";
+import { isLocal } from "../../../shared/trace/typed.ts";
 
 const pageEvents = 10_000;
 /** So many events around each step are kept, for what its node did in the same step. */
@@ -14,6 +14,7 @@ const reach = 100;
 export async function readProof(
   connection: LabConnection,
   { id: session, events: last }: SessionInfo,
+  hasStreams: boolean,
 ): Promise<{ readonly proof: Proof; readonly history: History } | null> {
   const page = async (after: number, limit: number): Promise<readonly RecordedEvent[]> =>
     (await connection.call("events.page", { session, after, limit }).catch(() => null))?.events ?? [];
@@ -25,9 +26,6 @@ export async function readProof(
   const subjects = new Set<string | undefined>(
     steps.flatMap(({ message, request }) => message ?? request ?? []),
   );
-  const isSystem = steps.some(
-    ({ detail }) => detail?.["client"] !== undefined && detail["body"] === undefined,
-  );
   const [first, end] = [steps[0]!.id - reach, steps.at(-1)!.id];
   const isNeeded = (event: RecordedEvent) => {
     const { id, node, name, message, request } = event;
@@ -35,9 +33,10 @@ export async function readProof(
       node === labLane ||
       name === "start" ||
       name === "role" ||
-      isBlindSpot(event) ||
-      // Between real servers, any bytes may have carried the write.
-      (isSystem && message !== undefined && first <= id && id <= end) ||
+      // These may say that the lab has missed traffic.
+      isLocal(event, "misbehaved", "limited") ||
+      // In a stream, any bytes may have carried the write.
+      (hasStreams && message !== undefined && first <= id && id <= end) ||
       subjects.has(message ?? request) ||
       steps.some((step) => step.node === node && Math.abs(step.id - id) <= reach)
     );

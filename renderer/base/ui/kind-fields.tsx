@@ -22,11 +22,12 @@ export interface KindForm {
 
 type Values = Readonly<Record<string, unknown>>;
 
-export function KindFields(props: {
-  readonly fields: KindInfo["settings"];
+export interface SettingsProps {
   readonly values: Values;
   readonly onChange: (values: Values) => void;
-}) {
+}
+
+export function KindFields(props: SettingsProps & { readonly fields: KindInfo["settings"] }) {
   return props.fields.map(({ name, about, choices, default: usual }) => {
     const value = props.values[name] ?? usual;
     const set = (next: unknown) => props.onChange({ ...props.values, [name]: next });

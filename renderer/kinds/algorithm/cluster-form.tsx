@@ -4,18 +4,13 @@ import { parseJson } from "../../../shared/text/json.ts";
 import { assumptionsOf, linkWords } from "../../../shared/kinds/algorithm/trace/assumptions.ts";
 import { InputField, SelectField } from "../../base/ui/field.tsx";
 import { Disclosure } from "../../base/ui/form.tsx";
+import type { SettingsProps } from "../../base/ui/kind-fields.tsx";
 import { Toggle } from "../../base/ui/toggle.tsx";
 import styles from "../../base/ui/dialog-form.module.css";
 
-type Values = Readonly<Record<string, unknown>>;
-
-export function AlgorithmFields(props: {
-  readonly info: AlgorithmInfo;
-  readonly values: Values;
-  readonly onChange: (values: Values) => void;
-}) {
+export function AlgorithmFields(props: SettingsProps & { readonly info: AlgorithmInfo }) {
   const { info, values } = props;
-  const options = (values["options"] ?? {}) as Values;
+  const options = (values["options"] ?? {}) as typeof values;
   const set = (name: string, value: unknown) => props.onChange({ ...values, [name]: value });
   const setOption = (name: string, value: unknown) => set("options", { ...options, [name]: value });
   return (

@@ -1,7 +1,7 @@
 /** A program's part of the dialog New cluster. The browser remembers the last choice. */
 import { useState } from "react";
 import { z } from "zod";
-import type { KindInfo, LabState } from "../../../shared/contract/state.ts";
+import type { LabState } from "../../../shared/contract/state.ts";
 import { commandText } from "../../../shared/kinds/program/command-text.ts";
 import {
   calmRate,
@@ -11,6 +11,7 @@ import {
   topologyNames,
 } from "../../../shared/kinds/program/settings.ts";
 import { readKept, writeKept } from "../../base/host/kept.ts";
+import type { Chosen } from "../../base/kind-views.ts";
 import { InputField, SelectField } from "../../base/ui/field.tsx";
 import { Problem } from "../../base/ui/form.tsx";
 import styles from "../../base/ui/dialog-form.module.css";
@@ -52,7 +53,7 @@ function problemOf({ latency, rate }: Choice): string | null {
   return rateProblem(rate);
 }
 
-export function useProgramForm(lab: LabState | null, kind: KindInfo | undefined): KindForm {
+export function useProgramForms({ lab, kind }: Chosen): Record<string, KindForm> {
   const [choice, setChoice] = useState(() => firstChoice(lab));
   const [failure, start] = useStart();
   const { command, workload, topology, latency, latencyDist, rate } = choice;
@@ -62,7 +63,7 @@ export function useProgramForm(lab: LabState | null, kind: KindInfo | undefined)
     onValue: (value: string) => setChoice({ ...choice, [name]: value }),
   });
   const settings = { command: [command], workload, topology, latency: Number(latency), latencyDist };
-  return {
+  const form: KindForm = {
     params: { kind: programKind, settings, load: Number(rate) },
     nodes: choice.nodes,
     problem: problemOf(choice),
@@ -106,6 +107,7 @@ export function useProgramForm(lab: LabState | null, kind: KindInfo | undefined)
     ),
     fields: null,
   };
+  return { [programKind]: form };
 }
 
 const optionsOf = (names: readonly string[]) => names.map((name) => [name, name] as const);

@@ -1,6 +1,8 @@
 /** A program's part of the inspector of a node: its messages, and its latest stderr. */
 import type { NodeId, TimeMs } from "../../../shared/ids.ts";
+import { serviceNames } from "../../../shared/kinds/program/settings.ts";
 import type { History } from "../../../shared/trace/history.ts";
+import type { SessionModel } from "../../../shared/trace/model.ts";
 import { groupedCount } from "../../base/format.ts";
 import { Fact, Section } from "../../base/ui/event-parts.tsx";
 import inspector from "../../base/ui/inspector.module.css";
@@ -18,10 +20,12 @@ function messageCounts(history: History, node: NodeId, cursor: TimeMs | null) {
 }
 
 export function ProgramNode({ node }: { readonly node: NodeId }) {
+  const model = useSteadyModel(250);
   const { counts, isPart } = useAtCursor(
     ({ history, cursor }) => ({ counts: messageCounts(history, node, cursor), isPart: history.isPart }),
-    [useSteadyModel(250), node],
+    [model, node],
   );
+  if (!model.nodes.has(node)) return null;
   return (
     <>
       <Section title={isPart ? "Messages in the loaded part of the recording" : "Recorded messages"}>
@@ -37,4 +41,12 @@ export function ProgramNode({ node }: { readonly node: NodeId }) {
       <LatestOutput title="Latest stderr" node={node} />
     </>
   );
+}
+
+export function describeNode(node: NodeId, { nodes }: SessionModel): string | null {
+  if (!nodes.has(node) && serviceNames.some((name) => name === node))
+    return "It is a service that the lab offers to the nodes. No fault reaches it.";
+  return nodes.get(node)?.status === "killed"
+    ? "It was killed. A restart begins with an empty memory."
+    : null;
 }

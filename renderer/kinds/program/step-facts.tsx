@@ -2,22 +2,21 @@
 import { stepOf } from "../../../shared/pictures/story/steps.ts";
 import { operationOf } from "../../../shared/trace/clients.ts";
 import { number, text } from "../../../shared/trace/detail.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
-import type { History } from "../../../shared/trace/history.ts";
+import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
 import { readableBody, sentText } from "../../../shared/kinds/program/trace/words.ts";
 import { isLocal } from "../../../shared/trace/typed.ts";
 import { groupedCount, plural } from "../../base/format.ts";
+import type { EventProps } from "../../base/kind-views.ts";
 import { Section } from "../../base/ui/event-parts.tsx";
 import inspector from "../../base/ui/inspector.module.css";
-import { Sent } from "../algorithm/states/fields.tsx";
-import styles from "../../hosting/proof.module.css";
+import { Sent } from "../../inspector/sent.tsx";
 
 function Body({ title, of }: { readonly title: string; readonly of: RecordedEvent | undefined }) {
   const [body, length] = [text(of?.detail?.["body"]), number(of?.detail?.["length"])];
   if (body === null) return null;
   return (
     <Section title={title}>
-      <pre className={styles["text"]}>{readableBody(body)}</pre>
+      <pre className={inspector["printed"]}>{readableBody(body)}</pre>
       {length !== null && (
         <p className={inspector["quiet"]}>
           Only the beginning of its {groupedCount(length)} characters is recorded.
@@ -32,7 +31,7 @@ function Logged({ logs }: { readonly logs: readonly RecordedEvent[] }) {
   const more = logs.reduce((sum, { detail }) => sum + (number(detail?.["more"]) ?? 0), 0);
   return (
     <Section title="Logged in this step">
-      <pre className={styles["text"]}>
+      <pre className={inspector["printed"]}>
         {logs.map(({ detail }) => text(detail?.["text"])?.trimEnd()).join("\n")}
       </pre>
       {more > 0 && <p className={inspector["quiet"]}>Not recorded: {plural(more, "more line")}.</p>}
@@ -40,13 +39,8 @@ function Logged({ logs }: { readonly logs: readonly RecordedEvent[] }) {
   );
 }
 
-export function ProgramStep({
-  history,
-  event,
-}: {
-  readonly history: History;
-  readonly event: RecordedEvent;
-}) {
+export function ProgramStep({ history, event }: EventProps) {
+  if (event.node === labLane) return null;
   const step = event.type === "lost" ? [] : stepOf(history, event);
   const send = event.message && history.send(event.message);
   const { asked, reply } = isLocal(event, "request", "reply") ? operationOf(history, event) : {};

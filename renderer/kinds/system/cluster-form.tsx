@@ -1,13 +1,14 @@
 /** The part of real servers in the dialog New cluster: a shipped system, or a system file. */
 import { useEffect, useEffectEvent, useState } from "react";
 import { z } from "zod";
-import type { KindInfo, LabState } from "../../../shared/contract/state.ts";
+import type { KindInfo } from "../../../shared/contract/state.ts";
 import { settingFieldsOf } from "../../../shared/kinds/system/lab/settings.ts";
 import { calmRate } from "../../../shared/kinds/program/settings.ts";
 import { isSystemFile } from "../../../shared/kinds/system/kind.ts";
 import { usualOperations } from "../../../shared/kinds/system/live-operations.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
 import { readKept, writeKept } from "../../base/host/kept.ts";
+import type { Chosen } from "../../base/kind-views.ts";
 import { labStore } from "../../base/store.ts";
 import { InputField } from "../../base/ui/field.tsx";
 import { Problem } from "../../base/ui/form.tsx";
@@ -22,6 +23,12 @@ export const systemFileKind: KindInfo = {
   features: ["system"],
   settings: [],
 };
+
+export function systemEntryOf({ system, missing }: KindInfo) {
+  const name = system?.name ?? "Your system file";
+  const label = missing === undefined ? name : `${name} (not installed)`;
+  return { group: "Real servers", label, nodes: system?.nodes.length };
+}
 
 const keptKey = "lightcone.system-file.1";
 /** The file is read when the typing has paused for this long. */
@@ -56,11 +63,7 @@ function useDescribed(path: string, onNodes: (count: string) => void): Found {
 }
 
 /** The form of the chosen kind, by its name. Empty for the other kinds. */
-export function useSystemForms(
-  lab: LabState | null,
-  chosen: KindInfo | undefined,
-  onNodes: (count: string) => void,
-): Record<string, KindForm> {
+export function useSystemForms({ lab, kind: chosen, setNodes }: Chosen): Record<string, KindForm> {
   const running = lab?.cluster.kind ?? "";
   const [path, setPath] = useState(() =>
     isSystemFile(running) ? running : readKept(keptKey, z.string(), ""),
@@ -70,7 +73,7 @@ export function useSystemForms(
   const [failure, start, setFailure] = useStart();
   const [tried, setTried] = useState("");
   const isFile = chosen === systemFileKind;
-  const described = useDescribed(isFile ? path.trim() : "", onNodes);
+  const described = useDescribed(isFile ? path.trim() : "", setNodes);
   if (chosen?.features.includes("system") !== true) return {};
   const { system, missing, mistake }: Found = isFile ? described : chosen;
   const kind = isFile ? path.trim() : chosen.name;

@@ -3,28 +3,22 @@ import { structuredLine } from "../../../shared/text/log-line.ts";
 import { bands } from "../../../shared/trace/bands.ts";
 import { clientOf } from "../../../shared/trace/clients.ts";
 import { number, text } from "../../../shared/trace/detail.ts";
-import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
-import type { History } from "../../../shared/trace/history.ts";
+import { labLane } from "../../../shared/trace/event.ts";
 import { heldAmount, heldBy } from "../../../shared/kinds/system/trace/held.ts";
 import { coneCaveat } from "../../../shared/kinds/system/trace/reach.ts";
 import { caveatOf } from "../../../shared/kinds/system/trace/sentences.ts";
 import { isHeartbeat, isPlainLine, serverOf } from "../../../shared/kinds/system/trace/session.ts";
 import { plural } from "../../base/format.ts";
+import type { EventProps } from "../../base/kind-views.ts";
 import { Fact, Section } from "../../base/ui/event-parts.tsx";
 import { Fold } from "../../base/ui/fold.tsx";
 import styles from "../../base/ui/inspector.module.css";
-import program from "../../hosting/proof.module.css";
 import { EventList } from "../../inspector/event-list.tsx";
-
-interface Props {
-  readonly history: History;
-  readonly event: RecordedEvent;
-}
 
 /** The lines that a node logged so near to an event are offered with it. */
 const nearMs = 500;
 
-function Held({ history, event }: Props) {
+function Held({ history, event }: EventProps) {
   const faults = bands(history).filter((band) => band.event === event.id || band.to === event.at);
   const [amount, sends] = [heldAmount(history, faults), faults.flatMap((band) => heldBy(history, band))];
   if (amount === null) return null;
@@ -40,9 +34,9 @@ function Held({ history, event }: Props) {
   );
 }
 
-function Logged({ event: { detail } }: Pick<Props, "event">) {
+function Logged({ event: { detail } }: Pick<EventProps, "event">) {
   const more = number(detail?.["more"]) ?? 0;
-  const raw = <pre className={program["text"]}>{text(detail?.["text"])}</pre>;
+  const raw = <pre className={styles["printed"]}>{text(detail?.["text"])}</pre>;
   const line = structuredLine(text(detail?.["text"]) ?? "");
   return (
     <Section title={`Output of ${text(detail?.["process"]) ?? "the server"}`}>
@@ -50,7 +44,7 @@ function Logged({ event: { detail } }: Pick<Props, "event">) {
         raw
       ) : (
         <>
-          <pre className={program["text"]}>
+          <pre className={styles["printed"]}>
             {[...(line.level === null ? [] : [["level", line.level]]), ...line.fields]
               .map((field) => field.join(": "))
               .join("\n")}
@@ -63,7 +57,7 @@ function Logged({ event: { detail } }: Pick<Props, "event">) {
   );
 }
 
-export function SystemFacts({ history, event }: Props) {
+export function SystemFacts({ history, event }: EventProps) {
   if (event.node === labLane) return <Held history={history} event={event} />;
   const { node, name, at, message, request } = event;
   const port = text((message && history.send(message))?.detail?.["port"]);

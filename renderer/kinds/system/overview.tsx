@@ -14,7 +14,7 @@ import { Fact } from "../../base/ui/event-parts.tsx";
 import { Fold } from "../../base/ui/fold.tsx";
 import inspector from "../../base/ui/inspector.module.css";
 import { useSteadyModel } from "../../base/use-steady-model.ts";
-import { heldSize, useHeld } from "./map.ts";
+import { heldSize, useHeld } from "../../cluster/held.ts";
 import { titleOf, usualKinds } from "../../hosting/actions.ts";
 import { Failure, LoadButton, Warnings } from "../../hosting/overview-parts.tsx";
 import { CopiedList, OwnClient } from "./addresses.tsx";

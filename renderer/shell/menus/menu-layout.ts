@@ -1,5 +1,6 @@
 /** Where each command stands in the menu bar of the desktop shell. All else about it comes from its declaration. */
 import type { MenuName } from "../../../shared/contract/bridge.ts";
+import { kindPlace, type KindViews, liveKind } from "../../base/kind-views.ts";
 import { viewIds } from "../../base/places.ts";
 import type { LabStore } from "../../base/store.ts";
 
@@ -70,9 +71,9 @@ const view: readonly Spot[] = [
 ];
 
 /** `node` is the selected one. Commands with its name exist for every node, and the palette has them all. */
-const cluster = (node: string | null, isForeign: boolean, isSystem: boolean): readonly Spot[] => [
+const cluster = (node: string | null, { hosting, streams }: Partial<KindViews>): readonly Spot[] => [
   "cluster.new",
-  ...(isForeign ? ["cluster.again"] : []),
+  ...(hosting ? ["cluster.again"] : []),
   "cluster.resume",
   "cluster.join",
   "cluster.unjoin",
@@ -103,7 +104,7 @@ const cluster = (node: string | null, isForeign: boolean, isSystem: boolean): re
     "partition.halves",
     "partition.majorities-ring",
     ...(node === null ? [] : [`partition.*.${node}`]),
-    ...(isSystem ? ["fault.reset", "network.reset"] : []),
+    ...(streams ? ["fault.reset", "network.reset"] : []),
     "-",
     "node.reconnect",
     named("link.reconnect", "Reconnect the selected link"),
@@ -200,13 +201,9 @@ export function menuLayout({ place, slides, selection, lab }: LabStore): Record<
   const start = isSketch && slides !== "shown" ? "sketch.present" : named("lecture", "Lecture mode");
   return {
     File: [named("session.open", "Recordings"), "tidy", "-", ...file],
-    Edit: isSketch || place === "algorithm" ? [`${place}.undo`, `${place}.redo`] : ["undo", "redo"],
+    Edit: isSketch || kindPlace(place) ? [`${place}.undo`, `${place}.redo`] : ["undo", "redo"],
     View: view,
-    Cluster: cluster(
-      selection?.kind === "node" ? selection.node : null,
-      (lab?.program ?? lab?.system) !== undefined,
-      lab?.system !== undefined,
-    ),
+    Cluster: cluster(selection?.kind === "node" ? selection.node : null, liveKind({ lab })),
     Timeline: timeline,
     Lessons: lessons,
     Sketch: sketch,

@@ -1,9 +1,8 @@
 import { useEffect, useState } from "react";
-import { isAlgorithmFile } from "../../../shared/kinds/algorithm/settings.ts";
 import type { CommandParams } from "../../../shared/contract/contract.ts";
 import type { KindInfo, LabState } from "../../../shared/contract/state.ts";
-import { isSystemFile } from "../../../shared/kinds/system/kind.ts";
 import { defaultCluster } from "../../../shared/trace/cluster.ts";
+import { type Chosen, kinds as declared, kindWith, liveKind } from "../../base/kind-views.ts";
 import { closeOverlay, labStore, lacksCluster, useLab } from "../../base/store.ts";
 import { InputField, SelectField } from "../../base/ui/field.tsx";
 import { storageDefaults } from "../../../shared/contract/storage.ts";
@@ -12,11 +11,8 @@ import { type StorageForm, StorageFields } from "../../storage/storage-fields.ts
 import { offerBack } from "../../session/clusters.ts";
 import { plural } from "../../base/format.ts";
 import styles from "../../base/ui/dialog-form.module.css";
-import { useKindForms } from "../../kinds/index.ts";
 import { countProblem } from "./count.ts";
-import { KindFields, type KindForm } from "../../base/ui/kind-fields.tsx";
-import { AlgorithmFields } from "../../kinds/algorithm/cluster-form.tsx";
-import { systemFileKind } from "../../kinds/system/cluster-form.tsx";
+import { KindFields, type KindForm, type SettingsProps } from "../../base/ui/kind-fields.tsx";
 
 /** The storage settings of the present nodes, as a start for the form. */
 function storageOf(lab: LabState | null): StorageForm {
@@ -33,6 +29,28 @@ function progressText(lab: LabState | null, before: string | undefined, count: n
   return `${running} of ${plural(count, "node")} started`;
 }
 
+const choiceOf = ({ features }: KindInfo) => kindWith(features).newCluster;
+
+const ownFilesOf = (listed: readonly KindInfo[]) =>
+  new Set(listed.flatMap((kind) => choiceOf(kind)?.ownFile ?? []));
+
+const entryOf = (kind: KindInfo) =>
+  choiceOf(kind)?.entryOf?.(kind) ?? { group: "Keys and values", label: kind.name };
+
+/** The entry of the running cluster, and its settings. A user's file that has no entry is started elsewhere. */
+function presentOf(lab: LabState | null): Partial<LabState["cluster"]> {
+  const { isOwnFile, ownFile } = liveKind({ lab }).newCluster ?? {};
+  if (isOwnFile?.(lab?.cluster.kind ?? "") !== true) return lab?.cluster ?? {};
+  return ownFile === undefined ? {} : { ...lab?.cluster, kind: ownFile.name };
+}
+
+/** The forms of all kinds, so that each keeps what was typed while another one is chosen. */
+const useForms = (chosen: Chosen): Partial<Record<string, KindForm>> =>
+  // The list of kinds never changes, and so the hooks keep their order.
+  Object.fromEntries(
+    declared.flatMap(({ newCluster }) => Object.entries(newCluster?.useForms?.(chosen) ?? {})),
+  );
+
 /** Empty until the lab has answered. */
 function useKinds(): readonly KindInfo[] {
   const [kinds, setKinds] = useState<readonly KindInfo[]>([]);
@@ -40,41 +58,27 @@ function useKinds(): readonly KindInfo[] {
     void labStore
       .getState()
       .run("kind.list", {})
-      .then(({ kinds: listed } = { kinds: [] }) =>
-        setKinds(listed.some(({ system }) => system) ? [...listed, systemFileKind] : listed),
-      );
+      .then(({ kinds: listed } = { kinds: [] }) => setKinds([...listed, ...ownFilesOf(listed)]));
   }, []);
   return kinds;
-}
-
-function groupOf({ algorithm, workloads, features }: KindInfo): string {
-  if (features.includes("system")) return "Real servers";
-  return algorithm !== undefined
-    ? "Algorithms"
-    : workloads === undefined
-      ? "Keys and values"
-      : "Any language";
-}
-
-function labelOf(kind: KindInfo): string {
-  const { name, algorithm, workloads, system, missing } = kind;
-  if (kind === systemFileKind) return "Your system file";
-  if (system !== undefined) return missing === undefined ? system.name : `${system.name} (not installed)`;
-  return algorithm?.name ?? (workloads === undefined ? name : "Your program");
 }
 
 /** Until the lab has listed the kinds, the chosen one stands alone. */
 function KindOptions({ kinds, chosen }: { readonly kinds: readonly KindInfo[]; readonly chosen: string }) {
   if (kinds.length === 0) return <option>{chosen}</option>;
-  return [...Map.groupBy(kinds, groupOf)].map(([label, group]) => (
+  return [...Map.groupBy(kinds, (kind) => entryOf(kind).group)].map(([label, group]) => (
     <optgroup key={label} label={label}>
       {group.map((kind) => (
         <option key={kind.name} value={kind.name}>
-          {labelOf(kind)}
+          {entryOf(kind).label}
         </option>
       ))}
     </optgroup>
   ));
+}
+
+function Settings({ kind, ...props }: SettingsProps & { readonly kind: KindInfo }) {
+  return choiceOf(kind)?.settingsOf?.(kind, props) ?? <KindFields fields={kind.settings} {...props} />;
 }
 
 const start = async (params: CommandParams<"cluster.new">) =>
@@ -87,30 +91,22 @@ export function NewCluster() {
   const isSite = useLab((state) => state.isSite);
   const [nodes, setNodes] = useState(String(lab?.nodes.length ?? 5));
   const kinds = useKinds();
-  // A user's algorithm is not among the kinds: the place Algorithm starts it.
-  const present = isAlgorithmFile(lab?.cluster.kind) ? undefined : lab?.cluster;
-  const [chosen, setChosen] = useState(
-    isSystemFile(present?.kind ?? "") ? systemFileKind.name : (present?.kind ?? defaultCluster.kind),
-  );
-  const [settings, setSettings] = useState(present?.settings ?? {});
+  const present = presentOf(lab);
+  const [chosen, setChosen] = useState(present.kind ?? defaultCluster.kind);
+  const [settings, setSettings] = useState(present.settings ?? {});
   const kind = kinds.find(({ name }) => name === chosen);
   const hasStorage =
-    !isSite && (kind?.features ?? present?.features ?? defaultCluster.features).includes("storage");
+    !isSite && (kind?.features ?? present.features ?? defaultCluster.features).includes("storage");
   const [storage, setStorage] = useState<StorageForm>(() => storageOf(lab));
   const [busy, setBusy] = useState(false);
   const [before] = useState(lab?.cluster.name);
   const [isFirst] = useState(() => lacksCluster(labStore.getState()));
   const count = Number(nodes);
-  const forms = useKindForms(lab, count, kind, setNodes);
+  const forms = useForms({ lab, kind, nodes: count, setNodes });
   const form: KindForm = forms[chosen] ?? {
     params: { kind: chosen, settings },
     hint: kind?.about,
-    fields:
-      kind?.algorithm === undefined ? (
-        kind && <KindFields fields={kind.settings} values={settings} onChange={setSettings} />
-      ) : (
-        <AlgorithmFields key={chosen} info={kind.algorithm} values={settings} onChange={setSettings} />
-      ),
+    fields: kind && <Settings key={chosen} kind={kind} values={settings} onChange={setSettings} />,
   };
   const problem = countProblem(count) ?? form.problem ?? null;
   const submit = async () => {
@@ -137,9 +133,8 @@ export function NewCluster() {
             ? "The lab stops watching the joined cluster, and starts one of its own. The joined nodes go on running, and the lab’s faults on them end. The recording is kept."
             : isFirst
               ? "Each node is a process on this machine. What you have opened stays under Recordings."
-              : lab?.system !== undefined
-                ? "These servers end, and their data is deleted. Their recording stays under Recordings."
-                : "This cluster ends and a fresh one starts. Its data and its recording are kept: it can be resumed under Recordings."}
+              : (liveKind({ lab }).ending?.forNew ??
+                "This cluster ends and a fresh one starts. Its data and its recording are kept: it can be resumed under Recordings.")}
       </p>
       <SelectField
         label="Kind of node"
@@ -148,7 +143,7 @@ export function NewCluster() {
           setChosen(next);
           setSettings({});
           const own = kinds.find(({ name }) => name === next);
-          setNodes(forms[next]?.nodes ?? String((own?.algorithm ?? own?.system)?.nodes.length ?? nodes));
+          setNodes(forms[next]?.nodes ?? String((own && entryOf(own).nodes) ?? nodes));
         }}
       >
         <KindOptions kinds={kinds} chosen={chosen} />

@@ -17,6 +17,7 @@ import { firstSight } from "../../../shared/trace/highlights.ts";
 import { sentenceOf } from "../../../shared/trace/sentences.ts";
 import { describeTime } from "../../../shared/trace/times.ts";
 import { useFeature } from "../../base/features.ts";
+import { shownKind } from "../../base/kind-views.ts";
 import { useByHand } from "../../base/pointed.ts";
 import { useAnnotations } from "../../base/session/annotations.ts";
 import {
@@ -31,8 +32,6 @@ import { Aloud } from "../../base/ui/aloud.tsx";
 import { useSize } from "../../base/ui/use-size.ts";
 import type { LevelProps } from "../event-diagram.tsx";
 import { useTokens } from "../paint/use-tokens.ts";
-import { listed } from "../../../shared/text/listed.ts";
-import { presentActions } from "../../kinds/algorithm/actions/actions.ts";
 import { handleOf, type Stage } from "./controls.ts";
 import { attachGestures } from "./gestures.ts";
 import { importTypeSizeOf, type Scene, sceneOf, spanOf, typeSizeOf } from "./scene.ts";
@@ -239,19 +238,13 @@ export function StoryStage({
 function Empty({ waitsFor }: { readonly waitsFor: string | null }) {
   const isLive = useLab((state) => isGoingOn(state) && state.cursor === null);
   const isUnfolding = useLab((state) => state.unfolding);
-  useLab((state) => state.lab?.cluster.algorithm);
-  const buttons = presentActions().flatMap(({ label, isFault }) => (isFault ? [] : label));
-  const isProgram = useFeature("program");
-  const [isSystem, hasKeys] = [useFeature("system"), useFeature("keys")];
-  const coming = isSystem
-    ? "Roles, operations and messages will appear here. Heartbeats are folded."
-    : hasKeys
+  const own = useLab((state) => shownKind(state).timeline?.invitation(state.lab));
+  const [isProgram, hasKeys] = [useFeature("program"), useFeature("keys")];
+  const coming =
+    own ??
+    (hasKeys
       ? "A write will appear here, with the messages that carry it."
-      : buttons.length > 0
-        ? `Press ${listed(buttons.slice(0, 3), "or")} in the bar above. The step will appear here, with its messages.`
-        : isProgram
-          ? "Requests will appear here as bars, with the messages of the nodes."
-          : "The messages of the nodes will appear here.";
+      : "The messages of the nodes will appear here.");
   const isAlgorithm = useFeature("algorithm");
   if (isUnfolding) return null;
   return (

@@ -3,6 +3,7 @@
  * declared once here, for the lab's bar, the node's inspector and menu, and the palette.
  */
 import { create } from "zustand";
+import type { LabState } from "../../../../shared/contract/state.ts";
 import type { AlgorithmRequest } from "../../../../shared/kinds/algorithm/settings.ts";
 import type { AlgorithmInfo } from "../../../../shared/kinds/algorithm/types.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
@@ -73,12 +74,15 @@ function algorithmActions({ actions, hasTraitor }: AlgorithmInfo, nodeCount: num
 }
 
 /** Those of the running cluster; none unless it runs an algorithm. */
-export function presentActions(): AlgorithmAction[] {
-  const { lab } = labStore.getState();
+export function presentActions(lab: LabState | null = labStore.getState().lab): AlgorithmAction[] {
   return lab?.cluster.algorithm === undefined
     ? []
     : algorithmActions(lab.cluster.algorithm, lab.nodes.length);
 }
+
+/** The words on the buttons that are not faults. */
+export const actionLabels = (lab?: LabState | null): string[] =>
+  presentActions(lab).flatMap(({ label, isFault }) => (isFault ? [] : label));
 
 export const isOfferedBy = ({ nodes }: AlgorithmAction, node: string): boolean =>
   nodes?.includes(node) !== false;

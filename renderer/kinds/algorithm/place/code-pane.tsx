@@ -1,14 +1,10 @@
 /** The left side of the place: files, and the code. */
 import { ChevronDown, FileCode, FolderOpen } from "lucide-react";
 import { useLayoutEffect, useRef } from "react";
-import {
-  openAlgorithm,
-  type ShippedAlgorithm,
-  slots,
-  useShippedAlgorithms,
-} from "../../../base/algorithm.ts";
+import { openAlgorithm, slots, useShippedAlgorithms } from "../../../base/algorithm.ts";
 import { commandItem, runCommand } from "../../../base/commands.ts";
 import { plural } from "../../../base/format.ts";
+import type { Example } from "../../../base/kind-views.ts";
 import { labStore, useLab } from "../../../base/store.ts";
 import { Button } from "../../../base/ui/button.tsx";
 import { Menu, type MenuEntry } from "../../../base/ui/menu.tsx";
@@ -19,7 +15,7 @@ import styles from "./place.module.css";
 import { RealButton } from "./real.tsx";
 import { type Opened, useAlgorithm } from "./store.ts";
 
-function openEntries(shipped: readonly ShippedAlgorithm[]): readonly MenuEntry[] {
+function openEntries(shipped: readonly Example[]): readonly MenuEntry[] {
   const state = labStore.getState();
   const { opened } = useAlgorithm.getState();
   const watched = state.lab?.studio.algorithm;

@@ -1,9 +1,10 @@
 /** The ways in which the place runs an algorithm. Each puts its runs on the timeline with `showRun`. */
 import type { ComponentType } from "react";
+import type { LabParts } from "../../../base/kind-views.ts";
 import { play } from "../by-hand/stepping.ts";
 import { HandTools } from "../by-hand/tools.tsx";
 import { HandView } from "../by-hand/view.tsx";
-import { type LabParts, RunTools, RunView } from "./run-mode.tsx";
+import { RunTools, RunView } from "./run-mode.tsx";
 import { runChecked } from "./running.ts";
 import { useAlgorithm } from "./store.ts";
 

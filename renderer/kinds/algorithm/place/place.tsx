@@ -2,6 +2,7 @@
 import { useLayoutEffect } from "react";
 import { useAlgorithmDoor } from "../../../base/algorithm.ts";
 import { registerCommands } from "../../../base/commands.ts";
+import type { LabParts } from "../../../base/kind-views.ts";
 import { handEntries } from "../by-hand/commands.ts";
 import { useHidesCode } from "../by-hand/store.ts";
 import { drawn } from "../../../base/idle.ts";
@@ -11,7 +12,6 @@ import { CodePane } from "./code-pane.tsx";
 import { algorithmCommands } from "./commands.ts";
 import { takeWish } from "./opening.ts";
 import styles from "./place.module.css";
-import type { LabParts } from "./run-mode.tsx";
 import { RunPane } from "./run-pane.tsx";
 import { pointAtOutcome } from "./running.ts";
 import { enterRun } from "./shown-run.ts";

@@ -1,7 +1,8 @@
 /** The mode Run: its buttons, and its timeline with the verdict and the inspector below it. */
 import { Crosshair, Dices, Play } from "lucide-react";
-import { type ReactNode, useId, useState } from "react";
+import { useId, useState } from "react";
 import { runCommand } from "../../../base/commands.ts";
+import type { LabParts } from "../../../base/kind-views.ts";
 import { useLab } from "../../../base/store.ts";
 import { Button, IconButton } from "../../../base/ui/button.tsx";
 import { EmptyState } from "../../../base/ui/empty-state.tsx";
@@ -16,13 +17,6 @@ import { chooseScenario, runWith } from "./running.ts";
 import { useAlgorithm } from "./store.ts";
 
 /** The parts of the Lab that the place shows too. */
-export interface LabParts {
-  readonly timeline: ReactNode;
-  readonly inspector: ReactNode;
-  /** Lays out two parts with a border that can be dragged. */
-  readonly split: (name: "code" | "verdict", first: ReactNode, second: ReactNode) => ReactNode;
-}
-
 function Seed() {
   const seed = useAlgorithm((state) => state.seed);
   const id = useId();

@@ -1,6 +1,7 @@
 /** The right side of the place: the buttons, the assumptions, and the view of the mode. */
 import { Ellipsis, FileCode, ShieldQuestion, TriangleAlert } from "lucide-react";
 import { commandItem, runCommand } from "../../../base/commands.ts";
+import type { LabParts } from "../../../base/kind-views.ts";
 import { labStore, useLab } from "../../../base/store.ts";
 import { Button } from "../../../base/ui/button.tsx";
 import { EmptyState } from "../../../base/ui/empty-state.tsx";
@@ -12,7 +13,6 @@ import { modeNamed, modes } from "./modes.tsx";
 import { agree } from "./opening.ts";
 import styles from "./place.module.css";
 import { Progress } from "./progress.tsx";
-import type { LabParts } from "./run-mode.tsx";
 import { runWith } from "./running.ts";
 import { useAlgorithm } from "./store.ts";
 

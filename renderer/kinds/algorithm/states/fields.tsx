@@ -10,16 +10,16 @@ import {
   snapshotBefore,
 } from "../../../../shared/kinds/algorithm/trace/states.ts";
 import { number, text } from "../../../../shared/trace/detail.ts";
-import type { Detail, RecordedEvent } from "../../../../shared/trace/event.ts";
+import { type Detail, labLane, type RecordedEvent } from "../../../../shared/trace/event.ts";
 import type { History } from "../../../../shared/trace/history.ts";
 import { isLocal } from "../../../../shared/trace/typed.ts";
-import { messageText } from "../../../../shared/trace/words.ts";
 import { plural } from "../../../base/format.ts";
-import { selectEvent } from "../../../base/store.ts";
+import type { EventProps } from "../../../base/kind-views.ts";
 import { Aloud } from "../../../base/ui/aloud.tsx";
-import { Fact, Link, Section } from "../../../base/ui/event-parts.tsx";
+import { Fact, Section } from "../../../base/ui/event-parts.tsx";
 import { Fold } from "../../../base/ui/fold.tsx";
 import inspector from "../../../base/ui/inspector.module.css";
+import { Sent } from "../../../inspector/sent.tsx";
 import { LabelChip, Value } from "./parts.tsx";
 import styles from "./states.module.css";
 import { useMoment } from "../../../base/use-moment.ts";
@@ -30,7 +30,7 @@ const rowsMax = 40;
 function Rows({ fields }: { readonly fields: readonly Field[] }) {
   return (
     <>
-      <dl className={styles["fields"]}>
+      <dl className={inspector["fields"]}>
         {fields.slice(0, rowsMax).map(({ path, before, after, isChanged }, index) => (
           <Fact key={index} name={path}>
             {isChanged && (
@@ -91,7 +91,8 @@ function fieldsOf(history: History, step: readonly RecordedEvent[]): Field[] {
 }
 
 /** The step that an event belongs to: what began it, the handler that ran, and what that changed and sent. */
-export function StepFacts({ history, event }: { readonly history: History; readonly event: RecordedEvent }) {
+export function StepFacts({ history, event }: EventProps) {
+  if (event.node === labLane) return null;
   if (event.type === "lost")
     return <Values title={`Body of ${event.name}`} of={history.send(event.message!)?.detail ?? {}} />;
   const step = stepOf(history, event);
@@ -126,43 +127,12 @@ function Printed({ events }: { readonly events: readonly RecordedEvent[] }) {
   if (events.length === 0) return null;
   return (
     <Section title="Printed">
-      <dl className={styles["fields"]}>
+      <dl className={inspector["fields"]}>
         {events.slice(0, rowsMax).map(({ id, detail }) => (
           <Fact key={id} name={`line ${number(detail?.["line"]) ?? "?"}`}>
             <Value of={text(detail?.["text"]) ?? ""} most={1_000} />
           </Fact>
         ))}
-      </dl>
-    </Section>
-  );
-}
-
-/** Each leads to its arrival or its loss. */
-export function Sent({
-  history,
-  sends,
-  wordsOf = messageText,
-}: {
-  readonly history: History;
-  readonly sends: readonly RecordedEvent[];
-  readonly wordsOf?: typeof messageText;
-}) {
-  if (sends.length === 0) return null;
-  return (
-    <Section title="Sent">
-      <dl className={styles["fields"]}>
-        {sends.slice(0, rowsMax).map((send) => {
-          const end = history.receives(send.message!)[0] ?? history.lost(send.message!);
-          const words = wordsOf(send, 120);
-          return (
-            <Fact key={send.id} name={`to ${send.peer ?? "a node"}`}>
-              {end === undefined ? words : <Link onClick={() => selectEvent(end.id)}>{words}</Link>}
-              {end?.type !== "receive" && (
-                <span className={styles["absent"]}> {end ? "lost" : "not arrived"}</span>
-              )}
-            </Fact>
-          );
-        })}
       </dl>
     </Section>
   );

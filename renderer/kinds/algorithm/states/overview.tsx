@@ -15,7 +15,7 @@ import { type Detail, labLane } from "../../../../shared/trace/event.ts";
 import { type History, timeOrder } from "../../../../shared/trace/history.ts";
 import { sentenceOf } from "../../../../shared/trace/sentences.ts";
 import { valueText } from "../../../../shared/trace/words.ts";
-import { presentActions } from "../actions/actions.ts";
+import { actionLabels } from "../actions/actions.ts";
 import { isSimulated, selectEvent, useLab } from "../../../base/store.ts";
 import { Link, Section } from "../../../base/ui/event-parts.tsx";
 import inspector from "../../../base/ui/inspector.module.css";
@@ -33,7 +33,7 @@ export function AlgorithmOverview() {
   if (info === null) return null;
   const violation = violationsIn(history).findLast((each) => each.at <= at);
   const mistake = mistakesIn(history).findLast((each) => each.at <= at);
-  const buttons = isLive ? presentActions().flatMap(({ label, isFault }) => (isFault ? [] : label)) : [];
+  const buttons = isLive ? actionLabels() : [];
   const changes = changesOf(info, clusterIn(history).settings);
   return (
     <article className={inspector["inspector"]} aria-label="Algorithm">

@@ -1,12 +1,15 @@
 /** The states of all nodes of an algorithm at one moment, side by side. */
 import { Table2 } from "lucide-react";
 import { type RefObject, useEffect } from "react";
+import type { NodeId } from "../../../../shared/ids.ts";
 import { isSameJson } from "../../../../shared/text/canonical.ts";
 import {
+  nodeAt,
   type NodeAt,
   type Snapshot,
   snapshotBefore,
 } from "../../../../shared/kinds/algorithm/trace/states.ts";
+import { inOwnOrder } from "../../../../shared/trace/cluster.ts";
 import type { Detail, Json } from "../../../../shared/trace/event.ts";
 import { timeOrder } from "../../../../shared/trace/history.ts";
 import { valueText } from "../../../../shared/trace/words.ts";
@@ -16,7 +19,10 @@ import { EmptyState } from "../../../base/ui/empty-state.tsx";
 import { useScrollFocus } from "../../../base/ui/use-scroll-focus.ts";
 import { Standing, Value } from "./parts.tsx";
 import styles from "./states.module.css";
-import { nodesAt, useMoment } from "../../../base/use-moment.ts";
+import { type Moment, useMoment } from "../../../base/use-moment.ts";
+
+const nodesAt = ({ history, upTo }: Moment): NodeAt[] =>
+  inOwnOrder<NodeId>(history, history.lanes).map((node) => nodeAt(history, node, upTo));
 
 type Part = "state" | "disk";
 

@@ -1,7 +1,8 @@
 /** The store's part of the dialog New cluster: quorum, consistency, failure detection and replication. */
 import { useState } from "react";
-import { type LabState, presets } from "../../../../shared/contract/state.ts";
+import { presets } from "../../../../shared/contract/state.ts";
 import { membershipPresets } from "../../../../shared/kinds/store/membership/presets.ts";
+import type { Chosen } from "../../../base/kind-views.ts";
 import { InputField, SelectField } from "../../../base/ui/field.tsx";
 import type { KindForm } from "../../../base/ui/kind-fields.tsx";
 import { quorumHint, quorumProblem } from "./quorum.ts";
@@ -16,8 +17,9 @@ const presetLabels: Record<Preset, string> = {
   classroom: "classroom: slow enough to watch",
 };
 
-/** `lab` has the settings to begin with. */
-export function useStoreForm(lab: LabState | null, nodes: number): KindForm {
+export function useStoreForms({ lab: running, nodes }: Chosen): { store: KindForm } {
+  // Only a running store has settings to begin with.
+  const lab = running?.cluster.kind === undefined ? running : null;
   const [preset, setPreset] = useState<Preset>(lab?.cluster.preset ?? "lab");
   const [quorum, setQuorum] = useState({
     n: String(lab?.cluster.n ?? 3),
@@ -26,7 +28,7 @@ export function useStoreForm(lab: LabState | null, nodes: number): KindForm {
   });
   const [replication, setReplication] = useState(firstReplication);
   const numbers = { n: Number(quorum.n), r: Number(quorum.r), w: Number(quorum.w) };
-  return {
+  const store: KindForm = {
     params: { ...numbers, preset, replication: settingsFrom(replication) },
     problem: quorumProblem(numbers) ?? replicationProblem(replication),
     hint:
@@ -63,4 +65,5 @@ export function useStoreForm(lab: LabState | null, nodes: number): KindForm {
       </>
     ),
   };
+  return { store };
 }

@@ -1,12 +1,13 @@
 import { expect, it } from "vitest";
 import { factsOf } from "../../../../renderer/cluster/node-facts.ts";
-import { describeAlarm, withRoles } from "../../../../renderer/kinds/system/map.ts";
+import { describeAlarm, rolesAt } from "../../../../renderer/kinds/system/map.ts";
 import { modelAt } from "../../../../shared/trace/model.ts";
 import { SystemRun } from "../../../shared/pictures/story/system-run.ts";
 
 function captionOf({ history }: SystemRun): string | null {
   const nodes = factsOf(modelAt(history, null), [], new Map());
-  return describeAlarm(withRoles(nodes, history, history.last, new Map()));
+  const marksOf = rolesAt({ history, at: history.last, upTo: null, held: new Map() });
+  return describeAlarm(nodes.map((node) => ({ ...node, ...marksOf(node) })));
 }
 
 it("has a bypass in the caption, unless two nodes lead", () => {

@@ -1,0 +1,32 @@
+/** The part of their declarations that programs and real servers share. */
+import type { Hosting, KindViews } from "../base/kind-views.ts";
+import { labStore } from "../base/store.ts";
+import type { View } from "../base/view.ts";
+import { hostingCommands, requestCommandsOf, requestMenu } from "./actions.ts";
+import { AgainButton, RequestButtons } from "./buttons.tsx";
+import { RequestsView } from "./views.tsx";
+
+export const requestsView: View<never> = {
+  id: "requests",
+  title: "Requests",
+  named: "the requests",
+  keywords: "program clients answers replies workload",
+  needs: ["foreign"],
+  usual: { when: "foreign", rank: 2 },
+  Content: RequestsView,
+};
+
+export function hostedViews(hosting: Hosting) {
+  const requests = () => hosting.requestsOf(labStore.getState().lab);
+  return {
+    hosting,
+    commands: hostingCommands,
+    faultsOfNode: (node) => requestCommandsOf(node, requests()),
+    nodeMenu: (node) => requestMenu(node, requests()),
+    buttons: {
+      hasActions: (lab) => hosting.requestsOf(lab).length > 0,
+      Actions: RequestButtons,
+      Last: AgainButton,
+    },
+  } satisfies Partial<KindViews>;
+}

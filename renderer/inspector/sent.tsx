@@ -1,0 +1,40 @@
+/** The messages that a step sent, as a part of the inspector. */
+import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { History } from "../../shared/trace/history.ts";
+import { messageText } from "../../shared/trace/words.ts";
+import { selectEvent } from "../base/store.ts";
+import { Fact, Link, Section } from "../base/ui/event-parts.tsx";
+import styles from "../base/ui/inspector.module.css";
+
+const rowsMax = 40;
+
+/** Each leads to its arrival or its loss. */
+export function Sent({
+  history,
+  sends,
+  wordsOf = messageText,
+}: {
+  readonly history: History;
+  readonly sends: readonly RecordedEvent[];
+  readonly wordsOf?: typeof messageText;
+}) {
+  if (sends.length === 0) return null;
+  return (
+    <Section title="Sent">
+      <dl className={styles["fields"]}>
+        {sends.slice(0, rowsMax).map((send) => {
+          const end = history.receives(send.message!)[0] ?? history.lost(send.message!);
+          const words = wordsOf(send, 120);
+          return (
+            <Fact key={send.id} name={`to ${send.peer ?? "a node"}`}>
+              {end === undefined ? words : <Link onClick={() => selectEvent(end.id)}>{words}</Link>}
+              {end?.type !== "receive" && (
+                <span className={styles["absent"]}> {end ? "lost" : "not arrived"}</span>
+              )}
+            </Fact>
+          );
+        })}
+      </dl>
+    </Section>
+  );
+}

@@ -1,0 +1,134 @@
+/** What algorithms add to the window. */
+import { isAlgorithmFile } from "../../../shared/kinds/algorithm/settings.ts";
+import { labelTone } from "../../../shared/kinds/algorithm/story/labels.ts";
+import { algorithmIn } from "../../../shared/kinds/algorithm/trace/session.ts";
+import { nodeAt } from "../../../shared/kinds/algorithm/trace/states.ts";
+import { listed } from "../../../shared/text/listed.ts";
+import { openAlgorithm } from "../../base/algorithm.ts";
+import type { Example, KindViews, MapMoment, NodeMarks } from "../../base/kind-views.ts";
+import type { ShownNode } from "../../base/nodes.ts";
+import { labStore } from "../../base/store.ts";
+import { lazyPlace } from "../../base/ui/lazy-place.tsx";
+import type { View } from "../../base/view.ts";
+import { shortName } from "../../timeline/paint/paint-labels.ts";
+import { ActionButtons } from "./actions/action-buttons.tsx";
+import { actionLabels, algorithmCommandsOf, algorithmMenu } from "./actions/actions.ts";
+import { ArgumentDialog } from "./actions/argument-dialog.tsx";
+import { ChangedCode } from "./changed-code.tsx";
+import { AlgorithmFields } from "./cluster-form.tsx";
+import { showFirstFailure, watchViolations } from "./show-violation.ts";
+import { NodeState, StepFacts } from "./states/fields.tsx";
+import { AlgorithmOverview } from "./states/overview.tsx";
+import { PropertiesView } from "./states/properties-view.tsx";
+import { StatesSubtitle, StatesView } from "./states/states-view.tsx";
+import { stepSentence } from "./states/step-sentence.ts";
+
+const views: readonly View<"hasProperties">[] = [
+  {
+    id: "states",
+    title: "States",
+    named: "the states of the nodes",
+    keywords: "algorithm variables fields table",
+    needs: ["algorithm"],
+    usual: { when: "algorithm", rank: 2 },
+    Subtitle: StatesSubtitle,
+    Content: StatesView,
+  },
+  {
+    id: "properties",
+    title: "Properties",
+    named: "the properties",
+    keywords: "algorithm invariants always verdict",
+    needs: ["hasProperties"],
+    usual: { when: "hasProperties", rank: 3 },
+    Content: PropertiesView,
+  },
+];
+
+/** A window whose lab is out of reach has none. */
+async function loadShipped(): Promise<Example[]> {
+  const module = await import("../../../shared/kinds/algorithm/shipped.ts").catch(() => null);
+  return (module?.shippedAlgorithms ?? []).map(({ kind, definition: { name = kind, about = "" } }) => ({
+    name: kind,
+    title: name,
+    about,
+  }));
+}
+
+/** A lab that was started with a file shows it first. */
+function openWatchedAtStart(): void {
+  labStore.subscribe(({ lab, mode }, before) => {
+    if (before.lab === null && lab?.studio.algorithm !== undefined && mode.kind === "live")
+      openAlgorithm({ kind: "watched" });
+  });
+}
+
+/** What a node reports at this moment. */
+function reportOf({ node }: ShownNode, { history, upTo }: MapMoment): NodeMarks {
+  const { label: text, snapshot } = nodeAt(history, node, upTo);
+  return {
+    label: text === "" ? undefined : { kind: "value", text, tone: labelTone(history, text) },
+    isTraitor: snapshot?.isTraitor === true,
+  };
+}
+
+export const algorithmViews: KindViews<"hasProperties"> = {
+  feature: "algorithm",
+  views,
+  factsOf(_, history) {
+    const { always = [], atEnd = [] } = algorithmIn(history) ?? {};
+    return { hasProperties: always.length + atEnd.length > 0 };
+  },
+  faultsOfNode: algorithmCommandsOf,
+  nodeMenu: algorithmMenu,
+  dialogs: { argument: ArgumentDialog },
+  Banner: ChangedCode,
+  place: {
+    name: "algorithm",
+    Content: lazyPlace("Algorithm", async () => (await import("./place/place.tsx")).AlgorithmPlace),
+    examples: loadShipped,
+  },
+  newCluster: {
+    entryOf: ({ name, algorithm }) => ({
+      group: "Algorithms",
+      label: algorithm?.name ?? name,
+      nodes: algorithm?.nodes.length,
+    }),
+    isOwnFile: isAlgorithmFile,
+    settingsOf: ({ algorithm }, props) => algorithm && <AlgorithmFields info={algorithm} {...props} />,
+  },
+  start: openWatchedAtStart,
+  watch: watchViolations,
+  showFailure: showFirstFailure,
+  nameIn: (history) => algorithmIn(history)?.name ?? null,
+  Overview: AlgorithmOverview,
+  node: { State: NodeState },
+  event: {
+    markName(event, history, mark) {
+      const cause = event.type === "send" ? event : mark.events[0]!;
+      return cause.type === "local"
+        ? (mark.label ?? shortName(cause, history))
+        : `${cause.type} ${cause.name}`;
+    },
+    markSentence: stepSentence,
+    Facts: StepFacts,
+  },
+  buttons: {
+    hasActions: ({ cluster }) => (cluster.algorithm?.actions.length ?? 0) > 0,
+    Actions: ActionButtons,
+    Faults: (props) => <ActionButtons {...props} faults />,
+  },
+  map: { marksAt: (moment) => (node) => reportOf(node, moment), followsSelection: true },
+  timeline: {
+    levels: {
+      story: "The labels of the nodes, their steps and their messages",
+      messages: "Each recorded event, on an axis of time",
+      everything: "Each recorded event, with all clocks",
+    },
+    invitation(lab) {
+      const labels = actionLabels(lab).slice(0, 3);
+      if (labels.length === 0) return null;
+      return `Press ${listed(labels, "or")} in the bar above. The step will appear here, with its messages.`;
+    },
+  },
+};

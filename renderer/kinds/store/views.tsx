@@ -1,0 +1,76 @@
+/** What the store adds to the window. Its view Keys needs only keys, so the register has it too. */
+import type { KindViews } from "../../base/kind-views.ts";
+import type { View } from "../../base/view.ts";
+import { KeyPanel } from "./key/key-panel.tsx";
+import { KeysView } from "./key/keys-view.tsx";
+import { MerklePair, MerklePanel } from "./merkle/merkle-panel.tsx";
+import { useStoreForms } from "./new-cluster/store-form.tsx";
+import { raftCommands, raftCommandsOf, raftMenu, raftMenus } from "./raft/actions.ts";
+import { RaftPanel } from "./raft/raft-panel.tsx";
+import { storeWayOf } from "./request-way.ts";
+import { RingView } from "./ring/ring-view.tsx";
+import { snapshotCommands } from "./snapshots/commands.ts";
+import { SnapshotsDialog } from "./snapshots/snapshots-dialog.tsx";
+import { SpeedDialog } from "./speed/speed-dialog.tsx";
+
+type Fact = "usesRing" | "usesRaft";
+
+const views: readonly View<Fact>[] = [
+  {
+    id: "ring",
+    title: "Ring",
+    named: "the ring",
+    keywords: "consistent hashing owners",
+    needs: ["ring"],
+    usual: { when: "usesRing", rank: 4 },
+    Content: RingView,
+  },
+  {
+    id: "merkle",
+    title: "Merkle diff",
+    named: "the Merkle diff",
+    keywords: "tree repair anti-entropy",
+    needs: ["ring"],
+    usual: { when: "usesRing", rank: 3 },
+    Subtitle: MerklePair,
+    Content: MerklePanel,
+  },
+  {
+    id: "raft",
+    title: "Raft logs",
+    named: "the Raft logs",
+    keywords: "leader election strong consensus",
+    needs: ["raft"],
+    usual: { when: "usesRaft", rank: 2 },
+    Content: RaftPanel,
+  },
+  {
+    id: "keys",
+    title: "Keys",
+    named: "the keys and their conflicts",
+    keywords: "data values replicas siblings versions",
+    needs: ["keys"],
+    usual: { when: "lacksRing", rank: 5 },
+    Content: KeysView,
+    Presented: KeyPanel,
+  },
+];
+
+export const storeViews: KindViews<Fact> = {
+  feature: "ring",
+  views,
+  factsOf({ replication, raft }) {
+    const rules = replication?.consistency ?? {};
+    // Keys are placed on the ring and repaired by Merkle trees, unless all of them are strong.
+    const isAllStrong = rules[""] === "strong" && !Object.values(rules).includes("eventual");
+    return { usesRing: !isAllStrong, usesRaft: raft.members.length > 0 };
+  },
+  commands: snapshotCommands,
+  faults: raftCommands,
+  faultsOfNode: raftCommandsOf,
+  clusterMenu: raftMenu,
+  nodeMenu: raftMenus,
+  requestWay: storeWayOf,
+  dialogs: { snapshots: SnapshotsDialog, speed: SpeedDialog },
+  newCluster: { useForms: useStoreForms },
+};

@@ -1,0 +1,120 @@
+/** What real servers add to the window. */
+import { MessagesSquare } from "lucide-react";
+import type { CommandParams } from "../../../shared/contract/contract.ts";
+import type { LabState } from "../../../shared/contract/state.ts";
+import { isSystemFile } from "../../../shared/kinds/system/kind.ts";
+import { usualOperations } from "../../../shared/kinds/system/live-operations.ts";
+import { explainProof } from "../../../shared/kinds/system/trace/questions.ts";
+import { systemNameIn } from "../../../shared/kinds/system/trace/session.ts";
+import { outcomeText, requestText } from "../../../shared/kinds/system/trace/words.ts";
+import { Causality } from "../../../shared/trace/causality.ts";
+import { Inquiry } from "../../../shared/trace/causes/explanation.ts";
+import { text } from "../../../shared/trace/detail.ts";
+import { startAgreed } from "../../base/allow-code.ts";
+import { confirm } from "../../base/ask.ts";
+import type { Hosting, KindViews } from "../../base/kind-views.ts";
+import { EmptyState } from "../../base/ui/empty-state.tsx";
+import type { View } from "../../base/view.ts";
+import { shortJson } from "../../hosting/actions.ts";
+import { hostedViews, requestsView } from "../../hosting/hosted-views.ts";
+import { OutputSubtitle, OutputView } from "../../hosting/views.tsx";
+import { shortName } from "../../timeline/paint/paint-labels.ts";
+import { NodeAddresses } from "./addresses.tsx";
+import { systemEntryOf, systemFileKind, useSystemForms } from "./cluster-form.tsx";
+import { SystemFacts } from "./facts.tsx";
+import { describeAlarm, heldAt, rolesAt } from "./map.ts";
+import { OperationForm } from "./operation-form.tsx";
+import { SystemOverview } from "./overview.tsx";
+import { roleSentence } from "./situation.ts";
+
+const outputView: View<never> = {
+  id: "output",
+  title: "Output",
+  named: "the output of the servers",
+  keywords: "system log stdout stderr print",
+  needs: ["system"],
+  usual: { when: "system", rank: 3 },
+  Subtitle: OutputSubtitle,
+  Content: (props) => <OutputView {...props} whileEmpty="What the servers print appears here" />,
+};
+
+const beforeLoss = {
+  title: "Start all servers again?",
+  text: "They begin with empty folders, so their data is deleted. The recording is kept.",
+  confirm: "Start again",
+};
+
+async function startAgain(
+  { cluster, nodes, system }: LabState,
+  params: CommandParams<"cluster.new">,
+): Promise<boolean> {
+  if (nodes.some(({ status }) => status !== "failed") && !(await confirm(beforeLoss))) return false;
+  const located = { ...params, ...(system?.clientsAt != null && { clientsAt: system.clientsAt }) };
+  return startAgreed("cluster.new", located, { kind: cluster.kind!, settings: cluster.settings });
+}
+
+const hosting: Hosting = {
+  requestsOf: (lab) => lab?.cluster.system?.operations ?? [],
+  // A driver may have many operations.
+  usualOf(all) {
+    const usual = usualOperations(all);
+    return usual.length > 0 ? usual : all.slice(0, 2);
+  },
+  form: { label: "Request…", title: "Send a request", Content: OperationForm },
+  notReady: "is not ready",
+  callText: ({ kind, ...fields }) =>
+    typeof fields["key"] === "string"
+      ? `${kind} ${fields["key"]}${"value" in fields ? ` = ${shortJson(fields["value"])}` : ""}`
+      : null,
+  requestText,
+  answerText(reply) {
+    const error = text(reply.detail?.["error"]) ?? "timeout";
+    const outcome = outcomeText(reply);
+    return error === "timeout" || outcome.startsWith(error) ? outcome : `${outcome}: ${error}`;
+  },
+  withoutRequests: (
+    <EmptyState icon={MessagesSquare} title="Use your own client">
+      The inspector has the addresses. With a driver in the system file, the lab sends requests itself.
+    </EmptyState>
+  ),
+  misbehavioursOf: ({ system }) => system?.misbehaviours,
+  again: { title: "Start all servers again", start: startAgain },
+  explainProof: (history, proof) => explainProof(new Inquiry(history, new Causality(history)), proof),
+};
+
+export const systemViews: KindViews<never> = {
+  ...hostedViews(hosting),
+  feature: "system",
+  views: [requestsView, outputView],
+  // The lab does not know what a real server holds.
+  factsOf: () => ({ keys: false }),
+  newCluster: {
+    entryOf: systemEntryOf,
+    ownFile: systemFileKind,
+    isOwnFile: isSystemFile,
+    useForms: useSystemForms,
+  },
+  ending: {
+    forNew: "These servers end, and their data is deleted. Their recording stays under Recordings.",
+    forResumed: "The servers that run now end, and their data is deleted. Their recording is kept.",
+  },
+  nameIn: systemNameIn,
+  LiveOverview: SystemOverview,
+  node: {
+    sentence: (node, { nodes, at }, history) =>
+      nodes.get(node)?.status === "running" ? roleSentence(history, node, at) : null,
+    Facts: NodeAddresses,
+  },
+  event: {
+    markName: (event, history) =>
+      `${shortName(event, history)}${event.type === "local" ? "" : event.type === "send" ? " sent" : " delivered"}`,
+    Facts: SystemFacts,
+    isSeenFromOutside: true,
+  },
+  map: { marksAt: rolesAt, alarmOf: describeAlarm },
+  timeline: {
+    hasHeartbeats: true,
+    invitation: () => "Roles, operations and messages will appear here. Heartbeats are folded.",
+  },
+  streams: { heldAt, hasDatagrams: ({ cluster }) => cluster.system?.hasUdp === true },
+};
