@@ -1,6 +1,6 @@
 /** Says that the live cluster runs an older text of the file that the lab watches, and offers a restart. */
 import { FileCode } from "lucide-react";
-import { startAlgorithm } from "../../actions/algorithm-cluster.ts";
+import { startAlgorithm } from "./start-cluster.ts";
 import { labStore, type LabStore, useLab } from "../../base/store.ts";
 import { Button } from "../../base/ui/button.tsx";
 import styles from "../../base/ui/banner.module.css";

@@ -1,6 +1,6 @@
 /** The way from the code to a cluster of real processes. */
 import { Server } from "lucide-react";
-import { startAlgorithm } from "../../../actions/algorithm-cluster.ts";
+import { startAlgorithm } from "../start-cluster.ts";
 import { slots } from "../../../base/algorithm.ts";
 import { runCommand } from "../../../base/commands.ts";
 import { useLab } from "../../../base/store.ts";

@@ -1,8 +1,8 @@
 /** Starts an algorithm as real processes, in place of the running cluster. */
-import type { CommandParams } from "../../shared/contract/contract.ts";
-import { confirm } from "../base/ask.ts";
-import { labStore, lacksCluster } from "../base/store.ts";
-import { showToast } from "../base/toasts.ts";
+import type { CommandParams } from "../../../shared/contract/contract.ts";
+import { confirm } from "../../base/ask.ts";
+import { labStore, lacksCluster } from "../../base/store.ts";
+import { showToast } from "../../base/toasts.ts";
 
 /** It asks first if a cluster of something else would end. */
 export async function startAlgorithm(params: CommandParams<"cluster.new">): Promise<void> {
