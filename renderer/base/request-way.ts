@@ -1,8 +1,8 @@
 /** The way of a request as the inspector shows it: a sentence, and one line for each of its parts. */
 import type { TimeMs } from "../../shared/ids.ts";
-import { text } from "../../shared/trace/detail.ts";
 import type { History } from "../../shared/trace/history.ts";
 import type { Flow, FlowStep } from "../../shared/trace/requests.ts";
+import { detailOf } from "../../shared/trace/typed.ts";
 import { duration } from "./format.ts";
 
 export interface Fate {
@@ -30,8 +30,10 @@ export interface Way {
 
 export function describeOutcome({ began, reply }: Flow): string {
   if (reply === undefined) return "It has not been answered yet.";
-  const [after, error] = [duration(reply.at - began.at), text(reply.detail?.["error"])];
-  return error === null ? `Done after ${after}.` : `Failed after ${after}: ${error.replaceAll("_", " ")}.`;
+  const [after, error] = [duration(reply.at - began.at), detailOf(reply, "reply").error];
+  return error === undefined
+    ? `Done after ${after}.`
+    : `Failed after ${after}: ${error.replaceAll("_", " ")}.`;
 }
 
 export function wayOfSteps(history: History, flow: Flow, label: string, summary: string): Way {
@@ -51,5 +53,5 @@ function fateOf(history: History, { first, last, isLate }: FlowStep): Fate {
   }
   const lost = first.message === undefined ? undefined : history.lost(first.message);
   if (lost === undefined) return { fate: "waiting", said: "… no answer came" };
-  return { fate: "lost", said: `✕ lost: ${text(lost.detail?.["reason"]) ?? "no reason given"}` };
+  return { fate: "lost", said: `✕ lost: ${detailOf(lost, "lost").reason ?? "no reason given"}` };
 }

@@ -5,6 +5,7 @@
 import { memoise } from "../../shared/memoise.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { Following, type History, insertSorted, joined, lowerBound } from "../../shared/trace/history.ts";
+import { detailOf } from "../../shared/trace/typed.ts";
 import { pairName } from "../base/nodes.ts";
 
 interface Times {
@@ -65,7 +66,12 @@ class LinkTally {
     let times = this.#pairs.get(name);
     if (times === undefined) this.#pairs.set(name, (times = { sent: [], blocked: [], lost: [] }));
     if (event.type === "send") insertSorted(times.sent, event.at, inTime);
-    else insertSorted(event.detail?.["reason"] === "blocked" ? times.blocked : times.lost, event.at, inTime);
+    else
+      insertSorted(
+        detailOf(event, "lost").reason === "blocked" ? times.blocked : times.lost,
+        event.at,
+        inTime,
+      );
   }
 }
 

@@ -1,6 +1,7 @@
 /** Calculates throughput, latency and numbers of messages from the events of a range of time. */
 import type { DataOperation } from "../../shared/node/types.ts";
 import type { Operation, RecordedEvent } from "../../shared/trace/event.ts";
+import { detailOf } from "../../shared/trace/typed.ts";
 
 export const dataOperations = ["put", "get", "delete"] as const satisfies readonly DataOperation[];
 
@@ -103,7 +104,7 @@ export function ratesOf(events: Iterable<RecordedEvent>, from: number, to: numbe
     if (event.name !== "reply") continue;
     const second = seconds[Math.min(count - 1, Math.floor((event.at - from) / 1000))]!;
     const operation = tallies[event.op];
-    if (event.detail?.["ok"] === false) {
+    if (detailOf(event, "reply").ok === false) {
       second.failed++;
       operation.failed++;
     } else {

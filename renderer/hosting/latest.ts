@@ -2,11 +2,10 @@
 import type { TimeMs } from "../../shared/ids.ts";
 import { memoise } from "../../shared/memoise.ts";
 import { operationOf } from "../../shared/trace/clients.ts";
-import { number } from "../../shared/trace/detail.ts";
 import { listOf } from "../../shared/trace/event-list.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
-import { isLocal } from "../../shared/trace/typed.ts";
+import { detailOf, isLocal } from "../../shared/trace/typed.ts";
 import { linesOf } from "../../shared/trace/words.ts";
 
 const logsIn = memoise((history: History) => listOf(history, (event) => isLocal(event, "log")));
@@ -42,7 +41,7 @@ export function latestLines(
   count: number,
 ): LogLine[] {
   const shownOf = (event: RecordedEvent): LogLine[] => {
-    const more = number(event.detail?.["more"]) ?? 0;
+    const { more = 0 } = detailOf(event, "log");
     const lines = linesOf(event).slice(-count);
     if (more > 0) lines.push(`(${more} more not recorded)`);
     return lines.map((line, index) => ({ key: `${event.id} ${index}`, event, text: line }));

@@ -3,9 +3,9 @@ import { MessagesSquare, SquareTerminal } from "lucide-react";
 import type { ReactNode } from "react";
 import type { NodeId } from "../../shared/ids.ts";
 import { messageOfLine, structuredLine } from "../../shared/text/log-line.ts";
-import { text } from "../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { describeTime } from "../../shared/trace/times.ts";
+import { detailOf } from "../../shared/trace/typed.ts";
 import { useNodeColours } from "../base/colours.ts";
 import { useKind } from "../base/kind-views.ts";
 import { selectEvent, useLab } from "../base/store.ts";
@@ -75,7 +75,9 @@ export function RequestsView({ isLarge = false }: ViewProps) {
             <span className={styles["asked"]}>{requestText?.(request)}</span>
             <span
               className={styles["answered"]}
-              data-outcome={reply === undefined ? "awaited" : reply.detail?.["ok"] === true ? "ok" : "failed"}
+              data-outcome={
+                reply === undefined ? "awaited" : detailOf(reply, "reply").ok === true ? "ok" : "failed"
+              }
             >
               {reply === undefined ? "waiting…" : answerText?.(reply)}
             </span>
@@ -126,13 +128,13 @@ function Line(props: {
   readonly namesProcess: boolean;
 }) {
   const { event } = props;
-  const [note, process] = [text(event.detail?.["note"]) ?? "", text(event.detail?.["process"])];
-  const structured = process === null ? null : structuredLine(props.line);
-  const line = process === null ? props.line : messageOfLine(props.line);
+  const { note = "", process } = detailOf(event, "log");
+  const structured = process === undefined ? null : structuredLine(props.line);
+  const line = process === undefined ? props.line : messageOfLine(props.line);
   const start = note === "" ? -1 : line.indexOf(note);
   return (
-    <code data-of-server={process !== null}>
-      {props.namesProcess && process !== null && <b>{process} </b>}
+    <code data-of-server={process !== undefined}>
+      {props.namesProcess && process !== undefined && <b>{process} </b>}
       {structured?.level != null && (
         <span className={styles["level"]} data-alarming={alarming.test(structured.level)}>
           {structured.level}{" "}

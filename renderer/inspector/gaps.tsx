@@ -1,7 +1,7 @@
 /** The gaps of a recording in the inspector: those of a node, and the one that is selected. */
 import type { TimeMs } from "../../shared/ids.ts";
-import { text } from "../../shared/trace/detail.ts";
 import { type Gap, gapSentence, gapsDuring } from "../../shared/trace/gaps.ts";
+import { detailOf } from "../../shared/trace/typed.ts";
 import { elapsed } from "../base/format.ts";
 import { selectEvent, useLab } from "../base/store.ts";
 import { Fact, Link, Section } from "../base/ui/event-parts.tsx";
@@ -33,7 +33,7 @@ export function Gaps({ node, until }: { readonly node: string; readonly until: T
 
 export function SelectedGap({ gap }: { readonly gap: Gap }) {
   const history = useLab((state) => state.history);
-  const reason = text(history.event(gap.disconnected ?? 0)?.detail?.["reason"]);
+  const { reason } = detailOf(history.event(gap.disconnected ?? 0), "disconnected");
   return (
     <article className={styles["inspector"]} aria-label="Selected gap">
       <header>
@@ -47,7 +47,7 @@ export function SelectedGap({ gap }: { readonly gap: Gap }) {
       <dl className={styles["facts"]}>
         <Fact name="From">{elapsed(gap.from - history.first, 100)}</Fact>
         <Fact name="Until">{gap.to === null ? "now" : elapsed(gap.to - history.first, 100)}</Fact>
-        {reason !== null && <Fact name="Reason">{reason}</Fact>}
+        {reason !== undefined && <Fact name="Reason">{reason}</Fact>}
       </dl>
     </article>
   );

@@ -1,8 +1,8 @@
 import { HardDrive } from "lucide-react";
 import { asNodeId } from "../../shared/ids.ts";
-import { text } from "../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
+import { fieldOf } from "../../shared/trace/typed.ts";
 import { select, selectEvent, useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { Select } from "../base/ui/field.tsx";
@@ -71,7 +71,7 @@ function storageEvents(history: History, node: string, cursor: number | null): R
     .lane(asNodeId(node))
     .filter((event) => event.type === "local" && own.has(event.name) && isWanted(event));
   const acts = history.lab.filter(
-    (event) => done.has(event.name) && text(event.detail?.["node"]) === node && isWanted(event),
+    (event) => done.has(event.name) && fieldOf(event, "node") === node && isWanted(event),
   );
   return [...reports, ...acts].sort((a, b) => b.at - a.at || b.id - a.id).slice(0, listedMax);
 }

@@ -1,10 +1,9 @@
 /** A step of a program in the inspector: the body of its message, what it logged, and what it sent. All of it is text. */
 import { stepOf } from "../../../shared/pictures/story/steps.ts";
 import { operationOf } from "../../../shared/trace/clients.ts";
-import { number, text } from "../../../shared/trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
 import { readableBody, sentText } from "../../../shared/kinds/program/trace/words.ts";
-import { isLocal } from "../../../shared/trace/typed.ts";
+import { detailOf, isLocal } from "../../../shared/trace/typed.ts";
 import { groupedCount, plural } from "../../base/format.ts";
 import type { EventProps } from "../../base/kind-views.ts";
 import { Section } from "../../base/ui/event-parts.tsx";
@@ -12,12 +11,12 @@ import inspector from "../../base/ui/inspector.module.css";
 import { Sent } from "../../inspector/sent.tsx";
 
 function Body({ title, of }: { readonly title: string; readonly of: RecordedEvent | undefined }) {
-  const [body, length] = [text(of?.detail?.["body"]), number(of?.detail?.["length"])];
-  if (body === null) return null;
+  const { body, length } = detailOf(of, "send", "request", "reply");
+  if (body === undefined) return null;
   return (
     <Section title={title}>
       <pre className={inspector["printed"]}>{readableBody(body)}</pre>
-      {length !== null && (
+      {length !== undefined && (
         <p className={inspector["quiet"]}>
           Only the beginning of its {groupedCount(length)} characters is recorded.
         </p>
@@ -28,11 +27,11 @@ function Body({ title, of }: { readonly title: string; readonly of: RecordedEven
 
 function Logged({ logs }: { readonly logs: readonly RecordedEvent[] }) {
   if (logs.length === 0) return null;
-  const more = logs.reduce((sum, { detail }) => sum + (number(detail?.["more"]) ?? 0), 0);
+  const more = logs.reduce((sum, log) => sum + (detailOf(log, "log").more ?? 0), 0);
   return (
     <Section title="Logged in this step">
       <pre className={inspector["printed"]}>
-        {logs.map(({ detail }) => text(detail?.["text"])?.trimEnd()).join("\n")}
+        {logs.map((log) => detailOf(log, "log").text?.trimEnd()).join("\n")}
       </pre>
       {more > 0 && <p className={inspector["quiet"]}>Not recorded: {plural(more, "more line")}.</p>}
     </Section>

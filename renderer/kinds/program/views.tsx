@@ -1,6 +1,6 @@
 /** What Maelstrom's programs add to the window. */
 import { outcomeText, requestText } from "../../../shared/kinds/program/trace/words.ts";
-import { text } from "../../../shared/trace/detail.ts";
+import { detailOf } from "../../../shared/trace/typed.ts";
 import type { Hosting, KindViews } from "../../base/kind-views.ts";
 import type { View } from "../../base/view.ts";
 import { hostedViews, requestsView } from "../../hosting/hosted-views.ts";
@@ -29,7 +29,7 @@ const hosting: Hosting = {
   notReady: "has not answered init",
   requestText,
   // An error has room for its name here: "precondition failed".
-  answerText: (reply) => text(reply.detail?.["error"])?.replaceAll("-", " ") ?? outcomeText(reply),
+  answerText: (reply) => detailOf(reply, "reply").error?.replaceAll("-", " ") ?? outcomeText(reply),
   misbehavioursOf: ({ program }) => program?.misbehaviours,
 };
 

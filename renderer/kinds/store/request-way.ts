@@ -6,6 +6,7 @@ import type { History } from "../../../shared/trace/history.ts";
 import { flowOf, type Leg, type RequestFlow } from "../../../shared/kinds/store/trace/flow.ts";
 import { type StrongFlow, strongFlowOf } from "../../../shared/kinds/store/trace/raft/flow.ts";
 import { formatIndex } from "../../../shared/kinds/store/trace/raft/state.ts";
+import { detailOf } from "../../../shared/trace/typed.ts";
 import { duration } from "../../base/format.ts";
 import { describeOutcome, type Fate, type Way, type WayLine, wayOfSteps } from "../../base/request-way.ts";
 
@@ -97,7 +98,8 @@ function describeStrongFlow(flow: StrongFlow): string {
     decided === undefined || index === null
       ? ""
       : ` ${decided.node} committed it as entry ${formatIndex(index)}.`;
-  if (began.op !== "get" || reply?.detail?.["ok"] !== true) return describeOutcome(flow) + commit;
+  if (began.op !== "get" || reply === undefined || detailOf(reply, "reply").ok !== true)
+    return describeOutcome(flow) + commit;
   const isConfirmed = steps.some(({ last }) => last?.name === "HEARTBEAT_ACK");
   return `Done after ${duration(reply.at - began.at)}, ${isConfirmed ? "when a majority had confirmed the leader" : "without a round of heartbeats"}.`;
 }

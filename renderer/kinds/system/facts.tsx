@@ -2,12 +2,12 @@
 import { structuredLine } from "../../../shared/text/log-line.ts";
 import { bands } from "../../../shared/trace/bands.ts";
 import { clientOf } from "../../../shared/trace/clients.ts";
-import { number, text } from "../../../shared/trace/detail.ts";
 import { labLane } from "../../../shared/trace/event.ts";
 import { heldAmount, heldBy } from "../../../shared/kinds/system/trace/held.ts";
 import { coneCaveat } from "../../../shared/kinds/system/trace/reach.ts";
 import { caveatOf } from "../../../shared/kinds/system/trace/sentences.ts";
 import { isHeartbeat, isPlainLine, serverOf } from "../../../shared/kinds/system/trace/session.ts";
+import { detailOf } from "../../../shared/trace/typed.ts";
 import { plural } from "../../base/format.ts";
 import type { EventProps } from "../../base/kind-views.ts";
 import { Fact, Section } from "../../base/ui/event-parts.tsx";
@@ -34,12 +34,12 @@ function Held({ history, event }: EventProps) {
   );
 }
 
-function Logged({ event: { detail } }: Pick<EventProps, "event">) {
-  const more = number(detail?.["more"]) ?? 0;
-  const raw = <pre className={styles["printed"]}>{text(detail?.["text"])}</pre>;
-  const line = structuredLine(text(detail?.["text"]) ?? "");
+function Logged({ event }: Pick<EventProps, "event">) {
+  const { text = "", process = "the server", more = 0 } = detailOf(event, "log");
+  const raw = <pre className={styles["printed"]}>{text}</pre>;
+  const line = structuredLine(text);
   return (
-    <Section title={`Output of ${text(detail?.["process"]) ?? "the server"}`}>
+    <Section title={`Output of ${process}`}>
       {line === null ? (
         raw
       ) : (
@@ -60,7 +60,7 @@ function Logged({ event: { detail } }: Pick<EventProps, "event">) {
 export function SystemFacts({ history, event }: EventProps) {
   if (event.node === labLane) return <Held history={history} event={event} />;
   const { node, name, at, message, request } = event;
-  const port = text((message && history.send(message))?.detail?.["port"]);
+  const { port } = detailOf(message && history.send(message), "send");
   const lines = history
     .lane(node)
     .slice(...history.span(node, at - nearMs, at + nearMs))
@@ -68,9 +68,9 @@ export function SystemFacts({ history, event }: EventProps) {
   return (
     <>
       {name === "log" && <Logged event={event} />}
-      {(port !== null || request !== undefined) && (
+      {(port !== undefined || request !== undefined) && (
         <dl className={styles["facts"]}>
-          {port !== null && <Fact name="Port">{port}</Fact>}
+          {port !== undefined && <Fact name="Port">{port}</Fact>}
           {request !== undefined && <Fact name="Client">{clientOf(event)}</Fact>}
           {request !== undefined && <Fact name="Served by">{serverOf(history, event)}</Fact>}
         </dl>

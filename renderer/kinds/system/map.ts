@@ -2,10 +2,10 @@
 import type { TimeMs } from "../../../shared/ids.ts";
 import { listed } from "../../../shared/text/listed.ts";
 import { bands } from "../../../shared/trace/bands.ts";
-import { text } from "../../../shared/trace/detail.ts";
 import { bytesOf, heldBy } from "../../../shared/kinds/system/trace/held.ts";
 import { roleSpans } from "../../../shared/kinds/system/trace/roles.ts";
 import { isWarning, lastingList } from "../../../shared/kinds/system/trace/session.ts";
+import { detailOf } from "../../../shared/trace/typed.ts";
 import type { Held, MapMoment, NodeMarks } from "../../base/kind-views.ts";
 import { pairName, type ShownNode } from "../../base/nodes.ts";
 import { type LabStore } from "../../base/store.ts";
@@ -30,7 +30,7 @@ export function heldAt({ mode, cursor, lab, history }: LabStore, at: TimeMs): He
 
 const warningsIn = lastingList(isWarning);
 const talksPast = "talks past the lab";
-const warningWords: ReadonlyMap<string | null, string> = new Map([
+const warningWords: ReadonlyMap<string | undefined, string> = new Map([
   ["bypass", talksPast],
   ["unknown-sender", "unknown sender"],
 ]);
@@ -43,7 +43,7 @@ export function rolesAt({ history, at, held }: MapMoment): (node: ShownNode) => 
     const span = spans.find(({ node }) => node === facts.node);
     const warnings = warningsIn(history).flatMap((event) =>
       event.node === facts.node && event.at <= at
-        ? (warningWords.get(text(event.detail?.["kind"])) ?? [])
+        ? (warningWords.get(detailOf(event, "misbehaved").kind) ?? [])
         : [],
     );
     const waiting = facts.status === "paused" ? heldText(held, (_, to) => to === facts.node) : null;

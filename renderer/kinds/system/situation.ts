@@ -7,6 +7,7 @@ import { endsOf } from "../../../shared/trace/fault-labels.ts";
 import type { History } from "../../../shared/trace/history.ts";
 import { type RoleSpan, roleSpans } from "../../../shared/kinds/system/trace/roles.ts";
 import { leadersIn } from "../../../shared/kinds/system/trace/session.ts";
+import { detailOf } from "../../../shared/trace/typed.ts";
 import { rivalsText } from "./map.ts";
 import { latestExchanges } from "../../hosting/latest.ts";
 
@@ -79,7 +80,7 @@ function writesSentence(history: History, since: (node: string) => TimeMs, at: T
   for (const { request, reply } of latestExchanges(history, at, requestsMax)) {
     const { node, op } = request;
     if (request.at >= since(node) && op !== "get" && reply !== undefined && !isOk.has(node))
-      isOk.set(node, reply.detail?.["ok"] === true);
+      isOk.set(node, detailOf(reply, "reply").ok === true);
   }
   const parts = [true, false].flatMap((wanted) => {
     const nodes = history.lanes.filter((node) => isOk.get(node) === wanted);

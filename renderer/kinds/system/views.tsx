@@ -9,7 +9,7 @@ import { systemNameIn } from "../../../shared/kinds/system/trace/session.ts";
 import { outcomeText, requestText } from "../../../shared/kinds/system/trace/words.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
 import { Inquiry } from "../../../shared/trace/causes/explanation.ts";
-import { text } from "../../../shared/trace/detail.ts";
+import { detailOf } from "../../../shared/trace/typed.ts";
 import { startAgreed } from "../../base/allow-code.ts";
 import { confirm } from "../../base/ask.ts";
 import type { Hosting, KindViews } from "../../base/kind-views.ts";
@@ -68,7 +68,7 @@ const hosting: Hosting = {
       : null,
   requestText,
   answerText(reply) {
-    const error = text(reply.detail?.["error"]) ?? "timeout";
+    const error = detailOf(reply, "reply").error ?? "timeout";
     const outcome = outcomeText(reply);
     return error === "timeout" || outcome.startsWith(error) ? outcome : `${outcome}: ${error}`;
   },

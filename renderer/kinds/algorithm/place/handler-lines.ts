@@ -1,15 +1,16 @@
 /** Finds the lines of the handler that has made an event, so that the editor can mark them. It runs no code. */
 import { typescriptLanguage } from "@codemirror/lang-javascript";
-import { text } from "../../../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
 import { type History, programOrder } from "../../../../shared/trace/history.ts";
+import { typed } from "../../../../shared/trace/typed.ts";
 
 /** Null for an event that does not begin a step. */
-function handlerBegunBy({ type, name, detail }: RecordedEvent): string | null {
-  if (type === "receive") return `on.${name}`;
-  if (type !== "local") return null;
-  if (name === "action") return `actions.${text(detail?.["action"])}`;
-  if (name === "timer") return `timers.${text(detail?.["timer"])}`;
+function handlerBegunBy(event: RecordedEvent): string | null {
+  if (event.type === "receive") return `on.${event.name}`;
+  if (event.type !== "local") return null;
+  const { name, detail } = typed(event);
+  if (name === "action") return `actions.${detail.action}`;
+  if (name === "timer") return `timers.${detail.timer}`;
   return name === "start" || name === "traitor" ? name : null;
 }
 

@@ -9,10 +9,9 @@ import {
   snapshotAfter,
   snapshotBefore,
 } from "../../../../shared/kinds/algorithm/trace/states.ts";
-import { number, text } from "../../../../shared/trace/detail.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../../../shared/trace/event.ts";
 import type { History } from "../../../../shared/trace/history.ts";
-import { isLocal } from "../../../../shared/trace/typed.ts";
+import { detailOf, isLocal } from "../../../../shared/trace/typed.ts";
 import { plural } from "../../../base/format.ts";
 import type { EventProps } from "../../../base/kind-views.ts";
 import { Aloud } from "../../../base/ui/aloud.tsx";
@@ -128,9 +127,9 @@ function Printed({ events }: { readonly events: readonly RecordedEvent[] }) {
   return (
     <Section title="Printed">
       <dl className={inspector["fields"]}>
-        {events.slice(0, rowsMax).map(({ id, detail }) => (
-          <Fact key={id} name={`line ${number(detail?.["line"]) ?? "?"}`}>
-            <Value of={text(detail?.["text"]) ?? ""} most={1_000} />
+        {events.slice(0, rowsMax).map((event) => (
+          <Fact key={event.id} name={`line ${detailOf(event, "print").line ?? "?"}`}>
+            <Value of={detailOf(event, "print").text ?? ""} most={1_000} />
           </Fact>
         ))}
       </dl>

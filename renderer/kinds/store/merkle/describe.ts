@@ -1,7 +1,6 @@
 /** The messages and the outcome of a comparison, in words. */
 import { mendDuring } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
 import type { Carrier } from "../../../../shared/kinds/store/trace/divergence/ledger.ts";
-import { number, texts } from "../../../../shared/trace/detail.ts";
 import {
   type MerkleExchange,
   type ExchangeMessage,
@@ -9,6 +8,7 @@ import {
   wasReceived,
 } from "../../../../shared/kinds/store/trace/exchange.ts";
 import type { History } from "../../../../shared/trace/history.ts";
+import { detailOf } from "../../../../shared/trace/typed.ts";
 import { bytesText, plural } from "../../../base/format.ts";
 
 export function describeMessage(exchange: MerkleExchange, message: ExchangeMessage): string {
@@ -19,8 +19,9 @@ export function describeMessage(exchange: MerkleExchange, message: ExchangeMessa
   return `${what} ${lost === null ? "The message did not arrive in time." : "The message was lost."}`;
 }
 
-function describeContent({ kind, from, to, hashes: count, send: { detail = {} } }: ExchangeMessage): string {
-  const [level, keys] = [number(detail["level"]) ?? 0, texts(detail["keys"]).length];
+function describeContent({ kind, from, to, hashes: count, send }: ExchangeMessage): string {
+  const { level = 0 } = detailOf(send, "COMPARE", "COMPARED");
+  const keys = detailOf(send, "REPAIR", "REPAIRED").keys?.length ?? 0;
   switch (kind) {
     case "COMPARE":
       if (level === 0) return `${from} sends ${to} one hash over all the keys both own.`;
@@ -32,7 +33,7 @@ function describeContent({ kind, from, to, hashes: count, send: { detail = {} } 
       if (level === 0) return `${from} answers: its hash is different, so some key differs.`;
       return `${from} answers: ${count === 1 ? "1 differs" : `${count} differ`}, the others are equal and stay closed.`;
     case "COMPARE_KEYS":
-      return detail["again"] === true
+      return detailOf(send, "COMPARE_KEYS").again === true
         ? `${from} waited for writes on their way and asks again about ${plural(count, "key")}.`
         : `${from} sends the digests of ${plural(count, "key")} under the leaves that differ.`;
     case "COMPARED_KEYS":

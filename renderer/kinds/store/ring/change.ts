@@ -1,10 +1,10 @@
 /** Finds the join or leave that the ring shows at a moment. */
 import { asNodeId, type NodeId } from "../../../../shared/ids.ts";
-import { text, texts } from "../../../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
 import { lowerBound } from "../../../../shared/trace/history.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
 import type { ModelMove } from "../../../../shared/kinds/store/trace/fold.ts";
+import { detailOf } from "../../../../shared/trace/typed.ts";
 
 export interface RingChange {
   readonly kind: "join" | "leave";
@@ -25,15 +25,16 @@ export function changeAt(
   recentMs: number,
 ): RingChange | null {
   const clusterEvent = lab.find(({ name }) => name === "cluster");
-  const founders = new Set(texts(clusterEvent?.detail?.["nodes"]));
+  const founders = new Set(detailOf(clusterEvent, "cluster").nodes);
   const isThere = (node: NodeId) => (model.nodes.get(node)?.status ?? "removed") !== "removed";
   const since = model.at - recentMs;
   const found: (Omit<RingChange, "isPreview"> & { readonly at: number })[] = [];
   const removed = new Set<NodeId>();
   const [from, to] = [since, model.at].map((end) => lowerBound(lab, ({ at }) => at <= end));
-  for (const { name, detail, at } of lab.slice(from, to)) {
-    const node = text(detail?.["node"]) as NodeId | null;
-    if (node === null) continue;
+  for (const event of lab.slice(from, to)) {
+    const { name, at } = event;
+    const node = detailOf(event, "node-added", "node-removed").node as NodeId | undefined;
+    if (node === undefined) continue;
     if (name === "node-removed") removed.add(node);
     if (name === "node-removed" && !isThere(node)) found.push({ kind: "leave", node, at });
     if (name === "node-added" && isThere(node) && (!founders.has(node) || removed.has(node)))
