@@ -1,12 +1,37 @@
 /** The cards of a lesson, of an algorithm and of a path. */
 import { Play, Presentation } from "lucide-react";
+import { useEffect, useState } from "react";
 import type { ScenarioInfo } from "../../shared/contract/studio.ts";
+import type { Shape } from "../../shared/pictures/story/picture/shapes.ts";
 import { openAlgorithm } from "../base/algorithm.ts";
 import type { Example } from "../base/kind-views.ts";
 import { Button } from "../base/ui/button.tsx";
 import { playLessons } from "../slides/open.ts";
+import { Shapes } from "../timeline/story/shapes.tsx";
 import styles from "./catalogue.module.css";
-import { Thumbnail } from "./thumbnail.tsx";
+
+type Thumbnails = Readonly<Record<string, readonly (readonly Shape[])[]>>;
+
+let loading: Promise<Thumbnails> | undefined;
+const loadThumbnails = () =>
+  (loading ??= import("./thumbnails.json?raw").then((file) => JSON.parse(file.default) as Thumbnails));
+
+/**
+ * The small picture of a lesson: the shapes of its answer without any words, so that it gives nothing away. Simulating
+ * all lessons would take seconds, so test/assets/slides.test.ts keeps their shapes in thumbnails.json.
+ */
+function Thumbnail({ id }: { readonly id: string }) {
+  const [layers, setLayers] = useState<Thumbnails[string]>([]);
+  useEffect(
+    () => void loadThumbnails().then((all) => setLayers(Object.hasOwn(all, id) ? all[id]! : [])),
+    [id],
+  );
+  return (
+    <svg className={styles["thumbnail"]} viewBox="0 0 1024 560" aria-hidden>
+      <Shapes layers={layers} />
+    </svg>
+  );
+}
 
 export function LessonCard({ lesson: { id, lesson, name, summary } }: { readonly lesson: ScenarioInfo }) {
   return (

@@ -5,7 +5,7 @@ import { registerCommands, runCommand } from "../base/commands.ts";
 import { useFeature } from "../base/features.ts";
 import { useRefusal } from "../base/joined.ts";
 import { liveKind } from "../base/kind-views.ts";
-import { isSimulated, useLab } from "../base/store.ts";
+import { isSimulated, labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Popover } from "../base/ui/popover.tsx";
 import { ProblemTip } from "../base/ui/refusal.tsx";
@@ -18,7 +18,6 @@ import { ChipRow } from "./chip-row.tsx";
 import { ClusterMenu } from "./cluster-menu.tsx";
 import { useClusterText } from "./describe-cluster.ts";
 import { HealButton, NodeButton } from "./fault-buttons.tsx";
-import { JoinedSign } from "./joined-sign.tsx";
 import styles from "./lab-bar.module.css";
 import { PartitionButton } from "./partition-button.tsx";
 import { paceTexts, paceTitles, simulatedPaceTexts } from "./speeds.ts";
@@ -72,6 +71,25 @@ function SimulatedSign() {
   return (
     <Tooltip text="The nodes run Lightcone’s own code inside this page. Their network, disks and time are simulated.">
       <strong className={styles["sign"]}>Simulated</strong>
+    </Tooltip>
+  );
+}
+
+/** With nothing selected, the inspector describes the joined cluster. */
+function showAbout(): void {
+  labStore.getState().select(null);
+  labStore.setState(({ hidden }) => ({ isAsking: false, hidden: { ...hidden, inspector: false } }));
+}
+
+/** Says that the nodes are not the lab's own, and where they are. */
+function JoinedSign() {
+  const address = useLab(({ lab }) => lab?.joined?.addresses[0]);
+  if (address === undefined) return null;
+  return (
+    <Tooltip text="The lab did not start these nodes. Click to see what it may do with them.">
+      <button type="button" className={styles["sign"]} onClick={showAbout}>
+        Joined {address}
+      </button>
     </Tooltip>
   );
 }

@@ -10,6 +10,7 @@ import { InputField, SelectField } from "../base/ui/field.tsx";
 import { Fold } from "../base/ui/fold.tsx";
 import { Form } from "../base/ui/form.tsx";
 import { Picker } from "../base/ui/picker.tsx";
+import { Choice } from "../base/ui/toggle.tsx";
 import { useOwners } from "../base/use-owners.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { Answer, AnswerList } from "./answer-list.tsx";
@@ -17,10 +18,16 @@ import { consequence, contextText, remedy, type WriteMode } from "./answers.ts";
 import styles from "./data-form.module.css";
 import { isStrong } from "../../shared/trace/kinds/readers.ts";
 import { useRefusal } from "../base/joined.ts";
-import { changedCount, contextFor, contextOf, useData } from "./operations.ts";
+import {
+  changedCount,
+  type Condition,
+  contextFor,
+  contextOf,
+  expectedVersion,
+  useData,
+} from "./operations.ts";
 import { MoreFields } from "./more-fields.tsx";
 import { type FormName, formOf, sendRequest } from "./requests.ts";
-import { StrongFields } from "./strong-fields.tsx";
 
 export function DataForm({ form }: { readonly form: FormName }) {
   useSteadyModel(250);
@@ -229,4 +236,33 @@ function modeHint(mode: WriteMode, key: string, context: Readonly<Record<string,
   if (mode === "blind") return "It replaces nothing: whatever is there becomes its sibling.";
   if (context === null) return `Nothing of ${key || "this key"} was read here yet; read it first.`;
   return `It replaces what was read (${contextText(context)}) and leaves anything newer beside it.`;
+}
+
+const conditions: readonly { readonly name: Condition; readonly label: string }[] = [
+  { name: "always", label: "Always" },
+  { name: "unchanged", label: "If unchanged" },
+  { name: "absent", label: "If it has no value" },
+];
+
+/** The condition of a strong write: compare-and-set. */
+function StrongFields() {
+  const { key, condition, operations } = useData();
+  const version = expectedVersion(condition, operations, key);
+  return (
+    <div className={styles["seen"]}>
+      <span className={styles["label"]}>Write</span>
+      <Choice
+        label="Condition of the write"
+        options={conditions}
+        value={condition}
+        onChange={(next) => useData.setState({ condition: next })}
+      />
+      <p className={styles["hint"]}>
+        {version === undefined
+          ? "A strong write goes through the leader, and needs a majority of the voters."
+          : `Compare-and-set: it fails unless the key ${version === 0 ? "has no value" : `still has version ${version}, the last one seen here`}.`}
+        {condition === "unchanged" && version === 0 && " No value was read here."}
+      </p>
+    </div>
+  );
 }

@@ -1,18 +1,20 @@
 /** The layout of the lab: its bar, the timeline, the views below it and the inspector beside them. */
-import type { ReactNode } from "react";
+import { Network } from "lucide-react";
+import { type ReactNode, useSyncExternalStore } from "react";
+import { runCommand } from "../base/commands.ts";
 import { isImported } from "../base/session/imported.ts";
 import { lacksCluster, useLab } from "../base/store.ts";
+import { Button } from "../base/ui/button.tsx";
+import { EmptyState } from "../base/ui/empty-state.tsx";
 import { LabBar } from "../controls/lab-bar.tsx";
 import { useContents } from "./contents.ts";
 import { InspectorColumn } from "./inspector-column.tsx";
 import { LabGuard } from "./lab-guard.tsx";
 import { OpenedView, UsualViews } from "./lab-views.tsx";
 import styles from "./lab.module.css";
-import { NoCluster } from "./no-cluster.tsx";
 import { RecordingBar } from "./recording-bar.tsx";
 import { Split } from "./split.tsx";
 import { TimelinePanel } from "./timeline-panel.tsx";
-import { useIsSmall } from "./use-room.ts";
 import { openViewOf, usualViews } from "./views.ts";
 import { useShownProof } from "../base/shown-proof.ts";
 
@@ -38,6 +40,36 @@ export function Lab() {
     </LabGuard>
   );
 }
+
+/** The lab without a cluster: it was started to show a recording. */
+function NoCluster() {
+  const start = (
+    <>
+      <Button variant="primary" onClick={() => runCommand("cluster.new")}>
+        Start a cluster…
+      </Button>
+      <Button variant="quiet" onClick={() => runCommand("cluster.join")}>
+        Join a cluster…
+      </Button>
+    </>
+  );
+  return (
+    <EmptyState icon={Network} title="No cluster is running" action={start}>
+      Start one to write to it, break it, and see what caused what. Recordings and lessons open without it.
+    </EmptyState>
+  );
+}
+
+const small = "(max-width: 899px), (max-height: 559px)";
+
+function onRoomChange(changed: () => void): () => void {
+  const media = window.matchMedia(small);
+  media.addEventListener("change", changed);
+  return () => media.removeEventListener("change", changed);
+}
+
+/** Whether the window is too small for the lab's layout: a phone, or a page at 200 %. */
+const useIsSmall = (): boolean => useSyncExternalStore(onRoomChange, () => window.matchMedia(small).matches);
 
 function Layout() {
   const isSmall = useIsSmall();

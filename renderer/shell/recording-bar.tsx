@@ -1,10 +1,12 @@
 /** Stands in the place of the lab's controls while a recording is shown, and leads back to them. */
-import { History } from "lucide-react";
+import { History, TriangleAlert } from "lucide-react";
+import { useState } from "react";
 import type { SessionInfo } from "../../shared/contract/state.ts";
 import { useLateNotes } from "../base/session/late-check.ts";
 import { runCommand } from "../base/commands.ts";
 import { isSimulated, lacksCluster, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
+import { Popover } from "../base/ui/popover.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
 import { dateText, plural } from "../base/format.ts";
 import { openComparison, useComparing } from "../compare/comparing.ts";
@@ -13,7 +15,6 @@ import { backToSlides } from "../slides/moves.ts";
 import { isExplorable, useSlides } from "../slides/store.ts";
 import { backTitle } from "../session/session-commands.ts";
 import styles from "./recording-bar.module.css";
-import { SessionNote } from "./session-note.tsx";
 
 /** The lab names its recordings by their date, and people often do. */
 const hasDate = ({ name, createdAt }: SessionInfo) =>
@@ -59,5 +60,30 @@ export function RecordingBar() {
         </Button>
       )}
     </div>
+  );
+}
+
+/** Each problem of an import begins with its place in the file: "app.log:12:1: …" or "app.log, line 12: …". */
+const nextProblem = /(?<=\.) (?=[^.]*\.\w+(?::\d|, line \d|: ))/;
+
+/** What an import has repaired or left out, or what is wrong with a session's file. A long note opens in full. */
+function SessionNote({ note }: { readonly note: string }) {
+  const [isOpen, setOpen] = useState(false);
+  const notes = note.split(nextProblem);
+  const button = (
+    <button type="button" className={styles["note"]}>
+      <TriangleAlert aria-hidden />
+      <b>{notes.length === 1 ? "Note" : `${notes.length} notes`}</b>
+      <span>{note}</span>
+    </button>
+  );
+  return (
+    <Popover label="Notes about this session" button={button} isOpen={isOpen} onOpenChange={setOpen}>
+      <ul className={styles["notes"]}>
+        {notes.map((each) => (
+          <li key={each}>{each}</li>
+        ))}
+      </ul>
+    </Popover>
   );
 }

@@ -2,21 +2,22 @@
 import { Ellipsis } from "lucide-react";
 import { useShallow } from "zustand/react/shallow";
 import { useAlgorithmDoor } from "../base/algorithm.ts";
-import { runCommand } from "../base/commands.ts";
+import { commandItem as item, runCommand } from "../base/commands.ts";
 import { installedPlaces, places } from "../base/places.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { themes } from "../base/prefs.ts";
+import { type LabStore, labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
-import { Menu } from "../base/ui/menu.tsx";
+import { Menu, type MenuEntry } from "../base/ui/menu.tsx";
 import { Tooltip } from "../base/ui/tooltip.tsx";
 import { SketchTools } from "../sketch/tools.tsx";
 import { TransferMenu } from "../transfer/transfer-menu.tsx";
-import { useContents } from "./contents.ts";
+import { type Contents, useContents } from "./contents.ts";
 import { CopyLink } from "./copy-link.tsx";
 import { Notices } from "./notices.tsx";
 import { SearchField } from "./search/search-field.tsx";
 import styles from "./top-bar.module.css";
-import { placeTitles } from "./view-commands.ts";
-import { windowMenu } from "./menus/window-menu.ts";
+import { placeTitles, themeTitles } from "./view-commands.ts";
+import { isOffered, views } from "./views.ts";
 
 function PlaceLinks() {
   const open = useLab((state) => state.place);
@@ -39,6 +40,36 @@ function PlaceLinks() {
       ))}
     </nav>
   );
+}
+
+/** The one menu of the top bar: views, theme and help. */
+function windowMenu(state: LabStore, contents: Contents): readonly MenuEntry[] {
+  const named = (id: string, label: string) => item(id, state, undefined, label);
+  return [
+    { heading: "Views" },
+    ...views
+      .filter((view) => isOffered(view, contents))
+      .map(({ id, title }) => ({ label: title, run: () => state.openView(id) })),
+    named("show.why", "Why"),
+    "separator",
+    {
+      label: "Layout",
+      entries: [
+        named("panel.views", "Views below the timeline"),
+        named("panel.cluster", "Cluster"),
+        named("panel.inspector", "Inspector"),
+      ],
+    },
+    {
+      label: "Theme",
+      entries: themes.map((theme) => named(`theme.${theme}`, themeTitles[theme])),
+    },
+    "separator",
+    { heading: state.lab === null ? "Help" : `Help for Lightcone ${state.lab.version}` },
+    ...(state.isPage ? [] : [item("cards", state)]),
+    item("keys", state),
+    item("palette", state),
+  ];
 }
 
 function WindowMenu() {

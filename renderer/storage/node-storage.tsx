@@ -1,5 +1,5 @@
 import { HardDriveUpload, RotateCcw, TriangleAlert, Undo2, Zap } from "lucide-react";
-import { useCallback, useState } from "react";
+import { useCallback, useEffect, useState } from "react";
 import type { NodeState } from "../../shared/contract/state.ts";
 import type { FileDamage, NodeStorage, RecordView } from "../../shared/contract/storage.ts";
 import { confirm } from "../base/ask.ts";
@@ -17,11 +17,12 @@ import { diskEntries } from "../actions/disk-menu.ts";
 import { undoInLab, undoTitle } from "../actions/fault-commands.ts";
 import { useRefusal } from "../base/joined.ts";
 import { Legend, LogDrawing } from "./log-drawing.tsx";
+import { firstShown, RecordPager, type Shown } from "./pager.ts";
+import type { FetchRecords } from "./pages.ts";
 import { RecordDetails } from "./record-details.tsx";
 import { RecordList } from "./record-list.tsx";
 import { StorageState } from "./storage-state.tsx";
 import styles from "./storage.module.css";
-import { useRecords } from "./use-records.ts";
 import { useStorage } from "./use-storage.ts";
 import { idOf, isGone, describeKinds, refusalHelp, describeSource } from "./describe.ts";
 
@@ -228,4 +229,23 @@ function Notices(props: {
       )}
     </div>
   );
+}
+
+function recordsOf(node: string, file: string): FetchRecords {
+  return (after, limit) => {
+    const { connection } = labStore.getState();
+    if (connection === null) throw new Error("There is no connection to the lab yet.");
+    const from = after === null ? {} : { after: { offset: after.offset, ordinal: after.ordinal } };
+    return connection.call("node.records", { node, file, limit, ...from });
+  };
+}
+
+/** The visible page of a node's log. Another node needs a new instance. */
+function useRecords(node: string, view: NodeStorage | null): readonly [Shown, RecordPager] {
+  const [shown, setShown] = useState<Shown>(firstShown);
+  const [pager] = useState(() => new RecordPager((file) => recordsOf(node, file), setShown));
+  useEffect(() => {
+    if (view !== null) void pager.look(view);
+  }, [pager, view]);
+  return [shown, pager];
 }

@@ -9,7 +9,7 @@ import { raftCommands, raftCommandsOf, raftMenu, raftMenus } from "./raft/action
 import { RaftPanel } from "./raft/raft-panel.tsx";
 import { storeWayOf } from "./request-way.ts";
 import { RingView } from "./ring/ring-view.tsx";
-import { snapshotCommands } from "./snapshots/commands.ts";
+import { snapshotCommands } from "./snapshots/snapshots.ts";
 import { SnapshotsDialog } from "./snapshots/snapshots-dialog.tsx";
 import { SpeedDialog } from "./speed/speed-dialog.tsx";
 

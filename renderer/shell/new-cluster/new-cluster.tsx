@@ -11,7 +11,6 @@ import { type StorageForm, StorageFields } from "../../storage/storage-fields.ts
 import { offerBack } from "../../session/clusters.ts";
 import { plural } from "../../base/format.ts";
 import styles from "../../base/ui/dialog-form.module.css";
-import { countProblem } from "./count.ts";
 import { KindFields, type KindForm, type SettingsProps } from "../../base/ui/kind-fields.tsx";
 
 /** The storage settings of the present nodes, as a start for the form. */
@@ -80,6 +79,10 @@ function KindOptions({ kinds, chosen }: { readonly kinds: readonly KindInfo[]; r
 function Settings({ kind, ...props }: SettingsProps & { readonly kind: KindInfo }) {
   return choiceOf(kind)?.settingsOf?.(kind, props) ?? <KindFields fields={kind.settings} {...props} />;
 }
+
+/** Why the lab would refuse a cluster of so many nodes, or null. */
+export const countProblem = (nodes: number): string | null =>
+  Number.isInteger(nodes) && nodes >= 1 && nodes <= 32 ? null : "A cluster here has 1 to 32 nodes.";
 
 const start = async (params: CommandParams<"cluster.new">) =>
   (await labStore.getState().run("cluster.new", params)) !== undefined;

@@ -1,7 +1,6 @@
 /** The commands that the palette and the search field offer. */
 import { allCommands, isEnabled, titleOf, type WindowCommand } from "../../base/commands.ts";
 import { labStore } from "../../base/store.ts";
-import { scoreOf } from "./palette-score.ts";
 
 export interface Offer {
   readonly command: WindowCommand;
@@ -24,3 +23,24 @@ export function offersNow(): readonly Offer[] {
 /** How well a command fits the typed words; 0 for not at all. */
 export const fitOf = ({ command, title }: Offer, typed: string): number =>
   scoreOf(title, `${command.keywords ?? ""} ${command.group}`, typed);
+
+/**
+ * Scores how well a command matches the typed words; 0 when a word occurs nowhere. Words at the beginning of the title
+ * count most, then other words of the title, then the additional words of the command. Scattered letters do not match,
+ * because a wrong command in the first place would be run by mistake.
+ */
+export function scoreOf(title: string, keywords: string, typed: string): number {
+  const wanted = typed.toLowerCase().split(/\s+/).filter(Boolean);
+  const inTitle = title.toLowerCase();
+  const besides = keywords.toLowerCase();
+  let score = 1;
+  for (const word of wanted) {
+    if (inTitle.startsWith(word)) score *= 1;
+    else if (inTitle.includes(` ${word}`)) score *= 0.8;
+    else if (inTitle.includes(word)) score *= 0.6;
+    else if (` ${besides}`.includes(` ${word}`)) score *= 0.4;
+    else return 0;
+  }
+  // When two titles match equally well, the shorter one comes first.
+  return score * (1 - Math.min(inTitle.length, 200) / 1000);
+}

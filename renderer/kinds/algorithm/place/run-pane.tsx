@@ -1,6 +1,8 @@
 /** The right side of the place: the buttons, the assumptions, and the view of the mode. */
 import { Ellipsis, FileCode, ShieldQuestion, TriangleAlert } from "lucide-react";
+import { useEffect, useState } from "react";
 import { commandItem, runCommand } from "../../../base/commands.ts";
+import { groupedCount, plural } from "../../../base/format.ts";
 import type { LabParts } from "../../../base/kind-views.ts";
 import { labStore, useLab } from "../../../base/store.ts";
 import { Button } from "../../../base/ui/button.tsx";
@@ -12,9 +14,8 @@ import { editor } from "./editor.ts";
 import { modeNamed, modes } from "./modes.tsx";
 import { agree } from "./opening.ts";
 import styles from "./place.module.css";
-import { Progress } from "./progress.tsx";
 import { runWith } from "./running.ts";
-import { useAlgorithm } from "./store.ts";
+import { useAlgorithm, type Work } from "./store.ts";
 
 function Agreement({ file }: { readonly file: string }) {
   const isSite = useLab((state) => state.isSite);
@@ -101,5 +102,31 @@ export function RunPane(parts: LabParts) {
         <Agreement file={file} />
       )}
     </section>
+  );
+}
+
+/** Most runs are over before this, and their progress would only flicker. */
+const patienceMs = 400;
+
+/** What the lab is doing with the code, and the button that ends it. */
+function Progress({ work }: { readonly work: Work }) {
+  const [isLong, setLong] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setLong(true), patienceMs);
+    return () => clearTimeout(timer);
+  }, []);
+  if (work.kind === "run" && !isLong) return null;
+  const words =
+    work.kind === "hunt"
+      ? `${groupedCount(work.tried)} of ${plural(work.of, "seed")} tried`
+      : work.kind === "minimise"
+        ? `Seed ${work.seed} fails. Minimising…`
+        : "Running…";
+  return (
+    <div className={styles["progress"]}>
+      <progress aria-label={words} value={work.kind === "hunt" ? work.tried / work.of : undefined} />
+      <span>{words}</span>
+      <Button onClick={() => runCommand("algorithm.cancel")}>Cancel</Button>
+    </div>
   );
 }

@@ -3,6 +3,8 @@ import { Plus } from "lucide-react";
 import { useId, useMemo } from "react";
 import { asNodeId, type Key } from "../../../../shared/ids.ts";
 import { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
+import { describeRange, groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
+import { nodeOf } from "../../../../shared/kinds/store/trace/raft/state.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
 import type { Replication } from "../../../../shared/kinds/store/trace/fold.ts";
 import { shownNodes } from "../../../base/nodes.ts";
@@ -17,7 +19,6 @@ import { HealthPanel } from "./health-panel.tsx";
 import { keysPerNode } from "./health.ts";
 import { KeyWalk } from "./key-walk.tsx";
 import { MovesPanel } from "./moves-panel.tsx";
-import { LeaderList } from "./raft-leaders.tsx";
 import styles from "./ring.module.css";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
 import { percent } from "./captions.ts";
@@ -197,4 +198,16 @@ function Load(props: {
       ))}
     </ul>
   );
+}
+
+/** The Raft groups in words. Each has a position on the ring, from which the ring chooses its voters. */
+function LeaderList({ model }: { readonly model: SessionModel }) {
+  return groupsOf(model).map(({ number, leader, configuration }) => (
+    <p key={number}>
+      <b>
+        {leader?.node ?? "Nobody"} leads Raft group {number}
+      </b>{" "}
+      ({describeRange(model.raft, number)}). Voters: {configuration.voters.map(nodeOf).sort().join(", ")}.
+    </p>
+  ));
 }

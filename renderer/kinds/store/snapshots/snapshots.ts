@@ -9,6 +9,8 @@ import {
 import { listed } from "../../../../shared/text/listed.ts";
 import { messageOf } from "../../../../shared/text/phrases.ts";
 import { confirm } from "../../../base/ask.ts";
+import type { WindowCommand } from "../../../base/commands.ts";
+import { refusalOf } from "../../../base/joined.ts";
 import { labStore } from "../../../base/store.ts";
 import { showToast } from "../../../base/toasts.ts";
 
@@ -104,3 +106,25 @@ export async function remove({ id, folder }: SnapshotSummary): Promise<void> {
     return `Snapshot ${id} is deleted${rest}.`;
   });
 }
+
+const common = { group: "Cluster", live: true, needsLab: true, needsInstall: true, needs: ["ring"] } as const;
+
+/** Cluster snapshots in the palette and the menu. */
+export const snapshotCommands: readonly WindowCommand[] = [
+  {
+    ...common,
+    id: "snapshot.take",
+    title: "Take a cluster snapshot",
+    keywords: "backup consistent cut",
+    refusal: ({ lab }) => refusalOf(lab, ["snapshot.take"]),
+    run: take,
+  },
+  {
+    ...common,
+    id: "snapshots",
+    title: "Cluster snapshots…",
+    keywords: "backup restore verify collect",
+    refusal: ({ lab }) => refusalOf(lab, ["snapshot.list"]),
+    run: (state) => state.openOverlay("snapshots"),
+  },
+];

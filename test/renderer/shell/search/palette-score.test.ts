@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { scoreOf } from "../../../../renderer/shell/search/palette-score.ts";
+import { scoreOf } from "../../../../renderer/shell/search/offers.ts";
 import { clusterCommands } from "../../../../renderer/controls/cluster-commands.ts";
 import { faultCommands, faultsOfNode } from "../../../../renderer/actions/fault-commands.ts";
 import { sessionCommands } from "../../../../renderer/session/session-commands.ts";
