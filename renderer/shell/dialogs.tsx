@@ -10,7 +10,7 @@ import { GroupDialog, NoteDialog } from "./annotation-dialogs.tsx";
 import { Transfers } from "../transfer/transfers.tsx";
 import styles from "../base/ui/dialog-form.module.css";
 import { KeysSheet } from "./keys-sheet.tsx";
-import { NewCluster } from "./new-cluster/new-cluster.tsx";
+import { NewCluster } from "./new-cluster.tsx";
 import { Palette } from "./search/palette.tsx";
 import { Tidy } from "./tidy.tsx";
 import { dateText } from "../base/format.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { countProblem } from "../../../../../renderer/shell/new-cluster/new-cluster.tsx";
+import { countProblem } from "../../../../../renderer/shell/new-cluster.tsx";
 import { quorumProblem, quorumHint } from "../../../../../renderer/kinds/store/new-cluster/quorum.ts";
 
 const quorum = (n: number, r: number, w: number) => ({ n, r, w });

@@ -1,17 +1,17 @@
 import { useEffect, useState } from "react";
-import type { CommandParams } from "../../../shared/contract/contract.ts";
-import type { KindInfo, LabState } from "../../../shared/contract/state.ts";
-import { defaultCluster } from "../../../shared/trace/cluster.ts";
-import { type Chosen, kinds as declared, kindWith, liveKind } from "../../base/kind-views.ts";
-import { closeOverlay, labStore, lacksCluster, useLab } from "../../base/store.ts";
-import { InputField, SelectField } from "../../base/ui/field.tsx";
-import { storageDefaults } from "../../../shared/contract/storage.ts";
-import { FormDialog } from "../../base/ui/form.tsx";
-import { type StorageForm, StorageFields } from "../../storage/storage-fields.tsx";
-import { offerBack } from "../../session/clusters.ts";
-import { plural } from "../../base/format.ts";
-import styles from "../../base/ui/dialog-form.module.css";
-import { KindFields, type KindForm, type SettingsProps } from "../../base/ui/kind-fields.tsx";
+import type { CommandParams } from "../../shared/contract/contract.ts";
+import type { KindInfo, LabState } from "../../shared/contract/state.ts";
+import { defaultCluster } from "../../shared/trace/cluster.ts";
+import { type Chosen, kinds as declared, kindWith, liveKind } from "../base/kind-views.ts";
+import { closeOverlay, labStore, lacksCluster, useLab } from "../base/store.ts";
+import { InputField, SelectField } from "../base/ui/field.tsx";
+import { storageDefaults } from "../../shared/contract/storage.ts";
+import { FormDialog } from "../base/ui/form.tsx";
+import { type StorageForm, StorageFields } from "../storage/storage-fields.tsx";
+import { offerBack } from "../session/clusters.ts";
+import { plural } from "../base/format.ts";
+import styles from "../base/ui/dialog-form.module.css";
+import { KindFields, type KindForm, type SettingsProps } from "../base/ui/kind-fields.tsx";
 
 /** The storage settings of the present nodes, as a start for the form. */
 function storageOf(lab: LabState | null): StorageForm {
