@@ -17,7 +17,8 @@
 import { LabError } from "../../shared/contract/errors.ts";
 import type { ClockStoreKind, NodeState } from "../../shared/contract/state.ts";
 import type { LiveDiskFault, StorageSettings } from "../../shared/contract/storage.ts";
-import type { LabBackend, LabCluster, LabNode } from "../../shared/lab/types.ts";
+import type { LabCluster } from "../../shared/lab/cluster.ts";
+import type { LabBackend, LabNode } from "../../shared/lab/types.ts";
 import { joinedObstacles } from "../../shared/lab/needs.ts";
 import type { Proxies } from "../../shared/lab/network/network.ts";
 import type { CallAnswer, ClientCall, FaultAction } from "../../shared/scenario/run.types.ts";

@@ -107,15 +107,6 @@ export type AlgorithmResults = { [Name in JobName]: JobAnswer<Name> } & {
   "algorithm.read": { path: string; file: string; text: string };
 };
 
-/** The file of an algorithm that the user has named. */
-export interface WatchedFile {
-  readonly path: string;
-  /** Of its last text that could be read. */
-  readonly sha256: string;
-  /** Why it cannot be read now; null when it can. */
-  readonly problem: string | null;
-}
-
 /** Takes the line out of a sentence that begins with a place in the code, such as "paxos.ts:12: ". */
 export function mistakeOf(sentence: string, code: Code): Mistake {
   const file = typeof code === "string" ? `${code}.ts` : code.file;

@@ -4,7 +4,6 @@
  */
 import { z } from "zod";
 import type { RunVerdict } from "../scenario/run.types.ts";
-import type { WatchedFile } from "./algorithm.ts";
 import { speedPlanSchema, type SpeedState } from "./speed.ts";
 
 /** "recorded": a lesson of real servers is played from the recording beside its file. */
@@ -204,4 +203,13 @@ export interface StudioState {
   readonly speed?: SpeedState;
   /** Absent while the lab watches no file. */
   readonly algorithm?: WatchedFile;
+}
+
+/** The file of an algorithm that the user has named. */
+export interface WatchedFile {
+  readonly path: string;
+  /** Of its last text that could be read. */
+  readonly sha256: string;
+  /** Why it cannot be read now; null when it can. */
+  readonly problem: string | null;
 }

@@ -2,11 +2,12 @@
 import { type Handlers, parsedOrRefused } from "../contract/handlers.ts";
 import { plural } from "../text/phrases.ts";
 import { kindHandlers, listKinds } from "../kinds/labs.ts";
+import type { LabCluster } from "./cluster.ts";
 import { checkOptions } from "./needs.ts";
 import { networkHandlers } from "./network/network-commands.ts";
 import { runningNode } from "./node-checks.ts";
 import { nodeHandlers } from "./node-commands.ts";
-import type { DataRequest, LabCluster } from "./types.ts";
+import type { DataRequest } from "./types.ts";
 
 /** `cluster` returns the running one, or throws LabError. */
 export function clusterHandlers(cluster: () => LabCluster) {

@@ -1,6 +1,7 @@
 /** When an act on a node is possible. Each function throws LabError with the sentence that refuses it. */
 import { LabError } from "../contract/errors.ts";
-import type { LabCluster, LabNode } from "./types.ts";
+import type { LabCluster } from "./cluster.ts";
+import type { LabNode } from "./types.ts";
 
 export function nodeIn<Node>(nodes: ReadonlyMap<string, Node>, id: string): Node {
   const node = nodes.get(id);

@@ -6,7 +6,8 @@ import type { LiveDiskFault } from "../contract/storage.ts";
 import { faultTable, type FaultWith } from "../faults/table.ts";
 import { withoutAbsent } from "../fields.ts";
 import type { NodeId } from "../ids.ts";
-import type { LabCluster, LabSupervisor } from "./types.ts";
+import type { LabCluster } from "./cluster.ts";
+import type { LabSupervisor } from "./types.ts";
 
 export function nodeHandlers(cluster: () => LabCluster) {
   const act = async (name: "kill" | "pause" | "resume", node: string) => {

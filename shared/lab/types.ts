@@ -1,18 +1,12 @@
-/**
- * A cluster as the commands of the contract see it. `main/lab` has one of real processes, and `shared/lab/simulated`
- * one on virtual time. The modules of this folder work on both.
- */
-import type { CommandParams, DataAnswer, LabEvents } from "../contract/contract.ts";
+/** The parts of a cluster that the modules of this folder work on: its nodes, its faults, its kind and its backend. */
+import type { CommandParams, DataAnswer } from "../contract/contract.ts";
 import type { ClockStoreKind, LabState, NodeStatus } from "../contract/state.ts";
 import type { LiveDiskFault, StorageSettings } from "../contract/storage.ts";
 import type { FaultFamily } from "../faults/row.ts";
 import type { Feature } from "../node/features.ts";
 import type { NodeKind, Tagged } from "../node/types.ts";
 import type { LabEventDetails } from "../trace/names.ts";
-import type { Network } from "./network/network.ts";
 import type { PaceTimers } from "./pacer.ts";
-import type { Tempo } from "./tempo.ts";
-import type { UndoStack } from "./undo.ts";
 
 /** Records an act on the lab's own lane. */
 export interface LabRecorder {
@@ -101,20 +95,4 @@ export interface LabWorkload {
   operate(node: string): Promise<boolean | null>;
   /** Returns a request by hand as it is to be sent. The load then does not use its values. */
   complete(request: Tagged): Tagged;
-}
-
-export interface LabCluster {
-  readonly backend: LabBackend;
-  readonly workload?: LabWorkload | undefined;
-  readonly supervisor: LabSupervisor;
-  readonly faults: LabFaults;
-  readonly disks: { break(id: string, fault: LiveDiskFault): Promise<void> };
-  readonly network: Network;
-  readonly tempo: Tempo;
-  readonly recorder: LabRecorder;
-  readonly undo: UndoStack;
-  /** Shows a message to the people who watch the lab. */
-  readonly notify: (level: LabEvents["notice"]["level"], text: string) => void;
-  /** Rejects with LabError when the context belongs to another cluster. */
-  expectKnown(context: Readonly<Record<string, number>>): Promise<void>;
 }

@@ -1,13 +1,13 @@
 /** The commands `algorithm.*` of the installed lab: jobs in a guarded worker, and the user's file. */
 import { createHash } from "node:crypto";
 import { basename } from "node:path";
+import type { WatchedFile } from "../../../shared/contract/studio.ts";
 import { isAlgorithmFile } from "../../../shared/kinds/algorithm/settings.ts";
 import {
   type AlgorithmResults,
   codeLengthMax,
   type JobAnswer,
   type JobName,
-  type WatchedFile,
 } from "../../../shared/contract/algorithm.ts";
 import type { Schedule } from "../../../shared/contract/client.ts";
 import { LabError } from "../../../shared/contract/errors.ts";

@@ -3,7 +3,7 @@ import type { CommandParams } from "../../contract/contract.ts";
 import { LabError } from "../../contract/errors.ts";
 import type { Handlers } from "../../contract/handlers.ts";
 import { withoutAbsent } from "../../fields.ts";
-import type { LabCluster } from "../types.ts";
+import type { LabCluster } from "../cluster.ts";
 
 export function networkHandlers(cluster: () => LabCluster) {
   return {

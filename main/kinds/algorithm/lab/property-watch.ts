@@ -3,7 +3,7 @@ import { PropertyCheck } from "../../../../shared/kinds/algorithm/properties.ts"
 import { shippedAlgorithm } from "../../../../shared/kinds/algorithm/shipped.ts";
 import type { AlgorithmSource } from "../../../../shared/kinds/algorithm/types.ts";
 import { brokenDetail } from "../../../../shared/kinds/algorithm/lab/settings.ts";
-import type { LabCluster } from "../../../../shared/lab/types.ts";
+import type { LabCluster } from "../../../../shared/lab/cluster.ts";
 import { messageOf } from "../../../../shared/text/phrases.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
 import type { LabEventDetails } from "../../../../shared/trace/names.ts";

@@ -1,8 +1,8 @@
 /** The commands that only the store has. */
 import { LabError } from "../../../contract/errors.ts";
 import type { Handlers } from "../../../contract/handlers.ts";
+import type { LabCluster } from "../../../lab/cluster.ts";
 import { runningNode } from "../../../lab/node-checks.ts";
-import type { LabCluster } from "../../../lab/types.ts";
 import { allowComparison, makeDiffer } from "./differ.ts";
 import { raftHandlers } from "./raft-commands.ts";
 import type { StoreCluster } from "./types.ts";

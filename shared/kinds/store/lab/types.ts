@@ -1,6 +1,7 @@
 /** What the commands of the store ask of a backend, besides what every backend does. */
 import type { CommandResults } from "../../../contract/contract.ts";
-import type { LabBackend, LabCluster } from "../../../lab/types.ts";
+import type { LabCluster } from "../../../lab/cluster.ts";
+import type { LabBackend } from "../../../lab/types.ts";
 
 /** What one node knows of one Raft group. */
 export interface GroupStatus {
