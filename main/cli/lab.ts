@@ -35,7 +35,7 @@ import { type Lab, openLab } from "../lab/lab.ts";
 import { systemNamed } from "../kinds/system/lab/named.ts";
 import { type CallLab, openFiles } from "../sessions/open-files.ts";
 import { kinds } from "../../shared/kinds/cores.ts";
-import { nodeNamesFlagSchema, settingsFlagSchema } from "../../shared/kinds/labs.ts";
+import { nodeNamesFlagSchema, settingsFlagSchema } from "../../shared/lab/flags.ts";
 import { usualLoad } from "../../shared/lab/pacer.ts";
 import { studio } from "../studio/studio.ts";
 import { isClosedToBrowsers } from "../lab/processes/closed-ports.ts";

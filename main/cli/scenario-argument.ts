@@ -7,7 +7,7 @@ import { shippedAlgorithm } from "../../shared/kinds/algorithm/shipped.ts";
 import type { AlgorithmInfo } from "../../shared/kinds/algorithm/types.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { World } from "../../shared/contract/studio.ts";
-import { settingsFlagSchema } from "../../shared/kinds/labs.ts";
+import { settingsFlagSchema } from "../../shared/lab/flags.ts";
 import {
   defaultScenario,
   type Variant,

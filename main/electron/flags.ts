@@ -6,7 +6,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import { clockStoreSchema, paces, presets } from "../../shared/contract/state.ts";
 import { storageDefaults, storageSettingsSchema } from "../../shared/contract/storage.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
-import { nodeNamesFlagSchema, settingsFlagSchema } from "../../shared/kinds/labs.ts";
+import { nodeNamesFlagSchema, settingsFlagSchema } from "../../shared/lab/flags.ts";
 import { startLoadSchema } from "../../shared/lab/load.ts";
 import { userPath } from "../files/path.ts";
 import { clusterConsistencies, parseMergeFile } from "../kinds/hosts.ts";

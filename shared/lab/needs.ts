@@ -9,7 +9,6 @@ import { type Feature, featureNames, isAble } from "../node/features.ts";
 import { allActionsOf } from "../scenario/parse/names.ts";
 import { expand } from "../scenario/plan.ts";
 import type { ActionName, Scenario } from "../scenario/schema.ts";
-import { refusalForSystem } from "../kinds/system/lab/refusals.ts";
 import type { Access, DataRequest, LabBackend, Need } from "./types.ts";
 
 type Use = CommandName | ActionName;
@@ -102,11 +101,11 @@ export function refusalOf(backend: LabBackend, command: CommandName, params?: ob
 }
 
 function lackedByKind(backend: LabBackend, command: CommandName, params?: object): string | null {
-  const { features, system } = backend.kind.state;
-  if (system !== undefined) return refusalForSystem(system, command, params);
+  const { kind } = backend;
+  if (kind.refusal !== undefined) return kind.refusal(command, params);
   const needed = featureNeededBy(command, params);
   if (needed !== "host" && needed !== "folder") return lackedFeature(backend, needed, command);
-  return isAble(features, needed) ? null : refusalForProgram(command, params)!;
+  return isAble(kind.state.features, needed) ? null : refusalForProgram(command, params)!;
 }
 
 /** Throws LabError. A storm counts with the actions that it has for this seed. Parsing has checked the features. */
@@ -133,13 +132,12 @@ function lackedFeature(
   feature: Feature | "load" | undefined,
   subject: string,
 ): string | null {
-  const { kind, features, algorithm, system } = backend.kind.state;
+  const { kind, features } = backend.kind.state;
   if (feature === undefined || isAble(features, feature)) return null;
-  if (system !== undefined)
-    return `${subject} is for Lightcone's own store: leave it out for ${system.name}.`;
   if (feature === "system")
     return `Only real servers have connections to reset and a bandwidth to limit: cut or delay the link instead.`;
-  return `${subject} is not possible: ${algorithm ? "an algorithm" : `a ${kind}`} has no ${featureNames[feature === "load" ? "keys" : feature]}.`;
+  const name = featureNames[feature === "load" ? "keys" : feature];
+  return backend.kind.lacking?.(subject, name) ?? `${subject} is not possible: a ${kind} has no ${name}.`;
 }
 
 function lackedNeed(backend: LabBackend, use: Use, subject: string, node?: string): string | null {

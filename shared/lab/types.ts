@@ -1,5 +1,5 @@
 /** The parts of a cluster that the modules of this folder work on: its nodes, its faults, its kind and its backend. */
-import type { CommandParams, DataAnswer } from "../contract/contract.ts";
+import type { CommandName, CommandParams, DataAnswer } from "../contract/contract.ts";
 import type { ClockStoreKind, LabState, NodeStatus } from "../contract/state.ts";
 import type { LiveDiskFault, StorageSettings } from "../contract/storage.ts";
 import type { FaultFamily } from "../faults/row.ts";
@@ -68,6 +68,10 @@ export interface LabKind {
   readonly requests: NodeKind["requests"];
   /** Null when its nodes need no other timers in slow motion. */
   readonly timers: PaceTimers | null;
+  /** Replaces the check of a command against the features. Returns the sentence that refuses it, or null. */
+  refusal?(command: CommandName, params?: object): string | null;
+  /** Replaces the sentence that refuses `subject` because a feature is missing. */
+  lacking?(subject: string, feature: string): string;
 }
 
 /**

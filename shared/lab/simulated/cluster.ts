@@ -2,13 +2,10 @@
  * One simulated cluster behind the lab's commands. It connects a simulated world with the parts that the real lab has
  * too: the link table, the pace, the load and undo.
  */
-import { PropertyCheck } from "../../kinds/algorithm/properties.ts";
-import { shippedAlgorithm } from "../../kinds/algorithm/shipped.ts";
 import type { LabEvents } from "../../contract/contract.ts";
 import type { LabState, Pace } from "../../contract/state.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Emitted } from "../../node/types.ts";
-import { brokenDetail } from "../../kinds/algorithm/lab/settings.ts";
 import type { LabCluster } from "../cluster.ts";
 import type { Network } from "../network/network.ts";
 import { Pacer } from "../pacer.ts";
@@ -23,7 +20,8 @@ import { usOf } from "../../simulation/virtual-time.ts";
 import { World } from "../../simulation/world.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
 import { SimulatedFaults } from "./faults.ts";
-import type { SimulatedSettings } from "../../kinds/simulated-labs.ts";
+import type { PropertyWatch } from "./kind.ts";
+import type { SimulatedSettings } from "./settings.ts";
 import { SimulatedSupervisor } from "./supervisor.ts";
 import { Waits } from "./waits.ts";
 
@@ -61,8 +59,7 @@ export class SimulatedCluster implements LabCluster {
   readonly #waits: Waits;
   readonly #pacer: Pacer;
   readonly #contexts = new ContextCheck();
-  /** Present for an algorithm. */
-  readonly #properties: PropertyCheck | undefined;
+  readonly #watch: PropertyWatch | undefined;
   #untaken: RecordedEvent[] = [];
   #count = 0;
 
@@ -90,8 +87,7 @@ export class SimulatedCluster implements LabCluster {
     this.#options = options;
     this.#world = world;
     this.#waits = waits;
-    const algorithm = shippedAlgorithm(settings.world.kind);
-    this.#properties = algorithm && new PropertyCheck(algorithm, settings.world.nodes);
+    this.#watch = settings.kind.watch?.(settings.world);
     this.settings = settings;
     this.supervisor = supervisor;
     this.faults = this.disks = new SimulatedFaults(parts, settings.world.nodes.length);
@@ -128,10 +124,10 @@ export class SimulatedCluster implements LabCluster {
     this.#world.start((why) => this.notify("warning", why));
     this.supervisor.nodesChanged();
     this.#waits.every(beatMs, () => this.#onBeat());
-    // The first steps of an algorithm are worth watching, so they are in slow motion too.
-    if (this.#properties !== undefined) await this.tempo.begin();
+    const { isPacedFromStart = false } = this.settings.kind;
+    if (isPacedFromStart) await this.tempo.begin();
     while (!this.#world.isReady && this.now < deadline) await this.#waits.sleep(readyCheckMs);
-    if (this.#properties === undefined) await this.tempo.begin();
+    if (!isPacedFromStart) await this.tempo.begin();
   }
 
   advance(ms: number): void {
@@ -176,14 +172,10 @@ export class SimulatedCluster implements LabCluster {
     const events = emitted.map((event, index) => recorded(++this.#count, node, life, seq + index, event));
     this.#contexts.observe(events);
     for (const event of events) this.#untaken.push(event);
-    if (this.#properties !== undefined) this.#watch(this.#properties, events);
+    for (const broken of this.#watch === undefined ? [] : events.flatMap(this.#watch))
+      this.#world.time.after(0, () => this.recorder.lab("property-broken", broken));
     // Each change of a node's status is an event of the lab.
     if (node === labLane) this.#options.onChange();
-  }
-
-  #watch(properties: PropertyCheck, events: readonly RecordedEvent[]): void {
-    for (const broken of events.flatMap((event) => properties.see(event)))
-      this.#world.time.after(0, () => this.recorder.lab("property-broken", brokenDetail(broken)));
   }
 
   #started(node: NodeId, life: number): void {

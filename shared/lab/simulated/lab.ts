@@ -17,7 +17,7 @@ import { checkCommand } from "../needs.ts";
 import { Streams } from "../../simulation/streams.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { type ClusterState, SimulatedCluster } from "./cluster.ts";
-import { settingsOf } from "../../kinds/simulated-labs.ts";
+import { settingsOf } from "./settings.ts";
 
 export interface SimulatedLabOptions {
   /** 0 to 2^53 − 1. With the commands and their virtual times, it determines everything. */

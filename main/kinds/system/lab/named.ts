@@ -4,7 +4,8 @@ import { readFileSync } from "node:fs";
 import type { CommandParams } from "../../../../shared/contract/contract.ts";
 import { LabError } from "../../../../shared/contract/errors.ts";
 import type { KindInfo, SystemDescription } from "../../../../shared/contract/state.ts";
-import { type KindSettings, refuseStoreSettings } from "../../../../shared/kinds/labs.ts";
+import type { KindSettings } from "../../../../shared/kinds/labs.ts";
+import { refuseStoreSettings } from "../../../../shared/lab/kind-lab.ts";
 import {
   settingFieldsOf,
   systemFeatures,

@@ -5,14 +5,12 @@ import { LabError } from "../../../contract/errors.ts";
 import { parsedOrRefused } from "../../../contract/handlers.ts";
 import { presets } from "../../../contract/state.ts";
 import { withoutAbsent } from "../../../fields.ts";
-import type { Feature } from "../../../node/features.ts";
 import { slowMembership } from "../membership/presets.ts";
 import { membershipSchema, membershipWith } from "../membership/settings.ts";
 import { problemOf } from "../replication/quorum.ts";
 import { settingsSchema } from "../replication/settings.ts";
 import type { Quorum } from "../replication/types.ts";
 import { type PaceTimers, travelMsMax } from "../../../lab/pacer.ts";
-import type { LabKind } from "../../../lab/types.ts";
 import type { StoreCommand } from "../replica/types.ts";
 
 const whole = z.number().int().min(0);
@@ -72,17 +70,4 @@ export function storeTimers(settings: StoreSettings): PaceTimers {
   const real = { kind: "retime", membership, rarity: 1 } satisfies StoreCommand;
   // Probes that are under way still have the short time-out.
   return { real, slow, settleMs: membership.probeInterval };
-}
-
-export function storeLabKind(
-  settings: StoreSettings,
-  features: readonly Feature[],
-): Omit<LabKind, "requests"> {
-  const { preset, quorum, virtualNodes, replication } = settings;
-  const shown = { preset, ...quorum, virtualNodes };
-  return {
-    state: { kind: "store", features, ...shown },
-    recorded: { ...shown, ...(Object.keys(replication).length > 0 && { replication }) },
-    timers: storeTimers(settings),
-  };
 }

@@ -15,7 +15,7 @@ import type { OperationResult } from "../../replication/types.ts";
 import { nodeOfMember } from "../../strong/charter.ts";
 import { ClientSessions } from "./client-sessions.ts";
 import type { SimulatedParts } from "../../../../lab/simulated/faults.ts";
-import type { Scenario } from "../../../../scenario/schema.ts";
+import type { SimulatedKind, WorldSettings } from "../../../../lab/simulated/kind.ts";
 import { problemOfSettings, replicationDefaults } from "../../replication/settings.ts";
 import { SimulatedBackend } from "../../../../lab/simulated/backend.ts";
 import type { DataRequest, LabKind } from "../../../../lab/types.ts";
@@ -23,8 +23,13 @@ import type { StoreSettings } from "../settings.ts";
 import type { GroupStatus, RaftOrder, StoreOperator } from "../types.ts";
 import { replicaOf } from "../../simulation/adapter.ts";
 
-/** Adds the store's settings to a world. Throws LabError for those that a simulated cluster cannot have. */
-export function storeWorld(world: Scenario["cluster"], settings: StoreSettings): Scenario["cluster"] {
+export const simulatedStore: SimulatedKind<StoreSettings> = {
+  owns: ({ kind = "store" }) => kind === "store",
+  world: storeWorld,
+  backend: (...parts) => new SimulatedStoreBackend(...parts),
+};
+
+function storeWorld(world: WorldSettings, settings: StoreSettings): WorldSettings {
   const { preset, quorum, virtualNodes, replication } = settings;
   const custom = Object.values(replication.conflicts ?? {}).find((each) => each.startsWith("custom:"));
   if (custom !== undefined)
@@ -43,7 +48,7 @@ export function storeWorld(world: Scenario["cluster"], settings: StoreSettings):
   };
 }
 
-export class SimulatedStoreBackend extends SimulatedBackend implements StoreOperator {
+class SimulatedStoreBackend extends SimulatedBackend implements StoreOperator {
   readonly #sessions: ClientSessions;
   readonly #isStrong: (key: Key) => boolean;
   #comparisons = 0;

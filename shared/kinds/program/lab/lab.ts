@@ -1,0 +1,31 @@
+/** Programs as the lab knows them. */
+import { parsedOrRefused } from "../../../contract/handlers.ts";
+import { type KindLab, type NamedSettings, plainLab, usualNodes } from "../../../lab/kind-lab.ts";
+import type { SimulatedKind } from "../../../lab/simulated/kind.ts";
+import {
+  programKind,
+  programNodes,
+  type ProgramSettings,
+  programSettingsSchema,
+  programTraits,
+} from "../settings.ts";
+
+export const programLab: KindLab<NamedSettings> = {
+  ...plainLab(() => programTraits),
+  owns: ({ kind }) => kind === programKind,
+  nodesFor: ({ nodes = usualNodes }) => (typeof nodes === "number" ? programNodes(nodes) : nodes),
+};
+
+export const simulatedProgram: SimulatedKind = {
+  owns: ({ kind }) => kind === programKind,
+  refusal: () => "This lab cannot start programs: install Lightcone on your computer to run yours.",
+};
+
+/** Undefined for the other kinds. Throws LabError when the settings are not valid. */
+export const programOf = (given: {
+  readonly kind?: string | undefined;
+  readonly settings?: unknown;
+}): ProgramSettings | undefined =>
+  given.kind === programKind
+    ? parsedOrRefused(programSettingsSchema, given.settings, "the settings of a program")
+    : undefined;

@@ -1,0 +1,25 @@
+/** The store as the lab knows it. It is the default kind, so its settings name no kind. */
+import { LabError } from "../../../contract/errors.ts";
+import { type KindLab, numberedNodes } from "../../../lab/kind-lab.ts";
+import { store } from "../replica/kind.ts";
+import { type StoreSettings, storeSettingsFor, storeTimers } from "./settings.ts";
+
+export const storeLab: KindLab<StoreSettings> = {
+  owns: ({ kind }) => kind === undefined,
+  settingsFor(params) {
+    if (Object.keys(params.settings ?? {}).length === 0) return storeSettingsFor(params);
+    throw new LabError("bad_input", 'The store takes no "settings": use preset, n, r, w and replication.');
+  },
+  nodesFor: numberedNodes,
+  labKindOf(settings) {
+    const { preset, quorum, virtualNodes, replication } = settings;
+    const shown = { preset, ...quorum, virtualNodes };
+    return {
+      state: { kind: store.name, features: store.features, ...shown },
+      recorded: { ...shown, ...(Object.keys(replication).length > 0 && { replication }) },
+      timers: storeTimers(settings),
+      requests: store.requests,
+    };
+  },
+  infoOf: ({ name, about, features }) => ({ name, about, features, settings: [] }),
+};

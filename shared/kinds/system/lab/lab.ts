@@ -1,0 +1,31 @@
+/** Real servers as the lab knows them. Their `kind` is the name of a shipped system, or the full path of a system file. */
+import { type KindLab, type NamedSettings, plainLab, shownAs } from "../../../lab/kind-lab.ts";
+import type { SimulatedKind } from "../../../lab/simulated/kind.ts";
+import { isSystemKind } from "../kind.ts";
+import type { SystemInfo } from "../schema.ts";
+import { systemRequests, systemTraits } from "../traits.ts";
+import { refusalForSystem } from "./refusals.ts";
+import { systemFeatures, systemNodesFor } from "./settings.ts";
+
+/** Their settings come from the system file, which only the installed lab can read. */
+export const systemLab: KindLab<NamedSettings & { readonly system?: SystemInfo | undefined }> = {
+  ...plainLab(() => systemTraits),
+  owns: ({ kind, system }) => isSystemKind(kind) && system !== undefined,
+  nodesFor: ({ nodes }, { system }) => systemNodesFor(system!, nodes),
+  labKindOf(given) {
+    const { kind, settings } = given;
+    const system = given.system!;
+    return {
+      ...shownAs({ kind, features: systemFeatures(system), settings, system: { ...system } }),
+      requests: systemRequests,
+      timers: null,
+      refusal: (command, params) => refusalForSystem(system, command, params),
+      lacking: (subject) => `${subject} is for Lightcone's own store: leave it out for ${system.name}.`,
+    };
+  },
+};
+
+export const simulatedSystem: SimulatedKind = {
+  owns: ({ kind }) => isSystemKind(kind),
+  refusal: () => "This lab cannot start real servers: install Lightcone on your computer to run them.",
+};

@@ -1,0 +1,19 @@
+/** The flags with which a lab's first cluster gets its settings and the names of its nodes. */
+import { z } from "zod";
+import { clusterNodes } from "../contract/contract.ts";
+import { parseJson } from "../text/json.ts";
+
+/** The flag `--settings`. */
+export const settingsFlagSchema = z.string().transform(parseJson).pipe(z.record(z.string(), z.unknown()));
+
+/** The flag `--nodes` as a list: "A,B,C". */
+export const nodeNamesFlagSchema = z
+  .string()
+  .includes(",")
+  .transform((text) =>
+    text
+      .split(",")
+      .map((name) => name.trim())
+      .filter(Boolean),
+  )
+  .pipe(clusterNodes.options[1]);
