@@ -3,7 +3,7 @@
  * lessons.
  */
 import { create } from "zustand";
-import type { NextStep } from "../../shared/pictures/story/picture/draw-next.ts";
+import type { NextStep } from "../../shared/pictures/story/picture/sheet.ts";
 import type { Show } from "../../shared/scenario/schema.ts";
 
 interface Pointed {

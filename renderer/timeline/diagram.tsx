@@ -7,14 +7,14 @@ import { useFeature } from "../base/features.ts";
 import { selectedId, selectedEvent } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { walkSentence } from "../../shared/trace/causes/walk.ts";
-import { Engine, type EngineInput } from "./engine.ts";
+import { Engine } from "./engine.ts";
 import { attachGestures, type Edits, type Hands } from "./navigation/gestures.ts";
 import { Signs } from "./legend.tsx";
 import { measureOf } from "./measure.ts";
 import { besideOf, nearestIn, stepFrom } from "./navigation/navigate.ts";
 import styles from "./timeline.module.css";
 import { type ShowHover, Tooltip } from "./tooltip.tsx";
-import type { TimelineHandle, TimelineSelection, TimelineTarget } from "./types.ts";
+import type { EngineInput, TimelineHandle, TimelineSelection, TimelineTarget } from "./types.ts";
 
 /** The parts of the input for which {@link inputOf} has a default. */
 type Optional =

@@ -5,14 +5,10 @@
  * follows the pointer. The history grows in place, so the engine checks its version in every frame.
  */
 import { shallow } from "zustand/shallow";
-import type { Annotations, Note } from "../../shared/contract/annotations.ts";
+import type { Note } from "../../shared/contract/annotations.ts";
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import { type Band, bands, bandsUntil } from "../../shared/trace/bands.ts";
-import type { Causality } from "../../shared/trace/causality.ts";
-import type { Density } from "../../shared/trace/density.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
-import type { History } from "../../shared/trace/history.ts";
-import type { Scale } from "../../shared/trace/waits.ts";
 import { selectedId, selectedEvent } from "../base/store.ts";
 import { BeliefIndex } from "./belief-index.ts";
 import { Camera } from "./navigation/camera.ts";
@@ -28,51 +24,17 @@ import { LaneStack } from "./lanes/lane-stack.ts";
 import { measureOf } from "./measure.ts";
 import { Minimap } from "./navigation/minimap.ts";
 import { type NoteBox, paintNotes } from "./paint/paint-notes.ts";
+import type { LaneEnd, Picture } from "./paint/picture.ts";
 import { Thinning } from "./thinning.ts";
 import { paintOverlay } from "./paint/paint-overlay.ts";
-import { type LaneEnd, type Picture, paintScene } from "./paint/paint.ts";
+import { paintScene } from "./paint/paint.ts";
 import { type Scene, sceneOf } from "./scene.ts";
 import { duration, elapsed } from "../base/format.ts";
 import { ticksOf } from "./navigation/ticks.ts";
-import type { TimelineTokens } from "./paint/tokens.ts";
 import type { Unread } from "./paint/paint-unread.ts";
 import { Tracks } from "./lanes/tracks.ts";
-import type { AxisKind, TimelineFilter, TimelineSelection } from "./types.ts";
 import { pxOf, valueAt } from "./navigation/view.ts";
-
-export interface EngineInput {
-  /** Id of the session. Another part of the same session keeps the view. */
-  readonly session: string | null;
-  /** The events. The object grows in place, and the timeline watches its version. */
-  readonly history: History;
-  /** The number of events over time, for the parts that are not here. */
-  readonly density: Density | null;
-  readonly causality: Causality;
-  /** The order of events for the light cone and the counted clocks. */
-  readonly cones: Causality;
-  /** The moment from which clocks are counted. When null, the first request of a client. */
-  readonly clocksFrom: TimeMs | null;
-  /** It must be a new object when the theme changes. */
-  readonly tokens: TimelineTokens;
-  /** True while the session is being recorded, so that time goes on. */
-  readonly live: boolean;
-  /** True when a live view keeps the present at its right edge. */
-  readonly follow: boolean;
-  readonly axis: AxisKind;
-  /** How waits are drawn on the axis of time. */
-  readonly scale: Scale;
-  readonly filter: TimelineFilter;
-  readonly selection: TimelineSelection | null;
-  /** The event from which the ruler measures to the selected one. */
-  readonly anchor: number | null;
-  readonly annotations: Annotations;
-  /** The moment that the panels show; null for the present. */
-  readonly cursor: TimeMs | null;
-  /** True when events after the cursor are not drawn. */
-  readonly unfolding: boolean;
-  /** Ids of the events that match the search. */
-  readonly matches: ReadonlySet<number>;
-}
+import type { EngineInput } from "./types.ts";
 
 export interface Sheets {
   readonly root: HTMLElement;

@@ -1,12 +1,15 @@
 /** The flags above the lanes, for the lab's own actions. */
-import type { NodeId } from "../../shared/ids.ts";
+import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import type { Band } from "../../shared/trace/bands.ts";
 import { text } from "../../shared/trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import { stepText } from "../base/format.ts";
 import { faultFlag } from "../../shared/faults/table.ts";
 import { smallerSide } from "../../shared/trace/network.ts";
-import type { SceneInput } from "./scene.ts";
+import type { History } from "../../shared/trace/history.ts";
+import type { Layout } from "./lanes/layout.ts";
+import type { Tracks } from "./lanes/tracks.ts";
+import type { View } from "./types.ts";
 import { pxAt } from "./navigation/view.ts";
 
 export interface Flag {
@@ -17,10 +20,22 @@ export interface Flag {
   readonly more: number;
 }
 
+/** The part of a session that is in sight, and where it is drawn. */
+export interface Stretch {
+  readonly history: History;
+  readonly tracks: Tracks;
+  readonly bands: readonly Band[];
+  readonly layout: Layout;
+  readonly view: View;
+  readonly now: TimeMs;
+  /** Radius of a mark in px. */
+  readonly radius: number;
+}
+
 const unflagged = new Set(["property-held", "effect", "node-started", "load", "cluster", "connected", "gap"]);
 
 /** The visible actions of the lab. The end of a process has a flag only when nobody ended it on purpose. */
-export function flagsOf(input: SceneInput): Flag[] {
+export function flagsOf(input: Stretch): Flag[] {
   const { bands, history, now, radius, tracks, view } = input;
   const from = tracks.timeAt(view.from);
   const to = Math.min(now, tracks.timeAt(view.to));

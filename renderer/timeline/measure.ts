@@ -4,7 +4,7 @@ import { duration } from "../../shared/text/time.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
 import { gapsBetween } from "../../shared/trace/gaps.ts";
 import { isTimed } from "../../shared/trace/times.ts";
-import type { EngineInput } from "./engine.ts";
+import type { EngineInput } from "./types.ts";
 
 /** "12 ms · concurrent", for the anchor and the selected event. Null unless these are two events. */
 export function measureOf({ anchor, causality, cones, history, selection }: EngineInput): string | null {

@@ -1,17 +1,16 @@
 /** Collects everything that one frame shows, in px, before it is painted: marks, columns, arrows and flags. */
-import type { NodeId, TimeMs } from "../../shared/ids.ts";
-import type { Band } from "../../shared/trace/bands.ts";
+import type { NodeId } from "../../shared/ids.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
 import { text } from "../../shared/trace/detail.ts";
 import { labLane, type Operation, type RecordedEvent } from "../../shared/trace/event.ts";
-import { type History, programOrder } from "../../shared/trace/history.ts";
+import { programOrder } from "../../shared/trace/history.ts";
 import { foldChains } from "./chains.ts";
 import { type Cluster, type Column, columnPx, leadingOp, lodOf } from "./clusters.ts";
 import { fanMaxMs, fanOut } from "./fan.ts";
-import { type Flag, flagsOf } from "./flags.ts";
-import { cutBetween, type Layout, partitionIn, type Row } from "./lanes/layout.ts";
-import type { Track, Tracks } from "./lanes/tracks.ts";
-import type { TimelineSelection, View } from "./types.ts";
+import { type Flag, flagsOf, type Stretch } from "./flags.ts";
+import { cutBetween, partitionIn, type Row } from "./lanes/layout.ts";
+import type { Track } from "./lanes/tracks.ts";
+import type { TimelineSelection } from "./types.ts";
 import { pxAt, pxOf, spanOf } from "./navigation/view.ts";
 import { isHeld } from "../../shared/kinds/system/trace/session.ts";
 
@@ -75,16 +74,8 @@ export interface ConeBounds {
   readonly firstFuture: RecordedEvent | null;
 }
 
-export interface SceneInput {
-  readonly history: History;
+export interface SceneInput extends Stretch {
   readonly causality: Causality;
-  readonly tracks: Tracks;
-  readonly bands: readonly Band[];
-  readonly layout: Layout;
-  readonly view: View;
-  readonly now: TimeMs;
-  /** Radius of a mark in px. */
-  readonly radius: number;
   readonly selection: TimelineSelection | null;
   readonly matches: ReadonlySet<number>;
   readonly isWarned: (event: RecordedEvent) => boolean;

@@ -1,7 +1,13 @@
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
+import type { Annotations } from "../../shared/contract/annotations.ts";
 import type { TimeMs } from "../../shared/ids.ts";
+import type { Causality } from "../../shared/trace/causality.ts";
+import type { Density } from "../../shared/trace/density.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
+import type { History } from "../../shared/trace/history.ts";
+import type { Scale } from "../../shared/trace/waits.ts";
 import type { Selection } from "../base/store.ts";
+import type { TimelineTokens } from "./paint/tokens.ts";
 
 /** What the horizontal axis counts: 1 real time, 2 events of each lane (aligned at the selection), 3 causal depth (Lamport's order). */
 export type AxisKind = 1 | 2 | 3;
@@ -70,4 +76,38 @@ export interface TimelineCanvas {
   size(): { readonly width: number; readonly height: number };
   /** Paints the view with its selection on another surface, for a picture. */
   paintOn(ctx: CanvasRenderingContext2D): void;
+}
+
+export interface EngineInput {
+  /** Id of the session. Another part of the same session keeps the view. */
+  readonly session: string | null;
+  /** The events. The object grows in place, and the timeline watches its version. */
+  readonly history: History;
+  /** The number of events over time, for the parts that are not here. */
+  readonly density: Density | null;
+  readonly causality: Causality;
+  /** The order of events for the light cone and the counted clocks. */
+  readonly cones: Causality;
+  /** The moment from which clocks are counted. When null, the first request of a client. */
+  readonly clocksFrom: TimeMs | null;
+  /** It must be a new object when the theme changes. */
+  readonly tokens: TimelineTokens;
+  /** True while the session is being recorded, so that time goes on. */
+  readonly live: boolean;
+  /** True when a live view keeps the present at its right edge. */
+  readonly follow: boolean;
+  readonly axis: AxisKind;
+  /** How waits are drawn on the axis of time. */
+  readonly scale: Scale;
+  readonly filter: TimelineFilter;
+  readonly selection: TimelineSelection | null;
+  /** The event from which the ruler measures to the selected one. */
+  readonly anchor: number | null;
+  readonly annotations: Annotations;
+  /** The moment that the panels show; null for the present. */
+  readonly cursor: TimeMs | null;
+  /** True when events after the cursor are not drawn. */
+  readonly unfolding: boolean;
+  /** Ids of the events that match the search. */
+  readonly matches: ReadonlySet<number>;
 }

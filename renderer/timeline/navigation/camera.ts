@@ -10,10 +10,9 @@ import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
 import { isPlayedInSteps, type Scale } from "../../../shared/trace/waits.ts";
 import { labClock } from "../../base/lab-clock.ts";
 import { selectedEvent } from "../../base/store.ts";
-import type { EngineInput } from "../engine.ts";
 import { viewAround } from "./navigate.ts";
 import type { Tracks } from "../lanes/tracks.ts";
-import type { AxisKind, View } from "../types.ts";
+import type { AxisKind, EngineInput, View } from "../types.ts";
 import { blend, clampView, fitView, type Limits, panView, spanOf, zoomView } from "./view.ts";
 
 /** The parts of the timeline that the camera needs. */

@@ -3,12 +3,12 @@ import { columnPx } from "../clusters.ts";
 import { fillRect, hatch, type Pen, setStroke } from "../paint/canvas.ts";
 import { pxOf, spanOf } from "./view.ts";
 import type { Band } from "../../../shared/trace/bands.ts";
-import { type Operation, operations } from "../../../shared/trace/event.ts";
+import { operations } from "../../../shared/trace/event.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
 import { failuresIn } from "../../../shared/trace/highlights.ts";
 import type { History } from "../../../shared/trace/history.ts";
 import { paintCrosses } from "../paint/paint-failures.ts";
-import { paintUnread, type Unread, unreadColumns } from "../paint/paint-unread.ts";
+import { type DensityColumn, paintUnread, type Unread, unreadColumns } from "../paint/paint-unread.ts";
 import type { Tracks } from "../lanes/tracks.ts";
 import type { View } from "../types.ts";
 import { paintBookmark } from "../paint/paint-notes.ts";
@@ -28,12 +28,6 @@ export interface MinimapPicture extends Pen {
   /** The whole axis, and the part in view. */
   readonly whole: View;
   readonly view: View;
-}
-
-export interface DensityColumn {
-  readonly x: number;
-  readonly total: number;
-  readonly mix: readonly (readonly [Operation, number])[];
 }
 
 /** The number of events in each column of the strip, over all lanes. */

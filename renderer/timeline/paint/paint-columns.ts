@@ -2,10 +2,9 @@
 import { type Operation, operations } from "../../../shared/trace/event.ts";
 import { mixOf } from "../clusters.ts";
 import type { Row } from "../lanes/layout.ts";
-import type { DensityColumn } from "../navigation/minimap.ts";
-import { paintUnread, unreadColumns } from "./paint-unread.ts";
-import type { Picture } from "./paint.ts";
+import { type DensityColumn, paintUnread, unreadColumns } from "./paint-unread.ts";
 import { pxAt } from "../navigation/view.ts";
+import type { Picture } from "./picture.ts";
 
 interface Strip {
   readonly row: Row;

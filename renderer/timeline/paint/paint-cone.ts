@@ -5,8 +5,8 @@
 import type { Row } from "../lanes/layout.ts";
 import { fillRect, setStroke } from "./canvas.ts";
 import { endOfLane, strokeLane } from "./paint-lanes.ts";
-import type { Picture } from "./paint.ts";
 import type { ConeBounds } from "../scene.ts";
+import type { Picture } from "./picture.ts";
 
 /** Shades the light cone over the lanes: the past to the left of the selected event, and the future to the right. */
 export function paintCone(picture: Picture): void {

@@ -2,8 +2,8 @@
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { ownLanes } from "../../../shared/trace/kinds/lanes.ts";
 import type { Cut } from "../../../shared/trace/lane-reader.ts";
-import type { Picture } from "./paint.ts";
 import { pxAt } from "../navigation/view.ts";
+import type { Picture } from "./picture.ts";
 
 interface Crossing {
   readonly x: number;

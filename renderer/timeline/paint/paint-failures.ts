@@ -3,8 +3,8 @@ import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { failuresIn } from "../../../shared/trace/highlights.ts";
 import { traceCross } from "../../base/ui/glyphs.ts";
 import { setStroke, type Pen } from "./canvas.ts";
-import type { Picture } from "./paint.ts";
 import { pxAt } from "../navigation/view.ts";
+import type { Picture } from "./picture.ts";
 
 type Point = readonly [x: number, y: number];
 

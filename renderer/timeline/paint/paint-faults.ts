@@ -3,7 +3,7 @@ import { faultsDuring } from "../../../shared/trace/faults.ts";
 import type { Row } from "../lanes/layout.ts";
 import { fillRect } from "./canvas.ts";
 import { pxOfTime } from "./paint-lanes.ts";
-import type { Picture } from "./paint.ts";
+import type { Picture } from "./picture.ts";
 
 export interface FaultStrip {
   readonly row: Row;

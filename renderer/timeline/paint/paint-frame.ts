@@ -2,8 +2,8 @@
 import { traceGlyph } from "../../base/ui/glyphs.ts";
 import { clipTo, fillRect, setFont, setStroke, strokeLine } from "./canvas.ts";
 import { coneLabels } from "./paint-cone.ts";
-import type { Picture } from "./paint.ts";
 import { pxAt } from "../navigation/view.ts";
+import type { Picture } from "./picture.ts";
 
 export function paintAxis({ ctx, layout, ticks, tokens, view }: Picture): void {
   fillRect(ctx, tokens.surface2, [0, 0, layout.width, layout.axisBottom]);

@@ -2,7 +2,7 @@
 import { type Gap, gapLabels } from "../../../shared/trace/gaps.ts";
 import type { Row } from "../lanes/layout.ts";
 import { fillRect, hatch, setFont, setStroke } from "./canvas.ts";
-import type { Picture } from "./paint.ts";
+import type { Picture } from "./picture.ts";
 
 const teeth = 6;
 

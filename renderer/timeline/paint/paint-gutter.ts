@@ -7,7 +7,7 @@ import { sideOf } from "../../../shared/trace/sides.ts";
 import { laneName } from "../../../shared/trace/sketched.ts";
 import { fillRect, setFont } from "./canvas.ts";
 import { cutToFit } from "./paint-notes.ts";
-import type { Picture } from "./paint.ts";
+import type { Picture } from "./picture.ts";
 
 export function paintGutter(picture: Picture): void {
   const { bands, ctx, layout, now, tokens, tracks, view } = picture;

@@ -15,7 +15,6 @@ import { prepareHalo } from "./canvas.ts";
 import type { FaultStrip } from "./paint-faults.ts";
 import type { TextBox } from "./paint-losses.ts";
 import { notchText, pxOfTime } from "./paint-lanes.ts";
-import type { Picture } from "./paint.ts";
 import type { Row } from "../lanes/layout.ts";
 import type { Mark } from "../scene.ts";
 import { ribbonsIn } from "./paint-roles.ts";
@@ -27,6 +26,7 @@ import { runsProgram } from "../../../shared/kinds/program/trace/session.ts";
 import { programText } from "../../../shared/kinds/program/trace/words.ts";
 import { runsSystem } from "../../../shared/kinds/system/trace/session.ts";
 import { systemText } from "../../../shared/kinds/system/trace/words.ts";
+import type { Picture } from "./picture.ts";
 
 export interface ClockPart {
   readonly text: string;

@@ -10,9 +10,9 @@ import { paintSkull } from "../../base/ui/glyphs.ts";
 import { type PartitionBand, type Row } from "../lanes/layout.ts";
 import { areApart, sideOf } from "../../../shared/trace/sides.ts";
 import { fillRect, hatch, prepareHalo, setStroke, strokeLine, type Pen } from "./canvas.ts";
-import type { Picture } from "./paint.ts";
 import { pxAt } from "../navigation/view.ts";
 import { paintGap } from "./paint-gaps.ts";
+import type { Picture } from "./picture.ts";
 
 type DownBand = Extract<Band, { kind: "down" }>;
 type RestartBand = Extract<Band, { kind: "restart" }>;

@@ -1,7 +1,7 @@
 /** Writes beside the cross of a lost message whom it was meant for. */
 import { prepareHalo } from "./canvas.ts";
-import type { Picture } from "./paint.ts";
 import type { Arrow } from "../scene.ts";
+import type { Picture } from "./picture.ts";
 
 /** The room of a text: its ends, and the height of its middle. */
 export interface TextBox {

@@ -1,7 +1,7 @@
 /** Paints notes and bookmarks in their strip above the lanes, each with a line to what it is about. */
 import type { Note } from "../../../shared/contract/annotations.ts";
 import { fillRect, setFont, setStroke, strokeLine } from "./canvas.ts";
-import type { Picture } from "./paint.ts";
+import type { Picture } from "./picture.ts";
 
 export interface PlacedNote {
   readonly note: Note;

@@ -2,7 +2,7 @@
 import { ownLanes } from "../../../shared/trace/kinds/lanes.ts";
 import type { Row } from "../lanes/layout.ts";
 import { pxOfTime } from "./paint-lanes.ts";
-import type { Picture } from "./paint.ts";
+import type { Picture } from "./picture.ts";
 
 interface Ribbon {
   readonly left: number;

@@ -1,8 +1,7 @@
 /** Paints the parts of a session whose events are not in the page: hatched, with the number of events over time. */
 import { countBetween, type Density } from "../../../shared/trace/density.ts";
-import { operations } from "../../../shared/trace/event.ts";
+import { type Operation, operations } from "../../../shared/trace/event.ts";
 import { columnPx } from "../clusters.ts";
-import type { DensityColumn } from "../navigation/minimap.ts";
 import { fillRect, hatch, setStroke, type Pen } from "./canvas.ts";
 import { passes, type Tracks } from "../lanes/tracks.ts";
 import type { TimelineFilter, View } from "../types.ts";
@@ -60,4 +59,10 @@ export function unreadColumns(
     }
   }
   return columns;
+}
+
+export interface DensityColumn {
+  readonly x: number;
+  readonly total: number;
+  readonly mix: readonly (readonly [Operation, number])[];
 }

@@ -1,6 +1,4 @@
 /** Paints a scene: first the lanes and everything that lasts, then messages, then events, and the frame last. */
-import type { NodeId, TimeMs } from "../../../shared/ids.ts";
-import type { Band } from "../../../shared/trace/bands.ts";
 import { clipTo, fillRect, setStroke, type Pen } from "./canvas.ts";
 import { paintColumns, paintUnreadParts } from "./paint-columns.ts";
 import { paintCuts } from "./paint-cuts.ts";
@@ -8,53 +6,16 @@ import { faultStripsOf, paintFaultStrips } from "./paint-faults.ts";
 import { paintReceivers } from "./paint-losses.ts";
 import { paintGutter } from "./paint-gutter.ts";
 import { traceArrowHead, traceCross, traceGlyph } from "../../base/ui/glyphs.ts";
-import type { Layout, Row } from "../lanes/layout.ts";
 import { paintAxis, paintBreaks, paintClocksFrom, paintFlags, paintGrid, paintPoles } from "./paint-frame.ts";
 import { isOneStep, paintLabels } from "./paint-labels.ts";
-import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
-import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { paintCone, paintConeLanes, paintConeLabels } from "./paint-cone.ts";
 import { paintBands, paintLanes, paintStates, paintStripes } from "./paint-lanes.ts";
 import { pill } from "./paint-overlay.ts";
-import type { Unread } from "./paint-unread.ts";
-import type { Arrow, Mark, Scene } from "../scene.ts";
-import type { BeliefIndex } from "../belief-index.ts";
-import type { Tick } from "../navigation/ticks.ts";
-import type { Tracks } from "../lanes/tracks.ts";
-import type { TimelineSelection, View } from "../types.ts";
-import type { History } from "../../../shared/trace/history.ts";
+import type { Arrow, Mark } from "../scene.ts";
 import { guessedMessage } from "../../../shared/trace/imported.ts";
 import { paintFailures } from "./paint-failures.ts";
 import { paintRoles } from "./paint-roles.ts";
-
-export interface LaneEnd {
-  readonly row: Row;
-  readonly x: number;
-}
-
-export interface Picture extends Pen {
-  readonly layout: Layout;
-  readonly view: View;
-  readonly scene: Scene;
-  readonly tracks: Tracks;
-  readonly bands: readonly Band[];
-  readonly history: History;
-  readonly beliefs: BeliefIndex;
-  readonly ticks: readonly Tick[];
-  /** The present. Lanes are drawn up to here. */
-  readonly now: TimeMs;
-  readonly unread: Unread;
-  /** The ends of the lanes in px, while events after the cursor are hidden. Otherwise null. */
-  readonly ends: readonly LaneEnd[] | null;
-  readonly radius: number;
-  readonly selection: TimelineSelection | null;
-  readonly lanes: readonly NodeId[];
-  /** True at the finest level of detail, which has all clocks and all beliefs. */
-  readonly isWhole: boolean;
-  /** The moment from which clocks are counted, if a person has set one. */
-  readonly clocksFrom: TimeMs | null;
-  readonly countedOf: (event: RecordedEvent) => VectorClock | null;
-}
+import type { Picture } from "./picture.ts";
 
 const dimmed = 0.28;
 

@@ -1,6 +1,6 @@
 /** The picture of a proof, in the place of the story level. It is always seen as a whole, so it does not move. */
 import { useEffect, useMemo } from "react";
-import { proofPictureOf, proofStoriesOf } from "../../../shared/kinds/program/story/proof-picture.ts";
+import { proofPictureOf, proofStoriesOf } from "../../../shared/pictures/story/proof.ts";
 import { leaveProof, type Proved } from "../../base/shown-proof.ts";
 import { selectedId, useLab } from "../../base/store.ts";
 import { useSize } from "../../base/ui/use-size.ts";

@@ -2,7 +2,8 @@
 import { useEffect, useMemo, useReducer, useRef } from "react";
 import { asKey, type Key, type TimeMs } from "../../../shared/ids.ts";
 import { withoutOwnSteps } from "../../../shared/kinds/algorithm/story/by-hand.ts";
-import { choose, type Chosen } from "../../../shared/pictures/story/choose.ts";
+import { choose } from "../../../shared/pictures/story/choose.ts";
+import type { Chosen } from "../../../shared/pictures/story/chosen.ts";
 import { recentKeys } from "../../../shared/pictures/story/requests.ts";
 import { storyOf } from "../../../shared/pictures/story/story.ts";
 import type { Story } from "../../../shared/pictures/story/types.ts";

@@ -5,11 +5,11 @@
  * both its ends, even if only one was chosen, and each chosen event of a node is either drawn or counted in `leftOut`.
  */
 import type { Key, TimeMs } from "../../ids.ts";
-import { choose, type Chosen, withOtherEnds } from "../../pictures/story/choose.ts";
+import { choose } from "../../pictures/story/choose.ts";
+import { type Chosen, withOtherEnds } from "../../pictures/story/chosen.ts";
 import type { NodeStep } from "../../pictures/story/marks.ts";
-import type { Meaning } from "../../pictures/story/meaning.ts";
 import { storyOf } from "../../pictures/story/story.ts";
-import type { Story } from "../../pictures/story/types.ts";
+import type { Meaning, Story } from "../../pictures/story/types.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { type History, timeOrder } from "../../trace/history.ts";
 import { isReply, requestOf } from "../../trace/requests.ts";

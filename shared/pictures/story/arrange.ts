@@ -10,8 +10,7 @@ import { spanAround } from "../../trace/traces.ts";
 import { Axis } from "./axis.ts";
 import type { Moment, TimedFault } from "./faults.ts";
 import type { NodeStep } from "./marks.ts";
-import type { Meaning } from "./meaning.ts";
-import type { Column, Mark } from "./types.ts";
+import type { Column, Mark, Meaning } from "./types.ts";
 
 interface Parts {
   readonly steps: readonly NodeStep[];

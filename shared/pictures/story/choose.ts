@@ -3,9 +3,9 @@
  * explains them, such as restarts and elections. Only a bounded part around one moment is chosen, so the work does not
  * grow with the session.
  */
-import type { Key, NodeId, TimeMs } from "../../ids.ts";
+import type { NodeId, TimeMs } from "../../ids.ts";
 import { memoise } from "../../memoise.ts";
-import { type Band, bands, bandsUntil } from "../../trace/bands.ts";
+import { bands, bandsUntil } from "../../trace/bands.ts";
 import { clusterIn, inOwnOrder, isStore } from "../../trace/cluster.ts";
 import { text, texts } from "../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
@@ -17,75 +17,19 @@ import { eventsOfKey, eventsOfRequest } from "../../trace/subjects.ts";
 import { listOf } from "../../trace/event-list.ts";
 import { isWritten } from "../../trace/imported.ts";
 import { isRestated } from "../../trace/present.ts";
-import { type Trace, tracesOf } from "../../trace/traces.ts";
+import { tracesOf } from "../../trace/traces.ts";
 import { runsAlgorithm } from "../../kinds/algorithm/trace/session.ts";
-import { type Violation, violationsIn } from "../../kinds/algorithm/trace/verdicts.ts";
+import { violationsIn } from "../../kinds/algorithm/trace/verdicts.ts";
+import { type Chosen, type Subject, withOtherEnds } from "./chosen.ts";
 import { isForeign } from "./steps.ts";
 import { isAlgorithmPlot, withTimers } from "../../kinds/algorithm/story/meaning.ts";
-import type { ValueTone } from "./tones.ts";
 import { withoutRepeats } from "../../kinds/algorithm/story/repeats.ts";
 import { runsProgram } from "../../kinds/program/trace/session.ts";
-import type { Way } from "../../kinds/program/story/values.ts";
 import { programBarRoom } from "../../kinds/program/story/meaning.ts";
 import { isProgramPlot, programPlot } from "../../kinds/program/story/plot.ts";
 import { runsSystem } from "../../kinds/system/trace/session.ts";
 import { systemBarRoom } from "../../kinds/system/story/meaning.ts";
 import { systemPlot } from "../../kinds/system/story/plot.ts";
-
-export interface Subject {
-  /** The keys whose requests are drawn. The lanes show the values of the first one. */
-  readonly keys: readonly Key[];
-  /** Of an imported session, only these traces are drawn. Without any, all of it is. */
-  readonly traces?: readonly Trace[];
-  /** Nothing after this moment is drawn. Null means the end of the session. */
-  readonly until?: TimeMs | null;
-  /** The moment that somebody looks at. Null means the end. */
-  readonly around?: TimeMs | null;
-  /** Ids of events that are drawn whatever they are about. */
-  readonly also?: readonly number[];
-  /** Whether suspicions are drawn. Without a key they are, unless an application has something to tell. */
-  readonly beliefs?: boolean;
-  /** Leaves out the rounds that an algorithm only repeats, and the like of programs (program/plot.ts). */
-  readonly thinsRepeats?: boolean;
-  /** Chooses from the whole session, and not only a few screens around one moment. */
-  readonly isWhole?: boolean;
-}
-
-export interface Chosen {
-  readonly keys: readonly Key[];
-  /** In the order of time. */
-  readonly events: readonly RecordedEvent[];
-  /** Those among them that were asked for by their ids. */
-  readonly asked: ReadonlySet<number>;
-  readonly bands: readonly Band[];
-  readonly from: TimeMs;
-  readonly to: TimeMs;
-  readonly until: TimeMs | null;
-  readonly hasEarlier: boolean;
-  readonly hasLater: boolean;
-  /** Events that are not drawn, not even as the other end of a message. */
-  readonly hides?: (event: RecordedEvent) => boolean;
-  /** Events that begin a mark of their own, although they belong to the step before them. */
-  readonly apart?: ReadonlySet<number>;
-  /** The ids of those that a slide hides by name. A label among them does not change its lane. */
-  readonly leftOut?: ReadonlySet<number>;
-  /** Each value that is written from this event on keeps a colour of its own, also when it is replaced. */
-  readonly newFrom?: RecordedEvent | null;
-  /** By the id of a timer: how many like rounds it stands for. */
-  readonly repeats?: ReadonlyMap<number, number> | undefined;
-  /** The broken properties that are drawn. */
-  readonly violations?: readonly Violation[];
-  /** Colours for the labels of an algorithm, instead of their usual ones. */
-  readonly labelTones?: ReadonlyMap<string, ValueTone> | undefined;
-  /** The way of the value that the lanes of programs show. */
-  readonly way?: Way | undefined;
-  /** True when only some of the requests of programs are told. */
-  readonly isSampled?: boolean | undefined;
-  /** True when a fault of real servers says how much it has held. "ended": only after its end. */
-  readonly countsHeld?: boolean | "ended";
-  /** The least length of the bar that a reply ends, on the axis. */
-  readonly barRoom?: (reply: RecordedEvent) => number;
-}
 
 /** So many events of each kind are chosen on either side of the moment: a few screens. */
 const eventsMax = 400;
@@ -272,14 +216,6 @@ function joinsOf(history: History): readonly RecordedEvent[] {
     .filter((node) => !founders.includes(node))
     .flatMap((node) => history.lane(node)[0] ?? []);
   return firsts.filter(({ name }) => name === "start");
-}
-
-/** A message is drawn with both its ends. */
-export function withOtherEnds(history: History, event: RecordedEvent | undefined): readonly RecordedEvent[] {
-  if (event === undefined || event.node === labLane) return [];
-  if (event.message === undefined) return [event];
-  const send = history.send(event.message);
-  return [...(send === undefined ? [] : [send]), ...history.receives(event.message)];
 }
 
 /** A story begins with the first event that it is about, or with the first step of its scenario if that is earlier. */

@@ -6,7 +6,7 @@ import { faultsDuring } from "../../trace/faults.ts";
 import { gapLabels } from "../../trace/gaps.ts";
 import { type History, lowerBound } from "../../trace/history.ts";
 import { runsAlgorithm } from "../../kinds/algorithm/trace/session.ts";
-import type { Chosen } from "./choose.ts";
+import type { Chosen } from "./chosen.ts";
 import type { Fault } from "./types.ts";
 import { withAlgorithmFaults } from "../../kinds/algorithm/story/faults.ts";
 import { runsProgram } from "../../kinds/program/trace/session.ts";

@@ -1,7 +1,7 @@
 /** Gathers the chosen events into the steps that become marks, in an order in which causes come first. */
 import type { RecordedEvent } from "../../trace/event.ts";
 import { type History, programOrder, timeOrder } from "../../trace/history.ts";
-import type { Chosen } from "./choose.ts";
+import type { Chosen } from "./chosen.ts";
 import { withoutDetours } from "./detours.ts";
 import { stepOf } from "./steps.ts";
 

@@ -4,10 +4,10 @@ import { type History, programOrder } from "../../trace/history.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { isSketched } from "../../trace/sketched.ts";
 import { runsAlgorithm } from "../../kinds/algorithm/trace/session.ts";
-import type { Chosen } from "./choose.ts";
+import type { Chosen } from "./chosen.ts";
 import type { NodeStep } from "./marks.ts";
 import { isForeign } from "./steps.ts";
-import type { Mark, MarkKind } from "./types.ts";
+import type { MarkKind, Meaning } from "./types.ts";
 import type { Values } from "./values.ts";
 import { beliefLabel, eventLabel, nameLabel, outcomeLabel, requestLabel } from "./labels.ts";
 import { writtenMeaning } from "./written.ts";
@@ -16,21 +16,6 @@ import { runsProgram } from "../../kinds/program/trace/session.ts";
 import { programMeaning } from "../../kinds/program/story/meaning.ts";
 import { runsSystem } from "../../kinds/system/trace/session.ts";
 import { systemMeaning } from "../../kinds/system/story/meaning.ts";
-
-export type Meaning = Pick<
-  Mark,
-  | "lead"
-  | "kind"
-  | "label"
-  | "note"
-  | "cause"
-  | "log"
-  | "isSpanEdge"
-  | "isLeading"
-  | "guess"
-  | "value"
-  | "request"
->;
 
 const kinds: Readonly<Record<string, MarkKind>> = { start: "start", discarded: "discard" };
 

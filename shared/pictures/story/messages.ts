@@ -8,6 +8,7 @@ import { type History, naturalOrder } from "../../trace/history.ts";
 import { isWritten } from "../../trace/imported.ts";
 import { isReply, requestOf } from "../../trace/requests.ts";
 import { runsAlgorithm } from "../../kinds/algorithm/trace/session.ts";
+import type { Chosen } from "./chosen.ts";
 import type { Arrow, Mark, Stub, Value } from "./types.ts";
 import { heldAt, type Values } from "./values.ts";
 import { messageLabel, nameLabel, readValues } from "./labels.ts";
@@ -17,7 +18,6 @@ import { runsProgram } from "../../kinds/program/trace/session.ts";
 import { programMessageWords } from "../../kinds/program/story/meaning.ts";
 import { isHeld, runsSystem } from "../../kinds/system/trace/session.ts";
 import { systemMessageWords } from "../../kinds/system/story/meaning.ts";
-import type { Chosen } from "./choose.ts";
 
 /** The messages that take a client's value to the replicas. */
 const ofWrite: ReadonlySet<string> = new Set(["FORWARD", "REPLICATE", "PROPOSE", "APPEND"]);

@@ -216,3 +216,18 @@ export interface Story {
   readonly hasEarlier: boolean;
   readonly hasLater: boolean;
 }
+
+export type Meaning = Pick<
+  Mark,
+  | "lead"
+  | "kind"
+  | "label"
+  | "note"
+  | "cause"
+  | "log"
+  | "isSpanEdge"
+  | "isLeading"
+  | "guess"
+  | "value"
+  | "request"
+>;

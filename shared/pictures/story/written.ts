@@ -21,8 +21,7 @@ import {
   writtenHappening,
   writtenText,
 } from "../../trace/written.ts";
-import type { Meaning } from "./meaning.ts";
-import type { Arrow, Mark, SpanBar } from "./types.ts";
+import type { Arrow, Mark, Meaning, SpanBar } from "./types.ts";
 import { shortened } from "./labels.ts";
 
 const labelLettersMax = 48;

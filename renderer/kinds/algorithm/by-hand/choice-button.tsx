@@ -1,7 +1,7 @@
 /** A button that takes a step. Pointing at it marks the step in the picture. */
 import type { ComponentProps } from "react";
 import type { Choice } from "../../../../shared/contract/by-hand.ts";
-import type { NextStep } from "../../../../shared/pictures/story/picture/draw-next.ts";
+import type { NextStep } from "../../../../shared/pictures/story/picture/sheet.ts";
 import { capitalised } from "../../../../shared/text/phrases.ts";
 import { pointAtNext } from "../../../base/pointed.ts";
 import { refusing } from "../../../base/ui/refusal.tsx";

@@ -1,8 +1,7 @@
 /** The story of a run by hand shows the chosen steps. What a node does by itself in between would take half its width. */
-import type { RecordedEvent } from "../../../trace/event.ts";
+import type { Chosen } from "../../../pictures/story/chosen.ts";
+import { isLocal, type RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
-import type { Chosen } from "../../../pictures/story/choose.ts";
-import { isLocal } from "../../../trace/typed.ts";
 
 /** Leaves out the messages of a node to itself, and timers of 0 ms. Their effects stay. */
 export function withoutOwnSteps(history: History, chosen: Chosen): Chosen {

@@ -1,11 +1,10 @@
 /** The faults that only an algorithm has: traitors, crashes between two sends, and mistakes in handlers. */
 import { memoise } from "../../../memoise.ts";
-import { isLocal } from "../../../trace/typed.ts";
+import type { Chosen } from "../../../pictures/story/chosen.ts";
 import { localText } from "../trace/words.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type History, lowerBound, timeOrder } from "../../../trace/history.ts";
-import type { Chosen } from "../../../pictures/story/choose.ts";
 import type { TimedFault } from "../../../pictures/story/faults.ts";
 
 const betrayalsIn = memoise((history: History) => listOf(history, (event) => isLocal(event, "traitor")));

@@ -1,13 +1,13 @@
 /** The labels of an algorithm's nodes, as the values that their lanes show. */
 import type { NodeId } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
+import type { Chosen } from "../../../pictures/story/chosen.ts";
 import { inOwnOrder } from "../../../trace/cluster.ts";
 import { text } from "../../../trace/detail.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { blindSpot } from "../../../trace/gaps.ts";
 import { type History, lowerBound } from "../../../trace/history.ts";
-import type { Chosen } from "../../../pictures/story/choose.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
 import type { ValueTone } from "../../../pictures/story/tones.ts";

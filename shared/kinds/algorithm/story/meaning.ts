@@ -1,17 +1,15 @@
 /** The steps of an algorithm that a story draws, and what each means to a reader. */
-import { isLocal } from "../../../trace/typed.ts";
+import type { Chosen } from "../../../pictures/story/chosen.ts";
 import { valueText } from "../../../trace/words.ts";
 import { diskAtStart } from "../trace/states.ts";
 import { localText } from "../trace/words.ts";
 import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
-import type { Chosen } from "../../../pictures/story/choose.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
 import type { NodeStep } from "../../../pictures/story/marks.ts";
-import type { Meaning } from "../../../pictures/story/meaning.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
-import type { MarkKind } from "../../../pictures/story/types.ts";
+import type { MarkKind, Meaning } from "../../../pictures/story/types.ts";
 import type { Values } from "../../../pictures/story/values.ts";
 
 const lettersMax = 36;

@@ -7,8 +7,7 @@ import { operationText, outcomeText, programText, sentText } from "../trace/word
 import { isRequest } from "../../../trace/requests.ts";
 import { nameLabel, shortened } from "../../../pictures/story/labels.ts";
 import type { NodeStep } from "../../../pictures/story/marks.ts";
-import type { Meaning } from "../../../pictures/story/meaning.ts";
-import type { Arrow, MarkKind } from "../../../pictures/story/types.ts";
+import type { Arrow, MarkKind, Meaning } from "../../../pictures/story/types.ts";
 import type { Values } from "../../../pictures/story/values.ts";
 
 const lettersMax = 36;

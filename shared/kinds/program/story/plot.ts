@@ -5,6 +5,8 @@
  */
 import type { TimeMs } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
+import { isOperation, periodMs, sampler } from "../../../pictures/story/black-box.ts";
+import type { Way } from "../../../pictures/story/chosen.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import { text } from "../../../trace/detail.ts";
 import { listOf } from "../../../trace/event-list.ts";
@@ -15,16 +17,12 @@ import { wayOfRequest } from "../trace/way.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
 import type { ProofStep } from "../../../trace/proof.ts";
-import type { Way } from "./values.ts";
 
 /** With more lanes, or more new messages for each request, nobody can follow all arrows. */
 const crowded = { lanes: 8, messagesPerRequest: 8, messages: 200 };
-/** A crowded story tells one write and one read of each such period. */
-const periodMs = 4_000;
 /** So many items of a list are taken on either side of the moment. */
 const most = { events: 200, samples: 12 };
 
-const isOperation = (event: RecordedEvent): boolean => isRequest(event) && event.op !== "internal";
 const isNotice = (event: RecordedEvent): boolean => isLocal(event, "misbehaved", "limited");
 
 /** Without the messages that set a node up. */
@@ -65,17 +63,6 @@ class News {
     if (isNew && "msg_id" in found) this.#questions.add(`${node} ${peer} ${found["msg_id"]}`);
     return isNew;
   }
-}
-
-/** Tells the first write, the first read and the first time-out of each period. */
-export function sampler(): (event: RecordedEvent) => boolean {
-  const firsts = new Map<string, number>();
-  return (event) => {
-    if (!isOperation(event) && !(isReply(event) && event.detail?.["error"] === "timeout")) return false;
-    const name = `${Math.floor(event.at / periodMs)} ${isReply(event) || event.op}`;
-    if (!firsts.has(name)) firsts.set(name, event.id);
-    return firsts.get(name) === event.id;
-  };
 }
 
 const listsIn = memoise((history: History) => {

@@ -1,4 +1,5 @@
 /** The story of a proof: only its own events, its faults and its lanes, in its own words. */
+import { type Chosen, withOtherEnds } from "../../../pictures/story/chosen.ts";
 import { listed } from "../../../text/listed.ts";
 import { type Band, bands } from "../../../trace/bands.ts";
 import { faultOn } from "../../../trace/causes/hindrance.ts";
@@ -10,14 +11,12 @@ import type { Proof, ProofStep } from "../../../trace/proof.ts";
 import { isLocal } from "../../../trace/typed.ts";
 import { workloadIn } from "../trace/session.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
-import { type Chosen, withOtherEnds } from "../../../pictures/story/choose.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
 import type { NodeStep } from "../../../pictures/story/marks.ts";
-import type { Meaning } from "../../../pictures/story/meaning.ts";
 import type { Stressed } from "../../../pictures/story/picture/sheet.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
 import { storyOf } from "../../../pictures/story/story.ts";
-import type { Arrow, Bar, Story, Stub } from "../../../pictures/story/types.ts";
+import type { Arrow, Bar, Meaning, Story, Stub } from "../../../pictures/story/types.ts";
 import { operationText } from "../trace/words.ts";
 import type { Lane } from "../../../pictures/story/picture/rows.ts";
 import { lackingBands, proofLanesOf } from "./proof-lanes.ts";

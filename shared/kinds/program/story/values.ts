@@ -1,20 +1,16 @@
 /** The values that the lanes of programs show. A program's state is unknown, so a band says what has reached its node. */
 import type { NodeId, RequestId } from "../../../ids.ts";
+import type { Chosen } from "../../../pictures/story/chosen.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
 import { valueText } from "../../../trace/words.ts";
 import { fieldsOf, workloadIn } from "../trace/session.ts";
-import type { Chosen } from "../../../pictures/story/choose.ts";
 import { valueLabel } from "../../../pictures/story/labels.ts";
 import type { Value } from "../../../pictures/story/types.ts";
 import type { Change, Values } from "../../../pictures/story/values.ts";
-import type { Proof } from "../../../trace/proof.ts";
 import { isRequest } from "../../../trace/requests.ts";
-
-/** The steps that a value took, as a proof has them. */
-export type Way = Pick<Proof, "value" | "steps">;
 
 const tones = ["value-1", "value-2", "value-3", "value-4", "value-5", "value-6"] as const;
 

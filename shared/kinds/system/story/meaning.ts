@@ -1,4 +1,5 @@
 /** What the steps, messages and faults of real servers mean to a reader. */
+import type { Chosen } from "../../../pictures/story/chosen.ts";
 import type { Band } from "../../../trace/bands.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
@@ -9,12 +10,10 @@ import { plainName } from "../trace/plain-names.ts";
 import { roleOf } from "../trace/roles.ts";
 import { isHeld, leadersIn } from "../trace/session.ts";
 import { operationText, outcomeText, sentName, sentText, systemText } from "../trace/words.ts";
-import type { Chosen } from "../../../pictures/story/choose.ts";
 import type { TimedFault } from "../../../pictures/story/faults.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
 import type { NodeStep } from "../../../pictures/story/marks.ts";
-import type { Meaning } from "../../../pictures/story/meaning.ts";
-import type { Arrow, Mark, MarkKind } from "../../../pictures/story/types.ts";
+import type { Arrow, Mark, MarkKind, Meaning } from "../../../pictures/story/types.ts";
 import type { Values } from "../../../pictures/story/values.ts";
 
 const lettersMax = 36;

@@ -4,6 +4,7 @@
  */
 import type { TimeMs } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
+import { sampler } from "../../../pictures/story/black-box.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
@@ -11,7 +12,7 @@ import { type History, lowerBound, timeOrder } from "../../../trace/history.ts";
 import { isRequest } from "../../../trace/requests.ts";
 import { leadersAt, samplesIn } from "../trace/roles.ts";
 import { isHeartbeat, isHeld, isOfLoad, isWarning, leadersIn, serverOf } from "../trace/session.ts";
-import { type ProgramPlot, sampler, type Take } from "../../program/story/plot.ts";
+import type { ProgramPlot, Take } from "../../program/story/plot.ts";
 import { calmReader, firstOutcomes } from "./load.ts";
 import { isPlainSend, newsReader, noteReader } from "./news.ts";
 

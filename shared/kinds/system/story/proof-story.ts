@@ -3,6 +3,7 @@
  * the read that missed it, and the roles of the nodes meanwhile. It has nothing else.
  */
 import type { NodeId } from "../../../ids.ts";
+import type { Chosen } from "../../../pictures/story/chosen.ts";
 import { bands } from "../../../trace/bands.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
@@ -17,7 +18,6 @@ import {
 import { roleSpans } from "../trace/roles.ts";
 import { isWarning, serverOf } from "../trace/session.ts";
 import { operationText, viaText } from "../trace/words.ts";
-import type { Chosen } from "../../../pictures/story/choose.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
 import type { Lane } from "../../../pictures/story/picture/rows.ts";
 import type { Stressed } from "../../../pictures/story/picture/sheet.ts";

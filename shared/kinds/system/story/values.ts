@@ -1,5 +1,6 @@
 /** The colours of a story of real servers. Lanes show roles, because nobody knows what a server holds. */
 import type { NodeId } from "../../../ids.ts";
+import type { Chosen } from "../../../pictures/story/chosen.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import { valueText } from "../../../trace/words.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
@@ -7,7 +8,6 @@ import type { History } from "../../../trace/history.ts";
 import { isRequest } from "../../../trace/requests.ts";
 import { roleOf, roleSpans, samplesIn } from "../trace/roles.ts";
 import { isOfLoad } from "../trace/session.ts";
-import type { Chosen } from "../../../pictures/story/choose.ts";
 import { shortened, valueLabel } from "../../../pictures/story/labels.ts";
 import type { ValueTone } from "../../../pictures/story/tones.ts";
 import type { Story, Value } from "../../../pictures/story/types.ts";

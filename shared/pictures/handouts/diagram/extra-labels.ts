@@ -1,8 +1,7 @@
 /** Words that a diagram has beyond those of the window, because nobody can click on paper to learn more. */
 import { isRequest } from "../../../trace/requests.ts";
 import type { NodeStep } from "../../story/marks.ts";
-import type { Meaning } from "../../story/meaning.ts";
-import type { Arrow, Story } from "../../story/types.ts";
+import type { Arrow, Meaning, Story } from "../../story/types.ts";
 import { eventLabel, messageLabel, requestLabel } from "../../story/labels.ts";
 
 /** A key, a value or a text is shortened to this many letters. A longer label seldom finds room. */

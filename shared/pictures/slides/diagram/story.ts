@@ -1,13 +1,12 @@
 /** Builds the story that a script asks for: the story level's own choice of events, less and more as the script says. */
 import { isReply, isRequest, requestOf } from "../../../trace/requests.ts";
-import { isLocal } from "../../../trace/typed.ts";
-import { choose, type Chosen } from "../../story/choose.ts";
+import { choose } from "../../story/choose.ts";
+import type { Chosen } from "../../story/chosen.ts";
 import type { NodeStep } from "../../story/marks.ts";
-import type { Meaning } from "../../story/meaning.ts";
 import { stepOf } from "../../story/steps.ts";
 import { storyOf } from "../../story/story.ts";
 import { withBeliefs } from "../../../kinds/system/story/values.ts";
-import type { Story } from "../../story/types.ts";
+import type { Meaning, Story } from "../../story/types.ts";
 import { outcomeLabel } from "../../story/labels.ts";
 import { carriesDataIn } from "../../../trace/data-messages.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";

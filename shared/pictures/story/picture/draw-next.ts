@@ -1,19 +1,8 @@
 /** Draws a step that has not happened: the one at which somebody points in a run by hand. */
-import type { MessageId, NodeId } from "../../../ids.ts";
 import { drawHead, drawLine } from "./draw-messages.ts";
 import { beside, either, level } from "./labels.ts";
 import { between, cross, type Point } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
-
-export interface NextStep {
-  /** Where it would happen. */
-  readonly node: NodeId;
-  /** The waiting message that it is about. */
-  readonly message?: MessageId;
-  readonly text: string;
-  /** A loss or a crash. */
-  readonly isFault?: boolean;
-}
 
 export function drawNext(sheet: Sheet): void {
   const { em, story, layers, plot, thin } = sheet;

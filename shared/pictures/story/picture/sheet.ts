@@ -1,7 +1,6 @@
 /** What the parts of a story's picture share while they draw: its geometry, its type, and the room that is taken. */
-import type { RequestId, TimeMs } from "../../../ids.ts";
+import type { MessageId, NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import type { Arrow, Bar, Mark, Story, Interval, Stub } from "../types.ts";
-import type { NextStep } from "./draw-next.ts";
 import type { Label } from "./labels.ts";
 import { type Lane, type Rows, rowsOf, slideRowsOf, withSpanRoom } from "./rows.ts";
 import type { Box, Font, Measure, Point, Shape } from "./shapes.ts";
@@ -164,4 +163,14 @@ export class Sheet {
   get inOrder(): Shape[][] {
     return layers.map((name) => this.layers[name]);
   }
+}
+
+export interface NextStep {
+  /** Where it would happen. */
+  readonly node: NodeId;
+  /** The waiting message that it is about. */
+  readonly message?: MessageId;
+  readonly text: string;
+  /** A loss or a crash. */
+  readonly isFault?: boolean;
 }

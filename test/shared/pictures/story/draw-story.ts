@@ -1,6 +1,7 @@
 /** The story of a simulated run, and its picture. */
 import { asKey } from "../../../../shared/ids.ts";
-import { choose, type Subject } from "../../../../shared/pictures/story/choose.ts";
+import { choose } from "../../../../shared/pictures/story/choose.ts";
+import type { Subject } from "../../../../shared/pictures/story/chosen.ts";
 import { pictureOf } from "../../../../shared/pictures/story/picture/picture.ts";
 import type { Font, Shape } from "../../../../shared/pictures/story/picture/shapes.ts";
 import { type Focus, plotOf } from "../../../../shared/pictures/story/picture/sheet.ts";

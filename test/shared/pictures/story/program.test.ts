@@ -1,6 +1,6 @@
 /** The story of programs, and the picture of a proof. */
 import { describe, expect, it } from "vitest";
-import { proofPictureOf, proofStoriesOf } from "../../../../shared/kinds/program/story/proof-picture.ts";
+import { proofPictureOf, proofStoriesOf } from "../../../../shared/pictures/story/proof.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
 import type { Proof, ProofRole } from "../../../../shared/trace/proof.ts";
 import { readableBody } from "../../../../shared/kinds/program/trace/words.ts";

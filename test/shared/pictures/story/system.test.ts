@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { drawLegend } from "../../../../shared/pictures/handouts/diagram/legend.ts";
 import { relationOf } from "../../../../shared/pictures/story/order.ts";
-import { proofPictureOf, proofStoriesOf } from "../../../../shared/kinds/program/story/proof-picture.ts";
+import { proofPictureOf, proofStoriesOf } from "../../../../shared/pictures/story/proof.ts";
 import type { Story } from "../../../../shared/pictures/story/types.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
 import type { Proof } from "../../../../shared/trace/proof.ts";

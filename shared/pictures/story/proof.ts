@@ -1,14 +1,14 @@
 /** The picture of a proof. It is drawn like a slide: as a whole, and in the largest type in which all its words have room. */
-import { duration } from "../../../text/time.ts";
-import type { History } from "../../../trace/history.ts";
-import type { Proof } from "../../../trace/proof.ts";
-import { type Picture, pictureOf } from "../../../pictures/story/picture/picture.ts";
-import type { Measure, Shape } from "../../../pictures/story/picture/shapes.ts";
-import { type Frame, plotOf } from "../../../pictures/story/picture/sheet.ts";
-import type { Story } from "../../../pictures/story/types.ts";
-import { type ProofStory, proofStoryOf } from "./proof-story.ts";
-import { runsSystem } from "../../system/trace/session.ts";
-import { systemProofStoryOf } from "../../system/story/proof-story.ts";
+import { duration } from "../../text/time.ts";
+import type { History } from "../../trace/history.ts";
+import type { Proof } from "../../trace/proof.ts";
+import { type Picture, pictureOf } from "./picture/picture.ts";
+import type { Measure, Shape } from "./picture/shapes.ts";
+import { type Frame, plotOf } from "./picture/sheet.ts";
+import type { Story } from "./types.ts";
+import { type ProofStory, proofStoryOf } from "../../kinds/program/story/proof-story.ts";
+import { runsSystem } from "../../kinds/system/trace/session.ts";
+import { systemProofStoryOf } from "../../kinds/system/story/proof-story.ts";
 
 export interface ProofCanvas {
   readonly width: number;

@@ -1,0 +1,43 @@
+/** What every painter of the timeline gets: the pen, the layout and the scene. */
+import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
+import type { NodeId, TimeMs } from "../../../shared/ids.ts";
+import type { Band } from "../../../shared/trace/bands.ts";
+import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import type { History } from "../../../shared/trace/history.ts";
+import type { BeliefIndex } from "../belief-index.ts";
+import type { Layout, Row } from "../lanes/layout.ts";
+import type { Tracks } from "../lanes/tracks.ts";
+import type { Tick } from "../navigation/ticks.ts";
+import type { Scene } from "../scene.ts";
+import type { TimelineSelection, View } from "../types.ts";
+import type { Pen } from "./canvas.ts";
+import type { Unread } from "./paint-unread.ts";
+
+export interface LaneEnd {
+  readonly row: Row;
+  readonly x: number;
+}
+
+export interface Picture extends Pen {
+  readonly layout: Layout;
+  readonly view: View;
+  readonly scene: Scene;
+  readonly tracks: Tracks;
+  readonly bands: readonly Band[];
+  readonly history: History;
+  readonly beliefs: BeliefIndex;
+  readonly ticks: readonly Tick[];
+  /** The present. Lanes are drawn up to here. */
+  readonly now: TimeMs;
+  readonly unread: Unread;
+  /** The ends of the lanes in px, while events after the cursor are hidden. Otherwise null. */
+  readonly ends: readonly LaneEnd[] | null;
+  readonly radius: number;
+  readonly selection: TimelineSelection | null;
+  readonly lanes: readonly NodeId[];
+  /** True at the finest level of detail, which has all clocks and all beliefs. */
+  readonly isWhole: boolean;
+  /** The moment from which clocks are counted, if a person has set one. */
+  readonly clocksFrom: TimeMs | null;
+  readonly countedOf: (event: RecordedEvent) => VectorClock | null;
+}

@@ -1,0 +1,75 @@
+/** What a story is asked to be about, and the events that are chosen for it. */
+import type { Key, TimeMs } from "../../ids.ts";
+import type { Violation } from "../../kinds/algorithm/trace/verdicts.ts";
+import type { Band } from "../../trace/bands.ts";
+import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import type { History } from "../../trace/history.ts";
+import type { Proof } from "../../trace/proof.ts";
+import type { Trace } from "../../trace/traces.ts";
+import type { ValueTone } from "./tones.ts";
+
+export interface Subject {
+  /** The keys whose requests are drawn. The lanes show the values of the first one. */
+  readonly keys: readonly Key[];
+  /** Of an imported session, only these traces are drawn. Without any, all of it is. */
+  readonly traces?: readonly Trace[];
+  /** Nothing after this moment is drawn. Null means the end of the session. */
+  readonly until?: TimeMs | null;
+  /** The moment that somebody looks at. Null means the end. */
+  readonly around?: TimeMs | null;
+  /** Ids of events that are drawn whatever they are about. */
+  readonly also?: readonly number[];
+  /** Whether suspicions are drawn. Without a key they are, unless an application has something to tell. */
+  readonly beliefs?: boolean;
+  /** Leaves out the rounds that an algorithm only repeats, and the like of programs (program/plot.ts). */
+  readonly thinsRepeats?: boolean;
+  /** Chooses from the whole session, and not only a few screens around one moment. */
+  readonly isWhole?: boolean;
+}
+
+export interface Chosen {
+  readonly keys: readonly Key[];
+  /** In the order of time. */
+  readonly events: readonly RecordedEvent[];
+  /** Those among them that were asked for by their ids. */
+  readonly asked: ReadonlySet<number>;
+  readonly bands: readonly Band[];
+  readonly from: TimeMs;
+  readonly to: TimeMs;
+  readonly until: TimeMs | null;
+  readonly hasEarlier: boolean;
+  readonly hasLater: boolean;
+  /** Events that are not drawn, not even as the other end of a message. */
+  readonly hides?: (event: RecordedEvent) => boolean;
+  /** Events that begin a mark of their own, although they belong to the step before them. */
+  readonly apart?: ReadonlySet<number>;
+  /** The ids of those that a slide hides by name. A label among them does not change its lane. */
+  readonly leftOut?: ReadonlySet<number>;
+  /** Each value that is written from this event on keeps a colour of its own, also when it is replaced. */
+  readonly newFrom?: RecordedEvent | null;
+  /** By the id of a timer: how many like rounds it stands for. */
+  readonly repeats?: ReadonlyMap<number, number> | undefined;
+  /** The broken properties that are drawn. */
+  readonly violations?: readonly Violation[];
+  /** Colours for the labels of an algorithm, instead of their usual ones. */
+  readonly labelTones?: ReadonlyMap<string, ValueTone> | undefined;
+  /** The way of the value that the lanes of programs show. */
+  readonly way?: Way | undefined;
+  /** True when only some of the requests of programs are told. */
+  readonly isSampled?: boolean | undefined;
+  /** True when a fault of real servers says how much it has held. "ended": only after its end. */
+  readonly countsHeld?: boolean | "ended";
+  /** The least length of the bar that a reply ends, on the axis. */
+  readonly barRoom?: (reply: RecordedEvent) => number;
+}
+
+/** A message is drawn with both its ends. */
+export function withOtherEnds(history: History, event: RecordedEvent | undefined): readonly RecordedEvent[] {
+  if (event === undefined || event.node === labLane) return [];
+  if (event.message === undefined) return [event];
+  const send = history.send(event.message);
+  return [...(send === undefined ? [] : [send]), ...history.receives(event.message)];
+}
+
+/** The steps that a value took, as a proof has them. */
+export type Way = Pick<Proof, "value" | "steps">;
