@@ -9,6 +9,7 @@ import {
   useRef,
   useState,
 } from "react";
+import { styleOf } from "../../../shared/kinds/stories.ts";
 import { walkSentence } from "../../../shared/trace/causes/walk.ts";
 import { growing, latest, momentOf, type View } from "../../../shared/pictures/story/picture/view.ts";
 import { summaryOf } from "../../../shared/pictures/story/summary.ts";
@@ -224,7 +225,7 @@ export function StoryStage({
       >
         <svg aria-hidden="true">{scene !== null && <Shapes layers={scene.picture.layers} />}</svg>
       </div>
-      {(story.isAlgorithm ? story.marks : story.columns).length === 0 && !isByHand && (
+      {(story.look.isStepwise ? story.marks : story.columns).length === 0 && !isByHand && (
         <Empty waitsFor={waitsFor} />
       )}
       {hover !== null && box !== null && (
@@ -239,13 +240,13 @@ function Empty({ waitsFor }: { readonly waitsFor: string | null }) {
   const isLive = useLab((state) => isGoingOn(state) && state.cursor === null);
   const isUnfolding = useLab((state) => state.unfolding);
   const own = useLab((state) => shownKind(state).timeline?.invitation(state.lab));
-  const [isProgram, hasKeys] = [useFeature("program"), useFeature("keys")];
+  const hasKeys = useFeature("keys");
   const coming =
     own ??
     (hasKeys
       ? "A write will appear here, with the messages that carry it."
       : "The messages of the nodes will appear here.");
-  const isAlgorithm = useFeature("algorithm");
+  const { look, hasBackground } = useLab(({ history }) => styleOf(history));
   if (isUnfolding) return null;
   return (
     <p className={styles["empty"]}>
@@ -253,12 +254,10 @@ function Empty({ waitsFor }: { readonly waitsFor: string | null }) {
         {waitsFor ??
           (isLive
             ? "Each node has a lane. Time runs to the right."
-            : `No ${isAlgorithm ? "steps" : "requests"} or faults up to here.`)}
+            : `No ${look.isStepwise ? "steps" : "requests"} or faults up to here.`)}
       </b>
       {waitsFor === null &&
-        (isLive
-          ? coming
-          : !isAlgorithm && !isProgram && "The level “everything” shows what the nodes did meanwhile.")}
+        (isLive ? coming : hasBackground && "The level “everything” shows what the nodes did meanwhile.")}
     </p>
   );
 }

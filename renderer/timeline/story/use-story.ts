@@ -1,28 +1,23 @@
 /** Builds the story of the open session, and builds it again when something of it has changed. */
 import { useEffect, useMemo, useReducer, useRef } from "react";
 import { asKey, type Key, type TimeMs } from "../../../shared/ids.ts";
-import { withoutOwnSteps } from "../../../shared/kinds/algorithm/story/by-hand.ts";
+import { styleOf } from "../../../shared/kinds/stories.ts";
 import { choose } from "../../../shared/pictures/story/choose.ts";
 import type { Chosen } from "../../../shared/pictures/story/chosen.ts";
 import { recentKeys } from "../../../shared/pictures/story/requests.ts";
 import { storyOf } from "../../../shared/pictures/story/story.ts";
 import type { Story } from "../../../shared/pictures/story/types.ts";
-import { labLane } from "../../../shared/trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
 import type { History } from "../../../shared/trace/history.ts";
 import { isRequest } from "../../../shared/trace/requests.ts";
 import { eventsOfKey, holdingsOf } from "../../../shared/trace/subjects.ts";
 import { type Trace, traceAround } from "../../../shared/trace/traces.ts";
+import { isLocal } from "../../../shared/trace/typed.ts";
 import { useFollowedKey } from "../../base/followed-key.ts";
 import { useFollowedTrace } from "../../base/session/imported.ts";
 import { useByHand, usePointed } from "../../base/pointed.ts";
 import { isGoingOn, labStore, type LabStore, useLab } from "../../base/store.ts";
 import { useKeyPast } from "../../base/use-key-past.ts";
-import { runsAlgorithm } from "../../../shared/kinds/algorithm/trace/session.ts";
-import { runsProgram } from "../../../shared/kinds/program/trace/session.ts";
-import { runsSystem } from "../../../shared/kinds/system/trace/session.ts";
-import { roleSpans } from "../../../shared/kinds/system/trace/roles.ts";
-import { hasLoad, heartbeatsUntil } from "../../../shared/kinds/system/story/plot.ts";
-import { groupedCount } from "../../base/format.ts";
 
 /** A key that gets this many requests within `heldMs` moves too fast to be read. Its picture then stands that long. */
 const hurriedCount = 4;
@@ -92,18 +87,13 @@ function signatureOf(history: History, chosen: Chosen): string {
     ({ name, at }) => (name === "disk" || name === "clock") && at <= (until ?? Infinity),
   );
   const known = keys.map((key) => eventsOfKey(history, key)[0]?.id);
-  // The first labels and traitors of an algorithm come without a mark, and so do most log lines of a program.
-  const labels = (runsAlgorithm(history) || runsProgram(history)) && history.size;
-  // Only time shows that two real servers lead at once.
-  const observed = runsSystem(history) && roleSpans(history).filter(({ rival }) => rival !== null).length;
   const others = [
     holdingsOf(history).length,
     history.lanes.length,
     acts?.id,
     hasLater,
     violations.length,
-    labels,
-    observed,
+    styleOf(history).revision?.(history),
   ];
   return [keys, events.length, first, last, ended.length, [...asked], faults, known, others].join("|");
 }
@@ -115,31 +105,32 @@ function isHurried({ marks }: Story, state: LabStore): boolean {
   );
 }
 
-function aboutOf(keys: readonly string[], isThinned: boolean, isHeld: boolean): string {
-  if (keys.length === 0) return "";
-  return [
-    `following the key ${keys[0]!}`,
-    ...(isThinned ? ["other keys are left out"] : []),
-    ...(isHeld ? [`a new picture every ${heldMs / 1000} s`] : []),
-  ].join(" · ");
+function aboutOf(history: History, chosen: Chosen, isThinned: boolean, isHeld: boolean): string {
+  const [key] = chosen.keys;
+  const pace = isHeld ? [`a new picture every ${heldMs / 1000} s`] : [];
+  const ofKey =
+    key === undefined
+      ? []
+      : [`following the key ${key}`, ...(isThinned ? ["other keys are left out"] : []), ...pace];
+  return (styleOf(history).about?.(history, chosen, pace) ?? ofKey).join(" · ");
 }
 
-function aboutProgram({ way, isSampled }: Chosen, isHeld: boolean): string {
-  return [
-    ...(way?.value == null ? [] : [`following the value ${way.value}`]),
-    isSampled === true ? "only a few requests are drawn" : "repeated messages are left out",
-    ...(isHeld ? [`a new picture every ${heldMs / 1000} s`] : []),
-  ].join(" · ");
-}
-
-function aboutSystem(history: History, { until, isSampled }: Chosen): string {
-  const count = heartbeatsUntil(history, until);
-  return [
-    ...(count === 0 ? [] : [`${groupedCount(count)} ${count === 1 ? "heartbeat" : "heartbeats"} folded`]),
-    isSampled === true
-      ? "only a few operations are drawn"
-      : `repeated ${hasLoad(history) ? "requests" : "messages"} are left out`,
-  ].join(" · ");
+/**
+ * A run by hand shows the chosen steps. What a node does by itself in between would take half the width. So this leaves
+ * out the messages of a node to itself, and timers of 0 ms. Their effects stay.
+ */
+function withoutOwnSteps(history: History, chosen: Chosen): Chosen {
+  const isPrompt = ({ id, node, at }: RecordedEvent): boolean => {
+    const before = history.event(id - 1);
+    return before?.node === node && before.at === at;
+  };
+  const hides = (event: RecordedEvent): boolean =>
+    event.peer === event.node || (isLocal(event, "timer") && isPrompt(event));
+  return {
+    ...chosen,
+    hides,
+    events: chosen.events.filter((event) => !hides(event) || chosen.asked.has(event.id)),
+  };
 }
 
 /** `around`: the moment that is looked at. `matches`: events of a search, which are drawn whatever they are about. */
@@ -183,13 +174,7 @@ export function useStory(
       const isSame = before?.history === history && before.signature === signature;
       const story = isSame ? before.story : storyOf(history, chosen);
       const hurried = isHurried(story, state);
-      const about = chosen.repeats?.size
-        ? "rounds that only repeat are left out"
-        : story.isProgram
-          ? aboutProgram(chosen, hurried)
-          : story.isSystem
-            ? aboutSystem(history, chosen)
-            : aboutOf(keys, isThinned, hurried);
+      const about = aboutOf(history, chosen, isThinned, hurried);
       return { history, signature, story, isHurried: hurried, about };
     },
     [followed, trace, pointed, around, matches, hidesOwn],

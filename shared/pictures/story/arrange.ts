@@ -10,15 +10,14 @@ import { spanAround } from "../../trace/traces.ts";
 import { Axis } from "./axis.ts";
 import type { Moment, TimedFault } from "./faults.ts";
 import type { NodeStep } from "./marks.ts";
-import type { Column, Mark, Meaning } from "./types.ts";
+import type { Column, Look, Mark, Meaning } from "./types.ts";
 
 interface Parts {
   readonly steps: readonly NodeStep[];
   readonly faults: readonly TimedFault[];
   /** The lanes from top to bottom. */
   readonly order: readonly NodeId[];
-  readonly namesMessages: boolean;
-  readonly isAlgorithm: boolean;
+  readonly look: Look;
   /** The least length of the bar that a reply ends. */
   readonly barRoom?: ((reply: RecordedEvent) => number) | undefined;
   meaningOf(step: NodeStep): Meaning;
@@ -99,7 +98,7 @@ export function arrange(history: History, parts: Parts): Arranged {
     const [meant, labelled] = [parts.meaningOf(step), labels.get(first.node)];
     // In a sketch or an algorithm each arrow counts, so none may seem to end at a mark that it only passes.
     const passed =
-      sender === undefined || !(isSketched(history) || parts.isAlgorithm)
+      sender === undefined || !(isSketched(history) || parts.look.isStepwise)
         ? []
         : passedBy(byStep.values(), sender, first.node, parts.order);
     const teller =
@@ -111,8 +110,10 @@ export function arrange(history: History, parts: Parts): Arranged {
     const x = axis.add(first, {
       least: asked && parts.barRoom && asked.x + parts.barRoom(meant.lead),
       lane:
-        before && before.x + (parts.isAlgorithm ? roomForLabel(before) : roomBehind(history, before, first)),
-      sender: origin && origin.x + (parts.namesMessages && origin.node !== first.node ? roomForName : 0),
+        before &&
+        before.x +
+          (parts.look.bands === "labels" ? roomForLabel(before) : roomBehind(history, before, first)),
+      sender: origin && origin.x + (parts.look.namesMessages && origin.node !== first.node ? roomForName : 0),
       avoided:
         sender && inLineWith([...(receivers.get(sender) ?? []), ...passed], sender, first.node, parts.order),
       label:

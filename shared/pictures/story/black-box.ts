@@ -1,6 +1,14 @@
 /** What the stories of programs and of real servers share. The lab sees only what goes into such a node and what comes out. */
-import type { RecordedEvent } from "../../trace/event.ts";
+import { type RecordedEvent } from "../../trace/event.ts";
 import { isReply, isRequest } from "../../trace/requests.ts";
+import { isLocal } from "../../trace/typed.ts";
+import { plainStyle, type StoryStyle } from "./style.ts";
+import type { MarkKind } from "./types.ts";
+
+/** A crowded story tells one write and one read of each such period. */
+export const periodMs = 4_000;
+
+export const isOperation = (event: RecordedEvent): boolean => isRequest(event) && event.op !== "internal";
 
 /** Tells the first write, the first read and the first time-out of each period. */
 export function sampler(): (event: RecordedEvent) => boolean {
@@ -13,7 +21,21 @@ export function sampler(): (event: RecordedEvent) => boolean {
   };
 }
 
-/** A crowded story tells one write and one read of each such period. */
-export const periodMs = 4_000;
+export function kindOf(event: RecordedEvent): MarkKind {
+  if (isRequest(event)) return event.op === "get" ? "read" : "write";
+  if (isLocal(event, "misbehaved")) return "failure";
+  return isLocal(event, "start") ? "start" : "step";
+}
 
-export const isOperation = (event: RecordedEvent): boolean => isRequest(event) && event.op !== "internal";
+/** A label or an outcome has at most so many letters. */
+export const lettersMax = 36;
+
+/** The length on the axis of a bar that is long enough for these words. */
+export const roomFor = (operation: string): number => Math.min(lettersMax, operation.length + 2) * 0.33;
+
+export const blackBoxStyle: StoryStyle = {
+  ...plainStyle,
+  look: { ...plainStyle.look, messagesMatterAlike: true, barsNameRequests: true, hasClocks: false },
+  keepsNodeOrder: true,
+  arrow: null,
+};

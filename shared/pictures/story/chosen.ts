@@ -1,12 +1,12 @@
 /** What a story is asked to be about, and the events that are chosen for it. */
 import type { Key, TimeMs } from "../../ids.ts";
-import type { Violation } from "../../kinds/algorithm/trace/verdicts.ts";
 import type { Band } from "../../trace/bands.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import type { History } from "../../trace/history.ts";
 import type { Proof } from "../../trace/proof.ts";
 import type { Trace } from "../../trace/traces.ts";
 import type { ValueTone } from "./tones.ts";
+import type { Breach, Mark } from "./types.ts";
 
 export interface Subject {
   /** The keys whose requests are drawn. The lanes show the values of the first one. */
@@ -21,10 +21,17 @@ export interface Subject {
   readonly also?: readonly number[];
   /** Whether suspicions are drawn. Without a key they are, unless an application has something to tell. */
   readonly beliefs?: boolean;
-  /** Leaves out the rounds that an algorithm only repeats, and the like of programs (program/plot.ts). */
+  /** Leaves out the rounds that an algorithm only repeats, and the like of programs. */
   readonly thinsRepeats?: boolean;
   /** Chooses from the whole session, and not only a few screens around one moment. */
   readonly isWhole?: boolean;
+}
+
+interface BrokenProperty {
+  /** From this time on it is broken. */
+  readonly at: TimeMs;
+  /** Nothing when the step that broke it is not drawn. `markOf`: see `Story`. */
+  breachOf(markOf: ReadonlyMap<number, Mark>): Breach[];
 }
 
 export interface Chosen {
@@ -50,7 +57,7 @@ export interface Chosen {
   /** By the id of a timer: how many like rounds it stands for. */
   readonly repeats?: ReadonlyMap<number, number> | undefined;
   /** The broken properties that are drawn. */
-  readonly violations?: readonly Violation[];
+  readonly violations?: readonly BrokenProperty[];
   /** Colours for the labels of an algorithm, instead of their usual ones. */
   readonly labelTones?: ReadonlyMap<string, ValueTone> | undefined;
   /** The way of the value that the lanes of programs show. */
@@ -59,9 +66,26 @@ export interface Chosen {
   readonly isSampled?: boolean | undefined;
   /** True when a fault of real servers says how much it has held. "ended": only after its end. */
   readonly countsHeld?: boolean | "ended";
+  /** True when the picture has room for longer words on its bands, as a slide has. */
+  readonly isRoomy?: boolean;
   /** The least length of the bar that a reply ends, on the axis. */
   readonly barRoom?: (reply: RecordedEvent) => number;
 }
+
+/** Takes so many events of a list on either side of the moment that is looked at: by default, a few screens. */
+export type Take = (list: readonly RecordedEvent[], most?: number) => readonly RecordedEvent[];
+
+/** A subject, as a kind of node is asked about it. */
+export interface Search extends Subject {
+  readonly take: Take;
+  /** The moment that is looked at. */
+  readonly moment: TimeMs;
+  /** The selected event first, and then the marked ones. */
+  readonly pointedAt: readonly RecordedEvent[];
+}
+
+/** What a story tells besides the events of its keys. Its events may be in any order. */
+export type Plot = Pick<Chosen, "events" | "violations" | "repeats" | "way" | "isSampled" | "barRoom">;
 
 /** A message is drawn with both its ends. */
 export function withOtherEnds(history: History, event: RecordedEvent | undefined): readonly RecordedEvent[] {

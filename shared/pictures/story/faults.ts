@@ -5,13 +5,9 @@ import { isRecord, number } from "../../trace/detail.ts";
 import { faultsDuring } from "../../trace/faults.ts";
 import { gapLabels } from "../../trace/gaps.ts";
 import { type History, lowerBound } from "../../trace/history.ts";
-import { runsAlgorithm } from "../../kinds/algorithm/trace/session.ts";
+import { isLocal } from "../../trace/typed.ts";
 import type { Chosen } from "./chosen.ts";
 import type { Fault } from "./types.ts";
-import { withAlgorithmFaults } from "../../kinds/algorithm/story/faults.ts";
-import { runsProgram } from "../../kinds/program/trace/session.ts";
-import { runsSystem } from "../../kinds/system/trace/session.ts";
-import { withHeld, withLoner } from "../../kinds/system/story/meaning.ts";
 
 export interface Moment {
   readonly at: TimeMs;
@@ -27,6 +23,14 @@ export interface TimedFault {
   readonly end: Moment | null;
 }
 
+/** Rewords the faults that all kinds have, and adds those of one kind. */
+export type OwnFaults = (
+  history: History,
+  chosen: Chosen,
+  usual: readonly TimedFault[],
+  bandsOf: (fault: TimedFault) => readonly Band[],
+) => readonly TimedFault[];
+
 /** Links that were changed within this time were changed by one act. */
 const togetherMs = 250;
 
@@ -35,7 +39,11 @@ const downLabels: Readonly<Record<string, string>> = {
   "leave failed": "leave failed: data not handed over",
 };
 
-export function faultsOf(history: History, chosen: Chosen): readonly TimedFault[] {
+export function faultsOf(
+  history: History,
+  chosen: Chosen,
+  reword: OwnFaults | undefined,
+): readonly TimedFault[] {
   const timed = (fault: Unplaced<Fault>, { from, to }: Pick<Band, "from" | "to">): TimedFault => ({
     fault,
     begin: { at: from, id: fault.event },
@@ -71,24 +79,21 @@ export function faultsOf(history: History, chosen: Chosen): readonly TimedFault[
       links[0]!,
     );
   });
-  const all = [...ofBands, ...ofLinks, ...ofMachines(history, chosen)];
+  const all = [...ofBands, ...ofLinks, ...ofMachines(history, chosen)].map((each) =>
+    withFatalEnd(history, each),
+  );
   const bandsOf = (each: TimedFault) =>
     acts[ofLinks.indexOf(each)] ?? chosen.bands.filter(({ event }) => event === each.fault.event);
-  if (runsSystem(history))
-    return all.map((each) =>
-      withHeld(history, chosen, withLoner(withProgramEnd(history, each)), bandsOf(each)),
-    );
-  if (runsProgram(history)) return all.map((each) => withProgramEnd(history, each));
-  return runsAlgorithm(history) ? withAlgorithmFaults(history, chosen, all) : all;
+  return reword?.(history, chosen, all, bandsOf) ?? all;
 }
 
-/** A program that ends by itself has one cross, for its misbehaviour and its crash. */
-function withProgramEnd(history: History, timed: TimedFault): TimedFault {
+/** A process that ends by itself has one cross, for its misbehaviour and its crash. */
+function withFatalEnd(history: History, timed: TimedFault): TimedFault {
   const { fault, begin } = timed;
   if (fault.kind !== "down") return timed;
   const lane = history.lane(fault.node);
   const last = lane[lowerBound(lane, ({ at }) => at <= begin.at) - 1];
-  return last?.name === "misbehaved" && last.detail?.["isFatal"] === true
+  return last !== undefined && isLocal(last, "misbehaved") && last.detail?.["isFatal"] === true
     ? { ...timed, fault: { ...fault, cause: last.id } }
     : timed;
 }
@@ -122,16 +127,14 @@ function linkLabel(history: History, links: readonly LinkBand[]): string {
   const [{ link, isBlocked, event }, second] = links as [LinkBand, LinkBand?];
   const [from, to] = link.split(">");
   const settings = history.event(event)?.detail?.["settings"];
-  const { loss, latency, bandwidth, clogged } = isRecord(settings) ? settings : {};
+  const { loss, latency, bandwidth } = isRecord(settings) ? settings : {};
   const how = isBlocked
     ? "blocked"
     : (number(loss) ?? 0) > 0
       ? "lossy"
       : isRecord(latency) || number(bandwidth) !== null
         ? "slow"
-        : clogged === true && runsAlgorithm(history)
-          ? "clogged"
-          : "faulty";
+        : "faulty";
   if (links.length === 1) return `${from} → ${to} ${how}`;
   return links.length === 2 && second?.link === `${to}>${from}`
     ? `${from} ↔ ${to} ${how}`

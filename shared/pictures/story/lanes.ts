@@ -3,8 +3,11 @@ import type { NodeId, TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { naturalOrder } from "../../trace/history.ts";
 import { listsAllKeys } from "../../trace/holdings.ts";
-import type { Fault, Interval, Value, ValueBand } from "./types.ts";
+import type { Fault, Interval, Look, Value, ValueBand } from "./types.ts";
 import type { Change, Values } from "./values.ts";
+
+/** Whether the bands say something about their nodes, and are not values that the nodes have. */
+export const hasWordBands = ({ bands }: Look): boolean => bands === "labels" || bands === "roles";
 
 const nameOf = (values: readonly Value[]): string => values.map(({ id }) => id).join(" ");
 

@@ -3,7 +3,6 @@ import type { RecordedEvent } from "../../trace/event.ts";
 import { type History, programOrder } from "../../trace/history.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { isSketched } from "../../trace/sketched.ts";
-import { runsAlgorithm } from "../../kinds/algorithm/trace/session.ts";
 import type { Chosen } from "./chosen.ts";
 import type { NodeStep } from "./marks.ts";
 import { isForeign } from "./steps.ts";
@@ -11,20 +10,12 @@ import type { MarkKind, Meaning } from "./types.ts";
 import type { Values } from "./values.ts";
 import { beliefLabel, eventLabel, nameLabel, outcomeLabel, requestLabel } from "./labels.ts";
 import { writtenMeaning } from "./written.ts";
-import { algorithmMeaning } from "../../kinds/algorithm/story/meaning.ts";
-import { runsProgram } from "../../kinds/program/trace/session.ts";
-import { programMeaning } from "../../kinds/program/story/meaning.ts";
-import { runsSystem } from "../../kinds/system/trace/session.ts";
-import { systemMeaning } from "../../kinds/system/story/meaning.ts";
 
 const kinds: Readonly<Record<string, MarkKind>> = { start: "start", discarded: "discard" };
 
 const labelOf = (event: RecordedEvent): string | null => eventLabel(event) ?? beliefLabel(event);
 
-export function meaningOf(history: History, step: NodeStep, chosen: Chosen, values: Values): Meaning {
-  if (runsAlgorithm(history)) return algorithmMeaning(history, step, chosen, values);
-  if (runsProgram(history)) return programMeaning(history, step, values);
-  if (runsSystem(history)) return systemMeaning(history, step, values);
+export function plainMeaning(history: History, step: NodeStep, values: Values, chosen: Chosen): Meaning {
   const own = step.chosen.toSorted(programOrder);
   const first = own[0]!;
   const request = own.map(requestOf).find((each) => each !== undefined) ?? null;
@@ -65,4 +56,17 @@ function requestMarkLabel(request: RecordedEvent, { events }: NodeStep, { keys }
   const reply = events.find((event) => isReply(event) && requestOf(event) === requestOf(request));
   const outcome = reply === undefined ? "ok" : outcomeLabel(reply);
   return outcome === "ok" ? text : `${text}: ${outcome}`;
+}
+
+/** A slide has few words: what clients write and are told, and what applications do. */
+export function plainSlideLabel(
+  { lead, label }: Meaning,
+  { events }: NodeStep,
+  hasBars: boolean,
+): string | null {
+  const reply = events.find(isReply);
+  if (isRequest(lead)) return !hasBars && lead.op === "get" && reply === undefined ? null : label;
+  if (reply !== undefined && !hasBars && outcomeLabel(reply) !== "ok")
+    return `${reply.op === "put" ? "write" : reply.op === "get" ? "read" : reply.op}: ${outcomeLabel(reply)}`;
+  return lead.op === "membership" && events.some(({ type }) => type !== "local") ? null : label;
 }

@@ -1,14 +1,14 @@
 /** The picture of a proof. It is drawn like a slide: as a whole, and in the largest type in which all its words have room. */
+import { styleOf } from "../../kinds/stories.ts";
 import { duration } from "../../text/time.ts";
 import type { History } from "../../trace/history.ts";
 import type { Proof } from "../../trace/proof.ts";
 import { type Picture, pictureOf } from "./picture/picture.ts";
 import type { Measure, Shape } from "./picture/shapes.ts";
 import { type Frame, plotOf } from "./picture/sheet.ts";
+import { storyOf } from "./story.ts";
+import type { ProofStory, Tell } from "./style.ts";
 import type { Story } from "./types.ts";
-import { type ProofStory, proofStoryOf } from "../../kinds/program/story/proof-story.ts";
-import { runsSystem } from "../../kinds/system/trace/session.ts";
-import { systemProofStoryOf } from "../../kinds/system/story/proof-story.ts";
 
 export interface ProofCanvas {
   readonly width: number;
@@ -44,17 +44,18 @@ const room = {
 const pauseMs = 900;
 
 /** All ways to tell a proof. There are none when the history lacks its events. */
-export const proofStoriesOf = (history: History, proof: Proof): ProofStory[] =>
-  letterRooms.flatMap(
-    (letterRoom) =>
-      (runsSystem(history) ? systemProofStoryOf : proofStoryOf)(history, proof, letterRoom) ?? [],
+export function proofStoriesOf(history: History, proof: Proof): ProofStory[] {
+  const tell: Tell = (chosen, reword) => storyOf(history, chosen, reword);
+  return letterRooms.flatMap(
+    (letterRoom) => styleOf(history).proof?.(history, proof, letterRoom, tell) ?? [],
   );
+}
 
 const clientsOf = ({ bars }: Story): string[] => [...new Set(bars.flatMap(({ client }) => client ?? []))];
 
 /** The roles that real servers had before the fault need room for their words then. */
-const beginsWithFault = ({ isSystem, faults, columns }: Story): boolean =>
-  isSystem && faults.some(({ from }) => from === columns[0]?.x);
+const beginsWithFault = ({ look, faults, columns }: Story): boolean =>
+  look.bands === "roles" && faults.some(({ from }) => from === columns[0]?.x);
 
 function frameOf({ story, lanes }: ProofStory, canvas: ProofCanvas, em: number): Frame {
   const { width, measure } = canvas;
@@ -146,7 +147,7 @@ function flawsOf({ story, frame, picture }: ProofPicture): number {
     picture.crossings +
     outside.length +
     // Real servers have few messages in a proof. Their bars and roles must tell everything.
-    (story.isSystem ? outside.length + picture.omissions * 4 : 0) +
+    (story.look.bands === "roles" ? outside.length + picture.omissions * 4 : 0) +
     crowding +
     (ems[0] - em) * 0.2 +
     Math.max(0, emReadable - em) * 0.8
@@ -162,7 +163,7 @@ export function proofPictureOf(
   const { story, lanes } = stories[0]!;
   const rows = lanes.reduce((sum, { gap = 0 }) => sum + gap, lanes.length);
   // The name of a cut must fit between it and a band of roles.
-  const lane = story.isSystem ? room.laneWithRoles : room.lane;
+  const lane = story.look.bands === "roles" ? room.laneWithRoles : room.lane;
   const tall = rows * lane + clientsOf(story).length * room.client + room.pauses + 1;
   const fitting = ems.filter(
     (em) => em === ems.at(-1) || (em * tall <= canvas.height && em * 36 <= canvas.width),

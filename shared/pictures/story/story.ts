@@ -6,14 +6,12 @@
  * so no two marks have the same clock.
  */
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
-import { clusterIn, isStore } from "../../trace/cluster.ts";
+import { styleOf } from "../../kinds/stories.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { blindSpot } from "../../trace/gaps.ts";
 import { type History, timeOrder } from "../../trace/history.ts";
-import { isWritten } from "../../trace/imported.ts";
 import { orderLanes } from "../../trace/sides.ts";
 import { laneName } from "../../trace/sketched.ts";
-import { runsAlgorithm } from "../../kinds/algorithm/trace/session.ts";
 import { arrange } from "./arrange.ts";
 import { placeInOrder, placeOf } from "./axis.ts";
 import { barsOf } from "./bars.ts";
@@ -21,26 +19,15 @@ import { nodesOf } from "./choose.ts";
 import type { Chosen } from "./chosen.ts";
 import { faultsOf, type TimedFault } from "./faults.ts";
 import { untilGap, valueBands } from "./lanes.ts";
-import { sendOf, type NodeStep, stepsOf } from "./marks.ts";
-import { meaningOf } from "./meaning.ts";
-import { arrowOf, namedArrow, stubsOf } from "./messages.ts";
+import { sendOf, stepsOf } from "./marks.ts";
+import { arrowOf, stubsOf } from "./messages.ts";
 import { isForeign } from "./steps.ts";
-import { roleBands, strongValues } from "../../kinds/store/story/raft.ts";
+import type { Reword } from "./style.ts";
 import { nodeTone } from "./tones.ts";
-import type { Fault, Mark, Meaning, Story, Stub } from "./types.ts";
-import { noValues, storedValues, type Values } from "./values.ts";
-import { spanBarsOf, writtenArrow } from "./written.ts";
-import { labelValues } from "../../kinds/algorithm/story/labels.ts";
-import { algorithmArrow } from "../../kinds/algorithm/story/messages.ts";
-import { breachOf } from "../../kinds/algorithm/story/violations.ts";
-import { runsProgram } from "../../kinds/program/trace/session.ts";
-import { programMessageWords } from "../../kinds/program/story/meaning.ts";
-import { programValues } from "../../kinds/program/story/values.ts";
-import { runsSystem } from "../../kinds/system/trace/session.ts";
+import type { Fault, Mark, Story, Stub } from "./types.ts";
+import { noValues, type Values } from "./values.ts";
+import { spanBarsOf } from "./written.ts";
 import { blindnessOf } from "../../kinds/system/trace/reach.ts";
-import { systemArrow } from "../../kinds/system/story/meaning.ts";
-import { orderByAllBytes } from "../../kinds/system/story/order.ts";
-import { systemValues } from "../../kinds/system/story/values.ts";
 
 /** `newFrom`: see `Chosen`. */
 export const valuesOf = (
@@ -49,48 +36,38 @@ export const valuesOf = (
   until: TimeMs | null,
   newFrom: RecordedEvent | null = null,
 ): Values => ({
-  ...(strongValues(history, key, until, newFrom) ?? storedValues(history, key, until, newFrom)),
+  ...styleOf(history).copies(history, key, until, newFrom),
   isUnknown: ({ node, at }, since) => blindSpot(history, node, since?.event.at ?? -Infinity, at) !== null,
 });
 
-/** `reword` may change what a step means, before the step gets the room that its words need. */
-export function storyOf(
-  history: History,
-  chosen: Chosen,
-  reword = (meaning: Meaning, _step: NodeStep) => meaning,
-): Story {
-  const isSystem = runsSystem(history);
-  const key = isSystem ? null : (chosen.keys[0] ?? null);
-  const isAlgorithm = runsAlgorithm(history);
-  const isProgram = runsProgram(history);
-  const values = isAlgorithm
-    ? labelValues(history, chosen)
-    : isProgram
-      ? programValues(history, chosen)
-      : isSystem
-        ? systemValues(history, chosen)
-        : key === null
-          ? noValues
-          : valuesOf(history, key, chosen.until, chosen.newFrom);
+export function storyOf(history: History, chosen: Chosen, reword: Reword = (meaning) => meaning): Story {
+  const style = styleOf(history);
+  const { look } = style;
+  const key = style.followsKeys ? (chosen.keys[0] ?? null) : null;
+  const values =
+    style.values?.(history, chosen) ??
+    (key === null ? noValues : valuesOf(history, key, chosen.until, chosen.newFrom));
   const steps = stepsOf(history, chosen);
-  const timed = faultsOf(history, chosen).filter(({ fault }) => {
+  const timed = faultsOf(history, chosen, style.faults).filter(({ fault }) => {
     const event = history.event(fault.event);
     return event === undefined || fault.kind === "traitor" || chosen.hides?.(event) !== true;
   });
   const nodes = nodesOf(history, chosen);
-  const order = bySides(nodes, isProgram ? untilAskedLoss(history, chosen, timed) : timed);
-  const namesMessages = !isStore(clusterIn(history));
+  const sidesAt = style.sidesAt?.(history, chosen) ?? Infinity;
+  const order = bySides(
+    nodes,
+    timed.filter(({ begin }) => begin.at <= sidesAt),
+  );
   const { byStep, edges, columns } = arrange(history, {
     steps,
     faults: timed,
     order,
-    namesMessages,
-    isAlgorithm,
+    look,
     barRoom: chosen.barRoom,
-    meaningOf: (step) => reword(meaningOf(history, step, chosen, values), step),
+    meaningOf: (step) => reword(style.meaning(history, step, values, chosen), step),
   });
   const marks = [...byStep.values()];
-  if (isSystem) orderByAllBytes(history, marks);
+  style.setClocks?.(history, marks);
   const markOf = new Map(marks.flatMap((mark) => mark.events.map(({ id }) => [id, mark] as const)));
 
   const faults = timed.map(({ fault, begin, end }): Fault => {
@@ -103,7 +80,7 @@ export function storyOf(
       marks.find(
         ({ node, kind, x, events }) =>
           node === fault.node &&
-          (kind === "start" || (isAlgorithm && events[0]!.name === "start")) &&
+          (kind === "start" || (look.isStepwise && events[0]!.name === "start")) &&
           x > from,
       );
     // A mistake is the crash itself, so the two share one cross.
@@ -117,11 +94,7 @@ export function storyOf(
   const arrows = steps.flatMap((step) => {
     if (step.sender === undefined) return [];
     const [send, from, to] = [sendOf(history, step.events[0]!)!, byStep.get(step.sender)!, byStep.get(step)!];
-    if (isWritten(send)) return writtenArrow(history, send, from, to);
-    if (isAlgorithm) return algorithmArrow(history, send, from, to, values);
-    if (isSystem) return systemArrow(send, from, to);
-    if (isProgram) return { from, to, value: values.carried!(send), ...programMessageWords(send) };
-    return (namesMessages ? namedArrow : arrowOf)(send, from, to, values, key);
+    return arrowOf(history, send, { from, to }, values, key);
   });
   const stubs = steps.flatMap((step): Stub[] => {
     const sends = step.chosen.filter(({ type }) => type === "send");
@@ -133,8 +106,6 @@ export function storyOf(
     faults.find(
       (fault) => (fault.kind === "down" || fault.kind === "gap") && fault.node === node && fault.from > x,
     );
-  const isAboutRaft =
-    values.isStrong === true || marks.some(({ events }) => events.some(({ op }) => op === "consensus"));
   // A betrayal before a slide's first event has a column too, but its label holds from the far left.
   const placeOfLabel = (event: Pick<RecordedEvent, "id" | "at">) =>
     chosen.newFrom && timeOrder(event, chosen.newFrom) < 0 ? -Infinity : placeInOrder(columns, event);
@@ -143,11 +114,8 @@ export function storyOf(
     (at < chosen.from ? -Infinity : placeOf(columns, at));
   return {
     key,
-    namesMessages,
-    isAlgorithm,
-    isProgram,
-    isSystem,
-    hasUnseenBytes: isSystem && blindnessOf(history, chosen.from, chosen.to) !== null,
+    look,
+    hasUnseenBytes: look.ordersByBytes && blindnessOf(history, chosen.from, chosen.to) !== null,
     nodes,
     order,
     nameOf: (node) => laneName(history, node),
@@ -156,7 +124,7 @@ export function storyOf(
     markOf,
     arrows,
     stubs,
-    bars: barsOf(marks, values, faultAfter, { isProgram, isSystem }),
+    bars: barsOf(marks, values, faultAfter, style),
     spans: isForeign(history) ? spanBarsOf(history, marks) : [],
     bands: valueBands(
       values,
@@ -164,27 +132,21 @@ export function storyOf(
       chosen.to,
       ({ id, at }) =>
         markOf.get(id)?.x ??
-        (isAlgorithm ? placeOfLabel({ id, at }) : at < chosen.from ? -Infinity : placeOf(columns, at)),
+        (look.bands === "labels"
+          ? placeOfLabel({ id, at })
+          : at < chosen.from
+            ? -Infinity
+            : placeOf(columns, at)),
     ),
-    roles: isAboutRaft
-      ? roleBands(history, key, nodes, chosen, placeOnLane).map((role) => untilGap(role, faults))
-      : [],
+    roles: (style.roles?.(history, chosen, { key, nodes, marks, values }, placeOnLane) ?? []).map((role) =>
+      untilGap(role, faults),
+    ),
     faults,
-    breaches: (chosen.violations ?? []).flatMap((violation) => breachOf(history, violation, markOf)),
+    breaches: (chosen.violations ?? []).flatMap((violation) => violation.breachOf(markOf)),
     columns,
     hasEarlier: chosen.hasEarlier || history.wholeFrom !== null,
     hasLater: chosen.hasLater,
   };
-}
-
-/** A run of programs has many partitions. The one that matters has stopped a message at which somebody points. */
-function untilAskedLoss(
-  history: History,
-  { events, asked }: Chosen,
-  timed: readonly TimedFault[],
-): readonly TimedFault[] {
-  const send = events.find(({ id, message }) => asked.has(id) && message && history.lost(message));
-  return timed.filter(({ begin }) => begin.at <= (send?.at ?? Infinity));
 }
 
 /** The sides of the latest partition keep the order of their first nodes, so that lanes move only where they must. */

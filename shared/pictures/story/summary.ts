@@ -1,24 +1,15 @@
 /** Says how a story ends, for people who cannot see its picture. */
 import { listed } from "../../text/listed.ts";
+import { hasWordBands } from "./lanes.ts";
 import type { Story } from "./types.ts";
 
-export function summaryOf({
-  key,
-  isAlgorithm,
-  isProgram,
-  isSystem,
-  bands,
-  faults,
-  breaches,
-  marks,
-  nameOf,
-}: Story): string {
+export function summaryOf({ key, look, bands, faults, breaches, marks, nameOf }: Story): string {
   const failed = [...new Set(marks.filter(({ kind }) => kind === "failure").map(({ node }) => nameOf(node)))];
   const held = bands
     .filter(({ to }) => to === null)
     .map(
       ({ node, values }) =>
-        `${node}${isAlgorithm || isSystem ? ":" : " holds"} ${listed(values.map(({ text }) => text))}`,
+        `${node}${hasWordBands(look) ? ":" : " holds"} ${listed(values.map(({ text }) => text))}`,
     );
   const lasting = faults
     .filter(({ kind, to }) => kind !== "gap" && to === null)
@@ -28,9 +19,7 @@ export function summaryOf({
   return [
     ...(held.length === 0
       ? []
-      : [
-          `${isAlgorithm || isProgram || isSystem ? "At the end" : `Of ${key ?? "the key"}`}, ${listed(held)}.`,
-        ]),
+      : [`${look.bands === "copies" ? `Of ${key ?? "the key"}` : "At the end"}, ${listed(held)}.`]),
     ...breaches.map(({ title }) => `${title}.`),
     ...(lasting.length === 0 ? [] : [`Faults: ${listed(lasting)}.`]),
     ...faults.flatMap((fault) => (fault.kind === "gap" ? `A part of ${fault.node} is ${fault.text}.` : [])),

@@ -59,6 +59,22 @@ export interface Mark {
   readonly x: number;
 }
 
+/** What a step means to a reader. */
+export type Meaning = Pick<
+  Mark,
+  | "lead"
+  | "kind"
+  | "label"
+  | "note"
+  | "cause"
+  | "log"
+  | "isSpanEdge"
+  | "isLeading"
+  | "guess"
+  | "value"
+  | "request"
+>;
+
 interface Sent {
   readonly from: Mark;
   /** The version that it carries. */
@@ -79,6 +95,8 @@ export interface Arrow extends Sent {
   /** Why an import drew it, although the file does not prove it. */
   readonly guess?: string;
 }
+
+export type MessageWords = Pick<Arrow, "label" | "shortLabel">;
 
 /** Messages of one step that have not arrived, all for the same reason. */
 export interface Stub extends Sent {
@@ -179,17 +197,33 @@ export interface Column {
   readonly id: number;
 }
 
+/** What the picture of a story needs to know about the kind of its nodes. */
+export interface Look {
+  /**
+   * What the bands on the lanes show: each node's copy of the followed key, how far one value has come, the labels
+   * that the nodes give themselves, or the roles that they report.
+   */
+  readonly bands: "copies" | "reach" | "labels" | "roles";
+  /** True when messages go by their own names, because the story has no words for them. */
+  readonly namesMessages: boolean;
+  /** True when nothing tells which messages serve a request. Then all matter alike, until somebody looks at a step. */
+  readonly messagesMatterAlike: boolean;
+  /** True when the single steps of the nodes are the subject, and not the requests of clients. */
+  readonly isStepwise: boolean;
+  /** True when the marks leave the words of a request to its bar. */
+  readonly barsNameRequests: boolean;
+  /** True when each client is located at a node. Its bars lie beside that lane, and it outlives the node. */
+  readonly clientsAtNodes: boolean;
+  /** Whether a selected mark shows a vector clock. */
+  readonly hasClocks: boolean;
+  /** True when the order of the marks follows bytes that are not drawn. Then a cone means "could have known". */
+  readonly ordersByBytes: boolean;
+}
+
 export interface Story {
   /** The key whose values the lanes show. */
   readonly key: Key | null;
-  /** True for a kind of node whose messages go by their own names. */
-  readonly namesMessages: boolean;
-  /** True when the nodes run an algorithm. Then the lanes show their labels. */
-  readonly isAlgorithm: boolean;
-  /** True when the nodes are programs. Then the lanes show how far one value has come. */
-  readonly isProgram: boolean;
-  /** True when the nodes are real servers. Then the lanes show their roles, and cones mean "could have known". */
-  readonly isSystem: boolean;
+  readonly look: Look;
   /** True when real servers have exchanged bytes that the recording lacks. */
   readonly hasUnseenBytes: boolean;
   /** The nodes in natural order, or that of their sketch or trace, without those that were removed before the story begins. */
@@ -216,18 +250,3 @@ export interface Story {
   readonly hasEarlier: boolean;
   readonly hasLater: boolean;
 }
-
-export type Meaning = Pick<
-  Mark,
-  | "lead"
-  | "kind"
-  | "label"
-  | "note"
-  | "cause"
-  | "log"
-  | "isSpanEdge"
-  | "isLeading"
-  | "guess"
-  | "value"
-  | "request"
->;

@@ -4,6 +4,7 @@ import { text } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { type History, lowerBound, timeOrder } from "../../trace/history.ts";
 import { versionsAt } from "../../trace/kinds/readers.ts";
+import { requestOf } from "../../trace/requests.ts";
 import { contentOf, copiesOf, versionOf } from "../../trace/versions.ts";
 import { tonesInTurn, valueTones } from "./tones.ts";
 import type { Value } from "./types.ts";
@@ -108,4 +109,13 @@ export function storedValues(
       return dot === null ? null : valueOf(dot);
     },
   };
+}
+
+/** The messages that take a client's value to the replicas. */
+const ofWrite: ReadonlySet<string> = new Set(["FORWARD", "REPLICATE", "PROPOSE", "APPEND"]);
+
+export function carriedBy(send: RecordedEvent, values: Pick<Values, "written" | "carried">): Value | null {
+  const request = requestOf(send);
+  if (request !== undefined && ofWrite.has(send.name)) return values.written.get(request) ?? null;
+  return values.carried?.(send) ?? null;
 }

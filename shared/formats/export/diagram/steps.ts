@@ -140,7 +140,7 @@ export class Steps {
       return `${holding.versions.length === 1 ? "stores" : "holds"} ${this.#wording.describeHolding(holding, this.#topics.get(mark))}`;
     });
     if (stored.length > 0) return stored;
-    const isTold = this.#partStory.story.isAlgorithm && isLocal(event, "label", "timer");
+    const isTold = this.#partStory.story.look.isStepwise && isLocal(event, "label", "timer");
     if (!isTold && !this.#partStory.drawn.has(event.id)) return null;
     if (event.type === "receive" && !this.#received.has(mark)) return this.#withoutArrow(event);
     if (event.type !== "local") return null;
@@ -176,7 +176,7 @@ export class Steps {
     const send = this.#history.send(receive.message!);
     const phrase = send === undefined ? receive.name : this.#wording.message(send, receive.node).phrase;
     const from = receive.peer === undefined ? "" : ` from ${this.#partStory.story.nameOf(receive.peer)}`;
-    return `${this.#partStory.story.isSystem ? "is delivered" : "receives"} “${phrase}”${from}, sent ${hiddenEnd(this.#history, receive) ?? "before this part"}`;
+    return `${this.#partStory.story.look.ordersByBytes ? "is delivered" : "receives"} “${phrase}”${from}, sent ${hiddenEnd(this.#history, receive) ?? "before this part"}`;
   }
 }
 

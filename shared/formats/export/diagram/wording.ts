@@ -3,12 +3,11 @@
  * more room than the window, and nobody can click on it to learn more.
  */
 import type { Key, NodeId, RequestId } from "../../../ids.ts";
-import { carriedBy } from "../../../pictures/story/messages.ts";
 import { isForeign } from "../../../pictures/story/steps.ts";
 import { valuesOf } from "../../../pictures/story/story.ts";
 import type { ValueTone } from "../../../pictures/story/tones.ts";
 import type { Value } from "../../../pictures/story/types.ts";
-import { heldAt, knownAt, type Values } from "../../../pictures/story/values.ts";
+import { carriedBy, heldAt, knownAt, type Values } from "../../../pictures/story/values.ts";
 import { errandLabel, messageLabel, shortened, valueLabel } from "../../../pictures/story/labels.ts";
 import { listed } from "../../../text/listed.ts";
 import { text } from "../../../trace/detail.ts";

@@ -1,6 +1,8 @@
 /** The faults that only an algorithm has: traitors, crashes between two sends, and mistakes in handlers. */
 import { memoise } from "../../../memoise.ts";
 import type { Chosen } from "../../../pictures/story/chosen.ts";
+import { isRecord } from "../../../trace/detail.ts";
+import { isLocal } from "../../../trace/typed.ts";
 import { localText } from "../trace/words.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
@@ -9,14 +11,23 @@ import type { TimedFault } from "../../../pictures/story/faults.ts";
 
 const betrayalsIn = memoise((history: History) => listOf(history, (event) => isLocal(event, "traitor")));
 
-/** These events are drawn as faults, so a slide's words for them belong to the fault and not to the mark. */
-export const isDrawnAsFault = (event: RecordedEvent): boolean => isLocal(event, "crash", "traitor");
-
 export const withAlgorithmFaults = (
   history: History,
   chosen: Chosen,
   faults: readonly TimedFault[],
-): TimedFault[] => [...faults.map((each) => withCause(history, each)), ...traitors(history, chosen)];
+): TimedFault[] => [
+  ...faults.map((each) => withCause(history, withClog(history, each))),
+  ...traitors(history, chosen),
+];
+
+/** A link that only holds its messages back is called by that. */
+function withClog(history: History, timed: TimedFault): TimedFault {
+  const { fault } = timed;
+  const settings = fault.kind === "link" ? history.event(fault.event)?.detail?.["settings"] : undefined;
+  return isRecord(settings) && settings["clogged"] === true
+    ? { ...timed, fault: { ...fault, text: fault.text.replace(/faulty$/, "clogged") } }
+    : timed;
+}
 
 /** The last event of a node that has ended itself says why. */
 function withCause(history: History, timed: TimedFault): TimedFault {

@@ -1,5 +1,6 @@
-/** The steps of an algorithm that a story draws, and what each means to a reader. */
+/** What each step of an algorithm means to a reader. */
 import type { Chosen } from "../../../pictures/story/chosen.ts";
+import { isLocal } from "../../../trace/typed.ts";
 import { valueText } from "../../../trace/words.ts";
 import { diskAtStart } from "../trace/states.ts";
 import { localText } from "../trace/words.ts";
@@ -8,23 +9,12 @@ import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
 import type { NodeStep } from "../../../pictures/story/marks.ts";
-import { stepOf } from "../../../pictures/story/steps.ts";
 import type { MarkKind, Meaning } from "../../../pictures/story/types.ts";
 import type { Values } from "../../../pictures/story/values.ts";
 
 const lettersMax = 36;
 
-/** A timer is drawn only when it does something: it sends, outputs, or changes the state. */
-export const isAlgorithmPlot = (event: RecordedEvent): boolean =>
-  event.message !== undefined ||
-  isLocal(event, "action", "output", "crash", "error") ||
-  (isLocal(event, "state") && text(event.detail?.["handler"])?.includes("timers.") === true);
-
-/** The timer stands for its change of the state, so that a slide can hide it by its name. */
-export const withTimers = (history: History, events: readonly RecordedEvent[]): RecordedEvent[] =>
-  events.map((event) => (isLocal(event, "state") ? stepOf(history, event)[0]! : event));
-
-export function algorithmMeaning(history: History, step: NodeStep, chosen: Chosen, values: Values): Meaning {
+export function algorithmMeaning(history: History, step: NodeStep, values: Values, chosen: Chosen): Meaning {
   const shown = step.events.filter((event) => chosen.hides?.(event) !== true);
   const [cause, mistake] = [step.events[0]!, shown.find((event) => isLocal(event, "error"))];
   const value = step.events.map((event) => values.at(event)).find((each) => each !== null) ?? null;

@@ -1,34 +1,23 @@
 /** What the steps and messages of a program mean to a reader. */
-import type { RecordedEvent } from "../../../trace/event.ts";
+import { kindOf, lettersMax } from "../../../pictures/story/black-box.ts";
+import { type RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { isLocal } from "../../../trace/typed.ts";
 import { linesOf } from "../../../trace/words.ts";
-import { operationText, outcomeText, programText, sentText } from "../trace/words.ts";
-import { isRequest } from "../../../trace/requests.ts";
+import { outcomeText, programText, sentText } from "../trace/words.ts";
 import { nameLabel, shortened } from "../../../pictures/story/labels.ts";
 import type { NodeStep } from "../../../pictures/story/marks.ts";
-import type { Arrow, MarkKind, Meaning } from "../../../pictures/story/types.ts";
+import type { Meaning, MessageWords } from "../../../pictures/story/types.ts";
 import type { Values } from "../../../pictures/story/values.ts";
 
-const lettersMax = 36;
 const bodyLettersMax = 22;
 
-export const programMessageWords = (send: RecordedEvent): Pick<Arrow, "label" | "shortLabel"> => ({
+export const programMessageWords = (send: RecordedEvent): MessageWords => ({
   label: shortened(sentText(send, bodyLettersMax), 48),
   shortLabel: nameLabel(send),
 });
 
 export const programOutcome = (reply: RecordedEvent): string => shortened(outcomeText(reply), lettersMax);
-
-/** A bar is long enough for its words. */
-export const programBarRoom = (history: History, reply: RecordedEvent): number =>
-  Math.min(lettersMax, operationText(history, reply).length + 2) * 0.33;
-
-function kindOf(event: RecordedEvent): MarkKind {
-  if (isRequest(event)) return event.op === "get" ? "read" : "write";
-  if (isLocal(event, "misbehaved")) return "failure";
-  return isLocal(event, "start") ? "start" : "step";
-}
 
 export function programMeaning(history: History, step: NodeStep, values: Values): Meaning {
   const cause = step.events[0]!;

@@ -5,18 +5,19 @@
  */
 import type { TimeMs } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
-import { isOperation, periodMs, sampler } from "../../../pictures/story/black-box.ts";
-import type { Way } from "../../../pictures/story/chosen.ts";
+import { isOperation, periodMs, roomFor, sampler } from "../../../pictures/story/black-box.ts";
+import { type Plot, type Search, type Way, withOtherEnds } from "../../../pictures/story/chosen.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import { text } from "../../../trace/detail.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import { type History, timeOrder } from "../../../trace/history.ts";
+import { type History } from "../../../trace/history.ts";
 import { isLocal } from "../../../trace/typed.ts";
 import { wayOfRequest } from "../trace/way.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
 import type { ProofStep } from "../../../trace/proof.ts";
+import { operationText } from "../trace/words.ts";
 
 /** With more lanes, or more new messages for each request, nobody can follow all arrows. */
 const crowded = { lanes: 8, messagesPerRequest: 8, messages: 200 };
@@ -26,7 +27,7 @@ const most = { events: 200, samples: 12 };
 const isNotice = (event: RecordedEvent): boolean => isLocal(event, "misbehaved", "limited");
 
 /** Without the messages that set a node up. */
-export const isProgramPlot = (event: RecordedEvent): boolean =>
+const isPlot = (event: RecordedEvent): boolean =>
   event.message !== undefined ||
   isNotice(event) ||
   (isLocal(event, "request", "reply") && event.op !== "internal");
@@ -68,6 +69,7 @@ class News {
 const listsIn = memoise((history: History) => {
   const news = new News();
   return {
+    all: listOf(history, isPlot),
     operations: listOf(history, isOperation),
     samples: listOf(history, sampler()),
     news: listOf(history, (event) => news.isNew(event)),
@@ -98,25 +100,10 @@ function wayOf(history: History, request: RecordedEvent, isFollowed: boolean): W
   return way;
 }
 
-export interface ProgramPlot {
-  /** Of a message, only the send. */
-  readonly events: readonly RecordedEvent[];
-  /** The way of the request that somebody has selected, or else of the latest write. */
-  readonly way: Way | undefined;
-  readonly isSampled: boolean;
-}
-
-/** Takes so many events of a list on either side of the moment that is looked at. */
-export type Take = (list: readonly RecordedEvent[], most: number) => readonly RecordedEvent[];
-
-/** `pointedAt`: the selected event first, and then the marked ones. */
-export function programPlot(
-  history: History,
-  take: Take,
-  moment: TimeMs,
-  pointedAt: readonly RecordedEvent[],
-): ProgramPlot {
-  const { operations, samples, news, notices, logs } = listsIn(history);
+/** Its way is that of the request that somebody has selected, or else of the latest write. */
+export function programPlot(history: History, { take, moment, pointedAt, thinsRepeats }: Search): Plot {
+  const { all, operations, samples, news, notices, logs } = listsIn(history);
+  if (thinsRepeats !== true) return { events: take(all()) };
   const isSampled =
     history.lanes.length > crowded.lanes ||
     news().length > operations().length * crowded.messagesPerRequest + crowded.messages;
@@ -136,7 +123,12 @@ export function programPlot(
     // Other lines stand at the steps that printed them.
     ...(isSampled ? [] : take(logs(), most.events * 10).filter((log) => isAlone(history, log))),
   ];
-  return { events: events.sort(timeOrder), way: followed && ways[0], isSampled };
+  return {
+    events: events.flatMap((event) => withOtherEnds(history, event)),
+    way: followed && ways[0],
+    isSampled,
+    barRoom: (reply) => roomFor(operationText(history, reply)),
+  };
 }
 
 function isAlone(history: History, log: RecordedEvent): boolean {

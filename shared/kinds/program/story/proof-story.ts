@@ -1,5 +1,6 @@
 /** The story of a proof: only its own events, its faults and its lanes, in its own words. */
 import { type Chosen, withOtherEnds } from "../../../pictures/story/chosen.ts";
+import type { ProofStory, Reword, Tell } from "../../../pictures/story/style.ts";
 import { listed } from "../../../text/listed.ts";
 import { type Band, bands } from "../../../trace/bands.ts";
 import { faultOn } from "../../../trace/causes/hindrance.ts";
@@ -12,24 +13,12 @@ import { isLocal } from "../../../trace/typed.ts";
 import { workloadIn } from "../trace/session.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
-import type { NodeStep } from "../../../pictures/story/marks.ts";
 import type { Stressed } from "../../../pictures/story/picture/sheet.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
-import { storyOf } from "../../../pictures/story/story.ts";
-import type { Arrow, Bar, Meaning, Story, Stub } from "../../../pictures/story/types.ts";
+import type { Arrow, Bar, Stub } from "../../../pictures/story/types.ts";
 import { operationText } from "../trace/words.ts";
-import type { Lane } from "../../../pictures/story/picture/rows.ts";
 import { lackingBands, proofLanesOf } from "./proof-lanes.ts";
 import { programOutcome } from "./meaning.ts";
-
-export interface ProofStory {
-  readonly story: Story;
-  readonly lanes: readonly Lane[];
-  /** The parts that are loud, with their colours. */
-  readonly stress: ReadonlyMap<Stressed, string>;
-  /** An operation that has ended, and the wrong one that began after it. */
-  readonly next: readonly [Bar, Bar] | null;
-}
 
 type Step = Omit<ProofStep, "event"> & { readonly event: RecordedEvent };
 
@@ -103,7 +92,7 @@ function chosenOf(history: History, proof: Proof, steps: readonly Step[]): Chose
   return { ...whole, events, asked, bands: shown, from, to, hides, apart, way: proof };
 }
 
-function rewording(steps: readonly Step[]): (meaning: Meaning, step: NodeStep) => Meaning {
+function rewording(steps: readonly Step[]): Reword {
   return (meaning, { chosen }) => {
     const isHere = ({ event }: Step) =>
       event.type === "local"
@@ -137,8 +126,12 @@ function droppedWords({ label, event }: Step, steps: readonly Step[]): string | 
   return shortened(label, lettersMax).replace(/(?= dropped|, under way)/, () => whom);
 }
 
-/** `letterRoom`: see `Chosen`. Null when the history has none of the proof's events. */
-export function proofStoryOf(history: History, proof: Proof, letterRoom: number): ProofStory | null {
+export function proofStoryOf(
+  history: History,
+  proof: Proof,
+  letterRoom: number,
+  tell: Tell,
+): ProofStory | null {
   const steps = proof.steps.flatMap((step): Step[] => {
     const event = history.event(step.event);
     return event === undefined
@@ -154,7 +147,7 @@ export function proofStoryOf(history: History, proof: Proof, letterRoom: number)
   };
   const barRoom = (reply: RecordedEvent) =>
     ((barText(reply.request) || operationText(history, reply)).length + 2) * letterRoom;
-  const plain = storyOf(history, { ...chosenOf(history, proof, steps), barRoom }, rewording(steps));
+  const plain = tell({ ...chosenOf(history, proof, steps), barRoom }, rewording(steps));
   const stress = new Map<Stressed, string>();
   const worded = <Part extends Arrow | Stub>(part: Part, { message }: RecordedEvent): Part => {
     const step = steps.find(({ event }) => event.message === message);

@@ -1,51 +1,28 @@
 /** What the steps, messages and faults of real servers mean to a reader. */
+import { kindOf, lettersMax } from "../../../pictures/story/black-box.ts";
 import type { Chosen } from "../../../pictures/story/chosen.ts";
 import type { Band } from "../../../trace/bands.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
-import { isRequest } from "../../../trace/requests.ts";
 import { isLocal } from "../../../trace/typed.ts";
 import { heldAmount } from "../trace/held.ts";
 import { plainName } from "../trace/plain-names.ts";
 import { roleOf } from "../trace/roles.ts";
-import { isHeld, leadersIn } from "../trace/session.ts";
-import { operationText, outcomeText, sentName, sentText, systemText } from "../trace/words.ts";
+import { leadersIn } from "../trace/session.ts";
+import { sentName, sentText, systemText } from "../trace/words.ts";
 import type { TimedFault } from "../../../pictures/story/faults.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
 import type { NodeStep } from "../../../pictures/story/marks.ts";
-import type { Arrow, Mark, MarkKind, Meaning } from "../../../pictures/story/types.ts";
+import type { Meaning, MessageWords } from "../../../pictures/story/types.ts";
 import type { Values } from "../../../pictures/story/values.ts";
-
-const lettersMax = 36;
 
 /** A message with a longer line has only its name. */
 const messageLettersMax = 20;
 
-export function systemMessageWords(send: RecordedEvent): Pick<Arrow, "label" | "shortLabel"> {
+export function systemMessageWords(send: RecordedEvent): MessageWords {
   const [plain, line] = [plainName(send), sentText(send)];
   const shortLabel = plain ?? shortened(sentName(send), messageLettersMax);
   return { label: plain === null && line.length <= messageLettersMax ? line : shortLabel, shortLabel };
-}
-
-/** A message has no colour: the lab does not know what it carries. */
-export const systemArrow = (send: RecordedEvent, from: Mark, to: Mark): Arrow => ({
-  from,
-  to,
-  value: null,
-  ...systemMessageWords(send),
-  ...(isHeld(send) && { wasHeld: true }),
-});
-
-export const systemOutcome = (reply: RecordedEvent): string => shortened(outcomeText(reply), lettersMax);
-
-/** A bar is long enough for its words. */
-export const systemBarRoom = (history: History, reply: RecordedEvent): number =>
-  Math.min(lettersMax, operationText(history, reply).length + 2) * 0.33;
-
-function kindOf(event: RecordedEvent): MarkKind {
-  if (isRequest(event)) return event.op === "get" ? "read" : "write";
-  if (isLocal(event, "misbehaved")) return "failure";
-  return isLocal(event, "start") ? "start" : "step";
 }
 
 function labelOf(history: History, event: RecordedEvent): string | null {

@@ -4,15 +4,16 @@
  */
 import type { TimeMs } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
-import { sampler } from "../../../pictures/story/black-box.ts";
+import { roomFor, sampler } from "../../../pictures/story/black-box.ts";
+import { type Chosen, type Plot, type Search, withOtherEnds } from "../../../pictures/story/chosen.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { type History, lowerBound, timeOrder } from "../../../trace/history.ts";
+import { type History, lowerBound } from "../../../trace/history.ts";
 import { isRequest } from "../../../trace/requests.ts";
 import { leadersAt, samplesIn } from "../trace/roles.ts";
 import { isHeartbeat, isHeld, isOfLoad, isWarning, leadersIn, serverOf } from "../trace/session.ts";
-import type { ProgramPlot, Take } from "../../program/story/plot.ts";
+import { operationText } from "../trace/words.ts";
 import { calmReader, firstOutcomes } from "./load.ts";
 import { isPlainSend, newsReader, noteReader } from "./news.ts";
 
@@ -37,12 +38,19 @@ const listsIn = memoise((history: History) => {
   };
 });
 
-/** Null means the end of the session. */
-export const heartbeatsUntil = (history: History, until: TimeMs | null): number =>
-  lowerBound(listsIn(history).heartbeats(), ({ at }) => at <= (until ?? Infinity));
-
-/** Whether the lab's own load has sent a request. */
-export const hasLoad = (history: History): boolean => listsIn(history).outcomes().length > 0;
+/** What the story leaves out, in a few words. */
+export function aboutPlot(history: History, { until, isSampled }: Chosen): string[] {
+  const { heartbeats, outcomes } = listsIn(history);
+  const count = lowerBound(heartbeats(), ({ at }) => at <= (until ?? Infinity));
+  const grouped = count.toLocaleString("en").replaceAll(",", "\u202f");
+  const hasLoad = outcomes().length > 0;
+  return [
+    ...(count === 0 ? [] : [`${grouped} ${count === 1 ? "heartbeat" : "heartbeats"} folded`]),
+    isSampled === true
+      ? "only a few operations are drawn"
+      : `repeated ${hasLoad ? "requests" : "messages"} are left out`,
+  ];
+}
 
 /**
  * The first bytes that the node of a write sent to each other node meanwhile, and the first that came back in time. If
@@ -75,13 +83,7 @@ function isCrowded(operations: readonly RecordedEvent[], moment: TimeMs): boolea
   );
 }
 
-/** `pointedAt`: the selected and the marked events. */
-export function systemPlot(
-  history: History,
-  take: Take,
-  moment: TimeMs,
-  pointedAt: readonly RecordedEvent[],
-): ProgramPlot {
+export function systemPlot(history: History, { take, moment, pointedAt }: Search): Plot {
   const { operations, samples, outcomes, news, notes, warnings } = listsIn(history);
   const isSampled = isCrowded(operations(), moment);
   const told = [
@@ -96,5 +98,9 @@ export function systemPlot(
     ...ends.flatMap((event) => (isRequest(event) && event.op !== "get" ? messagesOf(history, event) : [])),
     ...[samplesIn(history), news(), notes(), warnings()].flatMap((list) => take(list, most.others)),
   ];
-  return { events: events.sort(timeOrder), way: undefined, isSampled };
+  return {
+    events: events.flatMap((event) => withOtherEnds(history, event)),
+    isSampled,
+    barRoom: (reply) => roomFor(operationText(history, reply)),
+  };
 }

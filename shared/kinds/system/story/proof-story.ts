@@ -4,6 +4,7 @@
  */
 import type { NodeId } from "../../../ids.ts";
 import type { Chosen } from "../../../pictures/story/chosen.ts";
+import type { ProofStory, Tell } from "../../../pictures/story/style.ts";
 import { bands } from "../../../trace/bands.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
@@ -21,11 +22,8 @@ import { operationText, viaText } from "../trace/words.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
 import type { Lane } from "../../../pictures/story/picture/rows.ts";
 import type { Stressed } from "../../../pictures/story/picture/sheet.ts";
-import type { ProofStory } from "../../program/story/proof-story.ts";
-import { storyOf } from "../../../pictures/story/story.ts";
 import type { Bar, Mark, Story } from "../../../pictures/story/types.ts";
 import { causesOf } from "./proof-causes.ts";
-import { withBeliefs } from "./values.ts";
 
 const lettersMax = 44;
 /** With more changes of roles, and on a lane without a step, only the roles at the steps of the proof are drawn. */
@@ -49,7 +47,7 @@ function chosenOf(history: History, own: readonly RecordedEvent[], between: Betw
   const hides = ({ node, id }: RecordedEvent) => node !== labLane && !asked.has(id);
   const whole = { keys: [], until: null, hasEarlier: false, hasLater: false };
   const shown = bands(history).filter((band) => faults.includes(band));
-  return { ...whole, events, asked, bands: shown, from, to, hides, leftOut, apart: asked };
+  return { ...whole, events, asked, bands: shown, from, to, hides, leftOut, apart: asked, isRoomy: true };
 }
 
 /** An answered operation has one mark, on the lane of the node that served it. Its bar says where it began. */
@@ -88,8 +86,12 @@ function rowOf(bars: readonly Bar[], bar: Bar, hasOwnRow: boolean): string {
   return `client at ${bar.asked.node}${hasOwnRow || isCrowded ? " ".repeat(before.length) : ""}`;
 }
 
-/** `letterRoom`: the room on the axis for a letter of a bar. Null when the history has none of the proof's events. */
-export function systemProofStoryOf(history: History, proof: Proof, letterRoom: number): ProofStory | null {
+export function systemProofStoryOf(
+  history: History,
+  proof: Proof,
+  letterRoom: number,
+  tell: Tell,
+): ProofStory | null {
   const operations = operationsIn(history, proof);
   const warnings = proof.steps.flatMap(({ event }) => history.event(event) ?? []).filter(isWarning);
   const own = [...operations.flatMap(({ asked, reply }) => (reply ? [asked, reply] : [asked])), ...warnings];
@@ -107,10 +109,10 @@ export function systemProofStoryOf(history: History, proof: Proof, letterRoom: n
       : `${shortened(label, lettersMax)}${viaText(reply ?? asked)}`;
   const barRoom = ({ request }: RecordedEvent) => (textOf(operationAt(request)).length + 2) * letterRoom;
   const causes = write && read && between ? causesOf(history, between, write, read, missed) : undefined;
-  const told = storyOf(history, { ...chosenOf(history, own, between), barRoom }, (meaning) =>
+  const told = tell({ ...chosenOf(history, own, between), barRoom }, (meaning) =>
     causes?.has(meaning.lead) === true ? { ...meaning, cause: causes.get(meaning.lead)! } : meaning,
   );
-  const plain = withBeliefs(withRepliesAtServers(history, told));
+  const plain = withRepliesAtServers(history, told);
   const stress = new Map<Stressed, string>();
   const bars = plain.bars.map((bar): Bar => {
     const operation = operationAt(bar.request);

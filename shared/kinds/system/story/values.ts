@@ -10,7 +10,7 @@ import { roleOf, roleSpans, samplesIn } from "../trace/roles.ts";
 import { isOfLoad } from "../trace/session.ts";
 import { shortened, valueLabel } from "../../../pictures/story/labels.ts";
 import type { ValueTone } from "../../../pictures/story/tones.ts";
-import type { Story, Value } from "../../../pictures/story/types.ts";
+import type { Value } from "../../../pictures/story/types.ts";
 import type { Change, Values } from "../../../pictures/story/values.ts";
 
 /** Blue is a leader, and red one that still leads after another has begun to. */
@@ -18,19 +18,14 @@ const tones = ["value-2", "value-1", "value-4", "value-5"] as const;
 
 const still = "still ";
 
-const asBelief = (value: Value): Value =>
-  value.id.startsWith(still) ? { ...value, text: `thinks it is ${value.text}` } : value;
-
-/** A slide and a proof have room to say that a role is only what a node believes. */
-export const withBeliefs = (story: Story): Story => ({
-  ...story,
-  bands: story.bands.map((band) => ({ ...band, values: band.values.map(asBelief) })),
-});
-
-function roleChanges(history: History, { until, labelTones, leftOut }: Chosen): Map<NodeId, Change[]> {
+function roleChanges(
+  history: History,
+  { until, labelTones, leftOut, isRoomy }: Chosen,
+): Map<NodeId, Change[]> {
   const valueOf = (id: string, tone: ValueTone): Value => ({
     id,
-    text: shortened(id, 32),
+    // Where there is room, the band says that a role is only what its node believes.
+    text: `${isRoomy === true && id.startsWith(still) ? "thinks it is " : ""}${shortened(id, 32)}`,
     tone: labelTones?.get(id) ?? tone,
   });
   const changes = roleSpans(history).flatMap(({ node, role, isLeader, event, rival }): Change[] =>

@@ -47,16 +47,16 @@ function entriesOf(stories: readonly Story[]): Entry[] {
     entry(
       ({ marks }) => marks.some((each) => each.kind === kind),
       // The operations of a driver include such ones as "promote".
-      kind === "write" && stories[0]?.isSystem === true ? "write, or other operation" : kind,
+      kind === "write" && stories[0]?.look.bands === "roles" ? "write, or other operation" : kind,
       ...signOf({ kind }, [0, 0], em * (kind === "step" ? 0.3 : 0.45), "text-2", thin),
     );
   const bandText =
-    stories[0]?.isAlgorithm === true
+    stories[0]?.look.bands === "labels"
       ? "the node's label"
-      : stories[0]?.isSystem === true
+      : stories[0]?.look.bands === "roles"
         ? "the role that the node reports"
         : `the node's value of ${valueLabel(stories[0]?.key ?? "")}`;
-  const tone = stories[0]?.isSystem === true ? roleToneOf(stories) : "value-1";
+  const tone = stories[0]?.look.bands === "roles" ? roleToneOf(stories) : "value-1";
   const box = { left: -reach, right: reach, top: -em * 0.45, bottom: em * 0.45 };
   const bar = { kind: "box", box, radius: em * 0.2 } as const;
   return [

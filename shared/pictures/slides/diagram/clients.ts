@@ -1,16 +1,17 @@
 /** The client of each request. Nodes do not know their clients' names, so the names are taken from the scenario. */
 import type { RequestId } from "../../../ids.ts";
+import { styleOf } from "../../../kinds/stories.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 import { isRequest, requestOf } from "../../../trace/requests.ts";
 import { number } from "../../../trace/detail.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
-import { runsSystem } from "../../../kinds/system/trace/session.ts";
 
 /** An action gets the first request after the beginning of its step that fits it, and that no other action has. */
 export function clientsOf({ steps }: Scenario, history: History): ReadonlyMap<RequestId, string> {
   const requests = history.all.filter(isRequest).sort(timeOrder);
-  if (runsSystem(history))
-    return new Map(requests.map((event) => [requestOf(event)!, `client at ${event.node}`]));
+  const { look, clientOf } = styleOf(history);
+  if (look.clientsAtNodes && clientOf !== undefined)
+    return new Map(requests.map((event) => [requestOf(event)!, clientOf(event)]));
   const clients = new Map<RequestId, string>();
   for (const began of history.lab.filter(({ name }) => name === "step")) {
     const step = steps[number(began.detail?.["number"])! - 1]!;

@@ -4,7 +4,6 @@ import type { Lane } from "../../story/picture/rows.ts";
 import { type Frame, plotOf } from "../../story/picture/sheet.ts";
 import type { Story } from "../../story/types.ts";
 import type { History } from "../../../trace/history.ts";
-import { runsSystem } from "../../../kinds/system/trace/session.ts";
 import { type Canvas, type Drawn, type Figure, sizeMin } from "../types.ts";
 import { focusOf, staged } from "./stage.ts";
 import type { Script } from "./script.ts";
@@ -30,12 +29,10 @@ export class Diagram implements Figure {
   readonly #script: Script;
   readonly #lanes: readonly Lane[];
   readonly #clients: readonly string[];
-  readonly #hasRoles: boolean;
 
   constructor(history: History, script: Script) {
     const { whole = history } = script;
     this.#script = script;
-    this.#hasRoles = runsSystem(whole);
     this.story = staged(tell(history, script), script);
     this.#whole = whole.all.length > history.all.length ? staged(tell(whole, script), script) : this.story;
     this.#lanes = script.lanes ?? this.#whole.order.map((node) => ({ name: node, nodes: [node] }));
@@ -64,7 +61,7 @@ export class Diagram implements Figure {
     if (type !== undefined) return this.#drawIn(canvas, selected, type, (sizeMin * type) / 22);
     const rows = this.#lanes.length + this.#clients.length * 0.6;
     // Every band of an algorithm has words, so a dense diagram of one begins with smaller type.
-    const length = this.story.isAlgorithm ? (this.#whole.columns.at(-1)?.x ?? 0) : 0;
+    const length = this.story.look.bands === "labels" ? (this.#whole.columns.at(-1)?.x ?? 0) : 0;
     const [first, ...smaller] = ems
       .filter((em) => em === ems.at(-1) || (length * 1.3 + 10) * em <= canvas.width || length === 0)
       .filter((em) => em === ems.at(-1) || canvas.height / (rows + 0.8) >= em * 5.6);
@@ -83,7 +80,7 @@ export class Diagram implements Figure {
     const plot = plotOf(still);
     const span = Math.max(1, ...[this.#whole, this.story].map(({ columns }) => columns.at(-1)?.x ?? 0));
     // The last band of a lane needs room for its words. A role that began early has it already.
-    const late = this.#hasRoles ? span * 0.7 : -Infinity;
+    const late = this.#whole.look.bands === "roles" ? span * 0.7 : -Infinity;
     const held = this.#whole.bands.flatMap(({ from, to, values }) =>
       to === null && from >= late ? values : [],
     );

@@ -1,12 +1,10 @@
 /** Puts the details of an event into the words that a lesson writes beside it, so that figures come from the run. */
+import { styleOf } from "../../../kinds/stories.ts";
 import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
 import { isRecord, number } from "../../../trace/detail.ts";
 import { type Json, labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { timeOrder } from "../../../trace/history.ts";
 import type { Shot } from "../shot.ts";
-import { runsAlgorithm } from "../../../kinds/algorithm/trace/session.ts";
-import { snapshotAfter } from "../../../kinds/algorithm/trace/states.ts";
-import { stepOf } from "../../story/steps.ts";
 
 const noonMs = 12 * 3_600_000;
 
@@ -22,15 +20,10 @@ function wallClock(event: RecordedEvent, { whole, start }: Shot): string {
     .join(":");
 }
 
-/** An event of an algorithm also has the fields of its step: the body that began it, then the node's state and disk. */
 function fieldsOf(event: RecordedEvent, { history, whole }: Shot): readonly (Json | undefined)[] {
   const run = history.event(event.id) === undefined ? whole : history;
-  if (!runsAlgorithm(run) || event.node === labLane || run.event(event.id) === undefined)
-    return [event.detail];
-  if (event.type === "lost") return [run.send(event.message!)?.detail, event.detail];
-  const step = stepOf(run, event);
-  const { state, disk } = snapshotAfter(run, step.at(-1)!) ?? {};
-  return [event.detail, step[0]!.detail, state, disk];
+  const isOfNode = event.node !== labLane && run.event(event.id) !== undefined;
+  return (isOfNode ? styleOf(run).fieldsOf?.(run, event) : undefined) ?? [event.detail];
 }
 
 const fieldAt = (value: Json | undefined, path: readonly string[]): Json | undefined =>

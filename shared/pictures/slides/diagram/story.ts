@@ -1,30 +1,20 @@
 /** Builds the story that a script asks for: the story level's own choice of events, less and more as the script says. */
+import { styleOf } from "../../../kinds/stories.ts";
 import { isReply, isRequest, requestOf } from "../../../trace/requests.ts";
+import { isLocal } from "../../../trace/typed.ts";
 import { choose } from "../../story/choose.ts";
 import type { Chosen } from "../../story/chosen.ts";
 import type { NodeStep } from "../../story/marks.ts";
 import { stepOf } from "../../story/steps.ts";
 import { storyOf } from "../../story/story.ts";
-import { withBeliefs } from "../../../kinds/system/story/values.ts";
 import type { Meaning, Story } from "../../story/types.ts";
-import { outcomeLabel } from "../../story/labels.ts";
 import { carriesDataIn } from "../../../trace/data-messages.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
-import { isDrawnAsFault } from "../../../kinds/algorithm/story/faults.ts";
 import type { Script } from "./script.ts";
-import { runsSystem } from "../../../kinds/system/trace/session.ts";
-import { operationText } from "../../../kinds/system/trace/words.ts";
 
-export function tell(history: History, script: Script): Story {
-  const chosen = chosenBy(history, script);
-  if (!runsSystem(history))
-    return storyOf(history, chosen, (meaning, step) => reworded(meaning, step, script, false));
-  const story = storyOf(history, chosen, (meaning, step) =>
-    reworded(withAnswer(history, meaning, script), step, script, true),
-  );
-  return withBeliefs(story);
-}
+export const tell = (history: History, script: Script): Story =>
+  storyOf(history, chosenBy(history, script), (meaning, step) => reworded(history, meaning, step, script));
 
 const idsOf = (events: readonly RecordedEvent[]) => new Set(events.map(({ id }) => id));
 
@@ -70,6 +60,7 @@ function chosenBy(history: History, script: Script): Chosen {
     // A slide has its own words for a broken property.
     violations: [],
     countsHeld: false,
+    isRoomy: true,
     from: begin,
     hides,
     leftOut: left,
@@ -78,42 +69,19 @@ function chosenBy(history: History, script: Script): Chosen {
   };
 }
 
-/** Without bars, the reply of a real server says the whole operation. */
-function withAnswer(history: History, meaning: Meaning, { clients }: Script): Meaning {
-  if (clients !== undefined || meaning.request === null) return meaning;
-  return { ...meaning, label: isReply(meaning.lead) ? operationText(history, meaning.lead) : null };
-}
+/** These events are drawn as faults, so the script's words for them belong to the fault and not to the mark. */
+const isDrawnAsFault = (event: RecordedEvent): boolean => isLocal(event, "crash", "traitor");
 
-/** A slide has few words: what clients write and are told, what applications do, and what the script says. */
-function reworded(
-  meaning: Meaning,
-  { events }: NodeStep,
-  { said, clients }: Script,
-  keepsLabel: boolean,
-): Meaning {
-  const own = events
+/** The script's words replace those that the kind of node has for a slide. */
+function reworded(history: History, meaning: Meaning, step: NodeStep, { said, clients }: Script): Meaning {
+  const own = step.events
     .map((event) => (isDrawnAsFault(event) ? undefined : said?.get(event.id)))
     .find((text) => text !== undefined && text.on !== "message");
-  const usual =
-    keepsLabel || (clients !== undefined && isRequest(meaning.lead))
-      ? meaning.label
-      : usualLabel(meaning, events, clients);
+  const usual = styleOf(history).slideLabel(meaning, step, clients !== undefined, history);
   const label =
     own?.text === undefined || (clients !== undefined && isRequest(meaning.lead)) ? usual : own.text || null;
   // The author's words replace both usual lines.
   const { note: usualNote, ...rest } = meaning;
   const note = own?.note ?? (own?.text === undefined ? usualNote : undefined);
   return { ...rest, label, ...(note !== undefined && { note }) };
-}
-
-function usualLabel(
-  { lead, label }: Meaning,
-  events: readonly RecordedEvent[],
-  clients: Script["clients"],
-): string | null {
-  const reply = events.find(isReply);
-  if (isRequest(lead)) return lead.op === "get" && reply === undefined ? null : label;
-  if (reply !== undefined && clients === undefined && outcomeLabel(reply) !== "ok")
-    return `${reply.op === "put" ? "write" : reply.op === "get" ? "read" : reply.op}: ${outcomeLabel(reply)}`;
-  return lead.op === "membership" && events.some(({ type }) => type !== "local") ? null : label;
 }

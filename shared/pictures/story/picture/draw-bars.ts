@@ -15,15 +15,14 @@ function coloursOf({ outcome, value }: Bar, isAsked: boolean): readonly [strong:
 export function drawBars(sheet: Sheet): void {
   const { em, rows, layers, thin, focus } = sheet;
   if (focus.slide !== undefined) return drawClients(sheet);
-  // The marks of programs and real servers leave their words to the bars.
-  const isUnnamed = sheet.story.isProgram || sheet.story.isSystem;
+  const { barsNameRequests, clientsAtNodes } = sheet.story.look;
   for (const [bar, y] of rows.barY) {
     const span = sheet.spanOf(bar);
     if (span === null) continue;
     const [left, right] = span;
     const isAtLane = rows.hasBarsAtLanes === true;
     // The end of a bar that has nearly left the picture has no room for words.
-    if (sheet.story.isSystem && !sheet.sees(bar.from) && !fits(sheet, bar.text, right - left)) continue;
+    if (clientsAtNodes && !sheet.sees(bar.from) && !fits(sheet, bar.text, right - left)) continue;
     const isAsked =
       bar.request === focus.request ||
       bar.asked === sheet.story.marks.findLast(({ lead }) => isRequest(lead));
@@ -41,7 +40,7 @@ export function drawBars(sheet: Sheet): void {
       ...(bar.outcome === "open" && { dash: [em * 0.4, em * 0.3] }),
     });
     // Dotted lines lead to the steps that took the request and answered it.
-    const joined = isAsked ? [bar.asked, bar.answered] : isUnnamed ? [bar.asked] : [];
+    const joined = isAsked ? [bar.asked, bar.answered] : barsNameRequests ? [bar.asked] : [];
     for (const mark of isAtLane ? [] : joined) {
       const point =
         mark === null || !sheet.sees(mark.x) || focus.selected.includes(mark) ? null : sheet.pointOf(mark);
@@ -54,7 +53,7 @@ export function drawBars(sheet: Sheet): void {
           dash: [1.5, em * 0.3],
         });
     }
-    if (sheet.story.isSystem) {
+    if (clientsAtNodes) {
       nameOperation(sheet, bar, box, { fill: strong, halo: soft, target });
       continue;
     }
@@ -79,7 +78,7 @@ export function drawBars(sheet: Sheet): void {
       ]);
     if (!isInside) sheet.taken.push(box);
     // The bars of programs follow each other closely, so words beside one would lie on the next.
-    if (!isInside && isUnnamed) continue;
+    if (!isInside && barsNameRequests) continue;
     sheet.labels.push({
       lines: [{ text, fill: strong, font: fontOf(sheet) }],
       importance: isInside ? 95 : isAsked || isFailed ? 75 : 10,

@@ -74,7 +74,7 @@ function drawPartition(sheet: Sheet, fault: Partition, span: readonly [number, n
   const places = either(
     ...borders.map((y) => along(span, y, em)),
     // The lanes of real servers are bands, so between close ones there is room only before the cut.
-    level(sheet.story.isSystem ? borders.map((y): Point => [left, y]) : [], em * 0.4),
+    level(sheet.story.look.bands === "roles" ? borders.map((y): Point => [left, y]) : [], em * 0.4),
     atStart,
     along(span, top + em * 1.8, em),
     along(span, bottom, em),

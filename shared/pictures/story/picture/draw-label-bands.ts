@@ -1,4 +1,5 @@
 /** Draws the labels of an algorithm's nodes, or the roles of real servers, as bands on their lanes. */
+import { hasWordBands } from "../lanes.ts";
 import type { ValueBand } from "../types.ts";
 import { isSaidBeside, radiusOf } from "./draw-marks.ts";
 import type { Places } from "./labels.ts";
@@ -15,7 +16,7 @@ interface Drawn {
 }
 
 export function drawLabelBands(sheet: Sheet): void {
-  if (!sheet.story.isAlgorithm && !sheet.story.isSystem) return;
+  if (!hasWordBands(sheet.story.look)) return;
   const drawn = sheet.story.bands.flatMap((band) => drawBand(sheet, band) ?? []);
   const named = new Set(drawn.flatMap(({ band, font }) => (font === undefined ? [] : band.values[0]!.id)));
   for (const each of drawn) {
@@ -36,6 +37,7 @@ function drawBand(sheet: Sheet, band: ValueBand): Drawn | null {
   const [row, span] = [sheet.rows.rowOf.get(band.node), sheet.spanOf(band)];
   if (row === undefined || row.nodes.length > 1 || span === null) return null;
   const { text, tone } = band.values[0]!;
+  const isRole = sheet.story.look.bands === "roles";
   const right = Math.max(span[0] + 1, span[1] - (band.to === null ? 0 : 1));
   const box = { left: span[0], right, top: row.y - half, bottom: row.y + half };
   layers.bands.push({
@@ -45,11 +47,11 @@ function drawBand(sheet: Sheet, band: ValueBand): Drawn | null {
     fill: isResting(band) ? "surface-2" : `${tone}-soft`,
     // In a grey print, only this line tells where one label ends and the next begins.
     ...(frame.paper && { stroke: tone, width: thin * 0.4 }),
-    ...(sheet.story.isSystem && !frame.paper && { stroke: "faint", width: thin * 0.5 }),
-    ...(sheet.story.isSystem && !isResting(band) && { stroke: tone, width: thin * 0.8 }),
+    ...(isRole && !frame.paper && { stroke: "faint", width: thin * 0.5 }),
+    ...(isRole && !isResting(band) && { stroke: tone, width: thin * 0.8 }),
   });
   const inside = placesInside(sheet, band, box);
-  const larger = sheet.story.isSystem && frame.slide === undefined ? [isResting(band) ? 1.1 : 1.3] : [];
+  const larger = isRole && frame.slide === undefined ? [isResting(band) ? 1.1 : 1.3] : [];
   const font = [
     ...larger,
     ...(isResting(band) ? [1] : [1.15, 0.95, ...(frame.slide === undefined ? [] : [0.8])]),

@@ -1,5 +1,5 @@
 /** Draws the lanes of a story: their lines, and the bands of what each node holds. */
-import { outside } from "../lanes.ts";
+import { hasWordBands, outside } from "../lanes.ts";
 import type { Interval, ValueBand } from "../types.ts";
 import { drawRole } from "./draw-roles.ts";
 import type { Places } from "./labels.ts";
@@ -35,7 +35,7 @@ export function drawLanes(sheet: Sheet): void {
     for (const part of outside({ from, to: null }, holes)) line(part);
     for (const part of holes) if (part.kind === "paused") line(part, [em * 0.2, em * 0.4]);
   }
-  if (!story.isAlgorithm && !story.isSystem) for (const band of story.bands) drawValues(sheet, band);
+  if (!hasWordBands(story.look)) for (const band of story.bands) drawValues(sheet, band);
   for (const role of story.roles) drawRole(sheet, role);
 }
 
@@ -57,7 +57,7 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
   const { em, half, layers } = sheet;
   const [row, span] = [sheet.rows.rowOf.get(band.node), sheet.spanOf(band)];
   // A proof puts only nodes with the same band on one lane.
-  const isProof = sheet.story.isProgram && sheet.frame.slide !== undefined;
+  const isProof = sheet.story.look.bands === "reach" && sheet.frame.slide !== undefined;
   if (row === undefined || (row.nodes.length > 1 && !isProof) || span === null) return;
   const [left, right] = [span[0], Math.max(span[0] + 1, span[1] - (band.to === null ? 0 : 1))];
   const values = band.values.slice(-3);
@@ -73,7 +73,9 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
       kind === "write" && node === band.node && band.from < x && x < (band.to ?? -Infinity),
   );
   const end =
-    sheet.story.namesMessages && write !== undefined ? Math.min(right, sheet.px(write.x) - em * 0.4) : right;
+    sheet.story.look.namesMessages && write !== undefined
+      ? Math.min(right, sheet.px(write.x) - em * 0.4)
+      : right;
   for (const [index, { id, text, tone }] of values.entries()) {
     const top = row.y + (index - values.length / 2) * stripe;
     layers.bands.push({

@@ -20,8 +20,9 @@ function isLoud({ focus, story }: Sheet, mark: Mark): boolean {
   if (focus.slide !== undefined) return focus.slide.stress?.has(mark) ?? true;
   if (focus.selected.includes(mark) || focus.marked.has(mark)) return true;
   if (["discard", "failure", "start", "join"].includes(mark.kind)) return true;
-  if (story.isAlgorithm) return mark.kind === "output" || (mark.kind === "action" && mark.events.length > 1);
-  if (story.isProgram || story.isSystem) return hasNewValue(mark);
+  if (story.look.isStepwise)
+    return mark.kind === "output" || (mark.kind === "action" && mark.events.length > 1);
+  if (story.look.barsNameRequests) return hasNewValue(mark);
   if (mark.isSpanEdge === true) return false;
   if (keepsHint(mark)) return false;
   if (mark.lead.op === "membership") return mark.lead.detail?.["status"] === "dead";
@@ -61,7 +62,7 @@ export function radiusOf({ focus, em, rows, frame }: Sheet, mark: Mark): number 
 
 /** In the window, a bar or a band says all about a real server's request, reply or role. Its mark needs no sign. */
 export function isSaidBeside({ story, focus, rows }: Sheet, mark: Mark): boolean {
-  if (!story.isSystem || focus.slide !== undefined || mark.lead.type !== "local") return false;
+  if (story.look.bands !== "roles" || focus.slide !== undefined || mark.lead.type !== "local") return false;
   if (focus.selected.includes(mark) || focus.marked.has(mark)) return false;
   if (mark.label === null) return true;
   return rows.hasBarsAtLanes === true && story.bars.some((bar) => bar.asked === mark && rows.barY.has(bar));
@@ -103,10 +104,7 @@ export function drawMarks(sheet: Sheet): void {
       continue;
     }
     const lines = linesOf(sheet, mark, colour);
-    if (
-      lines.length === 0 ||
-      ((sheet.story.isProgram || sheet.story.isSystem) && withBar.has(mark) && !isSelected)
-    )
+    if (lines.length === 0 || (sheet.story.look.barsNameRequests && withBar.has(mark) && !isSelected))
       continue;
     const distance = Math.max(radius, sheet.half) + em * 0.15;
     const places = either(
@@ -260,8 +258,7 @@ function linesOf(sheet: Sheet, mark: Mark, fill: string): Line[] {
     ...(text === null ? [] : [{ text, fill, font }]),
     ...noteLines(mark).map((line) => ({ text: line, fill, font: sheet.font(1.05, 550) })),
   ];
-  // Programs and real servers have no clocks.
-  if (!isSelected || story.isProgram || story.isSystem) return phrase;
+  if (!isSelected || !story.look.hasClocks) return phrase;
   const clock = shownClock(story, focus.selected, mark);
   const clockFont = clock.isOwn ? sheet.font(1.3, 700) : { size: em * 1.08, weight: 500, isMono: true };
   // Between lanes that are close together there is room for one line only.

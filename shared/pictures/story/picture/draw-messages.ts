@@ -18,13 +18,12 @@ interface Pen {
 
 const isNew = (value: Value | null): value is Value => value !== null && value.tone !== "value-old";
 
-/** Whether the messages are those of an algorithm, a program or real servers, about which nothing else is known. */
-const isUsersOwn = ({ story }: Sheet): boolean => story.isAlgorithm || story.isProgram || story.isSystem;
+const matterAlike = ({ story }: Sheet): boolean => story.look.messagesMatterAlike;
 
 export function drawMessages(sheet: Sheet): void {
   const { story, focus } = sheet;
   const way = new Set(drawWay(sheet));
-  if (isUsersOwn(sheet) && focus.slide === undefined) return drawOfAlgorithm(sheet, way);
+  if (matterAlike(sheet) && focus.slide === undefined) return drawAlike(sheet, way);
   if (focus.slide !== undefined) return drawOnSlide(sheet, way);
   // The coordinator of a read decides in the step in which it answers the client, or the node that the client asked.
   const decided = story.marks.find(
@@ -50,11 +49,13 @@ export function drawMessages(sheet: Sheet): void {
       (story.key === null && !["consensus", "membership"].includes(to.events[0]!.op));
     const plain = way.has(arrow) || isMarked ? "accent" : isLoud ? "text-3" : "faint";
     // Of the messages that go by their own names, only the loud ones and those of the chosen request are named.
-    const isSilent = isAnswer ? !counts : story.namesMessages && story.key !== null && !isLoud && !isAsked;
+    const isSilent = isAnswer
+      ? !counts
+      : story.look.namesMessages && story.key !== null && !isLoud && !isAsked;
     const phrase = isSilent ? null : (label ?? (isAsked ? errandLabel(to.events[0]!) : null));
     // Arrows side by side share their word, except for the values of a read.
     const isRepeated =
-      (!isAnswer || story.namesMessages) &&
+      (!isAnswer || story.look.namesMessages) &&
       story.key !== null &&
       said.size === said.add(`${phrase} ${to.request} ${Math.floor(to.x / 12)}`).size;
     drawArrow(sheet, arrow, { colour: hasColour ? value.tone : plain, isLoud }, isRepeated ? null : phrase);
@@ -65,7 +66,7 @@ export function drawMessages(sheet: Sheet): void {
       (stub.from.request !== null && stub.from.request === focus.request && stub.fate !== "under way");
     // The cut explains its crosses, and one text says that it has stopped a new value. Quiet stubs get no name.
     const isSilent =
-      story.namesMessages &&
+      story.look.namesMessages &&
       (stub.fate === "cut"
         ? !isNew(stub.value) || said.size === said.add(`${stub.value.id} ${stub.receivers.join()}`).size
         : !isLoud && story.key !== null);
@@ -73,27 +74,27 @@ export function drawMessages(sheet: Sheet): void {
   }
 }
 
-const algorithmPen = ({ value }: Arrow | Stub, isLoud: boolean): Pen => ({
+const evenPen = ({ value }: Arrow | Stub, isLoud: boolean): Pen => ({
   colour: isNew(value) ? value.tone : isLoud ? "text" : "line-strong",
   isLoud,
 });
 
-/** All messages of an algorithm matter alike, until somebody looks at a step. Then its own messages are loud. */
-function drawOfAlgorithm(sheet: Sheet, way: ReadonlySet<Arrow>): void {
+/** All messages matter alike, until somebody looks at a step. Then its own messages are loud. */
+function drawAlike(sheet: Sheet, way: ReadonlySet<Arrow>): void {
   const { story, focus } = sheet;
   const isAsked = (mark: Mark) => focus.selected.includes(mark) || focus.marked.has(mark);
-  const isFollowed = ({ value }: Arrow | Stub) => story.isProgram && value !== null;
+  const isFollowed = ({ value }: Arrow | Stub) => story.look.bands === "reach" && value !== null;
   for (const arrow of story.arrows) {
     const pen = way.has(arrow)
       ? { colour: "accent", isLoud: true }
-      : algorithmPen(arrow, isFollowed(arrow) || isAsked(arrow.from) || isAsked(arrow.to));
+      : evenPen(arrow, isFollowed(arrow) || isAsked(arrow.from) || isAsked(arrow.to));
     drawArrow(sheet, arrow, pen, arrow.label);
   }
   // A run by hand lists the waiting messages below the picture, so only the newest ones need a name here.
   const isListed = ({ fate, from }: Stub) =>
     focus.next !== undefined && fate === "under way" && from.lead.at < story.columns.at(-1)!.at;
   for (const stub of story.stubs)
-    drawStub(sheet, stub, algorithmPen(stub, isFollowed(stub) || isAsked(stub.from)), isListed(stub));
+    drawStub(sheet, stub, evenPen(stub, isFollowed(stub) || isAsked(stub.from)), isListed(stub));
 }
 
 /** On a slide, only the messages that its author points at are loud. So is one that makes a cut inconsistent. */
@@ -107,7 +108,7 @@ function drawOnSlide(sheet: Sheet, way: ReadonlySet<Arrow>): void {
     const colour = orphans.has(part)
       ? "danger"
       : (stress?.get(part) ?? (way.has(part as Arrow) ? "accent" : plain));
-    if (isUsersOwn(sheet) && (colour === null || (stress === null && colour === plain)))
+    if (matterAlike(sheet) && (colour === null || (stress === null && colour === plain)))
       return {
         colour: isNew(part.value) ? part.value.tone : stress === null ? "text-2" : "faint",
         isLoud: false,
@@ -120,7 +121,7 @@ function drawOnSlide(sheet: Sheet, way: ReadonlySet<Arrow>): void {
   };
   for (const arrow of story.arrows) {
     const pen = penOf(arrow);
-    if (isUsersOwn(sheet)) {
+    if (matterAlike(sheet)) {
       // A quiet message of a slide is complete without its name.
       drawArrow(sheet, arrow, pen, arrow.label, arrow.isNamed !== true && stress?.has(arrow) !== true);
       continue;
@@ -141,7 +142,7 @@ function drawWay(sheet: Sheet): readonly Arrow[] {
   const [first, last] = (sheet.focus.slide?.pair ?? sheet.focus.selected).toSorted((a, b) => a.x - b.x);
   if (first === undefined || last === undefined || relationOf(first, last) !== "before") return [];
   // The way between real servers may lead along bytes that are not drawn.
-  if (sheet.story.isSystem) return [];
+  if (sheet.story.look.ordersByBytes) return [];
   const arrows = wayBetween(sheet.story, first, last);
   const points = [first, ...arrows.flatMap(({ from, to }) => [from, to]), last].map((mark) =>
     sheet.pointOf(mark),
@@ -178,7 +179,7 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
   const [pen, label] = [penFor(arrow, given), labelFor(arrow, phrase)];
   const [start, end] = [sheet.pointOf(from), sheet.pointOf(to)];
   if (start === null || end === null || (start[1] === end[1] && from.node !== to.node)) return;
-  if (from.node === to.node && !isUsersOwn(sheet)) return;
+  if (from.node === to.node && !matterAlike(sheet)) return;
   if (end[0] < sheet.plot.left || start[0] > sheet.plot.right) return;
   // In the window, a click on a mark tells which arrows are its own.
   const detour = detourOf(sheet, arrow, start, end);
@@ -194,7 +195,7 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
   drawLine(sheet, [...corners, tip], pen, dashOf(sheet, arrow));
   drawHead(sheet, last, tip, pen);
   if (label === null) return;
-  const needsClearRoom = sheet.story.namesMessages && sheet.frame.slide === undefined;
+  const needsClearRoom = sheet.story.look.namesMessages && sheet.frame.slide === undefined;
   const isAlongside = needsClearRoom || sheet.frame.slide !== undefined || arrow.role !== undefined;
   const points = [0.5, 0.35, 0.65, 0.2, 0.8].map((share) => between(start, tip, share));
   const places =
@@ -208,9 +209,9 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
     {
       text: text + held,
       fill:
-        pen.isLoud || (isUsersOwn(sheet) && isNew(arrow.value))
+        pen.isLoud || (matterAlike(sheet) && isNew(arrow.value))
           ? pen.colour
-          : isUsersOwn(sheet)
+          : matterAlike(sheet)
             ? "text-2"
             : "text-3",
       font: sheet.font(sheet.frame.slide !== undefined && pen.isLoud ? 1.15 : 1, pen.isLoud ? 650 : 450),
@@ -219,7 +220,7 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
   sheet.labels.push({
     lines: linesOf(label),
     ...(arrow.shortLabel !== undefined && arrow.isNamed !== true && { shorter: linesOf(arrow.shortLabel) }),
-    ...(isUsersOwn(sheet) && {
+    ...(matterAlike(sheet) && {
       group: [from.x, Math.sign(end[1] - start[1]), label, held, pen.colour].join(),
     }),
     importance: guess !== undefined ? 82 : isOptional ? 5 : pen.isLoud ? 55 : 15,
@@ -353,7 +354,7 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
     }
     const goal = `to ${nodesLabel(receivers.map((node) => story.nameOf(node)))}`;
     // In the window, the dashes say enough about a message of an algorithm that is under way.
-    const isPlain = isOpen && isUsersOwn(sheet) && frame.slide === undefined;
+    const isPlain = isOpen && matterAlike(sheet) && frame.slide === undefined;
     const fate = stub.fate === "cut" ? "lost" : stub.fate;
     const text =
       stub.isNamed === true
@@ -368,7 +369,7 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
       continue;
     const font = frame.slide !== undefined && pen.isLoud ? sheet.font(1.1, 650) : sheet.font(0.95, 450);
     const line = { text, fill: isOpen ? "text-3" : "cut", font };
-    if (story.isProgram && stub.isNamed === true) {
+    if (story.look.bands === "reach" && stub.isNamed === true) {
       sheet.labels.push({ ...lossLabel(sheet, line, start, end), target });
       continue;
     }
@@ -378,9 +379,9 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
         stub.isNamed !== true && {
           shorter: [{ ...line, text: isPlain ? stub.shortLabel : `${stub.shortLabel} ${fate}` }],
         }),
-      importance: pen.isLoud || (isUsersOwn(sheet) && !isOpen) ? 58 : 12,
-      ...(story.namesMessages &&
-        !isUsersOwn(sheet) &&
+      importance: pen.isLoud || (matterAlike(sheet) && !isOpen) ? 58 : 12,
+      ...(story.look.namesMessages &&
+        !matterAlike(sheet) &&
         frame.slide === undefined && { along: start, needsClearRoom: true }),
       places: either(level([end], em * 0.7), beside(end, em * (stub.fate === "held" ? 0.7 : 0.55))),
       target,

@@ -102,7 +102,7 @@ function drawCone(sheet: Sheet, mark: Mark, isNamed: boolean): void {
       sheet.labels.push({
         lines: [
           {
-            text: sheet.story.isSystem
+            text: sheet.story.look.ordersByBytes
               ? serverConeName(sheet, side)
               : isGuessed
                 ? `${side}, with guesses`
@@ -143,7 +143,11 @@ function drawTie(sheet: Sheet, first: Mark, last: Mark): void {
   sheet.labels.push({
     lines: [
       {
-        text: isUnsure ? "order not known" : sheet.story.isSystem ? "neither could have known" : "concurrent",
+        text: isUnsure
+          ? "order not known"
+          : sheet.story.look.ordersByBytes
+            ? "neither could have known"
+            : "concurrent",
         fill: "text",
         font: sheet.font(1.15, 650),
       },

@@ -39,7 +39,7 @@ interface Sighted {
 
 const barRowsMax = 3;
 /** In multiples of the font size. */
-const pitches = { most: 5.6, mostOfAlgorithm: 8, roomy: 3 };
+const pitches = { most: 5.6, mostStepwise: 8, roomy: 3 };
 
 /** `from` and `to`: the part of the axis that is in sight. */
 export function rowsOf(
@@ -50,7 +50,7 @@ export function rowsOf(
   { from, to }: Sighted,
 ): Rows {
   const pitchBeside = (height - barsBeside.margins * em) / Math.max(1, lanes.length - 1);
-  if (story.isSystem && pitchBeside >= barsBeside.least * em)
+  if (story.look.clientsAtNodes && pitchBeside >= barsBeside.least * em)
     return rowsWithBars(story, lanes, height, em, Math.min(barsBeside.most * em, pitchBeside));
   const barRows = packed(story.bars);
   const count = Math.max(0, ...[...barRows.values()].map((row) => row + 1));
@@ -66,7 +66,7 @@ export function rowsOf(
   const margins = isTight(shown.length) ? Math.min(roomy, em * 5.4) : roomy;
   const room = height - top - margins;
   const pitch = Math.min(
-    (story.isAlgorithm ? pitches.mostOfAlgorithm : pitches.most) * em,
+    (story.look.isStepwise ? pitches.mostStepwise : pitches.most) * em,
     room / Math.max(1, shown.length - 1),
   );
   const first = top + margins / 2 + (room - pitch * (shown.length - 1)) / 2;

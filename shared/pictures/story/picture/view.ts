@@ -58,14 +58,14 @@ const fitting = (from: number, to: number, { width, em }: Room): number =>
 
 /** `kept`: the place of a selected mark. It stays in sight as long as its marks can be told apart. */
 function latestSight(story: Story, room: Room, kept = Infinity): Sight {
-  const [{ columns, marks, faults, isAlgorithm }, { em, width }] = [story, room];
+  const [{ columns, marks, faults, look }, { em, width }] = [story, room];
   const [first, last] = [columns[0]?.x ?? 0, columns.at(-1)?.x ?? 0];
   const openings = [
     ...marks.filter(({ lead, kind }) => isRequest(lead) || kind === "action").map(({ x }) => x),
     ...faults.map(({ from }) => from),
   ];
   // The picture begins with a request or a fault if it can, and not in the middle of one.
-  const least = isAlgorithm ? zooms.steps : zooms.readable;
+  const least = look.isStepwise ? zooms.steps : zooms.readable;
   const readable = [first, ...openings.sort((a, b) => a - b)].find(
     (x) => fitting(x, last, room) >= least * em,
   );
@@ -74,9 +74,9 @@ function latestSight(story: Story, room: Room, kept = Infinity): Sight {
     ...faults.filter(({ from, to }) => from > kept - 6 && kept < (to ?? Infinity)).map(({ from }) => from),
   );
   const isKept = wanted < (readable ?? last) && fitting(wanted, last, room) >= zooms.tight * em;
-  const start = isKept ? wanted : story.isSystem ? withCause(story, room, readable) : readable;
+  const start = isKept ? wanted : look.bands === "roles" ? withCause(story, room, readable) : readable;
   if (start === undefined || (start > first && fitting(start, last, room) > zooms.roomy * em)) {
-    const unit = (isAlgorithm ? zooms.readable : zooms.usual) * em;
+    const unit = (look.isStepwise ? zooms.readable : zooms.usual) * em;
     return { unit, left: last - (width - margins.behind * em) / unit };
   }
   const unit = Math.min(

@@ -1,0 +1,91 @@
+/** The style of the stories of algorithms. */
+import { memoise } from "../../../memoise.ts";
+import type { Plot, Search } from "../../../pictures/story/chosen.ts";
+import { nameLabel, shortened } from "../../../pictures/story/labels.ts";
+import { stepOf } from "../../../pictures/story/steps.ts";
+import { plainStyle, type StoryStyle } from "../../../pictures/story/style.ts";
+import type { MessageWords } from "../../../pictures/story/types.ts";
+import { bands } from "../../../trace/bands.ts";
+import { text } from "../../../trace/detail.ts";
+import { listOf } from "../../../trace/event-list.ts";
+import { type Json, type RecordedEvent } from "../../../trace/event.ts";
+import { type History, timeOrder } from "../../../trace/history.ts";
+import { isLocal } from "../../../trace/typed.ts";
+import { messageText } from "../../../trace/words.ts";
+import { snapshotAfter } from "../trace/states.ts";
+import { violationsIn } from "../trace/verdicts.ts";
+import { withAlgorithmFaults } from "./faults.ts";
+import { labelValues } from "./labels.ts";
+import { algorithmMeaning } from "./meaning.ts";
+import { withoutRepeats } from "./repeats.ts";
+import { breachOf } from "./violations.ts";
+
+/** So many events are searched for repetitions. */
+const repeatedMax = 4_000;
+const bodyLettersMax = 26;
+
+function messageWords(send: RecordedEvent): MessageWords {
+  return { label: shortened(messageText(send, bodyLettersMax), 60), shortLabel: nameLabel(send) };
+}
+
+/** Whether the link was cut when the message was sent. Unless the message is lost, it waits there until the heal. */
+function meetsCut(history: History, send: RecordedEvent): boolean {
+  const link = `${send.node}>${send.peer}`;
+  return bands(history).some((band) => {
+    if (timeOrder({ at: band.from, id: band.event }, send) > 0 || (band.to ?? Infinity) <= send.at)
+      return false;
+    if (band.kind === "link") return band.isBlocked && band.link === link;
+    return band.kind === "partition" && band.cut.includes(link) && (band.opened[link] ?? Infinity) > send.at;
+  });
+}
+
+/** A timer is drawn only when it does something: it sends, outputs, or changes the state. */
+const isPlot = (event: RecordedEvent): boolean =>
+  event.message !== undefined ||
+  isLocal(event, "action", "output", "crash", "error") ||
+  (isLocal(event, "state") && text(event.detail?.["handler"])?.includes("timers.") === true);
+
+/** The timer stands for its change of the state, so that a slide can hide it by its name. */
+const withTimers = (history: History, events: readonly RecordedEvent[]): RecordedEvent[] =>
+  events.map((event) => (isLocal(event, "state") ? stepOf(history, event)[0]! : event));
+
+const plotIn = memoise((history: History) => listOf(history, isPlot));
+
+function algorithmPlot(history: History, { take, thinsRepeats }: Search): Plot {
+  const all = plotIn(history)();
+  const thinned = thinsRepeats === true ? withoutRepeats(history, take(all, repeatedMax)) : null;
+  return {
+    events: withTimers(history, take(thinned?.events ?? all)),
+    repeats: thinned?.repeats,
+    violations: violationsIn(history).map((violation) => ({
+      at: violation.at,
+      breachOf: (markOf) => breachOf(history, violation, markOf),
+    })),
+  };
+}
+
+/** An event also has the fields of its step: the body that began it, then the node's state and disk. */
+function fieldsOf(history: History, event: RecordedEvent): readonly (Json | undefined)[] {
+  if (event.type === "lost") return [history.send(event.message!)?.detail, event.detail];
+  const step = stepOf(history, event);
+  const { state, disk } = snapshotAfter(history, step.at(-1)!) ?? {};
+  return [event.detail, step[0]!.detail, state, disk];
+}
+
+export const algorithmStyle: StoryStyle = {
+  ...plainStyle,
+  look: { ...plainStyle.look, bands: "labels", messagesMatterAlike: true, isStepwise: true },
+  plot: algorithmPlot,
+  keepsNodeOrder: true,
+  values: labelValues,
+  faults: withAlgorithmFaults,
+  meaning: algorithmMeaning,
+  messageWords,
+  arrow: null,
+  waitsAtCut: meetsCut,
+  fieldsOf,
+  // The first labels and traitors come without a mark.
+  revision: (history) => history.size,
+  about: (_, { repeats }) => (repeats?.size ? ["rounds that only repeat are left out"] : null),
+  hasBackground: false,
+};

@@ -1,0 +1,32 @@
+/** The style of the stories of programs. */
+import { blackBoxStyle } from "../../../pictures/story/black-box.ts";
+import type { StoryStyle } from "../../../pictures/story/style.ts";
+import { clientOf } from "../../../trace/clients.ts";
+import { programMeaning, programMessageWords, programOutcome } from "./meaning.ts";
+import { programPlot } from "./plot.ts";
+import { proofStoryOf } from "./proof-story.ts";
+import { programValues } from "./values.ts";
+
+export const programStyle: StoryStyle = {
+  ...blackBoxStyle,
+  look: { ...blackBoxStyle.look, bands: "reach" },
+  plot: programPlot,
+  values: programValues,
+  // A run has many partitions. The one that matters has stopped a message at which somebody points.
+  sidesAt: (history, { events, asked }) =>
+    events.find(({ id, message }) => asked.has(id) && message && history.lost(message))?.at,
+  meaning: programMeaning,
+  messageWords: programMessageWords,
+  clientOf: (request) => clientOf(request).replace(/^c\d+$/, "client $&"),
+  outcome: programOutcome,
+  answersAnywhere: true,
+  proof: proofStoryOf,
+  // Most log lines come without a mark.
+  revision: (history) => history.size,
+  about: (_, { way, isSampled }, pace) => [
+    ...(way?.value == null ? [] : [`following the value ${way.value}`]),
+    isSampled === true ? "only a few requests are drawn" : "repeated messages are left out",
+    ...pace,
+  ],
+  hasBackground: false,
+};

@@ -1,0 +1,75 @@
+/** Chooses what the story of the store tells besides its keys: what applications do, elections and suspicions. */
+import { memoise } from "../../../memoise.ts";
+import type { Plot, Search } from "../../../pictures/story/chosen.ts";
+import { isForeign } from "../../../pictures/story/steps.ts";
+import { bands } from "../../../trace/bands.ts";
+import { text } from "../../../trace/detail.ts";
+import { listOf } from "../../../trace/event-list.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+import { isWritten } from "../../../trace/imported.ts";
+import { beginsStrong, requestOf } from "../../../trace/requests.ts";
+import { eventsOfRequest } from "../../../trace/subjects.ts";
+
+const ofApplication: ReadonlySet<string> = new Set([
+  "event",
+  "minted",
+  "broadcast",
+  "held",
+  "delivered",
+  "reducer",
+  "raft-request",
+  "snapshot-cut",
+  "TELL",
+  "BROADCAST",
+  "ORDER",
+]);
+/** These name a key, but nothing happens to it. */
+const reports: ReadonlySet<string> = new Set([
+  "exchange-ended",
+  "hints-delivered",
+  "pruned",
+  "OFFER",
+  "WANTED",
+]);
+
+const isElection = ({ name, detail }: RecordedEvent): boolean =>
+  name === "VOTE" || (name === "raft-role" && ["candidate", "leader"].includes(text(detail?.["role"]) ?? ""));
+
+const isDoubt = ({ name, detail }: RecordedEvent): boolean =>
+  name === "refute" ||
+  (name === "member" &&
+    [detail?.["status"], detail?.["previous"]].some((is) => is === "suspect" || is === "dead"));
+
+const listsIn = memoise((history: History) => ({
+  plot: listOf(history, ({ name }) => isForeign(history) || ofApplication.has(name)),
+  elections: listOf(history, isElection),
+  doubts: listOf(history, isDoubt),
+}));
+
+export const storePlot = (history: History, { take }: Search): Plot => ({
+  events: take(listsIn(history).plot()),
+});
+
+export const isTold = (event: RecordedEvent): boolean =>
+  event.op !== "membership" && (isWritten(event) || !reports.has(event.name));
+
+export function storeContext(
+  history: History,
+  { keys, beliefs, take }: Search,
+  told: readonly RecordedEvent[],
+): RecordedEvent[] {
+  const { plot, elections, doubts } = listsIn(history);
+  // A busy machine makes nodes suspect each other too. That is not a story until somebody has broken something.
+  const brokenFrom = history.lab.some(({ name }) => name === "step")
+    ? -Infinity
+    : (bands(history)[0]?.from ?? Infinity);
+  const hasBeliefs = beliefs === true || (keys.length === 0 && plot().length === 0);
+  const isAboutRaft =
+    keys.length === 0 || told.some((event) => event.op === "consensus" || beginsStrong(event));
+  return [
+    ...told.filter(beginsStrong).flatMap((event) => eventsOfRequest(history, requestOf(event)!)),
+    ...(isAboutRaft ? take(elections()) : []),
+    ...(hasBeliefs ? take(doubts()).filter(({ at }) => at >= brokenFrom) : []),
+  ];
+}

@@ -1,0 +1,51 @@
+/** The style of the store's stories. Imports and sketches have it too, because they name no kind. */
+import { messageLabel, readValues } from "../../../pictures/story/labels.ts";
+import { type Ends, plainStyle, type StoryStyle } from "../../../pictures/story/style.ts";
+import type { Arrow } from "../../../pictures/story/types.ts";
+import { carriedBy, heldAt, storedValues, type Values } from "../../../pictures/story/values.ts";
+import { writtenMessageLabel } from "../../../pictures/story/written.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import type { History } from "../../../trace/history.ts";
+import { isWritten } from "../../../trace/imported.ts";
+import { isReply } from "../../../trace/requests.ts";
+import { isTold, storeContext, storePlot } from "./plot.ts";
+import { roleBands, strongValues } from "./raft.ts";
+
+function arrowOf(send: RecordedEvent, { from, to }: Ends, values: Values, key: string | null): Arrow {
+  if (send.name === "READ_REPLY" && send.key === key) {
+    const held = heldAt(values, send);
+    const label = held.length === 0 || held.length > 2 ? null : held.map((value) => value.text).join(", ");
+    return { from, to, value: held.length === 1 ? held[0]! : null, label };
+  }
+  if (send.name === "FORWARD_REPLY" && send.op === "get" && send.key === key) {
+    const [read, ...others] = readValues(to.events.find(isReply) ?? send) ?? [];
+    const value =
+      heldAt(values, send).find(({ text: phrase }) => phrase === read && others.length === 0) ?? null;
+    return { from, to, value, label: value?.text ?? null };
+  }
+  const isCarried = to.kind !== "write" && send.op !== "consensus" && to.value !== null;
+  const value = isCarried ? to.value : carriedBy(send, values);
+  // A repair that changes nothing is not worth a word.
+  return { from, to, value, label: value === null && send.name !== "TELL" ? null : messageLabel(send) };
+}
+
+function stubLabel(history: History, send: RecordedEvent): string | null {
+  if (isWritten(send)) return writtenMessageLabel(history, send);
+  return send.name === "TELL" ? messageLabel(send) : null;
+}
+
+export const storeStyle: StoryStyle = {
+  ...plainStyle,
+  look: { ...plainStyle.look, namesMessages: false },
+  plot: storePlot,
+  tells: isTold,
+  context: storeContext,
+  copies: (...asked) => strongValues(...asked) ?? storedValues(...asked),
+  roles(history, chosen, { key, nodes, marks, values }, placeOf) {
+    const isAboutRaft =
+      values.isStrong === true || marks.some(({ events }) => events.some(({ op }) => op === "consensus"));
+    return isAboutRaft ? roleBands(history, key, nodes, chosen, placeOf) : [];
+  },
+  messageWords: (send, history) => ({ label: stubLabel(history, send) }),
+  arrow: arrowOf,
+};

@@ -1,0 +1,136 @@
+/**
+ * The style of a story: all that a kind of node decides about it. The defaults suit a plain kind, which has keys and
+ * about whose messages nothing is known. Each kind fills it in its story/style.ts, and kinds/stories.ts picks one.
+ */
+import type { Key, NodeId, TimeMs } from "../../ids.ts";
+import { memoise } from "../../memoise.ts";
+import { listOf } from "../../trace/event-list.ts";
+import type { Json, RecordedEvent } from "../../trace/event.ts";
+import type { History } from "../../trace/history.ts";
+import type { Proof } from "../../trace/proof.ts";
+import type { Chosen, Plot, Search } from "./chosen.ts";
+import type { OwnFaults } from "./faults.ts";
+import { nameLabel, outcomeLabel } from "./labels.ts";
+import type { NodeStep } from "./marks.ts";
+import { plainMeaning, plainSlideLabel } from "./meaning.ts";
+import type { Lane } from "./picture/rows.ts";
+import type { Stressed } from "./picture/sheet.ts";
+import type { Arrow, Bar, Look, Mark, Meaning, MessageWords, RoleBand, Story } from "./types.ts";
+import { carriedBy, storedValues, type Values } from "./values.ts";
+
+export interface StoryStyle {
+  readonly look: Look;
+
+  // Which events are told.
+  /** False when nobody knows what a node holds of a key. */
+  readonly followsKeys: boolean;
+  plot(history: History, search: Search): Plot;
+  /** Whether an event of a key or of the plot is worth telling. */
+  tells(event: RecordedEvent): boolean;
+  /** The events that explain the told ones, such as elections. */
+  context?(history: History, search: Search, told: readonly RecordedEvent[]): readonly RecordedEvent[];
+
+  // Lanes and faults.
+  /** True when the lanes keep the order in which the cluster names its nodes. */
+  readonly keepsNodeOrder: boolean;
+  /** The versions that the nodes hold of a key. `newFrom`: see `Chosen`. */
+  copies(history: History, key: Key, until: TimeMs | null, newFrom: RecordedEvent | null): Values;
+  /** What the lanes show, unless that is the copies of the followed key. */
+  values?(history: History, chosen: Chosen): Values;
+  /** `story`: the parts that are known by then. */
+  roles?(
+    history: History,
+    chosen: Chosen,
+    story: Pick<Story, "key" | "nodes" | "marks"> & { readonly values: Values },
+    placeOf: (at: TimeMs, node: NodeId) => number,
+  ): RoleBand[];
+  readonly faults?: OwnFaults;
+  /** The lanes are sorted by the sides of the latest partition up to this moment. By default that is the end. */
+  sidesAt?(history: History, chosen: Chosen): TimeMs | undefined;
+
+  // Marks.
+  meaning(history: History, step: NodeStep, values: Values, chosen: Chosen): Meaning;
+  /** Replaces the clocks of the marks, where more than the arrows orders them. */
+  setClocks?(history: History, marks: readonly Mark[]): void;
+
+  // Messages.
+  messageWords(send: RecordedEvent, history: History): MessageWords;
+  /** For arrows that say what they carry. Without it, an arrow has the words of its message. */
+  readonly arrow: ((send: RecordedEvent, ends: Ends, values: Values, key: Key | null) => Arrow) | null;
+  /** Whether the message waits at a cut until it heals, although its event does not say so. */
+  waitsAtCut?(history: History, send: RecordedEvent): boolean;
+
+  // Requests.
+  /** The name of a request's client, where the events tell it. */
+  readonly clientOf?: (request: RecordedEvent) => string;
+  /** What the client was told. */
+  outcome(reply: RecordedEvent): string;
+  /** True when a node may hand a request to another one, which then answers the client. */
+  readonly answersAnywhere: boolean;
+
+  // Slides and proofs.
+  /** The label of a step on a slide, unless its author has written one. `hasBars`: requests are drawn as bars. */
+  slideLabel(meaning: Meaning, step: NodeStep, hasBars: boolean, history: History): string | null;
+  /** The records whose fields a lesson may put into its words about an event. Without it, that is the detail. */
+  fieldsOf?(history: History, event: RecordedEvent): readonly (Json | undefined)[];
+  /** `letterRoom`: the room on the axis for a letter of a bar. Null when the history has none of the proof's events. */
+  proof?(history: History, proof: Proof, letterRoom: number, tell: Tell): ProofStory | null;
+
+  // The window.
+  /** Changes whenever the story does without a new chosen event. */
+  revision?(history: History): number;
+  /** What the story follows and leaves out, unless that is a key. `pace` says how often it changes, if that is seldom. */
+  about?(history: History, chosen: Chosen, pace: readonly string[]): readonly string[] | null;
+  /** Whether the nodes talk also while their story is empty. */
+  readonly hasBackground: boolean;
+}
+
+export type Ends = Pick<Arrow, "from" | "to">;
+
+/** May change what a step means, before the step gets the room that its words need. */
+export type Reword = (meaning: Meaning, step: NodeStep) => Meaning;
+
+/** Builds the story of the chosen events. */
+export type Tell = (chosen: Chosen, reword: Reword) => Story;
+
+export interface ProofStory {
+  readonly story: Story;
+  readonly lanes: readonly Lane[];
+  /** The parts that are loud, with their colours. */
+  readonly stress: ReadonlyMap<Stressed, string>;
+  /** An operation that has ended, and the wrong one that began after it. */
+  readonly next: readonly [Bar, Bar] | null;
+}
+
+const messagesIn = memoise((history: History) =>
+  listOf(history, ({ key, message }) => key === undefined && message !== undefined),
+);
+
+export const plainStyle: StoryStyle = {
+  look: {
+    bands: "copies",
+    namesMessages: true,
+    messagesMatterAlike: false,
+    isStepwise: false,
+    barsNameRequests: false,
+    clientsAtNodes: false,
+    hasClocks: true,
+    ordersByBytes: false,
+  },
+  followsKeys: true,
+  // Nothing is known about the messages that belong to no key, so they are all drawn.
+  plot: (history, { take }) => ({ events: take(messagesIn(history)()) }),
+  tells: ({ op }) => op !== "membership",
+  keepsNodeOrder: false,
+  copies: storedValues,
+  meaning: plainMeaning,
+  messageWords: (send) => ({ label: nameLabel(send) }),
+  arrow(send, ends, values) {
+    const value = carriedBy(send, values);
+    return { ...ends, value, label: `${nameLabel(send)} ${value?.text ?? ""}`.trim() };
+  },
+  outcome: outcomeLabel,
+  answersAnywhere: false,
+  slideLabel: plainSlideLabel,
+  hasBackground: true,
+};
