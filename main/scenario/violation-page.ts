@@ -5,7 +5,7 @@ import type { WholeSession } from "../../shared/formats/import/session.ts";
 import type { ExpectationResult, RunVerdict } from "../../shared/scenario/run.types.ts";
 import { proofIn } from "../../shared/kinds/algorithm/scenario/verdict-events.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { excerptOf } from "../../shared/kinds/program/trace/excerpt.ts";
+import { excerptOf } from "../../shared/trace/excerpt.ts";
 import { isProof, withNewIds } from "../../shared/trace/proof.ts";
 import { pageOf } from "../transfer/page-file.ts";
 

@@ -13,7 +13,7 @@ import type { Key, TimeMs } from "../../shared/ids.ts";
 import type { Density } from "../../shared/trace/density.ts";
 import type { Opening } from "../../shared/trace/history.ts";
 import type { Keyframe, Keyframes } from "../../shared/trace/keyframes.ts";
-import { stateVersion } from "../../shared/trace/kinds/state.ts";
+import { stateVersion } from "../../shared/trace/state.ts";
 import { idsOfKey, type SessionIndex } from "../../shared/trace/session-index.ts";
 import { closing } from "../files/with-file.ts";
 import type { SessionFile } from "./file.ts";

@@ -1,7 +1,9 @@
 /** The nodes and links of the cluster for all views. */
 import { useState } from "react";
 import type { LinkSettings } from "../../shared/contract/state.ts";
-import type { ModelNode, ModelNodeStatus, SessionModel } from "../../shared/trace/model.ts";
+import type { ModelNode } from "../../shared/trace/fold.ts";
+import type { SessionModel } from "../../shared/trace/model.ts";
+import type { ModelNodeStatus } from "../../shared/trace/processes.ts";
 
 type ShownStatus = Exclude<ModelNodeStatus, "removed">;
 

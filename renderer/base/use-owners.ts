@@ -1,6 +1,6 @@
 import { useCallback, useMemo } from "react";
 import { asKey, asNodeId, type NodeId } from "../../shared/ids.ts";
-import { ownersOf } from "../../shared/trace/kinds/readers.ts";
+import { ownersOf } from "../../shared/kinds/readers.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { shownNodes, useNames } from "./nodes.ts";
 

@@ -1,5 +1,5 @@
 /** Everything that the cluster picture says about a node, for the eye and for screen readers. */
-import { describeLead } from "../../shared/trace/kinds/readers.ts";
+import { describeLead } from "../../shared/kinds/readers.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import type { NodeMarks } from "../base/kind-views.ts";
 import { type ShownNode, shownNodes } from "../base/nodes.ts";

@@ -3,7 +3,7 @@ import { useEffect, useMemo, useReducer } from "react";
 import { asKey, type NodeId, type TimeMs } from "../../shared/ids.ts";
 import { gapsDuring } from "../../shared/trace/gaps.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
-import { copiesAt, strongCopiesAt } from "../../shared/trace/kinds/readers.ts";
+import { copiesAt, strongCopiesAt } from "../../shared/kinds/readers.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { eventsOfKey, holdingsOf } from "../../shared/trace/subjects.ts";
 import type { KeyCopies } from "../../shared/trace/versions.ts";

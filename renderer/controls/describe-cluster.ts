@@ -1,6 +1,6 @@
 /** Describes the cluster in one line. */
 import { capitalised } from "../../shared/text/phrases.ts";
-import { describeSettings } from "../../shared/trace/kinds/readers.ts";
+import { describeSettings } from "../../shared/kinds/readers.ts";
 import { plural } from "../base/format.ts";
 import { kindIn } from "../base/kind-views.ts";
 import { shownNodes } from "../base/nodes.ts";

@@ -16,7 +16,7 @@ import { useSteadyModel } from "../base/use-steady-model.ts";
 import { Answer, AnswerList } from "./answer-list.tsx";
 import { consequence, contextText, remedy, type WriteMode } from "./answers.ts";
 import styles from "./data-form.module.css";
-import { isStrong } from "../../shared/trace/kinds/readers.ts";
+import { isStrong } from "../../shared/kinds/readers.ts";
 import { useRefusal } from "../base/joined.ts";
 import {
   changedCount,

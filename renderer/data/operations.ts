@@ -4,7 +4,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { DataOperation } from "../../shared/node/types.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
-import { isStrong } from "../../shared/trace/kinds/readers.ts";
+import { isStrong } from "../../shared/kinds/readers.ts";
 import { isSupported } from "../base/features.ts";
 import { labStore } from "../base/store.ts";
 import type { Operation, Failure, WriteMode } from "./answers.ts";

@@ -2,7 +2,8 @@
 import { listed } from "../../shared/text/listed.ts";
 import { endsOf, linksOf } from "../../shared/trace/fault-labels.ts";
 import type { Fault } from "../../shared/trace/faults.ts";
-import type { ModelNode, ModelNodeStatus } from "../../shared/trace/model.ts";
+import type { ModelNode } from "../../shared/trace/fold.ts";
+import type { ModelNodeStatus } from "../../shared/trace/processes.ts";
 
 const statusSentences: Readonly<Record<ModelNodeStatus, string>> = {
   starting: "It is starting.",

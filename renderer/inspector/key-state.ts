@@ -4,7 +4,7 @@ import type { Key, NodeId, TimeMs } from "../../shared/ids.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
 import { listed } from "../../shared/text/listed.ts";
 import type { History } from "../../shared/trace/history.ts";
-import { copiesAt, strongCopiesAt } from "../../shared/trace/kinds/readers.ts";
+import { copiesAt, strongCopiesAt } from "../../shared/kinds/readers.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { type Content, contentOf, type KeyCopies } from "../../shared/trace/versions.ts";
 

@@ -2,7 +2,7 @@ import type { CommandName, CommandParams, CommandResults } from "../../shared/co
 import type { LabState, NodeStatus } from "../../shared/contract/state.ts";
 import { asKey, asNodeId } from "../../shared/ids.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { ownersOf } from "../../shared/trace/kinds/readers.ts";
+import { ownersOf } from "../../shared/kinds/readers.ts";
 import { modelAt } from "../../shared/trace/model.ts";
 import { isReply } from "../../shared/trace/requests.ts";
 import { eventsOfRequest } from "../../shared/trace/subjects.ts";

@@ -1,10 +1,10 @@
 import { gapsDuring } from "../../shared/trace/gaps.ts";
+import { blindnessOf, coneCaveat } from "../../shared/trace/outside.ts";
 import { hasGossip } from "../base/features.ts";
 import { useGuessedCones } from "../base/session/imported.ts";
 import { selectedId, useLab } from "../base/store.ts";
 import styles from "./timeline.module.css";
 import { runsSystem } from "../../shared/kinds/system/trace/session.ts";
-import { blindnessOf, coneCaveat } from "../../shared/kinds/system/trace/reach.ts";
 
 /** Explains the lines of the lanes while an event is selected, and chooses which messages count as causes. */
 export function ConeKey() {

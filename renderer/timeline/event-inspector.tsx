@@ -2,6 +2,7 @@ import { compare } from "../../shared/clock/vector-clock.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
+import { coneCaveat } from "../../shared/trace/outside.ts";
 import { ClockLabel } from "./clock-label.tsx";
 import { reasonOf, sentenceOf } from "../../shared/trace/sentences.ts";
 import styles from "../base/ui/inspector.module.css";
@@ -16,7 +17,6 @@ import { laneName } from "../../shared/trace/sketched.ts";
 import { isTimed } from "../../shared/trace/times.ts";
 import { FailedSign } from "../base/ui/failed-sign.tsx";
 import { runsSystem } from "../../shared/kinds/system/trace/session.ts";
-import { coneCaveat } from "../../shared/kinds/system/trace/reach.ts";
 
 interface EventInspectorProps {
   readonly event: RecordedEvent;

@@ -12,7 +12,7 @@ import { cutBetween, partitionIn, type Row } from "./lanes/layout.ts";
 import type { Track } from "./lanes/tracks.ts";
 import type { TimelineSelection } from "./types.ts";
 import { pxAt, pxOf, spanOf } from "./navigation/view.ts";
-import { isHeld } from "../../shared/kinds/system/trace/session.ts";
+import { isHeld } from "../../shared/trace/outside.ts";
 
 /** The relation of a mark to the selected event; "none" when no event is selected. */
 export type ConeSide = "past" | "self" | "future" | "concurrent" | "none";

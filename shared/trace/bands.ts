@@ -13,9 +13,8 @@ import type { NodeId, TimeMs } from "../ids.ts";
 import { number, text } from "./detail.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
 import { Following, type History, insertSorted, timeOrder } from "./history.ts";
-import type { ModelNodeStatus, ModelPartition } from "./model.ts";
-import { foldNetwork, isOfNetwork, linkOf, type NetworkState } from "./network.ts";
-import { type DownStatus, isDown, type ProcessTurn, turnOf } from "./processes.ts";
+import { foldNetwork, isOfNetwork, linkOf, type ModelPartition, type NetworkState } from "./network.ts";
+import { type DownStatus, isDown, type ModelNodeStatus, type ProcessTurn, turnOf } from "./processes.ts";
 
 export type Band = {
   readonly from: TimeMs;

@@ -7,6 +7,7 @@ import { clusterIn, isStore } from "./cluster.ts";
 import type { RecordedEvent } from "./event.ts";
 import type { History } from "./history.ts";
 import { runsSystem } from "../kinds/system/trace/session.ts";
+import { importedMessage } from "./imported.ts";
 
 /** The store's messages that belong to no request, but carry data or messages of an application. */
 const carriers = new Set([
@@ -19,9 +20,6 @@ const carriers = new Set([
   "BROADCAST",
   "ORDER",
 ]);
-
-/** Ids of the messages of other programs begin with this. All of them count as data. */
-export const importedMessage = "imported:";
 
 /**
  * Takes an end of a message. Those of another kind of node are all data, unless it calls them membership. The lab

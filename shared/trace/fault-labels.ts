@@ -5,7 +5,7 @@ import { describeDiskFailure } from "../faults/describe-disk.ts";
 import type { Detail } from "./event.ts";
 import type { Fault } from "./faults.ts";
 import { naturalOrder } from "./history.ts";
-import type { ModelPartition } from "./model.ts";
+import type { ModelPartition } from "./network.ts";
 
 /** More nodes than this are counted instead of named. */
 const namedMax = 5;

@@ -15,9 +15,8 @@ import { isTurn } from "./bands.ts";
 import { isRecord, number, text } from "./detail.ts";
 import { type Detail, type Json, labLane, type RecordedEvent } from "./event.ts";
 import { Following, type History, lowerBound, timeOrder } from "./history.ts";
-import type { ModelNodeStatus, ModelPartition } from "./model.ts";
-import { foldNetwork, type NetworkState } from "./network.ts";
-import { isDown, turnOf } from "./processes.ts";
+import { foldNetwork, type ModelPartition, type NetworkState } from "./network.ts";
+import { isDown, type ModelNodeStatus, turnOf } from "./processes.ts";
 
 /** One fault that can be ended apart from the others. Links are ordered pairs, "a>b". */
 export type Fault =

@@ -9,11 +9,10 @@ import type { DataOperation } from "../node/types.ts";
 import { type Cluster, clusterOf } from "./cluster.ts";
 import { number, numbers, text, texts } from "./detail.ts";
 import { type Detail, labLane, type RecordedEvent } from "./event.ts";
-import type { Belief, CommonModel, ModelKey, ModelNode } from "./model.ts";
 import type { MemberStatus } from "./names.ts";
-import { foldNetwork, type NetworkState } from "./network.ts";
+import { foldNetwork, type ModelPartition, type NetworkState } from "./network.ts";
 import { isPresent } from "./present.ts";
-import { isDown, turnOf } from "./processes.ts";
+import { isDown, type ModelNodeStatus, turnOf } from "./processes.ts";
 
 /** The period over which "per second" is computed. */
 export const rateWindowMs = 5_000;
@@ -164,4 +163,67 @@ function change(state: CommonState, node: NodeId, part: Partial<ModelNode>): voi
     failure: null,
   };
   state.nodes.set(node, { ...before, ...part });
+}
+
+export interface ModelNode {
+  readonly node: NodeId;
+  /** host:port; empty until the node has reported it. */
+  readonly address: string;
+  readonly status: ModelNodeStatus;
+  readonly life: number | null;
+  readonly pid: number | null;
+  readonly clockStore: string | null;
+  /** True while the node runs without its old clock, and its stamps repeat. */
+  readonly clockLost: boolean;
+  /** Why its leave failed and what to do, as the node reported it. Null from its next start on. */
+  readonly failure: string | null;
+}
+
+/** What one node believes about another. Kinds with the feature `membership` report it in events `member`. */
+export interface Belief {
+  readonly status: MemberStatus;
+  readonly incarnation: number;
+  readonly since: TimeMs;
+}
+
+export interface ModelKey {
+  /** "found": a node had the key when a lab joined it, and no operation on it is recorded. */
+  readonly op: DataOperation | "found";
+  readonly at: TimeMs;
+  readonly node: NodeId;
+  readonly event: number;
+  /** Number of concurrent versions at the replica that stored the key last; 0 when no replica has stored it. */
+  readonly siblings: number;
+}
+
+export interface OperationCounts {
+  readonly ok: number;
+  readonly failed: number;
+  /** Replies per second over the last {@link rateWindowMs}. */
+  readonly perSecond: number;
+}
+
+/** What sessions of every kind of node have. */
+export interface CommonModel {
+  readonly at: TimeMs;
+  /** Null for an import or a sketch. */
+  readonly cluster: Cluster | null;
+  /** In natural order. */
+  readonly nodes: ReadonlyMap<NodeId, ModelNode>;
+  /** By observer, then by the node that the belief is about. */
+  readonly beliefs: ReadonlyMap<NodeId, ReadonlyMap<NodeId, Belief>>;
+  readonly partition: ModelPartition | null;
+  /** Links with a fault, by "a>b". */
+  readonly links: ReadonlyMap<string, Readonly<Record<string, unknown>>>;
+  /** Messages touched by faults so far, by "a>b". */
+  readonly effect: {
+    readonly blocked: Readonly<Record<string, number>>;
+    readonly lost: Readonly<Record<string, number>>;
+    readonly delayed: Readonly<Record<string, number>>;
+  };
+  readonly load: { readonly running: boolean; readonly opsPerSecond: number } | null;
+  readonly keys: ReadonlyMap<Key, ModelKey>;
+  /** Requests that clients sent through each node. */
+  readonly served: ReadonlyMap<NodeId, number>;
+  readonly operations: Readonly<Record<DataOperation, OperationCounts>>;
 }

@@ -3,7 +3,6 @@
  * details, and views read them only through this module.
  */
 import type { RequestId } from "../ids.ts";
-import { importedMessage } from "./data-messages.ts";
 import { number, text } from "./detail.ts";
 import type { TraceEvent } from "./event.ts";
 import { isIdFor } from "./node-ids.ts";
@@ -134,3 +133,6 @@ export const isUnanswered = ({ detail }: TraceEvent): boolean => detail?.[spanDe
 
 /** Whether a detail is the import's own note, which views put into words. */
 export const isImportNote = (name: string): boolean => /^(import|span)\.|^for$/.test(name);
+
+/** Ids of the messages of other programs begin with this. All of them count as data. */
+export const importedMessage = "imported:";

@@ -12,11 +12,11 @@ import { startsCluster } from "./cluster.ts";
 import { labLane, type Operation, type RecordedEvent } from "./event.ts";
 import { changesFaults } from "./faults.ts";
 import { insertSorted, lowerBound, type Opening, timeOrder } from "./history.ts";
-import { emptyState, fold, lastingSubjectOf, nestedMaps, type State } from "./kinds/state.ts";
+import { emptyState, fold, lastingSubjectOf, nestedMaps, type State } from "./state.ts";
 import { isCut } from "./mismatch.ts";
+import { isBlindSpot } from "./outside.ts";
 import { isDown, turnOf } from "./processes.ts";
 import { isProof } from "./proof.ts";
-import { isBlindSpot } from "../kinds/system/trace/reach.ts";
 
 export interface Keyframe {
   /** A reader that has all events from this id on can continue from here. */

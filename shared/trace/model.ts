@@ -12,93 +12,16 @@
  * For a session that was opened with the present, the first copy arrives with its events (keyframes.ts), and so does
  * one with each piece of its past.
  */
-import type { Key, NodeId, TimeMs } from "../ids.ts";
+import type { NodeId, TimeMs } from "../ids.ts";
 import { memoise } from "../memoise.ts";
 import type { DataOperation } from "../node/types.ts";
-import type { Cluster } from "./cluster.ts";
 import type { RecordedEvent } from "./event.ts";
 import { Following, type History, insertSorted, joined, lowerBound, timeOrder } from "./history.ts";
-import { rateWindowMs } from "./fold.ts";
+import { type ModelNode, type OperationCounts, rateWindowMs } from "./fold.ts";
 import { copyOf, unpack } from "./keyframes.ts";
-import { emptyState, fold, modelOf, type SessionModel, type State } from "./kinds/state.ts";
-import type { MemberStatus } from "./names.ts";
-import type { DownStatus } from "./processes.ts";
+import { emptyState, fold, modelOf, type SessionModel, type State } from "./state.ts";
 
 export type { SessionModel };
-
-/** "unreachable": the lab has no connection to a node of a joined cluster, and does not know whether it runs. */
-export type ModelNodeStatus = "starting" | "running" | "paused" | "unreachable" | DownStatus;
-
-export interface ModelNode {
-  readonly node: NodeId;
-  /** host:port; empty until the node has reported it. */
-  readonly address: string;
-  readonly status: ModelNodeStatus;
-  readonly life: number | null;
-  readonly pid: number | null;
-  readonly clockStore: string | null;
-  /** True while the node runs without its old clock, and its stamps repeat. */
-  readonly clockLost: boolean;
-  /** Why its leave failed and what to do, as the node reported it. Null from its next start on. */
-  readonly failure: string | null;
-}
-
-/** What one node believes about another. Kinds with the feature `membership` report it in events `member`. */
-export interface Belief {
-  readonly status: MemberStatus;
-  readonly incarnation: number;
-  readonly since: TimeMs;
-}
-
-export interface ModelPartition {
-  readonly id: number;
-  readonly kind: string;
-  readonly groups: readonly (readonly NodeId[])[];
-  /** Ordered pairs "a>b". */
-  readonly cut: readonly string[];
-}
-
-export interface ModelKey {
-  /** "found": a node had the key when a lab joined it, and no operation on it is recorded. */
-  readonly op: DataOperation | "found";
-  readonly at: TimeMs;
-  readonly node: NodeId;
-  readonly event: number;
-  /** Number of concurrent versions at the replica that stored the key last; 0 when no replica has stored it. */
-  readonly siblings: number;
-}
-
-interface OperationCounts {
-  readonly ok: number;
-  readonly failed: number;
-  /** Replies per second over the last {@link rateWindowMs}. */
-  readonly perSecond: number;
-}
-
-/** What sessions of every kind of node have. */
-export interface CommonModel {
-  readonly at: TimeMs;
-  /** Null for an import or a sketch. */
-  readonly cluster: Cluster | null;
-  /** In natural order. */
-  readonly nodes: ReadonlyMap<NodeId, ModelNode>;
-  /** By observer, then by the node that the belief is about. */
-  readonly beliefs: ReadonlyMap<NodeId, ReadonlyMap<NodeId, Belief>>;
-  readonly partition: ModelPartition | null;
-  /** Links with a fault, by "a>b". */
-  readonly links: ReadonlyMap<string, Readonly<Record<string, unknown>>>;
-  /** Messages touched by faults so far, by "a>b". */
-  readonly effect: {
-    readonly blocked: Readonly<Record<string, number>>;
-    readonly lost: Readonly<Record<string, number>>;
-    readonly delayed: Readonly<Record<string, number>>;
-  };
-  readonly load: { readonly running: boolean; readonly opsPerSecond: number } | null;
-  readonly keys: ReadonlyMap<Key, ModelKey>;
-  /** Requests that clients sent through each node. */
-  readonly served: ReadonlyMap<NodeId, number>;
-  readonly operations: Readonly<Record<DataOperation, OperationCounts>>;
-}
 
 const checkpointsMax = 128;
 const intervalMin = 1_000;

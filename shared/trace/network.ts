@@ -7,7 +7,6 @@
 import type { NodeId } from "../ids.ts";
 import { isRecord, number, text, texts } from "./detail.ts";
 import type { Detail, Json, RecordedEvent } from "./event.ts";
-import type { ModelPartition } from "./model.ts";
 
 export interface NetworkState {
   partition: ModelPartition | null;
@@ -88,4 +87,12 @@ function keepCut(network: NetworkState, isKept: (link: string) => boolean): void
   const cut = network.partition.cut.filter(isKept);
   if (cut.length === network.partition.cut.length) return;
   network.partition = cut.length === 0 ? null : { ...network.partition, cut };
+}
+
+export interface ModelPartition {
+  readonly id: number;
+  readonly kind: string;
+  readonly groups: readonly (readonly NodeId[])[];
+  /** Ordered pairs "a>b". */
+  readonly cut: readonly string[];
 }

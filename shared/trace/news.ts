@@ -9,8 +9,8 @@
 import type { NodeId, TimeMs } from "../ids.ts";
 import { number, text } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
+import type { Belief } from "./fold.ts";
 import type { History } from "./history.ts";
-import type { Belief } from "./model.ts";
 import type { MemberStatus } from "./names.ts";
 import { isRestated } from "./present.ts";
 import { eventsOfMember } from "./subjects.ts";

@@ -31,3 +31,5 @@ export function nodeIdsFor(names: readonly string[], reserved: readonly string[]
     return id;
   });
 }
+
+export const isService = (lane: string): boolean => /^(?:(?:lin|seq|lww)-kv|lin-tso)$/.test(lane);

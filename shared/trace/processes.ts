@@ -5,7 +5,6 @@
 import type { NodeId } from "../ids.ts";
 import { text } from "./detail.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
-import type { ModelNodeStatus } from "./model.ts";
 
 export interface ProcessTurn {
   readonly node: NodeId;
@@ -66,3 +65,6 @@ export const isOrderly = (status: ModelNodeStatus): boolean => status === "stopp
 /** Whether the node has no process, and none is being started. */
 export const isDown = (status: ModelNodeStatus): status is DownStatus =>
   (down as readonly string[]).includes(status);
+
+/** "unreachable": the lab has no connection to a node of a joined cluster, and does not know whether it runs. */
+export type ModelNodeStatus = "starting" | "running" | "paused" | "unreachable" | DownStatus;

@@ -5,7 +5,7 @@ import type { RecordedEvent } from "./event.ts";
 import { listed } from "../text/listed.ts";
 import type { History } from "./history.ts";
 import { isWritten } from "./imported.ts";
-import { ownSentence } from "./kinds/readers.ts";
+import { ownSentence } from "../kinds/readers.ts";
 import { labSentence } from "./lab-sentences.ts";
 import { isSimulatedLab } from "./simulated.ts";
 import { duration } from "../text/time.ts";

@@ -25,3 +25,8 @@ export function messageText({ name, type, detail = {} }: RecordedEvent, most: nu
 /** The lines of a "log". */
 export const linesOf = ({ detail }: RecordedEvent): string[] =>
   (text(detail?.["text"]) ?? "").split("\n").filter((line) => line.trim() !== "");
+
+const lettersMax = 160;
+
+export const cut = (phrase: string): string =>
+  phrase.length > lettersMax ? `${phrase.slice(0, lettersMax).toWellFormed()}…` : phrase;

@@ -3,7 +3,7 @@ import type { TimeMs } from "../../../shared/ids.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { type History, lowerBound, type Opening } from "../../../shared/trace/history.ts";
 import type { Keyframe, PieceStart } from "../../../shared/trace/keyframes.ts";
-import { updateOwnIndexes } from "../../../shared/trace/kinds/readers.ts";
+import { updateOwnIndexes } from "../../../shared/kinds/readers.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
 import { holdingsOf } from "../../../shared/trace/subjects.ts";
 import type { FeedSink, FeedSource, SessionFeed } from "./feed.ts";

@@ -4,9 +4,8 @@ import { bands } from "../../../shared/trace/bands.ts";
 import { clientOf } from "../../../shared/trace/clients.ts";
 import { labLane } from "../../../shared/trace/event.ts";
 import { heldAmount, heldBy } from "../../../shared/kinds/system/trace/held.ts";
-import { coneCaveat } from "../../../shared/kinds/system/trace/reach.ts";
 import { caveatOf } from "../../../shared/kinds/system/trace/sentences.ts";
-import { isHeartbeat, isPlainLine, serverOf } from "../../../shared/kinds/system/trace/session.ts";
+import { serverOf } from "../../../shared/kinds/system/trace/session.ts";
 import { detailOf } from "../../../shared/trace/typed.ts";
 import { plural } from "../../base/format.ts";
 import type { EventProps } from "../../base/kind-views.ts";
@@ -14,6 +13,7 @@ import { Fact, Section } from "../../base/ui/event-parts.tsx";
 import { Fold } from "../../base/ui/fold.tsx";
 import styles from "../../base/ui/inspector.module.css";
 import { EventList } from "../../inspector/event-list.tsx";
+import { coneCaveat, isHeartbeat, isPlainLine } from "../../../shared/trace/outside.ts";
 
 /** The lines that a node logged so near to an event are offered with it. */
 const nearMs = 500;

@@ -4,12 +4,12 @@ import { listed } from "../../../shared/text/listed.ts";
 import { bands } from "../../../shared/trace/bands.ts";
 import { bytesOf, heldBy } from "../../../shared/kinds/system/trace/held.ts";
 import { roleSpans } from "../../../shared/kinds/system/trace/roles.ts";
-import { isWarning, lastingList } from "../../../shared/kinds/system/trace/session.ts";
 import { detailOf } from "../../../shared/trace/typed.ts";
 import type { Held, MapMoment, NodeMarks } from "../../base/kind-views.ts";
 import { pairName, type ShownNode } from "../../base/nodes.ts";
 import { type LabStore } from "../../base/store.ts";
 import { heldText } from "../../cluster/held.ts";
+import { isWarning, lastingList } from "../../../shared/trace/outside.ts";
 
 /** A live lab knows what waits now. For any other moment, it is what the faults in force have held so far. */
 export function heldAt({ mode, cursor, lab, history }: LabStore, at: TimeMs): Held {

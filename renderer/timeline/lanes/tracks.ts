@@ -18,9 +18,9 @@ import {
   lowerBound,
   programOrder,
 } from "../../../shared/trace/history.ts";
+import { isPlainLine } from "../../../shared/trace/outside.ts";
 import { evenScale, type Scale } from "../../../shared/trace/waits.ts";
 import type { AxisKind, TimelineFilter, View } from "../types.ts";
-import { isPlainLine } from "../../../shared/kinds/system/trace/session.ts";
 
 const opCount = operations.length;
 const opIndex = new Map<Operation, number>(operations.map((op, index) => [op, index]));

@@ -12,6 +12,7 @@ import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { faultsAt } from "../../trace/faults.ts";
 import type { History } from "../../trace/history.ts";
 import { isWritten } from "../../trace/imported.ts";
+import { coneCaveat, isHeld } from "../../trace/outside.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { raftLabel } from "../../kinds/store/trace/raft/sentences.ts";
 import { sentenceOf } from "../../trace/sentences.ts";
@@ -22,8 +23,7 @@ import { runsAlgorithm } from "../../kinds/algorithm/trace/session.ts";
 import { localText } from "../../kinds/algorithm/trace/words.ts";
 import { runsProgram } from "../../kinds/program/trace/session.ts";
 import { programText } from "../../kinds/program/trace/words.ts";
-import { coneCaveat } from "../../kinds/system/trace/reach.ts";
-import { isHeld, runsSystem } from "../../kinds/system/trace/session.ts";
+import { runsSystem } from "../../kinds/system/trace/session.ts";
 import { sentName, systemText } from "../../kinds/system/trace/words.ts";
 
 /** Whether another program wrote the event, whose words then stand as they are. */

@@ -2,10 +2,10 @@
 import type { SessionPart } from "../../contract/transfer.ts";
 import { duration } from "../../text/time.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
+import { coneCaveat, isHeartbeat } from "../../trace/outside.ts";
 import { laneName } from "../../trace/sketched.ts";
 import type { Source } from "./source.ts";
-import { isHeartbeat, runsSystem } from "../../kinds/system/trace/session.ts";
-import { coneCaveat } from "../../kinds/system/trace/reach.ts";
+import { runsSystem } from "../../kinds/system/trace/session.ts";
 
 const counted = (count: number): string => `${count.toLocaleString("en")} event${count === 1 ? "" : "s"}`;
 

@@ -7,8 +7,8 @@
 import { lineOf } from "../../text/escape.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { History } from "../../trace/history.ts";
+import { coneCaveat } from "../../trace/outside.ts";
 import { laneName } from "../../trace/sketched.ts";
-import { coneCaveat } from "../../kinds/system/trace/reach.ts";
 import { runsSystem } from "../../kinds/system/trace/session.ts";
 import { Wording } from "./diagram/wording.ts";
 import { lanesOf, type Source } from "./source.ts";

@@ -1,8 +1,7 @@
 /** Reads events in the lab's own form, as JSON Lines and exported pages hold them. Only `node` and `name` are required. */
 import { z } from "zod";
-import { importedMessage } from "../../trace/data-messages.ts";
 import { eventTypes, operations } from "../../trace/event.ts";
-import { importDetail } from "../../trace/imported.ts";
+import { importDetail, importedMessage } from "../../trace/imported.ts";
 import { livesOf } from "./lives.ts";
 import type { FileLocation, Problems } from "./problems.ts";
 import type { Draft } from "./settle.ts";

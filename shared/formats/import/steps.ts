@@ -5,9 +5,8 @@
  */
 import type { VectorClock } from "../../clock/vector-clock.ts";
 import { asMessageId, asNodeId, type RequestId } from "../../ids.ts";
-import { importedMessage } from "../../trace/data-messages.ts";
 import type { Detail, Json } from "../../trace/event.ts";
-import { importDetail, spanDetail } from "../../trace/imported.ts";
+import { importDetail, importedMessage, spanDetail } from "../../trace/imported.ts";
 import type { FileLocation } from "./problems.ts";
 import type { Draft } from "./settle.ts";
 

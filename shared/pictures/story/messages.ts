@@ -11,7 +11,7 @@ import type { Ends } from "./style.ts";
 import type { Arrow, Mark, Stub } from "./types.ts";
 import { carriedBy, type Values } from "./values.ts";
 import { writtenArrow } from "./written.ts";
-import { isHeld } from "../../kinds/system/trace/session.ts";
+import { isHeld } from "../../trace/outside.ts";
 
 /** `key`: the key that `values` are of. */
 export function arrowOf(

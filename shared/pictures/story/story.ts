@@ -27,7 +27,7 @@ import { nodeTone } from "./tones.ts";
 import type { Fault, Mark, Story, Stub } from "./types.ts";
 import { noValues, type Values } from "./values.ts";
 import { spanBarsOf } from "./written.ts";
-import { blindnessOf } from "../../kinds/system/trace/reach.ts";
+import { blindnessOf } from "../../trace/outside.ts";
 
 /** `newFrom`: see `Chosen`. */
 export const valuesOf = (

@@ -3,7 +3,7 @@ import type { Key, NodeId, RequestId, TimeMs } from "../../ids.ts";
 import { text } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { type History, lowerBound, timeOrder } from "../../trace/history.ts";
-import { versionsAt } from "../../trace/kinds/readers.ts";
+import { versionsAt } from "../../kinds/readers.ts";
 import { requestOf } from "../../trace/requests.ts";
 import { contentOf, copiesOf, versionOf } from "../../trace/versions.ts";
 import { tonesInTurn, valueTones } from "./tones.ts";

@@ -8,8 +8,7 @@ import type { NodeId } from "../../ids.ts";
 import type { Action } from "../schema.ts";
 import { text, texts } from "../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
-import type { ModelPartition } from "../../trace/model.ts";
-import { foldNetwork, isOfNetwork, type NetworkState } from "../../trace/network.ts";
+import { foldNetwork, isOfNetwork, type ModelPartition, type NetworkState } from "../../trace/network.ts";
 import type { TimedStep } from "./types.ts";
 
 type Link = Omit<Extract<Action, { readonly name: "link" }>["value"], "from" | "to">;

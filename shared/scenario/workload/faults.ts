@@ -9,8 +9,7 @@ import { isRecord, text } from "../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { History, lowerBound } from "../../trace/history.ts";
 import { linkOf } from "../../trace/network.ts";
-import { blindnessOf, isBlindSpot } from "../../kinds/system/trace/reach.ts";
-import { isHeld } from "../../kinds/system/trace/session.ts";
+import { blindnessOf, isBlindSpot, isHeld } from "../../trace/outside.ts";
 import type { RunRecord } from "../run.types.ts";
 
 /** One fault, from its beginning to its end. Times are those of the run's calls. */

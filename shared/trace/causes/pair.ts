@@ -5,13 +5,13 @@ import type { RecordedEvent } from "../event.ts";
 import { describeGaps, gapsBetween } from "../gaps.ts";
 import type { History } from "../history.ts";
 import { isWritten } from "../imported.ts";
-import { copiesAt } from "../kinds/readers.ts";
+import { copiesAt } from "../../kinds/readers.ts";
 import { modelAt } from "../model.ts";
+import { blindnessOf, coneCaveat, isObservation } from "../outside.ts";
 import { laneName } from "../sketched.ts";
 import { whyApart } from "./apart.ts";
 import { guessesAmong, surestWay } from "./guesses.ts";
-import { isObservation, runsSystem } from "../../kinds/system/trace/session.ts";
-import { blindnessOf, coneCaveat } from "../../kinds/system/trace/reach.ts";
+import { runsSystem } from "../../kinds/system/trace/session.ts";
 
 export interface Named {
   readonly event: RecordedEvent;

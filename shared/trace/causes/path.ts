@@ -16,13 +16,13 @@ import { labLane, type RecordedEvent } from "../event.ts";
 import { describeGaps, gapsBetween, gapSentence } from "../gaps.ts";
 import { type History, programOrder } from "../history.ts";
 import { guessedMessage, isWritten, traceOf } from "../imported.ts";
+import { blindnessOf, coneCaveat } from "../outside.ts";
 import { laneName, writtenName } from "../sketched.ts";
 import { isTimed } from "../times.ts";
 import { writtenText } from "../written.ts";
 import { type Explanation, type Inquiry, placeOf, say, type Sentence } from "./explanation.ts";
 import { guessesAmong, surestWay } from "./guesses.ts";
 import { runsSystem } from "../../kinds/system/trace/session.ts";
-import { blindnessOf, coneCaveat } from "../../kinds/system/trace/reach.ts";
 import { systemText } from "../../kinds/system/trace/words.ts";
 
 interface Hop {

@@ -1,7 +1,7 @@
 /** The questions that can be asked about an event, and the events of a session that call for an explanation. */
 import type { RecordedEvent } from "../event.ts";
 import { failureOf } from "../imported.ts";
-import { ownFinding, ownQuestions } from "../kinds/questions.ts";
+import { ownFinding, ownQuestions } from "../../kinds/questions.ts";
 import { reasonOf } from "../sentences.ts";
 import { causeOf } from "./cause.ts";
 import { type Explanation, type Inquiry, withGaps } from "./explanation.ts";

@@ -1,7 +1,7 @@
 /** The readers of all kinds of node, as one. */
-import { algorithmLanes } from "../../kinds/algorithm/trace/lanes.ts";
-import type { LaneReader } from "../lane-reader.ts";
-import { storeLanes } from "../../kinds/store/trace/lanes.ts";
+import { algorithmLanes } from "../../kinds/algorithm/trace/reader.ts";
+import type { LaneReader } from "../reader.ts";
+import { storeLanes } from "../../kinds/store/trace/reader.ts";
 import { systemLanes } from "../../kinds/system/trace/roles.ts";
 
 const readers: readonly LaneReader[] = [storeLanes, algorithmLanes, systemLanes];

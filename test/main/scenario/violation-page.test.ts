@@ -5,7 +5,7 @@ import { violationPage } from "../../../main/scenario/violation-page.ts";
 import { readPageFile } from "../../../main/transfer/page-file.ts";
 import { withVerdicts } from "../../../shared/kinds/algorithm/scenario/verdict-events.ts";
 import type { RunVerdict } from "../../../shared/scenario/run.types.ts";
-import { excerptEventsMax } from "../../../shared/kinds/program/trace/excerpt.ts";
+import { excerptEventsMax } from "../../../shared/trace/excerpt.ts";
 import { proofOf } from "../../../shared/trace/proof.ts";
 import { Stage } from "../../shared/kinds/program/explain/stage.ts";
 import { rendererDir } from "../transfer/recordings.ts";

@@ -13,6 +13,7 @@ import { listed } from "../../../text/listed.ts";
 import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
+import { isHeld } from "../../../trace/outside.ts";
 import { isRequest, requestOf } from "../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../trace/subjects.ts";
 import { messageText } from "../../../trace/words.ts";
@@ -21,7 +22,7 @@ import { runsAlgorithm } from "../../../kinds/algorithm/trace/session.ts";
 import type { Message } from "./types.ts";
 import { runsProgram } from "../../../kinds/program/trace/session.ts";
 import { sentText } from "../../../kinds/program/trace/words.ts";
-import { isHeld, runsSystem } from "../../../kinds/system/trace/session.ts";
+import { runsSystem } from "../../../kinds/system/trace/session.ts";
 import { sentName, systemText } from "../../../kinds/system/trace/words.ts";
 
 /** A version of a key, in as many letters as a diagram has room for. */

@@ -1,10 +1,10 @@
 /** The lanes of a proof: only those that matter, in an order in which few arrows cross a lane. */
 import type { NodeId } from "../../../ids.ts";
+import { isService } from "../../../trace/node-ids.ts";
 import type { Proof } from "../../../trace/proof.ts";
 import { valueLabel } from "../../../pictures/story/labels.ts";
 import type { Lane } from "../../../pictures/story/picture/rows.ts";
 import type { Story, ValueBand } from "../../../pictures/story/types.ts";
-import { isService } from "../trace/session.ts";
 
 /** A cut gets more room, for the words about what it has stopped. */
 const cutGap = 0.8;

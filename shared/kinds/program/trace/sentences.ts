@@ -1,17 +1,12 @@
 /** The sentences about the events of programs. */
 import { duration } from "../../../text/time.ts";
 import { clientOf, operationOf } from "../../../trace/clients.ts";
-import { linesOf, valueText } from "../../../trace/words.ts";
+import { cut, linesOf, valueText } from "../../../trace/words.ts";
 import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { fieldsOf } from "./session.ts";
 import { outcomeText, requestText } from "./words.ts";
-
-const lettersMax = 160;
-
-export const cut = (phrase: string): string =>
-  phrase.length > lettersMax ? `${phrase.slice(0, lettersMax).toWellFormed()}…` : phrase;
 
 function askedText(request: RecordedEvent): string {
   const { key, msg } = fieldsOf(request);

@@ -10,8 +10,6 @@ export const runsProgram = (history: History): boolean => clusterIn(history).fea
 
 export const workloadIn = (history: History): string | null => text(clusterIn(history).settings["workload"]);
 
-export const isService = (lane: string): boolean => /^(?:(?:lin|seq|lww)-kv|lin-tso)$/.test(lane);
-
 type Reviver = (name: string, value: Json, context: { readonly source: string }) => Json;
 const parse = JSON.parse as (text: string, reviver: Reviver) => Json;
 

@@ -3,7 +3,7 @@ import type { Key, NodeId, TimeMs } from "../../../ids.ts";
 import { startsCluster } from "../../../trace/cluster.ts";
 import { isRecord, number, text, texts } from "../../../trace/detail.ts";
 import { type Detail, type Json, type RecordedEvent } from "../../../trace/event.ts";
-import type { ModelNode } from "../../../trace/model.ts";
+import type { ModelNode } from "../../../trace/fold.ts";
 import { isPresent } from "../../../trace/present.ts";
 import type { Loss } from "../../../trace/versions.ts";
 import { lossOf } from "./copies.ts";

@@ -8,7 +8,7 @@
 import type { Key, NodeId, TimeMs } from "../../../ids.ts";
 import { number, texts } from "../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import type { ModelNode } from "../../../trace/model.ts";
+import type { ModelNode } from "../../../trace/fold.ts";
 import { recoveredDots, holderOf, isEmptying, listsAllKeys } from "../../../trace/holdings.ts";
 
 export interface ModelConflict {

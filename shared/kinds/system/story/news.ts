@@ -4,10 +4,11 @@ import { text } from "../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { isOfNetwork } from "../../../trace/network.ts";
+import { isHeartbeat, isHeld } from "../../../trace/outside.ts";
 import { bytesOf } from "../trace/held.ts";
 import { isOfWrites, isPreparation, plainName } from "../trace/plain-names.ts";
 import { leadersAt } from "../trace/roles.ts";
-import { isHeartbeat, isHeld, isNote, isOfLoad } from "../trace/session.ts";
+import { isNote, isOfLoad } from "../trace/session.ts";
 
 /** Messages that repeat sooner than this are not news. Neither are those of the first moments of a cluster. */
 const quietMs = 3_000;

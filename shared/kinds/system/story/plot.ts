@@ -12,10 +12,11 @@ import type { RecordedEvent } from "../../../trace/event.ts";
 import { type History, lowerBound } from "../../../trace/history.ts";
 import { isRequest } from "../../../trace/requests.ts";
 import { leadersAt, samplesIn } from "../trace/roles.ts";
-import { isHeartbeat, isHeld, isOfLoad, isWarning, leadersIn, serverOf } from "../trace/session.ts";
+import { isOfLoad, leadersIn, serverOf } from "../trace/session.ts";
 import { operationText } from "../trace/words.ts";
 import { calmReader, firstOutcomes } from "./load.ts";
 import { isPlainSend, newsReader, noteReader } from "./news.ts";
+import { isHeartbeat, isHeld, isWarning } from "../../../trace/outside.ts";
 
 /** Nobody can follow so many operations in this time. */
 const crowded = { operations: 40, ms: 8_000 };

@@ -8,6 +8,7 @@ import type { ProofStory, Tell } from "../../../pictures/story/style.ts";
 import { bands } from "../../../trace/bands.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
+import { isWarning } from "../../../trace/outside.ts";
 import type { Proof, ProofStep } from "../../../trace/proof.ts";
 import {
   type Between,
@@ -17,7 +18,7 @@ import {
   tellingWrite,
 } from "../trace/between.ts";
 import { roleSpans } from "../trace/roles.ts";
-import { isWarning, serverOf } from "../trace/session.ts";
+import { serverOf } from "../trace/session.ts";
 import { operationText, viaText } from "../trace/words.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
 import type { Lane } from "../../../pictures/story/picture/rows.ts";

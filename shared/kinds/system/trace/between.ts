@@ -5,11 +5,12 @@ import { faultOn } from "../../../trace/causes/hindrance.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
+import { blindnessOf, isHeartbeat } from "../../../trace/outside.ts";
 import { heldBy } from "./held.ts";
 import type { Write } from "./missed.ts";
-import { blindnessOf, chainOf } from "./reach.ts";
+import { chainOf } from "./reach.ts";
 import { roleSpans, type RoleSpan } from "./roles.ts";
-import { isHeartbeat, serverOf } from "./session.ts";
+import { serverOf } from "./session.ts";
 import type { Proof, ProofStep } from "../../../trace/proof.ts";
 
 export interface Between {

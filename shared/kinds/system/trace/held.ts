@@ -7,8 +7,7 @@ import { number } from "../../../trace/detail.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type History, lowerBound } from "../../../trace/history.ts";
-import { blindnessOf } from "./reach.ts";
-import { isHeld } from "./session.ts";
+import { blindnessOf, isHeld } from "../../../trace/outside.ts";
 
 const heldIn = memoise((history: History) => listOf(history, isHeld));
 

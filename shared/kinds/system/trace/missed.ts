@@ -1,12 +1,12 @@
 /** Finds the acknowledged writes that a read of real servers has missed. It names only those that it can prove. */
 import { memoise } from "../../../memoise.ts";
 import { operationOf } from "../../../trace/clients.ts";
+import { lacksOperations } from "../../../trace/outside.ts";
 import { valueText } from "../../../trace/words.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { Json, RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { isRequest } from "../../../trace/requests.ts";
-import { lacksOperations } from "./reach.ts";
 
 export interface Write {
   readonly asked: RecordedEvent;

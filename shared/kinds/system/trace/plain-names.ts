@@ -1,7 +1,7 @@
 /** The plain names of messages, for the story. The finer levels and the inspector keep the names of the protocol. */
 import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { isHeartbeat } from "./session.ts";
+import { isHeartbeat } from "../../../trace/outside.ts";
 import { sentName } from "./words.ts";
 
 /** The first pattern that matches a message's name and line gives its words. */

@@ -10,16 +10,17 @@ import type { Question } from "../../../trace/causes/question.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
+import { blindnessOf, coneCaveat, isHeld, isObservation } from "../../../trace/outside.ts";
 import { isProof, type Proof, proofOf } from "../../../trace/proof.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import { sentenceOf } from "../../../trace/sentences.ts";
 import { type Between, betweenOf, operationsIn, tellingWrite } from "./between.ts";
 import { heldAmount } from "./held.ts";
 import { type Reading, readingOf, type Write } from "./missed.ts";
-import { blindnessOf, chainOf, coneCaveat } from "./reach.ts";
+import { chainOf } from "./reach.ts";
 import { otherLeaders, roleSpans } from "./roles.ts";
 import { caveatOf } from "./sentences.ts";
-import { isHeld, isObservation, serverOf } from "./session.ts";
+import { serverOf } from "./session.ts";
 import { requestText } from "./words.ts";
 
 export function systemQuestions(inquiry: Inquiry, event: RecordedEvent): Question[] {

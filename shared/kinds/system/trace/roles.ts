@@ -4,9 +4,10 @@ import { bands } from "../../../trace/bands.ts";
 import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
-import type { LaneReader } from "../../../trace/lane-reader.ts";
+import type { LaneReader } from "../../../trace/reader.ts";
+import { lastingList } from "../../../trace/outside.ts";
 import { isLocal } from "../../../trace/typed.ts";
-import { lastingList, leadersIn, runsSystem } from "./session.ts";
+import { leadersIn, runsSystem } from "./session.ts";
 
 export interface RoleSpan {
   readonly node: NodeId;

@@ -5,14 +5,14 @@ import { bytesText } from "../../../text/size.ts";
 import { messageOfLine } from "../../../text/log-line.ts";
 import { duration } from "../../../text/time.ts";
 import { operationOf } from "../../../trace/clients.ts";
-import { linesOf, valueText } from "../../../trace/words.ts";
+import { isHeld } from "../../../trace/outside.ts";
+import { cut, linesOf, valueText } from "../../../trace/words.ts";
 import { number, text } from "../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
-import { cut } from "../../program/trace/sentences.ts";
 import { bytesOf } from "./held.ts";
 import { otherLeaders, roleOf } from "./roles.ts";
-import { isHeld, leadersIn, serverOf } from "./session.ts";
+import { leadersIn, serverOf } from "./session.ts";
 import { requestText, sentText } from "./words.ts";
 import { isProof } from "../../../trace/proof.ts";
 

@@ -1,12 +1,11 @@
 /** A session of real servers, as its events tell it (names.ts). No reader needs the system file. */
-import { memoise } from "../../../memoise.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import { clusterIn } from "../../../trace/cluster.ts";
 import { isRecord, text, texts } from "../../../trace/detail.ts";
-import { listOf } from "../../../trace/event-list.ts";
 import type { NodeId } from "../../../ids.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { type History, timeOrder } from "../../../trace/history.ts";
+import type { History } from "../../../trace/history.ts";
+import { isHeartbeat, isHeld } from "../../../trace/outside.ts";
 import { isLocal } from "../../../trace/typed.ts";
 
 export const runsSystem = (history: History): boolean => clusterIn(history).features.includes("system");
@@ -22,13 +21,6 @@ export const systemNameIn = (history: History): string | null => text(infoIn(his
 /** The roles that lead. */
 export const leadersIn = (history: History): string[] => texts(infoIn(history)["leaders"]);
 
-export const isHeartbeat = ({ op, message }: RecordedEvent): boolean =>
-  op === "membership" && message !== undefined;
-
-/** Whether a cut or a pause kept the bytes of this send waiting. */
-export const isHeld = ({ type, detail }: RecordedEvent): boolean =>
-  type === "send" && detail?.["held"] === true && detail["bytes"] !== undefined;
-
 /** A request or a reply of a live lab's own load. Its clients are "load at A", "load 2 at A" and so on. */
 export const isOfLoad = ({ request, detail }: RecordedEvent): boolean =>
   request !== undefined && text(detail?.["client"])?.startsWith("load ") === true;
@@ -37,30 +29,9 @@ export const isOfLoad = ({ request, detail }: RecordedEvent): boolean =>
 export const isNote = (event: RecordedEvent): boolean =>
   isLocal(event, "log") && event.detail?.["note"] !== undefined;
 
-/** Any other line of a server's log. It is listed, but not drawn. */
-export const isPlainLine = ({ name, detail }: Partial<Pick<RecordedEvent, "name" | "detail">>): boolean =>
-  name === "log" && detail?.["process"] !== undefined && detail["note"] === undefined;
-
-/** Log lines and samples of a role reach the lab late, so they are never causes. */
-export const isObservation = (event: RecordedEvent): boolean => isLocal(event, "log", "role");
-
-export const isWarning = (event: RecordedEvent): boolean => isLocal(event, "misbehaved", "limited");
-
 /** The node that has served the operation of a request or a reply. Their lane is only the client's location. */
 export const serverOf = (history: History, event: RecordedEvent): NodeId =>
   (text(operationOf(history, event).reply?.detail?.["servedBy"]) as NodeId | null) ?? event.node;
-
-/** Returns the events of one kind in the order of time, with those from before the part that is held. */
-export function lastingList(
-  isWanted: (event: RecordedEvent) => boolean,
-): (history: History) => readonly RecordedEvent[] {
-  const listIn = memoise((history: History) => listOf(history, isWanted));
-  return (history) => {
-    const earlier = history.lasting.filter((event) => isWanted(event) && !history.event(event.id));
-    const own = listIn(history)();
-    return earlier.length === 0 ? own : [...earlier, ...own].sort(timeOrder);
-  };
-}
 
 /** Output that follows within this time is drawn as one step. */
 const stepGapMs = 5;

@@ -4,7 +4,7 @@ import { diagramOf } from "../../../../shared/formats/export/diagram/diagram.ts"
 import { figureOf } from "../../../../shared/formats/export/diagram/figure.ts";
 import { crosses } from "../../../../shared/pictures/story/picture/labels.ts";
 import { overlaps } from "../../../../shared/pictures/story/picture/shapes.ts";
-import { importedMessage } from "../../../../shared/trace/data-messages.ts";
+import { importedMessage } from "../../../../shared/trace/imported.ts";
 import { TraceBuilder } from "../../trace/events.ts";
 import { lettersOf, read, unspaced } from "./reader.ts";
 import { diagramFormats, exported, lesson, partOf, sample, type Session, sessionOf } from "./sessions.ts";

@@ -1,7 +1,7 @@
 /** No diagram shows an order that its session does not have. The long test of diagrams goes through all lessons. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { importedMessage } from "../../../../shared/trace/data-messages.ts";
+import { importedMessage } from "../../../../shared/trace/imported.ts";
 import { storm } from "../../simulation/storm.ts";
 import { TraceBuilder } from "../../trace/events.ts";
 import { compared } from "./order.ts";

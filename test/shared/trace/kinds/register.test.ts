@@ -15,7 +15,7 @@ import { clusterIn } from "../../../../shared/trace/cluster.ts";
 import { carriesDataIn } from "../../../../shared/trace/data-messages.ts";
 import { History } from "../../../../shared/trace/history.ts";
 import { Keyframes } from "../../../../shared/trace/keyframes.ts";
-import { copiesAt } from "../../../../shared/trace/kinds/readers.ts";
+import { copiesAt } from "../../../../shared/kinds/readers.ts";
 import { modelAt } from "../../../../shared/trace/model.ts";
 import { sentenceOf } from "../../../../shared/trace/sentences.ts";
 import { versionOrder } from "../../../../shared/trace/versions.ts";

@@ -6,11 +6,11 @@ import { Inquiry } from "../../../../../shared/trace/causes/explanation.ts";
 import { questionsAbout } from "../../../../../shared/trace/causes/questions.ts";
 import type { RecordedEvent } from "../../../../../shared/trace/event.ts";
 import { History } from "../../../../../shared/trace/history.ts";
-import { excerptOf } from "../../../../../shared/kinds/program/trace/excerpt.ts";
+import { excerptOf } from "../../../../../shared/trace/excerpt.ts";
 import { betweenOf } from "../../../../../shared/kinds/system/trace/between.ts";
 import { heldAmount } from "../../../../../shared/kinds/system/trace/held.ts";
 import { readingOf } from "../../../../../shared/kinds/system/trace/missed.ts";
-import { blindnessOf } from "../../../../../shared/kinds/system/trace/reach.ts";
+import { blindnessOf } from "../../../../../shared/trace/outside.ts";
 import { SystemRun } from "../../../pictures/story/system-run.ts";
 
 /** A is cut off, except for a moment in the middle, which is far from the write and from the read. */

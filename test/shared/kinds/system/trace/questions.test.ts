@@ -5,8 +5,8 @@ import { explainPath } from "../../../../../shared/trace/causes/path.ts";
 import { findingsOf, questionsAbout } from "../../../../../shared/trace/causes/questions.ts";
 import { finish } from "../../../../../shared/trace/causes/work.ts";
 import type { RecordedEvent } from "../../../../../shared/trace/event.ts";
+import { blindnessOf } from "../../../../../shared/trace/outside.ts";
 import { sentenceOf } from "../../../../../shared/trace/sentences.ts";
-import { blindnessOf } from "../../../../../shared/kinds/system/trace/reach.ts";
 import { lostWrites, staleRead, SystemRun } from "../../../pictures/story/system-run.ts";
 
 const inquiryOf = ({ history }: SystemRun) => new Inquiry(history, new Causality(history));

@@ -1,8 +1,8 @@
 /** The excerpt of a long run for its page: the events of the proof, and as much of the time around them as is small. */
-import type { TimeMs } from "../../../ids.ts";
-import { text } from "../../../trace/detail.ts";
-import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import { isOfSystem, marksOf } from "../../system/trace/excerpt.ts";
+import type { TimeMs } from "../ids.ts";
+import { text } from "./detail.ts";
+import { labLane, type RecordedEvent } from "./event.ts";
+import { isOfSystem, marksOf } from "../kinds/system/trace/excerpt.ts";
 
 /** A page with so many events, or as many characters of bodies and logs, opens at once. */
 export const excerptEventsMax = 40_000;

@@ -1,22 +1,28 @@
 /** Questions about a session that the store answers in its own way. All other kinds of node share one answer. */
-import type { Key, NodeId, TimeMs } from "../../ids.ts";
-import { clusterIn, isJoined, isStore } from "../cluster.ts";
-import { text } from "../detail.ts";
-import type { RecordedEvent } from "../event.ts";
-import { blindSpot } from "../gaps.ts";
-import type { History } from "../history.ts";
-import { dottedVersionsAt } from "../../kinds/store/trace/copies.ts";
-import { ledgerOf } from "../../kinds/store/trace/divergence/ledger.ts";
-import { isStrongIn, ringOwners } from "../../kinds/store/trace/owners.ts";
-import { groupsOf, describeLedGroups } from "../../kinds/store/trace/raft/groups.ts";
-import { strongCopies, strongVersions } from "../../kinds/store/trace/raft/versions.ts";
-import { storeSentence } from "../../kinds/store/trace/sentences.ts";
-import { copiesOf, type Copy, type KeyCopies, type KeyVersions, orderedVersionsAt } from "../versions.ts";
-import { algorithmSentence } from "../../kinds/algorithm/trace/sentences.ts";
-import { runsAlgorithm } from "../../kinds/algorithm/trace/session.ts";
-import type { SessionModel } from "./state.ts";
-import { programSentence } from "../../kinds/program/trace/sentences.ts";
-import { runsProgram } from "../../kinds/program/trace/session.ts";
+import type { Key, NodeId, TimeMs } from "../ids.ts";
+import { clusterIn, isJoined, isStore } from "../trace/cluster.ts";
+import { text } from "../trace/detail.ts";
+import type { RecordedEvent } from "../trace/event.ts";
+import { blindSpot } from "../trace/gaps.ts";
+import type { History } from "../trace/history.ts";
+import { dottedVersionsAt } from "./store/trace/copies.ts";
+import { ledgerOf } from "./store/trace/divergence/ledger.ts";
+import { isStrongIn, ringOwners } from "./store/trace/owners.ts";
+import { groupsOf, describeLedGroups } from "./store/trace/raft/groups.ts";
+import { strongCopies, strongVersions } from "./store/trace/raft/versions.ts";
+import { storeSentence } from "./store/trace/sentences.ts";
+import {
+  copiesOf,
+  type Copy,
+  type KeyCopies,
+  type KeyVersions,
+  orderedVersionsAt,
+} from "../trace/versions.ts";
+import { algorithmSentence } from "./algorithm/trace/sentences.ts";
+import { runsAlgorithm } from "./algorithm/trace/session.ts";
+import type { SessionModel } from "../trace/state.ts";
+import { programSentence } from "./program/trace/sentences.ts";
+import { runsProgram } from "./program/trace/session.ts";
 
 /** Null means the end of the history. */
 export const versionsAt = (history: History, key: Key, at: TimeMs | null): KeyVersions =>

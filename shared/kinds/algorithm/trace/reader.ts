@@ -1,5 +1,5 @@
 /** What an algorithm adds to the lanes of the timeline's finer levels. */
-import type { LaneReader } from "../../../trace/lane-reader.ts";
+import type { LaneReader } from "../../../trace/reader.ts";
 import { runsAlgorithm } from "./session.ts";
 import { diskAtStart } from "./states.ts";
 

@@ -1,19 +1,18 @@
 /** The state of a session: the part that every kind of node has, and the store's, which stays empty for other kinds. */
-import { isStore } from "../cluster.ts";
-import type { RecordedEvent } from "../event.ts";
-import { type CommonState, emptyCommonState, foldCommon } from "../fold.ts";
-import { text } from "../detail.ts";
-import type { CommonModel } from "../model.ts";
+import { isStore } from "./cluster.ts";
+import type { RecordedEvent } from "./event.ts";
+import { type CommonModel, type CommonState, emptyCommonState, foldCommon } from "./fold.ts";
+import { text } from "./detail.ts";
 import {
   emptyStoreState,
   foldStore,
   type StoreModel,
   storeModelOf,
   type StoreState,
-} from "../../kinds/store/trace/fold.ts";
-import { changesRole } from "../../kinds/store/trace/raft/role-spans.ts";
-import { numberIn } from "../../kinds/store/trace/raft/state.ts";
-import { isLocal } from "../typed.ts";
+} from "../kinds/store/trace/fold.ts";
+import { changesRole } from "../kinds/store/trace/raft/role-spans.ts";
+import { numberIn } from "../kinds/store/trace/raft/state.ts";
+import { isLocal } from "./typed.ts";
 
 /** Raise it when the state gets another shape or meaning, so that stored keyframes are made again. */
 export const stateVersion = 3;

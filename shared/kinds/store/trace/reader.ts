@@ -1,5 +1,5 @@
 /** What the store adds to the lanes: Raft's events and roles, and the cuts of cluster snapshots. */
-import type { LaneReader } from "../../../trace/lane-reader.ts";
+import type { LaneReader } from "../../../trace/reader.ts";
 import { cutsIn } from "./cuts.ts";
 import { roleSpans, startsWithLog } from "./raft/role-spans.ts";
 import { raftLabel } from "./raft/sentences.ts";

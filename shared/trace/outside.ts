@@ -1,0 +1,96 @@
+/** What the lab knows of nodes that it sees only from outside. */
+import type { TimeMs } from "../ids.ts";
+import { memoise } from "../memoise.ts";
+import { bands } from "./bands.ts";
+import { text } from "./detail.ts";
+import { listOf } from "./event-list.ts";
+import type { RecordedEvent } from "./event.ts";
+import { type History, timeOrder } from "./history.ts";
+import { isLocal } from "./typed.ts";
+
+export const isHeartbeat = ({ op, message }: RecordedEvent): boolean =>
+  op === "membership" && message !== undefined;
+
+/** Whether a cut or a pause kept the bytes of this send waiting. */
+export const isHeld = ({ type, detail }: RecordedEvent): boolean =>
+  type === "send" && detail?.["held"] === true && detail["bytes"] !== undefined;
+
+/** Any other line of a server's log. It is listed, but not drawn. */
+export const isPlainLine = ({ name, detail }: Partial<Pick<RecordedEvent, "name" | "detail">>): boolean =>
+  name === "log" && detail?.["process"] !== undefined && detail["note"] === undefined;
+
+/** Log lines and samples of a role reach the lab late, so they are never causes. */
+export const isObservation = (event: RecordedEvent): boolean => isLocal(event, "log", "role");
+
+export const isWarning = (event: RecordedEvent): boolean => isLocal(event, "misbehaved", "limited");
+
+/** Returns the events of one kind in the order of time, with those from before the part that is held. */
+export function lastingList(
+  isWanted: (event: RecordedEvent) => boolean,
+): (history: History) => readonly RecordedEvent[] {
+  const listIn = memoise((history: History) => listOf(history, isWanted));
+  return (history) => {
+    const earlier = history.lasting.filter((event) => isWanted(event) && !history.event(event.id));
+    const own = listIn(history)();
+    return earlier.length === 0 ? own : [...earlier, ...own].sort(timeOrder);
+  };
+}
+
+const blindReasons: ReadonlyMap<string | null, string> = new Map([
+  ["bypass", "nodes talk past the lab"],
+  ["unknown-sender", "the sender of some bytes is unknown"],
+  ["messages", "the recording lacks some messages"],
+  ["excerpt", "this page has only a part of the run"],
+]);
+
+const reasonOf = ({ detail }: RecordedEvent) => blindReasons.get(text(detail?.["kind"] ?? detail?.["what"]));
+
+/** Whether the event says that the lab has missed traffic between nodes. */
+export const isBlindSpot = (event: RecordedEvent): boolean =>
+  isLocal(event, "misbehaved", "limited") && reasonOf(event) !== undefined;
+
+/** The lab may search so long for a sender before it warns. */
+const lookUpMs = 1_000;
+
+const blindSpotsIn = lastingList(isBlindSpot);
+
+/** The lab stops the bytes of an unknown sender while any link into their target is cut. */
+const stopsUnknown = (history: History, from: TimeMs, to: TimeMs): boolean =>
+  bands(history).some(
+    (band) =>
+      band.kind === "partition" &&
+      band.from <= from &&
+      to <= (band.to ?? Infinity) &&
+      history.lanes.every((node) => band.cut.some((link) => link.endsWith(`>${node}`))),
+  );
+
+/**
+ * Why the recorded bytes between two moments may not be all, as a clause; null when they are. A bypass counts for the
+ * whole session, because the lab finds it late and reports it once. An unknown sender counts from its first bytes on.
+ */
+export function blindnessOf(history: History, from = -Infinity, to = Infinity): string | null {
+  const all = blindSpotsIn(history);
+  const found = all.find((event, index) => {
+    if (event.detail?.["kind"] === "bypass") return true;
+    if (event.name === "misbehaved") return event.at <= to + lookUpMs && !stopsUnknown(history, from, to);
+    const end = all
+      .slice(index)
+      .find(({ detail }) => detail?.["isOver"] === true && detail["what"] === event.detail?.["what"]);
+    return event !== end && event.at <= to && (end?.at ?? Infinity) >= from;
+  });
+  return found === undefined ? null : reasonOf(found)!;
+}
+
+/** Whether a page has left out operations before this moment. A recording has them all. */
+export const lacksOperations = (history: History, until: TimeMs): boolean =>
+  blindSpotsIn(history).some(({ at, detail }) => at <= until && detail?.["what"] === "excerpt");
+
+/** How to read a cone of real servers. It is said wherever one is shown. */
+export function coneCaveat(history: History): string {
+  const blindness = blindnessOf(history);
+  const limit =
+    blindness === null
+      ? "What clients carry from node to node is not counted."
+      : `A node may know more than that, because ${blindness}.`;
+  return `The lab sees only bytes between nodes. A chain of them means “could have known”, not “knew”. ${limit}`;
+}
