@@ -1,6 +1,6 @@
 import { useCallback, useMemo } from "react";
 import { asKey, asNodeId, type NodeId } from "../../shared/ids.ts";
-import { ownersOf } from "../../shared/kinds/readers.ts";
+import { readerFor } from "../../shared/kinds/readers.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { shownNodes, useNames } from "./nodes.ts";
 
@@ -11,7 +11,7 @@ export function useOwnersOf(model: SessionModel): (key: string) => readonly Node
   const names = useNames(shownNodes(model));
   const { cluster, replication } = model;
   return useCallback(
-    (key) => ownersOf({ cluster, replication }, names.map(asNodeId), asKey(key)),
+    (key) => readerFor(cluster).ownersOf({ replication }, names.map(asNodeId), asKey(key)),
     [cluster, replication, names],
   );
 }

@@ -1,5 +1,5 @@
 /** Everything that the cluster picture says about a node, for the eye and for screen readers. */
-import { describeLead } from "../../shared/kinds/readers.ts";
+import { readerFor } from "../../shared/kinds/readers.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import type { NodeMarks } from "../base/kind-views.ts";
 import { type ShownNode, shownNodes } from "../base/nodes.ts";
@@ -24,7 +24,7 @@ export function factsOf(
   return shownNodes(model).map((shown) => ({
     ...shown,
     doubt: doubtsAbout(model, shown.node),
-    leads: shown.status === "unreachable" ? null : describeLead(model, shown.node),
+    leads: shown.status === "unreachable" ? null : readerFor(model.cluster).describeLead(model, shown.node),
     diskFaults: diskFaults.get(shown.node) ?? [],
     holds: keys
       .map(({ key, copies, owners }) => ({ key, values: chipsOf(shown.node, copies, owners) }))

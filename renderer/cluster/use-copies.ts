@@ -3,7 +3,8 @@ import { useEffect, useMemo, useReducer } from "react";
 import { asKey, type NodeId, type TimeMs } from "../../shared/ids.ts";
 import { gapsDuring } from "../../shared/trace/gaps.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
-import { copiesAt, strongCopiesAt } from "../../shared/kinds/readers.ts";
+import { readerOf } from "../../shared/kinds/readers.ts";
+import { copiesAt } from "../../shared/trace/key-copies.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { eventsOfKey, holdingsOf } from "../../shared/trace/subjects.ts";
 import type { KeyCopies } from "../../shared/trace/versions.ts";
@@ -47,7 +48,8 @@ export function useCopies(model: SessionModel, keys: readonly string[]): readonl
   useEffect(() => (waitMs > 0 ? scheduleInWindow(waitMs, redraw) : undefined), [waitMs]);
   return found
     .map(({ key, copies }): ShownKey => {
-      const strong = copies.writes.size > 0 ? null : strongCopiesAt(history, model, asKey(key), cursor);
+      const strong =
+        copies.writes.size > 0 ? null : readerOf(history).strongCopiesAt(history, model, asKey(key), cursor);
       if (strong !== null)
         return { key, copies: strong, owners: strong.copies.map(({ node }) => node), isStrong: true };
       return {

@@ -1,6 +1,6 @@
 /** Describes the cluster in one line. */
 import { capitalised } from "../../shared/text/phrases.ts";
-import { describeSettings } from "../../shared/kinds/readers.ts";
+import { readerFor } from "../../shared/kinds/readers.ts";
 import { plural } from "../base/format.ts";
 import { kindIn } from "../base/kind-views.ts";
 import { shownNodes } from "../base/nodes.ts";
@@ -13,5 +13,6 @@ export function useClusterText(): string | null {
   const history = useLab((state) => state.history);
   if (model.cluster === null) return null;
   const kind = kindIn(history).nameIn?.(history) ?? capitalised(model.cluster.kind);
-  return [kind, plural(shownNodes(model).length, "node"), ...describeSettings(model)].join(" · ");
+  const settings = readerFor(model.cluster).describeSettings(model);
+  return [kind, plural(shownNodes(model).length, "node"), ...settings].join(" · ");
 }

@@ -16,7 +16,7 @@ import { useSteadyModel } from "../base/use-steady-model.ts";
 import { Answer, AnswerList } from "./answer-list.tsx";
 import { consequence, contextText, remedy, type WriteMode } from "./answers.ts";
 import styles from "./data-form.module.css";
-import { isStrong } from "../../shared/kinds/readers.ts";
+import { readerFor } from "../../shared/kinds/readers.ts";
 import { useRefusal } from "../base/joined.ts";
 import {
   changedCount,
@@ -35,7 +35,7 @@ export function DataForm({ form }: { readonly form: FormName }) {
   const model = modelAt(labStore.getState().history, null);
   const { node: chosen, key, value, mode, asked, quorum, operations } = useData();
   const nodes = shownNodes(model);
-  const strong = isStrong(model, key, asked.consistency);
+  const strong = readerFor(model.cluster).isStrong(model, key, asked.consistency);
   const [hasRing, hasDots] = [useFeature("ring"), useFeature("dots")];
   const replication = withReplicas(model.replication, quorum.n);
   const owners = useOwners({ ...model, replication }, key === "" || strong || !hasRing ? null : key);

@@ -4,7 +4,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { DataOperation } from "../../shared/node/types.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
-import { isStrong } from "../../shared/kinds/readers.ts";
+import { readerFor } from "../../shared/kinds/readers.ts";
 import { isSupported } from "../base/features.ts";
 import { labStore } from "../base/store.ts";
 import type { Operation, Failure, WriteMode } from "./answers.ts";
@@ -130,7 +130,8 @@ function askedFor(
 function settingsFor(op: DataOperation, key: string, hasContext: boolean) {
   const { quorum, asked, condition, operations } = useData.getState();
   if (!isSupported({ needs: ["ring"] })) return {};
-  if (!isStrong(modelAt(labStore.getState().history, null), key, asked.consistency))
+  const model = modelAt(labStore.getState().history, null);
+  if (!readerFor(model.cluster).isStrong(model, key, asked.consistency))
     return { ...quorumFor(quorum), ...askedFor(asked, op, operations) };
   if (hasContext) return { consistency: "eventual" as const };
   const version = op === "get" ? undefined : expectedVersion(condition, operations, key);

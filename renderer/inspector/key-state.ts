@@ -4,7 +4,8 @@ import type { Key, NodeId, TimeMs } from "../../shared/ids.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
 import { listed } from "../../shared/text/listed.ts";
 import type { History } from "../../shared/trace/history.ts";
-import { copiesAt, strongCopiesAt } from "../../shared/kinds/readers.ts";
+import { readerOf } from "../../shared/kinds/readers.ts";
+import { copiesAt } from "../../shared/trace/key-copies.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { type Content, contentOf, type KeyCopies } from "../../shared/trace/versions.ts";
 
@@ -28,7 +29,7 @@ export function keyState(
   owners: readonly NodeId[],
 ): KeyState {
   const stored = copiesAt(history, key, at, owners);
-  const strong = stored.writes.size > 0 ? null : strongCopiesAt(history, model, key, at);
+  const strong = stored.writes.size > 0 ? null : readerOf(history).strongCopiesAt(history, model, key, at);
   const copies = strong ?? stored;
   const toneOf = valueTones(copies);
   const holdings = copies.copies.map(({ node, versions, isUnknown }) => ({

@@ -2,7 +2,7 @@ import type { CommandName, CommandParams, CommandResults } from "../../shared/co
 import type { LabState, NodeStatus } from "../../shared/contract/state.ts";
 import { asKey, asNodeId } from "../../shared/ids.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { ownersOf } from "../../shared/kinds/readers.ts";
+import { readerFor } from "../../shared/kinds/readers.ts";
 import { modelAt } from "../../shared/trace/model.ts";
 import { isReply } from "../../shared/trace/requests.ts";
 import { eventsOfRequest } from "../../shared/trace/subjects.ts";
@@ -60,7 +60,8 @@ export const guide: Guide = {
   },
   ownersOf(key) {
     const nodes = guide.lab().nodes.map(({ id }) => asNodeId(id));
-    const owners = ownersOf(modelAt(labStore.getState().history, null), nodes, asKey(key));
+    const model = modelAt(labStore.getState().history, null);
+    const owners = readerFor(model.cluster).ownersOf(model, nodes, asKey(key));
     return owners.filter((node) => runningNodes(guide.lab()).includes(node));
   },
   show(...selected) {

@@ -55,6 +55,14 @@ export function isJoined({ lab, lasting }: History): boolean {
 
 export const isStore = ({ kind }: Cluster): boolean => kind === defaultCluster.kind;
 
+/**
+ * The entry of an index (../kinds) for a cluster. That of the default kind has the kind's name. Any other has the name of
+ * a feature, because an algorithm or a system names its kind itself.
+ */
+export function entryFor<Entry>(index: Readonly<Record<string, Entry>>, cluster: Cluster): Entry | undefined {
+  return index[isStore(cluster) ? cluster.kind : (cluster.features.find((name) => name in index) ?? "")];
+}
+
 /** The nodes in the order of the algorithm's file or scenario, which may put a coordinator first. */
 export function inOwnOrder<Node extends string>({ lab, lasting }: History, nodes: readonly Node[]): Node[] {
   const named = texts((lasting[0] ?? lab[0])?.detail?.["nodes"]);

@@ -1,8 +1,10 @@
 /** The excerpt of a long run for its page: the events of the proof, and as much of the time around them as is small. */
 import type { TimeMs } from "../ids.ts";
 import { text } from "./detail.ts";
-import { labLane, type RecordedEvent } from "./event.ts";
-import { isOfSystem, marksOf } from "../kinds/system/trace/excerpt.ts";
+import { type Detail, labLane, type RecordedEvent } from "./event.ts";
+import { clusterOf, startsCluster } from "./cluster.ts";
+import { timeOrder } from "./history.ts";
+import { readerFor } from "../kinds/readers.ts";
 
 /** A page with so many events, or as many characters of bodies and logs, opens at once. */
 export const excerptEventsMax = 40_000;
@@ -20,8 +22,8 @@ const isSetting = ({ node, type, name }: RecordedEvent): boolean =>
 
 /**
  * Returns `events` itself when they are few. Otherwise it returns those that are nearest in time to the events with
- * these ids, or to the end. Each message and each request is kept whole. The events keep their ids. For real
- * servers, "limited" events say where something is left out.
+ * these ids, or to the end. Each message and each request is kept whole. The events keep their ids. Where the lab
+ * sees only bytes, "limited" events say where something is left out, so that no reader takes it for silence.
  */
 export function excerptOf(
   events: readonly RecordedEvent[],
@@ -47,7 +49,8 @@ export function excerptOf(
   const subjects = new Set(events.filter(isNear).flatMap((event) => subjectOf(event) ?? []));
   const isKept = (event: RecordedEvent, index: number) =>
     isSetting(event) || isNear(event, index) || subjects.has(subjectOf(event)!);
-  if (!isOfSystem(events)) return events.filter(isKept);
+  const first = events.find(startsCluster);
+  if (readerFor(first ? clusterOf(first) : null).seesInside) return events.filter(isKept);
   // There is at most one gap between two steps.
   const gaps = Map.groupBy(
     events.filter((event, index) => !isKept(event, index)),
@@ -55,4 +58,38 @@ export function excerptOf(
   );
   const marks = marksOf(gaps.values());
   return events.flatMap((event, index) => (isKept(event, index) ? event : (marks.get(event.id) ?? [])));
+}
+
+const what = "excerpt";
+const begins = {
+  what,
+  text: "This page leaves out events from here on. session.lightcone has them.",
+} as const;
+const ends = { what, text: "This page has left out events until here.", isOver: true } as const;
+
+function markAt({ id, node, life, seq, at }: RecordedEvent, detail: Detail) {
+  return {
+    id,
+    node,
+    life,
+    seq,
+    at,
+    type: "local",
+    op: "internal",
+    name: "limited",
+    clock: null,
+    detail,
+  } as const;
+}
+
+/**
+ * `gaps`: for each stretch of time, the events that are left out. The marks take the places of its first and its last
+ * event, and are returned by their ids. A gap of one event lasts until the end of the next gap.
+ */
+function marksOf(gaps: Iterable<readonly RecordedEvent[]>): ReadonlyMap<number, RecordedEvent> {
+  const marks = [...gaps].flatMap((gap): RecordedEvent[] => {
+    const inTime = gap.toSorted(timeOrder);
+    return [markAt(inTime.at(-1)!, ends), markAt(inTime[0]!, begins)];
+  });
+  return new Map(marks.map((mark) => [mark.id, mark]));
 }

@@ -15,7 +15,6 @@
  */
 import type { MessageId, NodeId, TimeMs } from "../ids.ts";
 import { labLane, type Operation, type RecordedEvent } from "./event.ts";
-import type { Keyframe } from "./keyframes.ts";
 
 /** What is known about a session before all of its events have been read. */
 export interface Opening {
@@ -421,4 +420,13 @@ export class Following {
     this.#end = size - earlier;
     for (let index = after; index < size; index++) this.#follower.later(all[index]!);
   }
+}
+
+export interface Keyframe {
+  /** A reader that has all events from this id on can continue from here. */
+  readonly from: number;
+  /** The last event in the state, in the order of time. */
+  readonly after: Pick<RecordedEvent, "at" | "id">;
+  /** Only ./state.ts knows its fields. */
+  readonly state: object;
 }

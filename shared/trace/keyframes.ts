@@ -2,65 +2,27 @@
  * Keyframes: states of a session that are kept while it is recorded. A window that opens late begins with the newest
  * one, and then reads the past piece by piece.
  *
- * A keyframe is the state of the cluster (kinds/state.ts) after every event up to a moment. Events arrive nearly in the order
+ * A keyframe is the state of the cluster (state.ts) after every event up to a moment. Events arrive nearly in the order
  * of time, so the newest ones are held back until their order is certain. To continue from a keyframe, a reader needs
  * all events from the keyframe's id on.
  */
 import type { NodeId, TimeMs } from "../ids.ts";
-import { isVerdict } from "../kinds/algorithm/trace/verdicts.ts";
 import { startsCluster } from "./cluster.ts";
 import { labLane, type Operation, type RecordedEvent } from "./event.ts";
 import { changesFaults } from "./faults.ts";
-import { insertSorted, lowerBound, type Opening, timeOrder } from "./history.ts";
-import { emptyState, fold, lastingSubjectOf, nestedMaps, type State } from "./state.ts";
+import { insertSorted, type Keyframe, lowerBound, type Opening, timeOrder } from "./history.ts";
+import { copyOf, emptyState, fold, lastingSubjectOf, pack, type State } from "./state.ts";
 import { isCut } from "./mismatch.ts";
 import { isBlindSpot } from "./outside.ts";
 import { isDown, turnOf } from "./processes.ts";
 import { isProof } from "./proof.ts";
-
-export interface Keyframe {
-  /** A reader that has all events from this id on can continue from here. */
-  readonly from: number;
-  /** The last event in the state, in the order of time. */
-  readonly after: Pick<RecordedEvent, "at" | "id">;
-  readonly state: PackedState;
-}
+import { isLab } from "./typed.ts";
 
 /** The state that comes with a piece of a session. */
 export interface PieceStart {
   readonly keyframe: Keyframe;
   /** Only with a piece that a reader can begin with: the newest one, and the one around a moment. */
   readonly opening: Opening | null;
-}
-
-/** Maps become lists of pairs, because names chosen by users must not become names of fields. */
-type Packed<Value> =
-  Value extends ReadonlyMap<infer Key, infer Inner> ? readonly (readonly [Key, Packed<Inner>])[] : Value;
-export type PackedState = { readonly [Name in keyof State]: Packed<State[Name]> };
-type Fields = Record<keyof State, unknown>;
-type Pairs = readonly (readonly [unknown, unknown])[];
-
-function mapFields(state: Fields, change: (value: unknown, name: keyof State) => unknown): Fields {
-  const changed = { ...state };
-  for (const name of Object.keys(state) as (keyof State)[]) changed[name] = change(state[name], name);
-  return changed;
-}
-
-const copied = (value: unknown): unknown =>
-  value instanceof Map ? new Map(value) : Array.isArray(value) ? value.slice() : value;
-const packed = (value: unknown): unknown =>
-  value instanceof Map ? Array.from(value, ([key, inner]) => [key, packed(inner)]) : copied(value);
-
-export const copyOf = (state: State): State => mapFields(state, copied) as State;
-const pack = (state: State): PackedState => mapFields(state, packed) as PackedState;
-
-export function unpack(state: PackedState): State {
-  const empty = emptyState();
-  return mapFields(state, (value, name) => {
-    if (!(empty[name] instanceof Map)) return copied(value);
-    const isNested = nestedMaps.includes(name);
-    return new Map((value as Pairs).map(([key, inner]) => [key, isNested ? new Map(inner as Pairs) : inner]));
-  }) as State;
 }
 
 /** An event may be recorded up to this long after a later one. */
@@ -195,7 +157,7 @@ class Summary {
       startsCluster(event) ||
       changesFaults(event) ||
       isCut(event) ||
-      isVerdict(event) ||
+      isLab(event, "property-broken", "property-held") ||
       isProof(event) ||
       isBlindSpot(event)
     )

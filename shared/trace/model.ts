@@ -18,8 +18,16 @@ import type { DataOperation } from "../node/types.ts";
 import type { RecordedEvent } from "./event.ts";
 import { Following, type History, insertSorted, joined, lowerBound, timeOrder } from "./history.ts";
 import { type ModelNode, type OperationCounts, rateWindowMs } from "./fold.ts";
-import { copyOf, unpack } from "./keyframes.ts";
-import { emptyState, fold, modelOf, type SessionModel, type State } from "./state.ts";
+import {
+  copyOf,
+  emptyState,
+  fold,
+  modelOf,
+  packedIn,
+  type SessionModel,
+  type State,
+  unpack,
+} from "./state.ts";
 
 export type { SessionModel };
 
@@ -97,9 +105,10 @@ class Folding {
     const { keyframes } = this.#history;
     // States that were folded without the first keyframe began with nothing.
     if (this.#keyframes === 0 && keyframes.length > 0) [this.#checkpoints, this.#tip] = [[], null];
-    for (const { after, state } of keyframes.slice(this.#keyframes)) {
-      const events = lowerBound(this.#order, (event) => timeOrder(event, after) <= 0);
-      insertSorted(this.#checkpoints, { events, state: unpack(state) }, (a, b) => a.events - b.events);
+    for (const keyframe of keyframes.slice(this.#keyframes)) {
+      const events = lowerBound(this.#order, (event) => timeOrder(event, keyframe.after) <= 0);
+      const state = unpack(packedIn(keyframe));
+      insertSorted(this.#checkpoints, { events, state }, (a, b) => a.events - b.events);
     }
     this.#keyframes = keyframes.length;
   }

@@ -1,4 +1,7 @@
-/** What the lab knows of nodes that it sees only from outside. */
+/**
+ * What the lab knows of nodes that it sees only from outside, and where it has missed their traffic. A chain of delivered
+ * bytes may carry nothing, but without such a chain nothing can have passed, unless the lab was blind.
+ */
 import type { TimeMs } from "../ids.ts";
 import { memoise } from "../memoise.ts";
 import { bands } from "./bands.ts";
@@ -15,7 +18,7 @@ export const isHeartbeat = ({ op, message }: RecordedEvent): boolean =>
 export const isHeld = ({ type, detail }: RecordedEvent): boolean =>
   type === "send" && detail?.["held"] === true && detail["bytes"] !== undefined;
 
-/** Any other line of a server's log. It is listed, but not drawn. */
+/** A line of a server's log that the system file has not chosen. It is listed, but not drawn. */
 export const isPlainLine = ({ name, detail }: Partial<Pick<RecordedEvent, "name" | "detail">>): boolean =>
   name === "log" && detail?.["process"] !== undefined && detail["note"] === undefined;
 

@@ -1,7 +1,10 @@
-/** What a kind of node adds to the lanes of the timeline. kinds/lanes.ts lists the readers. */
-import type { NodeId, TimeMs } from "../ids.ts";
+/** How the events of one kind of node are read. Each kind fills this in, and ../kinds/readers.ts picks the session's. */
+import type { Key, NodeId, TimeMs } from "../ids.ts";
 import type { RecordedEvent } from "./event.ts";
 import type { History } from "./history.ts";
+import type { SessionModel } from "./state.ts";
+import { type KeyCopies, type KeyVersions, orderedVersionsAt } from "./versions.ts";
+import { reasonOf } from "./words.ts";
 
 /** A span of time in which a node has a role. A leader's is drawn filled, and any other dashed. */
 interface Role {
@@ -21,12 +24,84 @@ export interface Cut {
   readonly precedesMessage: (event: RecordedEvent) => boolean;
 }
 
-/** Every reader is asked in every session, and answers only for the events that it knows. */
-export interface LaneReader {
-  /** The words beside an event's sign; null when its name says enough. */
-  label?(event: RecordedEvent): string | null;
-  roles?(history: History, node: NodeId): Role[];
-  cuts?(history: History): Cut[];
+export interface TraceReader {
+  /** False when the lab sees only the bytes between nodes. An order then says what they could have known (./outside.ts). */
+  readonly seesInside: boolean;
+  /** False when the host records a node's events. They then have no clock, and a start does not say what the node kept. */
+  readonly reportsItself: boolean;
+  /** `before` is the event before it in its lane. */
+  beginsStep(event: RecordedEvent, before: RecordedEvent): boolean;
+  /** Takes an end of a message (./data-messages.ts). */
+  carriesData(end: RecordedEvent): boolean;
+
+  /**
+   * Null when the general sentence is enough. For a message it follows the general one, unless the lab does not see
+   * inside: then it is the whole sentence, for any event.
+   */
+  sentence(event: RecordedEvent, history: History): string | null;
+  /**
+   * A few words for an event or a message on a node's lane, in the terms of the user's code; null when it has none. `most`:
+   * the letters that the body of a message may take. Absent when the general words for keys and values fit the kind.
+   */
+  readonly words?: (history: History, event: RecordedEvent, most: number) => string | null;
+  /** The words beside an event's sign, for a kind without `words`. Null when its name says enough. */
+  label(event: RecordedEvent): string | null;
+  /** A message in one word. */
+  messageName(send: RecordedEvent): string;
+  /** Why a message was lost, as a clause. */
+  lossReason(lost: RecordedEvent): string;
+  /** The messages with which a node refuses a request, each with the reason as a clause. */
+  readonly refusals: ReadonlyMap<string, string>;
+
+  roles(history: History, node: NodeId): Role[];
+  cuts(history: History): Cut[];
   /** What the node that started at this moment found on its disk, apart from keys. */
-  kept?(history: History, node: NodeId, at: TimeMs): string | null;
+  kept(history: History, node: NodeId, at: TimeMs): string | null;
+
+  /** Null means the end of the history. */
+  versionsAt(history: History, key: Key, at: TimeMs | null): KeyVersions;
+  /** The copies of a key that a consensus protocol keeps; null for any other key. `model` is that of the moment `at`. */
+  strongCopiesAt(history: History, model: SessionModel, key: Key, at: TimeMs | null): KeyCopies | null;
+  /** Whether a request for the key goes through a consensus protocol. With an empty `consistency`, the cluster decides. */
+  isStrong(model: SessionModel, key: string, consistency: string): boolean;
+  /** The nodes that should have a key. */
+  ownersOf(model: Pick<SessionModel, "replication">, nodes: readonly NodeId[], key: Key): readonly NodeId[];
+  /** "leader" or "leads groups 0, 2"; null for a node that leads nothing. */
+  describeLead(model: SessionModel, node: NodeId): string | null;
+  /** The settings that a person needs to know first. */
+  describeSettings(model: SessionModel): string[];
+  /** Brings the indexes up to date that only this kind has. */
+  updateIndexes(history: History): void;
 }
+
+/** For a kind that has only the common events. */
+export const plainReader: TraceReader = {
+  seesInside: true,
+  reportsItself: true,
+  beginsStep: (event, before) =>
+    event.type === "receive" ||
+    event.name === "request" ||
+    event.name === "start" ||
+    event.at !== before.at ||
+    event.life !== before.life,
+  carriesData: ({ op }) => op !== "membership",
+  sentence: () => null,
+  label: () => null,
+  messageName: ({ name }) => name,
+  lossReason: reasonOf,
+  refusals: new Map(),
+  roles: () => [],
+  cuts: () => [],
+  kept: () => null,
+  versionsAt: orderedVersionsAt,
+  strongCopiesAt: () => null,
+  isStrong: () => false,
+  ownersOf: (_model, nodes) => nodes,
+  describeLead: () => null,
+  // Those that are switched off, and the links.
+  describeSettings: ({ cluster }) =>
+    Object.entries(cluster?.settings ?? {}).flatMap(([name, is]) =>
+      is === false ? `${name} off` : name === "links" && typeof is === "string" ? `${is} links` : [],
+    ),
+  updateIndexes: () => undefined,
+};

@@ -5,7 +5,7 @@ import type { RecordedEvent } from "./event.ts";
 import { listed } from "../text/listed.ts";
 import type { History } from "./history.ts";
 import { isWritten } from "./imported.ts";
-import { ownSentence } from "../kinds/readers.ts";
+import { readerOf } from "../kinds/readers.ts";
 import { labSentence } from "./lab-sentences.ts";
 import { isSimulatedLab } from "./simulated.ts";
 import { duration } from "../text/time.ts";
@@ -13,9 +13,8 @@ import { gapOf, gapSentence, hiddenEnd } from "./gaps.ts";
 import { isRestated } from "./present.ts";
 import { isSketched, sketchSentence } from "./sketched.ts";
 import { versionOf } from "./versions.ts";
+import { reasonOf } from "./words.ts";
 import { writtenSentence } from "./written.ts";
-import { runsSystem } from "../kinds/system/trace/session.ts";
-import { systemSentence } from "../kinds/system/trace/sentences.ts";
 
 export { stepText } from "./lab-sentences.ts";
 
@@ -24,13 +23,14 @@ export function sentenceOf(event: RecordedEvent, history: History): string {
   if (isWritten(event)) return writtenSentence(event, history);
   const gap = event.op === "lab" && event.name === "gap" ? gapOf(history, event) : undefined;
   if (gap !== undefined) return gapSentence(gap);
-  const observed = runsSystem(history) ? systemSentence(event, history) : null;
+  const reader = readerOf(history);
+  const observed = reader.seesInside ? null : reader.sentence(event, history);
   if (observed !== null) return observed;
   if (event.op === "lab") return labSentence(event, isSimulatedLab(history));
   const about = event.key === undefined ? "" : ` for key ${event.key}`;
   const peer = event.peer ?? "a node not yet known";
   const explained = (sentence: string) =>
-    `${sentence} ${ownSentence(event, history) ?? payloadSentence(event)}`.trimEnd();
+    `${sentence} ${reader.sentence(event, history) ?? payloadSentence(event)}`.trimEnd();
   switch (event.type) {
     case "send":
       return explained(`${event.node} sent ${event.name}${about} to ${peer}${fateOf(event, history)}.`);
@@ -41,20 +41,10 @@ export function sentenceOf(event: RecordedEvent, history: History): string {
     case "lost":
       return `${event.name}${about} from ${event.node} to ${peer} was lost: ${reasonOf(event)}.`;
     case "local":
-      return `${isRestated(event) ? "At an earlier time, which is not recorded: " : ""}${ownSentence(event, history) ?? localSentence(event)}`;
+      return `${isRestated(event) ? "At an earlier time, which is not recorded: " : ""}${reader.sentence(event, history) ?? localSentence(event)}`;
     default:
       return event.type satisfies never;
   }
-}
-
-export function reasonOf(event: RecordedEvent): string {
-  const reason = text(event.detail?.["reason"]);
-  if (reason === "blocked") return "the link was cut";
-  if (reason === "loss") return "the link drops a share of its messages";
-  if (reason === "rule") return "a message rule dropped it";
-  if (reason === "hand") return "it was dropped by hand";
-  if (reason === "unreachable") return "nobody answered at the other end";
-  return reason ?? "for a reason nobody recorded";
 }
 
 function fateOf(send: RecordedEvent, history: History): string {

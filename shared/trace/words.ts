@@ -30,3 +30,13 @@ const lettersMax = 160;
 
 export const cut = (phrase: string): string =>
   phrase.length > lettersMax ? `${phrase.slice(0, lettersMax).toWellFormed()}…` : phrase;
+
+export function reasonOf(event: RecordedEvent): string {
+  const reason = text(event.detail?.["reason"]);
+  if (reason === "blocked") return "the link was cut";
+  if (reason === "loss") return "the link drops a share of its messages";
+  if (reason === "rule") return "a message rule dropped it";
+  if (reason === "hand") return "it was dropped by hand";
+  if (reason === "unreachable") return "nobody answered at the other end";
+  return reason ?? "for a reason nobody recorded";
+}

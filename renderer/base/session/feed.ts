@@ -1,7 +1,7 @@
 import type { TimeMs } from "../../../shared/ids.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
-import type { Opening } from "../../../shared/trace/history.ts";
-import type { Keyframe, PieceStart } from "../../../shared/trace/keyframes.ts";
+import type { Keyframe, Opening } from "../../../shared/trace/history.ts";
+import type { PieceStart } from "../../../shared/trace/keyframes.ts";
 
 /** Receives the events of a feed. */
 export interface FeedSink {

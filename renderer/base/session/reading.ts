@@ -1,9 +1,9 @@
 import type { LabConnection } from "../../../shared/contract/contract.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
-import { type History, lowerBound, type Opening } from "../../../shared/trace/history.ts";
-import type { Keyframe, PieceStart } from "../../../shared/trace/keyframes.ts";
-import { updateOwnIndexes } from "../../../shared/kinds/readers.ts";
+import { type History, type Keyframe, lowerBound, type Opening } from "../../../shared/trace/history.ts";
+import type { PieceStart } from "../../../shared/trace/keyframes.ts";
+import { readerOf } from "../../../shared/kinds/readers.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
 import { holdingsOf } from "../../../shared/trace/subjects.ts";
 import type { FeedSink, FeedSource, SessionFeed } from "./feed.ts";
@@ -184,7 +184,7 @@ const indexings = ({ causality, dataCausality, history }: ReturnType<typeof empt
   () => dataCausality.catchUp(),
   () => causality.catchUp(),
   () => holdingsOf(history),
-  () => updateOwnIndexes(history),
+  () => readerOf(history).updateIndexes(history),
 ];
 
 function indexed(events: ReturnType<typeof emptyHistory>): void {

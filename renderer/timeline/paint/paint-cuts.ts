@@ -1,9 +1,9 @@
 /** Paints cuts, such as those of cluster snapshots: a line that crosses every lane where that node cut. */
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
-import { ownLanes } from "../../../shared/trace/kinds/lanes.ts";
 import type { Cut } from "../../../shared/trace/reader.ts";
 import { pxAt } from "../navigation/view.ts";
 import type { Picture } from "./picture.ts";
+import { readerOf } from "../../../shared/kinds/readers.ts";
 
 interface Crossing {
   readonly x: number;
@@ -23,7 +23,7 @@ export function paintCuts(picture: Picture): void {
   ctx.textAlign = "left";
   ctx.textBaseline = "top";
   let free = layout.gutter;
-  for (const cut of ownLanes.cuts(history)) {
+  for (const cut of readerOf(history).cuts(history)) {
     const crossings = crossingsOf(picture, cut);
     ctx.beginPath();
     for (const [index, { x, y, isJoined }] of crossings.entries()) {

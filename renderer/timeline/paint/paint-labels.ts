@@ -6,7 +6,6 @@ import type { NodeId } from "../../../shared/ids.ts";
 import { numbers, text } from "../../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { failureOf, isExtraEnd, isWritten } from "../../../shared/trace/imported.ts";
-import { ownLanes } from "../../../shared/trace/kinds/lanes.ts";
 import { isPresent, isRestated } from "../../../shared/trace/present.ts";
 import { isRequest } from "../../../shared/trace/requests.ts";
 import { valuesFound } from "../../../shared/trace/sentences.ts";
@@ -27,6 +26,7 @@ import { programText } from "../../../shared/kinds/program/trace/words.ts";
 import { runsSystem } from "../../../shared/kinds/system/trace/session.ts";
 import { systemText } from "../../../shared/kinds/system/trace/words.ts";
 import type { Picture } from "./picture.ts";
+import { readerFor, readerOf } from "../../../shared/kinds/readers.ts";
 
 export interface ClockPart {
   readonly text: string;
@@ -85,7 +85,7 @@ export function shortName(event: RecordedEvent, history?: History): string {
   }
   const error = name === "reply" ? text(detail?.["error"]) : null;
   if (error !== null) return `reply ✕ ${error.replaceAll("_", " ")}`;
-  const own = ownLanes.label(event);
+  const own = (history ? readerOf(history) : readerFor(null)).label(event);
   if (own !== null) return own;
   const found = valuesFound(event);
   if (found !== null) return `reply ${found.length === 0 ? "nothing" : shortened(found.join(" | "))}`;
@@ -197,7 +197,7 @@ function notchesIn(picture: Picture, row: Row): readonly Notch[] {
       text:
         runsProgram(history) || runsSystem(history)
           ? "restarted"
-          : notchText(band, ownLanes.kept(history, row.node, band.from)),
+          : notchText(band, readerOf(history).kept(history, row.node, band.from)),
       left: pxOfTime(picture, row.node, band.from) + tokens.size * 0.77,
       tone: band.clock === "restored" ? "ok" : "warning",
     }));

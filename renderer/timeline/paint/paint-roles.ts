@@ -1,8 +1,8 @@
 /** Paints the roles of a node, such as leader or candidate, as ribbons along its lane. */
-import { ownLanes } from "../../../shared/trace/kinds/lanes.ts";
 import type { Row } from "../lanes/layout.ts";
 import { pxOfTime } from "./paint-lanes.ts";
 import type { Picture } from "./picture.ts";
+import { readerOf } from "../../../shared/kinds/readers.ts";
 
 interface Ribbon {
   readonly left: number;
@@ -15,7 +15,7 @@ interface Ribbon {
 /** The ribbons of a lane that are in view. Those of a leader come first, so that their words get room. */
 export function ribbonsIn(picture: Picture, { node }: Row): Ribbon[] {
   const { history, layout, now } = picture;
-  const ribbons = ownLanes
+  const ribbons = readerOf(history)
     .roles(history, node)
     .flatMap(({ text, isLeader, isRivalled = false, from, to }) => {
       if (from > now) return [];

@@ -5,7 +5,7 @@ import type { RecordedEvent } from "../../trace/event.ts";
 import type { History } from "../../trace/history.ts";
 import { failureOf } from "../../trace/imported.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
-import { reasonOf } from "../../trace/sentences.ts";
+import { reasonOf } from "../../trace/words.ts";
 import { operationName, withKey } from "./labels.ts";
 
 export interface RequestEnd {

@@ -3,7 +3,7 @@ import type { Key, NodeId, RequestId, TimeMs } from "../../ids.ts";
 import { text } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { type History, lowerBound, timeOrder } from "../../trace/history.ts";
-import { versionsAt } from "../../kinds/readers.ts";
+import { readerOf } from "../../kinds/readers.ts";
 import { requestOf } from "../../trace/requests.ts";
 import { contentOf, copiesOf, versionOf } from "../../trace/versions.ts";
 import { tonesInTurn, valueTones } from "./tones.ts";
@@ -50,7 +50,7 @@ export function storedValues(
   until: TimeMs | null,
   newFrom: RecordedEvent | null,
 ): Values {
-  const past = versionsAt(history, key, until);
+  const past = readerOf(history).versionsAt(history, key, until);
   const copies = copiesOf(past, []);
   const writes = [...copies.writes.values()].sort((a, b) => a.at - b.at);
   const isNew = ({ request }: (typeof writes)[number]) => (request ?? 0) > newFrom!.id;

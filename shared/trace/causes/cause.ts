@@ -1,7 +1,6 @@
 /** Names in one sentence what made a request fail: "node-4 was cut off." */
 import { listed } from "../../text/listed.ts";
 import { type Band, bands } from "../bands.ts";
-import { clusterIn, isStore } from "../cluster.ts";
 import { text } from "../detail.ts";
 import type { RecordedEvent } from "../event.ts";
 import { faultsOfNode } from "../faults.ts";
@@ -9,6 +8,7 @@ import { hiddenEnd } from "../gaps.ts";
 import { type History, naturalOrder } from "../history.ts";
 import { smallerSide } from "../network.ts";
 import type { Sentence } from "./explanation.ts";
+import { readerOf } from "../../kinds/readers.ts";
 
 /** With more causes than this, the sentence would be a list. The chain below it has them all. */
 const namedMax = 3;
@@ -90,7 +90,8 @@ function fateClause(history: History, event: RecordedEvent, reply: RecordedEvent
     return `${node} believed that ${text(detail?.["about"])} ${status === "left" ? "had left" : `was ${status}`}`;
   }
   if (type === "local" || hiddenEnd(history, event) !== null) return null;
-  if (name === "STALE" && isStore(clusterIn(history))) return "the ring had changed";
+  const refusal = readerOf(history).refusals.get(name);
+  if (refusal !== undefined) return refusal;
   if (type === "lost") return `the message from ${node} to ${peer} was lost`;
   if (type === "send") return `the message from ${node} to ${peer} did not arrive`;
   return event.at > reply.at ? `the message from ${peer} to ${node} took too long` : `${node} did not answer`;

@@ -5,13 +5,13 @@ import type { RecordedEvent } from "../event.ts";
 import { describeGaps, gapsBetween } from "../gaps.ts";
 import type { History } from "../history.ts";
 import { isWritten } from "../imported.ts";
-import { copiesAt } from "../../kinds/readers.ts";
+import { copiesAt } from "../key-copies.ts";
 import { modelAt } from "../model.ts";
 import { blindnessOf, coneCaveat, isObservation } from "../outside.ts";
 import { laneName } from "../sketched.ts";
 import { whyApart } from "./apart.ts";
 import { guessesAmong, surestWay } from "./guesses.ts";
-import { runsSystem } from "../../kinds/system/trace/session.ts";
+import { readerOf } from "../../kinds/readers.ts";
 
 export interface Named {
   readonly event: RecordedEvent;
@@ -45,7 +45,8 @@ export function describePair(
       sentence: `${laneName(history, a.event.node)} did both in one step.`,
       caveat: null,
     };
-  if (runsSystem(history)) return describeServers(history, shown === "after" ? [b, a] : [a, b], shown);
+  if (!readerOf(history).seesInside)
+    return describeServers(history, shown === "after" ? [b, a] : [a, b], shown);
   if (shown !== "concurrent") return describeOrder(history, causality, shown === "before" ? [a, b] : [b, a]);
   const gaps = gapsBetween(history, a.event, b.event);
   if (gaps.length > 0)

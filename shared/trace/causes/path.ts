@@ -22,8 +22,7 @@ import { isTimed } from "../times.ts";
 import { writtenText } from "../written.ts";
 import { type Explanation, type Inquiry, placeOf, say, type Sentence } from "./explanation.ts";
 import { guessesAmong, surestWay } from "./guesses.ts";
-import { runsSystem } from "../../kinds/system/trace/session.ts";
-import { systemText } from "../../kinds/system/trace/words.ts";
+import { readerOf } from "../../kinds/readers.ts";
 
 interface Hop {
   readonly send: RecordedEvent;
@@ -107,14 +106,15 @@ export function explainPath(
       ? `Both are in the lane of ${lanes[0]}, so it takes no message.`
       : `${path} takes ${plural(hops.length, "message")}${dataOrder === null || links !== null ? "" : " with data"}: ${lanes.join(" → ")}.`;
   const [first, last] = [nounOf(history, from), nounOf(history, to)];
-  const verdict = runsSystem(history)
+  const { seesInside } = readerOf(history);
+  const verdict = !seesInside
     ? `Yes: ${last} could have known of ${first}.`
     : guesses.length === 0
       ? `Yes: ${first} happened before ${last}.`
       : `Only if the import has guessed right: the file does not prove that ${first} happened before ${last}.`;
   return {
     question,
-    answer: `${verdict} ${way}${runsSystem(history) ? ` ${coneCaveat(history)}` : ""}`,
+    answer: `${verdict} ${way}${seesInside ? "" : ` ${coneCaveat(history)}`}`,
     sentences: [
       ...(hops[0]?.send.id === from.id ? [] : [inquiry.tell(from)]),
       ...hops.map((hop) => hopSentence(history, hop)),
@@ -138,7 +138,8 @@ function nounOf(history: History, event: RecordedEvent): string {
   const [name, node] = [nameOf(history, event), laneName(history, event.node)];
   if (isWritten(event)) return `${name} at ${node}`;
   if (type !== "local") return `the ${nouns.get(type)} of ${name} at ${node}`;
-  if (runsSystem(history)) return `“${systemText(history, event)}” at ${node}`;
+  const { seesInside, words } = readerOf(history);
+  if (!seesInside) return `“${words?.(history, event, Infinity) ?? name}” at ${node}`;
   if (name === "request" && key !== undefined) return `the ${op} of ${key} at ${node}`;
   if (name === "stored" && key !== undefined) return `the storing of ${key} at ${node}`;
   return `the ${name === "reply" ? "answer" : "event"} at ${node}`;
@@ -157,7 +158,7 @@ function hopSentence(history: History, { send, receive }: Hop): Sentence {
   const text =
     isWritten(send) && send.name !== receive.name
       ? `From ${nounOf(history, send)}, ${guessedMessage(receive) === null ? "a" : "a guessed"} message led to ${nounOf(history, receive)}${delay}.`
-      : `${from} sent ${nameOf(history, send)}${send.key === undefined ? "" : ` for key ${send.key}`}, and ${runsSystem(history) ? `the lab delivered it to ${to}` : `${to} received it`}${delay}.`;
+      : `${from} sent ${nameOf(history, send)}${send.key === undefined ? "" : ` for key ${send.key}`}, and ${readerOf(history).seesInside ? `${to} received it` : `the lab delivered it to ${to}`}${delay}.`;
   return say(text, send, receive);
 }
 
@@ -180,8 +181,9 @@ function noPath(
       answer: `Not known: no recorded path leads from one to the other, but ${describeGaps(gaps)} may hide one.`,
       sentences: [...both, ...gaps.map((gap) => ({ words: gapSentence(gap), events: [gap.event] }))],
     };
+  const { seesInside } = readerOf(history);
   const blindness = blindnessOf(history, Math.min(a.at, b.at), Math.max(a.at, b.at));
-  if (blindness !== null && runsSystem(history))
+  if (blindness !== null && !seesInside)
     return {
       answer: `Not known: no recorded bytes lead from one to the other, but ${blindness}.`,
       sentences: both,
@@ -207,7 +209,7 @@ function noPath(
     );
   };
   return {
-    answer: runsSystem(history) ? `${answer} ${coneCaveat(history)}` : answer,
+    answer: seesInside ? answer : `${answer} ${coneCaveat(history)}`,
     sentences: [...both, unknownTo(a, b), unknownTo(b, a)],
   };
 }

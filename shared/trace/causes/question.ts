@@ -1,6 +1,6 @@
 /** A question about an event. Its answer is worked out only when somebody asks for it. */
 import type { RecordedEvent } from "../event.ts";
-import type { Explanation } from "./explanation.ts";
+import type { Explanation, Inquiry } from "./explanation.ts";
 
 export const questionTitles = {
   conflict: "Why is there a conflict?",
@@ -19,4 +19,14 @@ export interface Question {
   readonly kind: keyof typeof questionTitles;
   readonly event: RecordedEvent;
   readonly explain: () => Explanation;
+}
+
+/** What one kind of node can explain. ../../kinds/questions.ts picks the session's. */
+export interface Explainer {
+  /** Those about requests and values. The most pressing one comes first. */
+  readonly questions: (inquiry: Inquiry, event: RecordedEvent) => Question[];
+  /** Names what an event finds, so that what several nodes report is listed once. By default, only a proof finds something. */
+  readonly findingOf?: (inquiry: Inquiry, event: RecordedEvent) => string | null;
+  /** Explains a node's event about which there is no question, where its direct causes are not known. */
+  readonly explainAny?: (inquiry: Inquiry, event: RecordedEvent) => Explanation;
 }

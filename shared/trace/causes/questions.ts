@@ -1,14 +1,15 @@
 /** The questions that can be asked about an event, and the events of a session that call for an explanation. */
 import type { RecordedEvent } from "../event.ts";
 import { failureOf } from "../imported.ts";
-import { ownFinding, ownQuestions } from "../../kinds/questions.ts";
-import { reasonOf } from "../sentences.ts";
+import { explainerOf } from "../../kinds/questions.ts";
+import { reasonOf } from "../words.ts";
 import { causeOf } from "./cause.ts";
 import { type Explanation, type Inquiry, withGaps } from "./explanation.ts";
 import { explainFailure } from "./failure.ts";
 import { hindranceOf } from "./hindrance.ts";
 import type { Question } from "./question.ts";
-import { runsSystem } from "../../kinds/system/trace/session.ts";
+import { isProof } from "../proof.ts";
+import { readerOf } from "../../kinds/readers.ts";
 
 /** The most pressing question comes first. A request has the questions of its reply. */
 export const questionsAbout = (inquiry: Inquiry, event: RecordedEvent): Question[] =>
@@ -20,9 +21,9 @@ export const questionsAbout = (inquiry: Inquiry, event: RecordedEvent): Question
 function questionsOf(inquiry: Inquiry, event: RecordedEvent): Question[] {
   const ask = (kind: Question["kind"], explain: () => Explanation): Question[] => [{ kind, event, explain }];
   if (failureOf(event) !== null) return ask("failed request", () => explainFailure(inquiry, event));
-  if (event.type === "lost" && !runsSystem(inquiry.history))
+  if (event.type === "lost" && readerOf(inquiry.history).seesInside)
     return ask("lost message", () => explainLoss(inquiry, event));
-  return ownQuestions(inquiry, event);
+  return explainerOf(inquiry.history).questions(inquiry, event);
 }
 
 function explainLoss(inquiry: Inquiry, lost: RecordedEvent): Explanation {
@@ -36,6 +37,8 @@ function explainLoss(inquiry: Inquiry, lost: RecordedEvent): Explanation {
   };
 }
 
+const proofFinding = (_inquiry: Inquiry, event: RecordedEvent) => (isProof(event) ? String(event.id) : null);
+
 /**
  * Conflicts, discarded writes, stale reads, failed requests and suspicions. What several nodes report is listed once.
  * The generator pauses often, with the share of the work that is done.
@@ -43,9 +46,10 @@ function explainLoss(inquiry: Inquiry, lost: RecordedEvent): Explanation {
 export function* findingsOf(inquiry: Inquiry): Generator<number, Question[]> {
   const findings = new Map<string, Question>();
   const events = inquiry.history.all.slice();
+  const { findingOf = proofFinding } = explainerOf(inquiry.history);
   for (const [index, event] of events.entries()) {
     const isOutcome = event.name === "reply" || failureOf(event) !== null;
-    const subject = isOutcome ? String(event.id) : ownFinding(inquiry, event);
+    const subject = isOutcome ? String(event.id) : findingOf(inquiry, event);
     if (subject === null || findings.has(subject)) continue;
     yield index / events.length;
     const [question] = questionsAbout(inquiry, event);

@@ -8,7 +8,7 @@ import { sentenceOf } from "../sentences.ts";
 import { laneName } from "../sketched.ts";
 import { isTimed } from "../times.ts";
 import { guessesBefore } from "./guesses.ts";
-import { runsSystem } from "../../kinds/system/trace/session.ts";
+import { readerOf } from "../../kinds/readers.ts";
 
 /** The direct causes and effects of an event. Of real servers, the lab knows only the two ends of a message. */
 export function neighboursOf(
@@ -17,7 +17,8 @@ export function neighboursOf(
   causality: Causality,
 ): Record<"causes" | "effects", number[]> {
   const isKnown = (id: number) =>
-    !runsSystem(history) || (event.message !== undefined && history.event(id)?.message === event.message);
+    readerOf(history).seesInside ||
+    (event.message !== undefined && history.event(id)?.message === event.message);
   return {
     causes: causality.causes(event.id).filter(isKnown),
     effects: causality.effects(event.id).filter(isKnown),

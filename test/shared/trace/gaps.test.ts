@@ -13,7 +13,7 @@ import { finish } from "../../../shared/trace/causes/work.ts";
 import { type Detail, labLane, type TraceEvent } from "../../../shared/trace/event.ts";
 import { standingFaults } from "../../../shared/trace/faults.ts";
 import { gapLabels, gapSentence, gapsDuring } from "../../../shared/trace/gaps.ts";
-import { copiesAt } from "../../../shared/kinds/readers.ts";
+import { copiesAt } from "../../../shared/trace/key-copies.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
 import { sentenceOf } from "../../../shared/trace/sentences.ts";
 import { ledgerOf } from "../../../shared/kinds/store/trace/divergence/ledger.ts";

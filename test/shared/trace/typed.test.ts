@@ -15,13 +15,13 @@ import { files, pathOf, recordedLessons } from "../../assets/scenarios.ts";
 
 /** What the events have that their schemas do not allow, each once. The messages of an algorithm are free. */
 function flawsOf(events: readonly TraceEvent[]): string[] {
-  const isAlgorithm = detailOf(events[0], "cluster").algorithm !== undefined;
+  const { algorithm, kind } = detailOf(events[0], "cluster");
   const flaws = new Set<string>();
   for (const event of events) {
     const { type, detail = {} } = event;
-    if (type !== "local" && (isAlgorithm || event.detail === undefined)) continue;
-    const isNamed =
-      type === "local" || (type !== "lost" && event.clock !== null && typed(event).name !== null);
+    if (type !== "local" && (algorithm !== undefined || event.detail === undefined)) continue;
+    // Only the store, which names no kind, declares each of its messages.
+    const isNamed = type === "local" || (type !== "lost" && kind === undefined);
     const name = isNamed ? event.name : type === "lost" ? "lost" : "send";
     const schemas = (eventTables as readonly EventTable[])
       .map((table) => table[name])

@@ -1,7 +1,7 @@
 import { KeyRound } from "lucide-react";
 import { useState } from "react";
 import { asKey } from "../../../../shared/ids.ts";
-import { copiesAt } from "../../../../shared/kinds/readers.ts";
+import { copiesAt } from "../../../../shared/trace/key-copies.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
 import { isStrongIn } from "../../../../shared/kinds/store/trace/owners.ts";
 import type { KeyCopies } from "../../../../shared/trace/versions.ts";

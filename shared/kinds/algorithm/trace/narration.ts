@@ -5,8 +5,7 @@ import { isRecord, text } from "../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { describeLink } from "../../../faults/describe-network.ts";
 import { labSentence } from "../../../trace/lab-sentences.ts";
-import { reasonOf } from "../../../trace/sentences.ts";
-import { messageText } from "../../../trace/words.ts";
+import { messageText, reasonOf } from "../../../trace/words.ts";
 import { localText } from "./words.ts";
 
 export interface Told {

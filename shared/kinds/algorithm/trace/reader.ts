@@ -1,11 +1,17 @@
-/** What an algorithm adds to the lanes of the timeline's finer levels. */
-import type { LaneReader } from "../../../trace/reader.ts";
-import { runsAlgorithm } from "./session.ts";
+/** How the events of an algorithm are read. */
+import { plainReader, type TraceReader } from "../../../trace/reader.ts";
+import { messageText } from "../../../trace/words.ts";
+import { algorithmSentence } from "./sentences.ts";
+import { isEffect } from "./session.ts";
 import { diskAtStart } from "./states.ts";
+import { localText } from "./words.ts";
 
-export const algorithmLanes: LaneReader = {
+export const algorithmReader: TraceReader = {
+  ...plainReader,
+  beginsStep: (event) => !isEffect(event),
+  sentence: algorithmSentence,
+  words: (_history, event, most) => (event.type === "local" ? localText(event) : messageText(event, most)),
   kept(history, node, at) {
-    if (!runsAlgorithm(history)) return null;
     const disk = diskAtStart(history, node, at);
     return disk === null ? "state lost" : `disk ${disk}`;
   },

@@ -3,13 +3,12 @@ import type { TimeMs } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
 import { number, text } from "../../../trace/detail.ts";
 import { listOf } from "../../../trace/event-list.ts";
-import { type Json, labLane, type RecordedEvent } from "../../../trace/event.ts";
+import type { Json, RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
-import { isLocal } from "../../../trace/typed.ts";
+import { isLab, isLocal } from "../../../trace/typed.ts";
 import { algorithmIn } from "./session.ts";
 
-export const isVerdict = ({ node, name }: RecordedEvent): boolean =>
-  node === labLane && (name === "property-broken" || name === "property-held");
+const isVerdict = (event: RecordedEvent): boolean => isLab(event, "property-broken", "property-held");
 
 /** A broken property. */
 export interface Violation {

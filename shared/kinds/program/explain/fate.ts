@@ -3,8 +3,8 @@ import type { TimeMs } from "../../../ids.ts";
 import type { Band } from "../../../trace/bands.ts";
 import { faultOn } from "../../../trace/causes/hindrance.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
+import { reasonOf } from "../../../trace/words.ts";
 import { type Holding, pathTo } from "../trace/spread.ts";
-import { reasonOf } from "../../../trace/sentences.ts";
 import type { Account } from "./account.ts";
 import type { Evidence } from "./evidence.ts";
 

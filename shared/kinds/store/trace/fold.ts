@@ -1,14 +1,15 @@
 /** The store's part of a session's state: its settings, Raft groups, siblings, discarded writes and moves. */
 import type { Key, NodeId, TimeMs } from "../../../ids.ts";
-import { startsCluster } from "../../../trace/cluster.ts";
+import { isStore, startsCluster } from "../../../trace/cluster.ts";
 import { isRecord, number, text, texts } from "../../../trace/detail.ts";
 import { type Detail, type Json, type RecordedEvent } from "../../../trace/event.ts";
-import type { ModelNode } from "../../../trace/fold.ts";
+import type { CommonState, ModelNode } from "../../../trace/fold.ts";
 import { isPresent } from "../../../trace/present.ts";
 import type { Loss } from "../../../trace/versions.ts";
 import { lossOf } from "./copies.ts";
-import { foldRaft, noRaft, type RaftState } from "./raft/state.ts";
+import { foldRaft, noRaft, numberIn, type RaftState } from "./raft/state.ts";
 import { conflictsOf, foldSiblings, type ModelConflict, type SiblingsState } from "./siblings.ts";
+import { changesRole } from "./raft/role-spans.ts";
 
 export interface Replication {
   readonly n: number;
@@ -51,20 +52,34 @@ export interface StoreModel extends Readonly<Omit<StoreState, "siblings">> {
   readonly conflicts: ReadonlyMap<Key, ModelConflict>;
 }
 
-export const emptyStoreState = (): StoreState => ({
-  replication: null,
-  raft: noRaft,
-  siblings: new Map(),
-  losses: new Map(),
-  moves: new Map(),
-});
+export const storeFold = {
+  empty: emptyStoreState,
+  /** The fields whose maps contain maps. */
+  nestedMaps: ["siblings"],
+  fold: foldStore,
+  modelOf: storeModelOf,
+  /** A role lasts until the node reports another one in the same group. */
+  lastingSubjectOf: (event: RecordedEvent) =>
+    changesRole(event) ? `group ${numberIn(event, "group")}` : null,
+} as const;
 
-export function storeModelOf(state: StoreState, nodes: ReadonlyMap<NodeId, ModelNode>): StoreModel {
+function emptyStoreState(): StoreState {
+  return {
+    replication: null,
+    raft: noRaft,
+    siblings: new Map(),
+    losses: new Map(),
+    moves: new Map(),
+  };
+}
+
+function storeModelOf(state: StoreState, nodes: ReadonlyMap<NodeId, ModelNode>): StoreModel {
   const { replication, raft, losses, moves } = state;
   return { replication, raft, losses, moves, conflicts: conflictsOf(state, nodes) };
 }
 
-export function foldStore(state: StoreState, event: RecordedEvent): void {
+function foldStore(state: StoreState & Pick<CommonState, "cluster">, event: RecordedEvent): void {
+  if (state.cluster !== null && !isStore(state.cluster)) return;
   const { name, op, key, detail = {} } = event;
   foldSiblings(state, event);
   state.raft = foldRaft(state.raft, event);

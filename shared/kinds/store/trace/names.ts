@@ -39,7 +39,7 @@ export const storeEvents = {
      */
     options: optional(jsonObject),
   },
-  /** The same for a reply. `hash` is the causal hash of the operation. A strong one names its entry in the log. */
+  /** The same for a reply. `hash` is the causal hash of the operation. A strong one names its entry, and the key's version. */
   reply: {
     hash: optional(text),
     /** Nodes whose answers the coordinator had counted by then, itself included. */
@@ -47,6 +47,7 @@ export const storeEvents = {
     group: optional(number),
     term: optional(number),
     index: optional(number),
+    version: optional(number),
   },
   /** op internal: once a second while a leave progresses. `unsent` of the node's `keys` are not handed over yet. */
   "leave-progress": { unsent: number, keys: number, hints: number, waitingFor: texts },

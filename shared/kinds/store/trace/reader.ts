@@ -1,11 +1,42 @@
-/** What the store adds to the lanes: Raft's events and roles, and the cuts of cluster snapshots. */
-import type { LaneReader } from "../../../trace/reader.ts";
+/** How the events of the store are read. Imports and sketches are read in the same way. */
+import { plainReader, type TraceReader } from "../../../trace/reader.ts";
 import { cutsIn } from "./cuts.ts";
 import { roleSpans, startsWithLog } from "./raft/role-spans.ts";
 import { raftLabel } from "./raft/sentences.ts";
+import { importedMessage } from "../../../trace/imported.ts";
+import { dottedVersionsAt } from "./copies.ts";
+import { ledgerOf } from "./divergence/ledger.ts";
+import { isStrongIn, ringOwners } from "./owners.ts";
+import { describeLedGroups, groupsOf } from "./raft/groups.ts";
+import { strongCopies, strongVersions } from "./raft/versions.ts";
+import { storeSentence } from "./sentences.ts";
+import { detailOf } from "../../../trace/typed.ts";
 
-export const storeLanes: LaneReader = {
+/** The messages that belong to no request, but carry data or messages of an application. */
+const carriers = new Set([
+  "HANDOVER",
+  "HINTS",
+  "REPAIR",
+  "REPAIRED",
+  "CATCH_UP",
+  "TELL",
+  "BROADCAST",
+  "ORDER",
+]);
+
+/** Further events that no other event of the same step comes before. */
+const beginners = new Set(["raft-request", "event", "minted", "broadcast", "TELL", "snapshot-cut"]);
+
+export const storeReader: TraceReader = {
+  ...plainReader,
+  beginsStep: (event, before) => beginners.has(event.name) || plainReader.beginsStep(event, before),
+  carriesData: ({ op, name, message }) =>
+    op === "internal"
+      ? carriers.has(name) || message?.startsWith(importedMessage) === true
+      : op !== "membership",
+  sentence: storeSentence,
   label: raftLabel,
+  refusals: new Map([["STALE", "the ring had changed"]]),
   roles(history, node) {
     const { hasGroups, spans } = roleSpans(history, node);
     return spans.map(({ group, role, term, from, to }) => {
@@ -19,7 +50,20 @@ export const storeLanes: LaneReader = {
       .map(([epoch, events]) => ({
         text: `snapshot ${epoch}`,
         events,
-        precedesMessage: ({ detail }) => detail?.["from"] !== null,
+        precedesMessage: (cut) => detailOf(cut, "snapshot-cut").from !== null,
       })),
   kept: (history, node, at) => (startsWithLog(history, node, at) ? "Raft log as on disk" : null),
+  versionsAt: dottedVersionsAt,
+  strongCopiesAt: (history, { raft }, key, at) => strongCopies(raft, key, strongVersions(history, key, at)),
+  isStrong: ({ replication }, key, consistency) =>
+    replication !== null && (consistency === "" ? isStrongIn(replication, key) : consistency === "strong"),
+  ownersOf: ({ replication }, nodes, key) =>
+    replication === null ? [] : ringOwners(nodes, replication, key),
+  describeLead: (model, node) => describeLedGroups(groupsOf(model), node),
+  describeSettings({ replication }) {
+    if (replication === null) return [];
+    const { n, r, w } = replication;
+    return [isStrongIn(replication, "") ? "Raft" : `N ${n}, R ${r}, W ${w}`];
+  },
+  updateIndexes: (history) => void ledgerOf(history),
 };

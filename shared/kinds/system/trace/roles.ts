@@ -4,10 +4,9 @@ import { bands } from "../../../trace/bands.ts";
 import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
-import type { LaneReader } from "../../../trace/reader.ts";
 import { lastingList } from "../../../trace/outside.ts";
 import { isLocal } from "../../../trace/typed.ts";
-import { leadersIn, runsSystem } from "./session.ts";
+import { leadersIn } from "./session.ts";
 
 export interface RoleSpan {
   readonly node: NodeId;
@@ -72,16 +71,3 @@ export const otherLeaders = (
   history: History,
   { node, at }: Pick<RecordedEvent, "node" | "at">,
 ): RoleSpan[] => leadersAt(history, at).filter((span) => span.node !== node);
-
-/** What real servers add to the lanes of the timeline's finer levels. */
-export const systemLanes: LaneReader = {
-  roles: (history, node) =>
-    (runsSystem(history) ? roleSpans(history) : [])
-      .filter((span) => span.node === node)
-      .flatMap(({ role, isLeader, from, to, rival }) => [
-        { text: role, isLeader, from, to: rival?.at ?? to },
-        ...(rival === null
-          ? []
-          : [{ text: `still ${role}`, isLeader, isRivalled: true, from: rival.at, to }]),
-      ]),
-};

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { asNodeId } from "../../../../shared/ids.ts";
 import { History } from "../../../../shared/trace/history.ts";
-import { ownLanes } from "../../../../shared/trace/kinds/lanes.ts";
 import { modelAt } from "../../../../shared/trace/model.ts";
 import { TraceBuilder } from "../events.ts";
+import { readerFor } from "../../../../shared/kinds/readers.ts";
 
 const a = asNodeId("A");
 
@@ -12,7 +12,7 @@ it("a lane has the roles of its node", () => {
   for (const role of ["candidate", "leader", "follower"])
     trace.local("A", "raft-role", { op: "consensus", detail: { group: 0, role, term: 2 } });
   const [first, second, third] = trace.events.map(({ at }) => at);
-  expect(ownLanes.roles(History.of(trace.events), a)).toEqual([
+  expect(readerFor(null).roles(History.of(trace.events), a)).toEqual([
     { text: "candidate", isLeader: false, from: first, to: second },
     { text: "leader, term 2", isLeader: true, from: second, to: third },
   ]);
@@ -22,7 +22,7 @@ it("cuts come in the order of their epochs, and pass before the message that cau
   const trace = new TraceBuilder();
   trace.local("A", "snapshot-cut", { detail: { epoch: 2, from: "B" } });
   trace.local("A", "snapshot-cut", { detail: { epoch: 1, from: null } });
-  const cuts = ownLanes.cuts(History.of(trace.events));
+  const cuts = readerFor(null).cuts(History.of(trace.events));
   expect(cuts.map((cut) => [cut.text, cut.precedesMessage(cut.events.get(a)!)])).toEqual([
     ["snapshot 1", false],
     ["snapshot 2", true],

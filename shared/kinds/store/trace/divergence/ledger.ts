@@ -14,9 +14,16 @@ import { isJoined } from "../../../../trace/cluster.ts";
 import { dottedCopiesAt } from "../copies.ts";
 import { isRecord, number, text, texts } from "../../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
-import { Following, type History, insertSorted, lowerBound, timeOrder } from "../../../../trace/history.ts";
+import {
+  Following,
+  type History,
+  insertSorted,
+  type Keyframe,
+  lowerBound,
+  timeOrder,
+} from "../../../../trace/history.ts";
 import { holderOf, isEmptying, listsAllKeys } from "../../../../trace/holdings.ts";
-import type { Keyframe } from "../../../../trace/keyframes.ts";
+import { packedIn } from "../../../../trace/state.ts";
 
 /** The dots of a copy, sorted and joined by spaces, so that equal copies are equal texts. Null when unknown. */
 export type StoredDots = string | null;
@@ -195,8 +202,8 @@ export class Ledger {
     this.revision += 1;
     this.#wake();
     this.#earlier = { keyframe, keys: new Set(), nodes: new Set() };
-    if (keyframe === null || keyframe.state.keys.length > earlierKeysMax) return;
-    for (const [key, { siblings }] of keyframe.state.keys) if (siblings > 0) this.#earlier.keys.add(key);
+    if (keyframe === null || packedIn(keyframe).keys.length > earlierKeysMax) return;
+    for (const [key, { siblings }] of packedIn(keyframe).keys) if (siblings > 0) this.#earlier.keys.add(key);
     for (const key of this.#earlier.keys) this.#entryOf(key);
     const starts = this.#history.lasting.filter(({ name, node }) => name === "start" && node !== labLane);
     const firsts = [...Map.groupBy(starts, ({ node }) => node).values()].map(([first]) => first!);

@@ -1,0 +1,27 @@
+/** The copies of a key at a moment, as far as the recording knows them. */
+import type { Key, NodeId, TimeMs } from "../ids.ts";
+import { readerOf } from "../kinds/readers.ts";
+import { isJoined } from "./cluster.ts";
+import { blindSpot } from "./gaps.ts";
+import type { History } from "./history.ts";
+import { copiesOf, type Copy, type KeyCopies } from "./versions.ts";
+
+/** `owners` are the nodes that should have the key at that moment. */
+export function copiesAt(
+  history: History,
+  key: Key,
+  at: TimeMs | null,
+  owners: readonly NodeId[] = [],
+): KeyCopies {
+  const versions = readerOf(history).versionsAt(history, key, at);
+  const all = copiesOf(versions, owners);
+  if (!isJoined(history)) return all;
+  const unknownAt = history.lanes.filter((node) => {
+    const since = versions.stored.get(node)?.at(-1)?.event.at ?? -Infinity;
+    return blindSpot(history, node, since, at ?? Infinity) !== null;
+  });
+  const copies = all.copies.map((copy): Copy =>
+    unknownAt.includes(copy.node) ? { node: copy.node, versions: [], missing: [], isUnknown: true } : copy,
+  );
+  return { ...all, copies, unknownAt };
+}
