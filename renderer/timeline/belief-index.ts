@@ -1,19 +1,17 @@
 /** What each node has believed about each other node over time, for the stripes under the lanes. */
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import { none } from "../../shared/lists.ts";
-import { number, text } from "../../shared/trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import { Following, type History } from "../../shared/trace/history.ts";
 import type { MemberStatus } from "../../shared/trace/names.ts";
 import { isDown, turnOf } from "../../shared/trace/processes.ts";
+import { detailOf } from "../../shared/trace/typed.ts";
 
 export interface BeliefChange {
   readonly at: TimeMs;
   /** Null when the observer's process ended, because its beliefs ended with it, and where a gap begins. */
   readonly status: MemberStatus | null;
 }
-
-const statuses: readonly string[] = ["alive", "suspect", "dead", "left"] satisfies MemberStatus[];
 
 export class BeliefIndex {
   readonly #history: History;
@@ -52,12 +50,13 @@ export class BeliefIndex {
   #take(event: RecordedEvent): void {
     const turn = turnOf(event, () => undefined);
     if (turn !== null && isDown(turn.status)) return this.#ended(turn.node, event.at);
-    if (event.node === labLane && event.name === "gap")
-      return this.#ended(text(event.detail?.["node"]) as NodeId, number(event.detail?.["from"]) ?? event.at);
+    if (event.node === labLane && event.name === "gap") {
+      const { node, from = event.at } = detailOf(event, "gap");
+      return this.#ended(node as NodeId, from);
+    }
     if (event.op !== "membership" || event.name !== "member") return;
-    const about = text(event.detail?.["about"]);
-    const status = text(event.detail?.["status"]);
-    if (about === null || status === null || !statuses.includes(status)) return;
+    const { about, status } = detailOf(event, "member");
+    if (about === undefined || status === undefined) return;
     const name = `${about} ${event.node}`;
     const changes = this.#changes.get(name) ?? [];
     this.#changes.set(name, changes);

@@ -1,8 +1,8 @@
 /** The flags above the lanes, for the lab's own actions. */
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import type { Band } from "../../shared/trace/bands.ts";
-import { text } from "../../shared/trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
+import { detailOf, fieldOf, typed } from "../../shared/trace/typed.ts";
 import { stepText } from "../base/format.ts";
 import { faultFlag } from "../../shared/faults/table.ts";
 import { smallerSide } from "../../shared/trace/network.ts";
@@ -45,8 +45,8 @@ export function flagsOf(input: Stretch): Flag[] {
   for (let index = start; index < end; index++) {
     const event = history.lab[index]!;
     if (unflagged.has(event.name)) continue;
-    if (event.name === "exited" && event.detail?.["expected"] !== false) continue;
-    const node = (text(event.detail?.["node"]) as NodeId | null) ?? lane;
+    if (event.name === "exited" && detailOf(event, "exited").expected !== false) continue;
+    const node = (fieldOf(event, "node") as NodeId | undefined) ?? lane;
     if (node === undefined) continue;
     const x = pxAt(input, tracks.xOfTime(node, event.at));
     const same = flags.at(-1);
@@ -66,8 +66,9 @@ export function flagsOf(input: Stretch): Flag[] {
 }
 
 function flagText(event: RecordedEvent, bands: readonly Band[]): string {
-  const node = text(event.detail?.["node"]) ?? "";
-  switch (event.name) {
+  const node = fieldOf(event, "node") ?? "";
+  const { name, detail } = typed(event);
+  switch (name) {
     case "partition": {
       const band = bands.find((candidate) => candidate.event === event.id);
       const groups = band?.kind === "partition" ? band.groups : [];
@@ -78,31 +79,17 @@ function flagText(event: RecordedEvent, bands: readonly Band[]): string {
     case "step":
       return stepText(event.detail);
     case "pace":
-      return text(event.detail?.["pace"]) === "slow" ? "slow motion" : "real speed";
+      return detail.pace === "slow" ? "slow motion" : "real speed";
     case "note":
-      return text(event.detail?.["text"]) ?? "note";
-    case "restart":
-      return `restart ${node}${event.detail?.["clock"] === "lose" ? " without its clock" : ""}`;
+      return detail.text ?? "note";
     case "exited":
       return `${node} ended by itself`;
     case "disconnected":
       return `lab loses its connection to ${node}`;
     case "lease-ended":
       return `faults of ${node} end by themselves`;
-    case "node-added":
-      return `add ${node}`;
-    case "node-removed":
-      return `remove ${node}`;
-    case "link":
-      return `link ${text(event.detail?.["from"]) ?? ""} → ${text(event.detail?.["to"]) ?? ""}`;
-    case "reset":
-      return `reset ${text(event.detail?.["from"]) ?? "all"} → ${text(event.detail?.["to"]) ?? "all"}`;
-    case "rule":
-      return `${text(event.detail?.["do"]) ?? "rule for"} ${text(event.detail?.["message"]) ?? "messages"}`;
     case "property-broken":
-      return `“${text(event.detail?.["name"]) ?? "a property"}” is broken`;
-    case "end-rule":
-      return `end the rule “${text(event.detail?.["name"]) ?? ""}”`;
+      return `“${detail.name ?? "a property"}” is broken`;
     default:
       return faultFlag(event) ?? `${event.name} ${node}`.trim();
   }

@@ -1,9 +1,9 @@
 /** Collects everything that one frame shows, in px, before it is painted: marks, columns, arrows and flags. */
 import type { NodeId } from "../../shared/ids.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
-import { text } from "../../shared/trace/detail.ts";
 import { labLane, type Operation, type RecordedEvent } from "../../shared/trace/event.ts";
 import { programOrder } from "../../shared/trace/history.ts";
+import { detailOf } from "../../shared/trace/typed.ts";
 import { foldChains } from "./chains.ts";
 import { type Cluster, type Column, columnPx, leadingOp, lodOf } from "./clusters.ts";
 import { fanMaxMs, fanOut } from "./fan.ts";
@@ -335,7 +335,7 @@ function arrowStanding(send: ConeSide, receive: ConeSide): ConeSide {
  * Anywhere further it could end on the lane of a third node, which would seem to have dropped it.
  */
 function deathOf(context: ArrowContext, event: RecordedEvent, row: Row, peer: Row): number {
-  const reason = isHeld(event) ? "blocked" : event.type === "send" ? null : text(event.detail?.["reason"]);
+  const reason = isHeld(event) ? "blocked" : detailOf(event, "lost").reason;
   const band = reason === "blocked" ? partitionIn(context.bands, event.at, event.at + 1) : null;
   const cut = band === null ? null : cutBetween(context.layout, band.groups, row.node, peer.node);
   return cut ?? (peer.y > row.y ? row.bottom : row.top);

@@ -3,12 +3,13 @@
  */
 import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import type { NodeId } from "../../../shared/ids.ts";
-import { numbers, text } from "../../../shared/trace/detail.ts";
+import { text } from "../../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { failureOf, isExtraEnd, isWritten } from "../../../shared/trace/imported.ts";
 import { isPresent, isRestated } from "../../../shared/trace/present.ts";
 import { isRequest } from "../../../shared/trace/requests.ts";
 import { valuesFound } from "../../../shared/trace/sentences.ts";
+import { detailOf, fieldOf } from "../../../shared/trace/typed.ts";
 import { messageText } from "../../../shared/trace/words.ts";
 import { prepareHalo } from "./canvas.ts";
 import type { FaultStrip } from "./paint-faults.ts";
@@ -67,7 +68,7 @@ const writtenMax = 48;
  * by its kind, and an event of the lessons' application by its text or number.
  */
 export function shortName(event: RecordedEvent, history?: History): string {
-  const { name, op, key, detail } = event;
+  const { name, op, key } = event;
   if (op !== "lab" && history !== undefined && runsAlgorithm(history))
     return shortened(
       event.type === "local" ? (localText(event) ?? name) : messageText(event, textMax),
@@ -80,17 +81,17 @@ export function shortName(event: RecordedEvent, history?: History): string {
   if (isWritten(event)) return shortened(writtenText(event), writtenMax);
   if (isPresent(event) || isRestated(event)) return "state for the lab";
   if (name === "request" && key !== undefined) {
-    const value = op === "put" ? text(detail?.["value"]) : null;
+    const value = op === "put" ? text(detailOf(event, "request").value) : null;
     return value === null ? `${op} ${key}` : `${op} ${key} = ${shortened(value)}`;
   }
-  const error = name === "reply" ? text(detail?.["error"]) : null;
-  if (error !== null) return `reply ✕ ${error.replaceAll("_", " ")}`;
+  const { error } = detailOf(event, "reply");
+  if (error !== undefined) return `reply ✕ ${error.replaceAll("_", " ")}`;
   const own = (history ? readerOf(history) : readerFor(null)).label(event);
   if (own !== null) return own;
   const found = valuesFound(event);
   if (found !== null) return `reply ${found.length === 0 ? "nothing" : shortened(found.join(" | "))}`;
-  const said = text(detail?.["text"]) ?? (name === "minted" ? text(detail?.["id"]) : null);
-  if (said === null || op === "lab") return name;
+  const said = fieldOf(event, "text") ?? detailOf(event, "minted").id;
+  if (said === undefined || op === "lab") return name;
   return name === "event" || isRequest(event) ? shortened(said) : `${name} ${shortened(said)}`;
 }
 
@@ -102,11 +103,12 @@ const shortened = (phrase: string, most = textMax) =>
  * textbooks. Otherwise it is the node's clock. Null for a message that the application has received but not delivered
  * yet.
  */
-export function stampOf({ clock, detail, op }: RecordedEvent): VectorClock | null {
-  if (op !== "internal" || detail === undefined) return clock;
-  const vector = numbers(detail["vector"]);
+export function stampOf(event: RecordedEvent): VectorClock | null {
+  const { clock, op } = event;
+  if (op !== "internal") return clock;
+  const vector = fieldOf(event, "vector") ?? {};
   if (Object.keys(vector).length > 0) return vector;
-  return text(detail["text"]) === null ? clock : null;
+  return fieldOf(event, "text") === undefined ? clock : null;
 }
 
 /** The text of a mark: above it the name, or below it the clock or the number of events. */

@@ -7,6 +7,7 @@ import { endsSpan } from "../../trace/imported.ts";
 import { isReply, isRequest } from "../../trace/requests.ts";
 import { isSketched } from "../../trace/sketched.ts";
 import { spanAround } from "../../trace/traces.ts";
+import { detailOf } from "../../trace/typed.ts";
 import { Axis } from "./axis.ts";
 import type { Moment, TimedFault } from "./faults.ts";
 import type { NodeStep } from "./marks.ts";
@@ -59,7 +60,7 @@ const isCutFor = (cut: RecordedEvent, receive: RecordedEvent): boolean =>
   receive.node === cut.node &&
   receive.seq === cut.seq + 1 &&
   receive.type === "receive" &&
-  receive.peer === cut.detail?.["from"];
+  receive.peer === detailOf(cut, "snapshot-cut").from;
 
 /** The room between a mark and the next event of its lane, beyond the usual distance. */
 function roomBehind(history: History, before: Mark, next: RecordedEvent): number {

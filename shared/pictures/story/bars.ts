@@ -1,5 +1,6 @@
 /** The clients' requests as bars. A request that one step takes and answers has no length, and so no bar. */
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
+import { fieldOf } from "../../trace/typed.ts";
 import type { StoryStyle } from "./style.ts";
 import type { Bar, Fault, Mark, Value } from "./types.ts";
 import { heldAt, type Values } from "./values.ts";
@@ -43,7 +44,7 @@ export function barsOf(
         ...bar,
         to: mark.x,
         answered: mark,
-        outcome: reply.detail?.["ok"] === true ? "ok" : "failed",
+        outcome: fieldOf(reply, "ok") === true ? "ok" : "failed",
         text: `${label}: ${style.outcome(reply)}`,
         quorum: quorumLabel(asked.lead, reply),
         value: asked.value ?? heldAt(values, reply).find(isRead) ?? known.findLast(isRead) ?? null,

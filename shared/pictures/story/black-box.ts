@@ -1,7 +1,7 @@
 /** What the stories of programs and of real servers share. The lab sees only what goes into such a node and what comes out. */
 import { type RecordedEvent } from "../../trace/event.ts";
 import { isReply, isRequest } from "../../trace/requests.ts";
-import { isLocal } from "../../trace/typed.ts";
+import { detailOf, isLocal } from "../../trace/typed.ts";
 import { plainStyle, type StoryStyle } from "./style.ts";
 import type { MarkKind } from "./types.ts";
 
@@ -14,7 +14,8 @@ export const isOperation = (event: RecordedEvent): boolean => isRequest(event) &
 export function sampler(): (event: RecordedEvent) => boolean {
   const firsts = new Map<string, number>();
   return (event) => {
-    if (!isOperation(event) && !(isReply(event) && event.detail?.["error"] === "timeout")) return false;
+    if (!isOperation(event) && !(isReply(event) && detailOf(event, "reply").error === "timeout"))
+      return false;
     const name = `${Math.floor(event.at / periodMs)} ${isReply(event) || event.op}`;
     if (!firsts.has(name)) firsts.set(name, event.id);
     return firsts.get(name) === event.id;

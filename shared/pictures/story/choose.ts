@@ -7,7 +7,6 @@ import type { NodeId, TimeMs } from "../../ids.ts";
 import { styleOf } from "../../kinds/stories.ts";
 import { bands, bandsUntil } from "../../trace/bands.ts";
 import { inOwnOrder } from "../../trace/cluster.ts";
-import { text, texts } from "../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { type History, lowerBound, timeOrder } from "../../trace/history.ts";
 import { goneDuring } from "../../trace/sides.ts";
@@ -15,6 +14,7 @@ import { isSketched, opensSketch, sketchedLanes } from "../../trace/sketched.ts"
 import { eventsOfKey } from "../../trace/subjects.ts";
 import { isRestated } from "../../trace/present.ts";
 import { tracesOf } from "../../trace/traces.ts";
+import { detailOf } from "../../trace/typed.ts";
 import { type Chosen, type Plot, type Subject, type Take, withOtherEnds } from "./chosen.ts";
 import { isForeign } from "./steps.ts";
 
@@ -104,7 +104,7 @@ export function choose(history: History, subject: Subject): Chosen {
 function joinsOf(history: History): readonly RecordedEvent[] {
   if (isForeign(history)) return [];
   const founders =
-    history.lab[0]?.name === "cluster" ? texts(history.lab[0].detail?.["nodes"]) : history.lanes;
+    history.lab[0]?.name === "cluster" ? (detailOf(history.lab[0], "cluster").nodes ?? []) : history.lanes;
   const firsts = history.lanes
     .filter((node) => !founders.includes(node))
     .flatMap((node) => history.lane(node)[0] ?? []);
@@ -124,9 +124,10 @@ export function nodesOf(history: History, { events, from, to }: Chosen): readonl
   // A file may have a hundred processes, of which a trace passes a few. Callers stand above those that they call.
   if (events.length > 0 && tracesOf(history).length > 0) return [...new Set(events.map(({ node }) => node))];
   const absent = new Set<string>(goneDuring(bands(history), from, Math.min(to, history.last)));
-  for (const { name, at, detail } of history.lab.slice(lowerBound(history.lab, (event) => event.at <= to)))
-    if (name === "node-added" && (history.lane(detail?.["node"] as NodeId)[0]?.at ?? at) > to)
-      absent.add(text(detail?.["node"]) ?? "");
+  for (const act of history.lab.slice(lowerBound(history.lab, (event) => event.at <= to))) {
+    const { node } = detailOf(act, "node-added");
+    if (node !== undefined && (history.lane(node as NodeId)[0]?.at ?? act.at) > to) absent.add(node);
+  }
   const present = history.lanes.filter((node) => !absent.has(node));
   return styleOf(history).keepsNodeOrder ? inOwnOrder(history, present) : present;
 }

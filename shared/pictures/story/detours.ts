@@ -2,14 +2,15 @@
  * Leaves out the messages that tell nothing new. A node repeats a message until it gets through, and hands a write to
  * stand-ins when its owners do not answer. In a partition these detours outnumber the writes themselves.
  */
-import { text } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { History } from "../../trace/history.ts";
 import { isReply, requestOf } from "../../trace/requests.ts";
 import { eventsOfRequest } from "../../trace/subjects.ts";
+import { detailOf, fieldOf } from "../../trace/typed.ts";
 import { stepOf } from "./steps.ts";
 
-const isHint = ({ name, detail }: RecordedEvent) => name === "hint-kept" || detail?.["hintFor"] !== undefined;
+const isHint = (event: RecordedEvent) =>
+  event.name === "hint-kept" || fieldOf(event, "hintFor") !== undefined;
 
 /** `events` are in the order of time. */
 export function withoutDetours(history: History, events: readonly RecordedEvent[]): readonly RecordedEvent[] {
@@ -17,7 +18,7 @@ export function withoutDetours(history: History, events: readonly RecordedEvent[
     type === "send" && message !== undefined ? history.lost(message) : undefined;
   const cutOff = new Set(
     events.flatMap((event) =>
-      !isHint(event) && lostOf(event)?.detail?.["reason"] === "blocked" ? [event.request] : [],
+      !isHint(event) && detailOf(lostOf(event), "lost").reason === "blocked" ? [event.request] : [],
     ),
   );
   const delivered = new Set(
@@ -28,7 +29,7 @@ export function withoutDetours(history: History, events: readonly RecordedEvent[
   );
   const lostBefore = new Set<string>();
   return events.filter((event) => {
-    const { name, type, node, peer, detail } = event;
+    const { name, type, node, peer } = event;
     const request = requestOf(event);
     if (request === undefined) return true;
     // Nobody waits for the acknowledgement of a read repair.
@@ -40,13 +41,13 @@ export function withoutDetours(history: History, events: readonly RecordedEvent[
       );
     const isAck = name === "REPLICATE_ACK";
     const holder = type !== "local" && (type === "send") !== isAck ? peer : node;
-    const answered = eventsOfRequest(history, request).find(isReply)?.detail?.["answered"];
-    if (Array.isArray(answered) && answered.includes(holder ?? "") && type !== "local") return true;
+    const { answered = [] } = detailOf(eventsOfRequest(history, request).find(isReply), "reply");
+    if (answered.includes(holder ?? "") && type !== "local") return true;
     if (isAck || lostOf(event) !== undefined) return false;
     // Where a cross at the cut says that an owner lacks the write, its hint matters only when it is delivered.
     return (
       !cutOff.has(request) ||
-      delivered.has(`${holder}>${text(detail?.["hintFor"]) ?? text(detail?.["target"])}`)
+      delivered.has(`${holder}>${fieldOf(event, "hintFor") ?? detailOf(event, "hint-kept").target}`)
     );
   });
 }

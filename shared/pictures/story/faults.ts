@@ -5,7 +5,7 @@ import { isRecord, number } from "../../trace/detail.ts";
 import { faultsDuring } from "../../trace/faults.ts";
 import { gapLabels } from "../../trace/gaps.ts";
 import { type History, lowerBound } from "../../trace/history.ts";
-import { isLocal } from "../../trace/typed.ts";
+import { detailOf, isLocal } from "../../trace/typed.ts";
 import type { Chosen } from "./chosen.ts";
 import type { Fault } from "./types.ts";
 
@@ -93,7 +93,7 @@ function withFatalEnd(history: History, timed: TimedFault): TimedFault {
   if (fault.kind !== "down") return timed;
   const lane = history.lane(fault.node);
   const last = lane[lowerBound(lane, ({ at }) => at <= begin.at) - 1];
-  return last !== undefined && isLocal(last, "misbehaved") && last.detail?.["isFatal"] === true
+  return last !== undefined && isLocal(last, "misbehaved") && detailOf(last, "misbehaved").isFatal === true
     ? { ...timed, fault: { ...fault, cause: last.id } }
     : timed;
 }
@@ -126,8 +126,7 @@ function linkActs(all: readonly Band[]): readonly (readonly LinkBand[])[] {
 function linkLabel(history: History, links: readonly LinkBand[]): string {
   const [{ link, isBlocked, event }, second] = links as [LinkBand, LinkBand?];
   const [from, to] = link.split(">");
-  const settings = history.event(event)?.detail?.["settings"];
-  const { loss, latency, bandwidth } = isRecord(settings) ? settings : {};
+  const { loss, latency, bandwidth } = detailOf(history.event(event), "link").settings ?? {};
   const how = isBlocked
     ? "blocked"
     : (number(loss) ?? 0) > 0

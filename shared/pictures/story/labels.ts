@@ -1,7 +1,8 @@
 /** The words of a story. They are those of the user: "write milk", "read: v0", "timed out". */
 import { listed } from "../../text/listed.ts";
-import { number, text, texts } from "../../trace/detail.ts";
+import { text } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
+import { detailOf, fieldOf, typed } from "../../trace/typed.ts";
 
 const valueMax = 18;
 const labelMax = 32;
@@ -23,15 +24,12 @@ export const valueLabel = (value: string | null, most = valueMax): string =>
   value === null ? "a value" : value.trim() === "" ? "“”" : shortened(value, most);
 
 /** What a client asked for. `hasKey`: the story has several keys, so the words name this one. */
-export function requestLabel(
-  { name, op, key, detail }: RecordedEvent,
-  hasKey: boolean,
-  most?: number,
-): string {
-  if (name === "raft-request") return shortened(text(detail?.["text"]) ?? "request", most ?? labelMax);
+export function requestLabel(event: RecordedEvent, hasKey: boolean, most?: number): string {
+  const { name, op, key } = event;
+  if (name === "raft-request") return shortened(detailOf(event, name).text ?? "request", most ?? labelMax);
   const about = hasKey ? ` ${shortened(key ?? "", most ?? valueMax)}` : "";
   if (op !== "put") return `${op === "get" ? "read" : op}${about}`;
-  const value = text(detail?.["value"]) ?? text(detail?.["digest"]);
+  const value = text(fieldOf(event, "value")) ?? fieldOf(event, "digest") ?? null;
   if (value === null) return `write${about}`;
   return `write${hasKey ? `${about} =` : ""} ${valueLabel(value, most)}`;
 }
@@ -39,17 +37,17 @@ export function requestLabel(
 const errors: Readonly<Record<string, string>> = { timeout: "timed out", quorum_not_met: "no quorum" };
 
 /** The values that a reply brought to a reader. Null when it is not the successful reply to a read. */
-export function readValues({ op, detail }: RecordedEvent, most?: number): readonly string[] | null {
-  const values = detail?.["values"] ?? detail?.["digests"];
-  return op === "get" && detail?.["ok"] === true && values !== undefined
-    ? texts(values).map((value) => valueLabel(value, most))
+export function readValues(event: RecordedEvent, most?: number): readonly string[] | null {
+  const { ok, digests, values = digests } = detailOf(event, "reply");
+  return event.op === "get" && ok === true && values !== undefined
+    ? values.map((value) => valueLabel(value, most))
     : null;
 }
 
 /** What the client was told. */
 export function outcomeLabel(reply: RecordedEvent, most?: number): string {
-  if (reply.detail?.["ok"] !== true) {
-    const error = text(reply.detail?.["error"]) ?? "failed";
+  if (fieldOf(reply, "ok") !== true) {
+    const error = fieldOf(reply, "error") ?? "failed";
     return errors[error] ?? error.replaceAll("_", " ");
   }
   const values = readValues(reply, most);
@@ -58,7 +56,8 @@ export function outcomeLabel(reply: RecordedEvent, most?: number): string {
 }
 
 export function quorumLabel(request: RecordedEvent, reply: RecordedEvent): string | null {
-  const [owners, answered] = [texts(request.detail?.["replicas"]), texts(reply.detail?.["answered"])];
+  const { replicas: owners = [] } = detailOf(request, "request");
+  const { answered = [] } = detailOf(reply, "reply");
   return owners.length === 0 || answered.length === 0
     ? null
     : `${answered.length} of ${owners.length} copies`;
@@ -66,15 +65,15 @@ export function quorumLabel(request: RecordedEvent, reply: RecordedEvent): strin
 
 /** The words for an event that is not a request; null when it needs none. */
 export function eventLabel(event: RecordedEvent, most?: number): string | null {
-  const { name, detail } = event;
-  const said = shortened(text(detail?.["text"]) ?? "", most ?? labelMax);
+  const { name, detail } = typed(event);
+  const said = shortened(fieldOf(event, "text") ?? "", most ?? labelMax);
   switch (name) {
     case "start":
-      return detail?.["clock"] === "lost" ? "restarted without its clock" : "restarted";
+      return detail.clock === "lost" ? "restarted without its clock" : "restarted";
     case "discarded":
-      return `${valueLabel(text(detail?.["value"]), most)} discarded`;
+      return `${valueLabel(detail.value ?? null, most)} discarded`;
     case "hint-kept":
-      return `hint for ${text(detail?.["target"]) ?? "an owner"}`;
+      return `hint for ${detail.target ?? "an owner"}`;
     case "hints-dropped":
       return "hint dropped";
     case "reaped":
@@ -90,21 +89,22 @@ export function eventLabel(event: RecordedEvent, most?: number): string | null {
     case "delivered":
       return `deliver ${said}`;
     case "minted":
-      return `gives out ${text(detail?.["id"]) ?? "a number"}`;
+      return `gives out ${detail.id ?? "a number"}`;
     case "reducer":
-      return `${text(detail?.["module"]) ?? "?"}.${text(detail?.["reducer"]) ?? "?"}`;
+      return `${detail.module ?? "?"}.${detail.reducer ?? "?"}`;
     case "snapshot-cut":
-      return `cut for snapshot ${number(detail?.["epoch"]) ?? ""}`;
+      return `cut for snapshot ${detail.epoch ?? ""}`;
     default:
       return null;
   }
 }
 
 /** The words for a change of belief; null for another event. */
-export function beliefLabel({ name, detail }: RecordedEvent): string | null {
+export function beliefLabel(event: RecordedEvent): string | null {
+  const { name, detail } = typed(event);
   if (name === "refute") return "says it is alive";
   if (name !== "member") return null;
-  const [about, status] = [text(detail?.["about"]) ?? "a node", text(detail?.["status"]) ?? "changed"];
+  const { about = "a node", status = "changed" } = detail;
   return status === "suspect" ? `suspects ${about}` : `thinks ${about} is ${status}`;
 }
 
@@ -130,8 +130,9 @@ const errands: Readonly<Record<string, string>> = {
 export const errandLabel = ({ name }: RecordedEvent): string | null => errands[name] ?? null;
 
 /** The words along a message; null for the plain way of a request. */
-export function messageLabel({ name, op, detail }: RecordedEvent): string | null {
-  if (name === "TELL") return shortened(text(detail?.["text"]) ?? "", labelMax);
+export function messageLabel(event: RecordedEvent): string | null {
+  const { name, op } = event;
+  if (name === "TELL") return shortened(detailOf(event, name).text ?? "", labelMax);
   if (name === "REPLICATE" && op === "get") return "read repair";
   return carriers[name] ?? null;
 }

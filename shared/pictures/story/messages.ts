@@ -1,11 +1,11 @@
 /** The arrows between the marks of a story, and the messages that did not arrive. */
 import type { Key, NodeId } from "../../ids.ts";
 import { styleOf } from "../../kinds/stories.ts";
-import { text } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { hiddenEnd } from "../../trace/gaps.ts";
 import { type History, naturalOrder } from "../../trace/history.ts";
 import { isWritten } from "../../trace/imported.ts";
+import { detailOf } from "../../trace/typed.ts";
 import type { Chosen } from "./chosen.ts";
 import type { Ends } from "./style.ts";
 import type { Arrow, Mark, Stub } from "./types.ts";
@@ -53,7 +53,7 @@ export function stubsOf(
     if (hiddenEnd(history, send) !== null) return [{ send, event: send, fate: "unknown" }];
     if (!isLost)
       return [{ send, event: send, fate: style.waitsAtCut?.(history, send) === true ? "held" : "under way" }];
-    return [{ send, event: lost, fate: text(lost.detail?.["reason"]) === "blocked" ? "cut" : "lost" }];
+    return [{ send, event: lost, fate: detailOf(lost, "lost").reason === "blocked" ? "cut" : "lost" }];
   });
   // One step of an algorithm or a program may say different things to different nodes.
   const groups = Map.groupBy(fates, ({ fate, send }) =>

@@ -3,6 +3,7 @@
  * Where a node has lost its clock, the node's own counter is the subject, and is shown instead.
  */
 import type { NodeId } from "../../ids.ts";
+import { detailOf } from "../../trace/typed.ts";
 import type { Mark, Story } from "./types.ts";
 
 /** A vector with more entries than this shows only the nodes that take part in the story. */
@@ -15,7 +16,7 @@ export function showsOwnCounters({ marks }: Story, selected: readonly Mark[]): b
   return selected.some(
     (mark) =>
       mark.lead.clock !== null &&
-      (mark.lead.detail?.["clock"] === "lost" ||
+      (detailOf(mark.lead, "start").clock === "lost" ||
         marks.some(
           (other) =>
             other.node === mark.node &&

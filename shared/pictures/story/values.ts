@@ -1,10 +1,10 @@
 /** The versions of the followed key: their words and colours, and which node held which of them when. */
 import type { Key, NodeId, RequestId, TimeMs } from "../../ids.ts";
-import { text } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { type History, lowerBound, timeOrder } from "../../trace/history.ts";
 import { readerOf } from "../../kinds/readers.ts";
 import { requestOf } from "../../trace/requests.ts";
+import { detailOf, typed } from "../../trace/typed.ts";
 import { contentOf, copiesOf, versionOf } from "../../trace/versions.ts";
 import { tonesInTurn, valueTones } from "./tones.ts";
 import type { Value } from "./types.ts";
@@ -64,7 +64,7 @@ export function storedValues(
   const valueOf = (dot: string): Value => {
     if (!values.has(dot)) {
       const write = contentOf(copies, dot);
-      const digest = text(history.event(copies.writes.get(dot)?.request ?? 0)?.detail?.["digest"]);
+      const { digest = null } = detailOf(history.event(copies.writes.get(dot)?.request ?? 0), "request");
       const label = write?.op === "delete" ? "deleted" : valueLabel(write?.value ?? digest);
       values.set(dot, {
         id: dot,
@@ -100,13 +100,13 @@ export function storedValues(
       const version = send.key === key ? versionOf(send) : null;
       return version !== null && copies.writes.has(version) ? valueOf(version) : null;
     },
-    at({ name, key: its, detail }) {
-      if (its !== key) return null;
-      const dots = detail?.["dots"];
-      if (name === "hint-kept") return Array.isArray(dots) ? valueOf(String(dots.at(-1))) : null;
+    at(event) {
+      if (event.key !== key) return null;
+      const { name, detail } = typed(event);
+      if (name === "hint-kept") return detail.dots === undefined ? null : valueOf(String(detail.dots.at(-1)));
       const dot =
-        name === "stored" || name === "discarded" ? text(detail?.["dot"] ?? detail?.["version"]) : null;
-      return dot === null ? null : valueOf(dot);
+        name === "stored" ? (detail.dot ?? detail.version) : name === "discarded" ? detail.dot : undefined;
+      return dot === undefined ? null : valueOf(dot);
     },
   };
 }

@@ -1,8 +1,7 @@
 /** The faults that only an algorithm has: traitors, crashes between two sends, and mistakes in handlers. */
 import { memoise } from "../../../memoise.ts";
 import type { Chosen } from "../../../pictures/story/chosen.ts";
-import { isRecord } from "../../../trace/detail.ts";
-import { isLocal } from "../../../trace/typed.ts";
+import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { localText } from "../trace/words.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
@@ -23,8 +22,8 @@ export const withAlgorithmFaults = (
 /** A link that only holds its messages back is called by that. */
 function withClog(history: History, timed: TimedFault): TimedFault {
   const { fault } = timed;
-  const settings = fault.kind === "link" ? history.event(fault.event)?.detail?.["settings"] : undefined;
-  return isRecord(settings) && settings["clogged"] === true
+  const { settings } = detailOf(history.event(fault.event), "link");
+  return fault.kind === "link" && settings?.["clogged"] === true
     ? { ...timed, fault: { ...fault, text: fault.text.replace(/faulty$/, "clogged") } }
     : timed;
 }
@@ -45,9 +44,7 @@ function withCause(history: History, timed: TimedFault): TimedFault {
 function traitors(history: History, { from, to }: Chosen): TimedFault[] {
   const all = [...history.lasting.filter((event) => isLocal(event, "traitor")), ...betrayalsIn(history)()];
   const wipeAfter = (event: RecordedEvent) =>
-    history.lab.find(
-      (act) => act.name === "wipe" && act.detail?.["node"] === event.node && timeOrder(event, act) < 0,
-    );
+    history.lab.find((act) => detailOf(act, "wipe").node === event.node && timeOrder(event, act) < 0);
   const distinct = Map.groupBy(all, (event) => `${event.node} ${wipeAfter(event)?.id}`);
   return [...distinct.values()].flatMap(([first]) => {
     const [begin, wipe] = [first!, wipeAfter(first!)];

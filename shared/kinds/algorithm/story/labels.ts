@@ -3,7 +3,6 @@ import type { NodeId } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
 import type { Chosen } from "../../../pictures/story/chosen.ts";
 import { inOwnOrder } from "../../../trace/cluster.ts";
-import { text } from "../../../trace/detail.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { blindSpot } from "../../../trace/gaps.ts";
@@ -13,7 +12,7 @@ import { stepOf } from "../../../pictures/story/steps.ts";
 import type { ValueTone } from "../../../pictures/story/tones.ts";
 import type { Value } from "../../../pictures/story/types.ts";
 import type { Change, Values } from "../../../pictures/story/values.ts";
-import { isLocal } from "../../../trace/typed.ts";
+import { detailOf, isLocal } from "../../../trace/typed.ts";
 
 /** Green comes late, because a reader takes it for "good". */
 const tones: readonly ValueTone[] = ["value-3", "value-2", "value-4", "value-5", "value-1", "value-6"];
@@ -21,8 +20,7 @@ const lettersMax = 32;
 
 /** A start ends the label of the life before it. */
 const changesLabel = (event: RecordedEvent): boolean => isLocal(event, "label", "start");
-const labelAfter = ({ name, detail }: RecordedEvent): string =>
-  (name === "label" && text(detail?.["text"])) || "";
+const labelAfter = (event: RecordedEvent): string => detailOf(event, "label").text ?? "";
 
 /** The label with which most nodes begin. Where two are as frequent, the first nodes have the special role. */
 function restingLabel(history: History): string | undefined {

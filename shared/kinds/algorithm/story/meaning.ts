@@ -1,10 +1,9 @@
 /** What each step of an algorithm means to a reader. */
 import type { Chosen } from "../../../pictures/story/chosen.ts";
-import { isLocal } from "../../../trace/typed.ts";
+import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { valueText } from "../../../trace/words.ts";
 import { diskAtStart } from "../trace/states.ts";
 import { localText } from "../trace/words.ts";
-import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
@@ -20,7 +19,7 @@ export function algorithmMeaning(history: History, step: NodeStep, values: Value
   const value = step.events.map((event) => values.at(event)).find((each) => each !== null) ?? null;
   const plain = { lead: cause, value, request: null };
   if (mistake !== undefined) {
-    const note = text(mistake.detail?.["text"]) ?? "";
+    const note = detailOf(mistake, "error").text ?? "";
     return { ...plain, lead: mistake, kind: "failure", label: localText(mistake), note };
   }
   const [kind, label] = shown.includes(cause) ? causeOf(history, cause) : (["step", null] as const);
@@ -28,7 +27,7 @@ export function algorithmMeaning(history: History, step: NodeStep, values: Value
   const times = chosen.repeats?.get(cause.id);
   if (outputs.length === 0)
     return { ...plain, kind, label: times === undefined ? label : `${label} ×${times}` };
-  const all = outputs.map(({ detail }) => valueText(detail?.["value"])).join(", ");
+  const all = outputs.map((output) => valueText(detailOf(output, "output").value)).join(", ");
   // A band that says the same needs no second label.
   if (value?.id.includes(all) === true && kind !== "start") return { ...plain, kind: "output", label };
   const told = shortened(`output: ${all}`, lettersMax);

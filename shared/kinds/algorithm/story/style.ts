@@ -6,11 +6,10 @@ import { stepOf } from "../../../pictures/story/steps.ts";
 import { plainStyle, type StoryStyle } from "../../../pictures/story/style.ts";
 import type { MessageWords } from "../../../pictures/story/types.ts";
 import { bands } from "../../../trace/bands.ts";
-import { text } from "../../../trace/detail.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import { type Json, type RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
-import { isLocal } from "../../../trace/typed.ts";
+import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { messageText } from "../../../trace/words.ts";
 import { snapshotAfter } from "../trace/states.ts";
 import { violationsIn } from "../trace/verdicts.ts";
@@ -43,7 +42,7 @@ function meetsCut(history: History, send: RecordedEvent): boolean {
 const isPlot = (event: RecordedEvent): boolean =>
   event.message !== undefined ||
   isLocal(event, "action", "output", "crash", "error") ||
-  (isLocal(event, "state") && text(event.detail?.["handler"])?.includes("timers.") === true);
+  (isLocal(event, "state") && detailOf(event, "state").handler?.includes("timers.") === true);
 
 /** The timer stands for its change of the state, so that a slide can hide it by its name. */
 const withTimers = (history: History, events: readonly RecordedEvent[]): RecordedEvent[] =>

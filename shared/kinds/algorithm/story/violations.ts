@@ -1,9 +1,8 @@
 /** The broken properties of a story, each with the steps that broke it and a reason in a few words. */
-import { type EventName, isLocal } from "../../../trace/typed.ts";
+import { detailOf, type EventName, fieldOf, isLocal } from "../../../trace/typed.ts";
 import { nodeAt } from "../trace/states.ts";
 import type { Violation } from "../trace/verdicts.ts";
 import { localText } from "../trace/words.ts";
-import { text } from "../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
@@ -40,10 +39,10 @@ export function breachOf(
 
 /** "A: inside" */
 function partOf(history: History, event: RecordedEvent, { isAtEnd, at }: Violation): string {
-  if (event.node === labLane) return `${text(event.detail?.["node"]) ?? "a node"} crashed`;
+  if (event.node === labLane) return `${fieldOf(event, "node") ?? "a node"} crashed`;
   const step = stepOf(history, event);
   const own = (name: EventName) => step.find((each) => isLocal(each, name));
-  const [label, output] = [text(own("label")?.detail?.["text"]), own("output")];
+  const [label, output] = [detailOf(own("label"), "label").text, own("output")];
   const lasting = nodeAt(history, event.node, isAtEnd ? null : at).label;
   return `${event.node}: ${label || (output && localText(output)) || lasting || "this step"}`;
 }

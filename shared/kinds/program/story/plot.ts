@@ -8,11 +8,10 @@ import { memoise } from "../../../memoise.ts";
 import { isOperation, periodMs, roomFor, sampler } from "../../../pictures/story/black-box.ts";
 import { type Plot, type Search, type Way, withOtherEnds } from "../../../pictures/story/chosen.ts";
 import { operationOf } from "../../../trace/clients.ts";
-import { text } from "../../../trace/detail.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type History } from "../../../trace/history.ts";
-import { isLocal } from "../../../trace/typed.ts";
+import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { wayOfRequest } from "../trace/way.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
@@ -46,7 +45,7 @@ class News {
   #last = 0;
 
   isNew(event: RecordedEvent): boolean {
-    const { id, node, peer, name, type, request, detail } = event;
+    const { id, node, peer, name, type, request } = event;
     if (node === labLane || id < this.#last || this.#said.size > rememberedMax) this.#said.clear();
     if (this.#questions.size > rememberedMax) this.#questions.clear();
     this.#last = id;
@@ -54,7 +53,7 @@ class News {
     if (isReply(event)) this.#open.delete(request);
     if (type !== "send") return false;
     const found: Record<string, string> = {};
-    const body = (text(detail?.["body"]) ?? name).replace(ids, (_, field: string, value: string) => {
+    const body = (detailOf(event, "send").body ?? name).replace(ids, (_, field: string, value: string) => {
       found[field] = value;
       return "";
     });

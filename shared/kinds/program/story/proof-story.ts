@@ -5,11 +5,10 @@ import { listed } from "../../../text/listed.ts";
 import { type Band, bands } from "../../../trace/bands.ts";
 import { faultOn } from "../../../trace/causes/hindrance.ts";
 import { operationOf } from "../../../trace/clients.ts";
-import { text } from "../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type History, naturalOrder, programOrder, timeOrder } from "../../../trace/history.ts";
 import type { Proof, ProofStep } from "../../../trace/proof.ts";
-import { isLocal } from "../../../trace/typed.ts";
+import { detailOf, fieldOf, isLocal } from "../../../trace/typed.ts";
 import { workloadIn } from "../trace/session.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
@@ -26,20 +25,21 @@ const lettersMax = 56;
 /** How long before a message the open requests of its node are searched for. */
 const openMs = 10_000;
 
-const isTimeout = (event: RecordedEvent): boolean => isReply(event) && event.detail?.["error"] === "timeout";
+const isTimeout = (event: RecordedEvent): boolean =>
+  isReply(event) && detailOf(event, "reply").error === "timeout";
 const isOfOperation = (event: RecordedEvent): boolean => isRequest(event) || isReply(event);
 
 /** The faults that the steps name, and those that stopped their messages. */
 function bandsOf(history: History, steps: readonly Step[]): Band[] {
   const found = steps.flatMap(({ event, role }) => {
-    const { id, node, peer, at, message, detail } = event;
+    const { id, node, peer, at, message } = event;
     if (role === "dropped" && peer !== undefined) {
       const to = (message && history.lost(message)?.at) ?? at;
       return faultOn(history, { sender: node, receiver: peer, from: at, to }) ?? [];
     }
     const isOfNode = (band: Band) =>
       band.kind === "down" &&
-      band.node === detail?.["node"] &&
+      band.node === fieldOf(event, "node") &&
       band.from <= at &&
       at <= (band.to ?? Infinity);
     return node === labLane ? bands(history).filter((band) => band.event === id || isOfNode(band)) : [];
@@ -107,11 +107,11 @@ function rewording(steps: readonly Step[]): Reword {
       return { ...meaning, label: `answers ${programOutcome(meaning.lead)}` };
     const own = steps.find(({ event }) => event.type === "local" && chosen.includes(event));
     if (own === undefined || isOfOperation(own.event) || isLocal(own.event, "log")) return meaning;
-    const note = meaning.kind === "failure" ? text(own.event.detail?.["text"]) : null;
+    const note = meaning.kind === "failure" ? fieldOf(own.event, "text") : undefined;
     return {
       ...meaning,
       label: shortened(own.label, lettersMax) || meaning.label,
-      ...(note !== null && { note }),
+      ...(note !== undefined && { note }),
     };
   };
 }

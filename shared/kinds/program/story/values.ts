@@ -2,9 +2,9 @@
 import type { NodeId, RequestId } from "../../../ids.ts";
 import type { Chosen } from "../../../pictures/story/chosen.ts";
 import { operationOf } from "../../../trace/clients.ts";
-import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
+import { detailOf } from "../../../trace/typed.ts";
 import { valueText } from "../../../trace/words.ts";
 import { fieldsOf, workloadIn } from "../trace/session.ts";
 import { valueLabel } from "../../../pictures/story/labels.ts";
@@ -60,7 +60,7 @@ export function programValues(history: History, { way, events }: Chosen): Values
   // A killed program has forgotten everything.
   const kills = history.lab
     .filter(({ name }) => name === "kill")
-    .map((kill) => ({ ...kill, node: text(kill.detail?.["node"]) as NodeId }));
+    .map((kill) => ({ ...kill, node: detailOf(kill, "kill").node as NodeId }));
   const all = [...held.keys(), ...kills].sort(timeOrder).map((event): Change => {
     const value = held.get(event);
     return { event, values: value === undefined ? [] : [value] };

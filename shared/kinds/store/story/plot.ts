@@ -3,13 +3,13 @@ import { memoise } from "../../../memoise.ts";
 import type { Plot, Search } from "../../../pictures/story/chosen.ts";
 import { isForeign } from "../../../pictures/story/steps.ts";
 import { bands } from "../../../trace/bands.ts";
-import { text } from "../../../trace/detail.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { isWritten } from "../../../trace/imported.ts";
 import { beginsStrong, requestOf } from "../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../trace/subjects.ts";
+import { detailOf } from "../../../trace/typed.ts";
 
 const ofApplication: ReadonlySet<string> = new Set([
   "event",
@@ -33,13 +33,15 @@ const reports: ReadonlySet<string> = new Set([
   "WANTED",
 ]);
 
-const isElection = ({ name, detail }: RecordedEvent): boolean =>
-  name === "VOTE" || (name === "raft-role" && ["candidate", "leader"].includes(text(detail?.["role"]) ?? ""));
+function isElection(event: RecordedEvent): boolean {
+  const { role } = detailOf(event, "raft-role");
+  return event.name === "VOTE" || role === "candidate" || role === "leader";
+}
 
-const isDoubt = ({ name, detail }: RecordedEvent): boolean =>
-  name === "refute" ||
-  (name === "member" &&
-    [detail?.["status"], detail?.["previous"]].some((is) => is === "suspect" || is === "dead"));
+function isDoubt(event: RecordedEvent): boolean {
+  const { status, previous } = detailOf(event, "member");
+  return event.name === "refute" || [status, previous].some((is) => is === "suspect" || is === "dead");
+}
 
 const listsIn = memoise((history: History) => ({
   plot: listOf(history, ({ name }) => isForeign(history) || ofApplication.has(name)),

@@ -1,15 +1,14 @@
 /** What a story shows of Raft: the values of a strong key, and the roles of the nodes. */
 import type { Key, NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
-import { number, text } from "../../../trace/detail.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
 import { modelAt } from "../../../trace/model.ts";
 import { beginsStrong } from "../../../trace/requests.ts";
+import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import { groupOfKey } from "../trace/raft/groups.ts";
 import { roleSpans } from "../trace/raft/role-spans.ts";
-import { numberIn } from "../trace/raft/state.ts";
 import { strongVersions } from "../trace/raft/versions.ts";
 import { eventsOfKey, inTime } from "../../../trace/subjects.ts";
 import { valueLabel } from "../../../pictures/story/labels.ts";
@@ -18,7 +17,7 @@ import type { RoleBand, Value } from "../../../pictures/story/types.ts";
 import type { Change, Values } from "../../../pictures/story/values.ts";
 
 const logsIn = memoise((history: History) =>
-  listOf(history, ({ name, detail }) => name === "raft-log" && detail?.["reason"] !== "compacted"),
+  listOf(history, (event) => event.name === "raft-log" && detailOf(event, "raft-log").reason !== "compacted"),
 );
 
 /** Null unless the latest request for the key was strong. */
@@ -40,21 +39,18 @@ export function strongValues(
     const label = version.value === null ? "deleted" : valueLabel(version.value);
     written.set(version.request, { id: String(version.index), text: label, tone });
   }
-  const at = ({ name, detail }: RecordedEvent): Value | null => {
-    const value = name === "raft-apply" ? written.get(text(detail?.["request"]) as RequestId) : undefined;
-    return value?.id === String(number(detail?.["index"])) ? value : null;
+  const at = (event: RecordedEvent): Value | null => {
+    const { request: id, index } = detailOf(event, "raft-apply");
+    const value = written.get(id as RequestId);
+    return value?.id === String(index) ? value : null;
   };
   const applied = eventsOfKey(history, key).filter((event) => at(event) !== null);
   // A start or a snapshot replaces the whole log. The node then holds what is committed in the new one.
-  const group = versions[0]?.event.detail?.["group"];
-  const replaced = logsIn(history)().filter(({ detail }) => detail?.["group"] === group);
+  const group = fieldOf(versions[0]?.event, "group");
+  const replaced = logsIn(history)().filter((log) => detailOf(log, "raft-log").group === group);
   const heldAfter = (event: RecordedEvent): Value | null => {
     if (event.name !== "raft-log") return at(event);
-    const [charter, commit, base] = [
-      text(event.detail?.["charter"]),
-      numberIn(event, "commit"),
-      numberIn(event, "base"),
-    ];
+    const { charter = null, commit = 0, base = 0 } = detailOf(event, "raft-log");
     const version = versions.findLast((each) => each.index <= (each.charter === charter ? commit : base));
     return (version && written.get(version.request)) ?? null;
   };

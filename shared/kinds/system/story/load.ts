@@ -10,6 +10,7 @@ import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
+import { detailOf } from "../../../trace/typed.ts";
 import { leadersAt } from "../trace/roles.ts";
 import { isOfLoad, leadersIn } from "../trace/session.ts";
 
@@ -67,18 +68,19 @@ function outcomeReader(history: History): (event: RecordedEvent) => string | nul
   /** The load writes rising numbers. This is the highest that was acknowledged. */
   let highest = 0;
   return (event) => {
-    const { op, request, detail = {} } = event;
+    const { op, request } = event;
     if (isRequest(event)) floors.set(request, highest);
     const asked = isReply(event) ? operationOf(history, event).asked : undefined;
     if (asked === undefined) return null;
     const floor = floors.get(request) ?? 0;
     floors.delete(request);
-    if (detail["ok"] !== true) return "failed";
+    const { ok, value, size } = detailOf(event, "reply");
+    if (ok !== true) return "failed";
     if (op === "get") {
-      const isOld = [detail["value"] ?? 0].flat().every((value) => Number(value) < floor);
-      return isOld && detail["size"] === undefined ? "old" : null;
+      const isOld = [value ?? 0].flat().every((read) => Number(read) < floor);
+      return isOld && size === undefined ? "old" : null;
     }
-    highest = Math.max(highest, Number(asked.detail?.["value"]) || 0);
+    highest = Math.max(highest, Number(detailOf(asked, "request").value) || 0);
     // A write that has waited through an election would cover it. The next one tells the same.
     const isEarly = asked.at - turnBefore(history, asked.at) < electionMs && !hasLeader(history, asked);
     return isEarly ? null : "written";
@@ -95,7 +97,7 @@ function replaces(
   if (reply.op === "get") return false;
   const [asked, earlier] = [reply, first].map((each) => operationOf(history, each).asked ?? each);
   // A success shows that the failures are over only if it begins after them.
-  if (reply.detail?.["ok"] === true)
+  if (detailOf(reply, "reply").ok === true)
     return (
       failure !== undefined &&
       earlier!.at < failure.at &&

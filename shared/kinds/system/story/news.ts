@@ -1,10 +1,10 @@
 /** Chooses the messages and notes of real servers that are news. Servers talk all the time, and most of it repeats. */
 import type { TimeMs } from "../../../ids.ts";
-import { text } from "../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { isOfNetwork } from "../../../trace/network.ts";
 import { isHeartbeat, isHeld } from "../../../trace/outside.ts";
+import { detailOf } from "../../../trace/typed.ts";
 import { bytesOf } from "../trace/held.ts";
 import { isOfWrites, isPreparation, plainName } from "../trace/plain-names.ts";
 import { leadersAt } from "../trace/roles.ts";
@@ -38,8 +38,9 @@ export function noteReader(): (event: RecordedEvent) => boolean {
   return (event) => {
     if (!isNote(event)) return false;
     if (said.size > rememberedMax) said.clear();
-    const last = said.get(event.detail!["note"]) ?? -Infinity;
-    said.set(event.detail!["note"], event.at);
+    const { note } = detailOf(event, "log");
+    const last = said.get(note) ?? -Infinity;
+    said.set(note, event.at);
     return Math.abs(event.at - last) > noteQuietMs && isFew(event);
   };
 }
@@ -47,7 +48,7 @@ export function noteReader(): (event: RecordedEvent) => boolean {
 /** Messages that differ only in their numbers, or a little in their size, say the same. */
 const gistOf = (send: RecordedEvent): string =>
   send.name === "DATA"
-    ? `${text(send.detail?.["port"])} ${Math.round(Math.log2(1 + bytesOf(send)))}`
+    ? `${detailOf(send, "send").port} ${Math.round(Math.log2(1 + bytesOf(send)))}`
     : (plainName(send) ?? send.name);
 
 /** Tells whether the nodes keep sending such a message, on whichever link. */
@@ -73,7 +74,7 @@ export function newsReader(history: History): (event: RecordedEvent) => boolean 
   const [isFew, isUsual, decoded] = [thinner(), usualReader(), new Set<unknown>()];
   let [first, loaded, isBroken] = [Infinity, -Infinity, false];
   return (event) => {
-    const { node, peer, at, name, type, detail } = event;
+    const { node, peer, at, name, type } = event;
     if (node === labLane && (isOfNetwork(event) || name === "pause" || name === "kill")) {
       if (name !== "kill") held.clear();
       told.clear();
@@ -85,9 +86,10 @@ export function newsReader(history: History): (event: RecordedEvent) => boolean 
     const isFirstHeld = () => !held.has(node) && held.add(node).size > 0;
     if (isLoaded && isHeld(event) && isHeartbeat(event))
       return isFirstHeld() && leadersAt(history, at).some((leader) => leader.node === node);
-    if (name !== "DATA") decoded.add(detail?.["port"]);
+    const { port } = detailOf(event, "send");
+    if (name !== "DATA") decoded.add(port);
     // Between decoded messages, bytes without a name are only the rest of one.
-    if (!isPlainSend(event) || (name === "DATA" && isLoaded && decoded.has(detail?.["port"]))) return false;
+    if (!isPlainSend(event) || (name === "DATA" && isLoaded && decoded.has(port))) return false;
     first = Math.min(first, at);
     if (said.size > rememberedMax) for (const memory of [said, told]) memory.clear();
     const gist = gistOf(event);

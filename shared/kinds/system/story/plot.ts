@@ -11,6 +11,7 @@ import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type History, lowerBound } from "../../../trace/history.ts";
 import { isRequest } from "../../../trace/requests.ts";
+import { detailOf } from "../../../trace/typed.ts";
 import { leadersAt, samplesIn } from "../trace/roles.ts";
 import { isOfLoad, leadersIn, serverOf } from "../trace/session.ts";
 import { operationText } from "../trace/words.ts";
@@ -69,7 +70,7 @@ function messagesOf(history: History, asked: RecordedEvent): RecordedEvent[] {
     const link = `${send.node}>${send.peer}`;
     if ((send.node === node || isAnswer) && !firsts.has(link)) firsts.set(link, send);
   }
-  const isStuck = isOfLoad(asked) && (firsts.size === 0 || reply?.detail?.["ok"] === false);
+  const isStuck = isOfLoad(asked) && (firsts.size === 0 || detailOf(reply, "reply").ok === false);
   if (!isStuck) return [...firsts.values()].slice(0, following.messages);
   const held = events.find((send) => isPlainSend(send) && isHeld(send));
   const leads = leadersAt(history, asked.at).some((leader) => leader.node === node);

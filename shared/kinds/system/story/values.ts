@@ -2,6 +2,7 @@
 import type { NodeId } from "../../../ids.ts";
 import type { Chosen } from "../../../pictures/story/chosen.ts";
 import { operationOf } from "../../../trace/clients.ts";
+import { detailOf } from "../../../trace/typed.ts";
 import { valueText } from "../../../trace/words.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
@@ -37,7 +38,7 @@ function roleChanges(
   const ends = [
     ...samplesIn(history).filter((sample) => roleOf(sample) === null),
     ...history.lab.flatMap((act) =>
-      act.name === "exited" ? { ...act, node: act.detail?.["node"] as NodeId } : [],
+      act.name === "exited" ? { ...act, node: detailOf(act, "exited").node as NodeId } : [],
     ),
   ];
   const all = [...changes, ...ends.map((event) => ({ event, values: [] }))]
@@ -50,9 +51,8 @@ function roleChanges(
 function registerValueOf(history: History, asked: RecordedEvent): string | undefined {
   const { reply } = operationOf(history, asked);
   // A failure is red, and leaves the few colours to the others.
-  if (reply?.detail?.["ok"] === false && isOfLoad(asked)) return undefined;
-  const { detail } = (asked.op === "get" ? reply : asked) ?? {};
-  const value = detail?.["value"] ?? null;
+  if (detailOf(reply, "reply").ok === false && isOfLoad(asked)) return undefined;
+  const { value = null } = detailOf(asked.op === "get" ? reply : asked, "request", "reply");
   return asked.key === undefined || value === null || Array.isArray(value) ? undefined : valueText(value);
 }
 

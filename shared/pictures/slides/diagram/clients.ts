@@ -3,8 +3,8 @@ import type { RequestId } from "../../../ids.ts";
 import { styleOf } from "../../../kinds/stories.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 import { isRequest, requestOf } from "../../../trace/requests.ts";
-import { number } from "../../../trace/detail.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
+import { detailOf } from "../../../trace/typed.ts";
 
 /** An action gets the first request after the beginning of its step that fits it, and that no other action has. */
 export function clientsOf({ steps }: Scenario, history: History): ReadonlyMap<RequestId, string> {
@@ -14,7 +14,7 @@ export function clientsOf({ steps }: Scenario, history: History): ReadonlyMap<Re
     return new Map(requests.map((event) => [requestOf(event)!, clientOf(event)]));
   const clients = new Map<RequestId, string>();
   for (const began of history.lab.filter(({ name }) => name === "step")) {
-    const step = steps[number(began.detail?.["number"])! - 1]!;
+    const step = steps[detailOf(began, "step").number! - 1]!;
     for (const { name, value } of Array.from({ length: step.repeat?.times ?? 1 }, () => step.do).flat()) {
       if (name !== "put" && name !== "get" && name !== "delete") continue;
       const request = requests.find(

@@ -1,9 +1,10 @@
 /** Puts the details of an event into the words that a lesson writes beside it, so that figures come from the run. */
 import { styleOf } from "../../../kinds/stories.ts";
 import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
-import { isRecord, number } from "../../../trace/detail.ts";
+import { isRecord } from "../../../trace/detail.ts";
 import { type Json, labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { timeOrder } from "../../../trace/history.ts";
+import { detailOf } from "../../../trace/typed.ts";
 import type { Shot } from "../shot.ts";
 
 const noonMs = 12 * 3_600_000;
@@ -11,10 +12,10 @@ const noonMs = 12 * 3_600_000;
 /** What the node's wall clock showed at an event. A clock that is right shows noon when the slides begin. */
 function wallClock(event: RecordedEvent, { whole, start }: Shot): string {
   const set = whole.lab.findLast(
-    (act) => act.name === "clock" && act.detail?.["node"] === event.node && timeOrder(act, event) < 0,
+    (act) => detailOf(act, "clock").node === event.node && timeOrder(act, event) < 0,
   );
-  const drift = ((event.at - (set?.at ?? 0)) * (number(set?.detail?.["drift"]) ?? 0)) / 1e6;
-  const ms = noonMs + event.at - start.at + (number(set?.detail?.["offset"]) ?? 0) + drift;
+  const { offset = 0, drift = 0 } = detailOf(set, "clock");
+  const ms = noonMs + event.at - start.at + offset + ((event.at - (set?.at ?? 0)) * drift) / 1e6;
   return [(ms / 3_600_000) % 24, (ms / 60_000) % 60, (ms / 1_000) % 60]
     .map((part) => String(Math.floor(part)).padStart(2, "0"))
     .join(":");

@@ -1,4 +1,5 @@
 /** Draws the lanes of a story: their lines, and the bands of what each node holds. */
+import { detailOf } from "../../../trace/typed.ts";
 import { hasWordBands, outside } from "../lanes.ts";
 import type { Interval, ValueBand } from "../types.ts";
 import { drawRole } from "./draw-roles.ts";
@@ -66,7 +67,7 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
   const discarded =
     sheet.story.marks
       .find(({ kind, node, x }) => kind === "discard" && node === band.node && x === band.to)
-      ?.events.flatMap(({ name, detail }) => (name === "discarded" ? [detail?.["dot"]] : [])) ?? [];
+      ?.events.flatMap((event) => detailOf(event, "discarded").dot ?? []) ?? [];
   // Where a write takes a round before it is stored, the old value beside its mark would seem to be what it writes.
   const write = sheet.story.marks.findLast(
     ({ kind, node, x }) =>

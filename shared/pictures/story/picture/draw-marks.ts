@@ -1,4 +1,5 @@
 /** Draws the marks of a story with their labels, and the clocks of the selected ones. */
+import { detailOf } from "../../../trace/typed.ts";
 import { inLines } from "../labels.ts";
 import { shownClock } from "../numbering.ts";
 import type { Mark } from "../types.ts";
@@ -25,7 +26,7 @@ function isLoud({ focus, story }: Sheet, mark: Mark): boolean {
   if (story.look.barsNameRequests) return hasNewValue(mark);
   if (mark.isSpanEdge === true) return false;
   if (keepsHint(mark)) return false;
-  if (mark.lead.op === "membership") return mark.lead.detail?.["status"] === "dead";
+  if (mark.lead.op === "membership") return detailOf(mark.lead, "member").status === "dead";
   if (story.key === null)
     return mark.label !== null && focus.selected.length === 0 && focus.marked.size === 0;
   return (
@@ -40,7 +41,7 @@ function colourOf(sheet: Sheet, mark: Mark): string {
   const stressed = sheet.focus.slide?.stress?.get(mark);
   if (stressed !== undefined) return stressed;
   if (mark.kind === "discard" || mark.kind === "failure") return "danger";
-  if (mark.kind === "start") return mark.lead.detail?.["clock"] === "lost" ? "danger" : "text-2";
+  if (mark.kind === "start") return detailOf(mark.lead, "start").clock === "lost" ? "danger" : "text-2";
   const read = sheet.focus.selected.includes(mark)
     ? sheet.story.bars.find(({ answered }) => answered === mark)?.value
     : null;
