@@ -3,6 +3,8 @@ import { useEffect, useState } from "react";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { registerCommands } from "../base/commands.ts";
 import { useFollowedTrace } from "../base/session/imported.ts";
+import { behindText, usePast } from "../base/session/past.ts";
+import { useComingPart } from "../base/session/session-pager.ts";
 import { type LabStore, labStore, select, selectedId, useLab } from "../base/store.ts";
 import { ContextMenu, type MenuEntry } from "../base/ui/menu.tsx";
 import { timelineCommands } from "./commands.ts";
@@ -11,7 +13,6 @@ import { EventDiagram } from "./event-diagram.tsx";
 import type { Edits } from "./navigation/gestures.ts";
 import { laneCommands, moveLane, toggleGroup } from "./lanes/lane-commands.ts";
 import { commandOfNote, noteCommands, openNote } from "./notes.ts";
-import { ReadingNotices } from "./reading-notices.tsx";
 import { shownTimeline as handle } from "./shown.ts";
 import { StoryDiagram } from "./story/story-diagram.tsx";
 import styles from "./timeline.module.css";
@@ -138,5 +139,27 @@ export function Timeline() {
         <ReadingNotices />
       </div>
     </ContextMenu>
+  );
+}
+
+/** Says which events are still being read. It changes with each piece, and the timeline around it does not. */
+function ReadingNotices() {
+  const past = usePast();
+  const cancelPart = useComingPart((state) => state.cancel);
+  const behind = useLab(behindText);
+  return (
+    <>
+      {past !== null && <p className={styles["past"]}>Earlier events are being read: {past}</p>}
+      {cancelPart !== null && (
+        <button type="button" className={styles["coming"]} onClick={cancelPart}>
+          That part of the session is being read… Cancel
+        </button>
+      )}
+      {behind !== null && (
+        <button type="button" className={styles["behind"]} onClick={() => labStore.getState().skipToNow()}>
+          This window is {behind} behind. Skip to now
+        </button>
+      )}
+    </>
   );
 }

@@ -2,16 +2,16 @@
  * Paints the layers under the events: partitions, the light cone, beliefs, and the lanes with the states of their
  * nodes.
  */
+import { type Gap, gapLabels } from "../../../shared/trace/gaps.ts";
 import { isOrderly } from "../../../shared/trace/processes.ts";
 import type { NodeId } from "../../../shared/ids.ts";
 import type { Band } from "../../../shared/trace/bands.ts";
 import type { MemberStatus } from "../../../shared/trace/names.ts";
 import { paintSkull } from "../../base/ui/glyphs.ts";
-import { type PartitionBand, type Row } from "../lanes/layout.ts";
+import type { PartitionBand, Row } from "../lanes/layout.ts";
 import { areApart, sideOf } from "../../../shared/trace/sides.ts";
-import { fillRect, hatch, prepareHalo, setStroke, strokeLine, type Pen } from "./canvas.ts";
+import { fillRect, hatch, type Pen, prepareHalo, setFont, setStroke, strokeLine } from "./canvas.ts";
 import { pxAt } from "../navigation/view.ts";
-import { paintGap } from "./paint-gaps.ts";
 import type { Picture } from "./picture.ts";
 
 type DownBand = Extract<Band, { kind: "down" }>;
@@ -287,4 +287,41 @@ function caption({ ctx, tokens }: Pen, row: Row, word: string, [left, right]: Sp
   ctx.strokeText(word, left, y);
   ctx.fillStyle = colour;
   ctx.fillText(word, left, y);
+}
+
+const teeth = 6;
+
+/** A gap of the recording is a grey, hatched piece that is torn out of a lane, with the reason in words. */
+function paintGap(picture: Picture, row: Row, gap: Gap, [left, right]: readonly [number, number]): void {
+  const { ctx, layout, tokens } = picture;
+  const half = Math.max(2, Math.min(tokens.size * 1.2, (row.bottom - row.top) * 0.4));
+  const rect = [left, row.y - half, right - left, half * 2] as const;
+  const step = tokens.size * 0.6;
+  fillRect(ctx, tokens.surface2, rect);
+  setStroke(ctx, tokens.text3, tokens.stroke * 0.6);
+  ctx.globalAlpha = 0.55;
+  hatch(ctx, rect, left - Math.ceil((half * 2) / step) * step, step);
+  ctx.globalAlpha = 1;
+  const tooth = Math.min(tokens.size * 0.3, (right - left) / 3);
+  const trace = (x: number, inwards: number, down: number) => {
+    for (let index = 0; index <= teeth; index++)
+      ctx.lineTo(x + (index % 2) * inwards, row.y + down * half * ((2 * index) / teeth - 1));
+  };
+  ctx.lineWidth = tokens.stroke * 0.8;
+  ctx.beginPath();
+  trace(left, tooth, 1);
+  trace(right, gap.to === null ? 0 : -tooth, -1);
+  ctx.closePath();
+  ctx.stroke();
+
+  if (half * 2 < tokens.size || row.group?.collapsed === true) return;
+  const [from, to] = [Math.max(left, layout.gutter), Math.min(right, layout.width)];
+  setFont(ctx, `650 ${tokens.size}px ${tokens.font}`);
+  const label = gapLabels(gap).find((text) => ctx.measureText(text).width + tokens.size * 1.6 < to - from);
+  if (label === undefined) return;
+  const { width } = ctx.measureText(label);
+  const x = (from + to - width) / 2;
+  fillRect(ctx, tokens.surface, [x - 4, row.y - tokens.size * 0.65, width + 8, tokens.size * 1.3]);
+  ctx.fillStyle = tokens.text;
+  ctx.fillText(label, x, row.y);
 }

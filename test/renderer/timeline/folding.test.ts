@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { foldChains } from "../../../renderer/timeline/chains.ts";
+import { foldChains } from "../../../renderer/timeline/clusters.ts";
 import { Thinning } from "../../../renderer/timeline/thinning.ts";
 import { Track, Tracks } from "../../../renderer/timeline/lanes/tracks.ts";
 import { asNodeId } from "../../../shared/ids.ts";

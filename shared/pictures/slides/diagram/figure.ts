@@ -1,11 +1,13 @@
 /** The space-time diagram of a lesson: its options become the script of a diagram. */
-import type { Key } from "../../../ids.ts";
+import type { Key, RequestId } from "../../../ids.ts";
+import { styleOf } from "../../../kinds/stories.ts";
 import { matches } from "../../../scenario/match.ts";
+import type { Scenario } from "../../../scenario/schema.ts";
 import type { DiagramOptions } from "../../../scenario/schema/pictures/diagram.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { timeOrder } from "../../../trace/history.ts";
-import { isRequest } from "../../../trace/requests.ts";
-import { clientsOf } from "./clients.ts";
+import { type History, timeOrder } from "../../../trace/history.ts";
+import { isRequest, requestOf } from "../../../trace/requests.ts";
+import { detailOf } from "../../../trace/typed.ts";
 import { Diagram } from "./diagram.ts";
 import { filledIn } from "./fill-in.ts";
 import type { Shot } from "../shot.ts";
@@ -59,4 +61,32 @@ export function diagramOf(options: DiagramOptions, shot: Shot): Figure {
     next: all(options.next),
     cut: options.cut && all(options.cut),
   });
+}
+
+/**
+ * The client of each request. Nodes do not know their clients' names, so the names are taken from the scenario. An action
+ * gets the first request after the beginning of its step that fits it, and that no other action has.
+ */
+function clientsOf({ steps }: Scenario, history: History): ReadonlyMap<RequestId, string> {
+  const requests = history.all.filter(isRequest).sort(timeOrder);
+  const { look, clientOf } = styleOf(history);
+  if (look.clientsAtNodes && clientOf !== undefined)
+    return new Map(requests.map((event) => [requestOf(event)!, clientOf(event)]));
+  const clients = new Map<RequestId, string>();
+  for (const began of history.lab.filter(({ name }) => name === "step")) {
+    const step = steps[detailOf(began, "step").number! - 1]!;
+    for (const { name, value } of Array.from({ length: step.repeat?.times ?? 1 }, () => step.do).flat()) {
+      if (name !== "put" && name !== "get" && name !== "delete") continue;
+      const request = requests.find(
+        (event) =>
+          timeOrder(began, event) < 0 &&
+          event.node === value.node &&
+          event.op === name &&
+          event.key === value.key &&
+          !clients.has(requestOf(event)!),
+      );
+      if (request !== undefined) clients.set(requestOf(request)!, value.client ?? "client");
+    }
+  }
+  return clients;
 }
