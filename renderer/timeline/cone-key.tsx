@@ -1,10 +1,10 @@
+import { readerOf } from "../../shared/kinds/readers.ts";
 import { gapsDuring } from "../../shared/trace/gaps.ts";
 import { blindnessOf, coneCaveat } from "../../shared/trace/outside.ts";
 import { hasGossip } from "../base/features.ts";
 import { useGuessedCones } from "../base/session/imported.ts";
 import { selectedId, useLab } from "../base/store.ts";
 import styles from "./timeline.module.css";
-import { runsSystem } from "../../shared/kinds/system/trace/session.ts";
 
 /** Explains the lines of the lanes while an event is selected, and chooses which messages count as causes. */
 export function ConeKey() {
@@ -13,8 +13,8 @@ export function ConeKey() {
   const hasChoice = useLab(hasGossip);
   const guessed = useGuessedCones(useLab(selectedId));
   const hasGaps = useLab(({ history }) => gapsDuring(history).length > 0);
-  const caveat = useLab(({ history }) => (runsSystem(history) ? coneCaveat(history) : null));
-  const isBlind = useLab(({ history }) => runsSystem(history) && blindnessOf(history) !== null);
+  const caveat = useLab(({ history }) => (readerOf(history).seesInside ? null : coneCaveat(history)));
+  const isBlind = useLab(({ history }) => !readerOf(history).seesInside && blindnessOf(history) !== null);
   if (caveat !== null)
     return (
       <div className={styles["coneKey"]} title={caveat}>

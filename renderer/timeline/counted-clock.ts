@@ -5,7 +5,7 @@
  */
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { TimeMs } from "../../shared/ids.ts";
-import { runsAlgorithm } from "../../shared/kinds/algorithm/trace/session.ts";
+import { styleOf } from "../../shared/kinds/stories.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
@@ -25,7 +25,7 @@ export function countedClock(event: RecordedEvent, counting: Counting): VectorCl
   const { cones, tracks, clocksFrom, history } = counting;
   if (history.wholeFrom !== null && (clocksFrom ?? 0) < history.wholeFrom) return null;
   const since =
-    clocksFrom ?? (isWritten(event) || runsAlgorithm(history) ? -Infinity : tracks.firstRequestAt);
+    clocksFrom ?? (isWritten(event) || styleOf(history).look.isStepwise ? -Infinity : tracks.firstRequestAt);
   const clock: Record<string, number> = {};
   for (const [node, { lastPast }] of cones.cone(event.id)) {
     const track = tracks.of(node);

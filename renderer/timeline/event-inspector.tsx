@@ -1,4 +1,5 @@
 import { compare } from "../../shared/clock/vector-clock.ts";
+import { readerOf } from "../../shared/kinds/readers.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
@@ -17,7 +18,6 @@ import { failureOf, isImportNote, isWritten, traceOf } from "../../shared/trace/
 import { laneName } from "../../shared/trace/sketched.ts";
 import { isTimed } from "../../shared/trace/times.ts";
 import { FailedSign } from "../base/ui/failed-sign.tsx";
-import { runsSystem } from "../../shared/kinds/system/trace/session.ts";
 
 interface EventInspectorProps {
   readonly event: RecordedEvent;
@@ -48,7 +48,7 @@ export function EventHeader(
           <>
             <Sign op={event.op} size="1.05em" /> {shortName(event, history)}
             <span className={styles["type"]}>
-              {runsSystem(history)
+              {!readerOf(history).seesInside
                 ? event.type.replace("receive", "delivered")
                 : event.op === event.name || isWritten(event)
                   ? event.type
@@ -103,10 +103,10 @@ export function EventDetails(props: EventInspectorProps) {
         )}
         {event.key !== undefined && (
           <Fact name="Key">
-            {runsSystem(history) ? (
-              event.key
-            ) : (
+            {readerOf(history).seesInside ? (
               <Link onClick={() => onSelectKey(event.key!)}>{event.key}</Link>
+            ) : (
+              event.key
             )}
           </Fact>
         )}
@@ -139,10 +139,10 @@ function Relations(props: EventInspectorProps) {
   const { event, causality } = props;
   const counts = (props.cones ?? causality).counts(event.id);
   // The lab cannot see what has caused an event of a real server.
-  const isSystem = runsSystem(props.history);
+  const { seesInside } = readerOf(props.history);
   return (
     <>
-      {!isSystem && (
+      {seesInside && (
         <>
           <Links
             title="Caused by"
@@ -165,7 +165,7 @@ function Relations(props: EventInspectorProps) {
             <b>{counts.concurrent.toLocaleString("en")}</b> concurrent: neither could have known the other
           </li>
         </ul>
-        {isSystem && <p className={styles["quiet"]}>{coneCaveat(props.history)}</p>}
+        {!seesInside && <p className={styles["quiet"]}>{coneCaveat(props.history)}</p>}
         {conesWithGaps(props.history, event).length > 0 && (
           <p className={styles["quiet"]}>
             A gap limits these numbers: it may hide messages that order more events.
@@ -184,7 +184,7 @@ const shortened = (text: string) =>
 
 function Clocks({ event, history, causality }: EventInspectorProps) {
   if (event.clock === null) {
-    if (event.op === "lab" || isWritten(event) || runsSystem(history)) return null;
+    if (event.op === "lab" || isWritten(event) || !readerOf(history).seesInside) return null;
     return (
       <Section title="The node's own clock">
         <p className={styles["quiet"]}>
@@ -231,7 +231,7 @@ function Message({ event, history, onSelectEvent }: EventInspectorProps) {
   const receives = history.receives(event.message);
   const lost = history.lost(event.message);
   const hidden = hiddenEnd(history, event);
-  const [arrived, at] = runsSystem(history) ? ["Delivered", "to"] : ["Received", "by"];
+  const [arrived, at] = readerOf(history).seesInside ? ["Received", "by"] : ["Delivered", "to"];
   const time = (end: RecordedEvent) => (isTimed(history, end) ? elapsed(end.at - history.first, 0.001) : "");
   return (
     <Section title="Message">

@@ -1,3 +1,4 @@
+import { readerOf } from "../../shared/kinds/readers.ts";
 import { isJoined } from "../../shared/trace/cluster.ts";
 import type { Operation } from "../../shared/trace/event.ts";
 import { useFeature, useOperations } from "../base/features.ts";
@@ -16,9 +17,11 @@ const meanings: Readonly<Record<Operation, string>> = {
   lab: "what you did",
 };
 
+const useSeesInside = (): boolean => useLab(({ history }) => readerOf(history).seesInside);
+
 /** The meanings of the signs. */
 export function Signs() {
-  const [operations, isSystem] = [useOperations(), useFeature("system")];
+  const [operations, seesInside] = [useOperations(), useSeesInside()];
   return (
     <ul className={styles["legend"]} aria-label="Signs">
       {operations.map((op) => (
@@ -26,7 +29,7 @@ export function Signs() {
           <Sign op={op} size="1em" /> {meanings[op]}
         </li>
       ))}
-      {isSystem && (
+      {!seesInside && (
         <li>
           <Sign op="membership" size="1em" /> heartbeats
         </li>
@@ -66,7 +69,7 @@ const ofImport = (
   </>
 );
 
-const ofSystem = (
+const ofBytes = (
   <>
     <dt>ribbon</dt>
     <dd>
@@ -81,14 +84,14 @@ const ofSystem = (
 
 /** Explains everything that is drawn on the timeline. A word in the corner opens it. */
 export function Legend() {
-  const [isImport, isSystem] = [useLab(isImported), useFeature("system")];
+  const [isImport, seesInside] = [useLab(isImported), useSeesInside()];
   return (
     <details className={styles["key"]}>
       <summary>Legend</summary>
       <div>
         {!isImport && <Signs />}
         <dl>
-          {!isSystem && (
+          {seesInside && (
             <>
               <dt>⟨2,0,1⟩</dt>
               <dd>
@@ -101,7 +104,7 @@ export function Legend() {
           <dd>nothing happened for so long, and it is drawn shorter than it was</dd>
           <dt>×12</dt>
           <dd>so many events lie in this place: zoom in with Ctrl and the wheel</dd>
-          {isImport ? ofImport : isSystem ? ofSystem : <OfCluster />}
+          {isImport ? ofImport : seesInside ? <OfCluster /> : ofBytes}
         </dl>
       </div>
     </details>

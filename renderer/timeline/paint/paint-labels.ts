@@ -10,7 +10,6 @@ import { isPresent, isRestated } from "../../../shared/trace/present.ts";
 import { isRequest } from "../../../shared/trace/requests.ts";
 import { valuesFound } from "../../../shared/trace/sentences.ts";
 import { detailOf, fieldOf } from "../../../shared/trace/typed.ts";
-import { messageText } from "../../../shared/trace/words.ts";
 import { prepareHalo } from "./canvas.ts";
 import type { FaultStrip } from "./paint-faults.ts";
 import type { TextBox } from "./paint-losses.ts";
@@ -19,13 +18,7 @@ import type { Row } from "../lanes/layout.ts";
 import type { Mark } from "../scene.ts";
 import { ribbonsIn } from "./paint-roles.ts";
 import { describeFailure, writtenText } from "../../../shared/trace/written.ts";
-import { runsAlgorithm } from "../../../shared/kinds/algorithm/trace/session.ts";
-import { localText } from "../../../shared/kinds/algorithm/trace/words.ts";
 import type { History } from "../../../shared/trace/history.ts";
-import { runsProgram } from "../../../shared/kinds/program/trace/session.ts";
-import { programText } from "../../../shared/kinds/program/trace/words.ts";
-import { runsSystem } from "../../../shared/kinds/system/trace/session.ts";
-import { systemText } from "../../../shared/kinds/system/trace/words.ts";
 import type { Picture } from "./picture.ts";
 import { readerFor, readerOf } from "../../../shared/kinds/readers.ts";
 
@@ -69,15 +62,9 @@ const writtenMax = 48;
  */
 export function shortName(event: RecordedEvent, history?: History): string {
   const { name, op, key } = event;
-  if (op !== "lab" && history !== undefined && runsAlgorithm(history))
-    return shortened(
-      event.type === "local" ? (localText(event) ?? name) : messageText(event, textMax),
-      writtenMax,
-    );
-  if (op !== "lab" && history !== undefined && runsProgram(history))
-    return shortened(programText(history, event, textMax), writtenMax);
-  if (op !== "lab" && history !== undefined && runsSystem(history))
-    return shortened(systemText(history, event), writtenMax);
+  const reader = history ? readerOf(history) : readerFor(null);
+  if (op !== "lab" && history !== undefined && reader.words !== undefined)
+    return shortened(reader.words(history, event, textMax) ?? name, writtenMax);
   if (isWritten(event)) return shortened(writtenText(event), writtenMax);
   if (isPresent(event) || isRestated(event)) return "state for the lab";
   if (name === "request" && key !== undefined) {
@@ -86,7 +73,7 @@ export function shortName(event: RecordedEvent, history?: History): string {
   }
   const { error } = detailOf(event, "reply");
   if (error !== undefined) return `reply ✕ ${error.replaceAll("_", " ")}`;
-  const own = (history ? readerOf(history) : readerFor(null)).label(event);
+  const own = reader.label(event);
   if (own !== null) return own;
   const found = valuesFound(event);
   if (found !== null) return `reply ${found.length === 0 ? "nothing" : shortened(found.join(" | "))}`;
@@ -196,10 +183,9 @@ function notchesIn(picture: Picture, row: Row): readonly Notch[] {
     .filter((band) => band.kind === "restart")
     .filter((band) => band.node === row.node)
     .map((band) => ({
-      text:
-        runsProgram(history) || runsSystem(history)
-          ? "restarted"
-          : notchText(band, readerOf(history).kept(history, row.node, band.from)),
+      text: readerOf(history).reportsItself
+        ? notchText(band, readerOf(history).kept(history, row.node, band.from))
+        : "restarted",
       left: pxOfTime(picture, row.node, band.from) + tokens.size * 0.77,
       tone: band.clock === "restored" ? "ok" : "warning",
     }));
@@ -312,7 +298,7 @@ function clockLabel(picture: Picture, mark: Mark): Label | null {
   const last = mark.end - 1;
   const event = events[last]!;
   // The fields of an algorithm's message are not stamps, whatever their names.
-  const isStamped = !runsAlgorithm(picture.history) && isOwn(event);
+  const isStamped = readerOf(picture.history).words === undefined && isOwn(event);
   const stamp = isStamped ? stampOf(event) : event.clock;
   // The application stamps events only in lessons about clocks.
   if (stamp === null || !(isWhole || mark.standing === "self" || isStamped)) return null;
