@@ -1,6 +1,6 @@
 /** Faults of a running node's disk: the ones that one click causes, their descriptions, and which are active. */
 import type { LiveDiskFault } from "../../shared/contract/storage.ts";
-import { isRecord, text } from "../../shared/trace/detail.ts";
+import { detailOf, fieldOf } from "../../shared/trace/typed.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import {
   describeDiskFailure,
@@ -88,18 +88,18 @@ export function faultsInForce(
   at: number | null,
 ): ReadonlyMap<string, readonly string[]> {
   const inForce = new Map<string, readonly string[]>();
-  for (const { name, detail, at: when } of events) {
-    if (at !== null && when > at) break;
-    const node = text(detail?.["node"]);
-    if (node === null) continue;
-    const only = detail?.["only"];
-    if (name === "disk" && isRecord(only)) {
-      const healed = describeDiskFaults(only);
+  for (const event of events) {
+    if (at !== null && event.at > at) break;
+    const node = fieldOf(event, "node");
+    if (node === undefined) continue;
+    const detail = detailOf(event, "disk");
+    if (detail.only !== undefined) {
+      const healed = describeDiskFaults(detail.only);
       const left = (inForce.get(node) ?? []).filter((fault) => !healed.includes(fault));
       if (left.length > 0) inForce.set(node, left);
       else inForce.delete(node);
-    } else if (endings.has(name) || (name === "disk" && detail?.["heal"] === true)) inForce.delete(node);
-    else if (name === "disk") {
+    } else if (endings.has(event.name) || detail.heal === true) inForce.delete(node);
+    else {
       const added = describeDiskFaults(detail);
       const before = (inForce.get(node) ?? []).filter((fault) => !added.includes(fault));
       if (added.length > 0) inForce.set(node, [...before, ...added]);

@@ -1,7 +1,6 @@
 /** The action that ends one fault and leaves all others in force. */
 import { liveDiskFaultSchema } from "../../shared/contract/storage.ts";
-import { isRecord } from "../../shared/trace/detail.ts";
-import type { Detail } from "../../shared/trace/event.ts";
+import type { DiskDetail } from "../../shared/faults/describe-disk.ts";
 import { endsOf } from "../../shared/trace/fault-labels.ts";
 import type { Fault } from "../../shared/trace/faults.ts";
 import { type Action, actionsFor, type Call, type Lab, setAll, unimpaired, withRefusal } from "./actions.ts";
@@ -55,12 +54,13 @@ function declaredEnding(fault: Fault, lab: Lab): Ending | null {
   }
 }
 
-function diskEnding(node: string, { slow, fail }: Detail, lab: Lab): Ending | null {
-  const only = isRecord(fail)
-    ? { kind: "fail", ...fail }
-    : slow === undefined
-      ? { kind: "full" }
-      : { kind: "slow", ms: slow };
+function diskEnding(node: string, { slow, fail }: DiskDetail, lab: Lab): Ending | null {
+  const only =
+    fail !== undefined
+      ? { kind: "fail", ...fail }
+      : slow === undefined
+        ? { kind: "full" }
+        : { kind: "slow", ms: slow };
   const fault = liveDiskFaultSchema.safeParse({ kind: "heal", only }).data;
   if (fault === undefined) return null;
   const isPaused = lab.nodes.find(({ id }) => id === node)?.status === "paused";

@@ -2,7 +2,6 @@
 import { z } from "zod";
 import { quoted } from "../scenario/phrases.ts";
 import { label, nodeId } from "../scenario/schema/terms.ts";
-import { text } from "../trace/detail.ts";
 import { row } from "./row.ts";
 
 export const dataFaults = {
@@ -32,12 +31,12 @@ export const dataFaults = {
       events: {
         "disk-copy": {
           sentence: (node, copy) =>
-            `The lab keeps a copy of the directory of ${node} as “${text(copy["label"]) ?? "?"}”.`,
+            `The lab keeps a copy of the directory of ${node} as “${copy.label ?? "?"}”.`,
           flag: (node) => `copy disk ${node}`,
         },
         "old-disk": {
           sentence: (node, { of }) =>
-            `The lab put an old copy of the directory of ${node} back: “${text(of) ?? "?"}”.`,
+            `The lab put an old copy of the directory of ${node} back: “${of ?? "?"}”.`,
           flag: (node) => `old disk ${node}`,
           movesKeys: true,
         },

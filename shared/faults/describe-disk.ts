@@ -1,27 +1,27 @@
 /** Describes the lab's acts on a node's disk, for the timeline, the inspector and recordings. */
-import { isRecord, number, text } from "../trace/detail.ts";
-import type { Detail } from "../trace/event.ts";
+import type { DetailOf } from "../trace/typed.ts";
 
-export function diskSentence(node: string, detail: Detail): string {
+export type DiskDetail = DetailOf<"disk">;
+
+export function diskSentence(node: string, detail: DiskDetail): string {
   if (detail["power-cut"] === true)
     return `The lab cut the power of ${node}: what it had not flushed is gone.`;
-  if (detail["heal"] === true) return `The lab healed the disk of ${node}.`;
+  if (detail.heal === true) return `The lab healed the disk of ${node}.`;
   const faults = describeDiskFaults(detail);
   return `The lab broke the disk of ${node}${faults.length === 0 ? "" : `: ${faults.join("; ")}`}.`;
 }
 
-export function diskFlag(node: string, detail: Detail): string {
-  const failing = detail["fail"];
+export function diskFlag(node: string, detail: DiskDetail): string {
   if (detail["power-cut"] === true) return `power cut ${node}`;
-  if (detail["heal"] === true) return `heal disk ${node}`;
-  if (isRecord(failing)) return `fail ${text(failing["operation"]) ?? "disk"} ${node}`;
-  if (detail["full"] === true) return `full disk ${node}`;
-  return `${(number(detail["slow"]) ?? 0) > 0 ? "slow" : "break"} disk ${node}`;
+  if (detail.heal === true) return `heal disk ${node}`;
+  if (detail.fail !== undefined) return `fail ${detail.fail.operation ?? "disk"} ${node}`;
+  if (detail.full === true) return `full disk ${node}`;
+  return `${(detail.slow ?? 0) > 0 ? "slow" : "break"} disk ${node}`;
 }
 
-export function describeDamage(detail: Detail): string {
-  const at = (field: string) => number(detail[field]) ?? "?";
-  switch (text(detail["kind"])) {
+export function describeDamage(detail: DetailOf<"damage">): string {
+  const at = (field: "offset" | "bit" | "bytes" | "other") => detail[field] ?? "?";
+  switch (detail.kind) {
     case "record":
       return `one bit of the record at ${at("offset")} is flipped`;
     case "flip-bit":
@@ -48,11 +48,13 @@ const ordinal = (nth: number) => {
   return `${nth}${ending}`;
 };
 
-export function describeDiskFailure(failure: Detail): string {
-  const operation = text(failure["operation"]) ?? "write";
-  const nth = number(failure["nth"]) ?? 1;
+export function describeDiskFailure({
+  operation = "write",
+  nth = 1,
+  lasts,
+}: NonNullable<DiskDetail["fail"]>): string {
   const what = operationLabels[operation]?.[0] ?? operation;
-  if (failure["lasts"] === "always")
+  if (lasts === "always")
     return nth === 1 ? `every ${what} fails` : `every ${what} from the ${ordinal(nth)} on fails`;
   return nth === 1 ? `the next ${what} fails` : `the ${ordinal(nth)} ${what} fails`;
 }
@@ -60,17 +62,12 @@ export function describeDiskFailure(failure: Detail): string {
 export const describeSlowDisk = (ms: number): string => `each write and flush takes ${ms} ms longer`;
 
 /** Describes the faults in an event "disk" of the lab, one text for each. */
-export function describeDiskFaults(detail: Detail | undefined): string[] {
-  if (detail === undefined) return [];
+export function describeDiskFaults({ slow = 0, full, fail, tear, rot = 0 }: DiskDetail): string[] {
   const faults: string[] = [];
-  const slow = number(detail["slow"]);
-  if (slow !== null && slow > 0) faults.push(describeSlowDisk(slow));
-  if (detail["full"] === true) faults.push("the disk is full");
-  const failing = detail["fail"];
-  if (isRecord(failing)) faults.push(describeDiskFailure(failing));
-  if (detail["tear"] === true) faults.push("the next crash loses what was not flushed");
-  const rot = number(detail["rot"]);
-  if (rot !== null && rot > 0)
-    faults.push(`${rot === 1 ? "1 record has" : `${rot} records have`} lost a bit`);
+  if (slow > 0) faults.push(describeSlowDisk(slow));
+  if (full === true) faults.push("the disk is full");
+  if (fail !== undefined) faults.push(describeDiskFailure(fail));
+  if (tear === true) faults.push("the next crash loses what was not flushed");
+  if (rot > 0) faults.push(`${rot === 1 ? "1 record has" : `${rot} records have`} lost a bit`);
   return faults;
 }

@@ -2,20 +2,18 @@
 import { plural } from "../text/phrases.ts";
 import { bytesText } from "../text/size.ts";
 import { duration } from "../text/time.ts";
-import { isRecord, number, text, texts } from "../trace/detail.ts";
+import { isRecord, number } from "../trace/detail.ts";
 import type { Detail } from "../trace/event.ts";
+import type { DetailOf } from "../trace/typed.ts";
 
-export function partitionSentence({ groups, cut }: Detail): string {
-  const hasSides = Array.isArray(groups) && groups.length > 0;
-  const sides = hasSides
-    ? groups.map((group) => texts(group).join(", ")).join(" | ")
-    : `${texts(cut).length} links`;
-  return `The lab cut the network: ${sides}.`;
+export function partitionSentence({ groups = [], cut = [] }: DetailOf<"partition">): string {
+  const sides = groups.map((group) => group.join(", ")).join(" | ");
+  return `The lab cut the network: ${groups.length === 0 ? `${cut.length} links` : sides}.`;
 }
 
-export function linkSentence({ from, to, settings }: Detail): string {
-  const link = `the link from ${text(from) ?? "a node"} to ${text(to) ?? "another"}`;
-  const faults = isRecord(settings) ? describeLink(settings) : "";
+export function linkSentence({ from = "a node", to = "another", settings = {} }: DetailOf<"link">): string {
+  const link = `the link from ${from} to ${to}`;
+  const faults = describeLink(settings);
   return `The lab ${faults === "" ? `healed ${link}` : `changed ${link}: ${faults}`}.`;
 }
 
@@ -36,18 +34,24 @@ export function describeLink(settings: Detail): string {
   return faults.filter(Boolean).join(", ");
 }
 
-export function resetSentence({ from, to, connections }: Detail): string {
-  const ends = Object.entries({ from, to }).flatMap(([word, node]) =>
-    text(node) === null ? [] : ` ${word} ${text(node)}`,
-  );
+/** Each word with its value, where there is one: " from A to B". */
+const termsOf = (terms: Record<string, string | undefined>): string[] =>
+  Object.entries(terms).flatMap(([word, value]) => (value === undefined ? [] : ` ${word} ${value}`));
+
+export function resetSentence({ from, to, connections = 0 }: DetailOf<"reset">): string {
+  const ends = termsOf({ from, to });
   const links = ends.length === 0 ? "all links" : `the link${ends.length === 1 ? "s" : ""}${ends.join("")}`;
-  return `The lab reset ${plural(number(connections) ?? 0, "connection")} on ${links}.`;
+  return `The lab reset ${plural(connections, "connection")} on ${links}.`;
 }
 
-export function ruleSentence(rule: Detail): string {
-  const terms = Object.entries({ key: "for key", from: "from", to: "to" }).flatMap(([field, word]) =>
-    text(rule[field]) === null ? [] : ` ${word} ${text(rule[field])}`,
-  );
-  const by = number(rule["by"]);
-  return `The lab set a rule: ${text(rule["do"]) ?? "change"} ${text(rule["message"]) ?? "messages"}${terms.join("")}${by === null ? "" : ` by ${duration(by)}`}.`;
+export function ruleSentence({
+  do: what = "change",
+  message = "messages",
+  key,
+  from,
+  to,
+  by,
+}: DetailOf<"rule">): string {
+  const terms = termsOf({ "for key": key, from, to, by: by === undefined ? by : duration(by) });
+  return `The lab set a rule: ${what} ${message}${terms.join("")}.`;
 }

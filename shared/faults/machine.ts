@@ -5,8 +5,7 @@ import { count, nodeId } from "../scenario/schema/terms.ts";
 import { duration, offset } from "../text/duration.ts";
 import { listed } from "../text/listed.ts";
 import { duration as durationText } from "../text/time.ts";
-import { number, text } from "../trace/detail.ts";
-import type { Detail } from "../trace/event.ts";
+import type { DetailOf } from "../trace/typed.ts";
 import { describeDamage, diskFlag, diskSentence, operationLabels } from "./describe-disk.ts";
 import { nothingToDo, row } from "./row.ts";
 
@@ -63,11 +62,11 @@ export const machineFaults = {
         return `set the clock of ${node} ${ms < 0 ? "back" : "forward"} by ${formatDuration(Math.abs(ms))}${drifting}`;
       },
       undo: ({ node }) => ({ name: "clock", value: { node, offset: 0, drift: 0 } }) as const,
-      chip: { part: "clock", how: describeClock },
       events: {
         clock: {
           sentence: (node, clock) =>
             `The lab set the wall clock of ${node}: ${describeClock(clock) || "right again"}.`,
+          chip: { part: "clock", how: describeClock },
           isMomentary: true,
         },
       },
@@ -83,15 +82,14 @@ export const machineFaults = {
       disk: { sentence: diskSentence, flag: diskFlag, isMomentary: true },
       damage: {
         sentence: (node, damage) =>
-          `The lab broke ${text(damage["file"]) ?? "a file"} of ${node}: ${describeDamage(damage)}.`,
-        flag: (node, { file }) => `break ${text(file) ?? "a file"} of ${node}`,
+          `The lab broke ${damage.file ?? "a file"} of ${node}: ${describeDamage(damage)}.`,
+        flag: (node, { file }) => `break ${file ?? "a file"} of ${node}`,
       },
     },
   }),
 };
 
-function describeClock(clock: Detail): string {
-  const [ms, drift] = [number(clock["offset"]) ?? 0, number(clock["drift"]) ?? 0];
+function describeClock({ offset: ms = 0, drift = 0 }: DetailOf<"clock">): string {
   const errors = [
     ms !== 0 && `${durationText(Math.abs(ms))} ${ms < 0 ? "behind" : "ahead"}`,
     drift !== 0 && `drifts by ${drift} ppm`,

@@ -6,7 +6,6 @@ import { duration } from "../text/duration.ts";
 import { listed } from "../text/listed.ts";
 import { describeValue, type Path, type Problem } from "../text/settings/problem.ts";
 import { bytesText } from "../text/size.ts";
-import { text } from "../trace/detail.ts";
 import { linkSentence, partitionSentence, resetSentence, ruleSentence } from "./describe-network.ts";
 import { type NodeNames, nothingToDo, row } from "./row.ts";
 
@@ -114,7 +113,7 @@ export const networkFaults = {
       events: {
         link: {
           sentence: (_, change) => linkSentence(change),
-          flag: (_, { from, to }) => `link ${text(from) ?? ""} → ${text(to) ?? ""}`,
+          flag: (_, { from, to }) => `link ${from ?? ""} → ${to ?? ""}`,
         },
       },
     },
@@ -138,7 +137,7 @@ export const networkFaults = {
       events: {
         reset: {
           sentence: (_, reset) => resetSentence(reset),
-          flag: (_, { from, to }) => `reset ${text(from) ?? "all"} → ${text(to) ?? "all"}`,
+          flag: (_, { from, to }) => `reset ${from ?? "all"} → ${to ?? "all"}`,
           isMomentary: true,
         },
       },
@@ -153,7 +152,7 @@ export const networkFaults = {
     events: {
       rule: {
         sentence: (_, rule) => ruleSentence(rule),
-        flag: (_, rule) => `${text(rule["do"]) ?? "rule for"} ${text(rule["message"]) ?? "messages"}`,
+        flag: (_, rule) => `${rule.do ?? "rule for"} ${rule.message ?? "messages"}`,
         isMomentary: true,
       },
     },
@@ -166,8 +165,8 @@ export const networkFaults = {
     describe: (name) => `end the rule ${quoted(name)}`,
     events: {
       "end-rule": {
-        sentence: (_, { name }) => `The lab ended the rule “${text(name) ?? "?"}”.`,
-        flag: (_, { name }) => `end the rule “${text(name) ?? ""}”`,
+        sentence: (_, { name }) => `The lab ended the rule “${name ?? "?"}”.`,
+        flag: (_, { name }) => `end the rule “${name ?? ""}”`,
       },
     },
   }),

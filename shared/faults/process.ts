@@ -10,7 +10,8 @@ const restart = z.union([
 ]);
 
 const startAgain = (node: NodeId) => ({ name: "restart", value: { node, clock: "keep" } }) as const;
-const withClock = (node: string, clock: unknown) => `${node}${clock === "lose" ? " without its clock" : ""}`;
+const withClock = (node: string, clock: string | undefined) =>
+  `${node}${clock === "lose" ? " without its clock" : ""}`;
 
 export const processFaults = {
   kill: row(nodeId.describe("Ends the process of the node at once, as SIGKILL does."), {

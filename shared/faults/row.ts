@@ -3,8 +3,8 @@ import type { z } from "zod";
 import type { Feature } from "../node/features.ts";
 import { nodeId } from "../scenario/schema/terms.ts";
 import { describeValue, type Path, type Problem } from "../text/settings/problem.ts";
-import type { Detail } from "../trace/event.ts";
 import type { LabEventDetails } from "../trace/names.ts";
+import type { DetailOf } from "../trace/typed.ts";
 
 /** A backend causes all faults of a family, or none of them. */
 export const faultFamilies = ["kill", "pause", "stop", "wipe", "disk", "link", "clock"] as const;
@@ -30,13 +30,8 @@ export interface Row<Value, Undoing = object> {
   undo?(value: Value): Undoing;
   /** How Ctrl+Z offers that action. */
   offer?(node: string): Offer;
-  /**
-   * For a setting of one part of a node. It lasts from an event with the fault's name until the next one, or until the
-   * node is removed. Its chip reads "node-2: clock 5 s ahead". `how` returns "" when the part is sound again.
-   */
-  readonly chip?: { readonly part: string; how(detail: Detail): string };
   /** The events that record it on the lab's lane. Those that another row has are not repeated. */
-  readonly events: { readonly [Name in keyof LabEventDetails]?: FaultEvent };
+  readonly events: { readonly [Name in keyof LabEventDetails]?: FaultEvent<DetailOf<Name>> };
 }
 
 export interface NodeNames {
@@ -53,10 +48,15 @@ export interface Offer {
 }
 
 /** `node` is the name of the node that the event is about, or words that stand in for it. */
-export interface FaultEvent {
+export interface FaultEvent<Detail = object> {
   sentence(node: string, detail: Detail, isSimulated: boolean): string;
   /** A few words above the timeline, if not the event's name and its node. */
   flag?(node: string, detail: Detail): string;
+  /**
+   * For a setting of one part of a node. It lasts until the next event of this name about the node, or until the node
+   * is removed. Its chip reads "node-2: clock 5 s ahead". `how` returns "" when the part is sound again.
+   */
+  readonly chip?: { readonly part: string; how(detail: Detail): string };
   /** True when keys move or vanish after it without an event for each. */
   readonly movesKeys?: true;
   /** True when a run counts it as a fault of one moment, because it neither has a band nor lies within one. */

@@ -2,16 +2,16 @@
  * The table of faults. A row has the schema of a fault's action, its needs, its undoing, its sentence and its chip
  * (./row.ts). The parser, the lab, the trace and the window read it, and a backend only applies it.
  *
- * To add a fault, add its row, and the details of its event to `LabEventDetails`. The compiler then names the two
+ * To add a fault, add its row, and the fields of its event to ../trace/names.ts. The compiler then names the two
  * backends that must apply it: shared/simulation/faults.ts and main/scenario/real-faults.ts.
  *
- * Every window and every exported page loads the table, so it must not import the interpreter or a kind.
+ * Every window and every exported page loads the table, so it must not import the interpreter or the code of a kind.
  */
 import type { z } from "zod";
 import type { NodeId } from "../ids.ts";
 import type { Path, Problem } from "../text/settings/problem.ts";
-import { text } from "../trace/detail.ts";
 import type { RecordedEvent } from "../trace/event.ts";
+import { fieldOf, typed } from "../trace/typed.ts";
 import { dataFaults } from "./data.ts";
 import { machineFaults } from "./machine.ts";
 import { networkFaults } from "./network.ts";
@@ -48,8 +48,6 @@ export type FaultFacts = Omit<Row<never>, "describe" | "problems" | "undo">;
 export const faultNamed = (name: string): FaultFacts | undefined =>
   isFaultName(name) ? rows[name] : undefined;
 
-export const hasChip = (name: string): name is FaultWith<"chip"> => faultNamed(name)?.chip !== undefined;
-
 /** Whether the lab's event has the name of an action that takes just a node, so that the event is that action. */
 export const isActOnNode = (name: string): name is Extract<ActionOf, { value: NodeId }>["name"] =>
   isFaultName(name) && name in rows[name].events && isNodeSchema(faultTable[name].schema);
@@ -78,7 +76,7 @@ export const undoingOf = <Name extends FaultWith<"undo">>({ name, value }: Actio
 
 const facts: readonly FaultFacts[] = Object.values(rows);
 const byCommand = new Map(facts.flatMap((row) => row.commands.map((command) => [command, row])));
-const byEvent = new Map(facts.flatMap(({ events }) => Object.entries(events)));
+const byEvent = new Map<string, FaultEvent>(facts.flatMap(({ events }) => Object.entries(events)));
 
 /** The fault that a command of the lab causes. */
 export const faultOfCommand = (command: string): FaultFacts | undefined => byCommand.get(command);
@@ -87,9 +85,29 @@ export const faultOfCommand = (command: string): FaultFacts | undefined => byCom
 export const faultEvent = (name: string): FaultEvent | undefined => byEvent.get(name);
 
 /** Null for an event of the lab that is not a fault. `isSimulated`: the nodes are not processes. */
-export const faultSentence = ({ name, detail = {} }: RecordedEvent, isSimulated = false): string | null =>
-  faultEvent(name)?.sentence(text(detail["node"]) ?? "a node", detail, isSimulated) ?? null;
+export const faultSentence = (event: RecordedEvent, isSimulated = false): string | null =>
+  faultEvent(event.name)?.sentence(fieldOf(event, "node") ?? "a node", typed(event).detail, isSimulated) ??
+  null;
 
 /** Null when the event's name and its node say enough. */
-export const faultFlag = ({ name, detail = {} }: RecordedEvent): string | null =>
-  faultEvent(name)?.flag?.(text(detail["node"]) ?? "", detail) ?? null;
+export const faultFlag = (event: RecordedEvent): string | null =>
+  faultEvent(event.name)?.flag?.(fieldOf(event, "node") ?? "", typed(event).detail) ?? null;
+
+/** What is wrong with one part of a node, such as its clock. `how` is "" when nothing is. */
+export interface Chip {
+  /** The name of its event, which is that of its fault. */
+  readonly kind: {
+    [Name in FaultName]: Table[Name]["events"] extends Record<Name, { chip: unknown }> ? Name : never;
+  }[FaultName];
+  readonly node: string;
+  readonly part: string;
+  readonly how: string;
+}
+
+/** Null for an event of the lab that sets no part of a node. */
+export function chipOf(event: RecordedEvent): Chip | null {
+  const chip = faultEvent(event.name)?.chip;
+  if (chip === undefined) return null;
+  const kind = event.name as Chip["kind"];
+  return { kind, node: fieldOf(event, "node") ?? "", part: chip.part, how: chip.how(typed(event).detail) };
+}

@@ -1,8 +1,6 @@
 /** Names a fault in a few words, and tells which nodes and links it is about. */
 import { duration } from "../text/time.ts";
-import { isRecord, number } from "./detail.ts";
-import { describeDiskFailure } from "../faults/describe-disk.ts";
-import type { Detail } from "./event.ts";
+import { describeDiskFailure, type DiskDetail } from "../faults/describe-disk.ts";
 import type { Fault } from "./faults.ts";
 import { naturalOrder } from "./history.ts";
 import type { ModelPartition } from "./network.ts";
@@ -81,7 +79,7 @@ function linksLabel(links: readonly string[]): string {
   return links.length === 2 && links.includes(`${to}>${from}`) ? `${from} ↔ ${to}` : `${links.length} links`;
 }
 
-function diskLabel({ slow, fail }: Detail): string {
-  if (isRecord(fail)) return describeDiskFailure(fail);
-  return slow === undefined ? "disk full" : `disk slow by ${duration(number(slow) ?? 0)}`;
+function diskLabel({ slow, fail }: DiskDetail): string {
+  if (fail !== undefined) return describeDiskFailure(fail);
+  return slow === undefined ? "disk full" : `disk slow by ${duration(slow)}`;
 }

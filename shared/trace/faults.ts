@@ -5,18 +5,19 @@
  * Few events change them. These are folded once into periods, and an event finds its period by binary search. Single
  * acts, such as a flipped bit or a wiped disk, do not last and are not listed.
  */
+import type { DiskDetail } from "../faults/describe-disk.ts";
 import { describeLink } from "../faults/describe-network.ts";
-import { faultTable, type FaultWith, hasChip } from "../faults/table.ts";
+import { type Chip, chipOf, faultEvent } from "../faults/table.ts";
 import type { NodeId, TimeMs } from "../ids.ts";
 import { none } from "../lists.ts";
 import { memoise } from "../memoise.ts";
 import { duration } from "../text/time.ts";
 import { isTurn } from "./bands.ts";
-import { isRecord, number, text } from "./detail.ts";
-import { type Detail, type Json, labLane, type RecordedEvent } from "./event.ts";
+import { type Detail, labLane, type RecordedEvent } from "./event.ts";
 import { Following, type History, lowerBound, timeOrder } from "./history.ts";
 import { foldNetwork, type ModelPartition, type NetworkState } from "./network.ts";
 import { isDown, type ModelNodeStatus, turnOf } from "./processes.ts";
+import { type DetailOf, typed } from "./typed.ts";
 
 /** One fault that can be ended apart from the others. Links are ordered pairs, "a>b". */
 export type Fault =
@@ -27,19 +28,12 @@ export type Fault =
   | { readonly kind: "impaired"; readonly links: readonly string[]; readonly how: string }
   | { readonly kind: "process"; readonly node: string; readonly status: ModelNodeStatus }
   /** `setting` has one of the fields slow, full and fail. */
-  | { readonly kind: "disk"; readonly node: string; readonly setting: Detail }
-  | Setting
+  | { readonly kind: "disk"; readonly node: string; readonly setting: DiskDetail }
+  | Chip
   /** Rules with the same name end together, so they are one fault. */
   | { readonly kind: "rule"; readonly how: string; readonly name: string | null };
 
-/** What is wrong with one part of a node, such as its clock, in the words of its row in the table of faults. */
-interface Setting {
-  readonly kind: FaultWith<"chip">;
-  readonly node: string;
-  readonly part: string;
-  readonly how: string;
-}
-
+type RuleDetail = DetailOf<"rule">;
 type Moment = Pick<RecordedEvent, "at" | "id">;
 interface Period {
   readonly from: Moment;
@@ -62,7 +56,8 @@ const linksNamedMax = 4;
 
 /** Whether `faultsAt` needs this event. */
 export const changesFaults = (event: RecordedEvent): boolean =>
-  isTurn(event) || (event.node === labLane && (acts.has(event.name) || hasChip(event.name)));
+  isTurn(event) ||
+  (event.node === labLane && (acts.has(event.name) || faultEvent(event.name)?.chip !== undefined));
 
 /** One phrase for each fault, including one that the event itself begins. The same array until the faults change. */
 export function faultsAt(history: History, moment: Moment): readonly string[] {
@@ -148,11 +143,11 @@ class FaultState {
   readonly #network: NetworkState = { partition: null, links: new Map() };
   readonly #statuses = new Map<NodeId, ModelNodeStatus>();
   /** By fault and node. */
-  readonly #parts = new Map<string, Setting>();
+  readonly #chips = new Map<string, Chip>();
   /** The faults of each disk, oldest first, each with one field. */
-  readonly #disks = new Map<string, readonly Detail[]>();
+  readonly #disks = new Map<string, readonly DiskDetail[]>();
   readonly #linkTexts = new WeakMap<object, string>();
-  #rules: Detail[] = [];
+  #rules: RuleDetail[] = [];
   /** In a scenario, a disk stays slow or full over a restart. In the lab, its faults end with the process. */
   #isScenario = false;
 
@@ -165,23 +160,23 @@ class FaultState {
     if (turn !== null && turn.status !== "starting") this.#turn(turn.node, turn.status);
     if (event.node !== labLane) return;
     foldNetwork(this.#network, event);
-    const { name, detail = {} } = event;
-    const node = text(detail["node"]) ?? "";
-    if (hasChip(name)) {
-      const { part, how } = faultTable[name].chip;
-      this.#parts.set(`${name} ${node}`, { kind: name, node, part, how: how(detail) });
-    } else if (name === "step") this.#isScenario = true;
+    const { name, detail } = typed(event);
+    const chip = chipOf(event);
+    if (chip !== null) this.#chips.set(`${chip.kind} ${chip.node}`, chip);
+    else if (name === "step") this.#isScenario = true;
     else if (name === "rule") this.#rules.push(detail);
-    else if (name === "end-rule") this.#rules = this.#rules.filter((rule) => rule["name"] !== detail["name"]);
-    else if (name === "heal" && detail["rules"] === true) this.#rules = [];
-    else if (name === "disk")
+    else if (name === "end-rule") this.#rules = this.#rules.filter((rule) => rule.name !== detail.name);
+    else if (name === "heal" && detail.rules === true) this.#rules = [];
+    else if (name === "disk") {
+      const { node = "" } = detail;
       this.#disks.set(node, changedDisk(this.#disks.get(node) ?? [], detail, this.#isScenario));
+    }
   }
 
   #turn(node: NodeId, status: ModelNodeStatus): void {
     this.#statuses.set(node, status);
     if (status === "removed")
-      for (const [place, setting] of this.#parts) if (setting.node === node) this.#parts.delete(place);
+      for (const [place, chip] of this.#chips) if (chip.node === node) this.#chips.delete(place);
     if (!isDown(status)) return;
     if (!this.#isScenario || status === "removed") this.#disks.delete(node);
     else this.#disks.set(node, this.#disks.get(node)?.filter((fault) => !("fail" in fault)) ?? []);
@@ -199,7 +194,7 @@ class FaultState {
         label: same[0]!.label,
       })),
       ...[...this.#disks].map(([node, disk]) => ({ node, part: "disk", label: describeDisk(disk) })),
-      ...this.#settings().map(({ node, part, how }) => ({ node, part, label: how })),
+      ...this.#faultyParts().map(({ node, part, how }) => ({ node, part, label: how })),
     ].filter(({ label }) => label !== "");
   }
 
@@ -217,7 +212,7 @@ class FaultState {
       ...[...alike].map(([label, same]) => `${linkNames(same.map(([link]) => link))}: ${label}`),
       ...this.#notRunning().map(([node, status]) => `${node} ${status}`),
       ...this.#rules.map((rule) => `rule: ${describeRule(rule)}`),
-      ...this.#settings().map(({ node, part, how }) => `${part} of ${node}: ${how}`),
+      ...this.#faultyParts().map(({ node, part, how }) => `${part} of ${node}: ${how}`),
       ...[...this.#disks].flatMap(([node, disk]) => about(`disk of ${node}`, describeDisk(disk))),
     ];
   }
@@ -231,13 +226,13 @@ class FaultState {
       ...[...this.#disks].flatMap(([node, disk]) =>
         disk.map((setting): Fault => ({ kind: "disk", node, setting })),
       ),
-      ...this.#settings(),
-      ...[...Map.groupBy(this.#rules, (rule) => rule["name"] ?? rule).values()].map(ruleFault),
+      ...this.#faultyParts(),
+      ...[...Map.groupBy(this.#rules, (rule) => rule.name ?? rule).values()].map(ruleFault),
     ];
   }
 
-  #settings(): Setting[] {
-    return [...this.#parts.values()].filter(({ how }) => how !== "");
+  #faultyParts(): Chip[] {
+    return [...this.#chips.values()].filter(({ how }) => how !== "");
   }
 
   #notRunning(): [NodeId, ModelNodeStatus][] {
@@ -271,48 +266,50 @@ function byPair(links: readonly string[]): (readonly string[])[] {
 }
 
 /** In a scenario, a setting replaces the one before. In the lab, each fault stays until it is healed. */
-function changedDisk(before: readonly Detail[], change: Detail, isReplacing: boolean): readonly Detail[] {
-  if (change["heal"] === true) {
-    const only = JSON.stringify(change["only"]);
+function changedDisk(
+  before: readonly DiskDetail[],
+  change: DiskDetail,
+  isReplacing: boolean,
+): readonly DiskDetail[] {
+  if (change.heal === true) {
+    const only = JSON.stringify(change.only);
     const healed = before.findLast((fault) => JSON.stringify(fault) === only);
     return only === undefined ? [] : before.filter((fault) => fault !== healed);
   }
-  const names = ["slow", "full", "fail"].filter((name) => name in change);
+  const names = (["slow", "full", "fail"] as const).filter((name) => name in change);
   return [
     ...before.filter((fault) => !isReplacing || !names.some((name) => name in fault)),
     ...names
-      .map((name): Detail => ({ [name]: change[name]! }))
+      .map((name): DiskDetail => ({ [name]: change[name]! }))
       .filter((fault) => describeDisk([fault]) !== ""),
   ];
 }
 
 const joined = (parts: readonly (string | false)[]) => parts.filter(Boolean).join(", ");
 const about = (subject: string, label: string) => (label === "" ? [] : [`${subject}: ${label}`]);
-const amount = (value: Json | undefined) => number(value) ?? 0;
 
 function linkNames(links: readonly string[]): string {
   if (links.length > linksNamedMax) return `${links.length} links`;
   return `${links.length === 1 ? "link" : "links"} ${links.join(", ").replaceAll(">", " to ")}`;
 }
 
-function ruleFault([rule = {}, ...more]: readonly Detail[]): Fault {
-  const name = text(rule["name"]);
+function ruleFault([rule = {}, ...more]: readonly RuleDetail[]): Fault {
+  const name = rule.name ?? null;
   return { kind: "rule", how: more.length > 0 && name !== null ? name : describeRule(rule), name };
 }
 
-function describeRule(rule: Detail): string {
-  const terms = ["from", "to", "key", "nth", "times"].flatMap((name) => {
-    const value = text(rule[name]) ?? number(rule[name]);
-    return value === null ? [] : [` ${name} ${value}`];
-  });
-  return `${text(rule["do"]) ?? "change"} ${text(rule["message"]) ?? "messages"}${terms.join("")}`;
+function describeRule(rule: RuleDetail): string {
+  const terms = (["from", "to", "key", "nth", "times"] as const).flatMap((name) =>
+    rule[name] === undefined ? [] : [` ${name} ${rule[name]}`],
+  );
+  return `${rule.do ?? "change"} ${rule.message ?? "messages"}${terms.join("")}`;
 }
 
-function describeDisk(disk: readonly Detail[]): string {
-  const { slow, full, fail } = Object.fromEntries(disk.flatMap((fault) => Object.entries(fault)));
+function describeDisk(disk: readonly DiskDetail[]): string {
+  const { slow = 0, full, fail }: DiskDetail = Object.assign({}, ...disk);
   return joined([
-    amount(slow) > 0 && `slow by ${duration(amount(slow))}`,
+    slow > 0 && `slow by ${duration(slow)}`,
     full === true && "full",
-    isRecord(fail) && `a ${text(fail["operation"]) ?? "write"} is set to fail`,
+    fail !== undefined && `a ${fail.operation ?? "write"} is set to fail`,
   ]);
 }

@@ -2,19 +2,20 @@
 import { faultSentence } from "../faults/table.ts";
 import { listed } from "../text/listed.ts";
 import { plural } from "../text/phrases.ts";
-import { isRecord, number, numbers, text, texts } from "./detail.ts";
-import type { Detail, Json, RecordedEvent } from "./event.ts";
+import { number, text } from "./detail.ts";
+import type { Detail, RecordedEvent } from "./event.ts";
+import { type DetailOf, fieldOf, typed } from "./typed.ts";
 
 /** `isSimulated`: the nodes are not processes. */
 export function labSentence(event: RecordedEvent, isSimulated: boolean): string {
-  const { detail } = event;
-  const node = text(detail?.["node"]) ?? "a node";
-  switch (event.name) {
+  const { name, detail } = typed(event);
+  const node = fieldOf(event, "node") ?? "a node";
+  switch (name) {
     case "cluster":
-      return `The lab ${detail?.["joined"] === undefined ? "started" : "joined"} a cluster of ${texts(detail?.["nodes"]).length} nodes.`;
+      return `The lab ${detail.joined === undefined ? "started" : "joined"} a cluster of ${(detail.nodes ?? []).length} nodes.`;
     case "exited":
-      if (isSimulated) return `${node} ${detail?.["expected"] === false ? "failed" : "ended"}.`;
-      return `The process of ${node} ended${text(detail?.["signal"]) === null ? ` with code ${number(detail?.["code"]) ?? "unknown"}` : ` by ${text(detail?.["signal"])}`}${detail?.["expected"] === false ? ", which nobody had asked for" : ""}.`;
+      if (isSimulated) return `${node} ${detail.expected === false ? "failed" : "ended"}.`;
+      return `The process of ${node} ended${detail.signal == null ? ` with code ${detail.code ?? "unknown"}` : ` by ${detail.signal}`}${detail.expected === false ? ", which nobody had asked for" : ""}.`;
     case "node-started":
       return isSimulated ? `${node} runs.` : `The process of ${node} runs.`;
     case "connected":
@@ -22,48 +23,47 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
     case "disconnected":
       return `The lab lost its connection to ${node}, which may still run.`;
     case "gap": {
-      const events = number(detail?.["events"]);
-      return `The recording lacks ${events === null ? "some events" : plural(events, "event")} of ${node}.`;
+      const events = detail.events;
+      return `The recording lacks ${events == null ? "some events" : plural(events, "event")} of ${node}.`;
     }
     case "lease-ended":
       return `The faults of ${node} ended by themselves, because it did not hear the lab.`;
     case "property-broken":
-      return `A property is broken: ${text(detail?.["text"]) ?? "the recording does not say which."}`;
+      return `A property is broken: ${detail.text ?? "the recording does not say which."}`;
     case "property-held":
-      return `The property “${text(detail?.["name"]) ?? "?"}” has held.`;
+      return `The property “${detail.name ?? "?"}” has held.`;
     case "workload-failed":
-      return `The run has failed. ${text(detail?.["text"]) ?? "The recording does not say why."}`;
+      return `The run has failed. ${detail.text ?? "The recording does not say why."}`;
     case "effect":
-      return effectSentence(detail ?? {});
+      return effectSentence(detail);
     case "load":
-      return detail?.["running"] === true
-        ? `The lab started a load of ${plural(number(detail["opsPerSecond"]) ?? 0, "request")} a second.`
+      return detail.running === true
+        ? `The lab started a load of ${plural(detail.opsPerSecond ?? 0, "request")} a second.`
         : "The lab stopped the load.";
     case "settings":
-      return settingsSentence(detail ?? {});
+      return settingsSentence(detail);
     case "compare":
-      return `The lab asked ${node} to compare its keys with those of ${text(detail?.["with"]) ?? "another node"}.`;
+      return `The lab asked ${node} to compare its keys with those of ${detail.with ?? "another node"}.`;
     case "call":
       return (
-        callSentence(node, detail?.["request"]) ??
-        `The lab sent ${node} the request ${JSON.stringify(detail?.["request"] ?? {})}.`
+        callSentence(node, detail.request) ??
+        `The lab sent ${node} the request ${JSON.stringify(detail.request ?? {})}.`
       );
     case "step":
-      return `Step ${number(detail?.["number"]) ?? "?"} of the scenario: ${stepText(detail).replace(/\.$/, "")}.`;
+      return `Step ${detail.number ?? "?"} of the scenario: ${stepText(event.detail).replace(/\.$/, "")}.`;
     case "pace":
-      return text(detail?.["pace"]) === "slow"
+      return detail.pace === "slow"
         ? "Slow motion begins: every message takes a third of a second or more."
         : "Messages travel at real speed again.";
     case "note":
-      return text(detail?.["text"]) ?? "A note.";
+      return detail.text ?? "A note.";
     default:
       return faultSentence(event, isSimulated) ?? `The lab: ${event.name}.`;
   }
 }
 
 /** The requests that every algorithm takes. Null for any other. */
-function callSentence(node: string, request: Json | undefined): string | null {
-  const { kind, action, sends } = isRecord(request) ? request : {};
+function callSentence(node: string, { kind, action, sends }: Detail = {}): string | null {
   if (kind === "act" && text(action) !== null)
     return `The lab told ${node} to run the action “${text(action)}”.`;
   if (kind === "crash" && number(sends) !== null)
@@ -71,24 +71,24 @@ function callSentence(node: string, request: Json | undefined): string | null {
   return kind === "betray" ? `The lab made ${node} a traitor.` : null;
 }
 
-function effectSentence(totals: Detail): string {
-  const effects = ["blocked", "lost", "delayed"].flatMap((verb) => {
-    const count = Object.values(numbers(totals[verb])).reduce((sum, each) => sum + each, 0);
+function effectSentence(totals: DetailOf<"effect">): string {
+  const effects = (["blocked", "lost", "delayed"] as const).flatMap((verb) => {
+    const count = Object.values(totals[verb] ?? {}).reduce((sum, each) => sum + each, 0);
     return count === 0 ? [] : `${verb} ${plural(count, "message")}`;
   });
   return `The faults in force have ${effects.length === 0 ? "touched no message" : listed(effects)} so far.`;
 }
 
-function settingsSentence(settings: Detail): string {
-  const places = number(settings["virtualNodes"]);
+function settingsSentence(settings: DetailOf<"settings">): string {
+  const places = settings.virtualNodes;
   const changes = [
-    ...["n", "r", "w"].flatMap((name) => {
-      const value = number(settings[name]);
-      return value === null ? [] : `${name.toUpperCase()} ${value}`;
+    ...(["n", "r", "w"] as const).flatMap((name) => {
+      const value = settings[name];
+      return value === undefined ? [] : `${name.toUpperCase()} ${value}`;
     }),
-    ...(places === null ? [] : [`${plural(places, "place")} on the ring`]),
+    ...(places === undefined ? [] : [`${plural(places, "place")} on the ring`]),
   ];
-  return `The lab changed the settings of ${text(settings["node"]) ?? "all nodes"}, from the next start on${changes.length === 0 ? "" : `: ${changes.join(", ")}`}.`;
+  return `The lab changed the settings of ${settings.node ?? "all nodes"}, from the next start on${changes.length === 0 ? "" : `: ${changes.join(", ")}`}.`;
 }
 
 /** The actions of a scenario's step. Where a note is followed by other actions, its full stop is left out. */

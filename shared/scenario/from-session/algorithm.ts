@@ -8,7 +8,8 @@ import type { AlgorithmInfo } from "../../kinds/algorithm/types.ts";
 import { withoutAbsent } from "../../fields.ts";
 import type { TimeMs } from "../../ids.ts";
 import { slowFactorOf } from "../../kinds/algorithm/lab/settings.ts";
-import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
+import { detailOf, isLab } from "../../trace/typed.ts";
 import type { Action, Scenario, Step } from "../schema.ts";
 import type { TimedStep } from "./types.ts";
 
@@ -16,8 +17,6 @@ import type { TimedStep } from "./types.ts";
 const travelMs = 400;
 /** Lets the last messages arrive. */
 const endMsMin = 100;
-
-const isOfLab = (wanted: string) => (event: RecordedEvent) => event.node === labLane && event.name === wanted;
 
 /** `events` and `timed` are in the order of time. */
 export function algorithmParts(
@@ -27,8 +26,8 @@ export function algorithmParts(
 ): Pick<Scenario, "network" | "steps" | "end" | "expect"> {
   const factor = slowFactorOf(info);
   const paces = events
-    .filter(isOfLab("pace"))
-    .map(({ at, detail }) => ({ at, isSlow: detail?.["pace"] === "slow" }));
+    .filter((event) => isLab(event, "pace"))
+    .map((event) => ({ at: event.at, isSlow: detailOf(event, "pace").pace === "slow" }));
   const timeOf = (at: TimeMs): TimeMs => {
     const earlier = paces.filter((pace) => pace.at <= at);
     const slowdown = earlier.reduce(
@@ -53,7 +52,9 @@ export function algorithmParts(
     steps.push({ ...(timeOf(at) > last && { after: timeOf(at) - last }), do: known });
     last = Math.max(last, timeOf(at));
   }
-  const broken = events.filter(isOfLab("property-broken")).map(({ detail }) => detail?.["name"]);
+  const broken = events
+    .filter((event) => isLab(event, "property-broken"))
+    .map((event) => detailOf(event, "property-broken").name);
   return {
     ...(paces.findLast(({ at }) => at <= begunAt)?.isSlow && { network: slow }),
     steps,

@@ -2,7 +2,7 @@
 import type { NodeId } from "../../ids.ts";
 import type { KindRecording } from "../dialect.ts";
 import type { Action } from "../schema.ts";
-import { isRecord, text, texts } from "../../trace/detail.ts";
+import { detailOf, typed } from "../../trace/typed.ts";
 import type { Detail, RecordedEvent } from "../../trace/event.ts";
 import { answerSeen } from "./outcomes.ts";
 import { type Request, sourceOf, valueOf } from "./requests.ts";
@@ -29,12 +29,12 @@ export class Clients {
   dataSteps(requests: readonly Request[]): TimedStep[] {
     return requests.flatMap((request) => {
       const { op, node, key, at, detail, reply, answeredAt } = request;
-      const error = text(reply?.["error"]);
+      const error = reply?.error;
       if (error === "bad_quorum" || error === "bad_context") {
         this.#warn(`The ${op} of ${key} at ${node} was refused with ${error}, and is left out.`, at);
         return [];
       }
-      if (detail["digest"] !== undefined)
+      if (detail.digest !== undefined)
         this.#warn(
           `The value of ${key} was too long to be recorded. Its beginning and digest stand in for it.`,
           at,
@@ -56,30 +56,43 @@ export class Clients {
   /** Transactions, orders for Raft, and the acts of the application that the lessons use. */
   otherSteps(events: readonly RecordedEvent[]): TimedStep[] {
     const replies = new Map(
-      events.filter(({ name }) => name === "raft-reply").map((reply) => [reply.detail?.["request"], reply]),
+      events
+        .filter(({ name }) => name === "raft-reply")
+        .map((reply) => [detailOf(reply, "raft-reply").request, reply]),
     );
     return events.flatMap((event): TimedStep[] => {
-      const { node, name, at, detail = {} } = event;
+      const { node, at } = event;
+      const { name, detail } = typed(event);
       const act = actOf(event);
       if (act !== null) return [{ at, actions: [act] }];
       if (name === "reducer")
         this.#warn(
-          `The session does not have the arguments of the reducer ${text(detail["reducer"])}: its call is left out.`,
+          `The session does not have the arguments of the reducer ${detail.reducer}: its call is left out.`,
           at,
         );
       if (name !== "raft-request" && name !== "ordered") return [];
-      const action = text(detail["action"]);
-      if (action === null) {
-        this.#warn(`The strong request "${text(detail["text"])}" at ${node} is left out.`, at);
+      const { action } = detail;
+      if (action === undefined) {
+        this.#warn(
+          `The strong request "${detailOf(event, "raft-request").text}" at ${node} is left out.`,
+          at,
+        );
         return [];
       }
-      const { group = 0, ...options } = recordOf(detail, "options");
+      const { group = 0, ...options } = detail.options ?? {};
       const value = { node, ...options, ...(group !== 0 && { group }) };
       if (name === "ordered") return [{ at, actions: [{ name: action, value } as Action] }];
-      const [as, reply] = [this.#name(action), replies.get(detail["request"])];
+      const [as, reply] = [this.#name(action), replies.get(detail.request)];
       const actions = [{ name: action, value: { ...value, as } } as Action];
       const request = { answeredAt: reply?.at ?? Infinity };
-      return [{ at, actions, request, expect: answerSeen(as, reply?.detail ?? null) }];
+      return [
+        {
+          at,
+          actions,
+          request,
+          expect: answerSeen(as, reply === undefined ? null : detailOf(reply, "raft-reply")),
+        },
+      ];
     });
   }
 
@@ -93,7 +106,7 @@ export class Clients {
   #options(request: Request): Detail {
     if (this.#kind === undefined) return {};
     if (!this.#hasOptions) return this.#kind.optionsOf(request, null);
-    const { session, forward, wait, ...named } = recordOf(request.detail, "options");
+    const { session, forward, wait, ...named } = request.detail.options ?? {};
     const options = this.#kind.optionsOf(request, named);
     for (const [name, value] of Object.entries({ forward, wait })) {
       if (value === undefined) continue;
@@ -109,11 +122,11 @@ export class Clients {
   }
 
   #context({ op, key, at, detail }: Request): Detail {
-    if (detail["context"] === undefined) return {};
-    const context = texts(detail["context"]);
+    const { context } = detail;
+    if (context === undefined) return {};
     if (context.length === 0) return { context: "blind" };
     const earlier = [...this.#names.keys()].filter(
-      (other) => other.key === key && other.answeredAt <= at && other.reply?.["ok"] === true,
+      (other) => other.key === key && other.answeredAt <= at && other.reply?.ok === true,
     );
     const source = sourceOf(context, earlier);
     if (source !== undefined) return { context: this.#names.get(source)! };
@@ -134,7 +147,7 @@ export class Clients {
         other.key === write.key &&
         other.at > write.answeredAt &&
         other.answeredAt < at &&
-        texts(other.reply?.["answered"]).includes(node);
+        other.reply?.answered?.includes(node) === true;
       if (!requests.some(overtakes)) continue;
       const name = `${this.#names.get(write)} to ${node}`.slice(-100);
       const match = { message: "REPLICATE", from: first!.node, to: node, key: write.key };
@@ -145,8 +158,6 @@ export class Clients {
   }
 }
 
-const recordOf = (detail: Detail, field: string): Detail => (isRecord(detail[field]) ? detail[field] : {});
-
 /** "write milk", "read cart", "delete cart". */
 function nameOf(request: Request): string {
   const { op, key } = request;
@@ -156,15 +167,16 @@ function nameOf(request: Request): string {
   return `${verb} ${subject.slice(0, nameLengthMax).toWellFormed()}`;
 }
 
-function actOf({ node, name, peer, detail = {} }: RecordedEvent): Action | null {
-  const said = { node, text: text(detail["text"]) ?? "" };
+function actOf(event: RecordedEvent): Action | null {
+  const { node, peer } = event;
+  const { name, detail } = typed(event);
   switch (name) {
     case "event":
-      return { name: "local", value: said };
+      return { name: "local", value: { node, text: detail.text ?? "" } };
     case "TELL":
-      return { name: "tell", value: { ...said, to: peer as NodeId } };
+      return { name: "tell", value: { node, text: detail.text ?? "", to: peer as NodeId } };
     case "broadcast":
-      return { name, value: { ...said, order: detail["order"] } } as Action;
+      return { name, value: { node, text: detail.text ?? "", order: detail.order } } as Action;
     case "minted":
       return { name: "mint", value: { node } };
     default:
@@ -177,17 +189,20 @@ function actOf({ node, name, peer, detail = {} }: RecordedEvent): Action | null 
  * scenario makes both on command, because a periodic one comes at another time in each run.
  */
 export function compareSteps(events: readonly RecordedEvent[], keys: ReadonlySet<string>): TimedStep[] {
-  const repairs = events.filter(
-    ({ name, detail }) => name === "exchange-ended" && texts(detail?.["keys"]).some((key) => keys.has(key)),
+  const repairs = events.filter((event) =>
+    detailOf(event, "exchange-ended").keys?.some((key) => keys.has(key)),
   );
   const repairing = new Set(repairs.map(exchangeOf));
   return events
     .filter(({ name }) => name === "exchange")
-    .filter((event) => event.detail?.["reason"] === "command" || repairing.has(exchangeOf(event)))
-    .map(({ node, at, detail }) => ({
-      at,
-      actions: [{ name: "compare", value: { node, with: text(detail?.["peer"]) as NodeId } }],
+    .filter((event) => detailOf(event, "exchange").reason === "command" || repairing.has(exchangeOf(event)))
+    .map((event) => ({
+      at: event.at,
+      actions: [
+        { name: "compare", value: { node: event.node, with: detailOf(event, "exchange").peer as NodeId } },
+      ],
     }));
 }
 
-const exchangeOf = ({ node, life, detail }: RecordedEvent) => `${node} ${life} ${text(detail?.["exchange"])}`;
+const exchangeOf = (event: RecordedEvent) =>
+  `${event.node} ${event.life} ${detailOf(event, "exchange", "exchange-ended").exchange}`;

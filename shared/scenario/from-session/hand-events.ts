@@ -3,6 +3,7 @@
  * Most events of a long session are neither, so they never have to be in memory together.
  */
 import { text } from "../../trace/detail.ts";
+import { detailOf } from "../../trace/typed.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 
 /** Version 0.1.0 did not mark its load. Its requests are known by these keys and values. */
@@ -25,7 +26,8 @@ export class HandEvents {
 
   /** Whether requests say how they were asked, and whether they belong to the load. */
   get hasOptions(): boolean {
-    return (this.#cluster?.detail?.["clockStore"] ?? this.#cluster?.detail?.["kind"]) !== undefined;
+    const { clockStore, kind } = detailOf(this.#cluster, "cluster");
+    return (clockStore ?? kind) !== undefined;
   }
 
   /** The number of requests that were taken for the load. */
@@ -40,10 +42,10 @@ export class HandEvents {
   }
 
   #keeps(event: RecordedEvent): boolean {
-    const { node, type, op, name, key, request, detail } = event;
+    const { node, type, op, name, key, request } = event;
     if (node === labLane) {
       if (name === "cluster") this.#cluster ??= event;
-      this.#hadLoad ||= name === "load" && detail?.["running"] === true;
+      this.#hadLoad ||= detailOf(event, "load").running === true;
       return name !== "effect";
     }
     if (type !== "local") return type === "send" && name === "TELL";
@@ -54,9 +56,11 @@ export class HandEvents {
     return !this.#loadRequests.has(request);
   }
 
-  #isLoad({ op, key, detail = {} }: RecordedEvent): boolean {
-    if (this.hasOptions || detail["load"] === true) return detail["load"] === true;
-    const isUsual = op !== "put" || oldLoadValue.test(text(detail["value"]) ?? "");
-    return this.#hadLoad && oldLoadKey.test(key ?? "") && isUsual && detail["context"] === undefined;
+  #isLoad(event: RecordedEvent): boolean {
+    const { op, key } = event;
+    const detail = detailOf(event, "request");
+    if (this.hasOptions || detail.load === true) return detail.load === true;
+    const isUsual = op !== "put" || oldLoadValue.test(text(detail.value) ?? "");
+    return this.#hadLoad && oldLoadKey.test(key ?? "") && isUsual && detail.context === undefined;
   }
 }

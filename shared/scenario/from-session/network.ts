@@ -6,7 +6,7 @@
  */
 import type { NodeId } from "../../ids.ts";
 import type { Action } from "../schema.ts";
-import { text, texts } from "../../trace/detail.ts";
+import { typed } from "../../trace/typed.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { foldNetwork, isOfNetwork, type ModelPartition, type NetworkState } from "../../trace/network.ts";
 import type { TimedStep } from "./types.ts";
@@ -56,9 +56,11 @@ class PlayedNetwork {
   /** The links that the partition in force has cut. */
   #cut: readonly string[] = [];
 
-  see({ name, detail }: RecordedEvent): void {
-    const node = text(detail?.["node"]) as NodeId;
-    if (name === "cluster") this.#nodes = texts(detail?.["nodes"]) as NodeId[];
+  see(event: RecordedEvent): void {
+    const { name, detail } = typed(event);
+    if (name === "cluster") this.#nodes = [...(detail.nodes ?? [])] as NodeId[];
+    if (name !== "node-added" && name !== "node-removed") return;
+    const node = detail.node as NodeId;
     if (name === "node-added" && !this.#nodes.includes(node)) this.#nodes.push(node);
     if (name !== "node-removed") return;
     for (const pair of this.#pairs) if (pair.includes(node)) this.#links.delete(nameOf(pair));

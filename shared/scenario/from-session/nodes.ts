@@ -3,8 +3,8 @@ import { isActOnNode } from "../../faults/table.ts";
 import { withoutAbsent } from "../../fields.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Action } from "../schema.ts";
-import { isRecord, number, text, texts } from "../../trace/detail.ts";
-import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
+import { type DetailOf, fieldOf, typed } from "../../trace/typed.ts";
+import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import type { TimedStep, Warn } from "./types.ts";
 
 type DiskChange = Omit<Extract<Action, { readonly name: "disk" }>["value"], "node">;
@@ -35,19 +35,23 @@ class NodeReader {
     this.#warn = warn;
   }
 
-  see({ name, at, detail = {} }: RecordedEvent): void {
-    const node = text(detail["node"]) as NodeId;
+  see(event: RecordedEvent): void {
+    const { at } = event;
+    const { name, detail } = typed(event);
+    const node = fieldOf(event, "node") as NodeId;
     const machine = this.#machines.get(node);
-    if (name === "cluster") for (const each of texts(detail["nodes"])) this.#add(each as NodeId);
-    else if (name === "note") this.#step(at, { name, value: text(detail["text"]) ?? name });
-    else if (machine !== undefined) this.#seeOf(node, machine, { name, at, detail });
+    if (name === "cluster") for (const each of detail.nodes ?? []) this.#add(each as NodeId);
+    else if (name === "note") this.#step(at, { name, value: detail.text ?? name });
+    else if (machine !== undefined) this.#seeOf(node, machine, event);
     else if (name === "node-added") {
       this.#add(node);
       this.#step(at, { name: "add", value: node });
     }
   }
 
-  #seeOf(node: NodeId, machine: Machine, { name, at, detail }: { name: string; at: TimeMs; detail: Detail }) {
+  #seeOf(node: NodeId, machine: Machine, event: RecordedEvent) {
+    const { at } = event;
+    const { name, detail } = typed(event);
     switch (name) {
       case "kill":
       case "stop":
@@ -56,17 +60,17 @@ class NodeReader {
       case "call":
         // A node that is down for this request must not vanish into a quick restart.
         for (const each of this.#machines.values()) if (each.exitedAt !== null) each.ending = [];
-        this.#step(at, { name, value: { node, request: detail["request"] } } as Action);
+        this.#step(at, { name, value: { node, request: detail.request } } as Action);
         break;
       case "exited":
         this.#exited(node, machine, at, detail);
         break;
       case "restart": {
-        const clock = detail["clock"] === "lose" ? "lose" : "keep";
+        const clock = detail.clock === "lose" ? "lose" : "keep";
         const begunAt = machine.ending.every(isKill) ? this.#takeEnding(machine, at) : at;
         this.#step(begunAt, ...healed(node, machine.disk), { name, value: { node, clock } });
         this.#add(node);
-        if (detail["storage"] !== undefined)
+        if (detail.storage !== undefined)
           this.#warn(`${node} was restarted with other settings of storage. Here it keeps its settings.`, at);
         break;
       }
@@ -78,19 +82,19 @@ class NodeReader {
         this.#disk(node, machine, at, detail);
         break;
       case "disk-copy":
-        this.#step(at, { name: "snapshot", value: copyName(node, detail, "label") });
+        this.#step(at, { name: "snapshot", value: copyName(node, detail.label) });
         break;
       case "old-disk":
-        this.#step(at, { name, value: { node, of: copyName(node, detail, "of") } });
+        this.#step(at, { name, value: { node, of: copyName(node, detail.of) } });
         break;
       case "damage":
         this.#warn(
-          `The file ${text(detail["file"])} of ${node} was damaged. That is left out: a scenario cannot name a file, but "disk: { rot: 1 }" damages a stored value.`,
+          `The file ${detail.file} of ${node} was damaged. That is left out: a scenario cannot name a file, but "disk: { rot: 1 }" damages a stored value.`,
           at,
         );
         break;
       default:
-        if (isActOnNode(name)) this.#step(at, { name, value: node });
+        if (isActOnNode(event.name)) this.#step(at, { name: event.name, value: node });
     }
   }
 
@@ -112,7 +116,7 @@ class NodeReader {
   }
 
   /** An end that the lab did not ask for came from another terminal, or from a fault of the disk. */
-  #exited(node: NodeId, machine: Machine, at: TimeMs, { expected, code, signal }: Detail): void {
+  #exited(node: NodeId, machine: Machine, at: TimeMs, { expected, code, signal }: DetailOf<"exited">): void {
     const isKnown = expected === true || machine.ending.length > 0 || machine.exitedAt !== null;
     machine.exitedAt = at;
     if (isKnown || (signal === null && code !== 0 && Object.keys(machine.disk).length > 0)) return;
@@ -120,15 +124,15 @@ class NodeReader {
     if (signal === null && code !== 0) this.#warn(`${node} ended by itself. Here it is killed.`, at);
   }
 
-  #disk(node: NodeId, machine: Machine, at: TimeMs, detail: Detail): void {
+  #disk(node: NodeId, machine: Machine, at: TimeMs, detail: DetailOf<"disk">): void {
     if (detail["power-cut"] === true) {
       machine.ending.push(
         this.#step(at, { name: "disk", value: { node, tear: true } }, { name: "kill", value: node }),
       );
-    } else if (detail["heal"] === true) {
-      const only = isRecord(detail["only"]) ? detail["only"] : null;
+    } else if (detail.heal === true) {
+      const { only } = detail;
       const faults = Object.entries(machine.disk);
-      const isEnded = ([name]: readonly [string, unknown]) => only === null || name in only;
+      const isEnded = ([name]: readonly [string, unknown]) => only === undefined || name in only;
       const ended: DiskChange = Object.fromEntries(faults.filter(isEnded));
       machine.disk = Object.fromEntries(faults.filter((fault) => !isEnded(fault)));
       this.#step(at, ...healed(node, ended));
@@ -136,9 +140,9 @@ class NodeReader {
         this.#warn(`A failure of the disk of ${node} was taken back. Here it lasts until the node ends.`, at);
     } else {
       const change = withoutAbsent({
-        slow: number(detail["slow"]) ?? undefined,
-        full: detail["full"] === true || undefined,
-        fail: detail["fail"] as DiskChange["fail"],
+        slow: detail.slow,
+        full: detail.full === true || undefined,
+        fail: detail.fail as DiskChange["fail"],
       });
       machine.disk = { ...machine.disk, ...change };
       this.#step(at, { name: "disk", value: { node, ...change } });
@@ -148,8 +152,7 @@ class NodeReader {
 
 const isKill = ({ actions }: TimedStep) => actions[0]!.name === "kill";
 
-const copyName = (node: NodeId, detail: Detail, field: string) =>
-  `${text(detail[field])} of ${node}`.slice(0, 100);
+const copyName = (node: NodeId, label: string | undefined) => `${label} of ${node}`.slice(0, 100);
 
 function healed(node: NodeId, { slow, full }: DiskChange): Action[] {
   if (slow === undefined && full === undefined) return [];

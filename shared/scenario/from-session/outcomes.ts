@@ -1,8 +1,8 @@
 /** The outcomes that were seen in a session, as expectations. */
 import type { NodeId } from "../../ids.ts";
 import type { Expectation } from "../schema.ts";
-import { text, texts } from "../../trace/detail.ts";
-import type { Detail, RecordedEvent } from "../../trace/event.ts";
+import { type DetailOf, detailOf } from "../../trace/typed.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
 import { type Requests, valueOf } from "./requests.ts";
 
 /** Which of these errors a client gets depends on whether its node has noticed the fault yet. */
@@ -18,16 +18,16 @@ const ofTiming: ReadonlySet<string> = new Set([
 const keysMax = 5;
 
 /** `reply`: the detail of the answer to the request named `as`, or null when none came. */
-export function answerSeen(as: string, reply: Detail | null): Expectation[] {
+export function answerSeen(as: string, reply: DetailOf<"reply"> | null): Expectation[] {
   if (reply === null) return [];
-  if (reply["ok"] !== true) {
-    const error = text(reply["error"]);
-    const isTiming = error === null || ofTiming.has(error);
+  if (reply.ok !== true) {
+    const error = reply.error;
+    const isTiming = error === undefined || ofTiming.has(error);
     return [{ operations: isTiming ? { as, outcome: "ok", count: 0 } : { as, error, count: 1 } }];
   }
-  const read = reply["values"] ?? reply["digests"];
+  const read = reply.values ?? reply.digests;
   return [
-    { operations: { as, ...(read === undefined ? { outcome: "ok" } : { values: texts(read) }), count: 1 } },
+    { operations: { as, ...(read === undefined ? { outcome: "ok" } : { values: [...read] }), count: 1 } },
   ];
 }
 
@@ -40,7 +40,7 @@ export function statesSeen(
   const writes = all.filter(({ op, copies }) => op !== "get" && copies.length > 0);
   const values = new Map(
     writes.map((write) => [
-      text(write.copies[0]!.detail?.["dot"]),
+      detailOf(write.copies[0], "stored").dot,
       write.op === "put" ? [valueOf(write)] : [],
     ]),
   );
@@ -59,8 +59,8 @@ export function deathsSeen(
   events: readonly RecordedEvent[],
   isWanted: (node: NodeId) => boolean,
 ): Expectation[] {
-  const dead = events.filter(({ name, detail }) => name === "member" && detail?.["status"] === "dead");
-  const nodes = new Set(dead.flatMap(({ detail }) => (text(detail?.["about"]) as NodeId | null) ?? []));
+  const dead = events.map((event) => detailOf(event, "member")).filter(({ status }) => status === "dead");
+  const nodes = new Set(dead.flatMap(({ about }) => (about as NodeId | undefined) ?? []));
   return [...nodes]
     .filter(isWanted)
     .toSorted()

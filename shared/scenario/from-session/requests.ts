@@ -1,8 +1,9 @@
 /** Finds the puts, gets and deletes among the events, each with its answer and with what the replicas held then. */
 import { faultEvent } from "../../faults/table.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
-import { text, texts } from "../../trace/detail.ts";
-import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
+import { text } from "../../trace/detail.ts";
+import { type DetailOf, detailOf, typed } from "../../trace/typed.ts";
+import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { partsOf } from "../../kinds/store/trace/copies.ts";
 
 export interface Request {
@@ -10,9 +11,9 @@ export interface Request {
   readonly node: NodeId;
   readonly key: string;
   readonly at: TimeMs;
-  readonly detail: Detail;
+  readonly detail: DetailOf<"request">;
   /** Null when the answer never came. */
-  reply: Detail | null;
+  reply: DetailOf<"reply"> | null;
   answeredAt: TimeMs;
   /** The versions that the context of the answer covers. */
   dots: readonly string[];
@@ -33,8 +34,9 @@ export function requestsOf(events: readonly RecordedEvent[]): Requests {
   const known = new Map<string, Map<NodeId, readonly string[]>>();
   const held = new Map<string, Map<NodeId, readonly string[]>>();
   for (const event of events) {
-    const { node, op, name, key, at, detail = {} } = event;
-    if (node === labLane && faultEvent(name)?.movesKeys === true) held.clear();
+    const { node, op, key, at } = event;
+    const { name, detail } = typed(event);
+    if (node === labLane && faultEvent(event.name)?.movesKeys === true) held.clear();
     if (key === undefined || (op !== "put" && op !== "get" && op !== "delete")) continue;
     const request = byId.get(event.request);
     if (name === "request" && event.request !== undefined) {
@@ -42,16 +44,16 @@ export function requestsOf(events: readonly RecordedEvent[]): Requests {
       byId.set(event.request, { op, node, key, at, detail, copies: [], ...unanswered });
     } else if (name === "stored" || name === "overtaken") {
       for (const table of [known, held])
-        table.set(key, (table.get(key) ?? new Map<NodeId, string[]>()).set(node, texts(detail["dots"])));
+        table.set(key, (table.get(key) ?? new Map<NodeId, readonly string[]>()).set(node, detail.dots ?? []));
       if (name === "stored" && request?.op !== "get") request?.copies.push(event);
     } else if (name === "reply" && request?.node === node) {
       const dotsAt = (nodes: readonly string[]) =>
         nodes.map((each) => known.get(key)?.get(each as NodeId) ?? []);
-      const own = request.copies.flatMap((copy) => text(copy.detail?.["dot"]) ?? []).slice(0, 1);
+      const own = request.copies.flatMap((copy) => detailOf(copy, "stored").dot ?? []).slice(0, 1);
       request.reply = detail;
       request.answeredAt = at;
-      request.dots = op === "get" ? [...new Set(dotsAt(texts(detail["answered"])).flat())] : own;
-      request.wasDivergent = differ(dotsAt(texts(request.detail["replicas"])));
+      request.dots = op === "get" ? [...new Set(dotsAt(detail.answered ?? []).flat())] : own;
+      request.wasDivergent = differ(dotsAt(request.detail.replicas ?? []));
     }
   }
   return { all: [...byId.values()], held };
@@ -61,7 +63,7 @@ export const differ = (holdings: readonly (readonly string[])[]): boolean =>
   new Set(holdings.map((dots) => dots.toSorted().join())).size > 1;
 
 /** The value of a put. A long one is recorded only as its beginning and a digest, which stand in for it. */
-export const valueOf = ({ detail }: Request): string => text(detail["value"]) ?? text(detail["digest"]) ?? "";
+export const valueOf = ({ detail }: Request): string => text(detail.value) ?? detail.digest ?? "";
 
 /** The earlier request whose answer gave this context; undefined when none of them can have. */
 export function sourceOf(context: readonly string[], earlier: readonly Request[]): Request | undefined {

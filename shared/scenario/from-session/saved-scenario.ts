@@ -21,7 +21,7 @@ import { simulatedAddress } from "../../simulation/network.ts";
 import { isSystemKind } from "../../kinds/system/kind.ts";
 import { listed } from "../../text/listed.ts";
 import { elapsed } from "../../text/time.ts";
-import { isRecord, text } from "../../trace/detail.ts";
+import { detailOf, fieldOf } from "../../trace/typed.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
 import { algorithmParts } from "./algorithm.ts";
 import { batched } from "./batches.ts";
@@ -86,7 +86,7 @@ export function savedScenario(hand: HandEvents, wish: SaveWish): SavedScenario {
       ...compareSteps(events, keys.difference(hand.loadKeys)),
     ].sort((a, b) => a.at - b.at),
   );
-  const algorithm = algorithmInfoSchema.safeParse(hand.cluster?.detail?.["algorithm"]).data;
+  const algorithm = algorithmInfoSchema.safeParse(detailOf(hand.cluster, "cluster").algorithm).data;
   if (timed.every(({ actions }) => actions[0]!.name === "note"))
     throw nothingToSave(notes, algorithm ? "run an action" : "write a key");
   const parts = {
@@ -137,8 +137,8 @@ function clusterOf({ cluster: event, kept }: HandEvents): Scenario["cluster"] {
     joined: __,
     algorithm: ___,
     ...settings
-  } = event?.detail ?? {};
-  const kind = text(settings["kind"]) ?? undefined;
+  } = detailOf(event, "cluster");
+  const { kind } = settings;
   if (isSystemKind(kind))
     throw refusal(
       "A session of real servers cannot be saved as a scenario, because it cannot be tried in the simulator: copy a scenario such as etcd-stale-reads, and write your steps into it.",
@@ -147,7 +147,7 @@ function clusterOf({ cluster: event, kept }: HandEvents): Scenario["cluster"] {
     throw refusal(
       'A session of programs cannot be saved as a scenario, because it cannot be tried in the simulator: start from the scenario.yaml that "lightcone maelstrom test" leaves, and add your steps.',
     );
-  const chosen = Object.entries(isRecord(storage) ? storage : {});
+  const chosen = Object.entries(storage ?? {});
   const stores = withoutAbsent({
     ...Object.fromEntries(chosen.filter(([kind, value]) => value !== (storageDefaults as Detail)[kind])),
     clocks: clockStore !== "sqlite" && clockStore !== "memory" ? clockStore : undefined,
@@ -162,7 +162,7 @@ function clusterOf({ cluster: event, kept }: HandEvents): Scenario["cluster"] {
     throw refusal(
       "This session is an imported log, which does not say what was done to a cluster: break a cluster in the lab, and save that.",
     );
-  const isSimulated = kept.some(({ detail }) => detail?.["address"] === simulatedAddress(cluster.nodes[0]!));
+  const isSimulated = kept.some((each) => fieldOf(each, "address") === simulatedAddress(cluster.nodes[0]!));
   if ((isSimulated && isByHand !== true) || name === "scenario")
     throw refusal(
       "This session is a run of a scenario, so nothing in it was done by hand: pass on that scenario's file.",
@@ -201,7 +201,7 @@ function warnOfSession(
       shared.length === 0 ? "" : ` It also wrote ${listed(shared)}, so reads may find other values.`;
     warn(`The background load is left out.${wrote}`);
   }
-  if (hand.cluster?.detail?.["joined"] !== undefined)
+  if (detailOf(hand.cluster, "cluster").joined !== undefined)
     warn(
       "The lab had joined a cluster that ran already. The scenario begins with new nodes and without data.",
     );
@@ -213,7 +213,11 @@ function warnOfSession(
     if (node === labLane && !knownActs.has(name) && !isActOnNode(name))
       warn(`The lab's act "${name}" is left out.`, at);
   const firstAct = events.find(({ node, name }) => node === labLane && name === "restart")?.at ?? Infinity;
-  if (events.some(({ name, at, detail }) => name === "start" && at < firstAct && detail?.["keys"] !== 0))
+  if (
+    events.some(
+      (event) => event.name === "start" && event.at < firstAct && detailOf(event, "start").keys !== 0,
+    )
+  )
     warn("The cluster began with the data of an earlier session. The scenario begins without data.");
 }
 
@@ -267,13 +271,14 @@ function scenarioOf(parts: Parts, isPatient: boolean): Scenario {
 
 /** When the lab closes a cluster, it ends the processes without a step for it. */
 function untilClosing(events: readonly RecordedEvent[]): readonly RecordedEvent[] {
-  const ended = new Set<string | null>();
-  const closing = events.findIndex(({ node, name, detail = {} }) => {
+  const ended = new Set<string | undefined>();
+  const closing = events.findIndex((event) => {
+    const { node, name } = event;
     if (name === "crash" || name === "error") ended.add(node);
-    const about = text(detail["node"]);
+    const about = fieldOf(event, "node");
     if (node !== labLane) return false;
-    if (name === "kill" || name === "stop" || detail["power-cut"] === true) ended.add(about);
-    return name === "exited" && !ended.delete(about) && detail["expected"] === true;
+    if (name === "kill" || name === "stop" || detailOf(event, "disk")["power-cut"] === true) ended.add(about);
+    return name === "exited" && !ended.delete(about) && detailOf(event, "exited").expected === true;
   });
   return closing === -1 ? events : events.slice(0, closing);
 }

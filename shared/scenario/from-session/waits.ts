@@ -9,6 +9,7 @@ import { watchOf } from "../../kinds/dialects.ts";
 import { ClusterWatch } from "../run/cluster.ts";
 import type { Action, Scenario, Step } from "../schema.ts";
 import { texts } from "../../trace/detail.ts";
+import { fieldOf, typed } from "../../trace/typed.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { foldNetwork, isOfNetwork, type NetworkState } from "../../trace/network.ts";
 import type { TimedStep } from "./types.ts";
@@ -158,17 +159,20 @@ class Pauses {
     return use;
   }
 
-  #note(use: Use, { name, key, detail = {} }: RecordedEvent): void {
-    const isOfHand = [key ?? [], texts(detail["keys"])].flat().some((each) => this.#options.keys.has(each));
+  #note(use: Use, event: RecordedEvent): void {
+    const { name, detail } = typed(event);
+    const isOfHand = [event.key ?? [], texts(fieldOf(event, "keys"))]
+      .flat()
+      .some((each) => this.#options.keys.has(each));
     const isAfterFault = this.#previous!.request === undefined && !this.#previous!.actions.some(isRepair);
-    use.hasNoticed ||= name === "move" || (name === "member" && detail["status"] !== "suspect");
-    use.hasTakenTime ||= name === "member" && detail["status"] === "dead";
-    use.hasTakenTime ||= name === "raft-role" && detail["role"] === "leader" && isAfterFault;
-    use.hasTakenTime ||= name === "exited" && detail["expected"] === false;
+    use.hasNoticed ||= name === "move" || (name === "member" && detail.status !== "suspect");
+    use.hasTakenTime ||= name === "member" && detail.status === "dead";
+    use.hasTakenTime ||= name === "raft-role" && detail.role === "leader" && isAfterFault;
+    use.hasTakenTime ||= name === "exited" && detail.expected === false;
     if (!isOfHand) return;
     use.hasTakenTime ||=
       name === "hint-kept" || name === "hints-delivered" || (name === "stored" && isAfterFault);
-    use.hasExpired ||= name === "reaped" || (name === "hints-dropped" && detail["reason"] === "expired");
+    use.hasExpired ||= name === "reaped" || (name === "hints-dropped" && detail.reason === "expired");
   }
 }
 

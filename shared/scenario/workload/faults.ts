@@ -5,10 +5,9 @@ import type { TimeMs } from "../../ids.ts";
 import { isSameJson } from "../../text/canonical.ts";
 import { listed } from "../../text/listed.ts";
 import { type Band, bands } from "../../trace/bands.ts";
-import { isRecord, text } from "../../trace/detail.ts";
+import { detailOf, fieldOf } from "../../trace/typed.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { History, lowerBound } from "../../trace/history.ts";
-import { linkOf } from "../../trace/network.ts";
 import { blindnessOf, isBlindSpot, isHeld } from "../../trace/outside.ts";
 import type { RunRecord } from "../run.types.ts";
 
@@ -52,7 +51,7 @@ export function faultsIn(record: Run): FaultCase[] {
   const stopped: RecordedEvent[] = [];
   for (const event of record.events) {
     if (event.node === labLane ? event.at <= end : isBlindSpot(event)) ofLab.push(event);
-    else if (event.type === "lost" ? event.detail?.["reason"] === "blocked" : isHeld(event))
+    else if (event.type === "lost" ? detailOf(event, "lost").reason === "blocked" : isHeld(event))
       stopped.push(event);
   }
   const history = History.of(withoutUsualLinks(ofLab, start));
@@ -86,14 +85,14 @@ export function faultsIn(record: Run): FaultCase[] {
 
 function stops(
   { kind, links }: Pick<FaultCase, "kind" | "links">,
-  { detail }: RecordedEvent,
+  begin: RecordedEvent,
   message: RecordedEvent,
 ) {
-  if (kind === "pause") return message.type === "send" && message.peer === detail?.["node"];
+  if (kind === "pause") return message.type === "send" && message.peer === fieldOf(begin, "node");
   return kind !== "link" && links.has(`${message.node}>${message.peer}`);
 }
 
-const settingsOf = ({ detail }: RecordedEvent) => (isRecord(detail?.["settings"]) ? detail["settings"] : {});
+const settingsOf = (event: RecordedEvent) => detailOf(event, "link").settings ?? {};
 
 /** The settings that a scenario gives all links from the beginning are not faults. */
 function withoutUsualLinks(events: readonly RecordedEvent[], start: TimeMs): RecordedEvent[] {
@@ -143,7 +142,7 @@ function describe(
       return { name: `pause ${band.node}`, kind: "pause", links };
     case "down":
       // A node that ends by itself is not a fault of the run. One that is removed is among the acts without a band.
-      if (event.detail?.["expected"] === false || band.signs[0]!.how === "removed") return null;
+      if (fieldOf(event, "expected") === false || band.signs[0]!.how === "removed") return null;
       return { name: `${band.node} ${band.how}`, kind: event.name === "kill" ? "kill" : "down", links };
     case "link": {
       for (const each of group) links.add((each as LinkBand).link);
@@ -160,9 +159,10 @@ function describe(
   }
 }
 
-function nameOfAct({ name, detail = {} }: RecordedEvent): string {
-  if (name !== "reset") return [name.replace("node-", ""), text(detail["node"]) ?? []].flat().join(" ");
-  const [from, to] = linkOf(detail).split(">");
+function nameOfAct(event: RecordedEvent): string {
+  const { name } = event;
+  if (name !== "reset") return [name.replace("node-", ""), fieldOf(event, "node") ?? []].flat().join(" ");
+  const { from = "", to = "" } = detailOf(event, "reset");
   return `reset ${from === "" && to === "" ? "all links" : `${from || "any"} → ${to || "any"}`}`;
 }
 

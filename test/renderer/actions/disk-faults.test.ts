@@ -14,6 +14,7 @@ import { asNodeId } from "../../../shared/ids.ts";
 import { labLane, type TraceEvent } from "../../../shared/trace/event.ts";
 import { eventOf } from "../fake-lab.ts";
 import { describeDiskFaults } from "../../../shared/faults/describe-disk.ts";
+import { detailOf } from "../../../shared/trace/typed.ts";
 
 const lab = (id: number, name: string, detail: TraceEvent["detail"]) =>
   eventOf(id, { node: asNodeId(labLane), op: "lab", name, ...(detail === undefined ? {} : { detail }) });
@@ -44,7 +45,8 @@ describe("faults of a disk", () => {
       "the disk is full",
       "2 records have lost a bit",
     ]);
-    expect(describeDiskFaults({ fail: "nonsense", slow: "much" })).toEqual([]);
+    const strange = { name: "disk", type: "local", detail: { fail: "nonsense", slow: "much" } } as const;
+    expect(describeDiskFaults(detailOf(strange, "disk"))).toEqual([]);
   });
 
   it("are asked for as they were typed, or a sentence says what is wrong", () => {
