@@ -23,7 +23,7 @@ import { listed } from "../../text/listed.ts";
 import { elapsed } from "../../text/time.ts";
 import { detailOf, fieldOf } from "../../trace/typed.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
-import { algorithmParts } from "./algorithm.ts";
+import { algorithmParts } from "../../kinds/algorithm/lab/saving.ts";
 import { batched } from "./batches.ts";
 import { Clients, compareSteps } from "./clients.ts";
 import { fileOf } from "./file.ts";

@@ -2,16 +2,16 @@
  * The scenario of an algorithm's session. An algorithm may have any timers, so no pause can be shortened: the steps keep
  * their distances, on the algorithm's own clock.
  */
-import type { AlgorithmRequest } from "../../kinds/algorithm/settings.ts";
-import { continued, lagOf, noSlowdown } from "../../kinds/algorithm/pace.ts";
-import type { AlgorithmInfo } from "../../kinds/algorithm/types.ts";
-import { withoutAbsent } from "../../fields.ts";
-import type { TimeMs } from "../../ids.ts";
-import { slowFactorOf } from "../../kinds/algorithm/lab/settings.ts";
-import type { RecordedEvent } from "../../trace/event.ts";
-import { detailOf, isLab } from "../../trace/typed.ts";
-import type { Action, Scenario, Step } from "../schema.ts";
-import type { TimedStep } from "./types.ts";
+import type { AlgorithmRequest } from "../settings.ts";
+import { continued, lagOf, noSlowdown } from "../pace.ts";
+import type { AlgorithmInfo } from "../types.ts";
+import { withoutAbsent } from "../../../fields.ts";
+import type { TimeMs } from "../../../ids.ts";
+import { slowFactorOf } from "./settings.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { detailOf, isLab } from "../../../trace/typed.ts";
+import type { Action, Scenario, Step } from "../../../scenario/schema.ts";
+import type { TimedStep } from "../../../scenario/from-session/types.ts";
 
 /** About how long a message takes in slow motion. */
 const travelMs = 400;
