@@ -4,7 +4,7 @@ import type { NodeId, TimeMs } from "../../ids.ts";
 import { text } from "../../trace/detail.ts";
 import { type DetailOf, detailOf, typed } from "../../trace/typed.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
-import { partsOf } from "../../kinds/store/trace/copies.ts";
+import { isSeen, parseDot } from "../../clock/dotted.ts";
 
 export interface Request {
   readonly op: "put" | "get" | "delete";
@@ -67,8 +67,8 @@ export const valueOf = ({ detail }: Request): string => text(detail.value) ?? de
 
 /** The earlier request whose answer gave this context; undefined when none of them can have. */
 export function sourceOf(context: readonly string[], earlier: readonly Request[]): Request | undefined {
-  const counters = new Map(context.map(partsOf));
-  const isCovered = (dot: string) => partsOf(dot)[1] <= (counters.get(partsOf(dot)[0]) ?? 0);
+  const counters = Object.fromEntries(context.map(parseDot).map(({ node, counter }) => [node, counter]));
+  const isCovered = (dot: string) => isSeen(parseDot(dot), counters);
   const matches = ({ dots }: Request) => dots.filter((dot) => context.includes(dot)).length;
   const possible = earlier.filter((request) => matches(request) > 0 && request.dots.every(isCovered));
   return possible.toSorted((a, b) => matches(a) - matches(b)).at(-1);

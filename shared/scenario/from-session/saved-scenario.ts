@@ -5,25 +5,20 @@
  * Guarantees: whatever the file leaves out is named in a comment and in the notes, and its expectations have held in
  * simulated runs with several seeds.
  */
-import { isAlgorithmFile } from "../../kinds/algorithm/settings.ts";
-import type { AlgorithmInfo } from "../../kinds/algorithm/types.ts";
 import { LabError } from "../../contract/errors.ts";
 import { isActOnNode } from "../../faults/table.ts";
 import { withoutAbsent } from "../../fields.ts";
-import { algorithmInfoSchema } from "../../kinds/algorithm/lab/settings.ts";
 import { dialectOf } from "../../kinds/dialects.ts";
+import { savingOf } from "../../kinds/savings.ts";
 import { parseScenario, ScenarioError } from "../parse.ts";
 import { type Scenario, scenarioSchema } from "../schema.ts";
-import { isProgram } from "../../kinds/program/scenario/cluster.ts";
 import { storageDefaults } from "../schema/storage.ts";
 import { scenarioToYaml } from "../write.ts";
 import { simulatedAddress } from "../../simulation/network.ts";
-import { isSystemKind } from "../../kinds/system/kind.ts";
 import { listed } from "../../text/listed.ts";
 import { elapsed } from "../../text/time.ts";
 import { detailOf, fieldOf } from "../../trace/typed.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
-import { algorithmParts } from "../../kinds/algorithm/lab/saving.ts";
 import { batched } from "./batches.ts";
 import { Clients, compareSteps } from "./clients.ts";
 import { fileOf } from "./file.ts";
@@ -34,7 +29,7 @@ import { deathsSeen, statesSeen } from "./outcomes.ts";
 import { differ, type Requests, requestsOf } from "./requests.ts";
 import { ruleSteps } from "./rules.ts";
 import { flawsOf, tried } from "./trial.ts";
-import type { TimedStep, Warn } from "./types.ts";
+import type { KindSaving, TimedStep, Warn } from "./types.ts";
 import { paced } from "./waits.ts";
 
 export interface SavedScenario {
@@ -67,7 +62,9 @@ const onCommand =
 
 /** Throws LabError, with what to do, when the session has nothing that could be saved. */
 export function savedScenario(hand: HandEvents, wish: SaveWish): SavedScenario {
-  const cluster = clusterOf(hand);
+  const saving = savingOf(detailOf(hand.cluster, "cluster"));
+  if (saving.refusal !== undefined) throw refusal(saving.refusal);
+  const cluster = clusterOf(hand, saving);
   const notes: string[] = [];
   const warn: Warn = (sentence, at) =>
     notes.push(at === undefined ? sentence : `At ${elapsed(at - hand.cluster!.at, 1_000)}: ${sentence}`);
@@ -86,12 +83,11 @@ export function savedScenario(hand: HandEvents, wish: SaveWish): SavedScenario {
       ...compareSteps(events, keys.difference(hand.loadKeys)),
     ].sort((a, b) => a.at - b.at),
   );
-  const algorithm = algorithmInfoSchema.safeParse(detailOf(hand.cluster, "cluster").algorithm).data;
   if (timed.every(({ actions }) => actions[0]!.name === "note"))
-    throw nothingToSave(notes, algorithm ? "run an action" : "write a key");
+    throw nothingToSave(notes, saving.request ?? "write a key");
   const parts = {
     name: wish.name,
-    algorithm,
+    saving,
     cluster,
     events,
     requests,
@@ -99,7 +95,7 @@ export function savedScenario(hand: HandEvents, wish: SaveWish): SavedScenario {
     timed,
     loadKeys: hand.loadKeys,
   };
-  const { scenario, unsteady } = checked((isPatient) => scenarioOf(parts, isPatient), warn);
+  const { scenario, unsteady } = checked((isPatient) => scenarioOf(parts, isPatient), saving, warn);
   const distinct = [...new Set(notes)];
   const isOnCommand =
     scenario.cluster.replication?.antiEntropyInterval !== cluster.replication?.antiEntropyInterval;
@@ -127,7 +123,7 @@ function nothingToSave(notes: readonly string[], request: string): LabError {
   );
 }
 
-function clusterOf({ cluster: event, kept }: HandEvents): Scenario["cluster"] {
+function clusterOf({ cluster: event, kept }: HandEvents, { kind }: KindSaving): Scenario["cluster"] {
   const {
     name,
     clockStore,
@@ -138,15 +134,6 @@ function clusterOf({ cluster: event, kept }: HandEvents): Scenario["cluster"] {
     algorithm: ___,
     ...settings
   } = detailOf(event, "cluster");
-  const { kind } = settings;
-  if (isSystemKind(kind))
-    throw refusal(
-      "A session of real servers cannot be saved as a scenario, because it cannot be tried in the simulator: copy a scenario such as etcd-stale-reads, and write your steps into it.",
-    );
-  if (isProgram({ kind }))
-    throw refusal(
-      'A session of programs cannot be saved as a scenario, because it cannot be tried in the simulator: start from the scenario.yaml that "lightcone maelstrom test" leaves, and add your steps.',
-    );
   const chosen = Object.entries(storage ?? {});
   const stores = withoutAbsent({
     ...Object.fromEntries(chosen.filter(([kind, value]) => value !== (storageDefaults as Detail)[kind])),
@@ -154,7 +141,7 @@ function clusterOf({ cluster: event, kept }: HandEvents): Scenario["cluster"] {
   });
   const { data: cluster } = scenarioSchema.shape.cluster.safeParse({
     ...settings,
-    ...(isAlgorithmFile(kind) && { kind: `./${kind}` }),
+    ...(kind !== undefined && { kind }),
     ...(clockStore === "memory" && { clocks: clockStore }),
     ...(Object.keys(stores).length > 0 && { storage: stores }),
   });
@@ -223,7 +210,7 @@ function warnOfSession(
 
 interface Parts {
   readonly name: string;
-  readonly algorithm: AlgorithmInfo | undefined;
+  readonly saving: KindSaving;
   readonly cluster: Scenario["cluster"];
   readonly events: readonly RecordedEvent[];
   readonly requests: Requests;
@@ -233,15 +220,15 @@ interface Parts {
 }
 
 function scenarioOf(parts: Parts, isPatient: boolean): Scenario {
-  const { algorithm, cluster, requests, keys, loadKeys, timed } = parts;
+  const { saving, cluster, requests, keys, loadKeys, timed } = parts;
   const name = parts.name
     .replace(/^Cluster of /, "What was done on ")
     .slice(0, 100)
     .toWellFormed();
   const kind = dialectOf(cluster).recording?.(cluster);
   const events = untilClosing(parts.events);
-  if (algorithm)
-    return { name, rarePaths: false, cluster, label: {}, ...algorithmParts(algorithm, timed, events) };
+  if (saving.parts !== undefined)
+    return { name, rarePaths: false, cluster, label: {}, ...saving.parts(timed, events) };
   const { steps, end, watch, endsSettled } = paced(timed, events, {
     cluster,
     keys,
@@ -293,7 +280,7 @@ function mayBeRepairedEarly({ requests: { all, held }, timed }: Parts): boolean 
 }
 
 /** Tries the scenario with the usual waits, and with longer ones if those are not enough. */
-function checked(make: (isPatient: boolean) => Scenario, warn: Warn) {
+function checked(make: (isPatient: boolean) => Scenario, { untried }: KindSaving, warn: Warn) {
   const scenario = make(false);
   try {
     parseScenario(scenarioToYaml(scenario), "the scenario");
@@ -302,11 +289,8 @@ function checked(make: (isPatient: boolean) => Scenario, warn: Warn) {
     warn(`The file needs a correction before it can be played: ${error.message.replace(/^.*?:\d+: /, "")}`);
     return { scenario, unsteady: [] };
   }
-  const { kind } = scenario.cluster;
-  if (isAlgorithmFile(kind)) {
-    warn(
-      `Keep the scenario beside ${kind.slice(2)}. It was not tried, because saving runs none of your code.`,
-    );
+  if (untried !== undefined) {
+    warn(untried);
     return { scenario, unsteady: [] };
   }
   let trial = tried(scenario);

@@ -1,6 +1,7 @@
 /** What the parts of this folder pass to each other. */
 import type { TimeMs } from "../../ids.ts";
-import type { Action, Expectation } from "../schema.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
+import type { Action, Expectation, Scenario } from "../schema.ts";
 
 /** One thing that was done in the session, as a step without its wait. */
 export interface TimedStep {
@@ -18,3 +19,19 @@ export interface TimedStep {
 
 /** Takes a sentence about something that the scenario cannot say, and the moment at which it happened. */
 export type Warn = (sentence: string, at?: TimeMs) => void;
+
+/** How the session of one cluster is saved, where that differs from the usual way (../../kinds/savings.ts). */
+export interface KindSaving {
+  /** The sentence that says why it cannot be saved. */
+  readonly refusal?: string;
+  /** The kind as the scenario's file names it. */
+  readonly kind?: string;
+  /** What a client can do by hand, as advice. By default "write a key". */
+  readonly request?: string;
+  /** The sentence that says why the scenario is not tried in the simulator. */
+  readonly untried?: string;
+  /** Replaces the waits and the expectations. `events` and `timed` are in the order of time. */
+  parts?(timed: readonly TimedStep[], events: readonly RecordedEvent[]): SavedParts;
+}
+
+export type SavedParts = Pick<Scenario, "network" | "steps" | "end" | "expect">;

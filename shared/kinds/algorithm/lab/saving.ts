@@ -2,28 +2,43 @@
  * The scenario of an algorithm's session. An algorithm may have any timers, so no pause can be shortened: the steps keep
  * their distances, on the algorithm's own clock.
  */
-import type { AlgorithmRequest } from "../settings.ts";
+import { type AlgorithmRequest, isAlgorithmFile } from "../settings.ts";
 import { continued, lagOf, noSlowdown } from "../pace.ts";
 import type { AlgorithmInfo } from "../types.ts";
 import { withoutAbsent } from "../../../fields.ts";
 import type { TimeMs } from "../../../ids.ts";
-import { slowFactorOf } from "./settings.ts";
+import { algorithmInfoSchema, slowFactorOf } from "./settings.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { detailOf, isLab } from "../../../trace/typed.ts";
-import type { Action, Scenario, Step } from "../../../scenario/schema.ts";
-import type { TimedStep } from "../../../scenario/from-session/types.ts";
+import { type DetailOf, detailOf, isLab } from "../../../trace/typed.ts";
+import type { Action, Step } from "../../../scenario/schema.ts";
+import type { KindSaving, SavedParts, TimedStep } from "../../../scenario/from-session/types.ts";
 
 /** About how long a message takes in slow motion. */
 const travelMs = 400;
 /** Lets the last messages arrive. */
 const endMsMin = 100;
 
-/** `events` and `timed` are in the order of time. */
-export function algorithmParts(
+export function algorithmSaving({ kind, algorithm }: DetailOf<"cluster">): KindSaving | undefined {
+  const info = algorithmInfoSchema.safeParse(algorithm).data;
+  const ofFile = isAlgorithmFile(kind)
+    ? {
+        kind: `./${kind}`,
+        untried: `Keep the scenario beside ${kind}. It was not tried, because saving runs none of your code.`,
+      }
+    : undefined;
+  if (info === undefined) return ofFile;
+  return {
+    ...ofFile,
+    request: "run an action",
+    parts: (timed, events) => algorithmParts(info, timed, events),
+  };
+}
+
+function algorithmParts(
   info: AlgorithmInfo,
   timed: readonly TimedStep[],
   events: readonly RecordedEvent[],
-): Pick<Scenario, "network" | "steps" | "end" | "expect"> {
+): SavedParts {
   const factor = slowFactorOf(info);
   const paces = events
     .filter((event) => isLab(event, "pace"))

@@ -2,6 +2,8 @@
 import { parsedOrRefused } from "../../../contract/handlers.ts";
 import { type KindLab, type NamedSettings, plainLab, usualNodes } from "../../../lab/kind-lab.ts";
 import type { SimulatedKind } from "../../../lab/simulated/kind.ts";
+import type { KindSaving } from "../../../scenario/from-session/types.ts";
+import type { DetailOf } from "../../../trace/typed.ts";
 import {
   programKind,
   programNodes,
@@ -29,3 +31,9 @@ export const programOf = (given: {
   given.kind === programKind
     ? parsedOrRefused(programSettingsSchema, given.settings, "the settings of a program")
     : undefined;
+
+const unsaveable =
+  'A session of programs cannot be saved as a scenario, because it cannot be tried in the simulator: start from the scenario.yaml that "lightcone maelstrom test" leaves, and add your steps.';
+
+export const programSaving = ({ kind }: DetailOf<"cluster">): KindSaving | undefined =>
+  kind === programKind ? { refusal: unsaveable } : undefined;

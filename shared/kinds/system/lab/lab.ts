@@ -1,6 +1,8 @@
 /** Real servers as the lab knows them. Their `kind` is the name of a shipped system, or the full path of a system file. */
 import { type KindLab, type NamedSettings, plainLab, shownAs } from "../../../lab/kind-lab.ts";
 import type { SimulatedKind } from "../../../lab/simulated/kind.ts";
+import type { KindSaving } from "../../../scenario/from-session/types.ts";
+import type { DetailOf } from "../../../trace/typed.ts";
 import { isSystemKind } from "../kind.ts";
 import type { SystemInfo } from "../schema.ts";
 import { systemRequests, systemTraits } from "../traits.ts";
@@ -29,3 +31,9 @@ export const simulatedSystem: SimulatedKind = {
   owns: ({ kind }) => isSystemKind(kind),
   refusal: () => "This lab cannot start real servers: install Lightcone on your computer to run them.",
 };
+
+const unsaveable =
+  "A session of real servers cannot be saved as a scenario, because it cannot be tried in the simulator: copy a scenario such as etcd-stale-reads, and write your steps into it.";
+
+export const systemSaving = ({ kind }: DetailOf<"cluster">): KindSaving | undefined =>
+  isSystemKind(kind) ? { refusal: unsaveable } : undefined;
