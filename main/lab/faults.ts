@@ -13,19 +13,27 @@ import {
   checkResume,
   pidToStop,
 } from "../../shared/lab/node-checks.ts";
-import type { LabFaults, StoreChange } from "../../shared/lab/types.ts";
+import type { Network } from "../../shared/lab/network/network.ts";
+import type { LabFaults, LabRecorder, StoreChange } from "../../shared/lab/types.ts";
 import { storageDefaults } from "../../shared/scenario/schema/storage.ts";
 import type { ManagedNode } from "./processes/managed-node.ts";
-import { starterOf } from "./backend.ts";
-import type { Cluster } from "./cluster.ts";
+import { type NodeBackend, starterOf } from "./backend.ts";
 import { withFullPaths } from "./store-paths.ts";
+import type { Supervisor } from "./processes/supervisor.ts";
+
+interface ClusterParts {
+  readonly backend: NodeBackend;
+  readonly supervisor: Supervisor;
+  readonly recorder: LabRecorder;
+  readonly network: Pick<Network, "recordLinks">;
+}
 
 export class NodeFaults implements LabFaults {
-  readonly #supervisor: Cluster["supervisor"];
-  readonly #recorder: Cluster["recorder"];
-  readonly #cluster: Cluster;
+  readonly #supervisor: Supervisor;
+  readonly #recorder: LabRecorder;
+  readonly #cluster: ClusterParts;
 
-  constructor(cluster: Cluster) {
+  constructor(cluster: ClusterParts) {
     this.#supervisor = cluster.supervisor;
     this.#recorder = cluster.recorder;
     this.#cluster = cluster;
