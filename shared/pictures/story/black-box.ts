@@ -1,5 +1,5 @@
 /** What the stories of programs and of real servers share. The lab sees only what goes into such a node and what comes out. */
-import { type RecordedEvent } from "../../trace/event.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
 import { isReply, isRequest } from "../../trace/requests.ts";
 import { detailOf, isLocal } from "../../trace/typed.ts";
 import { plainStyle, type StoryStyle } from "./style.ts";

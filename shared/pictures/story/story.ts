@@ -17,7 +17,7 @@ import { placeInOrder, placeOf } from "./axis.ts";
 import { barsOf } from "./bars.ts";
 import { nodesOf } from "./choose.ts";
 import type { Chosen } from "./chosen.ts";
-import { faultsOf, type TimedFault } from "./faults.ts";
+import { faultsOf, type Moment, type TimedFault } from "./faults.ts";
 import { untilGap, valueBands } from "./lanes.ts";
 import { sendOf, stepsOf } from "./marks.ts";
 import { arrowOf, stubsOf } from "./messages.ts";
@@ -70,27 +70,7 @@ export function storyOf(history: History, chosen: Chosen, reword: Reword = (mean
   style.setClocks?.(history, marks);
   const markOf = new Map(marks.flatMap((mark) => mark.events.map(({ id }) => [id, mark] as const)));
 
-  const faults = timed.map(({ fault, begin, end }): Fault => {
-    const [from, to] = [
-      edges.get(begin)!,
-      end === null ? null : (edges.get(end) ?? placeOf(columns, end.at)),
-    ];
-    const start =
-      fault.kind === "down" &&
-      marks.find(
-        ({ node, kind, x, events }) =>
-          node === fault.node &&
-          (kind === "start" || (look.isStepwise && events[0]!.name === "start")) &&
-          x > from,
-      );
-    // A mistake is the crash itself, so the two share one cross.
-    const mistake = markOf.get(fault.cause ?? 0);
-    return {
-      ...fault,
-      from: mistake?.kind === "failure" ? mistake.x : from,
-      to: start && to !== null ? start.x : to,
-    };
-  });
+  const faults = timed.map((each) => placed(each, { look, marks, markOf, columns }, edges));
   const arrows = steps.flatMap((step) => {
     if (step.sender === undefined) return [];
     const [send, from, to] = [sendOf(history, step.events[0]!)!, byStep.get(step.sender)!, byStep.get(step)!];
@@ -146,6 +126,30 @@ export function storyOf(history: History, chosen: Chosen, reword: Reword = (mean
     columns,
     hasEarlier: chosen.hasEarlier || history.wholeFrom !== null,
     hasLater: chosen.hasLater,
+  };
+}
+
+/** `edges`: the places at which faults begin and end. A node is down until the mark of its start. */
+function placed(
+  { fault, begin, end }: TimedFault,
+  { look, marks, markOf, columns }: Pick<Story, "look" | "marks" | "markOf" | "columns">,
+  edges: ReadonlyMap<Moment, number>,
+): Fault {
+  const [from, to] = [edges.get(begin)!, end === null ? null : (edges.get(end) ?? placeOf(columns, end.at))];
+  const start =
+    fault.kind === "down" &&
+    marks.find(
+      ({ node, kind, x, events }) =>
+        node === fault.node &&
+        (kind === "start" || (look.isStepwise && events[0]!.name === "start")) &&
+        x > from,
+    );
+  // A mistake is the crash itself, so the two share one cross.
+  const mistake = markOf.get(fault.cause ?? 0);
+  return {
+    ...fault,
+    from: mistake?.kind === "failure" ? mistake.x : from,
+    to: start && to !== null ? start.x : to,
   };
 }
 

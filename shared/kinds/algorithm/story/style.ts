@@ -7,7 +7,7 @@ import { plainStyle, type StoryStyle } from "../../../pictures/story/style.ts";
 import type { MessageWords } from "../../../pictures/story/types.ts";
 import { bands } from "../../../trace/bands.ts";
 import { listOf } from "../../../trace/event-list.ts";
-import { type Json, type RecordedEvent } from "../../../trace/event.ts";
+import type { Json, RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { messageText } from "../../../trace/words.ts";

@@ -1,6 +1,6 @@
 /** What the steps and messages of a program mean to a reader. */
 import { kindOf, lettersMax } from "../../../pictures/story/black-box.ts";
-import { type RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { isLocal } from "../../../trace/typed.ts";
 import { linesOf } from "../../../trace/words.ts";

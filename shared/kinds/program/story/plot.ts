@@ -10,7 +10,7 @@ import { type Plot, type Search, type Way, withOtherEnds } from "../../../pictur
 import { operationOf } from "../../../trace/clients.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import { type History } from "../../../trace/history.ts";
+import type { History } from "../../../trace/history.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { wayOfRequest } from "../trace/way.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
