@@ -26,13 +26,11 @@ import {
 } from "../electron/locate.ts";
 import { addCredentialFlags, type CredentialFlags } from "../http/credentials.ts";
 import { connect } from "../client/main.ts";
-import { clusterConsistencies, parseMergeFile } from "../kinds/hosts.ts";
 import { loadModules } from "../plug-ins/modules.ts";
 import { Clusters } from "../lab/clusters.ts";
 import { defaultDataDir } from "../lab/data-dir.ts";
 import { joinParamsOf } from "../lab/joined/flags.ts";
 import { type Lab, openLab } from "../lab/lab.ts";
-import { systemNamed } from "../kinds/system/lab/named.ts";
 import { type CallLab, openFiles } from "../sessions/open-files.ts";
 import { kinds } from "../../shared/kinds/cores.ts";
 import { nodeNamesFlagSchema, settingsFlagSchema } from "../../shared/lab/flags.ts";
@@ -44,15 +42,17 @@ import { onInterrupts } from "../worker/interrupts.ts";
 import { print, progressBar, StatusLine, tell, tellError } from "../terminal/print.ts";
 import { addressShowing, assertCanAnnounce, hasWindow, runningLab } from "../web/running.ts";
 import { serveLab, usualPort } from "../web/serve.ts";
+import { loadRate } from "./kind-commands.ts";
 import { namesAlgorithm } from "./scenario-argument.ts";
 import { sessionFileOf } from "./session-path.ts";
 import { agreeToCode, allowCodeOption } from "./allow-code.ts";
 import { addStorageFlags, kindOption, problemOfStorage, storageNames, storageOf } from "./lab-storage.ts";
-import { addProgramFlags, hasProgram, loadRate, takeProgram } from "../kinds/program/cli/lab.ts";
-import { addSystemFlags, takeSystem } from "../kinds/system/cli/lab.ts";
 import { describeAddresses } from "../terminal/addresses.ts";
 import { typedPath, typedPaths } from "./arguments.ts";
 import { parsed, wholeNumber } from "./typed-values.ts";
+import { kindCommands } from "../kinds/commands.ts";
+import { outerCodeOf } from "../lab/cluster-code.ts";
+import { clusterConsistencies, parseMergeFile } from "../kinds/flags.ts";
 
 interface LabOptions extends StorageSettings, CredentialFlags {
   /** Undefined unless it was typed, because an algorithm has its own. */
@@ -117,12 +117,15 @@ function mergeFile(text: string, before: Readonly<Record<string, string>>) {
 
 export function labCommand(version: string): Command {
   const lab = new Command("lab");
-  return addSystemFlags(addProgramFlags(addStorageFlags(addCredentialFlags(lab))))
+  addStorageFlags(addCredentialFlags(lab));
+  for (const kind of kindCommands) kind.addLabFlags?.(lab);
+  const namesFiles = () => !kindCommands.some((kind) => kind.takesArguments?.(lab));
+  return lab
     .description("Open the lab with a running cluster, or with recordings")
     .argument(
       "[files...]",
       "an algorithm to run, or session files or folders of runs to open; with only those no cluster starts, unless --nodes, --kind, --system, --settings, --preset, --consistency, --resume or --join is given",
-      (text, before?: string[]) => [...(before ?? []), hasProgram(lab) ? text : fileArgument(text)],
+      (text, before?: string[]) => [...(before ?? []), namesFiles() ? fileArgument(text) : text],
     )
     .option(
       "--nodes <count>",
@@ -210,9 +213,8 @@ export function labCommand(version: string): Command {
     )
     .action(async (named: string[], _options: unknown, command: Command) => {
       const isGiven = (name: string) => command.getOptionValueSource(name) === "cli";
-      takeProgram(named, command);
-      takeSystem(command);
-      const files = hasProgram(command) ? [] : withoutAlgorithm(named, command);
+      for (const kind of kindCommands) kind.takeLabFlags?.(command, named);
+      const files = namesFiles() ? withoutAlgorithm(named, command) : [];
       const options = command.opts<LabOptions>();
       const hasCluster = files.length === 0 || [...clusterFlags, "system"].some(isGiven);
       const preset = isGiven("preset") ? options.preset : undefined;
@@ -249,18 +251,19 @@ async function agreedFiles(flags: LabFlags): Promise<readonly string[]> {
   const clusters = new Clusters(folder);
   const resumed = clusters.list().find(({ name }) => flags.resume === true || flags.resume === name);
   if (resumed === undefined) return [];
-  const { name, codeFiles = [], program, system: noted, problem } = resumed;
+  const { name, codeFiles = [], program, problem } = resumed;
   await agreeToCode(
     name,
     codeFiles,
     flags,
     codeFiles.filter((file) => file !== program),
   );
-  if (noted === undefined || problem !== null) return codeFiles;
-  const system = systemNamed(noted);
-  if (!clusters.allowsSystem(clusters.read(name), system))
-    await agreeToCode(name, [system.kind, ...system.commands], flags, []);
-  return [...codeFiles, system.version];
+  if (problem !== null) return codeFiles;
+  const record = clusters.read(name);
+  const outer = outerCodeOf(record);
+  if (outer === undefined) return codeFiles;
+  if (!clusters.allows(record, outer)) await agreeToCode(name, outer.shown, flags, []);
+  return [...codeFiles, outer.version];
 }
 
 function endRefused(error: unknown): never {

@@ -10,59 +10,53 @@ import { chooseLogFormat, nodeCommand } from "../worker/command.ts";
 import { callCommand } from "./call.ts";
 import { checkCommand } from "./check.ts";
 import { checkStoreCommand } from "./check-store.ts";
-import { clusterCommand } from "../kinds/store/cli/cluster.ts";
-import { clusterSnapshotCommand } from "../kinds/store/cli/cluster-snapshot.ts";
 import { exportCommand } from "./export.ts";
 import { huntCommand } from "./hunt.ts";
 import { importCommand } from "./import.ts";
 import { inspectCommand } from "./inspect.ts";
 import { labCommand } from "./lab.ts";
 import { eventsCommand, sessionsCommand } from "./sessions.ts";
-import { maelstromCommand } from "../kinds/program/cli/command.ts";
-import { mergeCheckCommand } from "../kinds/store/cli/merge-check.ts";
-import { restoreCommand } from "../kinds/store/cli/restore.ts";
 import { newCommand } from "./new.ts";
 import { runCommand } from "./run.ts";
 import { simulateCommand } from "./simulate.ts";
-import { snapshotCommand } from "../kinds/store/cli/snapshot.ts";
 import { tidyCommand } from "./tidy.ts";
 import { refuseUnreadable, refuseWhatNpmKept, addArgumentParsers } from "./arguments.ts";
 import { validateCommand } from "./validate.ts";
 import { whyCommand } from "./why.ts";
 import { compareCommand } from "./compare.ts";
 import { sqlCommand } from "./sql.ts";
-import { speedCommand } from "../kinds/store/cli/speed.ts";
+import { kindCommands } from "../kinds/commands.ts";
+
+/** In the order of the help. */
+function subcommands(version: string): Command[] {
+  const ofKinds = kindCommands.map((kind) => kind.commands?.(version));
+  return [
+    labCommand(version),
+    nodeCommand(),
+    callCommand(),
+    newCommand(),
+    runCommand(version),
+    simulateCommand(version),
+    huntCommand(version),
+    checkCommand(),
+    checkStoreCommand(),
+    validateCommand(),
+    inspectCommand(),
+    sessionsCommand(),
+    eventsCommand(),
+    whyCommand(),
+    compareCommand(version),
+    sqlCommand(),
+    exportCommand(version),
+    importCommand(version),
+    tidyCommand(),
+  ].flatMap((command) => [command, ...ofKinds.flatMap((behind) => behind?.[command.name()] ?? [])]);
+}
 
 export function lightconeProgram(): Command {
   const program = new Command("lightcone")
     .description("Runs real clusters on this machine, breaks them, and shows what caused what.")
     .version(packageJson.version)
-    .addCommand(labCommand(packageJson.version))
-    .addCommand(nodeCommand())
-    .addCommand(callCommand())
-    .addCommand(newCommand())
-    .addCommand(runCommand(packageJson.version))
-    .addCommand(simulateCommand(packageJson.version))
-    .addCommand(huntCommand(packageJson.version))
-    .addCommand(maelstromCommand(packageJson.version))
-    .addCommand(speedCommand())
-    .addCommand(checkCommand())
-    .addCommand(checkStoreCommand())
-    .addCommand(mergeCheckCommand())
-    .addCommand(validateCommand())
-    .addCommand(inspectCommand())
-    .addCommand(snapshotCommand())
-    .addCommand(restoreCommand())
-    .addCommand(clusterCommand())
-    .addCommand(clusterSnapshotCommand())
-    .addCommand(sessionsCommand())
-    .addCommand(eventsCommand())
-    .addCommand(whyCommand())
-    .addCommand(compareCommand(packageJson.version))
-    .addCommand(sqlCommand())
-    .addCommand(exportCommand(packageJson.version))
-    .addCommand(importCommand(packageJson.version))
-    .addCommand(tidyCommand())
     .hook("preSubcommand", (program, command) => {
       if (command.name() === "node") chooseLogFormat(program.args);
       refuseUnreadable(command, program.args);
@@ -70,6 +64,7 @@ export function lightconeProgram(): Command {
     })
     .hook("preAction", (_program, command) => refuseUnfitSystem(command))
     .showHelpAfterError("Run it with --help to see what it takes.");
+  for (const command of subcommands(packageJson.version)) program.addCommand(command);
 
   for (const command of [program, ...program.commands.flatMap((each) => [each, ...each.commands])]) {
     addArgumentParsers(command);

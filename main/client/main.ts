@@ -16,7 +16,7 @@ import type {
 import { defaultDataDir } from "../lab/data-dir.ts";
 import { connectToLab } from "../web/connect.ts";
 import { runningLab } from "../web/running.ts";
-import type { ReplicationParams } from "../kinds/hosts.ts";
+import type { ReplicationParams } from "../kinds/flags.ts";
 
 export {
   type ActionInput,

@@ -9,7 +9,7 @@ import { withoutAbsent } from "../../shared/fields.ts";
 import { nodeNamesFlagSchema, settingsFlagSchema } from "../../shared/lab/flags.ts";
 import { startLoadSchema } from "../../shared/lab/load.ts";
 import { userPath } from "../files/path.ts";
-import { clusterConsistencies, parseMergeFile } from "../kinds/hosts.ts";
+import { clusterConsistencies, parseMergeFile } from "../kinds/flags.ts";
 import type { LabOptions } from "../lab/lab.ts";
 import { joinParamsOf } from "../lab/joined/flags.ts";
 import { clusterFlags, flagsAgainstJoin, terminalFlag } from "./flag-names.ts";

@@ -8,26 +8,22 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { ClockStoreKind, Pace } from "../../shared/contract/state.ts";
 import type { StorageSettings } from "../../shared/contract/storage.ts";
 import { withoutAbsent } from "../../shared/fields.ts";
-import { programKind } from "../../shared/kinds/program/settings.ts";
-import { isSystemKind } from "../../shared/kinds/system/kind.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { Cluster, type ClusterOptions } from "./cluster.ts";
-import { codeFilesIn, sealedPartOf, systemIn } from "./cluster-code.ts";
+import { codeFilesIn, outerCodeOf } from "./cluster-code.ts";
 import type { ClusterRecord } from "./cluster-record.ts";
 import type { Clusters } from "./clusters.ts";
 import type { DataDir } from "./data-dir.ts";
 import { newSessionId, type Sessions } from "../sessions/sessions.ts";
 import { newSecret } from "./processes/supervisor.ts";
 import type { CommandParams } from "../../shared/contract/contract.ts";
-import { algorithmOf, type KindSettings, kindSettingsFor, nodesFor } from "../../shared/kinds/labs.ts";
-import { describeNamed, settingsOfCopy, writeCopy } from "../kinds/algorithm/lab/code.ts";
+import { type KindSettings, kindSettingsFor, nodesFor } from "../../shared/kinds/labs.ts";
 import type { NodeBackend } from "./backend.ts";
-import { backendFor, withMerges, withModules } from "../kinds/hosts.ts";
+import { backendFor, hostOf } from "../kinds/hosts.ts";
 import { JoinedNodes } from "./joined/joined-nodes.ts";
 import { meet, type Meeting } from "./joined/meeting.ts";
-import { withWholeCommand } from "../kinds/program/lab/named.ts";
 import { withFullPaths } from "./store-paths.ts";
-import { isAllowed, type NamedSystem, notAllowed, systemNamed } from "../kinds/system/lab/named.ts";
+import type { OuterCode } from "./kind-host.ts";
 
 /** A cluster that is ready to start. */
 export interface Prepared {
@@ -54,8 +50,8 @@ export interface ClusterMakerOptions extends Pick<ClusterOptions, "opsPerSecond"
 export class ClusterMaker {
   readonly #options: ClusterMakerOptions;
   readonly #clusters: Clusters;
-  /** The system files that this lab has run. They may start again without a question, as long as they are the same. */
-  readonly #systemVersions = new Set<string>();
+  /** The outer code that this lab has run. It may start again without a question, as long as it is the same. */
+  readonly #codeVersions = new Set<string>();
   #abandonMeeting: ((error: LabError) => void) | null = null;
 
   constructor(options: ClusterMakerOptions) {
@@ -68,11 +64,10 @@ export class ClusterMaker {
     const { clockStore = this.#options.clockStore, storage = {} } = params;
     const name = `cluster-${newSessionId()}`;
     const begunAt = Date.now();
-    const named = await describeNamed(params);
-    const system = this.#allowedSystem(params);
-    const ofKind =
-      system?.settings ??
-      withWholeCommand(kindSettingsFor({ ...params, kind: named?.source.file ?? params.kind }, named?.info));
+    const outer = this.#allowedCode(params);
+    const { settings: ofKind, copyCode } = (await hostOf(params).newSettings?.(params)) ?? {
+      settings: outer?.settings ?? kindSettingsFor(params),
+    };
     const settings = {
       ...withModules(withMerges(ofKind, this.#options.merges), this.#options.modules),
       ...withFullPaths({ clockStore, storage: { ...this.#options.storage, ...withoutAbsent(storage) } }),
@@ -84,12 +79,10 @@ export class ClusterMaker {
     try {
       const record = { name, begunAt, startedAt: begunAt, sessions: [], settings, roster, isDeleted: false };
       // The record comes first, because only a copy that it names is deleted with the cluster.
-      if (named !== undefined) this.#clusters.note(record);
-      const code = named && writeCopy(this.#clusters.pathOf(name), named.source);
-      const files = codeFilesIn(this.#clusters.pathOf(name), record).concat(
-        system ? sealedPartOf(system) : [],
-      );
-      const cluster = await this.#prepare(this.#clusters.allowing(record, files), { code }, params.load);
+      if (copyCode !== undefined) this.#clusters.note(record);
+      const ofCopy = copyCode?.(this.#clusters.pathOf(name)) ?? {};
+      const files = codeFilesIn(this.#clusters.pathOf(name), record).concat(outer?.sealed ?? []);
+      const cluster = await this.#prepare(this.#clusters.allowing(record, files), ofCopy, params.load);
       const start = async () => {
         await cluster.start(nodes);
         if (params.clientsAt !== undefined) cluster.locateClients(params.clientsAt);
@@ -110,7 +103,7 @@ export class ClusterMaker {
     allowCode: readonly string[] = [],
     modules: readonly string[] = [],
   ): Promise<Prepared> {
-    const found = this.#withAllowedSystem(this.#clusters.read(name), allowCode);
+    const found = this.#withAllowedCode(this.#clusters.read(name), allowCode);
     const settings = withModules(found.settings, modules);
     const record = this.#clusters.allowing({ ...found, settings }, [...allowCode, ...modules]);
     const files = this.#clusters.unagreedFiles(record);
@@ -119,11 +112,9 @@ export class ClusterMaker {
         "needs_agreement",
         `${name} names code, which would run with all your rights: ${files.join(", ")}. If you trust it, resume the cluster in the window, or with --allow-code.`,
       );
-    // A program that has gone must not end the running cluster.
-    withWholeCommand(record.settings);
     await this.#clusters.untilFree(name);
-    const ofCopy = await settingsOfCopy(this.#clusters.pathOf(name), record.settings.kind);
-    const cluster = await this.#prepare({ ...record, startedAt: Date.now() }, ofCopy);
+    const ofCopy = await hostOf(settings).resume?.(this.#clusters.pathOf(name), settings);
+    const cluster = await this.#prepare({ ...record, startedAt: Date.now() }, ofCopy ?? {});
     return { cluster, start: () => cluster.start(record.roster) };
   }
 
@@ -163,27 +154,26 @@ export class ClusterMaker {
     this.#abandonMeeting?.(new LabError("refused", "Joining was cancelled."));
   }
 
-  /** Undefined for the other kinds. Throws LabError. */
-  #allowedSystem(params: CommandParams<"cluster.new">): NamedSystem | undefined {
+  /** Undefined for a kind without outer code. Throws LabError. */
+  #allowedCode(params: CommandParams<"cluster.new">): OuterCode | undefined {
     const { kind = "store", allowCode = [] } = params;
-    if (!isSystemKind(kind)) return undefined;
-    const system = systemNamed({ ...params, kind });
-    if (!allowCode.includes(kind) && !isAllowed(system, [...allowCode, ...this.#systemVersions]))
-      throw notAllowed(system, "list its path in allowCode");
-    this.#systemVersions.add(system.version);
-    return system;
+    const code = hostOf(params).outerCode?.(params);
+    if (code === undefined) return undefined;
+    if (!allowCode.includes(kind) && !code.isAllowed([...allowCode, ...this.#codeVersions]))
+      throw code.refusal("list its path in allowCode");
+    this.#codeVersions.add(code.version);
+    return code;
   }
 
-  /** The record of real servers with their system file as it is now. Throws LabError. */
-  #withAllowedSystem(record: ClusterRecord, allowCode: readonly string[]): ClusterRecord {
-    const noted = systemIn(record.settings);
-    if (noted === undefined) return record;
-    const system = systemNamed(noted);
-    if (!this.#clusters.allowsSystem(record, system) && !isAllowed(system, allowCode))
-      throw notAllowed(system, "resume the cluster in the window, or with --allow-code");
-    this.#systemVersions.add(system.version);
-    const settings = { ...record.settings, ...system.settings };
-    return this.#clusters.allowing({ ...record, settings }, [sealedPartOf(system)]);
+  /** The record with its outer code as that is now. Throws LabError. */
+  #withAllowedCode(record: ClusterRecord, allowCode: readonly string[]): ClusterRecord {
+    const code = outerCodeOf(record);
+    if (code === undefined) return record;
+    if (!this.#clusters.allows(record, code) && !code.isAllowed(allowCode))
+      throw code.refusal("resume the cluster in the window, or with --allow-code");
+    this.#codeVersions.add(code.version);
+    const settings = { ...record.settings, ...code.settings };
+    return this.#clusters.allowing({ ...record, settings }, [code.sealed]);
   }
 
   #last(): string {
@@ -200,7 +190,7 @@ export class ClusterMaker {
     );
   }
 
-  /** `ofCode`: the settings that come from a user's algorithm, and are not noted in the record. */
+  /** `ofCode`: the settings that come from a copy of a user's code, and are not noted in the record. */
   async #prepare(record: ClusterRecord, ofCode: object, load?: number): Promise<Cluster> {
     this.#clusters.begin(record.name);
     let cluster: Cluster | null = null;
@@ -218,13 +208,15 @@ export class ClusterMaker {
   #make(record: ClusterRecord, ofKind: KindSettings, load = this.#options.opsPerSecond): Cluster {
     const { merges, modules: _, onRecorded, pace, ...options } = this.#options;
     const { clockStore, storage, secret } = record.settings;
+    const host = hostOf(ofKind);
     const cluster: Cluster = new Cluster({
       ...options,
-      pace: ofKind.kind === programKind || isSystemKind(ofKind.kind) ? "real" : pace(),
+      pace: host.isForeign ? "real" : pace(),
       opsPerSecond: load,
       settings: { name: record.name, clockStore, storage: withoutAbsent(storage), secret },
       backend: options.backendFor(withMerges(ofKind, merges)),
-      watched: algorithmOf(ofKind) && (ofKind.code?.source ?? ofKind.kind),
+      workloadOf: (hosted) => host.workload?.(hosted),
+      watchOf: (hosted) => host.watch?.(ofKind, hosted),
       title: titleOf(record),
       onRoster: (roster) => this.#noting(() => this.#clusters.noteRoster(record.name, roster)),
       onRenewed: (before, after) => this.#noting(() => this.#clusters.sessionCopied(before, after)),
@@ -245,6 +237,17 @@ export class ClusterMaker {
     }
   }
 }
+
+/** Adds the lab's merge functions, which only the store takes. */
+const withMerges = (settings: KindSettings, merges: Readonly<Record<string, string>>): KindSettings =>
+  settings.kind === undefined ? { ...settings, merges: { ...settings.merges, ...merges } } : settings;
+
+/** Sets the files of the users' modules, which only the store takes. Without any, the settings stay as they are. */
+const withModules = <Settings extends KindSettings>(
+  settings: Settings,
+  modules: readonly string[] = [],
+): Settings =>
+  settings.kind === undefined && modules.length > 0 ? { ...settings, modules: [...modules] } : settings;
 
 const timeOf = (at: number) => new Date(at).toLocaleString("en-GB", { timeZoneName: "short" });
 

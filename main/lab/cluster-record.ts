@@ -6,15 +6,16 @@
  */
 import { join } from "node:path";
 import { z } from "zod";
-import { clockStoreSchema, nodeIdSchema } from "../../shared/contract/state.ts";
+import { clockStoreSchema } from "../../shared/contract/state.ts";
 import { storageDefaults, storageSettingsSchema } from "../../shared/contract/storage.ts";
-import { kindSettingsSchema, programOf } from "../../shared/kinds/labs.ts";
-import { isSystemKind } from "../../shared/kinds/system/kind.ts";
+import { kindSettingsSchema } from "../../shared/kinds/labs.ts";
 import { flawOf } from "../../shared/text/json-flaw.ts";
 import { decodeText } from "../files/text.ts";
 import { RealDisk } from "../storage/disk/real-disk.ts";
 import { readWhole, replaceWhole } from "../storage/disk/whole-file.ts";
-import { codeFilesOfRecord } from "./cluster-code.ts";
+import { rosterSchema } from "./roster.ts";
+import { isCodeFile } from "../../shared/text/code-file.ts";
+import { hostOf } from "../kinds/hosts.ts";
 
 const recordName = "cluster.json";
 /**
@@ -22,25 +23,6 @@ const recordName = "cluster.json";
  * cluster is written in the lowest format that can describe it, so that earlier versions can resume it.
  */
 export const clusterFormatMax = 4;
-
-const whole = z.number().int().min(0);
-
-const rosterSchema = z.object({
-  nodes: z.array(
-    z.object({
-      id: nodeIdSchema,
-      port: whole,
-      clockStore: clockStoreSchema,
-      storage: storageSettingsSchema,
-    }),
-  ),
-  /** Nodes that were removed from the cluster; their data directories are still there. */
-  removed: z.array(nodeIdSchema),
-  /** Number of the last node that was made. Numbers are not used twice. */
-  lastNumber: whole,
-});
-/** The nodes of a cluster, and how each is started. */
-export type Roster = z.infer<typeof rosterSchema>;
 
 const recordSchema = z.object({
   /** Same as the name of the folder. A copy under another name belongs to the user. */
@@ -66,11 +48,19 @@ const recordSchema = z.object({
 });
 export type ClusterRecord = z.infer<typeof recordSchema>;
 
+/** Every field of the record that names code must be listed here, except for outer code. */
+export function codeFilesOfRecord({
+  settings,
+  roster,
+}: Pick<ClusterRecord, "settings" | "roster">): string[] {
+  const named = [settings, ...roster.nodes].map(({ clockStore }) => clockStore);
+  return [...new Set([...named.filter(isCodeFile), ...(hostOf(settings).codeFiles?.(settings) ?? [])])];
+}
+
 function formatOf(record: ClusterRecord): number {
-  if (isSystemKind(record.settings.kind)) return 4;
   const names = [record.settings, ...record.roster.nodes].flatMap(({ storage }) => Object.keys(storage));
-  if (codeFilesOfRecord(record).length > 0 || names.some((name) => !(name in storageDefaults))) return 3;
-  return record.settings.kind === undefined ? 1 : 2;
+  const hasMore = codeFilesOfRecord(record).length > 0 || names.some((name) => !(name in storageDefaults));
+  return Math.max(hostOf(record.settings).recordFormat, hasMore ? 3 : 1);
 }
 
 /** Durable on return. */
@@ -91,8 +81,8 @@ export function readRecord(folder: string): ClusterRecord | string | null {
     if (typeof found.format === "number" && found.format > clusterFormatMax)
       return "A newer Lightcone has made it: resume it with that one.";
     const record = recordSchema.parse(found);
-    // It throws when the settings of a program are not valid.
-    programOf(record.settings);
+    // It throws when the settings that name code are not valid.
+    codeFilesOfRecord(record);
     return record;
   } catch (error) {
     return `Its ${recordName} is damaged: ${flawOf(error)}. Repair that file, or start a new cluster.`;

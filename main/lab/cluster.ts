@@ -6,7 +6,6 @@
  * records the effect of faults, and refreshes the counts.
  */
 import { setTimeout as wait } from "node:timers/promises";
-import type { AlgorithmSource } from "../../shared/kinds/algorithm/types.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { type LabState, type NodeState, type Pace, restingLink } from "../../shared/contract/state.ts";
 import type { LabCluster } from "../../shared/lab/cluster.ts";
@@ -21,8 +20,6 @@ import { UndoStack } from "../../shared/lab/undo.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { now } from "../time.ts";
-import { PropertyWatch } from "../kinds/algorithm/lab/property-watch.ts";
-import type { Roster } from "./cluster-record.ts";
 import type { DataDir } from "./data-dir.ts";
 import { DiskFaults } from "./disks/faults.ts";
 import { NodeFaults } from "./faults.ts";
@@ -31,11 +28,9 @@ import { Recorder } from "../sessions/recorder.ts";
 import type { Sessions } from "../sessions/sessions.ts";
 import { type ClusterSettings, Supervisor } from "./processes/supervisor.ts";
 import type { NodeBackend, NodeFinder } from "./backend.ts";
-import { ProgramBackend } from "../kinds/program/lab/backend.ts";
-import { LiveWorkload } from "../kinds/program/lab/live-workload.ts";
-import { SystemBackend } from "../kinds/system/lab/backend.ts";
-import { LiveSystem } from "../kinds/system/lab/live-system.ts";
 import { Follower } from "./joined/follower.ts";
+import type { Roster } from "./roster.ts";
+import type { HostedCluster, HostedWorkload, LiveWatch } from "./kind-host.ts";
 
 const beatMs = 1_000;
 /** A cluster that is not ready by then is shown as it is: somebody may want to see why. */
@@ -51,8 +46,9 @@ export interface ClusterOptions {
   readonly pace?: Pace;
   /** Title of the session; the usual one when absent. */
   readonly title?: string;
-  /** The algorithm whose properties are watched: the name of a shipped one, or a user's text. */
-  readonly watched?: string | AlgorithmSource | undefined;
+  /** These two are what its kind adds in a live lab. The watch is made when the nodes are known. */
+  readonly workloadOf?: (cluster: HostedCluster) => HostedWorkload | undefined;
+  readonly watchOf?: (cluster: HostedCluster) => LiveWatch | undefined;
   /** How long `start` waits for the cluster to be ready. */
   readonly readyMs?: number;
   readonly onChange: () => void;
@@ -73,7 +69,7 @@ export class Cluster implements LabCluster {
   readonly network: Network;
   readonly recorder: Recorder;
   readonly tempo: Tempo;
-  readonly workload: LiveWorkload | LiveSystem | undefined;
+  readonly workload: HostedWorkload | undefined;
   readonly undo = new UndoStack();
   readonly #pacer: Pacer;
   /** Shows a message to the people who watch the lab. */
@@ -86,7 +82,7 @@ export class Cluster implements LabCluster {
   /** Called when something changes while `start` waits for the cluster to be ready or closed. */
   #onProgress: (() => void) | null = null;
   #beat: NodeJS.Timeout | null = null;
-  #properties: PropertyWatch | undefined;
+  #watch: LiveWatch | undefined;
   #isClosed = false;
 
   constructor(options: ClusterOptions) {
@@ -114,7 +110,7 @@ export class Cluster implements LabCluster {
       onRecorded: (events) => {
         backend.observe(events);
         this.#contexts.observe(events);
-        this.#properties?.observe(events);
+        this.#watch?.observe(events);
         options.onRecorded(events);
         this.#onProgress?.();
       },
@@ -152,9 +148,7 @@ export class Cluster implements LabCluster {
       proxies: backend.proxies,
       onChange,
     });
-    if (backend instanceof ProgramBackend) this.workload = new LiveWorkload(backend, this.supervisor);
-    if (backend instanceof SystemBackend)
-      this.workload = new LiveSystem(backend, this.supervisor, this.recorder);
+    this.workload = options.workloadOf?.(this);
     this.tempo = new Tempo({
       pace: options.pace ?? "real",
       opsPerSecond: options.opsPerSecond,
@@ -187,13 +181,7 @@ export class Cluster implements LabCluster {
     this.#introduce();
     this.#beat = setInterval(() => this.#onBeat(), beatMs);
     const { algorithm } = this.backend.kind.state;
-    const { watched } = this.#options;
-    if (watched !== undefined && algorithm!.always.length > 0)
-      this.#properties = new PropertyWatch(
-        watched,
-        nodes.map(({ id }) => id),
-        this,
-      );
+    this.#watch = this.#options.watchOf?.(this);
     // The first steps of an algorithm are worth watching, so they are in slow motion too.
     if (algorithm !== undefined) await this.tempo.begin();
     await supervisor.startAll(nodes);
@@ -211,7 +199,7 @@ export class Cluster implements LabCluster {
 
   /** Throws LabError. */
   locateClients(node: string | null): void {
-    if (this.workload instanceof LiveSystem) return this.workload.locateClients(node);
+    if (this.workload?.locateClients !== undefined) return this.workload.locateClients(node);
     throw new LabError("refused", "Only the clients of real servers have a location.");
   }
 
@@ -310,7 +298,7 @@ export class Cluster implements LabCluster {
     this.#beat = null;
     this.tempo.close();
     this.backend.close();
-    await this.#properties?.close();
+    await this.#watch?.close();
     await this.supervisor.close();
     await this.recorder.close();
     this.#options.sessions.end(this.recorder.file);

@@ -6,7 +6,7 @@
  *     lightcone-folder.json   says that a lab made this folder
  *     cluster.json            how the cluster is resumed (cluster-record.ts)
  *     node-1/ node-2/ …       a data directory each
- *     ~algorithm/paxos.ts     the copy of a user's algorithm (algorithm/code.ts)
+ *     ~algorithm/paxos.ts     the copy of a user's algorithm (../kinds/algorithm/lab/code.ts)
  *     ~copies/node-1/…        earlier states of disks (disk-copies.ts)
  *
  * The folder `nodes` may hold other things: the data of a stand-alone node, or a person's photos. So only a folder with
@@ -18,28 +18,25 @@ import { mkdirSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { ClusterInfo } from "../../shared/contract/state.ts";
-import { withoutAbsent } from "../../shared/fields.ts";
-import { isShippedSystem, isSystemKind } from "../../shared/kinds/system/kind.ts";
 import { kindOfFolder, markFolder, markName } from "../files/mark.ts";
 import { bytesAt } from "../files/size.ts";
 import { deleteIfEmpty, deleteNodeFiles, isDirectory } from "../storage/directory-contents.ts";
 import { isDirectoryInUse } from "../storage/directory-lock.ts";
-import { deleteCopy } from "../kinds/algorithm/lab/code.ts";
+import { isSealed, sealed, unsealedFiles } from "./cluster-code.ts";
 import {
+  type ClusterRecord,
   codeFilesOfRecord,
-  isSealed,
-  programIn,
-  sealed,
-  sealedPartOf,
-  systemIn,
-  unsealedFiles,
-} from "./cluster-code.ts";
-import { type ClusterRecord, isOfRecord, type Roster, readRecord, writeRecord } from "./cluster-record.ts";
+  isOfRecord,
+  readRecord,
+  writeRecord,
+} from "./cluster-record.ts";
 import { copiesFolder } from "./disks/copies.ts";
 import { clusterOf } from "./disks/node-files.ts";
 import { deleteOuterLog } from "./disks/outer-log.ts";
-import type { NamedSystem } from "../kinds/system/lab/named.ts";
 import type { Sessions } from "../sessions/sessions.ts";
+import type { Roster } from "./roster.ts";
+import { hostOf } from "../kinds/hosts.ts";
+import type { OuterCode } from "./kind-host.ts";
 
 const namePattern = /^cluster-(\d{4})(\d\d)(\d\d)-(\d\d)(\d\d)(\d\d)-[0-9a-f]{6}$/;
 /** How long the processes of a lab that was killed may take to end. */
@@ -98,9 +95,9 @@ export class Clusters {
     return unsealedFiles(this.pathOf(record.name), record);
   }
 
-  /** Whether the system is shipped, or has run in this folder as it is now. */
-  allowsSystem(record: ClusterRecord, system: NamedSystem): boolean {
-    return isShippedSystem(system.kind) || isSealed(this.pathOf(record.name), record, sealedPartOf(system));
+  /** Whether the code needs no agreement, or has run in this folder as it is now. */
+  allows(record: ClusterRecord, code: OuterCode): boolean {
+    return code.isAllowed([]) || isSealed(this.pathOf(record.name), record, code.sealed);
   }
 
   /** Marks the cluster as running until `end`, so that it is not deleted. */
@@ -180,7 +177,7 @@ export class Clusters {
       for (const node of nodes) deleteOuterLog(join(folder, node));
       for (const node of nodes) deleteNodeFiles(join(folder, node));
       deleteCopies(join(folder, copiesFolder), nodes);
-      if (typeof record !== "string") deleteCopy(folder, record.settings.kind);
+      if (typeof record !== "string") hostOf(record.settings).deleteCopy?.(folder, record.settings);
       for (const file of readdirSync(folder).filter(isOfRecord)) rmSync(join(folder, file));
       // The mark is removed last: until then it shows that the rest belongs to the lab. Files that remain without it
       // belong to somebody else.
@@ -251,7 +248,7 @@ export class Clusters {
   #problemOf({ name, roster, isDeleted, settings }: ClusterRecord): string | null {
     if (isDeleted) return "Its deletion did not get to its end: delete it again.";
     if (roster.nodes.length === 0) return "The lab ended before its nodes had started.";
-    if (programIn(settings) !== undefined || isSystemKind(settings.kind)) return null;
+    if (hostOf(settings).isForeign) return null;
     if (roster.nodes.every(({ storage }) => storage.log === "memory"))
       return "Its nodes kept their data in memory, and it went with them.";
     if (!roster.nodes.some(({ id }) => isDirectory(join(this.pathOf(name), id))))
@@ -272,7 +269,7 @@ export class Clusters {
     const nodes = roster.nodes.map(({ id }) => id);
     const problem = isRunning ? null : this.#problemOf(found);
     const codeFiles = this.unagreedFiles(found);
-    const hosted = withoutAbsent({ program: programIn(found.settings), system: systemIn(found.settings) });
+    const hosted = hostOf(found.settings).listed?.(found.settings);
     const info = { name, begunAt, startedAt, nodes, sessions, bytes, isRunning, problem, ...hosted };
     return codeFiles.length === 0 ? info : { ...info, codeFiles };
   }

@@ -1,38 +1,13 @@
 /** The handlers of all commands of the contract. Those that a simulated cluster has too are in shared/lab. */
-import type { CommandParams } from "../../shared/contract/contract.ts";
 import type { Handlers } from "../../shared/contract/handlers.ts";
-import type { LabState } from "../../shared/contract/state.ts";
 import { asKey } from "../../shared/ids.ts";
 import { clusterHandlers } from "../../shared/lab/commands.ts";
 import { listKinds } from "../../shared/kinds/labs.ts";
 import { userPath } from "../files/path.ts";
-import { backendHandlers } from "../kinds/hosts.ts";
-import type { Cluster } from "./cluster.ts";
-import type { Clusters } from "./clusters.ts";
+import type { CommandContext } from "./command-context.ts";
 import { diskHandlers } from "./disks/commands.ts";
-import { programInfo } from "../kinds/program/lab/named.ts";
-import { describeSystem, shippedSystemKinds } from "../kinds/system/lab/named.ts";
-import type { Sessions } from "../sessions/sessions.ts";
-import type { Studio } from "./studio.ts";
-import type { SqlQueries } from "../sessions/sql/queries.ts";
-import type { Transfers } from "./transfers.ts";
-
-/** What commands work on. `cluster` is the running one. */
-export interface CommandContext {
-  readonly cluster: () => Cluster;
-  readonly sessions: Sessions;
-  readonly state: () => LabState;
-  readonly clusters: Clusters;
-  readonly newCluster: (params: CommandParams<"cluster.new">) => Promise<void>;
-  readonly joinCluster: (params: CommandParams<"cluster.join">) => Promise<void>;
-  readonly cancelJoin: () => void;
-  readonly resumeCluster: (name: string, allowCode?: readonly string[]) => Promise<void>;
-  readonly studio: Studio;
-  readonly queries: SqlQueries;
-  /** The folder for collected cluster snapshots. */
-  readonly snapshotsDir: string;
-  readonly transfers: Transfers;
-}
+import { hostHandlers } from "../kinds/handlers.ts";
+import { allHosts } from "../kinds/hosts.ts";
 
 export function createHandlers(context: CommandContext): Handlers {
   const { clusters, sessions, queries } = context;
@@ -48,14 +23,16 @@ export function createHandlers(context: CommandContext): Handlers {
     "sql.cancel": ({ id }) => queries.cancel(id),
     ...clusterHandlers(context.cluster),
     "kind.list": () => ({
-      kinds: [...listKinds(), ...(context.state().joined ? [] : [programInfo(), ...shippedSystemKinds()])],
+      kinds: [
+        ...listKinds(),
+        ...(context.state().joined ? [] : allHosts.flatMap((host) => host.offered?.() ?? [])),
+      ],
     }),
-    "system.describe": describeSystem,
     "clients.locate": ({ node }) => context.cluster().locateClients(node),
     ...diskHandlers(context),
     ...sessionHandlers(context),
     ...afterCheck(context, readingHandlers(context)),
-    ...backendHandlers(context),
+    ...hostHandlers(context),
     ...context.transfers.handlers,
     ...context.studio.handlers,
   };

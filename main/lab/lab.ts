@@ -9,7 +9,6 @@
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { isAlgorithmFile } from "../../shared/kinds/algorithm/settings.ts";
 import {
   type CommandName,
   type CommandParams,
@@ -28,11 +27,10 @@ import {
 import type { StorageSettings } from "../../shared/contract/storage.ts";
 import { type KindSettings, kindSettingsFor } from "../../shared/kinds/labs.ts";
 import { checkCommand } from "../../shared/lab/needs.ts";
-import { isSystemKind } from "../../shared/kinds/system/kind.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { NodeBackend } from "./backend.ts";
-import { backendFor } from "../kinds/hosts.ts";
+import { backendFor, hostOf } from "../kinds/hosts.ts";
 import type { Cluster } from "./cluster.ts";
 import { ClusterMaker, type Prepared } from "./cluster-maker.ts";
 import { createHandlers } from "./commands.ts";
@@ -40,7 +38,6 @@ import { DataDir } from "./data-dir.ts";
 import { Sessions } from "../sessions/sessions.ts";
 import { noStudio, type Studio, type StudioMaker } from "./studio.ts";
 import { SqlQueries } from "../sessions/sql/queries.ts";
-import { systemNamed } from "../kinds/system/lab/named.ts";
 import { createTransfers, type Transfers } from "./transfers.ts";
 import { loadSqlite } from "../storage/sqlite-binary.ts";
 
@@ -105,9 +102,8 @@ const besideCluster =
 export function openLab(options: LabOptions): Lab {
   loadSqlite();
   // Wrong settings are refused before anything is written.
-  const { kind = "store" } = options;
-  if (isSystemKind(kind)) systemNamed({ ...firstCluster(options), kind });
-  else if (!isAlgorithmFile(kind)) kindSettingsFor(firstCluster(options));
+  const first = firstCluster(options);
+  (hostOf(first).check ?? kindSettingsFor)(first);
   if (!existsSync(options.workerEntry)) {
     throw new LabError(
       "bad_input",

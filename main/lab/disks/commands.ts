@@ -3,7 +3,7 @@ import { LabError } from "../../../shared/contract/errors.ts";
 import type { Handlers } from "../../../shared/contract/handlers.ts";
 import { type NodeStorage, storageViewSchema } from "../../../shared/contract/storage.ts";
 import type { Cluster } from "../cluster.ts";
-import type { CommandContext } from "../commands.ts";
+import type { CommandContext } from "../command-context.ts";
 import { listCopies } from "./copies.ts";
 import { httpRequest, readBody } from "../http.ts";
 import { readRecords } from "./log-records.ts";

@@ -12,8 +12,17 @@ import type { RuleTable } from "../../../shared/lab/network/rule-table.ts";
 import type { TraceEvent } from "../../../shared/trace/event.ts";
 import type { LabEventDetails } from "../../../shared/trace/names.ts";
 import type { NodeToLab } from "../../worker/control.ts";
-import type { FinderListener, NodeContact } from "../backend.ts";
-import type { Cluster } from "../cluster.ts";
+import type { FinderListener, NodeBackend, NodeContact } from "../backend.ts";
+import type { LabCluster } from "../../../shared/lab/types.ts";
+import type { Supervisor } from "../processes/supervisor.ts";
+import type { Recorder } from "../../sessions/recorder.ts";
+
+/** The parts of a cluster that follow its nodes. */
+interface Cluster extends Pick<LabCluster, "network" | "tempo" | "notify"> {
+  readonly backend: NodeBackend;
+  readonly supervisor: Supervisor;
+  readonly recorder: Recorder;
+}
 
 export class Follower implements FinderListener {
   readonly #cluster: Cluster;

@@ -15,7 +15,7 @@ import { storageDefaults, type StorageSettings } from "../../../shared/contract/
 import { asNodeId } from "../../../shared/ids.ts";
 import { nodeIn } from "../../../shared/lab/node-checks.ts";
 import type { LabToNode, NodeToLab } from "../../worker/control.ts";
-import type { Roster } from "../cluster-record.ts";
+import type { Roster } from "../roster.ts";
 import { Guard } from "./guard.ts";
 import type { LinkTable } from "../../../shared/lab/network/link-table.ts";
 import { ManagedNode, type NodeOwner } from "./managed-node.ts";

@@ -1,10 +1,7 @@
-/** The flags of the store: those that the lab passes to its nodes, and the values of the lab's own. */
+/** The flags of the store: those that the lab passes to its nodes. */
 import type { z } from "zod";
 import type { replicationParams, StoreSettings } from "../../../../shared/kinds/store/lab/settings.ts";
 import type { NodeLaunch } from "../../../lab/backend.ts";
-
-export { parseMergeFile } from "../../../../shared/kinds/store/replication/settings.ts";
-export { clusterConsistencies } from "../../../../shared/kinds/store/replication/strong-settings.ts";
 
 export type ReplicationParams = z.input<typeof replicationParams>;
 

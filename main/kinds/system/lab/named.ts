@@ -66,7 +66,7 @@ function versionOf(loaded: LoadedSystem): string {
 }
 
 /** A system that can start as the caller has asked. */
-export interface NamedSystem extends SystemDescription {
+interface NamedSystem extends SystemDescription {
   readonly settings: Extract<KindSettings, { kind: string }>;
 }
 
@@ -85,18 +85,3 @@ export function checkLocation(node: string, nodes: readonly string[]): void {
   if (!nodes.includes(node))
     throw new LabError("bad_input", `Clients cannot be located at "${node}": name ${listed(nodes, "or")}.`);
 }
-
-/** A shipped system needs no agreement. The path of a file agrees to any text, and its version only to that one. */
-export const isAllowed = ({ kind, version }: SystemDescription, allowCode: readonly string[]): boolean =>
-  isShippedSystem(kind) || allowCode.includes(kind) || allowCode.includes(version);
-
-/** `advice` says how to agree. */
-export const notAllowed = ({ kind, commands }: SystemDescription, advice: string): LabError =>
-  new LabError(
-    "needs_agreement",
-    [
-      `${kind} would run these commands with all your rights:`,
-      ...commands.map((line) => `  ${line}`),
-      `If you trust it, ${advice}.`,
-    ].join("\n"),
-  );

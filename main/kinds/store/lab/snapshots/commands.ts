@@ -7,11 +7,11 @@ import {
   type RestoreProgress,
   type SnapshotResults,
 } from "../../../../../shared/contract/snapshots.ts";
+import type { CommandContext } from "../../../../lab/command-context.ts";
 import { SnapshotFolder, snapshotsIn } from "../../storage/cluster-snapshots/folder.ts";
 import { newestFirst, summaryOf } from "../../storage/cluster-snapshots/manifest.ts";
 import { SnapshotError } from "../../../../storage/snapshots/snapshot-store.ts";
 import type { Cluster } from "../../../../lab/cluster.ts";
-import type { CommandContext } from "../../../../lab/commands.ts";
 import { SnapshotClient } from "./client.ts";
 
 /** The last restore of each cluster, with the client of the node that coordinates it. */

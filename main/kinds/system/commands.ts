@@ -1,12 +1,12 @@
 /** The flags of `lightcone lab` for real servers. --system is a short way to give --kind. */
 import { type Command, Option } from "commander";
-import type { CommandParams } from "../../../../shared/contract/contract.ts";
-import { calmRate } from "../../../../shared/kinds/program/settings.ts";
-import { shippedSystems } from "../../../../shared/kinds/system/kind.ts";
-import { messageOf } from "../../../../shared/text/phrases.ts";
-import { systemNamed } from "../lab/named.ts";
-import { typedPath } from "../../../cli/arguments.ts";
-import { ofOtherKinds } from "../../program/cli/lab.ts";
+import type { CommandParams } from "../../../shared/contract/contract.ts";
+import { calmRate } from "../../../shared/kinds/program/settings.ts";
+import { shippedSystems } from "../../../shared/kinds/system/kind.ts";
+import { messageOf } from "../../../shared/text/phrases.ts";
+import { type KindCommands, ofOtherKinds } from "../../cli/kind-commands.ts";
+import { systemNamed } from "./lab/named.ts";
+import { typedPath } from "../../cli/arguments.ts";
 
 interface SystemFlags extends Pick<
   CommandParams<"cluster.new">,
@@ -16,7 +16,7 @@ interface SystemFlags extends Pick<
   readonly pace?: string;
 }
 
-export function addSystemFlags(command: Command): Command {
+function addSystemFlags(command: Command): void {
   const options = [
     new Option("--system <name or file>", `run ${shippedSystems.join(", ")}, or the servers of a system file`)
       .argParser(typedPath)
@@ -27,11 +27,10 @@ export function addSystemFlags(command: Command): Command {
     ),
   ];
   for (const option of options) command.addOption(option.helpGroup("Real servers:"));
-  return command;
 }
 
 /** Gives the lab's own flags the values that --system stands for. A missing server ends the command here. */
-export function takeSystem(command: Command): void {
+function takeSystem(command: Command): void {
   const refuse = (text: string): never => command.error(`error: ${text}`, { exitCode: 2 });
   const { system, nodes, settings, clientsAt, load = calmRate, pace } = command.opts<SystemFlags>();
   if (system === undefined) {
@@ -51,3 +50,5 @@ export function takeSystem(command: Command): void {
   }
   command.setOptionValueWithSource("load", load, "implied");
 }
+
+export const systemCommands: KindCommands = { addLabFlags: addSystemFlags, takeLabFlags: takeSystem };

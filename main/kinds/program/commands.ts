@@ -1,10 +1,12 @@
-/** The flags of `lightcone lab` for a user's program. They are a short way to give --kind, --settings, --nodes and --load. */
+/**
+ * A user's program on the command line: `lightcone maelstrom`, and flags of `lightcone lab`. These are a short way to give
+ * --kind, --settings, --nodes and --load.
+ */
 import { type Command, Option } from "commander";
-import { startLoadSchema } from "../../../../shared/lab/load.ts";
-import { calmRate, programKind, type ProgramSettings } from "../../../../shared/kinds/program/settings.ts";
-import { messageOf } from "../../../../shared/text/phrases.ts";
-import { commandOf } from "../lab/command.ts";
-import { storageNames } from "../../../cli/lab-storage.ts";
+import { calmRate, programKind, type ProgramSettings } from "../../../shared/kinds/program/settings.ts";
+import { messageOf } from "../../../shared/text/phrases.ts";
+import { type KindCommands, loadRate, ofOtherKinds } from "../../cli/kind-commands.ts";
+import { commandOf } from "./lab/command.ts";
 import {
   binOption,
   latencyDistOption,
@@ -12,8 +14,8 @@ import {
   nodeCountOption,
   topologyOption,
   workloadOption,
-} from "./program-options.ts";
-import { parsed } from "../../../cli/typed-values.ts";
+} from "./cli/program-options.ts";
+import { maelstromCommand } from "./cli/command.ts";
 
 interface ProgramFlags extends Pick<ProgramSettings, "workload" | "topology" | "latency" | "latencyDist"> {
   readonly bin?: string;
@@ -23,27 +25,9 @@ interface ProgramFlags extends Pick<ProgramSettings, "workload" | "topology" | "
   readonly pace?: string;
 }
 
-export const loadRate: (text: string) => number = parsed(
-  (text) => startLoadSchema.safeParse(text).data ?? null,
-  "0 for none, or a number from 0.1 to 1000",
-);
-
-/** The flags that neither a program nor a system takes. */
-export const ofOtherKinds: readonly string[] = [
-  "kind",
-  "preset",
-  "consistency",
-  "resume",
-  "join",
-  "merge",
-  "module",
-  "clockStore",
-  ...storageNames,
-];
-
 const settingOptions = () => [workloadOption(), topologyOption(), latencyOption(), latencyDistOption()];
 
-export function addProgramFlags(command: Command): Command {
+function addProgramFlags(command: Command): void {
   const options = [
     binOption().conflicts([...ofOtherKinds, "settings"]),
     ...settingOptions(),
@@ -53,7 +37,7 @@ export function addProgramFlags(command: Command): Command {
       .conflicts("load"),
   ];
   for (const option of options) command.addOption(option.helpGroup("Your own program:"));
-  return command.addHelpText(
+  command.addHelpText(
     "after",
     `
 With --bin, the arguments after "--" go to the program:
@@ -61,10 +45,8 @@ With --bin, the arguments after "--" go to the program:
   );
 }
 
-export const hasProgram = (command: Command): boolean => command.opts<ProgramFlags>().bin !== undefined;
-
 /** Gives the lab's own flags the values that --bin stands for. With --bin, `named` are the program's arguments. */
-export function takeProgram(named: readonly string[], command: Command): void {
+function takeProgram(command: Command, named: readonly string[]): void {
   const refuse = (text: string): never => command.error(`error: ${text}`, { exitCode: 2 });
   const { bin, workload, topology, latency, latencyDist, nodeCount, rate, load, pace } =
     command.opts<ProgramFlags>();
@@ -87,3 +69,10 @@ export function takeProgram(named: readonly string[], command: Command): void {
   set("load", rate ?? load ?? calmRate);
   if (nodeCount !== undefined) set("nodes", nodeCount);
 }
+
+export const programCommands: KindCommands = {
+  commands: (version) => ({ hunt: [maelstromCommand(version)] }),
+  addLabFlags: addProgramFlags,
+  takeLabFlags: takeProgram,
+  takesArguments: (lab) => lab.opts<ProgramFlags>().bin !== undefined,
+};

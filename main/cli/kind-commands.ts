@@ -1,0 +1,34 @@
+/** What a kind of node brings to the command line. main/kinds/commands.ts has one for each kind that brings something. */
+import type { Command } from "commander";
+import { startLoadSchema } from "../../shared/lab/load.ts";
+import { storageNames } from "./lab-storage.ts";
+import { parsed } from "./typed-values.ts";
+
+export interface KindCommands {
+  /** Its subcommands. Each list stands in the help behind the general command that names it. */
+  commands?(version: string): Readonly<Record<string, readonly Command[]>>;
+  /** Adds the flags of `lightcone lab` that choose this kind. */
+  addLabFlags?(lab: Command): void;
+  /** Gives the lab's own flags the values that these stand for. `named` are the arguments. */
+  takeLabFlags?(lab: Command, named: readonly string[]): void;
+  /** True when the arguments of `lightcone lab` belong to the kind, and are not files. */
+  takesArguments?(lab: Command): boolean;
+}
+
+export const loadRate: (text: string) => number = parsed(
+  (text) => startLoadSchema.safeParse(text).data ?? null,
+  "0 for none, or a number from 0.1 to 1000",
+);
+
+/** The flags that neither a program nor a system takes. */
+export const ofOtherKinds: readonly string[] = [
+  "kind",
+  "preset",
+  "consistency",
+  "resume",
+  "join",
+  "merge",
+  "module",
+  "clockStore",
+  ...storageNames,
+];

@@ -1,0 +1,7 @@
+/** What each kind of node adds to the command line. */
+import type { KindCommands } from "../cli/kind-commands.ts";
+import { programCommands } from "./program/commands.ts";
+import { storeCommands } from "./store/commands.ts";
+import { systemCommands } from "./system/commands.ts";
+
+export const kindCommands: readonly KindCommands[] = [programCommands, systemCommands, storeCommands];

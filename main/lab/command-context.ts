@@ -1,0 +1,26 @@
+/** What the handlers of the lab's commands work on. */
+import type { CommandParams } from "../../shared/contract/contract.ts";
+import type { LabState } from "../../shared/contract/state.ts";
+import type { Sessions } from "../sessions/sessions.ts";
+import type { SqlQueries } from "../sessions/sql/queries.ts";
+import type { Cluster } from "./cluster.ts";
+import type { Clusters } from "./clusters.ts";
+import type { Studio } from "./studio.ts";
+import type { Transfers } from "./transfers.ts";
+
+/** `cluster` is the running one. */
+export interface CommandContext {
+  readonly cluster: () => Cluster;
+  readonly sessions: Sessions;
+  readonly state: () => LabState;
+  readonly clusters: Clusters;
+  readonly newCluster: (params: CommandParams<"cluster.new">) => Promise<void>;
+  readonly joinCluster: (params: CommandParams<"cluster.join">) => Promise<void>;
+  readonly cancelJoin: () => void;
+  readonly resumeCluster: (name: string, allowCode?: readonly string[]) => Promise<void>;
+  readonly studio: Studio;
+  readonly queries: SqlQueries;
+  /** The folder for collected cluster snapshots. */
+  readonly snapshotsDir: string;
+  readonly transfers: Transfers;
+}

@@ -1,0 +1,24 @@
+/** The nodes of a cluster, as its record keeps them. */
+import { z } from "zod";
+import { clockStoreSchema, nodeIdSchema } from "../../shared/contract/state.ts";
+import { storageSettingsSchema } from "../../shared/contract/storage.ts";
+
+const whole = z.number().int().min(0);
+
+export const rosterSchema = z.object({
+  nodes: z.array(
+    z.object({
+      id: nodeIdSchema,
+      port: whole,
+      clockStore: clockStoreSchema,
+      storage: storageSettingsSchema,
+    }),
+  ),
+  /** Nodes that were removed from the cluster; their data directories are still there. */
+  removed: z.array(nodeIdSchema),
+  /** Number of the last node that was made. Numbers are not used twice. */
+  lastNumber: whole,
+});
+
+/** The nodes of a cluster, and how each is started. */
+export type Roster = z.infer<typeof rosterSchema>;
