@@ -385,6 +385,20 @@ describe("imports", () => {
     expect(listed(wrong)).toEqual([]);
   });
 
+  it("there is no circle, not even of types", () => {
+    const targetsOf = Map.groupBy(imports, ({ file }) => file);
+    const done = new Set<string>();
+    const circles: string[] = [];
+    const visit = (file: string, path: readonly string[]): void => {
+      if (path.includes(file)) circles.push([...path.slice(path.indexOf(file)), file].join(" → "));
+      if (path.includes(file) || done.has(file)) return;
+      for (const { target } of targetsOf.get(file) ?? []) visit(target, [...path, file]);
+      done.add(file);
+    };
+    for (const file of files) visit(file, []);
+    expect(circles).toEqual([]);
+  });
+
   it("only an index imports a kind, but for the files of kind-imports.txt", () => {
     const reaching = imports.filter(
       ({ file, target }) => kindOf(target) !== undefined && kindOf(target) !== kindOf(file) && !isIndex(file),

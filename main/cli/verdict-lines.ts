@@ -1,7 +1,7 @@
 /** Formats a verdict for a terminal. */
+import type { Evidence } from "../../shared/checks/types.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import { evidenceRows } from "../../shared/checks/evidence/lines.ts";
-import type { Evidence } from "../../shared/checks/evidence/types.ts";
 import { wrapped } from "../terminal/wrap.ts";
 
 const columns = 100;

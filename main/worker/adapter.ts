@@ -122,3 +122,10 @@ export interface LabView {
   /** The events that follow it. */
   restated(at: TimeMs): readonly Emitted[];
 }
+
+export interface RunningNode extends NodeParts {
+  readonly kind: NodeKind;
+  readonly extension: Extension;
+  /** Stops serving and closes every file; what was flushed stays. */
+  close(): Promise<void>;
+}

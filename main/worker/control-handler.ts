@@ -1,8 +1,8 @@
 /** The handler of control messages: carries out what a lab tells a running node (see control.ts), and reports back. */
 import { isNodeId } from "../../shared/ids.ts";
+import type { RunningNode } from "./adapter.ts";
 import type { LabToNode, NodeToLab } from "./control.ts";
 import type { ControlLine } from "./control-line.ts";
-import type { RunningNode } from "./node.ts";
 import { until } from "./stopping.ts";
 import { TraceStream } from "./trace-stream.ts";
 

@@ -6,11 +6,11 @@ import { randomInt } from "node:crypto";
 import type { Server } from "node:http";
 import { asNodeId } from "../../shared/ids.ts";
 import { lostEvent } from "../../shared/node/lost-event.ts";
-import type { IsSeen, NodeKind } from "../../shared/node/types.ts";
+import type { IsSeen } from "../../shared/node/types.ts";
 import { now } from "../time.ts";
 import { AccessTokens } from "./access/access-tokens.ts";
 import { accessWarnings } from "./access/warnings.ts";
-import type { Adapter, Extension, NodeCallbacks, NodeParts, NodeSetup } from "./adapter.ts";
+import type { Adapter, NodeCallbacks, NodeParts, NodeSetup, RunningNode } from "./adapter.ts";
 import { stayOut } from "./decommission.ts";
 import { Host } from "./host.ts";
 import { Drain } from "./http/drain.ts";
@@ -34,12 +34,9 @@ import { noticeTlsCallers } from "./tls/mixed.ts";
 import { openTls, type Tls } from "./tls/tls.ts";
 import { wallCorrection } from "./wall-time.ts";
 
-export interface RunningNode extends NodeParts {
-  readonly kind: NodeKind;
-  readonly extension: Extension;
+/** The labs that join a node work on it, so they are not a part of it. */
+export interface StartedNode extends RunningNode {
   readonly labs: LabFeed;
-  /** Stops serving and closes every file; what was flushed stays. */
-  close(): Promise<void>;
 }
 
 /** What exists before the core does. */
@@ -58,7 +55,7 @@ const fileCheckIntervalMs = 1_000;
 
 const livePath = "/ws";
 
-export async function startNode(setup: NodeSetup, callbacks: NodeCallbacks): Promise<RunningNode> {
+export async function startNode(setup: NodeSetup, callbacks: NodeCallbacks): Promise<StartedNode> {
   const { options } = setup;
   const node = asNodeId(options.nodeId);
   const guard = guardOf(options, callbacks.notice);
@@ -124,7 +121,7 @@ function guardOf(
   return new Guard(httpPublic, [host, parseAddress(advertise ?? "")?.host ?? host], tokens, notice);
 }
 
-function assemble(start: Start): RunningNode {
+function assemble(start: Start): StartedNode {
   const { options, adapter, callbacks, identity, storage, server, guard, connections, tls } = start;
   const { node, address } = identity;
   const { store, clocks } = storage;
@@ -204,7 +201,7 @@ function assemble(start: Start): RunningNode {
     adapter.close?.();
     await storage.close();
   };
-  const running: RunningNode = { ...parts, kind: adapter.kind, extension, labs, close };
+  const running: StartedNode = { ...parts, kind: adapter.kind, extension, labs, close };
   host.hooks = extension;
   host.onEvents((events) => live.push(events));
   serve(server, { ...extension.api, readiness, host, routes, feeds }, guard, peers);
@@ -223,7 +220,7 @@ function assemble(start: Start): RunningNode {
 }
 
 /** Passes on what the network reports. `running` can be called from the first message on. */
-function peersOwner(start: Start, running: () => RunningNode): PeersOwner {
+function peersOwner(start: Start, running: () => StartedNode): PeersOwner {
   const {
     identity,
     options,

@@ -29,7 +29,7 @@ import { ControlLine } from "./control-line.ts";
 import { onInterrupts } from "./interrupts.ts";
 import { describeCrash } from "./log-format.ts";
 import { NamesakeError } from "./peers/namesake.ts";
-import { startNode, type RunningNode } from "./node.ts";
+import { type StartedNode, startNode } from "./node.ts";
 import { type NodeOptions, OptionsError } from "./options.ts";
 import { ListenError } from "./http/server.ts";
 import {
@@ -60,7 +60,7 @@ class NodeProcess {
   readonly #named: (message: string) => string;
   readonly #exit: (code: number) => void;
   /** Undefined while the node starts, and while it is decommissioned. */
-  #running: RunningNode | undefined;
+  #running: StartedNode | undefined;
   #line: ControlLine | undefined;
   /** What the lab has said before the node was up. */
   readonly #early: LabToNode[] = [];
@@ -131,7 +131,7 @@ class NodeProcess {
     this.#end(this.#running, ending).catch(this.#fail);
   }
 
-  async #end(running: RunningNode, ending: Ending): Promise<void> {
+  async #end(running: StartedNode, ending: Ending): Promise<void> {
     const { host } = running;
     running.labs.forbidFaults();
     host.thaw();
@@ -171,7 +171,7 @@ class NodeProcess {
   }
 
   /** The node begins again in the same process: outside of the cluster, or as a member if the leave has failed. */
-  async #decommission(running: RunningNode): Promise<void> {
+  async #decommission(running: StartedNode): Promise<void> {
     const { node, host } = running;
     running.labs.forbidFaults();
     tellNotice(`${node} is being decommissioned.`, { level: "info", event: "decommissioning" });
@@ -186,7 +186,7 @@ class NodeProcess {
   }
 
   /** A leave fails while the others do not reach the node, which may last as long as its name is out of date. */
-  async #resumeDecommission(running: RunningNode): Promise<void> {
+  async #resumeDecommission(running: StartedNode): Promise<void> {
     running.drain.begin(decommissioning);
     await until(() => running.core.phase === "ready" || this.#isEnding);
     if (!this.#isEnding) await this.#decommission(running);
@@ -205,7 +205,7 @@ class NodeProcess {
 const decommissioning = "This node is being decommissioned.";
 
 /** Does nothing unless the leave of a decommission has ended. */
-function noteEndOfDecommission({ node, core, extension, storage: { store } }: RunningNode): void {
+function noteEndOfDecommission({ node, core, extension, storage: { store } }: StartedNode): void {
   if (core.phase !== "ended" || store.decommission?.phase !== "begun") return;
   const why = extension.whyStillNeeded?.() ?? null;
   if (why === null) {
@@ -218,7 +218,7 @@ function noteEndOfDecommission({ node, core, extension, storage: { store } }: Ru
 }
 
 /** Tells the operator, and the lab, how the leave has ended. Returns the exit code. */
-function reportLeave({ core: { failure }, extension }: RunningNode, line: ControlLine | undefined): number {
+function reportLeave({ core: { failure }, extension }: StartedNode, line: ControlLine | undefined): number {
   for (const notice of extension.noticesOfLeave?.() ?? []) tellNotice(notice);
   if (failure === null) return 0;
   tell(failure);

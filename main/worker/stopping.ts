@@ -6,7 +6,7 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { tellNotice } from "../terminal/notices.ts";
-import type { RunningNode } from "./node.ts";
+import type { RunningNode } from "./adapter.ts";
 import type { NodeOptions } from "./options.ts";
 
 const pollMs = 10;

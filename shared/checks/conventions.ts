@@ -10,7 +10,7 @@
  *
  * Source: `knossos.history`, `knossos.linear.config`, `knossos.model` and `jepsen.history`.
  */
-import type { LineType } from "./pairing.ts";
+import type { LineType } from "./history-line.ts";
 import type { History, Operation } from "./types.ts";
 import type { Value } from "./value.ts";
 

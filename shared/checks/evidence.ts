@@ -1,9 +1,9 @@
 /** Counts what the clients of a history did, and asks ./evidence/missing.ts what a pass would still need. */
 import { errorsAsReads } from "./errors.ts";
-import type { History, Operation } from "./types.ts";
+import type { Evidence, History, Operation, Tally } from "./types.ts";
 import { testedFaults } from "./evidence/faults.ts";
 import { missingIn, type Observed, openFinalReads } from "./evidence/missing.ts";
-import type { Circumstances, Evidence, Tally } from "./evidence/types.ts";
+import type { Circumstances } from "./evidence/types.ts";
 
 function tallies(history: History, nameOf: (operation: Operation) => string | undefined): Tally[] {
   const byName = new Map<string, { name: string; ok: number; failed: number; unknown: number }>();

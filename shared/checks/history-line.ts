@@ -10,8 +10,7 @@ import { nameOf } from "./edn.ts";
 import { errorName, noSuchKey, preconditionFailed } from "./errors.ts";
 import { isReading, isUpdating, takesCondition } from "./functions.ts";
 import { faultKinds, nemesis } from "./nemesis.ts";
-import { type HistoryLine, lineTypes } from "./pairing.ts";
-import type { Condition, EventRef } from "./types.ts";
+import type { Condition, EventRef, Fault } from "./types.ts";
 import { depthMax, isList, isMap, isNumber, isShallow, Numeral, type Value } from "./value.ts";
 
 /** How a notation writes a name, and the example that errors show. */
@@ -192,3 +191,34 @@ function isEventRef(value: Value): value is Value & EventRef {
     Number.isSafeInteger(value["seq"])
   );
 }
+
+export const lineTypes = ["invoke", "ok", "fail", "info"] as const;
+
+/** One line of a history: the invocation or the return of an operation. */
+export interface HistoryLine {
+  /** Line number from 1. */
+  readonly line: number;
+  readonly process: string;
+  readonly type: LineType;
+  readonly f: string;
+  readonly key: string | null;
+  /** The request (invoke) or the answer (ok). */
+  readonly value: Value;
+  /** Nanoseconds since the beginning; null when the line has no time. */
+  readonly time: number | null;
+  readonly index: number | null;
+  /** The client behind the process, where a client has several processes one after the other. */
+  readonly clientName?: string;
+  readonly isFinal?: boolean;
+  readonly token?: string;
+  readonly if?: Condition;
+  readonly error?: string;
+  readonly version?: number;
+  readonly node?: string;
+  readonly events?: readonly EventRef[];
+  /** On a line of the nemesis that names the kind of its fault. */
+  readonly kind?: Fault["kind"] | undefined;
+  readonly isIdle?: boolean;
+}
+
+export type LineType = (typeof lineTypes)[number];

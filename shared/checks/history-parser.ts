@@ -4,6 +4,7 @@ import {
   commonFields,
   FieldError,
   type Fields,
+  type HistoryLine,
   historyLine,
   type Notation,
   rareFields,
@@ -11,7 +12,7 @@ import {
 import type { LineOrder } from "./line-order.ts";
 import { nemesis, type NemesisLine } from "./nemesis.ts";
 import { OtherFields } from "./other-fields.ts";
-import { type HistoryLine, Pairing } from "./pairing.ts";
+import { Pairing } from "./pairing.ts";
 import type { History } from "./types.ts";
 import { isMap, type Value } from "./value.ts";
 

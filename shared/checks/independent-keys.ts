@@ -11,7 +11,7 @@ import type { Mutable } from "../mutable.ts";
 import { nameOf } from "./edn.ts";
 import { isReading, isUpdating, takesNoValue } from "./functions.ts";
 import { HistoryError } from "./history-error.ts";
-import type { HistoryLine } from "./pairing.ts";
+import type { HistoryLine } from "./history-line.ts";
 import type { Operation } from "./types.ts";
 import { inShort, isList, isMap, type Value } from "./value.ts";
 

@@ -5,7 +5,7 @@
  * could be accused. So an invocation is placed before the returns with the same time, unless its own process does not
  * allow that.
  */
-import type { HistoryLine } from "./pairing.ts";
+import type { HistoryLine } from "./history-line.ts";
 
 export const lineOrders = ["lines", "time", "index"] as const;
 export type LineOrder = (typeof lineOrders)[number];

@@ -7,8 +7,14 @@
  */
 import { listed } from "../text/listed.ts";
 import { answersWithValue, asksWithValue, isReading } from "./functions.ts";
-import { commonFields, FieldError, type Fields, type Notation, rareFields } from "./history-line.ts";
-import type { HistoryLine } from "./pairing.ts";
+import {
+  commonFields,
+  FieldError,
+  type Fields,
+  type HistoryLine,
+  type Notation,
+  rareFields,
+} from "./history-line.ts";
 
 /** Jepsen, Maelstrom and Lightcone's exports write these for people. */
 const usual = new Set(["exception", "faults", "op-index", "poll-ms", "sub-via", "rebalance-log", "debug"]);

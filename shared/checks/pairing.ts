@@ -10,41 +10,12 @@
 import type { Mutable } from "../mutable.ts";
 import { preconditionFailed } from "./errors.ts";
 import { HistoryError } from "./history-error.ts";
+import type { HistoryLine } from "./history-line.ts";
 import { IndependentKeys } from "./independent-keys.ts";
 import { inOrderOf, type LineOrder } from "./line-order.ts";
 import { nemesis, type NemesisLine } from "./nemesis.ts";
-import type { Condition, EventRef, Fault, History, Operation } from "./types.ts";
-import { canonical, type Value } from "./value.ts";
-
-export const lineTypes = ["invoke", "ok", "fail", "info"] as const;
-export type LineType = (typeof lineTypes)[number];
-
-/** One line of a history: the invocation or the return of an operation. */
-export interface HistoryLine {
-  /** Line number from 1. */
-  readonly line: number;
-  readonly process: string;
-  readonly type: LineType;
-  readonly f: string;
-  readonly key: string | null;
-  /** The request (invoke) or the answer (ok). */
-  readonly value: Value;
-  /** Nanoseconds since the beginning; null when the line has no time. */
-  readonly time: number | null;
-  readonly index: number | null;
-  /** The client behind the process, where a client has several processes one after the other. */
-  readonly clientName?: string;
-  readonly isFinal?: boolean;
-  readonly token?: string;
-  readonly if?: Condition;
-  readonly error?: string;
-  readonly version?: number;
-  readonly node?: string;
-  readonly events?: readonly EventRef[];
-  /** On a line of the nemesis that names the kind of its fault. */
-  readonly kind?: Fault["kind"] | undefined;
-  readonly isIdle?: boolean;
-}
+import type { History, Operation } from "./types.ts";
+import { canonical } from "./value.ts";
 
 export interface PairingRules {
   /**

@@ -7,7 +7,6 @@
  * out may have happened at any later time, or never.
  */
 import type { Value } from "./value.ts";
-import type { Evidence } from "./evidence/types.ts";
 
 export type Outcome = "ok" | "fail" | "unknown";
 
@@ -216,4 +215,28 @@ export interface Refutation {
   readonly why: readonly string[];
   readonly anomaly?: Anomaly;
   readonly notes?: readonly string[];
+}
+
+/** A number of operations, by their result. */
+export interface Tally {
+  readonly name: string;
+  readonly ok: number;
+  readonly failed: number;
+  readonly unknown: number;
+}
+
+export interface Evidence {
+  /** By function. */
+  readonly operations: readonly Tally[];
+  /** Empty when the history does not name nodes. */
+  readonly nodes: readonly Tally[];
+  /** "before" the first fault, "during" the time until the last has ended, and "after". Empty without faults. */
+  readonly phases: readonly Tally[];
+  /** `tested`: how many of them could have shown something. */
+  readonly faults: readonly { readonly name: string; readonly times: number; readonly tested: number }[];
+  /** The nodes, or else the processes, that have answered all their final reads. */
+  readonly readFinally: readonly string[];
+  readonly leftOut: readonly { readonly name: string; readonly count: number }[];
+  /** What a pass needs and the history lacks, each with what to change. Any of these makes "valid" "unknown". */
+  readonly missing: readonly string[];
 }

@@ -4,14 +4,13 @@
  * its seed. So the same scenario runs on real processes and in the simulator. Times are milliseconds since the cluster
  * was ready.
  */
-import type { Outcome } from "../checks/types.ts";
+import type { Evidence, Outcome } from "../checks/types.ts";
 import type { Key, NodeId, RequestId, TimeMs } from "../ids.ts";
 import type { Tagged } from "../node/types.ts";
 import type { Json, RecordedEvent } from "../trace/event.ts";
 import type { KindAnswer, KindOptions, KindRequest } from "../kinds/dialects.ts";
 import type { Action, Scenario, Show } from "./schema.ts";
 import type { labActions } from "./schema/actions.ts";
-import type { Evidence } from "../checks/evidence/types.ts";
 
 export interface DataRequest extends KindOptions {
   readonly kind: "data";

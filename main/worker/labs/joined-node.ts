@@ -1,7 +1,6 @@
 /** A running node, as the parts that serve joined labs know it. */
 import type { Notice } from "../../terminal/notices.ts";
-import type { LabView } from "../adapter.ts";
-import type { RunningNode } from "../node.ts";
+import type { LabView, RunningNode } from "../adapter.ts";
 import type { NodeOptions } from "../options.ts";
 
 export interface JoinedNode {

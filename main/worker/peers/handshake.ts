@@ -178,3 +178,5 @@ const fields = (side: Introduction) => [
   side.instance,
   side.nonce,
 ];
+
+export const upgradeResponse = `HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: ${peerUpgrade}\r\n\r\n`;

@@ -19,10 +19,10 @@ import {
   type Identity,
   introduce,
   type Introduction,
-  peerUpgrade,
   proofOf,
   readIntroduction,
   refuse,
+  upgradeResponse,
   wasMyself,
 } from "./handshake.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
@@ -43,7 +43,6 @@ const closeGraceMs = 500;
 const confirmAfterMs = 1_000;
 /** After this long without traffic, the operating system checks that the dialer's machine still exists. */
 const keepAliveMs = 30_000;
-export const upgradeResponse = `HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: ${peerUpgrade}\r\n\r\n`;
 
 /** Serves one peer connection until it closes. `remote` is the address of the peer, `head` what it has sent already. */
 export function acceptPeer(socket: Duplex, head: Buffer, remote: string, owner: IncomingOwner): void {

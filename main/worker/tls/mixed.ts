@@ -8,8 +8,7 @@ import type { NodeId } from "../../../shared/ids.ts";
 import type { Notice } from "../../terminal/notices.ts";
 import { closeConnection, HttpError, refuseConnection } from "../http/http.ts";
 import { encodeFrame } from "../peers/frames.ts";
-import { peerPath } from "../peers/handshake.ts";
-import { upgradeResponse } from "../peers/incoming.ts";
+import { peerPath, upgradeResponse } from "../peers/handshake.ts";
 import { Repeats } from "../repeats.ts";
 
 /** Every TLS connection begins with a record of the type "handshake" (RFC 8446, §5.1). */

@@ -1,7 +1,7 @@
 /** The evidence of a verdict in a few lines. */
 import { listed } from "../../text/listed.ts";
 import { plural } from "../../text/phrases.ts";
-import type { Evidence, Tally } from "./types.ts";
+import type { Evidence, Tally } from "../types.ts";
 
 const namedMax = 6;
 

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import type { StoreHost } from "../../../main/kinds/store/worker/ask-strong.ts";
 import { Host, type HostOptions } from "../../../main/worker/host.ts";
 import { ClockNote } from "../../../main/storage/clock-note.ts";
 import { MemoryClockStore } from "../../../main/storage/clocks/memory-clock-store.ts";
@@ -16,7 +17,6 @@ import { raftRow } from "../../../shared/kinds/store/strong/rows.ts";
 import { nothingRestored } from "../../shared/kinds/store/replica/nothing-restored.ts";
 import { storeOptions } from "../storage/store-options.ts";
 import { eventually } from "./cluster.ts";
-import type { StoreHost } from "../../../main/kinds/store/worker/service.ts";
 
 const node = asNodeId("node-1");
 const peer = asNodeId("node-2");

@@ -6,7 +6,7 @@ import { isNodeId, type NodeId } from "../../../../shared/ids.ts";
 import type { StoreOutcomes } from "../../../../shared/kinds/store/replica/types.ts";
 import { readJson } from "../../../worker/http/body.ts";
 import { HttpError, errorBody, sendJson, statusOf } from "../../../worker/http/http.ts";
-import type { StoreHost } from "./service.ts";
+import type { StoreHost } from "./ask-strong.ts";
 
 /** Room for the longest text with every character escaped. */
 const bodyBytesMax = 32 * 1024;

@@ -4,12 +4,12 @@
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { CallOutcome } from "../../../../shared/kinds/store/tables/runtime.ts";
+import type { StoreHost } from "./ask-strong.ts";
 import { callError } from "./call-errors.ts";
 import { readJson } from "../../../worker/http/body.ts";
 import { tokenOf } from "./data-request.ts";
 import { sendError, sendJson } from "../../../worker/http/http.ts";
 import { namesIn } from "./table-routes.ts";
-import type { StoreHost } from "./service.ts";
 
 export const callPath = "/api/v1/call/";
 

@@ -5,8 +5,8 @@
 import { isNodeId } from "../../../../shared/ids.ts";
 import { depthMax, fanout, leafMax } from "../../../../shared/kinds/store/merkle/tree.ts";
 import { HttpError } from "../../../worker/http/http.ts";
+import type { StoreHost } from "./ask-strong.ts";
 import type { Subject } from "./views.ts";
-import type { StoreHost } from "./service.ts";
 
 /**
  * Without a range: all ranges with their roots. With a range: the node of its tree at `prefix`, by default the root.

@@ -1,19 +1,18 @@
 /** `POST /api/v1/transaction`, and the operator's routes under `/api/v1/raft`. */
 import type { IncomingMessage } from "node:http";
 import { z } from "zod";
-import { isNodeId, keyBytesMax, type NodeId, type RequestId, valueBytesMax } from "../../../../shared/ids.ts";
+import { isNodeId, keyBytesMax, type NodeId, valueBytesMax } from "../../../../shared/ids.ts";
 import type { StrongAsk } from "../../../../shared/kinds/store/replica/types.ts";
-import type { CallOutcome } from "../../../../shared/kinds/store/tables/runtime.ts";
 import type { TransactionStep, TransactionResult } from "../../../../shared/kinds/store/strong/operations.ts";
 import { messageOf } from "../../../../shared/text/phrases.ts";
 import { readJson } from "../../../worker/http/body.ts";
-import { callError } from "./call-errors.ts";
 import { bodyBytesMax } from "../../../worker/http/keys.ts";
+import { askStrong } from "./ask-strong.ts";
 import { tokenOf } from "./data-request.ts";
 import { HttpError } from "../../../worker/http/http.ts";
 import { raftStatus } from "./raft-view.ts";
 import type { HandlerWith, Routes } from "../../../worker/http/router.ts";
-import type { Service, StoreHost } from "./service.ts";
+import type { Service } from "./service.ts";
 
 type Route = HandlerWith<Service>;
 
@@ -47,19 +46,6 @@ const transactionBody = z.strictObject({
   success: steps,
   failure: steps,
 });
-
-/** Rejects with HttpError. */
-export function askStrong(
-  host: StoreHost,
-  asked: StrongAsk,
-  token?: string,
-): Promise<Extract<CallOutcome, { ok: true }> & { readonly id: RequestId }> {
-  return new Promise((resolve, reject) =>
-    host.call<CallOutcome>({ kind: "strong", asked, token }, (outcome, id) =>
-      outcome.ok ? resolve({ ...outcome, id }) : reject(callError(outcome.error)),
-    ),
-  );
-}
 
 export async function readBody<Body>(
   request: IncomingMessage,

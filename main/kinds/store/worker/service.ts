@@ -4,7 +4,7 @@ import type { OperationOutcome } from "../../../../shared/kinds/store/replicatio
 import { Strategies } from "../../../../shared/kinds/store/replication/strategies/behaviours.ts";
 import type { Replica } from "../../../../shared/kinds/store/replica/replica.ts";
 import type { Schema } from "../../../../shared/node/tables/schema.ts";
-import type { Host } from "../../../worker/host.ts";
+import type { StoreHost } from "./ask-strong.ts";
 import { limitMetrics } from "./limit-metrics.ts";
 import { OperationMetrics, nodeMetrics, ReplicationMetrics } from "./node-metrics.ts";
 import { raftMetrics } from "./raft-metrics.ts";
@@ -12,7 +12,6 @@ import { Seeds } from "../../../worker/peers/seeds.ts";
 import { storageMetrics } from "./storage-metrics.ts";
 import { Tokens } from "./tokens.ts";
 import type { Subject } from "./views.ts";
-import type { StoreCommand, StoreRequest } from "../../../../shared/kinds/store/replica/types.ts";
 import type { NodeStore } from "../../../storage/node-store.ts";
 import type { Drain } from "../../../worker/http/drain.ts";
 import type { Metric } from "../../../worker/http/metrics.ts";
@@ -24,8 +23,6 @@ import { showing } from "./merges/shown.ts";
 import type { StoreOptions } from "./options.ts";
 import { ClusterSnapshots } from "./snapshots/service.ts";
 import type { TableService } from "./table-routes.ts";
-
-export type StoreHost = Host<StoreRequest, StoreCommand>;
 
 export interface StoreParts {
   readonly options: StoreOptions;

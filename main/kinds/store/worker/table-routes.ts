@@ -12,11 +12,10 @@ import { pageOf } from "../../../../shared/kinds/store/tables/page.ts";
 import { runQuery } from "../../../../shared/kinds/store/tables/query.ts";
 import type { Tables } from "../../../../shared/node/tables/tables.ts";
 import type { Mutation, Position, Row } from "../../../../shared/node/tables/types.ts";
+import { askStrong, type StoreHost } from "./ask-strong.ts";
 import { callError } from "./call-errors.ts";
 import { oneOf } from "./data-query.ts";
 import { HttpError } from "../../../worker/http/http.ts";
-import { askStrong } from "./raft-routes.ts";
-import type { StoreHost } from "./service.ts";
 
 export const tablesPath = "/api/v1/tables/";
 export const queryPath = "/api/v1/query/";

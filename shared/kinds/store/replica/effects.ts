@@ -11,13 +11,13 @@ import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { MessageId, NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import type { Detail } from "../../../trace/event.ts";
 import type { MembershipEffects } from "../membership/types.ts";
+import type { ReplicationEffects } from "../replication/effects.ts";
 import { hasData, isCounted } from "../replication/rebalance/records.ts";
 import type { ReplicationMessage } from "../replication/messages.ts";
 import type {
   LogEntry,
   OperationLogItem,
   OperationOutcome,
-  ReplicationEffects,
   ReplicationRecord,
 } from "../replication/types.ts";
 import { cutOf } from "../cluster-snapshots/cut.ts";

@@ -11,10 +11,10 @@
  *   and its keys for the next start. A node without keys also stops like this instead of failing.
  */
 import type { NodeId, TimeMs } from "../../../ids.ts";
+import type { ReplicationEffects } from "../replication/effects.ts";
 import { hasData, isCounted, type TopologyRecord } from "../replication/rebalance/records.ts";
 import { aboutTopology } from "../replication/rebalance/topology-broadcast.ts";
 import type { TopologyMessage } from "../replication/messages.ts";
-import { type ReplicationEffects } from "../replication/types.ts";
 import { neededVotes } from "../strong/needed-votes.ts";
 import type { StrongStore } from "../strong/store.ts";
 import { internal } from "../../../node/outbox.ts";

@@ -4,6 +4,8 @@
  * Each part has one task and knows other parts only through its arguments. ./replica combines them to a node. All parts
  * start with the data on the disk, and none does anything before the first step.
  */
+import type { ReplicationEffects } from "../replication/effects.ts";
+import type { ReplicationPart } from "../replication/part.ts";
 import { aboutMembership } from "./describe.ts";
 import { createRandom } from "../../../random.ts";
 import type { StoreOutbox } from "./outbox.ts";
@@ -30,12 +32,7 @@ import { OperationLog } from "../replication/operation-log.ts";
 import { problemOf } from "../replication/quorum.ts";
 import { problemOfSettings, replicationDefaults } from "../replication/settings.ts";
 import { Actor } from "../replication/actor.ts";
-import type {
-  ClusterView,
-  ReplicationConfig,
-  ReplicationEffects,
-  ReplicationPart,
-} from "../replication/types.ts";
+import type { ClusterView, ReplicationConfig } from "../replication/types.ts";
 
 export class Parts {
   readonly membership: Membership;

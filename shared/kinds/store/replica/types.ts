@@ -15,15 +15,15 @@ import type {
   ClientRequest,
   Hint,
   LogEntry,
+  MissedState,
   OperationLogItem,
   OperationOutcome,
+  PurgedKey,
   Quorum,
   ReplicationConfig,
   ReplicationRecord,
 } from "../replication/types.ts";
-import type { PurgedKey } from "../replication/purged-tombstones.ts";
 import type { MemoryLevel } from "../replication/memory.ts";
-import type { MissedState } from "../replication/rebalance/missed-purges.ts";
 import type { TopologyRecord } from "../replication/rebalance/records.ts";
 import type { ReplicationMessage } from "../replication/messages.ts";
 import type { ReplicationSettings } from "../replication/settings.ts";

@@ -17,8 +17,8 @@
 import { formatDot, type KeyState, actorName, type Version } from "../../../clock/dotted.ts";
 import { emptyClock } from "../../../clock/vector-clock.ts";
 import type { Key, NodeId } from "../../../ids.ts";
+import type { ReplicationEffects } from "./effects.ts";
 import type { KeyStore, Provenance } from "./key-store.ts";
-import type { ReplicationEffects } from "./types.ts";
 
 export interface ActorOptions {
   readonly node: NodeId;

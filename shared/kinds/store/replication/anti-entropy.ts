@@ -26,8 +26,9 @@ import { KeyRanges } from "./anti-entropy/ranges.ts";
 import { accept, newerStates } from "./anti-entropy/repair.ts";
 import { lacking, Strays } from "./anti-entropy/strays.ts";
 import { sendSized } from "./anti-entropy/wire.ts";
+import type { ReplicationEffects } from "./effects.ts";
 import type { ReplicationMessage } from "./messages.ts";
-import type { PartOptions, ReplicationEffects, ReplicationPart } from "./types.ts";
+import type { PartOptions, ReplicationPart } from "./part.ts";
 
 /** Number of keys whose digests are compared with the data at each turn of this node. */
 const verifiedKeys = 500;

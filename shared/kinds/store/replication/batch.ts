@@ -16,6 +16,7 @@ import type { Key } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
 import { utf8Length } from "../../../text/utf8.ts";
 import type { KeyStore } from "./key-store.ts";
+import type { KeyItem } from "./types.ts";
 
 /** Largest state of one key after a write: a quarter of a frame. */
 export const stateBytesMax = 4 * 1024 * 1024 - 64 * 1024;
@@ -28,8 +29,6 @@ const versionBytes = 100;
 const entryBytes = 72;
 /** The size of an idempotency record without its token. */
 const markBytes = 120;
-
-export type KeyItem = readonly [Key, KeyState];
 
 /** The first items that fit into one batch. At least one. */
 export function fitting<Item>(

@@ -15,15 +15,16 @@
 import { entriesText } from "../../../clock/vector-clock.ts";
 import type { MessageId, NodeId, TimeMs } from "../../../ids.ts";
 import type { About } from "../../../node/types.ts";
+import type { CoordinatorOptions } from "./coordinator-options.ts";
 import { Copies } from "./copies.ts";
 import { EarlyRequests } from "./early-requests.ts";
+import type { ReplicationEffects } from "./effects.ts";
 import { Forwarder } from "./forwarder.ts";
-import type { HintedHandoff } from "./hinted-handoff.ts";
 import type { KeyStore } from "./key-store.ts";
 import { errorToSend, type Memory, outcomeReceived } from "./memory.ts";
 import type { Message, ReplicationMessage } from "./messages.ts";
-import type { OperationLog } from "./operation-log.ts";
 import { relay } from "./outcomes.ts";
+import type { ReplicationPart } from "./part.ts";
 import { respondents, type OperationStart } from "./pending.ts";
 import { checkRequest, refusal, describePendingOwners, describeUncheckedRetry } from "./quorum.ts";
 import { ReadPath } from "./read-path.ts";
@@ -34,11 +35,8 @@ import type {
   ClusterView,
   OperationError,
   OperationOutcome,
-  PartOptions,
   Placement,
   ReplicationConfig,
-  ReplicationEffects,
-  ReplicationPart,
 } from "./types.ts";
 import { WritePath } from "./write-path.ts";
 import {
@@ -48,14 +46,6 @@ import {
   mayLoseToItsContext,
   needsReadQuorum,
 } from "./writing.ts";
-import type { Actor } from "./actor.ts";
-
-export interface CoordinatorOptions extends PartOptions {
-  readonly operations: OperationLog;
-  readonly hints: HintedHandoff;
-  readonly memory: Memory;
-  readonly writer: Pick<Actor, "name">;
-}
 
 export class Coordinator implements ReplicationPart {
   readonly kinds = [

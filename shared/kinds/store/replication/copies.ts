@@ -11,9 +11,9 @@
 import { emptyClock } from "../../../clock/vector-clock.ts";
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import type { About } from "../../../node/types.ts";
-import type { CoordinatorOptions } from "./coordinator.ts";
+import type { CoordinatorOptions } from "./coordinator-options.ts";
+import type { ReplicationEffects } from "./effects.ts";
 import type { Message } from "./messages.ts";
-import type { ReplicationEffects } from "./types.ts";
 
 export class Copies {
   readonly #options: CoordinatorOptions;

@@ -12,14 +12,9 @@
  */
 import type { MessageId, NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import type { About } from "../../../node/types.ts";
+import type { ReplicationEffects } from "./effects.ts";
 import { refusal } from "./quorum.ts";
-import type {
-  ClientRequest,
-  ClusterView,
-  OperationOutcome,
-  ReplicationConfig,
-  ReplicationEffects,
-} from "./types.ts";
+import type { ClientRequest, ClusterView, OperationOutcome, ReplicationConfig } from "./types.ts";
 
 /**
  * The forwarding node waits longer than the coordinator by this factor, so that the coordinator's own error can arrive.

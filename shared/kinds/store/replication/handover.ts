@@ -16,10 +16,11 @@
 import type { Key, NodeId, TimeMs } from "../../../ids.ts";
 import { internal } from "../../../node/outbox.ts";
 import { nextBatchNumber, takeBatch } from "./batch.ts";
+import type { ReplicationEffects } from "./effects.ts";
+import type { PartOptions, ReplicationPart } from "./part.ts";
 import type { Placements, Rings } from "./rebalance/placements.ts";
 import { hasData, isCollecting, isEvicted, type Records, type TopologyRecord } from "./rebalance/records.ts";
 import { isReachable } from "./reach.ts";
-import type { PartOptions, ReplicationEffects, ReplicationPart } from "./types.ts";
 import type { Message, ReplicationMessage } from "./messages.ts";
 
 export const handoverKeysMax = 100;

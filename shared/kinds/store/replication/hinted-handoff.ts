@@ -21,17 +21,12 @@ import type { Key, NodeId, TimeMs } from "../../../ids.ts";
 import { internal } from "../../../node/outbox.ts";
 import type { About } from "../../../node/types.ts";
 import { fitting, nextBatchNumber } from "./batch.ts";
+import type { ReplicationEffects } from "./effects.ts";
 import type { KeyStore } from "./key-store.ts";
 import type { Message, ReplicationMessage } from "./messages.ts";
+import type { PartOptions, ReplicationPart } from "./part.ts";
 import { isReachable } from "./reach.ts";
-import type {
-  ClusterView,
-  Hint,
-  PartOptions,
-  ReplicationConfig,
-  ReplicationEffects,
-  ReplicationPart,
-} from "./types.ts";
+import type { ClusterView, Hint, ReplicationConfig } from "./types.ts";
 
 const batchKeysMax = 100;
 const keysPerStep = 1_000;

@@ -14,13 +14,14 @@ import { above, compareTimes, HybridClock, type Stamp, stampOf } from "../../../
 import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { Key, NodeId, TimeMs } from "../../../ids.ts";
 import type { About } from "../../../node/types.ts";
-import { PurgedTombstones, type PurgedKey } from "./purged-tombstones.ts";
+import type { ReplicationEffects } from "./effects.ts";
+import { PurgedTombstones } from "./purged-tombstones.ts";
 import type { ConflictStrategy } from "./settings.ts";
 import type { Behaviour } from "./strategies/behaviour.ts";
 import { behaviourOf, keepsSiblings, Strategies } from "./strategies/behaviours.ts";
 import { Losses } from "./strategies/losses.ts";
 import { isTracedWhole } from "../../../trace/traced-value.ts";
-import type { LogEntry, ReplicationEffects } from "./types.ts";
+import type { LogEntry, PurgedKey } from "./types.ts";
 
 /** Where a new state comes from. */
 export interface Provenance {

@@ -6,9 +6,8 @@ import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { Key, NodeId, RequestId } from "../../../ids.ts";
 import type { DataOperation } from "../../../node/types.ts";
 import type { AntiEntropyMessage, KeyDigest } from "./anti-entropy/messages.ts";
-import type { KeyItem } from "./batch.ts";
 import type { TopologyRecord } from "./rebalance/records.ts";
-import type { ClientRequest, OperationOutcome } from "./types.ts";
+import type { ClientRequest, KeyItem, OperationOutcome } from "./types.ts";
 
 export type ReplicationMessage =
   | CoordinationMessage

@@ -11,18 +11,13 @@ import type { KeyState } from "../../../clock/dotted.ts";
 import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { NodeId } from "../../../ids.ts";
 import type { About } from "../../../node/types.ts";
-import type { CoordinatorOptions } from "./coordinator.ts";
+import type { CoordinatorOptions } from "./coordinator-options.ts";
+import type { ReplicationEffects } from "./effects.ts";
 import { respondents, type Pending } from "./pending.ts";
 import { describeQuorumFailure, refusal } from "./quorum.ts";
 import { isCut, sessionAfter } from "./session.ts";
 import { isMerged } from "./strategies/behaviours.ts";
-import type {
-  ClientRequest,
-  OperationErrorCode,
-  OperationOutcome,
-  OperationResult,
-  ReplicationEffects,
-} from "./types.ts";
+import type { ClientRequest, OperationErrorCode, OperationOutcome, OperationResult } from "./types.ts";
 
 /** The operation was refused before anything was sent or stored, so it certainly did not happen. */
 export function refused(pending: Pending): OperationOutcome {

@@ -10,8 +10,9 @@ import { absentKey, type KeyState } from "../../../clock/dotted.ts";
 import { none } from "../../../lists.ts";
 import type { NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import type { About } from "../../../node/types.ts";
+import type { ReplicationEffects } from "./effects.ts";
 import type { Message } from "./messages.ts";
-import type { ClientRequest, Placement, Quorum, ReplicationEffects } from "./types.ts";
+import type { ClientRequest, Placement, Quorum } from "./types.ts";
 
 interface Fallback {
   /** The owner that could not be reached. */

@@ -49,12 +49,13 @@ import type { Key, NodeId, TimeMs } from "../../../ids.ts";
 import { internal } from "../../../node/outbox.ts";
 import { digestBytes, digestOf } from "../merkle/digest.ts";
 import type { KeyDigest } from "./anti-entropy/messages.ts";
+import type { ReplicationEffects } from "./effects.ts";
+import type { PartOptions, ReplicationPart } from "./part.ts";
 import { Candidates, type PurgeKind } from "./purge/candidates.ts";
 import { sendCatchUp, mergeCatchUp } from "./purge/catch-up.ts";
 import { departedIn, withoutDeparted } from "./purge/departed.ts";
 import type { MissedPurges } from "./rebalance/missed-purges.ts";
 import type { PurgeMessage, ReplicationMessage } from "./messages.ts";
-import type { PartOptions, ReplicationEffects, ReplicationPart } from "./types.ts";
 
 /** Most keys in one agreement. */
 const batchKeysMax = 100;

@@ -13,17 +13,10 @@
 import type { Stamp } from "../../../clock/hybrid.ts";
 import { emptyClock, merge, type VectorClock } from "../../../clock/vector-clock.ts";
 import type { Key } from "../../../ids.ts";
-import type { ReplicationEffects } from "./types.ts";
+import type { ReplicationEffects } from "./effects.ts";
+import type { PurgedKey } from "./types.ts";
 
 const keysMax = 10_000;
-
-export interface PurgedKey {
-  /** The writes that were purged. */
-  readonly context: VectorClock;
-  /** The latest stamp among them. */
-  readonly at: number;
-  readonly tick: number;
-}
 
 export class PurgedTombstones {
   /** In the order in which the keys were purged. */

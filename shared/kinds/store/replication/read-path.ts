@@ -17,8 +17,9 @@
 import type { KeyState } from "../../../clock/dotted.ts";
 import { emptyClock, merge, type VectorClock } from "../../../clock/vector-clock.ts";
 import type { NodeId, TimeMs } from "../../../ids.ts";
-import type { CoordinatorOptions } from "./coordinator.ts";
+import type { CoordinatorOptions } from "./coordinator-options.ts";
 import { type EarlyRead, EarlyReads } from "./early-reads.ts";
+import type { ReplicationEffects } from "./effects.ts";
 import type { Message } from "./messages.ts";
 import { valueRead } from "./operation-log.ts";
 import { answer, failure, success, timedOut, tooFewReached } from "./outcomes.ts";
@@ -34,7 +35,7 @@ import { isReachable, fallbacksLeft } from "./reach.ts";
 import { type Answer, repairAnswer } from "./read-repair.ts";
 import { sessionAllows } from "./session.ts";
 import { keepsSiblings } from "./strategies/behaviours.ts";
-import type { Placement, ReplicationEffects } from "./types.ts";
+import type { Placement } from "./types.ts";
 
 interface PendingRead extends EarlyRead {
   answers: Answer[];

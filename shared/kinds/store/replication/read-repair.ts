@@ -9,9 +9,9 @@
  */
 import type { KeyState } from "../../../clock/dotted.ts";
 import type { NodeId } from "../../../ids.ts";
-import type { CoordinatorOptions } from "./coordinator.ts";
+import type { CoordinatorOptions } from "./coordinator-options.ts";
+import type { ReplicationEffects } from "./effects.ts";
 import { copyMessage, type Pending } from "./pending.ts";
-import type { ReplicationEffects } from "./types.ts";
 
 /** The answer of a node to a read. */
 export interface Answer {

@@ -1,16 +1,11 @@
 /** Types of client operations, of the coordinator's view of the cluster, and of the data that replication stores. */
-import type { RarePaths } from "../../../buggify.ts";
 import type { KeyState } from "../../../clock/dotted.ts";
 import type { VectorClock } from "../../../clock/vector-clock.ts";
-import type { Key, MessageId, NodeId, RequestId, TimeMs } from "../../../ids.ts";
+import type { Key, NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import type { Member } from "../membership/types.ts";
 import type { Ring } from "../ring/ring.ts";
-import type { About, DataOperation } from "../../../node/types.ts";
-import type { KeyStore } from "./key-store.ts";
-import type { PurgedKey } from "./purged-tombstones.ts";
-import type { MissedState } from "./rebalance/missed-purges.ts";
+import type { DataOperation } from "../../../node/types.ts";
 import type { TopologyRecord } from "./rebalance/records.ts";
-import type { ReplicationMessage } from "./messages.ts";
 import type { ReplicationSettings } from "./settings.ts";
 
 export interface Quorum {
@@ -261,51 +256,19 @@ export interface ClusterView {
   isWithoutCluster?(): boolean;
 }
 
-/** The detail of an event: names and shapes as in shared/trace/names. */
-type EventDetail = Readonly<Record<string, string | number | boolean | readonly string[]>>;
-
-/** What every part of replication gets from its node. */
-export interface PartOptions {
-  readonly node: NodeId;
-  readonly config: ReplicationConfig;
-  readonly view: ClusterView;
-  readonly store: KeyStore;
+export interface PurgedKey {
+  /** The writes that were purged. */
+  readonly context: VectorClock;
+  /** The latest stamp among them. */
+  readonly at: number;
+  readonly tick: number;
 }
 
-/** A part of replication with its own messages and timers. */
-export interface ReplicationPart {
-  /** The kinds of messages that this part handles. */
-  readonly kinds: readonly ReplicationMessage["kind"][];
-  /** A lower bound of the next time when something is due; Infinity when nothing waits for a time. */
-  readonly deadline: TimeMs;
-  receive(fx: ReplicationEffects, from: NodeId, message: ReplicationMessage, about: About): void;
-  tick(fx: ReplicationEffects): void;
+export interface MissedState {
+  /** For each node, the version of its record when something was last purged without it. */
+  readonly notes: Readonly<Record<string, number>>;
+  /** The version of this node's own note that it has already handled. */
+  readonly madeUpFor: number;
 }
 
-/**
- * The functions of the replica that replication uses. The replica stamps and traces events, and passes the rest on to
- * its host.
- */
-export interface ReplicationEffects {
-  readonly now: TimeMs;
-  /** The time of this node's wall clock. It is only for people, and nothing may be decided by it. */
-  readonly wall: TimeMs;
-  /** The clock of this node's latest event. */
-  readonly clock: VectorClock;
-  /** The counter of this node's next event. It is first raised above `floor` if necessary. */
-  nextCounter(floor: number): number;
-  /** Emits a local event. A detail that takes work can be a function, which is called only when the event is seen. */
-  local(name: string, about: About, detail: EventDetail | (() => EventDetail)): void;
-  /** Number of the newest log entry. */
-  readonly logIndex: number;
-  /** Makes a key's new state durable before anything else of this step leaves. */
-  append(entry: Omit<LogEntry, "index" | "clock" | "at">): void;
-  /** Makes this record durable before anything else of this step leaves. */
-  record(record: ReplicationRecord): void;
-  send(to: NodeId, message: ReplicationMessage, about: About): MessageId;
-  /** Answers a client of this node and emits "reply". `mayOvertake`: the answer relies on durable records only. */
-  reply(request: RequestId, about: About, outcome: OperationOutcome, mayOvertake?: boolean): void;
-  readonly rare: RarePaths;
-  /** Adds a line to this node's operation log. */
-  logged(item: OperationLogItem): void;
-}
+export type KeyItem = readonly [Key, KeyState];

@@ -18,7 +18,8 @@
 import type { KeyState } from "../../../clock/dotted.ts";
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import { sizeOf, stateBytesMax } from "./batch.ts";
-import type { CoordinatorOptions } from "./coordinator.ts";
+import type { CoordinatorOptions } from "./coordinator-options.ts";
+import type { ReplicationEffects } from "./effects.ts";
 import type { Message, ReplicationMessage } from "./messages.ts";
 import { answer, refused, success, timedOut, tooFewReached } from "./outcomes.ts";
 import {
@@ -34,7 +35,7 @@ import {
 } from "./pending.ts";
 import { contextNodesMax, refusal } from "./quorum.ts";
 import { unreachableOwners, fallbacksLeft } from "./reach.ts";
-import type { ClientRequest, OperationError, ReplicationEffects } from "./types.ts";
+import type { ClientRequest, OperationError } from "./types.ts";
 import { writeVersion } from "./writing.ts";
 
 export class WritePath {

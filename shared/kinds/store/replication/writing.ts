@@ -29,13 +29,14 @@ import {
 } from "../../../clock/dotted.ts";
 import { descends, emptyClock, merge, type VectorClock } from "../../../clock/vector-clock.ts";
 import type { NodeId } from "../../../ids.ts";
+import type { ReplicationEffects } from "./effects.ts";
 import type { KeyStore } from "./key-store.ts";
 import type { OperationStart } from "./pending.ts";
 import { refusal } from "./quorum.ts";
 import { contextSeen, pastOf } from "./session.ts";
 import { addedBy } from "./strategies/counter.ts";
 import { isMerged } from "./strategies/behaviours.ts";
-import type { ClientRequest, OperationError, ReplicationEffects } from "./types.ts";
+import type { ClientRequest, OperationError } from "./types.ts";
 
 export type Written =
   /**

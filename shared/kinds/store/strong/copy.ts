@@ -2,8 +2,9 @@
 import { isQuorum, isVoter } from "../raft/quorum.ts";
 import type { Configuration, MemberId } from "../raft/types.ts";
 import { nodeOfMember } from "./charter.ts";
-import type { Group } from "./group.ts";
-import type { Versioned } from "./operations.ts";
+import type { Raft } from "../raft/raft.ts";
+import type { Chunk, Machine } from "./machine.ts";
+import type { Command, Versioned } from "./operations.ts";
 
 export interface Copy {
   readonly member: MemberId;
@@ -25,7 +26,14 @@ export interface Copy {
   readonly openWrites: number;
 }
 
-export function copyOf({ raft, machine: { tables, versionOffset }, violation }: Group): Copy {
+/** A node's member of a group. */
+interface Member {
+  readonly raft: Raft<Command, Chunk>;
+  readonly machine: Machine;
+  readonly violation: string | null;
+}
+
+export function copyOf({ raft, machine: { tables, versionOffset }, violation }: Member): Copy {
   const { log, self } = raft;
   const { configuration, lastTerm, lastIndex, commit } = log;
   // Keys are read only without a log, because no version in a log's state machine is beyond its commit index.

@@ -6,11 +6,12 @@ import type { Detail } from "../../../trace/event.ts";
 import type { RaftEventDetails, TracedEntry } from "../trace/raft-names.ts";
 import { nodeOfMember } from "./charter.ts";
 import { type Command, keysOf, type Operation, type Proposal, type Versioned } from "./operations.ts";
-import type { Group } from "./group.ts";
 import type { Marked } from "./heartbeats.ts";
 import type { StrongMessage } from "./types.ts";
 import type { Mutation } from "../../../node/tables/types.ts";
 import type { About } from "../../../node/types.ts";
+import type { Raft } from "../raft/raft.ts";
+import type { Chunk } from "./machine.ts";
 
 export const aboutConsensus: About = { op: "consensus" };
 
@@ -82,7 +83,10 @@ export function tracedLog(
   };
 }
 
-export function tracedRole(raft: Group["raft"], now: TimeMs): Omit<RaftEventDetails["raft-role"], "group"> {
+export function tracedRole(
+  raft: Raft<Command, Chunk>,
+  now: TimeMs,
+): Omit<RaftEventDetails["raft-role"], "group"> {
   const { role, term, vote, leader, timeout, deadline } = raft;
   return {
     role,

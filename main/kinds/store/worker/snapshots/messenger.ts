@@ -6,7 +6,7 @@ import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeId } from "../../../../../shared/ids.ts";
 import type { PartMessage } from "../../../../../shared/kinds/store/cluster-snapshots/cutter.ts";
-import type { StoreHost } from "../service.ts";
+import type { StoreHost } from "../ask-strong.ts";
 import type { Subject } from "../views.ts";
 import type { Answers, Keeper, Question } from "./keeper.ts";
 

@@ -29,11 +29,11 @@ import { plural } from "../../../../../shared/text/phrases.ts";
 import type { Manifest } from "../../storage/cluster-snapshots/manifest.ts";
 import { readHead, readRows } from "../../../../storage/snapshots/frames.ts";
 import { HttpError } from "../../../../worker/http/http.ts";
-import { askStrong } from "../raft-routes.ts";
+import { askStrong } from "../ask-strong.ts";
 import { Catalogue } from "./catalogue.ts";
 import { httpErrorOf } from "./errors.ts";
-import type { ClusterSnapshots } from "./service.ts";
 import { takeSnapshot } from "./take.ts";
+import type { SnapshotNode } from "./snapshot-node.ts";
 
 const writesAtOnce = 32;
 const keysPerTurn = 500;
@@ -57,7 +57,7 @@ async function retried(passing: readonly string[], write: () => Promise<void>, t
 export class Restore {
   /** Resolves with the error, or with null when all is restored. */
   readonly ended: Promise<HttpError | null>;
-  readonly #node: ClusterSnapshots;
+  readonly #node: SnapshotNode;
   readonly #id: string;
   readonly #stop = new AbortController();
   #phase: RestoreProgress["phase"] = "verifying";
@@ -66,7 +66,7 @@ export class Restore {
   #before: Manifest | null = null;
   #failure = "";
 
-  constructor(node: ClusterSnapshots, catalogue: Catalogue, id: string) {
+  constructor(node: SnapshotNode, catalogue: Catalogue, id: string) {
     this.#node = node;
     this.#id = id;
     this.ended = this.#run(catalogue).then(

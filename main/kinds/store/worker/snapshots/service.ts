@@ -1,14 +1,15 @@
 /** Cluster snapshots on one node. Any node coordinates the requests that it gets, and all others answer its questions. */
 import type { Schema } from "../../../../../shared/node/tables/schema.ts";
-import type { StoreHost } from "../service.ts";
+import type { StoreHost } from "../ask-strong.ts";
 import { HttpError } from "../../../../worker/http/http.ts";
 import type { Subject } from "../views.ts";
 import { Catalogue } from "./catalogue.ts";
 import { Keeper } from "./keeper.ts";
 import { Messenger } from "./messenger.ts";
 import { Restore } from "./restore.ts";
+import type { SnapshotNode } from "./snapshot-node.ts";
 
-export class ClusterSnapshots {
+export class ClusterSnapshots implements SnapshotNode {
   readonly subject: Subject;
   readonly host: StoreHost;
   readonly schema: Schema;

@@ -8,13 +8,13 @@ import {
 import { listed } from "../../../../../shared/text/listed.ts";
 import { type Manifest, sealed } from "../../storage/cluster-snapshots/manifest.ts";
 import { HttpError } from "../../../../worker/http/http.ts";
-import { askStrong } from "../raft-routes.ts";
+import { askStrong } from "../ask-strong.ts";
 import type { StoredPart } from "./keeper.ts";
 import type { Messenger } from "./messenger.ts";
-import type { ClusterSnapshots } from "./service.ts";
+import type { SnapshotNode } from "./snapshot-node.ts";
 
 /** Rejects with HttpError, and then leaves no part on the nodes in reach. */
-export async function takeSnapshot(taker: ClusterSnapshots, note: string): Promise<Manifest> {
+export async function takeSnapshot(taker: SnapshotNode, note: string): Promise<Manifest> {
   const { messenger, subject } = taker;
   const id = `${await newEpoch(taker)}-${randomBytes(4).toString("hex")}`;
   try {
@@ -32,7 +32,7 @@ export async function takeSnapshot(taker: ClusterSnapshots, note: string): Promi
 }
 
 /** It reads from every group first. So this node's part has all strong writes that were acknowledged before. */
-async function newEpoch({ host, subject }: ClusterSnapshots): Promise<number> {
+async function newEpoch({ host, subject }: SnapshotNode): Promise<number> {
   try {
     await askStrong(host, { kind: "get", key: "" });
     const others = subject.replica.strong.charter!.groups.slice(1);
@@ -46,11 +46,7 @@ async function newEpoch({ host, subject }: ClusterSnapshots): Promise<number> {
   }
 }
 
-async function storeParts(
-  { subject, messenger }: ClusterSnapshots,
-  id: string,
-  note: string,
-): Promise<Manifest> {
+async function storeParts({ subject, messenger }: SnapshotNode, id: string, note: string): Promise<Manifest> {
   const { options, replica } = subject;
   const { ring } = replica;
   const at = Date.now();

@@ -12,8 +12,9 @@
 import type { Key, NodeId, TimeMs } from "../../../../ids.ts";
 import { depthMax, fanout } from "../../merkle/tree.ts";
 import { takeBatch } from "../batch.ts";
+import type { ReplicationEffects } from "../effects.ts";
 import type { Message } from "../messages.ts";
-import type { PartOptions, ReplicationEffects } from "../types.ts";
+import type { PartOptions } from "../part.ts";
 import { internal } from "../../../../node/outbox.ts";
 import { keysUnder, ownDigest } from "./answer.ts";
 import type { AntiEntropyMessage } from "./messages.ts";

@@ -6,7 +6,7 @@
  */
 import type { VectorClock } from "../../../../clock/vector-clock.ts";
 import type { Key } from "../../../../ids.ts";
-import type { KeyItem } from "../batch.ts";
+import type { KeyItem } from "../types.ts";
 
 /** Fields of all messages of an exchange. */
 interface ExchangeHeader {

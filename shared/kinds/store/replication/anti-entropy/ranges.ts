@@ -7,7 +7,7 @@
 import { asKey, type Key, type NodeId } from "../../../../ids.ts";
 import { MerkleForest, type KeyPosition } from "../../merkle/forest.ts";
 import { emptyHash, hashOfHashes } from "../../merkle/tree.ts";
-import type { PartOptions } from "../types.ts";
+import type { PartOptions } from "../part.ts";
 
 /** Any key will do, because the topology is the same for all keys. */
 const someKey = asKey("");

@@ -8,9 +8,11 @@
 import { absentKey, type KeyState } from "../../../../clock/dotted.ts";
 import type { Key, NodeId } from "../../../../ids.ts";
 import { digestOf } from "../../merkle/digest.ts";
-import { type KeyItem, takeBatch } from "../batch.ts";
+import { takeBatch } from "../batch.ts";
+import type { ReplicationEffects } from "../effects.ts";
 import type { KeyStore } from "../key-store.ts";
-import type { PartOptions, ReplicationEffects } from "../types.ts";
+import type { PartOptions } from "../part.ts";
+import type { KeyItem } from "../types.ts";
 
 /** Most keys in one batch. */
 export const batchKeysMax = 100;

@@ -1,6 +1,6 @@
 /** Sends the messages of an exchange. Their size is calculated once, when they are sent. */
 import type { NodeId } from "../../../../ids.ts";
-import type { ReplicationEffects } from "../types.ts";
+import type { ReplicationEffects } from "../effects.ts";
 import { internal } from "../../../../node/outbox.ts";
 import type { AntiEntropyMessage } from "./messages.ts";
 

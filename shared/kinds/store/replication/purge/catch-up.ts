@@ -4,9 +4,11 @@
  */
 import type { Key, NodeId } from "../../../../ids.ts";
 import { internal } from "../../../../node/outbox.ts";
-import { type KeyItem, takeBatch } from "../batch.ts";
+import { takeBatch } from "../batch.ts";
+import type { ReplicationEffects } from "../effects.ts";
 import type { KeyStore } from "../key-store.ts";
-import type { PartOptions, ReplicationEffects } from "../types.ts";
+import type { PartOptions } from "../part.ts";
+import type { KeyItem } from "../types.ts";
 
 /** Sends this node's states of `keys`, as many as fit into one message. The rest follows in the next round. */
 export function sendCatchUp(fx: ReplicationEffects, store: KeyStore, to: NodeId, keys: readonly Key[]): void {

@@ -8,7 +8,9 @@
 import type { VectorClock } from "../../../../clock/vector-clock.ts";
 import type { NodeId, TimeMs } from "../../../../ids.ts";
 import { internal } from "../../../../node/outbox.ts";
-import type { ClusterView, PartOptions, ReplicationEffects } from "../types.ts";
+import type { ReplicationEffects } from "../effects.ts";
+import type { PartOptions } from "../part.ts";
+import type { ClusterView } from "../types.ts";
 
 /** How often entries are checked in a lifetime, because other nodes may bring old entries again. */
 const checksPerLifetime = 4;

@@ -14,7 +14,7 @@
  * clusters have data, they become one at once, and anti-entropy sends the keys to their owners.
  */
 import type { TimeMs } from "../../../../ids.ts";
-import type { ReplicationEffects } from "../types.ts";
+import type { ReplicationEffects } from "../effects.ts";
 import type { RebalanceOptions } from "./options.ts";
 import { canRefill, hasData, isCounted, isReturning, type TopologyRecord } from "./records.ts";
 import type { TopologyBroadcast } from "./topology-broadcast.ts";

@@ -6,9 +6,9 @@
  * waits for, and for which nodes, whenever that changes. So a move that does not continue says why.
  */
 import type { NodeId, TimeMs } from "../../../../ids.ts";
+import type { ReplicationEffects } from "../effects.ts";
 import type { Message } from "../messages.ts";
 import { isReachable } from "../reach.ts";
-import type { ReplicationEffects } from "../types.ts";
 import { internal } from "../../../../node/outbox.ts";
 import type { RebalanceOptions } from "./options.ts";
 import { agreementOf, ownersBefore } from "./required-owners.ts";

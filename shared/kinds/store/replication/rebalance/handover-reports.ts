@@ -3,8 +3,8 @@
  * and is repeated until it is acknowledged.
  */
 import type { NodeId, TimeMs } from "../../../../ids.ts";
+import type { ReplicationEffects } from "../effects.ts";
 import { isReachable } from "../reach.ts";
-import type { ReplicationEffects } from "../types.ts";
 import { internal } from "../../../../node/outbox.ts";
 import type { RebalanceOptions } from "./options.ts";
 import { isCollecting } from "./records.ts";

@@ -9,7 +9,7 @@
  * A node that was absent while tombstones were purged joins as if it held nothing: see ./quarantine and
  * ./missed-purges.
  */
-import type { ReplicationEffects } from "../types.ts";
+import type { ReplicationEffects } from "../effects.ts";
 import type { RebalanceOptions } from "./options.ts";
 import { isCounted, isDisks, recordIn, type TopologyRecord } from "./records.ts";
 import type { Transition } from "./transitions.ts";

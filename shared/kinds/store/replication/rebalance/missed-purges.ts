@@ -13,16 +13,10 @@
  * joining node gets all notes, so they outlive the nodes that made them.
  */
 import { isNodeId, type NodeId } from "../../../../ids.ts";
+import type { ReplicationEffects } from "../effects.ts";
 import type { ReplicationMessage } from "../messages.ts";
-import type { Quorum, ReplicationEffects } from "../types.ts";
+import type { MissedState, Quorum } from "../types.ts";
 import type { Records } from "./records.ts";
-
-export interface MissedState {
-  /** For each node, the version of its record when something was last purged without it. */
-  readonly notes: Readonly<Record<string, number>>;
-  /** The version of this node's own note that it has already handled. */
-  readonly madeUpFor: number;
-}
 
 /** Messages that bring states of keys without having been asked for. */
 const kindsWithKeys: ReadonlySet<string> = new Set<ReplicationMessage["kind"]>([

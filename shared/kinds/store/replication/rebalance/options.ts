@@ -1,7 +1,7 @@
 /** The options of the rebalancer and its parts: the node, its view of the ring, and the data that it holds. */
 import type { NodeId } from "../../../../ids.ts";
 import type { Handover } from "../handover.ts";
-import type { PartOptions } from "../types.ts";
+import type { PartOptions } from "../part.ts";
 import type { Actor } from "../actor.ts";
 import type { MissedPurges } from "./missed-purges.ts";
 import type { Placements } from "./placements.ts";

@@ -18,9 +18,9 @@
  */
 import type { KeyState } from "../../../../clock/dotted.ts";
 import type { Key, TimeMs } from "../../../../ids.ts";
+import type { ReplicationEffects } from "../effects.ts";
 import type { HintedHandoff } from "../hinted-handoff.ts";
 import type { KeyStore } from "../key-store.ts";
-import type { ReplicationEffects } from "../types.ts";
 import { internal } from "../../../../node/outbox.ts";
 
 /** Most keys that are dropped in one step, so that a large disk does not block the node. */

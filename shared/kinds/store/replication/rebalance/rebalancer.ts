@@ -24,9 +24,10 @@
  */
 import type { NodeId, TimeMs } from "../../../../ids.ts";
 import { listed } from "../../../../text/listed.ts";
+import type { ReplicationEffects } from "../effects.ts";
 import type { ReplicationMessage, TopologyMessage } from "../messages.ts";
+import type { ReplicationPart } from "../part.ts";
 import { isReachable } from "../reach.ts";
-import type { ReplicationEffects, ReplicationPart } from "../types.ts";
 import { internal } from "../../../../node/outbox.ts";
 import { Bootstrap } from "./bootstrap.ts";
 import { MoveDriver, type MoveDriverOptions } from "./driver.ts";

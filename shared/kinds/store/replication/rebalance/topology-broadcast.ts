@@ -9,7 +9,7 @@
  * moving node died before all had its record.
  */
 import type { NodeId, TimeMs } from "../../../../ids.ts";
-import type { ReplicationEffects } from "../types.ts";
+import type { ReplicationEffects } from "../effects.ts";
 import type { About } from "../../../../node/types.ts";
 import type { RebalanceOptions } from "./options.ts";
 

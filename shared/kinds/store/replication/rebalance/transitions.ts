@@ -6,7 +6,7 @@
  * repeats the table (docs/ring-phases.md), and a test compares the two.
  */
 import type { NodeId } from "../../../../ids.ts";
-import type { ReplicationEffects } from "../types.ts";
+import type { ReplicationEffects } from "../effects.ts";
 import type { Phase, TopologyRecord } from "./records.ts";
 
 /** `new`: the node has no record yet. */

@@ -11,6 +11,7 @@ import {
 } from "../../../../../shared/ids.ts";
 import type { KeyState } from "../../../../../shared/clock/dotted.ts";
 import { Coordinator } from "../../../../../shared/kinds/store/replication/coordinator.ts";
+import type { ReplicationEffects } from "../../../../../shared/kinds/store/replication/effects.ts";
 import { HintedHandoff } from "../../../../../shared/kinds/store/replication/hinted-handoff.ts";
 import { KeyStore } from "../../../../../shared/kinds/store/replication/key-store.ts";
 import { Memory } from "../../../../../shared/kinds/store/replication/memory.ts";
@@ -22,7 +23,6 @@ import type {
   OperationOutcome,
   Placement,
   Quorum,
-  ReplicationEffects,
   ReplicationRecord,
 } from "../../../../../shared/kinds/store/replication/types.ts";
 import type { ReplicationMessage } from "../../../../../shared/kinds/store/replication/messages.ts";

@@ -6,15 +6,13 @@ import { noRarePaths, type RarePaths } from "../../../../../../shared/buggify.ts
 import { absentKey, type KeyState, type Version, write } from "../../../../../../shared/clock/dotted.ts";
 import { emptyClock } from "../../../../../../shared/clock/vector-clock.ts";
 import { asKey, asMessageId, asNodeId, type Key, type NodeId } from "../../../../../../shared/ids.ts";
+import type { ReplicationEffects } from "../../../../../../shared/kinds/store/replication/effects.ts";
 import { createRandom } from "../../../../../../shared/random.ts";
 import { AntiEntropy } from "../../../../../../shared/kinds/store/replication/anti-entropy.ts";
 import type { AntiEntropyMessage } from "../../../../../../shared/kinds/store/replication/anti-entropy/messages.ts";
 import { KeyStore } from "../../../../../../shared/kinds/store/replication/key-store.ts";
 import { replicationDefaults } from "../../../../../../shared/kinds/store/replication/settings.ts";
-import type {
-  ClusterView,
-  ReplicationEffects,
-} from "../../../../../../shared/kinds/store/replication/types.ts";
+import type { ClusterView } from "../../../../../../shared/kinds/store/replication/types.ts";
 import { Ring } from "../../../../../../shared/kinds/store/ring/ring.ts";
 import { DeliveryQueue } from "../../delivery-queue.ts";
 

@@ -1,0 +1,13 @@
+/** What the coordinator and its paths for reads and writes work on. */
+import type { Actor } from "./actor.ts";
+import type { HintedHandoff } from "./hinted-handoff.ts";
+import type { Memory } from "./memory.ts";
+import type { OperationLog } from "./operation-log.ts";
+import type { PartOptions } from "./part.ts";
+
+export interface CoordinatorOptions extends PartOptions {
+  readonly operations: OperationLog;
+  readonly hints: HintedHandoff;
+  readonly memory: Memory;
+  readonly writer: Pick<Actor, "name">;
+}

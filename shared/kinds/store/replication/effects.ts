@@ -1,0 +1,38 @@
+/** What a part of the data path can do in a step: persist, send, trace and answer. */
+import type { RarePaths } from "../../../buggify.ts";
+import type { VectorClock } from "../../../clock/vector-clock.ts";
+import type { MessageId, NodeId, RequestId, TimeMs } from "../../../ids.ts";
+import type { About } from "../../../node/types.ts";
+import type { ReplicationMessage } from "./messages.ts";
+import type { LogEntry, OperationLogItem, OperationOutcome, ReplicationRecord } from "./types.ts";
+
+/** The detail of an event: names and shapes as in shared/trace/names. */
+type EventDetail = Readonly<Record<string, string | number | boolean | readonly string[]>>;
+
+/**
+ * The functions of the replica that replication uses. The replica stamps and traces events, and passes the rest on to
+ * its host.
+ */
+export interface ReplicationEffects {
+  readonly now: TimeMs;
+  /** The time of this node's wall clock. It is only for people, and nothing may be decided by it. */
+  readonly wall: TimeMs;
+  /** The clock of this node's latest event. */
+  readonly clock: VectorClock;
+  /** The counter of this node's next event. It is first raised above `floor` if necessary. */
+  nextCounter(floor: number): number;
+  /** Emits a local event. A detail that takes work can be a function, which is called only when the event is seen. */
+  local(name: string, about: About, detail: EventDetail | (() => EventDetail)): void;
+  /** Number of the newest log entry. */
+  readonly logIndex: number;
+  /** Makes a key's new state durable before anything else of this step leaves. */
+  append(entry: Omit<LogEntry, "index" | "clock" | "at">): void;
+  /** Makes this record durable before anything else of this step leaves. */
+  record(record: ReplicationRecord): void;
+  send(to: NodeId, message: ReplicationMessage, about: About): MessageId;
+  /** Answers a client of this node and emits "reply". `mayOvertake`: the answer relies on durable records only. */
+  reply(request: RequestId, about: About, outcome: OperationOutcome, mayOvertake?: boolean): void;
+  readonly rare: RarePaths;
+  /** Adds a line to this node's operation log. */
+  logged(item: OperationLogItem): void;
+}
