@@ -24,3 +24,6 @@ export function withFinalReads(history: History): History {
     return isReplaced ? plain : { ...plain, isFinal: true };
   });
 }
+
+/** A kind of write that never succeeded in so many attempts has not been unlucky. */
+export const unluckyMax = 50;

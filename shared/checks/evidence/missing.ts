@@ -12,7 +12,7 @@ import type { Fault, History, Operation } from "../types.ts";
 import { canonical, isList, type Value } from "../value.ts";
 import { healedAt } from "./faults.ts";
 import type { Circumstances } from "./types.ts";
-import { isRetry } from "../final-reads.ts";
+import { isRetry, unluckyMax } from "../final-reads.ts";
 
 /** A history as the rule sees it. */
 export interface Observed extends Circumstances {
@@ -37,9 +37,9 @@ export function missingIn(observed: Observed): string[] {
     : (unansweredFinalReads(observed) ?? silentNodes(observed) ?? unreadKeys(observed));
   const all = [...missing, ...kindsWithoutSuccess(observed), ...unread, ...untestedFaults(observed)];
   // One error often explains several gaps, and is quoted at the last of them.
-  return all.map((sentences, index) => {
+  return [...new Set(all)].map((sentences, index, gaps) => {
     const [gap, error] = sentences.split(errorLead) as [string, string?];
-    return error !== undefined && all.slice(index + 1).some((later) => later.endsWith(error))
+    return error !== undefined && gaps.slice(index + 1).some((later) => later.endsWith(error))
       ? gap
       : sentences;
   });
@@ -91,19 +91,29 @@ function failingKinds(history: History, answers: History): [string, History][] {
   return [...Map.groupBy(history, kindOf)].filter(([kind]) => !good.has(kind) && kind !== "crash");
 }
 
+/** For a kind of operation that failed throughout the load, and succeeded in the retries or final reads. */
+export const onlyAtTheEnd = (kind: string, attempts: History): string =>
+  `No ${kind} succeeded in ${plural(attempts.length, "attempt")} of the load, but only after it, so that kind of operation was hardly tested: let the load run longer, or find out why.${lastError(attempts)}`;
+
 function kindsWithoutSuccess({ history, answers, faults }: Observed): string[] {
   const isShown = shownIn(answers);
   const isProved = (each: Operation) => each.outcome === "unknown" && each.input !== null && isShown(each);
   const never = failingKinds(history, answers).filter(([, all]) => !all.some(isProved));
   // A run tries a write again at its end, for long enough to tell whether the system has recovered.
   const retries = history.filter((each) => isRetry(each) && isWrite(each));
-  const stopped = failingKinds(retries, retries).filter(([kind]) => !never.some(([other]) => other === kind));
+  const isOther = ([kind]: [string, History]) => !never.some(([other]) => other === kind);
+  const stopped = failingKinds(retries, retries).filter(isOther);
+  const load = retries.length === 0 ? [] : history.filter((each) => isWrite(each) && !isRetry(each));
+  const late = failingKinds(load, load)
+    .filter(isOther)
+    .filter(([, all]) => all.length >= unluckyMax && !all.some(isProved));
   const when = faults.length === 0 ? "although there was no fault" : "after all faults had healed";
   return [
     ...never.map(
       ([kind, all]) =>
         `No ${kind} succeeded in ${plural(all.length, "attempt")}, so that kind of operation was not tested: find out why, or leave it out.${lastError(all)}`,
     ),
+    ...late.map(([kind, all]) => onlyAtTheEnd(kind, all)),
     ...stopped.map(
       ([kind, all]) =>
         `No ${kind} succeeded at the end, in ${plural(all.length, "attempt")}, ${when}: find out why.${lastError(all)}`,

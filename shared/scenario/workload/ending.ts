@@ -8,7 +8,7 @@
  * Source: Kingsbury, Jepsen, for the final reads after the nemesis has stopped.
  */
 import { errorsAsReads } from "../../checks/errors.ts";
-import { finalClientAt, retryClientAt } from "../../checks/final-reads.ts";
+import { finalClientAt, retryClientAt, unluckyMax } from "../../checks/final-reads.ts";
 import type { ModelName } from "../../checks/model-table.ts";
 import { hasSucceeded, isWrite, keysReadBy, kindOf } from "../../checks/touches.ts";
 import type { History, Operation } from "../../checks/types.ts";
@@ -23,7 +23,7 @@ import type { Scenario } from "../schema.ts";
 import type { Client } from "./client.ts";
 import { historyOf } from "./history.ts";
 import type { Dialect } from "../dialect.ts";
-import { catchUpMs, type FinalReader, finalReadersOf, unluckyMax } from "./final-readers.ts";
+import { catchUpMs, type FinalReader, finalReadersOf } from "./final-readers.ts";
 
 const readyWithinMs = 30_000;
 const askEveryMs = 250;
@@ -167,13 +167,13 @@ export class Ending {
 
   /** The last attempt of each kind of write, where it has failed and another one may tell more. */
   #failedWrites(history: History): Operation[] {
-    const { cluster } = this.#parts;
+    const { acts, cluster } = this.#parts;
     // While a node stays down, the others may rightly refuse all writes.
     const isWhole = cluster.in("down").length === 0;
     return [...Map.groupBy(history.filter(isWrite), kindOf).values()].flatMap((all) => {
       const isWorthIt = all.some(hasSucceeded)
         ? isWhole && !hasSucceeded(all.at(-1)!)
-        : all.length < unluckyMax;
+        : all.length < unluckyMax || acts.hasHadFaults;
       return isWorthIt && this.nodes.length > 0 ? all.at(-1)! : [];
     });
   }

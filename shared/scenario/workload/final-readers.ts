@@ -8,8 +8,6 @@ import { checksOf } from "./defaults.ts";
 
 /** Without a `calm`, nodes that lag behind have so long to agree. Maelstrom waits as long. */
 export const catchUpMs = 10_000;
-/** A kind of write that never succeeded in so many attempts has not been unlucky. */
-export const unluckyMax = 50;
 
 /** A workload that reads at the end. `check` may narrow the calls that it looks at. */
 export interface FinalReader extends Workload {

@@ -2,10 +2,11 @@
  * What a program must answer, beyond what its model demands. A history of failures alone is valid for any model, and for
  * other kinds of node it is "unknown". But a program is graded, so here it is a failure, as in Maelstrom.
  */
+import { onlyAtTheEnd } from "../../../checks/evidence/missing.ts";
+import { unluckyMax } from "../../../checks/final-reads.ts";
 import type { History } from "../../../checks/types.ts";
 import type { Failure } from "../explain/types.ts";
 import { plural } from "../../../text/phrases.ts";
-import { unluckyMax } from "../../../scenario/workload/final-readers.ts";
 import { countedIn } from "./figures.ts";
 
 type Unavailable = Extract<Failure, { readonly kind: "unavailable" }>;
@@ -33,13 +34,25 @@ const isLuck = (failed: History) =>
   failed.length < unluckyMax && failed.every(({ error }) => properErrors.has(error));
 
 /** Maelstrom counts the start of its final polls as an assign that has succeeded, so that kind fails no run. */
+const failingIn = (history: History): History[] =>
+  [...Map.groupBy(history, ({ f }) => f)].flatMap(([f, all]) =>
+    f !== "assign" && all.every(({ outcome }) => outcome !== "ok") ? [all] : [],
+  );
+
 export function neverSucceeded(history: History): Unavailable | null {
-  const [, failed] =
-    [...Map.groupBy(history, ({ f }) => f)].find(
-      ([f, all]) => f !== "assign" && all.every(({ outcome }) => outcome !== "ok") && !isLuck(all),
-    ) ?? [];
+  const failed = failingIn(history).find((all) => !isLuck(all));
   return failed === undefined ? null : noneOf(failed[0]!.f, failed);
 }
+
+/**
+ * A sentence for each kind of operation that succeeded only when the load was over. A busy machine does that to a correct
+ * program, and so does a deadlock to a wrong one. A few attempts are enough if one of them got a proper answer.
+ */
+export const onlyAfter = (load: History, whole: History): string[] =>
+  failingIn(load)
+    .filter((all) => all.length >= unluckyMax || !all.some(({ error }) => properErrors.has(error)))
+    .filter(([first]) => whole.some(({ f, outcome }) => f === first!.f && outcome === "ok"))
+    .map((all) => onlyAtTheEnd(all[0]!.f, all));
 
 export function belowDemand(history: History, demand: "total" | number = 0): Unavailable | null {
   const all = countedIn(history);

@@ -10,7 +10,14 @@ import { checkRun, isCutShort, resultOfCheck } from "../../../scenario/expectati
 import { type Judge, result, type Subject, withNotes } from "../../../scenario/expectations/subject.ts";
 import { fatalIn } from "../../../scenario/misbehaviour.ts";
 import { historyFor } from "../../../scenario/workload/history.ts";
-import { belowDemand, malformed, neverSucceeded, unanswered, withoutFinalPoll } from "./availability.ts";
+import {
+  belowDemand,
+  malformed,
+  neverSucceeded,
+  onlyAfter,
+  unanswered,
+  withoutFinalPoll,
+} from "./availability.ts";
 import { programSettingsOf } from "./cluster.ts";
 import { untestedKind } from "./fault-figures.ts";
 import { warningsOf } from "./mistake.ts";
@@ -29,10 +36,13 @@ export const judgeWorkload: Judge<"workload"> = (wanted, subject) => {
     return result(words, "unknown", "The run ended early, so its history is not checked.");
   const history = historyFor(model, record, client);
   const { untested, sentences } = untestedKind(subject);
-  const verdict = checkRun(model, history, subject, { consistency, maelstromRules, missing: untested });
   // Maelstrom makes no other final reads than those after a calm, and tries no write again.
   const usual = history.filter((each) => !isRetry(each) && (workload.isEventual || !each.isFinal));
-  const missed = isCutShort(subject) ? null : demandMissed(workload, wanted, usual, subject);
+  const missing = [...untested, ...onlyAfter(usual, history)];
+  const verdict = checkRun(model, history, subject, { consistency, maelstromRules, missing });
+  const missed = isCutShort(subject)
+    ? null
+    : (neverSucceeded(maelstromRules ? usual : history) ?? demandMissed(workload, wanted, usual, subject));
   const failure =
     verdict.verdict === "invalid" ? null : (missed ?? (maelstromRules ? null : malformed(history)));
   const judged = resultOfCheck(words, verdict, history, subject);
@@ -50,6 +60,7 @@ export const judgeWorkload: Judge<"workload"> = (wanted, subject) => {
     whole.verdict !== "holds" &&
     !maelstromRules &&
     missed === null &&
+    neverSucceeded(usual) === null &&
     verdict.evidence !== undefined &&
     passesMaelstrom(model, usual, limits, { consistency });
   return withNotes(whole, [...warningsOf(record), ...(isStricter ? [stricterThanMaelstrom] : [])]);
@@ -65,7 +76,6 @@ function demandMissed(
     kind === "pause" || kind === "kill" ? [[from * 1e6, (to + restartMs) * 1e6] as const] : [],
   );
   return (
-    neverSucceeded(history) ??
     withoutFinalPoll(history) ??
     belowDemand(history, availability) ??
     (workload.isAlwaysAnswered ? unanswered(history, stops) : null)

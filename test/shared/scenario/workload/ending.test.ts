@@ -157,6 +157,27 @@ describe("a write whose last attempt has failed", () => {
     expect(unlucky.verdict).toBe("holds");
   });
 
+  it.each([
+    ["in a few attempts", "load: { for: 1s, rate: 40 }"],
+    ["in many, with a fault", "load: { for: 3s, rate: 200 }\nsteps: [{ at: 1s, do: { pause: n1 } }]"],
+  ])("is neither accused nor passed when it succeeds only after the load: %s", (_, load) => {
+    const busy = () =>
+      store((call) => (requestOf(call).kind === "cas" && /^c\d/.test(call.client) ? down : undefined));
+    const { verdict, evidence, notes = [] } = judged(scenarioOf("lin-kv", 2, load), busy());
+    expect([verdict, notes]).toEqual(["unknown", []]);
+    expect(evidence?.missing).toEqual([
+      expect.stringMatching(/^No cas succeeded in \d+ attempts of the load, but only after it, /),
+    ]);
+    const graded = scenarioOf("lin-kv", 2, `${load}\nexpect: [workload: { maelstromRules: true }]`);
+    expect(judged(graded, busy()).verdict).toBe("violated");
+  });
+
+  it("is bad luck when some of its few attempts got a proper error, and others none", () => {
+    let refusals = 1;
+    const once = store((call) => (requestOf(call).kind === "cas" && refusals-- > 0 ? down : undefined));
+    expect(judged(scenarioOf("lin-kv", 1, "load: { for: 1s, rate: 10 }"), once).verdict).toBe("holds");
+  });
+
   it("shows a system that has stopped taking writes", () => {
     const readOnly = store((call) => (call.id > 200 && requestOf(call).kind !== "read" ? down : undefined));
     expect(judged(scenarioOf("lin-kv", 2, "load: { for: 3s, rate: 100 }"), readOnly)).toMatchObject({
