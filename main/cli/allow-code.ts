@@ -5,7 +5,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { World } from "../../shared/contract/studio.ts";
 import { codeFilesOf, codePathsOf } from "../../shared/scenario/code-files.ts";
 import { whyOnlyReal } from "../../shared/scenario/only-real.ts";
-import { isSystemFile } from "../../shared/kinds/system/kind.ts";
+import { isSystemFile } from "../../shared/text/code-file.ts";
 import { lineOf } from "../../shared/text/escape.ts";
 import { loadModules } from "../plug-ins/modules.ts";
 import type { ScenarioText } from "../scenario/locate-code.ts";

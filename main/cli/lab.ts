@@ -6,7 +6,6 @@ import { existsSync } from "node:fs";
 import { platform } from "node:os";
 import { join, resolve } from "node:path";
 import { Command, InvalidArgumentError, Option } from "commander";
-import { isAlgorithmFile } from "../../shared/kinds/algorithm/settings.ts";
 import { isAlgorithm } from "../../shared/kinds/algorithm/shipped.ts";
 import type { CommandName, CommandParams, CommandResults } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
@@ -14,6 +13,7 @@ import { type ClockStoreKind, type Pace, paces, presets } from "../../shared/con
 import { storageFlags, type StorageSettings } from "../../shared/contract/storage.ts";
 import { bytesOf } from "../../shared/contract/tidy.ts";
 import { isSystemKind } from "../../shared/kinds/system/kind.ts";
+import { isAlgorithmFile } from "../../shared/text/code-file.ts";
 import { messageOf, plural } from "../../shared/text/phrases.ts";
 import { bytesText } from "../../shared/text/size.ts";
 import { clusterFlags, flagsAgainstJoin, terminalFlag } from "../electron/flag-names.ts";

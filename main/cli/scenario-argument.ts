@@ -2,7 +2,6 @@
 import { statSync } from "node:fs";
 import { Option } from "commander";
 import { infoOf } from "../../shared/kinds/algorithm/info.ts";
-import { isAlgorithmFile } from "../../shared/kinds/algorithm/settings.ts";
 import { shippedAlgorithm } from "../../shared/kinds/algorithm/shipped.ts";
 import type { AlgorithmInfo } from "../../shared/kinds/algorithm/types.ts";
 import { LabError } from "../../shared/contract/errors.ts";
@@ -14,6 +13,7 @@ import {
   variantSchema,
 } from "../../shared/kinds/algorithm/scenario/default.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
+import { isAlgorithmFile } from "../../shared/text/code-file.ts";
 import { parseText } from "../../shared/text/settings/document.ts";
 import { parseBySchema } from "../../shared/text/settings/shape.ts";
 import { describeAlgorithm } from "../kinds/algorithm/jobs.ts";

@@ -40,6 +40,7 @@ import { noStudio, type Studio, type StudioMaker } from "./studio.ts";
 import { SqlQueries } from "../sessions/sql/queries.ts";
 import { createTransfers, type Transfers } from "./transfers.ts";
 import { loadSqlite } from "../storage/sqlite-binary.ts";
+import { isAlgorithmFile } from "../../shared/text/code-file.ts";
 
 /** `nodes`, `kind`, `settings`, `preset` and `clientsAt` are those of the first cluster. */
 export interface LabOptions extends Pick<

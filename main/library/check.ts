@@ -10,10 +10,9 @@ import { readerOf } from "../../shared/checks/entries.ts";
 import { withNotes } from "../../shared/checks/describe.ts";
 
 export type { ModelName } from "../../shared/checks/check-model.ts";
-export type { Evidence } from "../../shared/checks/evidence/types.ts";
 export { HistoryError } from "../../shared/checks/history-error.ts";
 export type { ConsistencyModel } from "../../shared/checks/transactions/consistency.ts";
-export type { Anomaly, History, Operation, Verdict } from "../../shared/checks/types.ts";
+export type { Anomaly, Evidence, History, Operation, Verdict } from "../../shared/checks/types.ts";
 export type { Value } from "../../shared/checks/value.ts";
 
 /** The invocation or the return of an operation: one line of a history in JSON Lines. */

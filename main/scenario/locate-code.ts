@@ -8,7 +8,6 @@
 import { existsSync } from "node:fs";
 import { isAbsolute, resolve } from "node:path";
 import { isCollection, isMap, isPair, isScalar, isSeq, parseDocument, visit } from "yaml";
-import { isAlgorithmFile } from "../../shared/kinds/algorithm/settings.ts";
 import type { AlgorithmSource } from "../../shared/kinds/algorithm/types.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { codePathsOf, isNamedFile } from "../../shared/scenario/code-files.ts";
@@ -16,9 +15,9 @@ import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
 import { isProgram, programSettingsOf } from "../../shared/kinds/program/scenario/cluster.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import { isSystem } from "../../shared/kinds/system/scenario/cluster.ts";
-import { isSystemFile } from "../../shared/kinds/system/kind.ts";
 import { settingsOf } from "../../shared/kinds/system/settings.ts";
 import { isSameJson } from "../../shared/text/canonical.ts";
+import { isAlgorithmFile, isSystemFile } from "../../shared/text/code-file.ts";
 import { parseText } from "../../shared/text/settings/document.ts";
 import { readAlgorithm } from "../kinds/algorithm/read.ts";
 import { userPath } from "../files/path.ts";

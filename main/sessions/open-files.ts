@@ -2,7 +2,7 @@
 import type { CommandParams } from "../../shared/contract/contract.ts";
 import type { LabError } from "../../shared/contract/errors.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
-import { isSystemFile } from "../../shared/kinds/system/kind.ts";
+import { isSystemFile } from "../../shared/text/code-file.ts";
 
 /** The lab's `dispatch`, or `call` of a connection to it. */
 export type CallLab = (name: "session.import", params: CommandParams<"session.import">) => Promise<unknown>;

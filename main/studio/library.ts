@@ -9,7 +9,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import { type LoadedScenario, openedId, scenarioInfoOf } from "../../shared/contract/runs.ts";
 import type { ScenarioInfo } from "../../shared/contract/studio.ts";
 import { systemFileAdvice } from "../../shared/scenario/recognise.ts";
-import { isSystemFile } from "../../shared/kinds/system/kind.ts";
+import { isSystemFile } from "../../shared/text/code-file.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { userPath } from "../files/path.ts";
 import { locateCode } from "../scenario/locate-code.ts";

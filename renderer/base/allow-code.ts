@@ -1,7 +1,7 @@
 /** Asks before the lab runs code that a file mentions. The window itself never runs such code. */
 import type { CommandName, CommandParams, CommandResults } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
-import { isSystemFile } from "../../shared/kinds/system/kind.ts";
+import { isSystemFile } from "../../shared/text/code-file.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { confirm } from "./ask.ts";
 import { labStore } from "./store.ts";

@@ -1,5 +1,6 @@
 /** Reads and simulates scenarios. The site loads this file when the first one is played. */
 import { texts } from "virtual:site/texts";
+import { isSystemFile } from "../../shared/text/code-file.ts";
 import type { Work } from "../../shared/trace/causes/work.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { type LoadedScenario, stepAt } from "../../shared/contract/runs.ts";
@@ -8,7 +9,6 @@ import { codeFilesOf } from "../../shared/scenario/code-files.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
 import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
-import { isSystemFile } from "../../shared/kinds/system/kind.ts";
 import { virtualMsMax } from "../../shared/simulation/simulate.ts";
 import { Simulation } from "../../shared/simulation/simulation.ts";
 import type { SimulationResult } from "../../shared/simulation/types.ts";

@@ -1,5 +1,5 @@
 /** The way from a lesson about an algorithm to its code. */
-import { isAlgorithmFile } from "../../shared/kinds/algorithm/settings.ts";
+import { isAlgorithmFile } from "../../shared/text/code-file.ts";
 import { clusterIn } from "../../shared/trace/cluster.ts";
 import type { AlgorithmWish } from "../base/algorithm.ts";
 import { labStore } from "../base/store.ts";

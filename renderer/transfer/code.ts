@@ -1,6 +1,6 @@
 /** Shows a file of code that somebody drops or chooses. It runs only when they agree. */
-import { isAlgorithmFile } from "../../shared/kinds/algorithm/settings.ts";
 import { codeLengthMax } from "../../shared/contract/algorithm.ts";
+import { isAlgorithmFile } from "../../shared/text/code-file.ts";
 import { openAlgorithm } from "../base/algorithm.ts";
 import { textOf } from "../base/bytes.ts";
 import { labStore } from "../base/store.ts";

@@ -16,8 +16,6 @@ import { storeSettingsSchema } from "./store/lab/settings.ts";
 import { systemLab } from "./system/lab/lab.ts";
 import { systemInfoSchema } from "./system/lab/settings.ts";
 
-export { algorithmOf } from "./algorithm/lab/lab.ts";
-export { programOf } from "./program/lab/lab.ts";
 /** The handlers of the commands that only some kinds have. */
 export { storeHandlers as kindHandlers } from "./store/lab/commands.ts";
 

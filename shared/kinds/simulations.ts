@@ -1,6 +1,6 @@
 /** The one place where the simulator chooses between the kinds of node. */
+import { isAlgorithmFile } from "../text/code-file.ts";
 import { kindOf } from "./algorithm/kind.ts";
-import { isAlgorithmFile } from "./algorithm/settings.ts";
 import type { LoadedAlgorithm } from "./algorithm/types.ts";
 import { kindNamed } from "./cores.ts";
 import type { Module } from "../node/tables/module.ts";

@@ -118,3 +118,6 @@ export class Load {
     return items[Math.floor(this.#options.random() * items.length)]!;
   }
 }
+
+/** Requests a second with which the lab starts a program or real servers. One can be followed before the next begins. */
+export const calmRate = 1;

@@ -2,9 +2,8 @@
  * The files of code that a scenario mentions. They run only after the user has agreed (docs/design/plug-ins.md), so
  * every field that names such a file must be listed here.
  */
-import { commandText } from "../kinds/program/command-text.ts";
-import { isSystemFile } from "../kinds/system/kind.ts";
-import { isCodeFile } from "../text/code-file.ts";
+import { commandText } from "../text/command-text.ts";
+import { isCodeFile, isSystemFile } from "../text/code-file.ts";
 import { isProgram, programSettingsOf } from "../kinds/program/scenario/cluster.ts";
 import type { Scenario } from "./schema.ts";
 

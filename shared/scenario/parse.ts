@@ -1,6 +1,6 @@
 /** Reads a scenario file. */
-import { isAlgorithmFile } from "../kinds/algorithm/settings.ts";
 import type { AlgorithmInfo } from "../kinds/algorithm/types.ts";
+import { isAlgorithmFile } from "../text/code-file.ts";
 import { changed } from "./change.ts";
 import { type ParsedText, parseText } from "../text/settings/document.ts";
 import { type Problem, ScenarioError } from "../text/settings/problem.ts";

@@ -1,10 +1,11 @@
 /** An algorithm in the lab over real processes. Its nodes load a copy of a user's file, and the lab watches its properties. */
-import { isAlgorithmFile } from "../../../shared/kinds/algorithm/settings.ts";
-import { algorithmOf, kindSettingsFor } from "../../../shared/kinds/labs.ts";
+import { kindSettingsFor } from "../../../shared/kinds/labs.ts";
+import { isAlgorithmFile } from "../../../shared/text/code-file.ts";
 import type { KindHost } from "../../lab/kind-host.ts";
 import { WorkerBackend } from "../../lab/processes/worker-backend.ts";
 import { copyPathOf, deleteCopy, describeNamed, settingsOfCopy, writeCopy } from "./lab/code.ts";
 import { PropertyWatch } from "./lab/property-watch.ts";
+import { algorithmOf } from "../../../shared/kinds/algorithm/lab/lab.ts";
 
 export const algorithmHost: KindHost = {
   backend: (settings, from) => new WorkerBackend(settings, from),

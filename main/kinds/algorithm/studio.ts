@@ -2,7 +2,6 @@
 import { createHash } from "node:crypto";
 import { basename } from "node:path";
 import type { WatchedFile } from "../../../shared/contract/studio.ts";
-import { isAlgorithmFile } from "../../../shared/kinds/algorithm/settings.ts";
 import {
   type AlgorithmResults,
   codeLengthMax,
@@ -13,6 +12,7 @@ import type { Schedule } from "../../../shared/contract/client.ts";
 import { LabError } from "../../../shared/contract/errors.ts";
 import type { Handlers } from "../../../shared/contract/handlers.ts";
 import { JobQueue, type JobThread, type ThreadListener } from "../../../shared/kinds/algorithm/lab/queue.ts";
+import { isAlgorithmFile } from "../../../shared/text/code-file.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
 import { GuardedWorker, programAt } from "./guarded-worker.ts";
 import { userPath } from "../../files/path.ts";

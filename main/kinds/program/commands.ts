@@ -3,7 +3,8 @@
  * --kind, --settings, --nodes and --load.
  */
 import { type Command, Option } from "commander";
-import { calmRate, programKind, type ProgramSettings } from "../../../shared/kinds/program/settings.ts";
+import { programKind, type ProgramSettings } from "../../../shared/kinds/program/settings.ts";
+import { calmRate } from "../../../shared/lab/load.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
 import { type KindCommands, loadRate, ofOtherKinds } from "../../cli/kind-commands.ts";
 import { commandOf } from "./lab/command.ts";

@@ -1,11 +1,12 @@
 /** A user's program in the lab over real processes. */
 import { LabError } from "../../../shared/contract/errors.ts";
-import { type KindSettings, kindSettingsFor, programOf } from "../../../shared/kinds/labs.ts";
-import { commandText } from "../../../shared/kinds/program/command-text.ts";
+import { type KindSettings, kindSettingsFor } from "../../../shared/kinds/labs.ts";
+import { commandText } from "../../../shared/text/command-text.ts";
 import type { KindHost } from "../../lab/kind-host.ts";
 import { ProgramBackend } from "./lab/backend.ts";
 import { LiveWorkload } from "./lab/live-workload.ts";
 import { programInfo, withWholeCommand } from "./lab/named.ts";
+import { programOf } from "../../../shared/kinds/program/lab/lab.ts";
 
 const commandIn = (settings: KindSettings): string => commandText(programOf(settings)!.command);
 

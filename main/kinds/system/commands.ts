@@ -1,8 +1,8 @@
 /** The flags of `lightcone lab` for real servers. --system is a short way to give --kind. */
 import { type Command, Option } from "commander";
 import type { CommandParams } from "../../../shared/contract/contract.ts";
-import { calmRate } from "../../../shared/kinds/program/settings.ts";
 import { shippedSystems } from "../../../shared/kinds/system/kind.ts";
+import { calmRate } from "../../../shared/lab/load.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
 import { type KindCommands, ofOtherKinds } from "../../cli/kind-commands.ts";
 import { systemNamed } from "./lab/named.ts";

@@ -5,6 +5,10 @@ import type { KindHost, NewCluster, OuterCode } from "../../lab/kind-host.ts";
 import { SystemBackend } from "./lab/backend.ts";
 import { LiveSystem } from "./lab/live-system.ts";
 import { shippedSystemKinds, systemNamed } from "./lab/named.ts";
+import type { KindSettings } from "../../../shared/kinds/labs.ts";
+
+/** Only the store's settings name no kind. */
+const ofSystem = (settings: KindSettings) => settings as Extract<KindSettings, { kind: string }>;
 
 function systemFileOf(params: NewCluster): OuterCode {
   const { kind, settings, version, commands } = systemNamed({ ...params, kind: params.kind! });
@@ -33,7 +37,7 @@ export const systemHost: KindHost = {
     // A joined node names its kind and settings itself, and must not be able to name a command.
     if (typeof from !== "string")
       throw new LabError("refused", "Real servers cannot be joined: start them with --system.");
-    return new SystemBackend(settings);
+    return new SystemBackend(ofSystem(settings));
   },
   recordFormat: 4,
   isForeign: true,
@@ -46,8 +50,10 @@ export const systemHost: KindHost = {
 
   check: systemFileOf,
   outerCode: systemFileOf,
-  listed: (given) =>
-    given.kind === undefined ? {} : { system: { kind: given.kind, settings: given.settings } },
+  listed(given) {
+    const { kind, settings } = ofSystem(given);
+    return { system: { kind, settings } };
+  },
 
   workload: ({ backend, supervisor, recorder }) =>
     backend instanceof SystemBackend ? new LiveSystem(backend, supervisor, recorder) : undefined,

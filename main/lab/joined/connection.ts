@@ -10,7 +10,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { WebSocket } from "ws";
 import { LabError } from "../../../shared/contract/errors.ts";
 import { withoutAbsent } from "../../../shared/fields.ts";
-import { algorithmOf, type KindSettings, kindSettingsSchema, labKindOf } from "../../../shared/kinds/labs.ts";
+import { type KindSettings, kindSettingsSchema, labKindOf } from "../../../shared/kinds/labs.ts";
 import { kinds } from "../../../shared/kinds/cores.ts";
 import { CallError, type NodeClient } from "../../http/node-client.ts";
 import { now } from "../../time.ts";
@@ -31,6 +31,7 @@ import {
   nodeSilentBeatsMax,
 } from "../../worker/labs/terms.ts";
 import { type ClockOffset, OffsetEstimate } from "./clock-offset.ts";
+import { algorithmOf } from "../../../shared/kinds/algorithm/lab/lab.ts";
 
 export type JoinedMessage = Exclude<FromNode, { readonly kind: "hello" | "pong" | "goodbye" }>;
 

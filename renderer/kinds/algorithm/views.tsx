@@ -1,8 +1,8 @@
 /** What algorithms add to the window. */
-import { isAlgorithmFile } from "../../../shared/kinds/algorithm/settings.ts";
 import { labelTone } from "../../../shared/kinds/algorithm/story/labels.ts";
 import { algorithmIn } from "../../../shared/kinds/algorithm/trace/session.ts";
 import { nodeAt } from "../../../shared/kinds/algorithm/trace/states.ts";
+import { isAlgorithmFile } from "../../../shared/text/code-file.ts";
 import { listed } from "../../../shared/text/listed.ts";
 import { openAlgorithm } from "../../base/algorithm.ts";
 import type { Example, KindViews, MapMoment, NodeMarks } from "../../base/kind-views.ts";

@@ -2,9 +2,9 @@
 import { useState } from "react";
 import { z } from "zod";
 import type { LabState } from "../../../shared/contract/state.ts";
-import { commandText } from "../../../shared/kinds/program/command-text.ts";
+import { calmRate } from "../../../shared/lab/load.ts";
+import { commandText } from "../../../shared/text/command-text.ts";
 import {
-  calmRate,
   latencyDistributions,
   programKind,
   programSettingsSchema,

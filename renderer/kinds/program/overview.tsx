@@ -1,5 +1,5 @@
 /** The inspector of a live program while nothing is selected: what went wrong, and then what it is and how to begin. */
-import { commandText } from "../../../shared/kinds/program/command-text.ts";
+import { commandText } from "../../../shared/text/command-text.ts";
 import type { ProgramSettings } from "../../../shared/kinds/program/settings.ts";
 import { listed } from "../../../shared/text/listed.ts";
 import { groupedCount } from "../../base/format.ts";

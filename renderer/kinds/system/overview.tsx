@@ -1,6 +1,6 @@
 /** The inspector of live servers while nothing is selected: what happens now, and what to try next. */
 import type { LabState } from "../../../shared/contract/state.ts";
-import { commandText } from "../../../shared/kinds/program/command-text.ts";
+import { commandText } from "../../../shared/text/command-text.ts";
 import { usualOperations } from "../../../shared/kinds/system/live-operations.ts";
 import type { SystemInfo } from "../../../shared/kinds/system/schema.ts";
 import { listed } from "../../../shared/text/listed.ts";

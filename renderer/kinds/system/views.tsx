@@ -2,11 +2,11 @@
 import { MessagesSquare } from "lucide-react";
 import type { CommandParams } from "../../../shared/contract/contract.ts";
 import type { LabState } from "../../../shared/contract/state.ts";
-import { isSystemFile } from "../../../shared/kinds/system/kind.ts";
 import { usualOperations } from "../../../shared/kinds/system/live-operations.ts";
 import { explainProof } from "../../../shared/kinds/system/trace/questions.ts";
 import { systemNameIn } from "../../../shared/kinds/system/trace/session.ts";
 import { outcomeText, requestText } from "../../../shared/kinds/system/trace/words.ts";
+import { isSystemFile } from "../../../shared/text/code-file.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
 import { Inquiry } from "../../../shared/trace/causes/explanation.ts";
 import { detailOf } from "../../../shared/trace/typed.ts";

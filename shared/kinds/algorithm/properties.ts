@@ -12,6 +12,7 @@ import { mistakeIn } from "./mistake.ts";
 import { firstSnapshot } from "./snapshot.ts";
 import type { AlgorithmEvents } from "./trace/names.ts";
 import type { LoadedAlgorithm } from "./types.ts";
+import { detailOf } from "../../trace/typed.ts";
 
 type Observed = ObservedNode<object, object>;
 export type PropertyGroup = "always" | "atEnd";
@@ -83,8 +84,8 @@ export class PropertyCheck {
 
   /** True when a node has another state now. */
   #advance(event: RecordedEvent): boolean {
-    const { node, type, name, detail } = event;
-    const lane = this.#lanes.get(node === labLane ? (detail?.["node"] as string) : node);
+    const { node, type, name } = event;
+    const lane = this.#lanes.get(node === labLane ? (detailOf(event, "exited").node ?? "") : node);
     if (lane === undefined || type !== "local") return false;
     if (node !== labLane && (name === "output" || name === "label")) lane.pending.push(event);
     if (name !== (node === labLane ? "exited" : "state")) return false;

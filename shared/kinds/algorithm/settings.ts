@@ -23,7 +23,3 @@ export const algorithmTraits: Pick<
   NodeKind<AlgorithmSettings, never, AlgorithmRequest>,
   "features" | "settings" | "requests"
 > = { features: ["algorithm", "storage"], settings: algorithmSettings, requests: algorithmRequests };
-
-/** Whether the name of a kind is the path of a user's file. */
-export const isAlgorithmFile = (kind: string | undefined): kind is `${string}.${string}` =>
-  /\.m?[jt]s$/.test(kind ?? "");

@@ -11,8 +11,8 @@ import reliableBroadcast from "../../../assets/algorithms/reliable-broadcast.ts"
 import ricartAgrawala from "../../../assets/algorithms/ricart-agrawala.ts";
 import twoGenerals from "../../../assets/algorithms/two-generals.ts";
 import twoPhaseCommit from "../../../assets/algorithms/two-phase-commit.ts";
+import { isAlgorithmFile } from "../../text/code-file.ts";
 import type { Algorithm } from "./define.ts";
-import { isAlgorithmFile } from "./settings.ts";
 import type { LoadedAlgorithm } from "./types.ts";
 
 /** By the name of the file in assets/algorithms. */

@@ -14,9 +14,6 @@ export type TopologyName = (typeof topologyNames)[number];
 
 export const latencyDistributions = ["constant", "uniform", "exponential"] as const;
 
-/** Requests a second with which the lab starts a program. One can be followed before the next begins. */
-export const calmRate = 1;
-
 const positive = z.number().int().min(1);
 
 export const programSettingsSchema = z.strictObject({

@@ -1,13 +1,14 @@
 /** Checks that a scenario fits its kind of node: the kind's own settings and requests, and the features in ../needs.ts. */
 import type { z } from "zod";
-import { algorithmTraits, isAlgorithmFile } from "../../kinds/algorithm/settings.ts";
+import { algorithmTraits } from "../../kinds/algorithm/settings.ts";
 import { kindNamed, kinds } from "../../kinds/cores.ts";
 import { oncePer } from "../../memoise.ts";
 import { type Feature, featureNames, missingFeature } from "../../node/features.ts";
 import type { NodeKind } from "../../node/types.ts";
 import { programKind, programTraits } from "../../kinds/program/settings.ts";
-import { isSystemFile, shippedSystems } from "../../kinds/system/kind.ts";
+import { shippedSystems } from "../../kinds/system/kind.ts";
 import { systemTraits } from "../../kinds/system/traits.ts";
+import { isAlgorithmFile, isSystemFile } from "../../text/code-file.ts";
 import { listed } from "../../text/listed.ts";
 import { suggestion } from "../../text/names.ts";
 import { type Path, type Problem, describeValue } from "../../text/settings/problem.ts";

@@ -5,7 +5,7 @@ import { cpSync, readdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import type { LabState } from "../../../shared/contract/state.ts";
-import { commandText } from "../../../shared/kinds/program/command-text.ts";
+import { commandText } from "../../../shared/text/command-text.ts";
 import { cliEntry } from "../../entries.ts";
 import { echoing, editableProgram } from "../kinds/program/lab/live-programs.ts";
 import { eventually, isRunning } from "../lab/running-lab.ts";

@@ -7,7 +7,7 @@ import { findLedgers, writeMerged } from "../../../main/hunt/merged-folder.ts";
 import { openFiles } from "../../../main/sessions/open-files.ts";
 import { addressShowing } from "../../../main/web/running.ts";
 import type { HuntFailure } from "../../../shared/contract/studio.ts";
-import { commandText } from "../../../shared/kinds/program/command-text.ts";
+import { commandText } from "../../../shared/text/command-text.ts";
 import { exampleAlgorithm, exampleBlock } from "../../docs/example-algorithm.ts";
 import type { RunningLab } from "../../main/lab/running-lab.ts";
 import { temporaryDir } from "../../main/lab/temporary.ts";

@@ -4,12 +4,12 @@
  */
 import { mkdirSync, rmSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
-import { isAlgorithmFile } from "../../../../shared/kinds/algorithm/settings.ts";
 import type { AlgorithmInfo, AlgorithmSource } from "../../../../shared/kinds/algorithm/types.ts";
 import type { CommandParams } from "../../../../shared/contract/contract.ts";
 import { LabError } from "../../../../shared/contract/errors.ts";
 import { CodeError } from "../../../../shared/guard/types.ts";
 import type { KindSettings } from "../../../../shared/kinds/labs.ts";
+import { isAlgorithmFile } from "../../../../shared/text/code-file.ts";
 import { describeAlgorithm } from "../jobs.ts";
 import { readAlgorithm } from "../read.ts";
 import { userPath } from "../../../files/path.ts";

@@ -5,6 +5,7 @@
 import type { TimeMs } from "../../../../shared/ids.ts";
 import { labLane, type RecordedEvent } from "../../../../shared/trace/event.ts";
 import { timeOrder } from "../../../../shared/trace/history.ts";
+import { detailOf } from "../../../../shared/trace/typed.ts";
 
 export class SettledEvents {
   readonly #waiting: RecordedEvent[] = [];
@@ -20,9 +21,9 @@ export class SettledEvents {
   /** Of the lab's own events, it keeps only the ends of processes. */
   add(events: readonly RecordedEvent[]): void {
     for (const event of events) {
-      const { node, type, name, at, message, detail } = event;
+      const { node, type, name, at, message } = event;
       if (node === labLane && name !== "exited") continue;
-      if (node === labLane) this.#endedAt.set(detail?.["node"], at);
+      if (node === labLane) this.#endedAt.set(detailOf(event, "exited").node, at);
       if (type === "send") this.#sent.set(...partsOf(message!));
       else this.#waiting.push(event);
     }

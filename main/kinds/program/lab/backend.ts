@@ -7,7 +7,7 @@ import type { DataAnswer } from "../../../../shared/contract/contract.ts";
 import { LabError } from "../../../../shared/contract/errors.ts";
 import { withoutAbsent } from "../../../../shared/fields.ts";
 import { asNodeId } from "../../../../shared/ids.ts";
-import { type KindSettings, labKindOf, programOf } from "../../../../shared/kinds/labs.ts";
+import { type KindSettings, labKindOf } from "../../../../shared/kinds/labs.ts";
 import type { FaultFamily } from "../../../../shared/faults/row.ts";
 import type { LabKind, LabNode, Need } from "../../../../shared/lab/types.ts";
 import type { Tagged } from "../../../../shared/node/types.ts";
@@ -30,6 +30,7 @@ import { resolveCommand } from "./command.ts";
 import { Host, type HostOptions } from "./host.ts";
 import { ProgramProcess } from "./program-process.ts";
 import { type Spawned, Workplace } from "../../../lab/hosting/workplace.ts";
+import { programOf } from "../../../../shared/kinds/program/lab/lab.ts";
 
 const viewLines = 20;
 

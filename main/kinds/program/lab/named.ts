@@ -1,10 +1,11 @@
 /** The kind "program" as a lab offers it, and the command that a caller has named for a new cluster. */
 import type { KindInfo } from "../../../../shared/contract/state.ts";
-import { type KindSettings, programOf } from "../../../../shared/kinds/labs.ts";
+import { type KindSettings } from "../../../../shared/kinds/labs.ts";
 import { fieldsOf } from "../../../../shared/lab/kind-lab.ts";
 import { programKind, programTraits } from "../../../../shared/kinds/program/settings.ts";
 import { commandOf, resolveCommand } from "./command.ts";
 import { workloadNames, workloads } from "../../../../shared/workloads/all.ts";
+import { programOf } from "../../../../shared/kinds/program/lab/lab.ts";
 
 export const programInfo = (): KindInfo => ({
   name: programKind,

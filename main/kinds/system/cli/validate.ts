@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { LabError } from "../../../../shared/contract/errors.ts";
 import { addressWarnings } from "../../../../shared/kinds/system/addresses.ts";
 import { commandLine } from "../../../../shared/kinds/system/commands.ts";
-import { isShippedSystem, isSystemFile } from "../../../../shared/kinds/system/kind.ts";
+import { isShippedSystem } from "../../../../shared/kinds/system/kind.ts";
 import {
   type NodePlan,
   type PlannedCommand,
@@ -14,6 +14,7 @@ import {
 import type { LoadedSystem, System } from "../../../../shared/kinds/system/schema.ts";
 import { settingsOf } from "../../../../shared/kinds/system/settings.ts";
 import type { PortTable } from "../../../../shared/kinds/system/types.ts";
+import { isSystemFile } from "../../../../shared/text/code-file.ts";
 import { plural } from "../../../../shared/text/phrases.ts";
 import { nodeProgram } from "../../../files/installation.ts";
 import { readText, TextError } from "../../../files/text.ts";

@@ -2,7 +2,8 @@
  * The scenario of an algorithm's session. An algorithm may have any timers, so no pause can be shortened: the steps keep
  * their distances, on the algorithm's own clock.
  */
-import { type AlgorithmRequest, isAlgorithmFile } from "../settings.ts";
+import { isAlgorithmFile } from "../../../text/code-file.ts";
+import type { AlgorithmRequest } from "../settings.ts";
 import { continued, lagOf, noSlowdown } from "../pace.ts";
 import type { AlgorithmInfo } from "../types.ts";
 import { withoutAbsent } from "../../../fields.ts";

@@ -1,6 +1,6 @@
 /** A user's program in the lab's window, over real processes. */
 import { describe, expect, it } from "vitest";
-import { commandText } from "../../../../shared/kinds/program/command-text.ts";
+import { commandText } from "../../../../shared/text/command-text.ts";
 import { broadcastCommand, echoing, editableProgram } from "../../../main/kinds/program/lab/live-programs.ts";
 import { useRealWindow } from "../../shell/real-window.ts";
 import { liveSign } from "../../shell/ways.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { commandOf, resolveCommand } from "../../../../../main/kinds/program/lab/command.ts";
 import { problemOfProgram } from "../../../../../main/lab/hosting/executable.ts";
-import { commandText } from "../../../../../shared/kinds/program/command-text.ts";
+import { commandText } from "../../../../../shared/text/command-text.ts";
 import { temporaryDir } from "../../../lab/temporary.ts";
 
 function folderWith(files: Readonly<Record<string, string | Buffer>>, mode = 0o755): string {

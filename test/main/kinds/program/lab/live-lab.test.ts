@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { commandOf } from "../../../../../main/kinds/program/lab/command.ts";
 import type { CommandName } from "../../../../../shared/contract/contract.ts";
-import { commandText } from "../../../../../shared/kinds/program/command-text.ts";
+import { commandText } from "../../../../../shared/text/command-text.ts";
 import { eventually, isRunning, RunningLab } from "../../../lab/running-lab.ts";
 import { temporaryDir } from "../../../lab/temporary.ts";
 import { broadcastCommand, editableProgram } from "./live-programs.ts";

@@ -1,5 +1,5 @@
 /** The command of a program as one line, for people to read, to agree to and to edit. */
-import { lineOf } from "../../text/escape.ts";
+import { lineOf } from "./escape.ts";
 
 /** A word with a space or a quote stands in quotes, so the line shows where each argument ends. */
 export const commandText = (command: readonly string[]): string => command.map(wordText).join(" ");
