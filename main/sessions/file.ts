@@ -33,6 +33,7 @@ import {
   type SessionMeta,
 } from "./validate.ts";
 import { isChecksumValid, writeChecksum } from "./checksum.ts";
+import { detailOf } from "../../shared/trace/typed.ts";
 
 export type { SessionMeta };
 
@@ -292,7 +293,7 @@ export class SessionFile {
         (count === 1 ? this.#insert : this.#insertMany).run(...valuesOf(recorded, from, count));
         from += count;
       }
-      if (events.some(({ name, detail }) => name === "cluster" && detail?.["joined"] !== undefined))
+      if (events.some((event) => detailOf(event, "cluster").joined !== undefined))
         writeMeta(this.#db, { version: String(traceVersion) });
       this.#db.exec("COMMIT");
     } catch (error) {

@@ -9,14 +9,14 @@
  * operations may have overlapped, and treating them as ordered could accuse a correct system.
  */
 import { listed } from "../text/listed.ts";
-import { text, texts } from "../trace/detail.ts";
+import { text } from "../trace/detail.ts";
 import { labLane, type TraceEvent } from "../trace/event.ts";
 import { conditionIn } from "./conditions.ts";
 import { HistoryError } from "./history-error.ts";
 import { withFinalReads } from "./final-reads.ts";
 import { setModels, systemFunctions, systemMeaningOf } from "./system-operations.ts";
-import { isList, isMap } from "./value.ts";
 import type { EventRef, History, Operation, Verdict } from "./types.ts";
+import { detailOf, fieldOf, typed } from "../trace/typed.ts";
 
 /**
  * Errors with which a request is refused before it has any effect. After any other error the operation may have had an
@@ -66,14 +66,13 @@ export class SessionHistory {
 
   add(event: TraceEvent): void {
     if (event.node === labLane) return this.#addOfLab(event);
-    if (event.name === "raft-request")
-      for (const key of texts(event.detail?.["keys"])) this.#inTransactions.add(key);
+    for (const key of detailOf(event, "raft-request").keys ?? []) this.#inTransactions.add(key);
     if (event.type !== "local" || event.request === undefined || !isClientOperation(event)) return;
     if (event.name === "request") this.#calls.set(event.request, { request: event, reply: null, dot: null });
     const call = this.#calls.get(event.request);
     if (call === undefined) return;
     if (event.name === "reply") call.reply = event;
-    const dot = text(event.detail?.["dot"]);
+    const dot = fieldOf(event, "dot") ?? null;
     if (dot === null || call.request.op === "get") return;
     if (event.name === "stored") call.dot ??= dot;
     if (event.name !== "repeated") return;
@@ -81,11 +80,12 @@ export class SessionHistory {
     this.#repeated.add(dot);
   }
 
-  #addOfLab({ name, detail }: TraceEvent): void {
-    const node = text(detail?.["node"]) ?? "a node";
+  #addOfLab(event: TraceEvent): void {
+    const { name, detail } = typed(event);
+    const node = fieldOf(event, "node") ?? "a node";
     if (name === "cluster") {
-      this.#isJoined = detail?.["joined"] !== undefined;
-      this.#isOfSystem = texts(detail?.["features"]).includes("system");
+      this.#isJoined = detail.joined !== undefined;
+      this.#isOfSystem = (detail.features ?? []).includes("system");
     } else if (name === "gap") this.#withGaps.add(node);
     else if (name === "disconnected") this.#unheard.add(node);
     else if (name === "connected") this.#unheard.delete(node);
@@ -150,7 +150,7 @@ export class SessionHistory {
         "transactions used all keys of this session, and its events do not hold their values; take the history.jsonl of the run instead",
       );
     }
-    if (needsSessions && recorded.some(({ request }) => text(request.detail?.["client"]) === null)) {
+    if (needsSessions && recorded.some(({ request }) => detailOf(request, "request").client === undefined)) {
       throw error(
         "the events of this session do not say which client asked, which this model needs to know; check the history.jsonl of the run instead",
       );
@@ -163,33 +163,34 @@ export class SessionHistory {
 const keyOf = ({ request }: Call) => request.key ?? "";
 
 /** The values in a reply to a get; null when the reply does not contain them. */
-function valuesIn(reply: TraceEvent): readonly string[] | null {
-  const values = reply.detail?.["values"] ?? reply.detail?.["digests"] ?? null;
-  return isList(values) ? texts(values) : null;
+function valuesIn(reply: TraceEvent | null): readonly string[] | null {
+  const { values, digests } = detailOf(reply, "reply");
+  return values ?? digests ?? null;
 }
 
-const writtenBy = ({ detail }: TraceEvent) => text(detail?.["value"]) ?? text(detail?.["digest"]);
+const writtenBy = (event: TraceEvent) =>
+  text(detailOf(event, "request").value) ?? detailOf(event, "request").digest ?? null;
 
 function saysValues({ request, reply }: Call): boolean {
   if (request.op === "put") return writtenBy(request) !== null;
-  return request.op === "delete" || reply?.detail?.["ok"] !== true || valuesIn(reply) !== null;
+  return request.op === "delete" || detailOf(reply, "reply").ok !== true || valuesIn(reply) !== null;
 }
 
 const isCut = ({ request, reply }: Call) =>
-  (request.detail?.["size"] ?? reply?.detail?.["size"]) !== undefined;
+  (fieldOf(request, "size") ?? detailOf(reply, "reply").size) !== undefined;
 
-const functionOf = ({ request }: Call) => text(request.detail?.["f"]) ?? request.op;
+const functionOf = ({ request }: Call) => detailOf(request, "request").f ?? request.op;
 
 const partOf = (f: string): "keys" | "set" => (Object.hasOwn(systemFunctions.set, f) ? "set" : "keys");
 
 /** A call to a real server. Null for an operation that no checker knows. */
 function meaningOf(call: Call) {
   const { request, reply } = call;
-  const { ok, definite, value = null } = reply?.detail ?? {};
+  const { ok, definite, value = null } = detailOf(reply, "reply");
   const answered = reply === null ? null : ok === true ? "ok" : definite === true ? "fail" : "unknown";
   const f = functionOf(call);
   return systemMeaningOf(
-    { f, key: request.key, value: request.detail?.["value"] },
+    { f, key: request.key, value: detailOf(request, "request").value },
     answered,
     value,
     partOf(f),
@@ -246,12 +247,12 @@ function operationOf(
   repeated: ReadonlySet<string>,
 ): Operation {
   const outcome = outcomeOf(reply);
-  const token = dot !== null && repeated.has(dot) ? dot : text(request.detail?.["token"]);
-  const values = (reply && valuesIn(reply)) ?? [];
+  const token = dot !== null && repeated.has(dot) ? dot : (detailOf(request, "request").token ?? null);
+  const values = valuesIn(reply) ?? [];
   return {
     id,
     // Without a client's name, each request counts as its own process, so nothing is claimed about sessions.
-    process: text(request.detail?.["client"]) ?? request.request!,
+    process: detailOf(request, "request").client ?? request.request!,
     f: request.op,
     key: request.key ?? null,
     input: writtenBy(request),
@@ -271,24 +272,24 @@ function operationOf(
 
 /** Earlier versions recorded a condition only in a lab, among the options. Otherwise only a mismatch shows it. */
 function strongFieldsOf(
-  { detail }: TraceEvent,
+  request: TraceEvent,
   reply: TraceEvent | null,
 ): Pick<Operation, "if" | "isMismatch" | "version"> {
-  const options = detail?.["options"] ?? null;
-  const isMismatch = reply?.detail?.["error"] === "compare_failed";
-  const recorded = conditionIn(detail?.["if"] ?? (isMap(options) ? options["if"] : undefined));
+  const asked = detailOf(request, "request");
+  const isMismatch = detailOf(reply, "reply").error === "compare_failed";
+  const recorded = conditionIn(asked.if ?? asked.options?.["if"]);
   const condition = recorded ?? (isMismatch ? "unrecorded" : undefined);
-  const version = reply?.detail?.["version"];
+  const version = detailOf(reply, "reply").version;
   return {
     ...(condition !== undefined && { if: condition }),
     ...(isMismatch && { isMismatch }),
-    ...(typeof version === "number" && version > 0 && { version }),
+    ...(version !== undefined && version > 0 && { version }),
   };
 }
 
 const nanoseconds = (ms: number) => Math.round(ms * 1e6);
 
 function outcomeOf(reply: TraceEvent | null): Operation["outcome"] {
-  if (reply?.detail?.["ok"] === true) return "ok";
-  return definiteErrors.has(text(reply?.detail?.["error"]) ?? "") ? "fail" : "unknown";
+  if (detailOf(reply, "reply").ok === true) return "ok";
+  return definiteErrors.has(detailOf(reply, "reply").error ?? "") ? "fail" : "unknown";
 }

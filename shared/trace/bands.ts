@@ -10,11 +10,11 @@
 import { memoise } from "../memoise.ts";
 import type { Mutable } from "../mutable.ts";
 import type { NodeId, TimeMs } from "../ids.ts";
-import { number, text } from "./detail.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
 import { Following, type History, insertSorted, timeOrder } from "./history.ts";
 import { foldNetwork, isOfNetwork, linkOf, type ModelPartition, type NetworkState } from "./network.ts";
 import { type DownStatus, isDown, type ModelNodeStatus, type ProcessTurn, turnOf } from "./processes.ts";
+import { detailOf } from "./typed.ts";
 
 export type Band = {
   readonly from: TimeMs;
@@ -139,9 +139,10 @@ class Fold {
     this.#bands.splice(this.#bands.findLastIndex(({ from }) => from <= band.from) + 1, 0, band);
   }
 
-  #gap({ id, at, detail = {} }: RecordedEvent): void {
-    const node = (text(detail["node"]) ?? "a node") as NodeId;
-    const [from, to] = [number(detail["from"]) ?? at, number(detail["to"]) ?? at];
+  #gap(event: RecordedEvent): void {
+    const [{ id, at }, detail] = [event, detailOf(event, "gap")];
+    const node = (detail.node ?? "a node") as NodeId;
+    const [from, to] = [detail.from ?? at, detail.to ?? at];
     const last = this.#disconnected.get(node);
     this.#disconnected.delete(node);
     const disconnected = last !== undefined && last.at >= from ? last.id : null;
@@ -162,7 +163,7 @@ class Fold {
       event: id,
       cause,
       disconnected,
-      events: number(detail["events"]),
+      events: detail.events ?? null,
     });
   }
 
@@ -212,13 +213,12 @@ class Fold {
     if (event.node !== labLane && event.name === "start") this.#started(event);
   }
 
-  #started({ node, life, at, id, detail }: RecordedEvent): void {
+  #started(event: RecordedEvent): void {
+    const { node, life, at, id } = event;
     const before = this.#lives.get(node);
     this.#lives.set(node, life);
     if (before === undefined || before === life) return;
-    const reported = detail?.["clock"];
-    const clock = reported === "lost" || reported === "new" ? reported : "restored";
-    const keys = Number(detail?.["keys"] ?? 0);
+    const { clock = "restored", keys = 0 } = detailOf(event, "start");
     this.#begin({ kind: "restart", node, clock, keys, from: at, to: at, event: id });
   }
 
@@ -242,7 +242,7 @@ class Fold {
 
   #followLinks(event: RecordedEvent): void {
     const { links } = this.#network;
-    const changed = event.name === "link" ? [linkOf(event.detail)] : this.#links.keys();
+    const changed = event.name === "link" ? [linkOf(detailOf(event, "link"))] : this.#links.keys();
     for (const link of changed) {
       const open = this.#links.get(link);
       const settings = links.get(link);

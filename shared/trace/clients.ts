@@ -1,11 +1,11 @@
 /** The operations of clients whose requests and replies are recorded as events of their own. */
-import { text } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
 import type { History } from "./history.ts";
 import { isReply, isRequest } from "./requests.ts";
 import { eventsOfRequest } from "./subjects.ts";
+import { fieldOf } from "./typed.ts";
 
-export const clientOf = ({ detail }: RecordedEvent): string => text(detail?.["client"]) ?? "a client";
+export const clientOf = (event: RecordedEvent): string => fieldOf(event, "client") ?? "a client";
 
 /** The request and the reply of the operation that one of them belongs to, as far as they are recorded. */
 export function operationOf(

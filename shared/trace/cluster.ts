@@ -1,9 +1,9 @@
 /** The kind of node that a session has, and its features, as the session's first event names them. */
 import { memoise } from "../memoise.ts";
 import { type Feature, featureNames } from "../node/features.ts";
-import { isRecord, text, texts } from "./detail.ts";
 import { type Detail, labLane, type RecordedEvent } from "./event.ts";
 import type { History } from "./history.ts";
+import { detailOf } from "./typed.ts";
 
 export interface Cluster {
   readonly name: string;
@@ -27,18 +27,18 @@ export const startsCluster = ({ node, name }: RecordedEvent): boolean =>
   node === labLane && name === "cluster";
 
 /** Features of a later version are left out. */
-export const clusterOf = memoise(({ detail = {} }: RecordedEvent): Cluster => {
-  const kind = text(detail["kind"]) ?? defaultCluster.kind;
-  const named = texts(detail["features"]);
-  return {
-    name: text(detail["name"]) ?? "",
-    kind,
-    features:
-      kind === defaultCluster.kind
-        ? defaultCluster.features
-        : allFeatures.filter((each) => named.includes(each)),
-    settings: isRecord(detail["settings"]) ? detail["settings"] : {},
-  };
+export const clusterOf = memoise((event: RecordedEvent): Cluster => {
+  const {
+    name = "",
+    kind = defaultCluster.kind,
+    features: named = [],
+    settings = {},
+  } = detailOf(event, "cluster");
+  const features =
+    kind === defaultCluster.kind
+      ? defaultCluster.features
+      : allFeatures.filter((each) => named.includes(each));
+  return { name, kind, features, settings };
 });
 
 /** It needs no fold, and is also known of a history that lacks the beginning of its session. */
@@ -50,7 +50,7 @@ export function clusterIn({ lab, lasting }: History): Cluster {
 /** Whether the lab did not start the nodes, but joined them. The recording may then have gaps (gaps.ts). */
 export function isJoined({ lab, lasting }: History): boolean {
   const first = lasting[0] ?? lab[0];
-  return first !== undefined && startsCluster(first) && first.detail?.["joined"] !== undefined;
+  return first?.node === labLane && detailOf(first, "cluster").joined !== undefined;
 }
 
 export const isStore = ({ kind }: Cluster): boolean => kind === defaultCluster.kind;
@@ -65,7 +65,7 @@ export function entryFor<Entry>(index: Readonly<Record<string, Entry>>, cluster:
 
 /** The nodes in the order of the algorithm's file or scenario, which may put a coordinator first. */
 export function inOwnOrder<Node extends string>({ lab, lasting }: History, nodes: readonly Node[]): Node[] {
-  const named = texts((lasting[0] ?? lab[0])?.detail?.["nodes"]);
+  const named = detailOf(lasting[0] ?? lab[0], "cluster", "sketch").nodes ?? [];
   const rank = (node: string) => (named.includes(node) ? named.indexOf(node) : named.length);
   return nodes.toSorted((a, b) => rank(a) - rank(b));
 }

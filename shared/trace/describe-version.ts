@@ -1,7 +1,7 @@
 /** Names a version of a key as people know it: by its value. Its dot means nothing to them. */
-import { number } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
 import type { Write } from "./versions.ts";
+import { detailOf } from "./typed.ts";
 
 /** The trace does not have long values. */
 export const describeVersion = ({ op, value, node }: Pick<Write, "op" | "value" | "node">): string =>
@@ -13,8 +13,6 @@ export const describeWrite = ({ op, value }: Pick<Write, "op" | "value">): strin
 
 /** ", beside 2 concurrent ones" for an event that counts siblings; otherwise empty. */
 export function siblingsNote(event: RecordedEvent): string {
-  const count = number(event.detail?.["siblings"]);
-  return count !== null && count > 1
-    ? `, beside ${count - 1} concurrent ${count === 2 ? "one" : "ones"}`
-    : "";
+  const { siblings: count = 1 } = detailOf(event, "stored", "reply");
+  return count > 1 ? `, beside ${count - 1} concurrent ${count === 2 ? "one" : "ones"}` : "";
 }

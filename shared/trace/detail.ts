@@ -1,6 +1,6 @@
 /**
- * Reads fields of an event's detail. It may come from a file or another program, so a field of the wrong type counts as
- * missing.
+ * Reads JSON that has no schema: settings, an algorithm's states, a program's bodies. A value of the wrong type counts as
+ * missing. The fields of known events are read with ./typed.ts.
  */
 import type { Json } from "./event.ts";
 

@@ -51,6 +51,7 @@ export interface TraceEvent {
   readonly peer?: NodeId;
   readonly key?: Key;
   readonly request?: RequestId;
+  /** As it was recorded. Readers get its fields, checked and typed, from ./typed.ts. */
   readonly detail?: Detail;
 }
 

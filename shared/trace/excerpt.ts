@@ -1,17 +1,17 @@
 /** The excerpt of a long run for its page: the events of the proof, and as much of the time around them as is small. */
 import type { TimeMs } from "../ids.ts";
-import { text } from "./detail.ts";
 import { type Detail, labLane, type RecordedEvent } from "./event.ts";
 import { clusterOf, startsCluster } from "./cluster.ts";
 import { timeOrder } from "./history.ts";
 import { readerFor } from "../kinds/readers.ts";
+import { fieldOf } from "./typed.ts";
 
 /** A page with so many events, or as many characters of bodies and logs, opens at once. */
 export const excerptEventsMax = 40_000;
 const charsPerEvent = 150;
 
-const weightOf = ({ detail }: RecordedEvent): number =>
-  Math.max(1, (text(detail?.["body"] ?? detail?.["text"])?.length ?? 0) / charsPerEvent);
+const weightOf = (event: RecordedEvent): number =>
+  Math.max(1, ((fieldOf(event, "body") ?? fieldOf(event, "text"))?.length ?? 0) / charsPerEvent);
 
 /** What the two ends of a message, or of a request, have in common. */
 const subjectOf = ({ message, request }: RecordedEvent): string | undefined => message ?? request;

@@ -1,18 +1,18 @@
 /**
  * The effect of one event on the state that sessions of every kind have: processes, beliefs, links, requests and keys.
  *
- * Details come from files and other processes, so each field is read with a fallback: a malformed event changes
+ * Any field of a detail may be missing (./typed.ts), so each is read with a fallback: a malformed event changes
  * nothing, instead of breaking the view of everything after it.
  */
 import type { Key, NodeId, TimeMs } from "../ids.ts";
 import type { DataOperation } from "../node/types.ts";
 import { type Cluster, clusterOf } from "./cluster.ts";
-import { number, numbers, text, texts } from "./detail.ts";
-import { type Detail, labLane, type RecordedEvent } from "./event.ts";
+import { labLane, type RecordedEvent } from "./event.ts";
 import type { MemberStatus } from "./names.ts";
 import { foldNetwork, type ModelPartition, type NetworkState } from "./network.ts";
 import { isPresent } from "./present.ts";
 import { isDown, type ModelNodeStatus, turnOf } from "./processes.ts";
+import { detailOf, typed } from "./typed.ts";
 
 /** The period over which "per second" is computed. */
 export const rateWindowMs = 5_000;
@@ -48,53 +48,54 @@ export function emptyCommonState(): CommonState {
 }
 
 export function foldCommon(state: CommonState, event: RecordedEvent): void {
-  const { op, detail = {} } = event;
+  const { op } = event;
   const turn = turnOf(event, (node) => state.nodes.get(node)?.status);
   if (turn !== null) {
     const { node, status } = turn;
     const hasProcess = status === "running" || status === "paused";
-    change(state, node, { status, ...(!hasProcess && { pid: null }), ...factsOf(event, detail) });
+    change(state, node, { status, ...(!hasProcess && { pid: null }), ...factsOf(event) });
     // The beliefs of a process end with it, and the next process begins with none.
     if (isDown(status) || event.node !== labLane) state.beliefs.delete(node);
   }
-  if (event.node === labLane) foldLab(state, event, detail);
-  else if (op === "put" || op === "get" || op === "delete") foldData(state, event, op, detail);
-  else if (isPresent(event)) foldPresent(state, event, detail);
-  else if (op === "membership" && event.name === "member") foldMember(state, event, detail);
+  if (event.node === labLane) foldLab(state, event);
+  else if (op === "put" || op === "get" || op === "delete") foldData(state, event, op);
+  else if (isPresent(event)) foldPresent(state, event);
+  else if (op === "membership" && event.name === "member") foldMember(state, event);
 }
 
 /** Further facts about a node in the event that starts or ends its process. */
-function factsOf({ node, name, life }: RecordedEvent, detail: Detail): Partial<ModelNode> {
-  if (name === "node-added") return { address: text(detail["address"]) ?? "" };
-  if (name === "connected") return { address: text(detail["address"]) ?? "", life: number(detail["life"]) };
-  const clockStore = text(detail["clockStore"]);
+function factsOf(event: RecordedEvent): Partial<ModelNode> {
+  const { name, detail } = typed(event);
+  if (name === "node-added") return { address: detail.address ?? "" };
+  if (name === "connected") return { address: detail.address ?? "", life: detail.life ?? null };
   if (name === "node-started")
-    return { pid: number(detail["pid"]), life: number(detail["life"]), clockStore };
-  if (node === labLane) return {};
-  if (name === "stop") return { failure: text(detail["failure"]) };
-  const address = text(detail["address"]) ?? "";
-  return { life, address, clockStore, clockLost: detail["clock"] === "lost", failure: null };
+    return { pid: detail.pid ?? null, life: detail.life ?? null, clockStore: detail.clockStore ?? null };
+  if (event.node === labLane) return {};
+  if (name === "stop") return { failure: detail.failure ?? null };
+  const { address = "", clockStore = null, clock } = detailOf(event, "start");
+  return { life: event.life, address, clockStore, clockLost: clock === "lost", failure: null };
 }
 
-function foldLab(state: CommonState, event: RecordedEvent, detail: Detail): void {
-  switch (event.name) {
+function foldLab(state: CommonState, event: RecordedEvent): void {
+  const { name, detail } = typed(event);
+  switch (name) {
     case "cluster":
       state.cluster = clusterOf(event);
-      for (const name of texts(detail["nodes"])) change(state, name as NodeId, {});
+      for (const node of detail.nodes ?? []) change(state, node as NodeId, {});
       return;
     case "gap":
-      return forgetBeliefs(state, text(detail["node"]) as NodeId, number(detail["to"]) ?? event.at);
+      return forgetBeliefs(state, detail.node as NodeId, detail.to ?? event.at);
     case "effect":
       state.effect = {
-        blocked: numbers(detail["blocked"]),
-        lost: numbers(detail["lost"]),
-        delayed: numbers(detail["delayed"]),
+        blocked: detail.blocked ?? {},
+        lost: detail.lost ?? {},
+        delayed: detail.delayed ?? {},
       };
       return;
     case "load":
       state.load = {
-        running: detail["running"] === true,
-        opsPerSecond: number(detail["opsPerSecond"]) ?? 0,
+        running: detail.running === true,
+        opsPerSecond: detail.opsPerSecond ?? 0,
       };
       return;
     default:
@@ -109,37 +110,39 @@ function forgetBeliefs({ beliefs }: CommonState, observer: NodeId, until: TimeMs
 }
 
 /** The node restates its beliefs next. */
-function foldPresent(state: CommonState, { node, at, id }: RecordedEvent, { held }: Detail): void {
+function foldPresent(state: CommonState, event: RecordedEvent): void {
+  const { node, at, id } = event;
   state.beliefs.delete(node);
-  for (const [key, ...dots] of Array.isArray(held) ? held.map(texts) : []) {
+  for (const [key, ...dots] of detailOf(event, "present").held ?? []) {
     if (key !== undefined && !state.keys.has(key as Key))
       state.keys.set(key as Key, { op: "found", at, node, event: id, siblings: dots.length });
   }
 }
 
-function foldMember(state: CommonState, event: RecordedEvent, detail: Detail): void {
-  const about = text(detail["about"]) as NodeId | null;
-  const status = text(detail["status"]) as MemberStatus | null;
-  if (about === null || status === null) return;
+function foldMember(state: CommonState, event: RecordedEvent): void {
+  const { about, status, incarnation = 0 } = detailOf(event, "member");
+  if (about === undefined || status === undefined) return;
   const before = state.beliefs.get(event.node);
-  const belief = { status, incarnation: number(detail["incarnation"]) ?? 0, since: event.at };
-  state.beliefs.set(event.node, new Map(before).set(about, belief));
+  state.beliefs.set(
+    event.node,
+    new Map(before).set(about as NodeId, { status, incarnation, since: event.at }),
+  );
 }
 
-function foldData(state: CommonState, event: RecordedEvent, op: DataOperation, detail: Detail): void {
+function foldData(state: CommonState, event: RecordedEvent, op: DataOperation): void {
   const { key } = event;
   if (key === undefined) return;
   const before = state.keys.get(key);
   // A keyframe gets an event that was recorded very late after the later ones.
   const isNewest = before === undefined || before.at <= event.at;
   if (event.name === "stored") {
-    const siblings = number(detail["siblings"]) ?? 1;
+    const { siblings = 1 } = detailOf(event, "stored");
     if (isNewest) state.keys.set(key, { op, at: event.at, node: event.node, event: event.id, siblings });
   } else if (event.name === "request") {
     const siblings = before?.siblings ?? 0;
     if (isNewest) state.keys.set(key, { op, at: event.at, node: event.node, event: event.id, siblings });
     state.served.set(event.node, (state.served.get(event.node) ?? 0) + 1);
-  } else if (event.name === "reply") foldReply(state, event, op, detail["ok"] === true);
+  } else if (event.name === "reply") foldReply(state, event, op, detailOf(event, "reply").ok === true);
 }
 
 function foldReply(state: CommonState, event: RecordedEvent, op: DataOperation, ok: boolean): void {

@@ -17,6 +17,7 @@ import { type Band, bands } from "./bands.ts";
 import { isJoined } from "./cluster.ts";
 import type { RecordedEvent } from "./event.ts";
 import type { History } from "./history.ts";
+import { detailOf } from "./typed.ts";
 
 export type Gap = Extract<Band, { readonly kind: "gap" }>;
 
@@ -38,7 +39,7 @@ export const gapOf = (history: History, { id }: RecordedEvent): Gap | undefined 
 /** When the lab first heard the node. It hears the nodes that it starts itself from their beginning. */
 function heardFrom(history: History, node: string): TimeMs {
   if (!isJoined(history)) return -Infinity;
-  const isFirst = ({ name, detail }: RecordedEvent) => name === "connected" && detail?.["node"] === node;
+  const isFirst = (event: RecordedEvent) => detailOf(event, "connected").node === node;
   const connected = history.lasting.find(isFirst) ?? history.lab.find(isFirst);
   return Math.min(connected?.at ?? Infinity, history.lane(node as NodeId)[0]?.at ?? Infinity);
 }

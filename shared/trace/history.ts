@@ -15,6 +15,7 @@
  */
 import type { MessageId, NodeId, TimeMs } from "../ids.ts";
 import { labLane, type Operation, type RecordedEvent } from "./event.ts";
+import { typed } from "./typed.ts";
 
 /** What is known about a session before all of its events have been read. */
 export interface Opening {
@@ -195,12 +196,10 @@ export class History {
 
   /** A lane exists as soon as the lab names its node, before the node has done anything. */
   #announce(event: RecordedEvent): void {
-    if ((event.name === "cluster" || event.name === "sketch") && Array.isArray(event.detail?.["nodes"])) {
-      for (const node of event.detail["nodes"]) this.#laneOf(String(node) as NodeId);
-    }
-    if (event.name === "node-added" && typeof event.detail?.["node"] === "string") {
-      this.#laneOf(event.detail["node"] as NodeId);
-    }
+    const { name, detail } = typed(event);
+    if (name === "cluster" || name === "sketch")
+      for (const node of detail.nodes ?? []) this.#laneOf(node as NodeId);
+    if (name === "node-added" && detail.node !== undefined) this.#laneOf(detail.node as NodeId);
   }
 
   #laneOf(node: NodeId): RecordedEvent[] {

@@ -3,41 +3,38 @@
  * reports what it found there, or it tells a lab its present state.
  */
 import type { Key, NodeId } from "../ids.ts";
-import { text, texts } from "./detail.ts";
-import { type Json, labLane, type RecordedEvent } from "./event.ts";
+import { labLane, type RecordedEvent } from "./event.ts";
+import { memoise } from "../memoise.ts";
+import { detailOf, fieldOf, isLab } from "./typed.ts";
 
 /** Whether the node holds nothing after this event. */
-export function isEmptying({ node, type, name, detail }: RecordedEvent): boolean {
-  if (node === labLane) return name === "wipe" || name === "node-removed";
-  if (type !== "local") return false;
-  return name === "start"
-    ? detail?.["keys"] === 0
-    : name === "old-data" && detail?.["became"] === "set aside";
+export function isEmptying(event: RecordedEvent): boolean {
+  if (event.node === labLane) return isLab(event, "wipe", "node-removed");
+  if (event.type !== "local") return false;
+  return detailOf(event, "start").keys === 0 || detailOf(event, "old-data").became === "set aside";
 }
 
 /** Whether the event lists everything that the node holds, whatever was known before. */
-export const listsAllKeys = ({ name, detail }: RecordedEvent) =>
-  (name === "recovered" || name === "present") && detail?.["held"] !== undefined;
+export const listsAllKeys = (event: RecordedEvent) =>
+  (event.name === "recovered" || event.name === "present") && heldIn(event).held !== undefined;
+
+/** These list thousands of keys and are asked about each, so they are checked once. */
+const heldIn = memoise((event: RecordedEvent) => detailOf(event, "recovered", "present"));
+const valuesIn = memoise((event: RecordedEvent) => detailOf(event, "present").heldValues ?? []);
 
 /** The node to which such an event applies. */
-export const holderOf = ({ node, detail }: RecordedEvent): NodeId =>
-  node === labLane ? ((text(detail?.["node"]) ?? "") as NodeId) : node;
+export const holderOf = (event: RecordedEvent): NodeId =>
+  event.node === labLane ? ((fieldOf(event, "node") ?? "") as NodeId) : event.node;
 
 /** Dots of the versions of `key` that the node reports; null when the report leaves that key out. */
-export function recoveredDots({ detail }: RecordedEvent, key: Key): readonly string[] | null {
-  const held = detail?.["held"];
-  const entries: readonly Json[] = Array.isArray(held) ? held : [];
-  const entry = entries.find((each) => Array.isArray(each) && each[0] === key);
-  if (entry !== undefined) return texts(entry).slice(1);
-  return detail?.["more"] === undefined ? [] : null;
+export function recoveredDots(event: RecordedEvent, key: Key): readonly string[] | null {
+  const { held = [], more } = heldIn(event);
+  return held.find((row) => row[0] === key)?.slice(1) ?? (more === undefined ? [] : null);
 }
 
 /** The versions of `key` whose values the node reports, each with its dot. The value of a tombstone is null. */
-export function reportedValues({ detail }: RecordedEvent, key: Key): [dot: string, value: string | null][] {
-  const reported = detail?.["heldValues"];
-  const rows: readonly Json[] = Array.isArray(reported) ? reported : [];
-  return rows
-    .filter((row) => Array.isArray(row) && row[0] === key)
-    .map(texts)
+export function reportedValues(event: RecordedEvent, key: Key): [dot: string, value: string | null][] {
+  return valuesIn(event)
+    .filter((row) => row[0] === key)
     .map(([, dot = "", value = null]) => [dot, value]);
 }

@@ -11,8 +11,8 @@
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { NodeId } from "../ids.ts";
 import type { RecordedEvent } from "./event.ts";
-import { texts } from "./detail.ts";
 import { programOrder } from "./history.ts";
+import { detailOf } from "./typed.ts";
 
 /** How a node's clock contradicts the truth. `sentence` is for people. */
 export type Mismatch =
@@ -34,8 +34,8 @@ export type Mismatch =
     };
 
 /** Whether the stamps of the node lack entries from this event on. */
-export const isCut = ({ type, name, detail }: RecordedEvent) =>
-  type === "local" && name === "pruned" && texts(detail?.["keys"]).length === 0;
+export const isCut = (event: RecordedEvent) =>
+  event.type === "local" && event.name === "pruned" && (detailOf(event, "pruned").keys ?? []).length === 0;
 
 /** The part of `clock` that the stamp of `event` must cover, after the `cuts` of its lane. */
 export function withoutPruned(
@@ -44,7 +44,7 @@ export function withoutPruned(
   cuts: readonly RecordedEvent[],
 ): VectorClock {
   const before = cuts.filter((cut) => programOrder(cut, event) <= 0);
-  const pruned = new Set(before.flatMap(({ detail }) => texts(detail?.["nodes"])));
+  const pruned = new Set(before.flatMap((each) => detailOf(each, "pruned").nodes ?? []));
   return Object.fromEntries(Object.entries(clock).filter(([node]) => !pruned.has(node)));
 }
 

@@ -75,7 +75,7 @@ export const nodeEvents = {
     previous: nullable(memberStatus),
     incarnation: number,
     address: text,
-    /** This, like other facts, may only be repeated after "present" (./present.ts). */
+    /** Any event that only repeats a fact after "present" has this (./present.ts). */
     restated: mark,
   },
   /** op put, get, delete: a client's request reached its first node. `key` and `request` are set. */

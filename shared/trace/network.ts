@@ -5,8 +5,8 @@
  * that ended with the last of its nodes, is over for all of them at the same time.
  */
 import type { NodeId } from "../ids.ts";
-import { isRecord, number, text, texts } from "./detail.ts";
-import type { Detail, Json, RecordedEvent } from "./event.ts";
+import type { RecordedEvent } from "./event.ts";
+import { type DetailOf, typed } from "./typed.ts";
 
 export interface NetworkState {
   partition: ModelPartition | null;
@@ -19,14 +19,15 @@ const names: ReadonlySet<string> = new Set(["link", "partition", "heal", "node-r
 /** Whether `foldNetwork` uses this event of the lab. */
 export const isOfNetwork = ({ name }: RecordedEvent) => names.has(name);
 
-export function foldNetwork(network: NetworkState, { name, detail = {} }: RecordedEvent): void {
+export function foldNetwork(network: NetworkState, event: RecordedEvent): void {
+  const { name, detail } = typed(event);
   if (name === "link") foldLink(network, detail);
   else if (name === "partition") network.partition = partitionOf(detail);
   else if (name === "heal") heal(network);
-  else if (name === "node-removed") forgetNode(network, text(detail["node"]) ?? "");
+  else if (name === "node-removed") forgetNode(network, detail.node ?? "");
 }
 
-export const linkOf = (detail: Detail = {}) => `${text(detail["from"]) ?? ""}>${text(detail["to"]) ?? ""}`;
+export const linkOf = ({ from = "", to = "" }: DetailOf<"link">) => `${from}>${to}`;
 
 /**
  * The nodes that a partition into two separate sides has cut off from the rest. Of equal sides, it is that of `near`.
@@ -40,20 +41,19 @@ export function smallerSide(groups: readonly (readonly string[])[], near = ""): 
   return one.length === 0 || one.some((node) => other.includes(node)) ? null : one;
 }
 
-function partitionOf(detail: Detail): ModelPartition {
-  const sides: readonly Json[] = Array.isArray(detail["groups"]) ? detail["groups"] : [];
-  return {
-    id: number(detail["id"]) ?? 0,
-    kind: text(detail["kind"]) ?? "custom",
-    groups: sides.map((side) => texts(side) as NodeId[]),
-    cut: texts(detail["cut"]),
-  };
+function partitionOf({
+  id = 0,
+  kind = "custom",
+  groups = [],
+  cut = [],
+}: DetailOf<"partition">): ModelPartition {
+  return { id, kind, groups: groups as ModelPartition["groups"], cut };
 }
 
 /** A setting that is off, zero or null has no effect. A link without any other settings leaves the table. */
-function foldLink(network: NetworkState, detail: Detail): void {
+function foldLink(network: NetworkState, detail: DetailOf<"link">): void {
   const link = linkOf(detail);
-  const settings = isRecord(detail["settings"]) ? detail["settings"] : {};
+  const { settings = {} } = detail;
   if (Object.values(settings).some((value) => value !== false && value !== 0 && value !== null))
     network.links.set(link, settings);
   else network.links.delete(link);

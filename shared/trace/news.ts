@@ -7,13 +7,13 @@
  * yet.
  */
 import type { NodeId, TimeMs } from "../ids.ts";
-import { number, text } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
 import type { Belief } from "./fold.ts";
 import type { History } from "./history.ts";
 import type { MemberStatus } from "./names.ts";
 import { isRestated } from "./present.ts";
 import { eventsOfMember } from "./subjects.ts";
+import { detailOf } from "./typed.ts";
 
 export interface News {
   readonly about: NodeId;
@@ -26,11 +26,9 @@ const severity: Readonly<Record<MemberStatus, number>> = { alive: 0, suspect: 1,
 
 type Claim = Omit<Belief, "since">;
 
-function claimOf({ detail }: RecordedEvent): Claim {
-  return {
-    status: (text(detail?.["status"]) ?? "alive") as MemberStatus,
-    incarnation: number(detail?.["incarnation"]) ?? 0,
-  };
+function claimOf(event: RecordedEvent): Claim {
+  const { status = "alive", incarnation = 0 } = detailOf(event, "member");
+  return { status, incarnation };
 }
 
 const compare = (a: Claim, b: Claim) =>

@@ -5,22 +5,23 @@
 import type { TimeMs } from "../ids.ts";
 import { memoise } from "../memoise.ts";
 import { bands } from "./bands.ts";
-import { text } from "./detail.ts";
 import { listOf } from "./event-list.ts";
 import type { RecordedEvent } from "./event.ts";
 import { type History, timeOrder } from "./history.ts";
-import { isLocal } from "./typed.ts";
+import { detailOf, fieldOf, isLocal } from "./typed.ts";
 
 export const isHeartbeat = ({ op, message }: RecordedEvent): boolean =>
   op === "membership" && message !== undefined;
 
 /** Whether a cut or a pause kept the bytes of this send waiting. */
-export const isHeld = ({ type, detail }: RecordedEvent): boolean =>
-  type === "send" && detail?.["held"] === true && detail["bytes"] !== undefined;
+export const isHeld = (event: RecordedEvent): boolean => {
+  const { held, bytes } = detailOf(event, "send");
+  return event.type === "send" && held === true && bytes !== undefined;
+};
 
 /** A line of a server's log that the system file has not chosen. It is listed, but not drawn. */
-export const isPlainLine = ({ name, detail }: Partial<Pick<RecordedEvent, "name" | "detail">>): boolean =>
-  name === "log" && detail?.["process"] !== undefined && detail["note"] === undefined;
+export const isPlainLine = (event: Partial<Pick<RecordedEvent, "name" | "detail">>): boolean =>
+  event.name === "log" && fieldOf(event, "process") !== undefined && fieldOf(event, "note") === undefined;
 
 /** Log lines and samples of a role reach the lab late, so they are never causes. */
 export const isObservation = (event: RecordedEvent): boolean => isLocal(event, "log", "role");
@@ -39,14 +40,15 @@ export function lastingList(
   };
 }
 
-const blindReasons: ReadonlyMap<string | null, string> = new Map([
+const blindReasons: ReadonlyMap<string | undefined, string> = new Map([
   ["bypass", "nodes talk past the lab"],
   ["unknown-sender", "the sender of some bytes is unknown"],
   ["messages", "the recording lacks some messages"],
   ["excerpt", "this page has only a part of the run"],
 ]);
 
-const reasonOf = ({ detail }: RecordedEvent) => blindReasons.get(text(detail?.["kind"] ?? detail?.["what"]));
+const reasonOf = (event: RecordedEvent) =>
+  blindReasons.get(detailOf(event, "misbehaved").kind ?? detailOf(event, "limited").what);
 
 /** Whether the event says that the lab has missed traffic between nodes. */
 export const isBlindSpot = (event: RecordedEvent): boolean =>
@@ -74,11 +76,10 @@ const stopsUnknown = (history: History, from: TimeMs, to: TimeMs): boolean =>
 export function blindnessOf(history: History, from = -Infinity, to = Infinity): string | null {
   const all = blindSpotsIn(history);
   const found = all.find((event, index) => {
-    if (event.detail?.["kind"] === "bypass") return true;
+    if (detailOf(event, "misbehaved").kind === "bypass") return true;
     if (event.name === "misbehaved") return event.at <= to + lookUpMs && !stopsUnknown(history, from, to);
-    const end = all
-      .slice(index)
-      .find(({ detail }) => detail?.["isOver"] === true && detail["what"] === event.detail?.["what"]);
+    const { what } = detailOf(event, "limited");
+    const end = all.slice(index).find((each) => fieldOf(each, "isOver") && fieldOf(each, "what") === what);
     return event !== end && event.at <= to && (end?.at ?? Infinity) >= from;
   });
   return found === undefined ? null : reasonOf(found)!;
@@ -86,7 +87,7 @@ export function blindnessOf(history: History, from = -Infinity, to = Infinity): 
 
 /** Whether a page has left out operations before this moment. A recording has them all. */
 export const lacksOperations = (history: History, until: TimeMs): boolean =>
-  blindSpotsIn(history).some(({ at, detail }) => at <= until && detail?.["what"] === "excerpt");
+  blindSpotsIn(history).some((each) => each.at <= until && detailOf(each, "limited").what === "excerpt");
 
 /** How to read a cone of real servers. It is said wherever one is shown. */
 export function coneCaveat(history: History): string {

@@ -6,9 +6,10 @@
  * are marked as restated, because nothing has changed at their moment.
  */
 import type { TraceEvent } from "./event.ts";
+import { fieldOf } from "./typed.ts";
 
 export const isPresent = ({ type, name }: Pick<TraceEvent, "type" | "name">): boolean =>
   name === "present" && type === "local";
 
-export const isRestated = ({ detail, message }: Pick<TraceEvent, "detail" | "message">): boolean =>
-  message === undefined && detail?.["restated"] === true;
+export const isRestated = (event: Pick<TraceEvent, "detail" | "message">): boolean =>
+  event.message === undefined && fieldOf(event, "restated") === true;

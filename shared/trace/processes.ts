@@ -3,8 +3,8 @@
  * this module, so that a node is never down on the timeline while it runs on the map.
  */
 import type { NodeId } from "../ids.ts";
-import { text } from "./detail.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
+import { detailOf, fieldOf } from "./typed.ts";
 
 export interface ProcessTurn {
   readonly node: NodeId;
@@ -28,32 +28,33 @@ export function turnOf(
   event: RecordedEvent,
   before: (node: NodeId) => ModelNodeStatus | undefined,
 ): ProcessTurn | null {
-  const { name, detail } = event;
+  const { name } = event;
   if (event.node !== labLane) {
     if (event.type !== "local" || (name !== "start" && name !== "stop")) return null;
-    const ended = text(detail?.["failure"]) === null ? "stopped" : "leave failed";
+    const ended = detailOf(event, "stop").failure === undefined ? "stopped" : "leave failed";
     return { node: event.node, status: name === "start" ? "running" : ended };
   }
-  const node = text(detail?.["node"]) as NodeId | null;
-  if (node === null) return null;
+  const node = fieldOf(event, "node") as NodeId | undefined;
+  if (node === undefined) return null;
   if (name === "exited") return { node, status: exitOf(event, before(node)) };
   if (name === "disconnected") return { node, status: silenceOf(event, before(node)) };
   return Object.hasOwn(ofLab, name) ? { node, status: ofLab[name]! } : null;
 }
 
 /** A node that has reported its end is known to be down. Of any other, the lab knows only that it hears nothing. */
-function silenceOf({ detail }: RecordedEvent, before: ModelNodeStatus | undefined): ModelNodeStatus {
+function silenceOf(event: RecordedEvent, before: ModelNodeStatus | undefined): ModelNodeStatus {
   if (before !== undefined && isDown(before)) return before;
-  return detail?.["ended"] === true ? "stopped" : "unreachable";
+  return detailOf(event, "disconnected").ended === true ? "stopped" : "unreachable";
 }
 
 /** A removed node stays removed, and a failed leave stays failed, however the process ended. */
-function exitOf({ detail }: RecordedEvent, before: ModelNodeStatus | undefined): ModelNodeStatus {
+function exitOf(event: RecordedEvent, before: ModelNodeStatus | undefined): ModelNodeStatus {
+  const { signal, code, expected } = detailOf(event, "exited");
   if (before === "removed" || before === "leave failed") return before;
-  if (detail?.["signal"] === "SIGKILL" || before === "killed") return "killed";
+  if (signal === "SIGKILL" || before === "killed") return "killed";
   // A simulated node that ends itself with a failure, as an algorithm's does in a crash, counts as expected.
-  if (detail?.["code"] === 1) return "failed";
-  return detail?.["expected"] === true || detail?.["code"] === 0 ? "stopped" : "failed";
+  if (code === 1) return "failed";
+  return expected === true || code === 0 ? "stopped" : "failed";
 }
 
 const down = ["killed", "stopped", "leave failed", "failed", "removed"] as const;

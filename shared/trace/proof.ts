@@ -3,11 +3,12 @@
  * with it, as the lab's event "workload-failed", and opens there. shared/kinds/program/explain makes it.
  */
 import { memoise } from "../memoise.ts";
-import { isRecord, number, text, texts } from "./detail.ts";
 import { listOf } from "./event-list.ts";
 import { type Json, labLane, type RecordedEvent } from "./event.ts";
 import type { History } from "./history.ts";
-import { proofRoles } from "./names.ts";
+import { labEvents, type proofRoles } from "./names.ts";
+import { object } from "./schema.ts";
+import { withoutAbsent } from "../fields.ts";
 
 export type ProofRole = (typeof proofRoles)[number];
 
@@ -39,25 +40,20 @@ export type Proof = {
 export const isProof = ({ node, name }: RecordedEvent): boolean =>
   node === labLane && name === "workload-failed";
 
-function stepsOf(step: Json): ProofStep[] {
-  if (!isRecord(step)) return [];
-  const [event, holds, note] = [number(step["event"]), text(step["holds"]), text(step["note"])];
-  const role = proofRoles.find((each) => each === step["role"]) ?? "context";
-  const optional = { ...(holds !== null && { holds }), ...(note !== null && { note }) };
-  return event === null ? [] : [{ event, role, label: text(step["label"]) ?? "", ...optional }];
-}
+const proofSchema = object(labEvents["workload-failed"]);
 
 /** Reads a proof from the detail of its event, which may come from any file. Null when it is not one. */
 export function proofOf(detail: Json | undefined): Proof | null {
-  if (!isRecord(detail)) return null;
-  const { headline, text: all, value, steps, nodes } = detail;
-  if (typeof headline !== "string") return null;
+  const { headline, text, value = null, steps = [], nodes = [] } = proofSchema.read(detail ?? null) ?? {};
+  if (headline === undefined) return null;
   return {
     headline,
-    text: text(all) ?? `${headline}.`,
-    value: text(value),
-    steps: Array.isArray(steps) ? steps.flatMap(stepsOf) : [],
-    nodes: texts(nodes),
+    text: text ?? `${headline}.`,
+    value,
+    steps: steps.flatMap(({ event, role = "context", label = "", holds, note }) =>
+      event === undefined ? [] : { event, role, label, ...withoutAbsent({ holds, note }) },
+    ),
+    nodes,
   };
 }
 

@@ -11,7 +11,7 @@ import { labLane, type RecordedEvent } from "./event.ts";
 import { History } from "./history.ts";
 import { failureOf, guessesOf, hostOf, traceOf } from "./imported.ts";
 import { laneName } from "./sketched.ts";
-import { isLocal } from "./typed.ts";
+import { detailOf, fieldOf, isLocal } from "./typed.ts";
 
 /** The session that is searched. Without `order`, causal relations cannot be asked for. */
 export interface QueryScope {
@@ -62,9 +62,7 @@ const namesOf = (node: string | undefined, scope: QueryScope | undefined) => [
 ];
 
 const hasFailed = (event: RecordedEvent): boolean =>
-  failureOf(event) !== null ||
-  isLocal(event, "error") ||
-  (event.name === "reply" && event.detail?.["ok"] === false);
+  failureOf(event) !== null || isLocal(event, "error") || detailOf(event, "reply").ok === false;
 
 const time =
   (isWanted: (since: number, limit: number) => boolean): Field["read"] =>
@@ -114,12 +112,12 @@ const fields = {
   key: {
     example: "user:*",
     about: "about this key",
-    read: pattern(({ key, detail }) => [key, ...texts(detail?.["keys"])]),
+    read: pattern((each) => [each.key, ...texts(fieldOf(each, "keys"))]),
   },
   value: {
     example: '"John Doe"',
     about: "a client wrote or read this value",
-    read: pattern(({ detail }) => [text(detail?.["value"]), ...texts(detail?.["values"])]),
+    read: pattern((each) => [text(fieldOf(each, "value")), ...(fieldOf(each, "values") ?? [])]),
   },
   request: {
     example: "ID",

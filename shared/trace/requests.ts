@@ -1,21 +1,23 @@
 /** A client's request: the events that begin and end it, and those that belong to it. */
 import type { RequestId } from "../ids.ts";
-import { text, texts } from "./detail.ts";
+import { text } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
 import { type History, timeOrder } from "./history.ts";
 import { eventsOfRequest } from "./subjects.ts";
+import { detailOf, fieldOf } from "./typed.ts";
 
 export const isRequest = ({ name, type }: RecordedEvent): boolean =>
   type === "local" && (name === "request" || name === "raft-request");
 
 /** The request of an event. An event of Raft may serve several: then it is the first. */
-export function requestOf({ request, op, detail }: RecordedEvent): RequestId | undefined {
+export function requestOf(event: RecordedEvent): RequestId | undefined {
+  const { request, op } = event;
   if (request !== undefined || op !== "consensus") return request;
-  return (text(detail?.["request"]) ?? texts(detail?.["requests"])[0]) as RequestId | undefined;
+  return (text(fieldOf(event, "request")) ?? fieldOf(event, "requests")?.[0]) as RequestId | undefined;
 }
 
-export const beginsStrong = ({ name, detail }: RecordedEvent): boolean =>
-  name === "raft-request" || (name === "request" && detail?.["consistency"] === "strong");
+export const beginsStrong = (event: RecordedEvent): boolean =>
+  event.name === "raft-request" || detailOf(event, "request").consistency === "strong";
 
 export const isReply = ({ name }: RecordedEvent): boolean => name === "reply" || name === "raft-reply";
 

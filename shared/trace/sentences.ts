@@ -1,6 +1,6 @@
 /** Describes each event in one sentence, for reading and for screen readers. */
 import { siblingsNote } from "./describe-version.ts";
-import { number, text, texts } from "./detail.ts";
+import { text } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
 import { listed } from "../text/listed.ts";
 import type { History } from "./history.ts";
@@ -15,6 +15,7 @@ import { isSketched, sketchSentence } from "./sketched.ts";
 import { versionOf } from "./versions.ts";
 import { reasonOf } from "./words.ts";
 import { writtenSentence } from "./written.ts";
+import { detailOf, fieldOf, typed } from "./typed.ts";
 
 export { stepText } from "./lab-sentences.ts";
 
@@ -66,30 +67,31 @@ function latencyOf(receive: RecordedEvent, history: History): string {
 }
 
 function localSentence(event: RecordedEvent): string {
-  const { node, key, op, detail } = event;
-  switch (event.name) {
+  const { node, key, op } = event;
+  const { name, detail } = typed(event);
+  switch (name) {
     case "start":
-      return `${node} started${clockNote(text(detail?.["clock"]))}.`;
+      return `${node} started${clockNote(detail.clock)}.`;
     case "recovered":
-      return `${node} read what it knew from its disk in ${duration(number(detail?.["ms"]) ?? 0)}. ${texts(detail?.["lines"]).join(" ")}`.trim();
+      return `${node} read what it knew from its disk in ${duration(detail.ms ?? 0)}. ${(detail.lines ?? []).join(" ")}`.trim();
     case "present":
       return `${node} told the lab its present state, because earlier events are not recorded.`;
     case "stop":
-      return `${text(detail?.["failure"]) ?? `${node} stopped in good order.`} ${text(detail?.["voteWarning"]) ?? ""}`.trim();
+      return `${detail.failure ?? `${node} stopped in good order.`} ${detail.voteWarning ?? ""}`.trim();
     case "request":
       return `A client asked ${node} to ${op} ${key ?? "a key"}${valueOf(event)}${coordinated(event)}.`;
     case "reply": {
       const values = valuesFound(event);
       if (values !== null) return `${node} answered the client: ${describeFound(key ?? "the key", values)}.`;
-      if (detail?.["ok"] === true)
+      if (detail.ok === true)
         return `${node} answered the client: ${op} ${key ?? ""} done${siblingsNote(event)}.`;
-      const error = text(detail?.["error"]);
-      return `${node} answered the client: ${op} ${key ?? ""} failed${error === null ? "" : ` (${error.replaceAll("_", " ")})`}.`;
+      const { error } = detail;
+      return `${node} answered the client: ${op} ${key ?? ""} failed${error === undefined ? "" : ` (${error.replaceAll("_", " ")})`}.`;
     }
     case "stored":
       return `${node} stored ${versionText(event) ?? "a version"} for ${key ?? "a key"}.`;
     case "stranger":
-      return `${node} refused a connection from ${text(detail?.["from"]) ?? "a stranger"}: ${text(detail?.["reason"]) ?? "no reason given"}.`;
+      return `${node} refused a connection from ${detail.from ?? "a stranger"}: ${detail.reason ?? "no reason given"}.`;
     default:
       return `${node}: ${event.name}${key === undefined ? "" : ` ${key}`}.`;
   }
@@ -99,7 +101,7 @@ function localSentence(event: RecordedEvent): string {
 function versionText(event: RecordedEvent): string | null {
   const version = versionOf(event);
   if (version === null) return null;
-  const value = text(event.detail?.["value"]);
+  const value = text(fieldOf(event, "value"));
   return `${value === null ? "no value" : `“${value}”`} (version ${version})`;
 }
 
@@ -108,24 +110,23 @@ function payloadSentence(message: RecordedEvent): string {
   return version === null ? "" : `It carries ${version}.`;
 }
 
-function clockNote(clock: string | null): string {
+function clockNote(clock: string | undefined): string {
   if (clock === "restored") return " with the clock it had stored";
   if (clock === "lost") return " without its clock: it will use stamps again that it has used before";
   return "";
 }
 
 function coordinated(event: RecordedEvent): string {
-  if (event.detail?.["consistency"] === "strong") return ", with strong consistency";
-  const coordinator = text(event.detail?.["coordinator"]);
-  if (coordinator === null) return "";
+  const { consistency, coordinator } = detailOf(event, "request");
+  if (consistency === "strong") return ", with strong consistency";
+  if (coordinator === undefined) return "";
   return coordinator === event.node ? ", which it coordinates itself" : `; ${coordinator} coordinates it`;
 }
 
 /** The values that a client read. Null for any other event, and when the trace does not contain them. */
-export function valuesFound({ name, op, detail }: RecordedEvent): readonly string[] | null {
-  const values = detail?.["values"];
-  const hasValues = name === "reply" && op === "get" && detail?.["ok"] === true && Array.isArray(values);
-  return hasValues ? values.map(String) : null;
+export function valuesFound(event: RecordedEvent): readonly string[] | null {
+  const { ok, values = null } = detailOf(event, "reply");
+  return event.op === "get" && ok === true ? values : null;
 }
 
 function describeFound(key: string, values: readonly string[]): string {
@@ -134,7 +135,7 @@ function describeFound(key: string, values: readonly string[]): string {
   return values.length === 1 ? `${key} is ${quoted}` : `${key} has ${values.length} values, ${quoted}`;
 }
 
-function valueOf({ op, detail }: RecordedEvent): string {
-  const value = text(detail?.["value"]);
-  return op === "put" && value !== null ? ` = “${value}”` : "";
+function valueOf(event: RecordedEvent): string {
+  const value = text(detailOf(event, "request").value);
+  return event.op === "put" && value !== null ? ` = “${value}”` : "";
 }

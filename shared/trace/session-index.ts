@@ -9,6 +9,7 @@ import { texts } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
 import { isEmptying, listsAllKeys } from "./holdings.ts";
 import { Keyframes } from "./keyframes.ts";
+import { fieldOf } from "./typed.ts";
 
 /** Older events of a key tell nothing about its versions that newer ones do not tell. */
 const ofKeyMax = 5_000;
@@ -37,12 +38,12 @@ export class SessionIndex {
       if (isEmptying(event) || listsAllKeys(event)) this.#holdings.push(event.id);
       if (event.name === "HANDOVER") this.#carry(event);
       if (event.type !== "local") continue;
-      const { key, detail } = event;
+      const [{ key }, keys] = [event, fieldOf(event, "keys")];
       if (key !== undefined) this.#add(key, event.id);
-      if (detail?.["keys"] === undefined) continue;
+      if (keys === undefined) continue;
       // The keys that arrived are those that the sender held when it sent the message.
       const message = event.name === "handover" ? (this.#arrived.get(event.node) ?? []) : [];
-      for (const each of new Set(texts(detail["keys"])))
+      for (const each of new Set(texts(keys)))
         if (each !== key) for (const id of [...message, event.id]) this.#add(each, id);
     }
   }

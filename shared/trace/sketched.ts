@@ -3,10 +3,10 @@
  * and its times mean nothing, so no sentence tells a duration.
  */
 import type { NodeId } from "../ids.ts";
-import { text, texts } from "./detail.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
 import type { History } from "./history.ts";
 import { hostOf } from "./imported.ts";
+import { detailOf, fieldOf } from "./typed.ts";
 
 /** The first event of such a session names its lanes. */
 export const opensSketch = (event?: RecordedEvent): boolean =>
@@ -16,24 +16,24 @@ export const isSketched = ({ lab }: History): boolean => opensSketch(lab[0]);
 
 /** The nodes in the order of the sketch. Empty for any other session. */
 export const sketchedLanes = (history: History): readonly NodeId[] =>
-  isSketched(history) ? (texts(history.lab[0]!.detail?.["nodes"]) as NodeId[]) : [];
+  isSketched(history) ? ((detailOf(history.lab[0], "sketch").nodes ?? []) as readonly NodeId[]) : [];
 
 /** The name that a sketch or an imported file has for a lane, or else the id of its node. */
 export function laneName(history: History, node: string): string {
   if (isSketched(history))
-    return texts(history.lab[0]!.detail?.["names"])[sketchedLanes(history).indexOf(node as NodeId)] ?? node;
+    return detailOf(history.lab[0], "sketch").names?.[sketchedLanes(history).indexOf(node as NodeId)] ?? node;
   const [first] = history.lane(node as NodeId);
   return (first && hostOf(first)) || node;
 }
 
 /** The name that was written for an event or its message, which may be empty. Null in any other session. */
-export const writtenName = (history: History, { detail }: RecordedEvent): string | null =>
-  isSketched(history) ? text(detail?.["text"]) : null;
+export const writtenName = (history: History, event: RecordedEvent): string | null =>
+  isSketched(history) ? (fieldOf(event, "text") ?? null) : null;
 
 export function sketchSentence(event: RecordedEvent, history: History): string {
-  const { type, name, message, detail } = event;
+  const { type, name, message } = event;
   const [own, other] = [
-    laneName(history, text(detail?.["node"]) ?? event.node),
+    laneName(history, fieldOf(event, "node") ?? event.node),
     laneName(history, event.peer ?? ""),
   ];
   const written = writtenName(history, event);

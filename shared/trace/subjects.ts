@@ -17,6 +17,7 @@ import { texts } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
 import { Following, type History, insertSorted, joined, timeOrder } from "./history.ts";
 import { isEmptying, listsAllKeys } from "./holdings.ts";
+import { detailOf, fieldOf } from "./typed.ts";
 
 const none: readonly RecordedEvent[] = Object.freeze([]);
 
@@ -79,15 +80,16 @@ class Subjects {
     if (event.key !== undefined) add(keys, event.key, event);
     if (event.request !== undefined) add(requests, event.request, event);
     else if (event.op === "consensus")
-      for (const request of texts(event.detail?.["requests"] ?? [event.detail?.["request"] ?? null]))
+      for (const request of fieldOf(event, "requests") ?? texts([fieldOf(event, "request") ?? null]))
         add(requests, request, event);
-    const exchange = event.detail?.["exchange"];
-    if (typeof exchange === "string") add(exchanges, exchange, event);
-    const about = event.name === "member" ? event.detail?.["about"] : undefined;
-    if (typeof about === "string") add(members, about, event);
+    const exchange = fieldOf(event, "exchange");
+    if (exchange !== undefined) add(exchanges, exchange, event);
+    const { about } = detailOf(event, "member");
+    if (about !== undefined) add(members, about, event);
     if (isEmptying(event) || listsAllKeys(event)) add(holdings, "", event);
-    if (event.detail?.["keys"] === undefined) return;
-    for (const key of new Set(texts(event.detail["keys"]))) {
+    const named = fieldOf(event, "keys");
+    if (named === undefined) return;
+    for (const key of new Set(texts(named))) {
       if (key !== event.key) add(keys, key, event);
     }
   }

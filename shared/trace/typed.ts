@@ -21,6 +21,7 @@ type Details = {
 };
 
 export type EventName = Exclude<keyof Details, "send" | "lost">;
+export type FieldName = KeyOf<EveryFields>;
 export type DetailOf<Name extends keyof Details> = Details[Name];
 
 /** The name is null for an event that no table declares. */
@@ -72,7 +73,7 @@ export function detailOf<Name extends keyof Details>(
 }
 
 /** One field that many events have, such as the `node` of the lab's acts, whatever the name of the event. */
-export function fieldOf<Name extends KeyOf<EveryFields>>(
+export function fieldOf<Name extends FieldName>(
   event: Pick<TraceEvent, "detail"> | null | undefined,
   name: Name,
 ): ReadBy<At<EveryFields, Name>> | undefined {

@@ -8,6 +8,7 @@ import type { RecordedEvent } from "./event.ts";
 import { type History, naturalOrder } from "./history.ts";
 import { holderOf, isEmptying, listsAllKeys, recoveredDots } from "./holdings.ts";
 import { eventsOfKey, eventsOfRequest, holdingsOf, inTime } from "./subjects.ts";
+import { fieldOf } from "./typed.ts";
 
 /** One write of the key: a version came into being. */
 export interface Write {
@@ -98,7 +99,7 @@ export const contentOf = (
 ): Content | undefined => reported?.get(dot) ?? writes.get(dot);
 
 /** The version that an event stores, or that a message carries. */
-export const versionOf = ({ detail }: RecordedEvent): string | null => text(detail?.["version"]);
+export const versionOf = (event: RecordedEvent): string | null => text(fieldOf(event, "version"));
 
 /** Orders names like "3:node-1": by the counter, and then by the text. Negative when `a` is older. */
 export const versionOrder = (a: string, b: string): number =>
@@ -146,6 +147,6 @@ export function writeOf(event: RecordedEvent, dot: string, request: RecordedEven
   const op = event.op === "delete" ? "delete" : "put";
   // A repair has the request id of a read, which did not write this version.
   const own = request?.op === "put" || request?.op === "delete" ? request : undefined;
-  const value = op === "delete" ? null : text(own?.detail?.["value"] ?? event.detail?.["value"]);
+  const value = op === "delete" ? null : text(fieldOf(own, "value") ?? fieldOf(event, "value"));
   return { dot, op, value, node, at, stored: id, request: own?.id ?? null };
 }

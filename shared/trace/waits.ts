@@ -12,6 +12,7 @@ import { Following, type History, lowerBound } from "./history.ts";
 import { isWritten } from "./imported.ts";
 import { hasTimes } from "./times.ts";
 import { durationOfTrace, tracesOf } from "./traces.ts";
+import { detailOf, fieldOf } from "./typed.ts";
 
 export interface Wait {
   readonly from: TimeMs;
@@ -145,11 +146,13 @@ function betweenWork(history: History): Scale {
 /** Events that a viewer can see. For membership, each piece of news counts once, when the first node has it. */
 function happenings(history: History): readonly RecordedEvent[] {
   const seen = new Set<string>();
-  return history.all.filter(({ node, name, op, type, detail }) => {
+  return history.all.filter((each) => {
+    const { node, name, op, type } = each;
     if (node === labLane) return name !== "effect";
     if (op !== "membership") return true;
     if (type !== "local") return false;
-    const news = JSON.stringify([name, detail?.["about"], detail?.["status"], detail?.["incarnation"]]);
+    const { about, status } = detailOf(each, "member");
+    const news = JSON.stringify([name, about, status, fieldOf(each, "incarnation")]);
     return seen.size < seen.add(news).size;
   });
 }

@@ -1,6 +1,7 @@
 /** Values and messages in a few words, for any kind of node. */
-import { isRecord, text } from "./detail.ts";
+import { isRecord } from "./detail.ts";
 import type { Json, RecordedEvent } from "./event.ts";
+import { detailOf, fieldOf } from "./typed.ts";
 
 /** A value without the quotes of JSON: {ballot: 3, value: milk}. */
 export function valueText(value: Json | undefined): string {
@@ -23,8 +24,8 @@ export function messageText({ name, type, detail = {} }: RecordedEvent, most: nu
 }
 
 /** The lines of a "log". */
-export const linesOf = ({ detail }: RecordedEvent): string[] =>
-  (text(detail?.["text"]) ?? "").split("\n").filter((line) => line.trim() !== "");
+export const linesOf = (event: RecordedEvent): string[] =>
+  (fieldOf(event, "text") ?? "").split("\n").filter((line) => line.trim() !== "");
 
 const lettersMax = 160;
 
@@ -32,7 +33,7 @@ export const cut = (phrase: string): string =>
   phrase.length > lettersMax ? `${phrase.slice(0, lettersMax).toWellFormed()}…` : phrase;
 
 export function reasonOf(event: RecordedEvent): string {
-  const reason = text(event.detail?.["reason"]);
+  const { reason } = detailOf(event, "lost");
   if (reason === "blocked") return "the link was cut";
   if (reason === "loss") return "the link drops a share of its messages";
   if (reason === "rule") return "a message rule dropped it";

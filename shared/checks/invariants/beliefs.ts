@@ -6,10 +6,10 @@
  * Source: Das, Gupta, Motivala 2002, "SWIM", §4.2.
  */
 import { plural } from "../../text/phrases.ts";
-import { number, text } from "../../trace/detail.ts";
 import type { TraceEvent } from "../../trace/event.ts";
 import type { Verdict } from "../types.ts";
 import { verdictsOf } from "../describe.ts";
+import { detailOf } from "../../trace/typed.ts";
 
 const checker = "beliefs";
 
@@ -27,16 +27,14 @@ export function checkBeliefs(events: readonly TraceEvent[]): Verdict {
   let changes = 0;
   for (const event of events) {
     if (event.name !== "member" || event.op !== "membership") continue;
-    const about = text(event.detail?.["about"]);
-    const status = text(event.detail?.["status"]);
-    const incarnation = number(event.detail?.["incarnation"]);
-    if (about === null || status === null || incarnation === null) continue;
+    const { about, status, incarnation, previous } = detailOf(event, "member");
+    if (about === undefined || status === undefined || incarnation === undefined) continue;
     changes += 1;
     const place = `${event.node} ${event.life} ${about}`;
     const before = beliefs.get(place);
     beliefs.set(place, { status, incarnation, event });
     // A member that left is forgotten after a while. Later news about it then counts as the first.
-    const isFirst = before === undefined || event.detail?.["previous"] === null;
+    const isFirst = before === undefined || previous === null;
     if (isFirst || isAbove({ status, incarnation }, before)) continue;
     return verdictsOf(checker, changes).invalid(
       `${event.node} took back what it believed of ${about}.`,

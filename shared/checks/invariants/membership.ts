@@ -15,10 +15,11 @@
  *   excuse its own verdicts: a node that wakes up and calls everybody dead has a bug.
  */
 import { plural } from "../../text/phrases.ts";
-import { isRecord, number, text, texts } from "../../trace/detail.ts";
+import { isRecord, number } from "../../trace/detail.ts";
 import { type Detail, labLane, type TraceEvent } from "../../trace/event.ts";
 import type { EventRef, Verdict } from "../types.ts";
 import { verdictsOf } from "../describe.ts";
+import { detailOf, fieldOf, typed } from "../../trace/typed.ts";
 
 export interface MembershipBounds {
   /** How long after a fault its effects may still appear. */
@@ -75,9 +76,8 @@ class Faults {
   }
 
   #act(event: TraceEvent): void {
-    const { name, detail } = event;
-    const node = text(detail?.["node"]);
-    const [from, to] = [text(detail?.["from"]), text(detail?.["to"])];
+    const { name, detail } = typed(event);
+    const node = fieldOf(event, "node") ?? null;
     switch (name) {
       case "kill":
       case "pause":
@@ -89,26 +89,26 @@ class Faults {
         if (node !== null) this.#up(node, event);
         break;
       case "link":
-        if (from !== null && to !== null && isRecord(detail?.["settings"])) {
-          this.#link(from, to, detail["settings"], event);
+        if (detail.from !== undefined && detail.to !== undefined && detail.settings !== undefined) {
+          this.#link(detail.from, detail.to, detail.settings, event);
         }
         break;
       case "partition":
-        this.#set("partition", texts(detail?.["cut"]).flatMap(endsOf), event);
-        for (const pair of texts(detail?.["cut"])) this.#cut.add(pair);
+        this.#set("partition", (detail.cut ?? []).flatMap(endsOf), event);
+        for (const pair of detail.cut ?? []) this.#cut.add(pair);
         break;
       case "heal":
         this.#heal(event);
         break;
       case "rule":
-        if (membershipMessages.has(text(detail?.["message"]) ?? "PING")) {
-          const ends = [from, to].filter((end) => end !== null);
-          const name = text(detail?.["name"]) ?? String(event.seq);
-          this.#set(`rule ${name}`, ends.length > 0 ? ends : [...this.#started.keys()], event);
+        if (membershipMessages.has(detail.message ?? "PING")) {
+          const ends = [detail.from, detail.to].filter((end) => end !== undefined);
+          const rule = detail.name ?? String(event.seq);
+          this.#set(`rule ${rule}`, ends.length > 0 ? ends : [...this.#started.keys()], event);
         }
         break;
       case "end-rule":
-        this.#set(`rule ${text(detail?.["name"])}`, [], event);
+        this.#set(`rule ${detail.name}`, [], event);
         break;
       case "disk":
         if (node !== null) this.#disk(node, event);
@@ -145,9 +145,9 @@ class Faults {
 
   /** A node sends nothing before it is on disk, so a node with a slow or full disk answers late. */
   #disk(node: string, event: TraceEvent): void {
-    const { slow, full } = event.detail ?? {};
-    if (slow !== undefined) this.#set(`slow ${node}`, (number(slow) ?? 0) > 0 ? [node] : [], event);
-    if (full !== undefined) this.#set(`full ${node}`, full === true ? [node] : [], event);
+    const { slow, full } = detailOf(event, "disk");
+    if (slow !== undefined) this.#set(`slow ${node}`, slow > 0 ? [node] : [], event);
+    if (full !== undefined) this.#set(`full ${node}`, full ? [node] : [], event);
   }
 
   /** Sets the nodes that a fault affects from now on. An empty list ends the fault. */
@@ -213,8 +213,8 @@ function beliefsOf(events: readonly TraceEvent[]): Map<string, Belief[]> {
   const beliefs = new Map<string, Belief[]>();
   for (const event of events) {
     if (event.node === labLane || event.name !== "member" || event.type !== "local") continue;
-    const [about, status] = [text(event.detail?.["about"]), text(event.detail?.["status"])];
-    if (about === null || status === null || about === event.node) continue;
+    const { about, status } = detailOf(event, "member");
+    if (about === undefined || status === undefined || about === event.node) continue;
     const list = beliefs.get(event.node) ?? [];
     beliefs.set(event.node, list);
     list.push({ at: event.at, about, status, event });

@@ -1,11 +1,11 @@
 /** Names the fault that kept two concurrent events from knowing of each other. */
 import { carriesDataIn } from "../data-messages.ts";
-import { text } from "../detail.ts";
 import { labLane, type RecordedEvent } from "../event.ts";
 import { gapsBetween } from "../gaps.ts";
 import { type History, timeOrder } from "../history.ts";
 import { placeOf } from "./explanation.ts";
 import { faultOn } from "./hindrance.ts";
+import { detailOf } from "../typed.ts";
 
 /** A node passes news on at once, so only this many of its later events are searched for the message. */
 const searchedMax = 200;
@@ -42,7 +42,7 @@ export function faultBetween(
   const link = `from ${first.node} to ${second.node}`;
   if (fault?.kind === "link" && fault.isBlocked) return blame(`The link ${link} was blocked`);
   if (isLost) {
-    const fate = text(lost.detail?.["reason"]) === "rule" ? "dropped" : "lost";
+    const fate = detailOf(lost, "lost").reason === "rule" ? "dropped" : "lost";
     return { description: `The message ${link} was ${fate}`, event: lost.id };
   }
   const [arrival] = news?.message === undefined ? [] : history.receives(news.message);

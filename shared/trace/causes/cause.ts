@@ -1,7 +1,6 @@
 /** Names in one sentence what made a request fail: "node-4 was cut off." */
 import { listed } from "../../text/listed.ts";
 import { type Band, bands } from "../bands.ts";
-import { text } from "../detail.ts";
 import type { RecordedEvent } from "../event.ts";
 import { faultsOfNode } from "../faults.ts";
 import { hiddenEnd } from "../gaps.ts";
@@ -9,6 +8,7 @@ import { type History, naturalOrder } from "../history.ts";
 import { smallerSide } from "../network.ts";
 import type { Sentence } from "./explanation.ts";
 import { readerOf } from "../../kinds/readers.ts";
+import { detailOf, typed } from "../typed.ts";
 
 /** With more causes than this, the sentence would be a list. The chain below it has them all. */
 const namedMax = 3;
@@ -69,25 +69,21 @@ function networkClause(fault: Band, events: readonly RecordedEvent[], asked: str
 
 const ruleVerbs: Readonly<Record<string, string>> = { drop: "dropped", hold: "held back" };
 
-function actClause(
-  history: History,
-  { op, name, detail }: RecordedEvent,
-  reply: RecordedEvent,
-): string | null {
-  if (op !== "lab") return null;
-  if (name === "rule")
-    return `the scenario ${ruleVerbs[text(detail?.["do"]) ?? ""] ?? "delayed"} messages on purpose`;
+function actClause(history: History, event: RecordedEvent, reply: RecordedEvent): string | null {
+  if (event.op !== "lab") return null;
+  const { name, detail } = typed(event);
+  if (name === "rule") return `the scenario ${ruleVerbs[detail.do ?? ""] ?? "delayed"} messages on purpose`;
   if (name !== "disk") return null;
-  const node = text(detail?.["node"]) ?? "a node";
+  const node = detail.node ?? "a node";
   const label = faultsOfNode(history, node, reply).find(({ part }) => part === "disk")?.label ?? "";
   return `the disk of ${node} was ${/^(slow|full)/.test(label) ? label.split(", ")[0] : "faulty"}`;
 }
 
 function fateClause(history: History, event: RecordedEvent, reply: RecordedEvent): string | null {
-  const { type, node, name, peer = "another node", detail } = event;
+  const { type, node, name, peer = "another node" } = event;
   if (name === "member") {
-    const status = text(detail?.["status"]);
-    return `${node} believed that ${text(detail?.["about"])} ${status === "left" ? "had left" : `was ${status}`}`;
+    const { about = null, status = null } = detailOf(event, "member");
+    return `${node} believed that ${about} ${status === "left" ? "had left" : `was ${status}`}`;
   }
   if (type === "local" || hiddenEnd(history, event) !== null) return null;
   const refusal = readerOf(history).refusals.get(name);

@@ -1,12 +1,12 @@
 /** Why a message did not arrive in time: what became of it, and which fault was in its way. */
 import { duration } from "../../text/time.ts";
 import { type Band, bands } from "../bands.ts";
-import { text } from "../detail.ts";
 import type { RecordedEvent } from "../event.ts";
 import { faultsOfNode } from "../faults.ts";
 import { blindSpot } from "../gaps.ts";
 import type { History } from "../history.ts";
 import { type Inquiry, say, type Sentence } from "./explanation.ts";
+import { detailOf, typed } from "../typed.ts";
 
 /** The way from one node to another, during a span of time. */
 interface Way {
@@ -42,24 +42,22 @@ export function diskSentences(inquiry: Inquiry, node: string, event: RecordedEve
   const { history } = inquiry;
   if (!faultsOfNode(history, node, event).some(({ part }) => part === "disk")) return [];
   const broken = [...history.lasting, ...history.lab].findLast(
-    ({ name, at, detail }) =>
-      name === "disk" && at <= event.at && detail?.["node"] === node && !detail["heal"],
+    (each) => each.at <= event.at && detailOf(each, "disk").node === node && !detailOf(each, "disk").heal,
   );
   return broken === undefined ? [] : [inquiry.tell(broken)];
 }
 
 /** The latest rule of a scenario that was in force and names this message. */
 function ruleFor(history: History, send: RecordedEvent, acts: readonly string[]): RecordedEvent | undefined {
-  const fields = Object.entries({ message: send.name, from: send.node, to: send.peer, key: send.key });
-  const ended = new Set<string | null>();
+  const ended = new Set<string | undefined>();
   for (const event of history.lab.toReversed()) {
-    const { at, name, detail = {} } = event;
-    if (at > send.at) continue;
-    if (name === "heal" && detail["rules"] === true) break;
-    if (name === "end-rule") ended.add(text(detail["name"]));
-    if (name !== "rule" || ended.has(text(detail["name"])) || !acts.includes(text(detail["do"]) ?? ""))
-      continue;
-    if (fields.every(([field, value]) => (detail[field] ?? value) === value)) return event;
+    if (event.at > send.at) continue;
+    const { name, detail } = typed(event);
+    if (name === "heal" && detail.rules === true) break;
+    if (name === "end-rule") ended.add(detail.name);
+    if (name !== "rule" || ended.has(detail.name) || !acts.includes(detail.do ?? "")) continue;
+    const { message = send.name, from = send.node, to = send.peer, key = send.key } = detail;
+    if (message === send.name && from === send.node && to === send.peer && key === send.key) return event;
   }
   return undefined;
 }
@@ -71,7 +69,7 @@ export function hindranceOf(inquiry: Inquiry, send: RecordedEvent, needed: Recor
   const [arrival] = history.receives(send.message);
   if (arrival !== undefined && arrival.at <= needed.at) return [];
   const lost = arrival === undefined ? history.lost(send.message) : undefined;
-  const isDropped = lost?.detail?.["reason"] === "rule";
+  const isDropped = detailOf(lost, "lost").reason === "rule";
   const way = { sender: send.node, receiver: send.peer, from: send.at, to: (lost ?? needed).at };
   const fault = isDropped ? undefined : faultOn(history, way);
   const acts = isDropped ? ["drop"] : lost === undefined ? ["delay", "hold"] : [];
@@ -124,10 +122,8 @@ export function silenceOf(
 
 /** Why a node sent nothing to another one at this event, as far as its beliefs tell. */
 export function avoidanceOf(inquiry: Inquiry, event: RecordedEvent, avoided: string): Sentence[] {
-  const belief = inquiry
-    .before(event)
-    .find(({ name, detail }) => name === "member" && detail?.["about"] === avoided);
-  const status = text(belief?.detail?.["status"]) ?? "alive";
+  const belief = inquiry.before(event).find((each) => detailOf(each, "member").about === avoided);
+  const status = detailOf(belief, "member").status ?? "alive";
   if (belief === undefined || status === "alive") return [];
   if (blindSpot(inquiry.history, event.node, belief.at, event.at) !== null) return [];
   const way = { sender: event.node, receiver: avoided, from: belief.at, to: belief.at };

@@ -2,7 +2,6 @@
 import type { Key } from "../../ids.ts";
 import { memoise } from "../../memoise.ts";
 import { describeWrite, describeVersion } from "../describe-version.ts";
-import { text } from "../detail.ts";
 import type { RecordedEvent } from "../event.ts";
 import { timeOrder } from "../history.ts";
 import { isReply, isRequest } from "../requests.ts";
@@ -13,13 +12,14 @@ import { causeOf } from "./cause.ts";
 import type { Explanation, Inquiry } from "./explanation.ts";
 import { silenceOf } from "./hindrance.ts";
 import type { Question } from "./question.ts";
+import { detailOf, fieldOf } from "../typed.ts";
 
 export function valueQuestions(inquiry: Inquiry, asked: RecordedEvent): Question[] {
   if (asked.request === undefined || !(isRequest(asked) || isReply(asked))) return [];
   const events = eventsOfRequest(inquiry.history, asked.request);
   const [began, event] = [events.find(isRequest), events.find(isReply)];
   if (began?.key === undefined || event === undefined) return [];
-  if (event.detail?.["ok"] !== true)
+  if (fieldOf(event, "ok") !== true)
     return [{ kind: "failed request", event, explain: () => explainFailed(inquiry, events, event) }];
   if (event.op !== "get") return [];
   const answers = answersOf(inquiry, began.key);
@@ -49,7 +49,7 @@ function answersOf(inquiry: Inquiry, key: Key): Answers {
   const byValue = Map.groupBy(writes, ({ op, value }) => (op === "delete" ? undefined : value));
   const byRequest = Map.groupBy(writes, ({ request }) => history.event(request ?? 0)?.request);
   const answers = new Map<RecordedEvent, readonly Write[]>();
-  for (const reply of eventsOfKey(history, key).filter((each) => isReply(each) && each.detail?.["ok"])) {
+  for (const reply of eventsOfKey(history, key).filter((each) => isReply(each) && fieldOf(each, "ok"))) {
     const values = valuesFound(reply);
     const found = values === null ? byRequest.get(reply.request) : byValue.get(values[0]);
     const earlier = found?.filter(({ at }) => at <= reply.at) ?? [];
@@ -70,7 +70,7 @@ function explainFailed(
   const obstacles = [...new Map(sent.map((send) => [send.peer, send])).values()].flatMap((send) =>
     silenceOf(inquiry, send, reply, ({ request }) => request === reply.request),
   );
-  const error = text(reply.detail?.["error"])?.replaceAll("_", " ") ?? "unknown";
+  const error = fieldOf(reply, "error")?.replaceAll("_", " ") ?? "unknown";
   return {
     question: `Why did the ${reply.op} of ${reply.key} at ${reply.node} fail?`,
     answer: `${causeOf(inquiry.history, obstacles, reply)}The request failed with the error “${error}”.`,
@@ -99,7 +99,7 @@ function explainStale(
 function explainOrigin(inquiry: Inquiry, write: Write, reply: RecordedEvent): Explanation {
   const { history } = inquiry;
   const copies = eventsOfKey(history, reply.key!).filter(
-    ({ name, at, detail }) => name === "stored" && detail?.["version"] === write.dot && at <= reply.at,
+    (each) => detailOf(each, "stored").version === write.dot && each.at <= reply.at,
   );
   const way = [history.event(write.request ?? 0) ?? [], copies, reply].flat();
   return {

@@ -7,6 +7,7 @@ import { type Detail, labLane, type RecordedEvent } from "../event.ts";
 import { type History, timeOrder } from "../history.ts";
 import { type Change, changesOf, isBackground, outcomeOf } from "./likeness.ts";
 import { type Entry, entryOf, outOfOrder, pair, rounds } from "./pairing.ts";
+import { detailOf, fieldOf } from "../typed.ts";
 
 export const sides = ["left", "right"] as const;
 export type Side = (typeof sides)[number];
@@ -112,17 +113,19 @@ function rowOf({ event, step, outcome, partner }: Entry, isMoved: boolean): Row 
   return { ...row, how: "changed", changes, kind: isRace ? "messages" : row.kind };
 }
 
-function kindOf({ type, op, name, key, detail }: RecordedEvent): DifferenceKind {
+function kindOf(event: RecordedEvent): DifferenceKind {
+  const { type, op, name, key } = event;
   if (type !== "local") return "messages";
   if (op === "lab" || op === "membership" || op === "consensus") return op;
   if (["reply", "minted", "reducer"].includes(name)) return "answers";
   if (["start", "stop", "recovered"].includes(name)) return "processes";
-  return name !== "request" && (key ?? detail?.["keys"]) !== undefined ? "data" : "application";
+  return name !== "request" && (key ?? fieldOf(event, "keys")) !== undefined ? "data" : "application";
 }
 
 function settingsOf({ lab }: History): Detail {
   const { name: _, replication, ...cluster } = lab.find(({ name }) => name === "cluster")?.detail ?? {};
-  const clockStore = lab.find(({ name }) => name === "node-started")?.detail?.["clockStore"];
+  const started = lab.find(({ name }) => name === "node-started");
+  const { clockStore } = detailOf(started, "node-started");
   return {
     ...cluster,
     ...(isRecord(replication) && replication),

@@ -6,6 +6,9 @@ import { canonicalText } from "../../text/canonical.ts";
 import { carriesDataIn } from "../data-messages.ts";
 import type { Detail, Json, RecordedEvent } from "../event.ts";
 import type { History } from "../history.ts";
+import { detailOf, type FieldName } from "../typed.ts";
+
+const subjectFields: readonly FieldName[] = ["node", "about", "status", "text", "target"];
 
 const routine = new Set([
   "cluster",
@@ -19,15 +22,15 @@ const routine = new Set([
 
 /** What a cluster does whatever the scenario says: probes, rumours, routine comparisons, and getting to know each other. */
 export function isBackground(history: History, event: RecordedEvent): boolean {
-  const { type, name, op, detail } = event;
+  const { type, name, op } = event;
   if (type !== "local") return op === "consensus" || !carriesDataIn(history)(event);
-  if (name === "exited") return detail?.["expected"] === true;
-  return name === "member" ? detail?.["previous"] === null : routine.has(name);
+  if (name === "exited") return detailOf(event, "exited").expected === true;
+  return name === "member" ? detailOf(event, "member").previous === null : routine.has(name);
 }
 
 /** Events with the same role are the same event of the story, even if their outcomes differ. */
 export function roleOf({ node, type, op, name, peer, key, detail = {} }: RecordedEvent): string {
-  const subject = ["node", "about", "status", "text", "target"].map((field) => detail[field]);
+  const subject = subjectFields.map((field) => detail[field]);
   return JSON.stringify([node, type, op, name, peer, key, subject]);
 }
 

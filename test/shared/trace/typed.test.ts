@@ -12,6 +12,11 @@ import type { Detail, TraceEvent } from "../../../shared/trace/event.ts";
 import type { EventTable } from "../../../shared/trace/schema.ts";
 import { detailOf, fieldOf, typed } from "../../../shared/trace/typed.ts";
 import { files, pathOf, recordedLessons } from "../../assets/scenarios.ts";
+import { bands } from "../../../shared/trace/bands.ts";
+import { History } from "../../../shared/trace/history.ts";
+import { modelAt } from "../../../shared/trace/model.ts";
+import { sentenceOf } from "../../../shared/trace/sentences.ts";
+import { TraceBuilder } from "./events.ts";
 
 /** What the events have that their schemas do not allow, each once. The messages of an algorithm are free. */
 function flawsOf(events: readonly TraceEvent[]): string[] {
@@ -38,15 +43,12 @@ function flawsOf(events: readonly TraceEvent[]): string[] {
 }
 
 describe("events fit their schemas", () => {
-  it.each(files.filter((file) => /^(05|13|15|23-power-cut\.|29|33|34|44)/.test(file) || process.env["ALL"]))(
-    "in %s",
-    (file) => {
-      const scenario = parseScenario(readFileSync(pathOf(file), "utf8"), file);
-      const { events } = simulate({ scenario, seed: 1, version: "0", buggify: true, hasher: null }).record;
-      expect(events.length).toBeGreaterThan(10);
-      expect(flawsOf(events)).toEqual([]);
-    },
-  );
+  it.each(files.filter((file) => /^(05|13|15|23-power-cut\.|29|33|34|44)/.test(file)))("in %s", (file) => {
+    const scenario = parseScenario(readFileSync(pathOf(file), "utf8"), file);
+    const { events } = simulate({ scenario, seed: 1, version: "0", buggify: true, hasher: null }).record;
+    expect(events.length).toBeGreaterThan(10);
+    expect(flawsOf(events)).toEqual([]);
+  });
 
   it.each(recordedLessons)("in the recording of %s", (file) => {
     expect(recordingOf(pathOf(file)).runs.flatMap(({ events }) => flawsOf(events))).toEqual([]);
@@ -96,6 +98,27 @@ it("events of one name have the fields of each", () => {
   expect(detailOf(local("request", { value: [1] }), "request").value).toEqual([1]);
   expect(detailOf({ type: "send", name: "GOSSIP", detail: { body: "{}" } }, "send").body).toBe("{}");
 });
+
+it.each(["store", "algorithm", "program", "system"])(
+  "no malformed detail breaks a session of the kind %s",
+  (kind) => {
+    const declared = (eventTables as readonly EventTable[]).flatMap((table) => Object.entries(table));
+    for (const junk of [null, 7, "A", true, [null, 7, [{}]], { a: [null] }]) {
+      const trace = new TraceBuilder();
+      trace.lab("cluster", { kind, features: [kind], nodes: ["A"] });
+      for (const [name, fields] of declared.filter(([each]) => each !== "cluster")) {
+        const detail = Object.fromEntries(Object.keys(fields).map((field) => [field, junk]));
+        trace.lab(name, detail);
+        trace.local("A", name, { op: "put", detail });
+      }
+      const [history, before] = [History.of(trace.events), JSON.stringify(trace.events)];
+      expect(modelAt(history, null).cluster?.kind).toBe(kind);
+      expect(bands(history)).toBeInstanceOf(Array);
+      for (const event of history.all) expect(sentenceOf(event, history)).toBeTypeOf("string");
+      expect(JSON.stringify(history.all)).toBe(before);
+    }
+  },
+);
 
 it("a misspelt event or field does not compile", () => {
   // @ts-expect-error: no such event

@@ -1,12 +1,12 @@
 /** Tells a short run of an algorithm as lines of text: one for each handler that ran, and one for each fault. */
 import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
-import { isRecord, text } from "../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { describeLink } from "../../../faults/describe-network.ts";
 import { labSentence } from "../../../trace/lab-sentences.ts";
 import { messageText, reasonOf } from "../../../trace/words.ts";
 import { localText } from "./words.ts";
+import { detailOf } from "../../../trace/typed.ts";
 
 export interface Told {
   /** Since the run began. */
@@ -84,10 +84,10 @@ function stepsOf(events: readonly RecordedEvent[]): Step[] {
 }
 
 function textOf([cause, ...effects]: Step): string {
-  const { node, type, name, peer, detail } = cause!;
+  const { node, type, name, peer } = cause!;
   if (name === "link" && node === labLane && effects.length > 0) {
-    const settings = detail?.["settings"];
-    return `The lab changed ${effects.length + 1} links: ${(isRecord(settings) && describeLink(settings)) || "no faults"}.`;
+    const { settings } = detailOf(cause, name);
+    return `The lab changed ${effects.length + 1} links: ${(settings && describeLink(settings)) || "no faults"}.`;
   }
   if (node === labLane) return labSentence(cause!, true);
   if (type === "lost") return `its ${name} to ${peer} is lost: ${reasonOf(cause!)}`;
@@ -101,7 +101,7 @@ function textOf([cause, ...effects]: Step): string {
   );
   const results = [
     ...others!.flatMap((effect) =>
-      effect.name === "print" ? `prints ${text(effect.detail?.["text"])}` : (localText(effect) ?? []),
+      effect.name === "print" ? `prints ${detailOf(effect, "print").text}` : (localText(effect) ?? []),
     ),
     ...[...sends].map(
       ([message, copies]) => `sends ${message} to ${listed(copies.map((copy) => copy.peer!))}`,

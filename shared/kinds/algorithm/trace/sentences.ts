@@ -1,9 +1,8 @@
 /** Describes each event of an algorithm in a sentence, and a whole step in a few. */
 import { listed } from "../../../text/listed.ts";
-import { isRecord, number, text, texts } from "../../../trace/detail.ts";
 import type { Detail, RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
-import { type EventName, isLocal } from "../../../trace/typed.ts";
+import { detailOf, type EventName, isLocal, typed } from "../../../trace/typed.ts";
 import { valueText } from "../../../trace/words.ts";
 import { fieldsBetween, snapshotAfter, snapshotBefore } from "./states.ts";
 
@@ -15,30 +14,28 @@ const cut = (words: string): string =>
 
 /** For a message, the sentence that follows the general one; it may be empty. Null when the general one is enough. */
 export function algorithmSentence(event: RecordedEvent, history: History): string | null {
-  const { node, name, type, detail = {} } = event;
-  if (type !== "local")
-    return Object.keys(detail).length === 0 ? "" : `Its body is ${cut(valueText(detail))}.`;
+  const { node, type, detail: body = {} } = event;
+  if (type !== "local") return Object.keys(body).length === 0 ? "" : `Its body is ${cut(valueText(body))}.`;
+  const { name, detail } = typed(event);
   switch (name) {
     case "action":
-      return `${node} ran the action “${text(detail["action"]) ?? "?"}”${"value" in detail ? ` with ${cut(valueText(detail["value"]))}` : ""}.`;
+      return `${node} ran the action “${detail.action ?? "?"}”${"value" in detail ? ` with ${cut(valueText(detail.value))}` : ""}.`;
     case "timer":
-      return `The timer “${text(detail["timer"]) ?? "?"}” of ${node} fired.`;
+      return `The timer “${detail.timer ?? "?"}” of ${node} fired.`;
     case "traitor":
       return `${node} is a traitor from now on.`;
     case "print":
-      return `${node} printed${number(detail["line"]) === null ? "" : ` in line ${number(detail["line"])}`}: ${cut(text(detail["text"]) ?? "")}`;
+      return `${node} printed${detail.line === undefined ? "" : ` in line ${detail.line}`}: ${cut(detail.text ?? "")}`;
     case "output":
-      return `${node} gave the output ${cut(valueText(detail["value"]))}.`;
+      return `${node} gave the output ${cut(valueText(detail.value))}.`;
     case "label":
-      return text(detail["text"])
-        ? `${node} has the label “${text(detail["text"])}” now.`
-        : `${node} has no label now.`;
+      return detail.text ? `${node} has the label “${detail.text}” now.` : `${node} has no label now.`;
     case "state":
       return changeSentence(event, history);
     case "crash":
-      return `${node} crashed between two sends, as it was told to. Nothing went to ${listed([...new Set(texts(detail["unsent"]))])}.`;
+      return `${node} crashed between two sends, as it was told to. Nothing went to ${listed([...new Set(detail.unsent ?? [])])}.`;
     case "error":
-      return text(detail["text"]) ?? `A mistake in a handler crashed ${node}.`;
+      return detail.text ?? `A mistake in a handler crashed ${node}.`;
     default:
       return null;
   }
@@ -48,9 +45,9 @@ function changeSentence(event: RecordedEvent, history: History): string {
   const after = snapshotAfter(history, event);
   const before = after && snapshotBefore(history, after);
   if (after === null || before?.event.life !== event.life) {
-    const { state, disk } = event.detail ?? {};
+    const { state, disk } = detailOf(event, "state");
     const parts = Object.entries({ state, disk }).flatMap(([part, fields]) =>
-      isRecord(fields) && Object.keys(fields).length > 0 ? `the ${part} ${cut(valueText(fields))}` : [],
+      fields !== undefined && Object.keys(fields).length > 0 ? `the ${part} ${cut(valueText(fields))}` : [],
     );
     return `${event.node} has ${listed(parts) || "no state"}.`;
   }
@@ -73,23 +70,23 @@ const changesOf = (before: Detail, after: Detail, prefix: string): string[] =>
 /** What a step did, without its cause: "It became “inside”, and sent OK to B and C." */
 export function effectSentence(step: readonly RecordedEvent[]): string {
   if (step.some((event) => isLocal(event, "error"))) return "Nothing of this step was saved or sent.";
-  const named = (name: EventName) =>
-    step.filter((event) => isLocal(event, name)).map(({ detail = {} }) => detail);
+  const named = <Name extends EventName>(name: Name) =>
+    step.filter((event) => isLocal(event, name)).map((event) => detailOf(event, name));
   const sends = Map.groupBy(
     step.filter(({ type }) => type === "send"),
     ({ name }) => name,
   );
   const parts = [
     ...named("label").map((detail) =>
-      text(detail["text"]) ? `took the label “${text(detail["text"])}”` : "dropped its label",
+      detail.text ? `took the label “${detail.text}”` : "dropped its label",
     ),
-    ...named("output").map((detail) => `gave the output ${cut(valueText(detail["value"]))}`),
+    ...named("output").map((detail) => `gave the output ${cut(valueText(detail.value))}`),
     ...[...sends].map(([type, same]) => {
       const receivers = same.map(({ node, peer }) => (peer === node ? "itself" : (peer ?? "a node")));
       return `sent ${type} to ${listed([...new Set(receivers)])}`;
     }),
     ...named("crash").map(
-      (detail) => `crashed before sending to ${listed([...new Set(texts(detail["unsent"]))])}`,
+      (detail) => `crashed before sending to ${listed([...new Set(detail.unsent ?? [])])}`,
     ),
   ];
   if (parts.length > 0) return `It ${listed(parts)}.`;
@@ -101,8 +98,10 @@ export function effectSentence(step: readonly RecordedEvent[]): string {
 /** The part of the file that a step has run, such as "on.ASK". A step without a change does not record it. */
 export function handlerOf(step: readonly RecordedEvent[]): string | null {
   const told = step.find((event) => isLocal(event, "state", "error"));
-  if (told !== undefined) return text(told.detail?.["handler"]);
-  const { type, name, detail } = step[0]!;
-  if (type === "receive") return `on.${name}`;
-  return name === "action" || name === "timer" ? `${name}s.${text(detail?.[name]) ?? "?"}` : null;
+  if (told !== undefined) return detailOf(told, "state", "error").handler ?? null;
+  const cause = step[0]!;
+  if (cause.type === "receive") return `on.${cause.name}`;
+  const { name, detail } = typed(cause);
+  if (name === "action") return `actions.${detail.action ?? "?"}`;
+  return name === "timer" ? `timers.${detail.timer ?? "?"}` : null;
 }

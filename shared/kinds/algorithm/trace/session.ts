@@ -1,5 +1,5 @@
 /** A session of an algorithm, as its events tell it (../types.ts). No reader needs the algorithm's code. */
-import { isLocal } from "../../../trace/typed.ts";
+import { detailOf, isLocal } from "../../../trace/typed.ts";
 import type { AlgorithmInfo } from "../types.ts";
 import { memoise } from "../../../memoise.ts";
 import { clusterIn } from "../../../trace/cluster.ts";
@@ -12,13 +12,12 @@ export const runsAlgorithm = (history: History): boolean => clusterIn(history).f
 /** The part of an algorithm's description that views read. */
 export type Described = Pick<AlgorithmInfo, "name" | "about" | "nodes" | "assumptions" | "always" | "atEnd">;
 
-const describedBy = memoise(({ detail = {} }: RecordedEvent): Described => {
-  const { name, about, nodes, assumptions, always, atEnd } = isRecord(detail["algorithm"])
-    ? detail["algorithm"]
-    : {};
+const describedBy = memoise((event: RecordedEvent): Described => {
+  const { algorithm = {}, kind } = detailOf(event, "cluster");
+  const { name, about, nodes, assumptions, always, atEnd } = algorithm;
   const { links, maxDelay, crashes, restarts, traitors } = isRecord(assumptions) ? assumptions : {};
   return {
-    name: text(name) ?? text(detail["kind"]) ?? "An algorithm",
+    name: text(name) ?? kind ?? "An algorithm",
     about: text(about) ?? "",
     nodes: texts(nodes),
     assumptions: {

@@ -3,10 +3,10 @@ import type { NodeId, TimeMs } from "../../../ids.ts";
 import { canonicalText } from "../../../text/canonical.ts";
 import { bands } from "../../../trace/bands.ts";
 import { clusterIn } from "../../../trace/cluster.ts";
-import { isRecord, text } from "../../../trace/detail.ts";
+import { isRecord } from "../../../trace/detail.ts";
 import type { Detail, Json, RecordedEvent } from "../../../trace/event.ts";
 import { type History, lowerBound, programOrder, timeOrder } from "../../../trace/history.ts";
-import { type EventName, isLocal } from "../../../trace/typed.ts";
+import { detailOf, type EventName, isLocal } from "../../../trace/typed.ts";
 
 export interface Snapshot {
   readonly state: Detail;
@@ -19,14 +19,8 @@ export interface Snapshot {
 }
 
 function snapshotOf(event: RecordedEvent): Snapshot {
-  const { state, disk, handler, traitor } = event.detail ?? {};
-  return {
-    state: isRecord(state) ? state : {},
-    disk: isRecord(disk) ? disk : {},
-    handler: text(handler) ?? "",
-    isTraitor: traitor === true,
-    event,
-  };
+  const { state = {}, disk = {}, handler = "", traitor } = detailOf(event, "state");
+  return { state, disk, handler, isTraitor: traitor === true, event };
 }
 
 /** The last event with one of these names in the lane, up to this one. It may lie before the part that is held. */
@@ -81,16 +75,14 @@ export function nodeAt(history: History, node: NodeId, moment: RecordedEvent | T
       (band.to === null || band.to > upTo.at),
   );
   const labelled = last && lastUpTo(history, last, "label", "start");
-  const label = isDown || labelled?.name !== "label" ? "" : (text(labelled.detail?.["text"]) ?? "");
+  const label = isDown ? "" : (detailOf(labelled, "label").text ?? "");
   return { node, label, isDown, snapshot: last === undefined ? null : snapshotAfter(history, last) };
 }
 
 /** What became of the disk of the node that restarted at this time. Null when the algorithm has no disk. */
 export function diskAtStart(history: History, node: NodeId, at: TimeMs): "kept" | "lost" | null {
   if (Object.keys(nodeAt(history, node, at).snapshot?.disk ?? {}).length === 0) return null;
-  const last = history.lab.findLast(
-    (act) => act.at <= at && act.detail?.["node"] === node && (act.name === "wipe" || act.name === "exited"),
-  );
+  const last = history.lab.findLast((act) => act.at <= at && detailOf(act, "wipe", "exited").node === node);
   return last?.name === "wipe" || clusterIn(history).settings["disk"] === false ? "lost" : "kept";
 }
 

@@ -1,11 +1,10 @@
 /** What a session says about its algorithm's properties, and about mistakes in its file. */
 import type { TimeMs } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
-import { number, text } from "../../../trace/detail.ts";
 import { listOf } from "../../../trace/event-list.ts";
-import type { Json, RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
-import { isLab, isLocal } from "../../../trace/typed.ts";
+import { detailOf, isLab, isLocal } from "../../../trace/typed.ts";
 import { algorithmIn } from "./session.ts";
 
 const isVerdict = (event: RecordedEvent): boolean => isLab(event, "property-broken", "property-held");
@@ -42,12 +41,9 @@ export function violationsIn(history: History): Violation[] {
   const info = algorithmIn(history);
   if (info === null) return [];
   const all = verdictsIn(history, "property-broken").map((event): Violation => {
-    const { name: named, text: found, proof: ids } = event.detail ?? {};
-    const name = text(named) ?? "a property";
-    const proof = (Array.isArray(ids) ? ids : []).flatMap((id: Json) => number(id) ?? []);
+    const { name = "a property", text: whole = "", proof = [] } = detailOf(event, "property-broken");
     const isAtEnd = !info.always.includes(name);
     const at = (isAtEnd ? undefined : history.event(proof[0] ?? 0)?.at) ?? event.at;
-    const whole = text(found) ?? "";
     const opening = [".", " at the end."]
       .map((end) => `"${name}" is false${end}`)
       .find((each) => whole.startsWith(each));
@@ -61,7 +57,7 @@ export function violationsIn(history: History): Violation[] {
 
 /** The names of the properties that were judged at the end of a run, and held. */
 export const heldIn = (history: History): string[] =>
-  verdictsIn(history, "property-held").flatMap(({ detail }) => text(detail?.["name"]) ?? []);
+  verdictsIn(history, "property-held").flatMap((each) => detailOf(each, "property-held").name ?? []);
 
 /** The events "error", with which mistakes in handlers have crashed their nodes. */
 export const mistakesIn = (history: History): readonly RecordedEvent[] =>

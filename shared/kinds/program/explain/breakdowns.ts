@@ -1,7 +1,6 @@
 /** Explains a run that broke down: a process that ended or broke the protocol, and a storm of messages. */
 import { inShort } from "../../../checks/value.ts";
 import { duration } from "../../../text/time.ts";
-import { text } from "../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { bodyTextOf } from "../trace/atoms.ts";
 import type { Proof } from "../../../trace/proof.ts";
@@ -10,6 +9,7 @@ import { Account } from "./account.ts";
 import { bodyOf, type Evidence, least } from "./evidence.ts";
 import { arrivalOf, isDropped } from "./fate.ts";
 import { aMessage, counted, withArticle } from "./words.ts";
+import { detailOf, fieldOf } from "../../../trace/typed.ts";
 
 /** So many of the last recorded messages show what a storm consists of. */
 const stormSampleMax = 20_000;
@@ -52,13 +52,13 @@ function tellUnaskedReply(account: Account, before: readonly RecordedEvent[], cr
 /** `event`: the lab's "exited", or a node's "misbehaved". */
 export function explainCrash(evidence: Evidence, summary: string, event: RecordedEvent): Proof {
   const account = new Account(evidence);
-  const node = event.node === labLane ? (text(event.detail?.["node"]) ?? "") : event.node;
+  const node = event.node === labLane ? (fieldOf(event, "node") ?? "") : event.node;
   const before = evidence.during(node, -Infinity, event.at);
   const input = before.findLast(
     ({ type, name }) => type === "receive" || (type === "local" && name === "request"),
   );
   const send = input?.type === "receive" ? evidence.history.send(input.message!) : undefined;
-  account.show(event, "wrong", text(event.detail?.["kind"]) ?? "ended");
+  account.show(event, "wrong", detailOf(event, "misbehaved").kind ?? "ended");
   account.show(
     before.findLast(({ type, name }) => type === "local" && name === "log"),
     "context",
@@ -69,7 +69,7 @@ export function explainCrash(evidence: Evidence, summary: string, event: Recorde
     input.life === before.at(-1)!.life &&
     evidence.limitDuring(input.at, event.at) === null
   ) {
-    const type = text(input.detail?.["type"]) ?? "request";
+    const type = detailOf(input, "request").type ?? "request";
     const message =
       send === undefined ? `${withArticle(type)} from a client` : `${aMessage(send)} from ${send.node}`;
     account.show(send ?? input, send === undefined ? "write" : "hop", send?.name ?? type);
@@ -78,7 +78,7 @@ export function explainCrash(evidence: Evidence, summary: string, event: Recorde
       account.say(
         `The last message that ${node} got was ${message}, ${duration(event.at - input.at)} before that${quoted(send ?? input)}.`,
       );
-    if (event.detail?.["kind"] === "ended") tellUnaskedReply(account, before, event);
+    if (detailOf(event, "misbehaved").kind === "ended") tellUnaskedReply(account, before, event);
   }
   return proofWith(account, summary, [node]);
 }
@@ -125,7 +125,7 @@ function mayBeTimers(evidence: Evidence, copies: readonly RecordedEvent[], send:
   const waiting = copies.filter((copy) => !arrivalOf(evidence, copy) && !isDropped(evidence, copy));
   return (
     waiting.length * 3 < copies.length &&
-    send.detail?.["src"] === undefined &&
+    detailOf(send, "send").src === undefined &&
     copies.some(({ node, peer }) => node === send.peer && peer === send.node)
   );
 }

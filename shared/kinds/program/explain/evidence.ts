@@ -8,6 +8,7 @@ import { bodyTextOf, isCut } from "../trace/atoms.ts";
 import { endsProcess, type Spread, spreadOf, type SpreadOptions } from "../trace/spread.ts";
 import type { Body } from "../types.ts";
 import type { FailedRun } from "./types.ts";
+import { detailOf, fieldOf } from "../../../trace/typed.ts";
 
 /** An operation with its events. One that sent several messages has the first request and the last reply. */
 export interface Traced {
@@ -55,10 +56,11 @@ export function least<Item>(items: Iterable<Item>, costOf: (item: Item) => numbe
 /** The times in which messages were left out of the recording. */
 function limitsIn(events: readonly RecordedEvent[]): { from: TimeMs; to: TimeMs }[] {
   const limits: { from: TimeMs; to: TimeMs }[] = [];
-  for (const { name, type, at, detail } of events) {
-    if (name !== "limited" || type !== "local" || detail?.["what"] !== "messages") continue;
-    if (detail["isOver"] !== true) limits.push({ from: at, to: Infinity });
-    else if (limits.length > 0) limits.at(-1)!.to = at;
+  for (const event of events) {
+    const { what, isOver } = detailOf(event, "limited");
+    if (event.type !== "local" || what !== "messages") continue;
+    if (isOver !== true) limits.push({ from: event.at, to: Infinity });
+    else if (limits.length > 0) limits.at(-1)!.to = event.at;
   }
   return limits;
 }
@@ -110,7 +112,7 @@ export class Evidence {
   /** The lab's event at which the node's process ended between two times. */
   endOf(node: string, from: TimeMs, to: TimeMs): RecordedEvent | undefined {
     return this.history.lab.find(
-      (event) => endsProcess(event) && event.detail?.["node"] === node && event.at >= from && event.at <= to,
+      (event) => endsProcess(event) && fieldOf(event, "node") === node && event.at >= from && event.at <= to,
     );
   }
 

@@ -7,6 +7,7 @@ import { reasonOf } from "../../../trace/words.ts";
 import { type Holding, pathTo } from "../trace/spread.ts";
 import type { Account } from "./account.ts";
 import type { Evidence } from "./evidence.ts";
+import { detailOf } from "../../../trace/typed.ts";
 
 const hopsMax = 6;
 
@@ -21,7 +22,7 @@ export function faultOf({ history }: Evidence, send: RecordedEvent): Band | unde
   const lost = history.lost(send.message!);
   const way = { sender: send.node, receiver: send.peer ?? "", from: send.at, to: lost?.at ?? send.at };
   const fault = faultOn(history, way);
-  const kinds = lost?.detail?.["reason"] === "unreachable" ? ["down"] : ["partition", "link"];
+  const kinds = detailOf(lost, "lost").reason === "unreachable" ? ["down"] : ["partition", "link"];
   return lost !== undefined && fault !== undefined && kinds.includes(fault.kind) ? fault : undefined;
 }
 

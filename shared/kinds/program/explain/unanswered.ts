@@ -2,7 +2,6 @@
 import { inShort } from "../../../checks/value.ts";
 import { asSentence } from "../../../text/phrases.ts";
 import { bands } from "../../../trace/bands.ts";
-import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { programOrder } from "../../../trace/history.ts";
 import type { Proof } from "../../../trace/proof.ts";
@@ -12,6 +11,7 @@ import { bodyOf, type Evidence, least, sampleOf, type Traced } from "./evidence.
 import { arrivalOf, endOfProcess, fateOf, isDropped, limitSentence } from "./fate.ts";
 import { aMessage, counted, requestOf } from "./words.ts";
 import type { Failure } from "./types.ts";
+import { detailOf, fieldOf } from "../../../trace/typed.ts";
 
 const candidatesMax = 40;
 /** A message that leaves so soon after another event is taken to follow from it. */
@@ -147,7 +147,7 @@ function tellPrinted(account: Account, { request, reply }: Traced): boolean {
     .during(request.node, request.at, Math.min(reply.at, request.at + reactionMs) + 1)
     .filter(({ type, name }) => type === "local" && (name === "misbehaved" || name === "log"));
   const event = printed.find(({ name }) => name === "misbehaved") ?? printed.at(-1);
-  const words = text(event?.detail?.["text"]);
+  const words = fieldOf(event, "text") ?? null;
   if (event === undefined || words === null) return false;
   account.show(event, "context", event.name);
   account.say(
@@ -160,10 +160,10 @@ function tellPrinted(account: Account, { request, reply }: Traced): boolean {
 function tell(evidence: Evidence, failed: Traced, rule: string): { account: Account; hasCause: boolean } {
   const account = new Account(evidence);
   const { operation, request, reply } = failed;
-  const isTimeout = reply === request || reply.detail?.["body"] === undefined;
+  const isTimeout = reply === request || detailOf(reply, "reply").body === undefined;
   const outcome = isTimeout ? "no answer" : bodyOf(reply)?.["type"] === "error" ? "error" : "bad reply";
   account.show(reply, "wrong", `${operation.f}: ${outcome}, ${rule}`);
-  const isCommit = operation.f === "poll" && request.detail?.["type"] === "commit_offsets";
+  const isCommit = operation.f === "poll" && detailOf(request, "request").type === "commit_offsets";
   const asked = `${isCommit ? "the commit_offsets of " : ""}${requestOf(operation)}`;
   account.say(asSentence(`at ${account.time(request)}, ${request.node} got ${asked}`));
   const causes = [
@@ -188,7 +188,7 @@ function tell(evidence: Evidence, failed: Traced, rule: string): { account: Acco
     if (limit !== null) account.say(limit);
     else if (isSilent)
       account.say(
-        `Check that the program handles "${text(request.detail?.["type"])}", and replies with in_reply_to.`,
+        `Check that the program handles "${detailOf(request, "request").type}", and replies with in_reply_to.`,
       );
   } else if (bodyOf(reply)?.["type"] === "error")
     account.say(`At ${account.time(reply)}, ${reply.node} answered the client with ${errorWords(reply)}`);
@@ -202,7 +202,10 @@ function tell(evidence: Evidence, failed: Traced, rule: string): { account: Acco
 
 /** The failures with the most frequent error. The errors 20 and 22 are correct answers of a register, and come last. */
 function commonestOf(evidence: Evidence, failures: readonly Traced[]): readonly Traced[] {
-  const byError = Map.groupBy(failures, ({ reply }) => bodyOf(reply)?.["code"] ?? reply.detail?.["error"]);
+  const byError = Map.groupBy(
+    failures,
+    ({ reply }) => bodyOf(reply)?.["code"] ?? detailOf(reply, "reply").error,
+  );
   const isCorrect = (error: unknown) => evidence.run.workload === "lin-kv" && (error === 20 || error === 22);
   return least(byError, ([error, { length }]) => (isCorrect(error) ? 1 / length : -length))?.[1] ?? [];
 }

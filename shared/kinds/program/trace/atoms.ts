@@ -5,8 +5,8 @@
  * A field is a path without the parts that vary: `messages[]`, `seen.@[]` below a node's name, `acks.#` below a number,
  * `acks{}` for that number itself, and `pairs[][1]` in a short list within a list.
  */
-import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
+import { fieldOf } from "../../../trace/typed.ts";
 
 const tokens = /"(?:[^"\\]|\\.)*"|[-+.\w]+|[[\]{}]/g;
 const tupleLengthMax = 3;
@@ -20,11 +20,11 @@ interface Level {
   key: string;
 }
 
-export const bodyTextOf = ({ detail }: RecordedEvent): string | null => text(detail?.["body"]);
+export const bodyTextOf = (event: RecordedEvent): string | null => fieldOf(event, "body") ?? null;
 
 /** Whether the recording lacks the body, or its end. */
 export const isCut = (event: RecordedEvent): boolean =>
-  bodyTextOf(event) === null || event.detail?.["length"] !== undefined;
+  bodyTextOf(event) === null || fieldOf(event, "length") !== undefined;
 
 /** A number and the text of its digits are the same atom, because keys of objects are always texts. */
 const atomOf = (token: string) => (token.startsWith('"') ? token.slice(1, -1) : token);

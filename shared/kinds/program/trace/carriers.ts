@@ -11,6 +11,7 @@ import type { TimeMs } from "../../../ids.ts";
 import { atomsOf, bodyTextOf, isCut, visitAtoms } from "./atoms.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { lowerBound } from "../../../trace/history.ts";
+import { detailOf } from "../../../trace/typed.ts";
 
 /** "maybe": the body was not recorded whole, or has the value in a doubtful field. */
 export type Carrying = "yes" | "no" | "maybe";
@@ -28,7 +29,7 @@ const typesMax = 20;
 
 /** The element that a client's request adds, if it is a number or a text. */
 export function elementOf(request: RecordedEvent): string | null {
-  const type = request.name === "request" && request.type === "local" ? request.detail?.["type"] : null;
+  const type = request.type === "local" ? detailOf(request, "request").type : null;
   if (type !== "broadcast" && type !== "add") return null;
   return atomsOf(request).get(type === "add" ? "element" : "message")?.[0] ?? null;
 }

@@ -9,6 +9,7 @@ import { isReply, isRequest } from "../../../trace/requests.ts";
 import { sentenceOf } from "../../../trace/sentences.ts";
 import { isProof, type Proof, proofOf } from "../../../trace/proof.ts";
 import { requestText } from "./words.ts";
+import { detailOf } from "../../../trace/typed.ts";
 
 const lostMax = 3;
 
@@ -17,7 +18,7 @@ export function programQuestions(inquiry: Inquiry, event: RecordedEvent): Questi
   if (proof !== null) return [{ kind: "failed run", event, explain: () => explainRun(inquiry, proof) }];
   if (!isRequest(event) && !isReply(event)) return [];
   const { asked, reply } = operationOf(inquiry.history, event);
-  if (asked === undefined || reply === undefined || reply.detail?.["ok"] === true) return [];
+  if (asked === undefined || reply === undefined || detailOf(reply, "reply").ok === true) return [];
   return [{ kind: "failed request", event: reply, explain: () => explainFailed(inquiry, asked, reply) }];
 }
 
@@ -39,7 +40,7 @@ function explainFailed(inquiry: Inquiry, asked: RecordedEvent, reply: RecordedEv
   const firsts = [...Map.groupBy(lost, ({ peer }) => peer).values()].slice(0, lostMax);
   // An error that a program has sent may have nothing to do with a fault.
   const obstacles =
-    reply.detail?.["error"] !== "timeout"
+    detailOf(reply, "reply").error !== "timeout"
       ? []
       : [
           ...faultSentences(

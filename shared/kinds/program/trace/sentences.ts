@@ -2,11 +2,11 @@
 import { duration } from "../../../text/time.ts";
 import { clientOf, operationOf } from "../../../trace/clients.ts";
 import { cut, linesOf, valueText } from "../../../trace/words.ts";
-import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { fieldsOf } from "./session.ts";
 import { outcomeText, requestText } from "./words.ts";
+import { detailOf, fieldOf } from "../../../trace/typed.ts";
 
 function askedText(request: RecordedEvent): string {
   const { key, msg } = fieldsOf(request);
@@ -15,14 +15,11 @@ function askedText(request: RecordedEvent): string {
 }
 
 function replySentence(reply: RecordedEvent, history: History): string {
-  const [{ asked }, client, error] = [
-    operationOf(history, reply),
-    clientOf(reply),
-    text(reply.detail?.["error"]),
-  ];
+  const [{ asked }, client] = [operationOf(history, reply), clientOf(reply)];
+  const { error = null, body } = detailOf(reply, "reply");
   const what = asked === undefined ? "a request" : askedText(asked);
   const after = asked === undefined ? "" : ` after ${duration(reply.at - asked.at)}`;
-  if (error === "timeout" && reply.detail?.["body"] === undefined)
+  if (error === "timeout" && body === undefined)
     return `${reply.node} did not answer ${what}, and ${client} gave up${after}.`;
   const other =
     asked === undefined || asked.node === reply.node ? "" : ` The client had asked ${asked.node}.`;
@@ -32,7 +29,7 @@ function replySentence(reply: RecordedEvent, history: History): string {
 
 /** For a message, it follows the general sentence. Null when that is enough. */
 export function programSentence(event: RecordedEvent, history: History): string | null {
-  const { type, name, node, message, detail } = event;
+  const { type, name, node, message } = event;
   if (type !== "local") {
     const fields = fieldsOf((message && history.send(message)) || event);
     return Object.keys(fields).length === 0 ? null : `It says ${cut(valueText(fields))}.`;
@@ -40,5 +37,5 @@ export function programSentence(event: RecordedEvent, history: History): string 
   if (name === "request") return `${clientOf(event)} sent ${askedText(event)} to ${node}.`;
   if (name === "reply") return replySentence(event, history);
   if (name === "log") return `${node} logged: ${cut(linesOf(event).join(" ⏎ "))}`;
-  return name === "misbehaved" || name === "limited" ? text(detail?.["text"]) : null;
+  return name === "misbehaved" || name === "limited" ? (fieldOf(event, "text") ?? null) : null;
 }

@@ -4,7 +4,7 @@ import { clusterIn } from "../../../trace/cluster.ts";
 import { isRecord, text } from "../../../trace/detail.ts";
 import type { Detail, Json, RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
-import { isLocal } from "../../../trace/typed.ts";
+import { fieldOf, isLocal } from "../../../trace/typed.ts";
 
 export const runsProgram = (history: History): boolean => clusterIn(history).features.includes("program");
 
@@ -21,9 +21,9 @@ const exactly: Reviver = (_, value, { source }) =>
 const ofProtocol: ReadonlySet<string> = new Set(["type", "msg_id", "in_reply_to"]);
 
 /** The other fields of a message's body. There are none when only its beginning is recorded. */
-export const fieldsOf = memoise(({ detail }: RecordedEvent): Detail => {
+export const fieldsOf = memoise((event: RecordedEvent): Detail => {
   try {
-    const body = parse(text(detail?.["body"]) ?? "{}", exactly);
+    const body = parse(fieldOf(event, "body") ?? "{}", exactly);
     return Object.fromEntries(
       Object.entries(isRecord(body) ? body : {}).filter(([name]) => !ofProtocol.has(name)),
     );

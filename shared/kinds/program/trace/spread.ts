@@ -8,6 +8,7 @@ import type { NodeId, TimeMs } from "../../../ids.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type History, lowerBound, programOrder } from "../../../trace/history.ts";
 import type { Carrying } from "./carriers.ts";
+import { fieldOf } from "../../../trace/typed.ts";
 
 /** A time in which a node or a service has the value. */
 export interface Holding {
@@ -72,7 +73,7 @@ export function spreadOf(
       holdings.push({ node: event.node, since: event, via: { send: send!, from }, end: null });
       holders.set(event.node, holdings.at(-1)!);
     } else if (endsProcess(event)) {
-      const holding = holders.get(event.detail?.["node"]);
+      const holding = holders.get(fieldOf(event, "node"));
       if (holding === undefined) continue;
       holding.end = event;
       holders.delete(holding.node);

@@ -2,10 +2,11 @@
 import { plural } from "../../../text/phrases.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import { linesOf, messageText, valueText } from "../../../trace/words.ts";
-import { isRecord, text } from "../../../trace/detail.ts";
+import { isRecord } from "../../../trace/detail.ts";
 import type { Json, RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { fieldsOf } from "./session.ts";
+import { detailOf, fieldOf } from "../../../trace/typed.ts";
 
 const listIn = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : []);
 
@@ -20,7 +21,7 @@ function txnText(txn: Json | undefined, isAnswered: boolean): string {
 }
 
 export function requestText(request: RecordedEvent): string {
-  const [type, fields] = [text(request.detail?.["type"]) ?? "request", fieldsOf(request)];
+  const [type, fields] = [detailOf(request, "request").type ?? "request", fieldsOf(request)];
   const field = (name: string) => valueText(fields[name]);
   if ("txn" in fields) return txnText(fields["txn"], false);
   if ("from" in fields && "to" in fields) return `${type} ${field("from")}→${field("to")}`;
@@ -31,15 +32,15 @@ export function requestText(request: RecordedEvent): string {
 
 /** What the client was told. */
 export function outcomeText(reply: RecordedEvent): string {
-  const [fields, error] = [fieldsOf(reply), text(reply.detail?.["error"])];
-  if (reply.detail?.["ok"] !== true) return error === "timeout" ? "timed out" : "failed";
+  const [fields, { ok, error, length }] = [fieldsOf(reply), detailOf(reply, "reply")];
+  if (ok !== true) return error === "timeout" ? "timed out" : "failed";
   const { txn, msgs, offset } = fields;
   const reads = listIn(txn).filter((step) => listIn(step)[0] === "r");
   if (reads.length > 0) return reads.map((step) => valueText(listIn(step)[2])).join(", ");
   if (isRecord(msgs)) return plural(Object.values(msgs).flatMap(listIn).length, "message");
   if (offset !== undefined) return `offset ${valueText(offset)}`;
   const name = ["messages", "value", "id", "echo"].find((each) => each in fields);
-  if (name === undefined) return reply.op === "get" && "length" in reply.detail ? "many values" : "ok";
+  if (name === undefined) return reply.op === "get" && length !== undefined ? "many values" : "ok";
   const value = fields[name];
   return reply.op === "get" && Array.isArray(value) && value.length !== 1
     ? plural(value.length, "value")
@@ -70,13 +71,13 @@ export function readableBody(body: string): string {
 
 /** The words for any event on a lane. `most`: the letters that the body of a message may take. */
 export function programText(history: History, event: RecordedEvent, most: number): string {
-  const { type, name, message, detail } = event;
+  const { type, name, message } = event;
   if (type !== "local") return sentText((message && history.send(message)) || event, most);
   if (name === "request") return requestText(event);
   if (name === "reply") return operationText(history, event);
   if (name === "log") return `log: ${linesOf(event)[0] ?? ""}`;
-  if (name === "misbehaved") return `misbehaved: ${text(detail?.["kind"])?.replaceAll("-", " ") ?? "?"}`;
+  if (name === "misbehaved") return `misbehaved: ${fieldOf(event, "kind")?.replaceAll("-", " ") ?? "?"}`;
   if (name === "limited")
-    return detail?.["isOver"] === true ? "recording complete again" : "recording limited";
+    return detailOf(event, "limited").isOver === true ? "recording complete again" : "recording limited";
   return name;
 }

@@ -3,9 +3,10 @@
  * process begins without beliefs.
  */
 import type { NodeId } from "../../../ids.ts";
-import { text, texts } from "../../../trace/detail.ts";
+import { texts } from "../../../trace/detail.ts";
 import type { RecordedEvent, TraceEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
+import { detailOf, fieldOf } from "../../../trace/typed.ts";
 
 export interface Belief {
   /** Status by node; the node itself is not among them. */
@@ -41,23 +42,22 @@ export class Beliefs {
 
   observe(event: TraceEvent): void {
     if (!this.heeds(event)) return;
-    const { node, name, detail } = event;
+    const { node, name } = event;
     if (name === "start" || name === "present") return this.assume(node, []);
-    const about = text(detail?.["about"]);
-    if (about === null) return;
+    const { about } = detailOf(event, "member", "move");
+    if (about === undefined) return;
     if (!this.#held.has(node)) this.assume(node, []);
     const held = this.#held.get(node)!;
-    const said = text(detail?.[name === "member" ? "status" : "phase"]);
-    if (name === "member" && said !== null) {
-      if (about !== node) held.members.set(about, said);
-    } else if (said === "done" || said === "given up") held.moves.delete(about);
-    else if (said !== null) held.moves.set(about, said);
+    const [{ status }, { phase }] = [detailOf(event, "member"), detailOf(event, "move")];
+    if (status !== undefined && about !== node) held.members.set(about, status);
+    if (phase === "done" || phase === "given up") held.moves.delete(about);
+    else if (phase !== undefined) held.moves.set(about, phase);
   }
 }
 
 /** Whether a message of the membership protocol says that this node has this status. */
-export const carries = ({ detail }: RecordedEvent, about: string, status: string): boolean =>
-  [...texts(detail?.["rumours"]), ...texts(detail?.["members"])].some((claim) =>
+export const carries = (event: RecordedEvent, about: string, status: string): boolean =>
+  [...(fieldOf(event, "rumours") ?? []), ...texts(fieldOf(event, "members"))].some((claim) =>
     claim.startsWith(`${about} ${status} `),
   );
 
@@ -66,6 +66,6 @@ export function tellerOf(history: History, event: RecordedEvent): NodeId | null 
   const lane = history.lane(event.node);
   const before = lane.slice(0, lane.indexOf(event)).findLast(({ type }) => type !== "local");
   if (before?.type !== "receive") return null;
-  const about = text(event.detail?.["about"]) ?? "";
-  return carries(before, about, text(event.detail?.["status"]) ?? "alive") ? (before.peer ?? null) : null;
+  const { about = "", status = "alive" } = detailOf(event, "member");
+  return carries(before, about, status) ? (before.peer ?? null) : null;
 }

@@ -24,10 +24,10 @@ import { type Band, bands } from "../../../trace/bands.ts";
 import type { Causality, Relation } from "../../../trace/causality.ts";
 import type { Write } from "../../../trace/versions.ts";
 import { dottedCopiesAt, isSeen, partsOf, seenOf } from "./copies.ts";
-import { text } from "../../../trace/detail.ts";
 import { blindSpot } from "../../../trace/gaps.ts";
 import { type History, programOrder } from "../../../trace/history.ts";
 import { eventsOfKey } from "../../../trace/subjects.ts";
+import { detailOf } from "../../../trace/typed.ts";
 
 /** Why a write had not seen the other one. */
 type Blindness =
@@ -149,7 +149,7 @@ function blindnessOf(
   const earlier = eventsOfKey(history, key).filter(
     (event) => event.node === write.node && event.name === "stored" && programOrder(event, stored) < 0,
   );
-  if (earlier.some((event) => text(event.detail?.["dot"]) === other.dot)) return null;
+  if (earlier.some((event) => detailOf(event, "stored").dot === other.dot)) return null;
   if (blindSpot(history, write.node, other.at, write.at) !== null) return null;
   return { kind: "apart", reason: null };
 }

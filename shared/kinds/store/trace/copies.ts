@@ -11,7 +11,6 @@
  * In older sessions, "stored" gives only the number of versions. Then that many of the newest versions are shown.
  */
 import type { Key, NodeId, TimeMs } from "../../../ids.ts";
-import { number, text, texts } from "../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type History, lowerBound, naturalOrder, programOrder, timeOrder } from "../../../trace/history.ts";
 import {
@@ -35,6 +34,7 @@ import {
   type Write,
   writeOf,
 } from "../../../trace/versions.ts";
+import { detailOf, fieldOf } from "../../../trace/typed.ts";
 
 type Version = Copy["versions"][number];
 /** The writes that a reader or replica has seen, as a counter for each node. */
@@ -107,7 +107,7 @@ class Folded {
   /** What the node of this event had of the key at that moment, as its own copy or as a hint. */
   holdingAt(event: RecordedEvent): Holding {
     const held = this.#storedAt(event);
-    const hinted = this.#hintsAt(event).flatMap(({ detail }) => texts(detail?.["dots"]));
+    const hinted = this.#hintsAt(event).flatMap((each) => fieldOf(each, "dots") ?? []);
     return {
       dots: [...(held?.versions.map(({ dot }) => dot) ?? []), ...hinted],
       context: merged([held?.context ?? none, ...hinted.map((dot) => this.#contextOfVersion(dot))]),
@@ -118,7 +118,7 @@ class Folded {
   gainOf(dot: string, event: RecordedEvent): RecordedEvent | undefined {
     const version = this.#storedAt(event)?.versions.find((each) => each.dot === dot);
     if (version !== undefined) return this.#history.event(version.event);
-    return this.#hintsAt(event).find(({ detail }) => texts(detail?.["dots"]).includes(dot));
+    return this.#hintsAt(event).find((each) => (fieldOf(each, "dots") ?? []).includes(dot));
   }
 
   #storedAt(event: RecordedEvent): StoredWithContext | undefined {
@@ -128,7 +128,7 @@ class Folded {
 
   #hintsAt(event: RecordedEvent): RecordedEvent[] {
     const earlier = this.#hinted.filter((each) => each.node === event.node && timeOrder(each, event) <= 0);
-    const byTarget = Map.groupBy(earlier, ({ detail }) => detail?.["target"]);
+    const byTarget = Map.groupBy(earlier, (each) => fieldOf(each, "target"));
     return [...byTarget.values()].flatMap((all) =>
       all.slice(all.findLastIndex(({ name }) => name !== "hint-kept") + 1),
     );
@@ -164,8 +164,8 @@ class Folded {
   }
 
   #stored(event: RecordedEvent): void {
-    const dot = text(event.detail?.["dot"]);
-    if (dot === null) return;
+    const { dot } = detailOf(event, "stored");
+    if (dot === undefined) return;
     const request = event.request === undefined ? undefined : this.#requests.get(event.request);
     const isNew = !this.writes.has(dot);
     if (isNew) {
@@ -199,7 +199,7 @@ class Folded {
    * already seen and no longer holds.
    */
   #handedOver(event: RecordedEvent): void {
-    const giver = (text(event.detail?.["from"]) ?? "") as NodeId;
+    const giver = (detailOf(event, "handover").from ?? "") as NodeId;
     const sent = this.#sendingOf(event, "HANDOVER");
     // Where the history lacks the message: the sender held something then.
     const given = this.held
@@ -236,8 +236,8 @@ class Folded {
   }
 
   #discarded(event: RecordedEvent): void {
-    const dot = text(event.detail?.["dot"]);
-    if (dot === null || event.key === undefined) return;
+    const { dot } = detailOf(event, "discarded");
+    if (dot === undefined || event.key === undefined) return;
     this.#replaced.add(dot);
     const seen = merged([this.#contextOf(event.node), this.#contextOfVersion(dot)]);
     this.#hold(event, event.node, this.copies.get(event.node) ?? [], seen);
@@ -246,13 +246,13 @@ class Folded {
   }
 
   #hint(event: RecordedEvent): void {
-    const target = text(event.detail?.["target"]);
-    if (target === null) return;
+    const target = fieldOf(event, "target");
+    if (target === undefined) return;
     const id = `${event.node}>${target}`;
     this.#hinted.push(event);
     if (event.name === "hint-kept") {
       const { node: holder, at: since } = event;
-      const dots = texts(event.detail?.["dots"]);
+      const { dots = [] } = detailOf(event, "hint-kept");
       this.hints.set(id, { holder, target: target as NodeId, dots, since, event: event.id });
     } else if (event.name === "hints-delivered" || event.name === "hints-dropped") this.hints.delete(id);
   }
@@ -276,9 +276,9 @@ function receivedBefore(history: History, said: RecordedEvent, name: string): Re
 
 /** The versions that the replica has after a "stored" event: as it says, or else that many of the newest. */
 function keptOf(event: RecordedEvent, all: readonly Version[]): readonly Version[] {
-  const dots = event.detail?.["dots"];
-  if (dots === undefined) return all.slice(-Math.max(1, number(event.detail?.["siblings"]) ?? 1));
-  return versionsOf(texts(dots), all, event);
+  const dots = fieldOf(event, "dots");
+  if (dots === undefined) return all.slice(-Math.max(1, fieldOf(event, "siblings") ?? 1));
+  return versionsOf(dots, all, event);
 }
 
 /** Versions that are not known yet were gained at this event. */
@@ -290,14 +290,14 @@ const versionsOf = (
 
 export function lossOf(event: RecordedEvent, dot: string): Loss {
   const { node, at, id, key = "" } = event;
-  const by = text(event.detail?.["by"]) ?? "";
-  return { key, dot, by, value: text(event.detail?.["value"]), node, at, event: id };
+  const { by = "", value = null } = detailOf(event, "discarded");
+  return { key, dot, by, value, node, at, event: id };
 }
 
 /** What the client said it had read, as a counter for each node; null when it left that to the coordinator. */
 export function seenOf(request: RecordedEvent): Context | null {
-  const context = request.detail?.["context"];
-  return context === undefined ? null : new Map(texts(context).map(partsOf));
+  const { context } = detailOf(request, "request");
+  return context === undefined ? null : new Map(context.map(partsOf));
 }
 
 export const isSeen = (dot: string, context: Context) => {

@@ -1,12 +1,12 @@
 /** The cuts of cluster snapshots in a trace. */
 import { memoise } from "../../../memoise.ts";
-import { number, text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { Following, type History } from "../../../trace/history.ts";
+import { detailOf } from "../../../trace/typed.ts";
 
 /** Null for an event that is not a cut. */
-export const epochOfCut = ({ name, detail }: RecordedEvent): number | null =>
-  name === "snapshot-cut" ? number(detail?.["epoch"]) : null;
+export const epochOfCut = (event: RecordedEvent): number | null =>
+  detailOf(event, "snapshot-cut").epoch ?? null;
 
 /** By epoch, then by node: the node's first cut. Only a node that lost its disk makes a second one. */
 type Cuts = ReadonlyMap<number, ReadonlyMap<string, RecordedEvent>>;
@@ -32,7 +32,7 @@ export function cutsIn(history: History): Cuts {
 }
 
 export function cutSentence(event: RecordedEvent): string {
-  const from = text(event.detail?.["from"]);
+  const { from = null } = detailOf(event, "snapshot-cut");
   const when =
     from === null
       ? "when Raft had agreed on it"

@@ -11,10 +11,10 @@
  */
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import type { Mutable } from "../../../mutable.ts";
-import { isRecord, number, text, texts } from "../../../trace/detail.ts";
-import type { Detail, Json, RecordedEvent } from "../../../trace/event.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { exchangeEvents } from "../../../trace/subjects.ts";
+import { type DetailOf, detailOf, fieldOf, typed } from "../../../trace/typed.ts";
 
 export type Verdict = "equal" | "differs" | "open";
 
@@ -103,10 +103,10 @@ export function exchangeOf(history: History, id: string, at: TimeMs | null = nul
   return {
     id,
     asker: began.node,
-    peer: (text(began.detail?.["peer"]) ?? "") as NodeId,
+    peer: (detailOf(began, "exchange").peer ?? "") as NodeId,
     began,
-    reason: text(began.detail?.["reason"]) ?? "",
-    ranges: texts(began.detail?.["ranges"]),
+    reason: detailOf(began, "exchange").reason ?? "",
+    ranges: detailOf(began, "exchange").ranges ?? [],
     messages: events
       .filter(({ type, peer }) => type === "send" && peer !== undefined)
       .map((send) => messageOf(history, send, at)),
@@ -118,32 +118,32 @@ function messageOf(history: History, send: RecordedEvent, at: TimeMs | null): Ex
   const isKnown = (event: RecordedEvent) => at === null || event.at <= at;
   const arrived = history.receives(send.message!).find(isKnown);
   const lost = history.lost(send.message!);
-  const { detail = {} } = send;
-  const listed = ["asked", "differ", "keys"].reduce((sum, name) => sum + entriesOf(detail[name]).length, 0);
+  const hashes =
+    detailOf(send, "COMPARE").asked ??
+    detailOf(send, "COMPARE_KEYS").keys ??
+    detailOf(send, "COMPARED", "COMPARED_KEYS").differ;
   return {
     send,
     from: send.node,
     to: send.peer!,
     kind: send.name,
-    bytes: number(detail["bytes"]) ?? 0,
-    hashes: listed + (number(detail["more"]) ?? 0),
+    bytes: fieldOf(send, "bytes") ?? 0,
+    hashes: Object.keys(hashes ?? {}).length + (fieldOf(send, "more") ?? 0),
     arrivedAt: arrived?.at ?? null,
     lost: lost !== undefined && isKnown(lost) ? lost : null,
   };
 }
 
 function endOf(event: RecordedEvent): MerkleExchange["ended"] {
-  const { detail = {} } = event;
-  const count = (name: string) => number(detail[name]) ?? 0;
-  return {
-    event,
-    outcome: text(detail["outcome"]) ?? "",
-    hashes: count("hashes"),
-    keys: texts(detail["keys"]),
-    repaired: texts(detail["keys"]).length + count("more"),
-    bytes: count("bytes"),
-    everything: count("everything"),
-  };
+  const {
+    outcome = "",
+    hashes = 0,
+    keys = [],
+    more = 0,
+    bytes = 0,
+    everything = 0,
+  } = detailOf(event, "exchange-ended");
+  return { event, outcome, hashes, keys, repaired: keys.length + more, bytes, everything };
 }
 
 /** Whether the roots differed, as far as the asking node has heard. */
@@ -157,9 +157,6 @@ export function wasReceived({ ended }: MerkleExchange, { lost, arrivedAt }: Exch
   if (ended?.outcome !== "given up") return lost === null;
   return arrivedAt !== null && arrivedAt <= ended.event.at;
 }
-
-const entriesOf = (value: Json | undefined): [string, Json][] =>
-  isRecord(value) ? Object.entries(value) : [];
 
 type OpenKey = Mutable<KeyPair>;
 type OpenBranch = Mutable<Omit<Branch, "branches" | "keys">> & { branches: OpenBranch[]; keys: OpenKey[] };
@@ -199,24 +196,24 @@ class Trees {
     this.#digitsOf = digitsOf;
   }
 
-  take({ kind, send }: ExchangeMessage, hasArrived: boolean): void {
-    const { detail = {} } = send;
-    const step = number(detail["step"]) ?? 0;
+  take({ send }: ExchangeMessage, hasArrived: boolean): void {
+    const { name: kind, detail } = typed(send);
+    const step = fieldOf(send, "step") ?? 0;
     const question = this.#questions.get(step);
     if (kind === "COMPARE") this.#questions.set(step, this.#asked(detail));
     else if (kind === "COMPARE_KEYS") this.#questions.set(step, this.#askedKeys(detail));
     else if (!hasArrived) return;
     else if (kind === "COMPARED" && question !== undefined) this.#compared(question, detail);
     else if (kind === "COMPARED_KEYS" && question !== undefined) this.#comparedKeys(question, detail);
-    else if (kind === "REPAIR" || kind === "REPAIRED") this.#repaired(kind, texts(detail["keys"]));
+    else if (kind === "REPAIR" || kind === "REPAIRED") this.#repaired(kind, detail.keys ?? []);
   }
 
-  #asked(detail: Detail): Question {
-    const level = number(detail["level"]) ?? 0;
-    const within = text(detail["range"]) ?? "";
-    const branches = entriesOf(detail["asked"]).map(([name, hash]) => {
+  #asked(detail: DetailOf<"COMPARE">): Question {
+    const level = detail.level ?? 0;
+    const within = detail.range ?? "";
+    const branches = Object.entries(detail.asked ?? {}).map(([name, hash]) => {
       const range = level === 1 ? name : within;
-      return this.#branch(level, range, level === 1 ? "" : name, text(hash) ?? "");
+      return this.#branch(level, range, level === 1 ? "" : name, hash);
     });
     return { branches, keys: [], range: within };
   }
@@ -249,29 +246,29 @@ class Trees {
     return this.#above(range, prefix.slice(0, -1));
   }
 
-  #compared({ branches }: Question, detail: Detail): void {
-    const level = number(detail["level"]) ?? 0;
-    const differ = new Map(entriesOf(detail["differ"]));
-    const leaves = texts(detail["leaves"]);
+  #compared({ branches }: Question, detail: DetailOf<"COMPARED">): void {
+    const level = detail.level ?? 0;
+    const differ = new Map(Object.entries(detail.differ ?? {}));
+    const leaves = detail.leaves ?? [];
     // The asking node does not name a range in which it has no keys.
     const unasked = level === 1 ? [...differ.keys()].map((range) => this.#branch(1, range, "", "")) : [];
     for (const branch of [...branches, ...unasked]) {
       const name = level === 1 ? branch.range : branch.prefix;
-      const hash = text(differ.get(name));
+      const hash = differ.get(name) ?? null;
       // If the list was cut off, a missing entry means nothing.
-      if (hash === null && detail["more"] !== undefined) continue;
+      if (hash === null && detail.more !== undefined) continue;
       branch.verdict = hash === null ? "equal" : "differs";
       branch.answered = hash ?? branch.asked;
       branch.isLeaf = leaves.includes(name);
     }
   }
 
-  #askedKeys(detail: Detail): Question {
-    const range = text(detail["range"]) ?? "";
-    const keys = entriesOf(detail["keys"]).map(([key, digest]) => {
+  #askedKeys(detail: DetailOf<"COMPARE_KEYS">): Question {
+    const range = detail.range ?? "";
+    const keys = Object.entries(detail.keys ?? {}).map(([key, digest]) => {
       const pair = this.#pair(key, range);
       // A key that is asked about again after a wait keeps its verdict until the new answer.
-      return Object.assign(pair, { asked: text(digest) ?? "" });
+      return Object.assign(pair, { asked: digest });
     });
     return { branches: [], keys, range };
   }
@@ -285,13 +282,12 @@ class Trees {
     return pair;
   }
 
-  #comparedKeys({ keys, range }: Question, detail: Detail): void {
-    const differ = new Map(entriesOf(detail["differ"]));
-    for (const [key, digests] of differ) {
-      const [asked = "", answered = ""] = texts(digests);
+  #comparedKeys({ keys, range }: Question, detail: DetailOf<"COMPARED_KEYS">): void {
+    const differ = new Map(Object.entries(detail.differ ?? {}));
+    for (const [key, [asked, answered]] of differ) {
       Object.assign(this.#pair(key, range), { asked, answered, verdict: "differs" });
     }
-    if (detail["more"] !== undefined) return;
+    if (detail.more !== undefined) return;
     for (const pair of keys) {
       if (!differ.has(pair.key)) Object.assign(pair, { answered: pair.asked, verdict: "equal" });
     }

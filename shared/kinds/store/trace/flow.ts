@@ -7,11 +7,11 @@
  * without this list, an owner's answer counts when it reached the coordinator before the reply left.
  */
 import type { Key, NodeId, RequestId, TimeMs } from "../../../ids.ts";
-import { text, texts } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type History, programOrder } from "../../../trace/history.ts";
 import { beginsStrong } from "../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../trace/subjects.ts";
+import { detailOf, fieldOf } from "../../../trace/typed.ts";
 
 /** The messages of a request, and the answer to each. */
 const answers = {
@@ -74,7 +74,7 @@ export function flowOf(history: History, request: RequestId): RequestFlow | null
   const events = eventsOfRequest(history, request);
   const began = events.find(({ name, type }) => name === "request" && type === "local");
   if (began === undefined || began.key === undefined || beginsStrong(began)) return null;
-  const { node, key, op, detail } = began;
+  const { node, key, op } = began;
   if (op !== "put" && op !== "get" && op !== "delete") return null;
   const reply = events.find((event) => event.name === "reply" && event.node === node);
   const coordinator = coordinatorOf(events, began, reply);
@@ -85,9 +85,8 @@ export function flowOf(history: History, request: RequestId): RequestFlow | null
           (event) => event.name === "FORWARD_REPLY" && event.type === "send" && event.node === coordinator,
         );
   const isBefore = (event: RecordedEvent) => decided === undefined || programOrder(event, decided) < 0;
-  const owners = texts(detail?.["replicas"]) as NodeId[];
-  const answered = reply?.detail?.["answered"];
-  const voters = answered === undefined ? null : texts(answered);
+  const owners = (detailOf(began, "request").replicas ?? []) as readonly NodeId[];
+  const voters = detailOf(reply, "reply").answered ?? null;
   const legs = legsOf(events, voters ?? owners, decided, isBefore);
   return {
     request,
@@ -103,7 +102,7 @@ export function flowOf(history: History, request: RequestId): RequestFlow | null
       .filter(({ name }) => name === "hint-kept")
       .map((event) => ({
         holder: event.node,
-        target: (text(event.detail?.["target"]) ?? "") as NodeId,
+        target: (detailOf(event, "hint-kept").target ?? "") as NodeId,
         event: event.id,
       })),
     decided: decided ?? null,
@@ -138,9 +137,9 @@ function coordinatorOf(
         programOrder(event, answered) > 0 &&
         programOrder(event, reply) < 0,
     );
-  if (reply?.detail?.["ok"] === true) return wentOn ? began.node : (answered?.peer ?? began.node);
+  if (detailOf(reply, "reply").ok === true) return wentOn ? began.node : (answered?.peer ?? began.node);
   const asked = events.findLast(({ name, type }) => name === "FORWARD" && type === "receive");
-  const named = text(began.detail?.["coordinator"]) as NodeId | null;
+  const named = detailOf(began, "request").coordinator as NodeId | undefined;
   return asked?.node ?? named ?? began.node;
 }
 
@@ -167,7 +166,7 @@ function legsOf(
             (event) =>
               event.name === "stored" && event.node === sent.peer && programOrder(event, arrived) > 0,
           );
-    const hintFor = text(sent.detail?.["hintFor"] ?? sent.detail?.["insteadOf"]) as NodeId | null;
+    const hintFor = (fieldOf(sent, "hintFor") ?? fieldOf(sent, "insteadOf") ?? null) as NodeId | null;
     const kind = kindOf(name, sent, hintFor);
     const isAsked = kind !== "forward" && kind !== "repair";
     const inTime =
@@ -182,7 +181,7 @@ function legsOf(
       stored: stored?.id ?? null,
       answered: answered?.id ?? null,
       lost: lost?.id ?? null,
-      lostReason: text(lost?.detail?.["reason"]),
+      lostReason: detailOf(lost, "lost").reason ?? null,
       sentAt: sent.at,
       arrivedAt: arrived?.at ?? null,
       answeredAt: answered?.at ?? null,
@@ -237,14 +236,7 @@ function ownPart(
   return event === undefined ? null : { event: event.id, counted: isBefore(event) };
 }
 
-function replyOf(
-  { at, detail }: RecordedEvent,
-  events: readonly RecordedEvent[],
-): NonNullable<RequestFlow["reply"]> {
-  return {
-    at,
-    ok: detail?.["ok"] === true,
-    error: text(detail?.["error"]),
-    repeated: events.some(({ name }) => name === "repeated"),
-  };
+function replyOf(reply: RecordedEvent, events: readonly RecordedEvent[]): NonNullable<RequestFlow["reply"]> {
+  const { ok = false, error = null } = detailOf(reply, "reply");
+  return { at: reply.at, ok, error, repeated: events.some(({ name }) => name === "repeated") };
 }

@@ -1,8 +1,8 @@
 /** The store's part of a session's state: its settings, Raft groups, siblings, discarded writes and moves. */
 import type { Key, NodeId, TimeMs } from "../../../ids.ts";
 import { isStore, startsCluster } from "../../../trace/cluster.ts";
-import { isRecord, number, text, texts } from "../../../trace/detail.ts";
-import { type Detail, type Json, type RecordedEvent } from "../../../trace/event.ts";
+import { isRecord, text } from "../../../trace/detail.ts";
+import type { Detail, RecordedEvent } from "../../../trace/event.ts";
 import type { CommonState, ModelNode } from "../../../trace/fold.ts";
 import { isPresent } from "../../../trace/present.ts";
 import type { Loss } from "../../../trace/versions.ts";
@@ -10,6 +10,7 @@ import { lossOf } from "./copies.ts";
 import { foldRaft, noRaft, numberIn, type RaftState } from "./raft/state.ts";
 import { conflictsOf, foldSiblings, type ModelConflict, type SiblingsState } from "./siblings.ts";
 import { changesRole } from "./raft/role-spans.ts";
+import { type DetailOf, detailOf } from "../../../trace/typed.ts";
 
 export interface Replication {
   readonly n: number;
@@ -80,30 +81,30 @@ function storeModelOf(state: StoreState, nodes: ReadonlyMap<NodeId, ModelNode>):
 
 function foldStore(state: StoreState & Pick<CommonState, "cluster">, event: RecordedEvent): void {
   if (state.cluster !== null && !isStore(state.cluster)) return;
-  const { name, op, key, detail = {} } = event;
+  const { name, op, key } = event;
   foldSiblings(state, event);
   state.raft = foldRaft(state.raft, event);
-  if (startsCluster(event)) state.replication = replicationOf(detail);
-  else if (isPresent(event)) foldRing(state, event, detail);
-  else if (name === "move" && op === "internal") foldMove(state, event, detail);
+  if (startsCluster(event)) state.replication = replicationOf(detailOf(event, "cluster"));
+  else if (isPresent(event)) foldRing(state, event, detailOf(event, "present"));
+  else if (name === "move" && op === "internal") foldMove(state, event);
   else if (name === "discarded" && key !== undefined) {
-    const dot = text(detail["dot"]) ?? "";
+    const { dot = "" } = detailOf(event, name);
     if (!state.losses.has(`${key}\n${dot}`)) state.losses.set(`${key}\n${dot}`, lossOf(event, dot));
   }
 }
 
-const replicationOf = (detail: Detail): Replication => ({
-  n: number(detail["n"]) ?? 0,
-  r: number(detail["r"]) ?? 0,
-  w: number(detail["w"]) ?? 0,
-  virtualNodes: number(detail["virtualNodes"]) ?? 0,
-  conflicts: byPrefix(detail["replication"], "conflicts"),
-  consistency: byPrefix(detail["replication"], "consistency"),
+const replicationOf = (detail: DetailOf<"cluster">): Replication => ({
+  n: detail.n ?? 0,
+  r: detail.r ?? 0,
+  w: detail.w ?? 0,
+  virtualNodes: detail.virtualNodes ?? 0,
+  conflicts: byPrefix(detail.replication, "conflicts"),
+  consistency: byPrefix(detail.replication, "consistency"),
 });
 
 /** A setting by key prefix. A single word is for all keys. */
-function byPrefix(replication: Json | undefined, field: string): Record<string, string> {
-  const setting = isRecord(replication) ? replication[field] : undefined;
+function byPrefix(replication: Detail | undefined, field: string): Record<string, string> {
+  const setting = replication?.[field];
   const named = Object.entries(isRecord(setting) ? setting : { "": setting });
   return Object.fromEntries(
     named.flatMap(([prefix, name]) => (text(name) === null ? [] : [[prefix, text(name)!]])),
@@ -114,11 +115,11 @@ function byPrefix(replication: Json | undefined, field: string): Record<string, 
  * The moves that made the ring were not recorded, so each node's place stands for one that is over and moved no keys.
  * The moves that this node still carries out are restated next.
  */
-function foldRing({ moves }: StoreState, { node, at, id }: RecordedEvent, detail: Detail): void {
+function foldRing({ moves }: StoreState, { node, at, id }: RecordedEvent, detail: DetailOf<"present">): void {
   const over = {
     node,
     kind: "join",
-    epoch: number(detail["epoch"]) ?? 0,
+    epoch: detail.epoch ?? 0,
     keys: 0,
     waitingFor: [],
     at,
@@ -128,23 +129,23 @@ function foldRing({ moves }: StoreState, { node, at, id }: RecordedEvent, detail
     ["onRing", "done"],
     ["offRing", "given up"],
   ] as const) {
-    for (const about of texts(detail[field]) as NodeId[])
+    for (const about of (detail[field] ?? []) as readonly NodeId[])
       moves.set(`${about} ${node}`, { ...over, about, phase });
   }
 }
 
-function foldMove(state: StoreState, event: RecordedEvent, detail: Detail): void {
-  const about = text(detail["about"]) as NodeId | null;
-  if (about === null) return;
+function foldMove(state: StoreState, event: RecordedEvent): void {
+  const { about, kind = "", phase = "", epoch = 0, keys = 0, waitingFor = [] } = detailOf(event, "move");
+  if (about === undefined) return;
   const { node, at, id } = event;
   state.moves.set(`${about} ${node}`, {
     node,
-    about,
-    kind: text(detail["kind"]) ?? "",
-    phase: text(detail["phase"]) ?? "",
-    epoch: number(detail["epoch"]) ?? 0,
-    keys: number(detail["keys"]) ?? 0,
-    waitingFor: texts(detail["waitingFor"]),
+    about: about as NodeId,
+    kind,
+    phase,
+    epoch,
+    keys,
+    waitingFor,
     at,
     event: id,
   });

@@ -2,128 +2,123 @@
 import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
 import { siblingsNote, describeVersion } from "../../../trace/describe-version.ts";
-import { number, text, texts } from "../../../trace/detail.ts";
+import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type History, lowerBound } from "../../../trace/history.ts";
 import { eventsOfKey, eventsOfRequest } from "../../../trace/subjects.ts";
 import { cutSentence } from "./cuts.ts";
 import { raftMeaning, raftSentence } from "./raft/sentences.ts";
+import { type DetailOf, detailOf, typed } from "../../../trace/typed.ts";
 
 /** For a message, it says what the message means. Null for an event that needs no sentence of its own. */
 export const storeSentence = (event: RecordedEvent, history: History): string | null =>
   event.type === "local" ? (raftSentence(event) ?? localSentence(event, history)) : raftMeaning(event);
 
 function localSentence(event: RecordedEvent, history: History): string | null {
-  const { node, key, detail } = event;
-  const version = (field: string) => versionAt(history, event, text(detail?.[field]));
-  switch (event.name) {
+  const { node, key } = event;
+  const { name, detail } = typed(event);
+  const version = (dot: string | undefined) => versionAt(history, event, dot);
+  switch (name) {
     case "reducer":
-      return `${node} carried out a call of ${text(detail?.["module"]) ?? "?"}.${text(detail?.["reducer"]) ?? "?"}${callEnd(event)}.`;
+      return `${node} carried out a call of ${detail.module ?? "?"}.${detail.reducer ?? "?"}${callEnd(detail)}.`;
     case "leave-progress":
-      return `${node} is leaving: ${number(detail?.["unsent"]) ?? 0} of its ${number(detail?.["keys"]) ?? 0} keys are still to be handed over.`;
+      return `${node} is leaving: ${detail.unsent ?? 0} of its ${detail.keys ?? 0} keys are still to be handed over.`;
     case "stored": {
-      const stored = version("dot");
+      const stored = version(detail.dot);
       return `${node} stored ${stored === null ? "a version of" : `${stored} for`} ${key ?? "a key"}${siblingsNote(event)}.`;
     }
     case "conflict": {
-      const dots = texts(detail?.["dots"]);
+      const dots = detail.dots ?? [];
       const values = dots.flatMap((dot) => versionAt(history, event, dot) ?? []);
       const named = values.length > 0 && values.length === dots.length ? `: ${listed(values)}` : "";
       return `${node} now holds ${dots.length || "several"} concurrent versions of ${key ?? "a key"}${named}.`;
     }
     case "discarded": {
-      const value = text(detail?.["value"]);
-      return `${node} threw away ${value === null ? (version("dot") ?? "a version") : `“${value}”`} of ${key ?? "a key"}: it lost to ${version("by") ?? "another"} under last write wins.`;
+      const { value } = detail;
+      return `${node} threw away ${value === undefined ? (version(detail.dot) ?? "a version") : `“${value}”`} of ${key ?? "a key"}: it lost to ${version(detail.by) ?? "another"} under last write wins.`;
     }
     case "overtaken":
       return `${node} dropped versions of ${key ?? "a key"} that had been replaced elsewhere.`;
     case "hints-passed":
-      return `${node} leaves, and gave ${text(detail?.["to"]) ?? "another node"} ${keysOf(event)} that it had kept for ${text(detail?.["target"]) ?? "an owner"}.`;
+      return `${node} leaves, and gave ${detail.to ?? "another node"} ${keysOf(detail)} that it had kept for ${detail.target ?? "an owner"}.`;
     case "tree-mismatch":
-      return `${node} builds its Merkle trees again: they did not match the stored data of ${keysOf(event)}.`;
+      return `${node} builds its Merkle trees again: they did not match the stored data of ${keysOf(detail)}.`;
     case "repeated":
       return `${node} had carried out this request before, under the same token, and did not repeat it.`;
     case "hint-kept":
-      return `${node} keeps a write of ${key ?? "a key"} for ${text(detail?.["target"]) ?? "an owner"}, which it cannot reach.`;
+      return `${node} keeps a write of ${key ?? "a key"} for ${detail.target ?? "an owner"}, which it cannot reach.`;
     case "hints-delivered":
-      return `${node} brought ${text(detail?.["target"]) ?? "an owner"} ${keysOf(event)} that it had kept for it.`;
+      return `${node} brought ${detail.target ?? "an owner"} ${keysOf(detail)} that it had kept for it.`;
     case "hints-dropped":
-      return `${node} gave up ${keysOf(event)} kept for ${text(detail?.["target"]) ?? "an owner"}: ${text(detail?.["reason"]) ?? "no reason given"}.`;
+      return `${node} gave up ${keysOf(detail)} kept for ${detail.target ?? "an owner"}: ${detail.reason ?? "no reason given"}.`;
     case "handover":
-      return `${node} took over ${keysOf(event)} from ${text(detail?.["from"]) ?? "another node"}.`;
+      return `${node} took over ${keysOf(detail)} from ${detail.from ?? "another node"}.`;
     case "exchange":
-      return `${node} began to compare its keys with those of ${text(detail?.["peer"]) ?? "another node"}.`;
+      return `${node} began to compare its keys with those of ${detail.peer ?? "another node"}.`;
     case "exchange-ended":
-      return `${node} has compared its keys with ${text(detail?.["peer"]) ?? "another node"}: ${exchangeEnd(event)}.`;
+      return `${node} has compared its keys with ${detail.peer ?? "another node"}: ${exchangeEnd(detail)}.`;
     case "move":
-      return `The ring moves for ${text(detail?.["about"]) ?? "a node"} (${text(detail?.["kind"]) ?? "a change"}): ${node} is ${text(detail?.["phase"]) ?? "on the way"}.`;
+      return `The ring moves for ${detail.about ?? "a node"} (${detail.kind ?? "a change"}): ${node} is ${detail.phase ?? "on the way"}.`;
     case "reaped":
-      return `${node} forgot the tombstones of ${keysOf(event)}: every member had agreed.`;
+      return `${node} forgot the tombstones of ${keysOf(detail)}: every member had agreed.`;
     case "pruned":
-      return `${node} took ${texts(detail?.["nodes"]).join(", ")} out of its clocks: they left for good.`;
+      return `${node} took ${(detail.nodes ?? []).join(", ")} out of its clocks: they left for good.`;
     case "may-be-lost":
-      return `The ring goes on without ${texts(detail?.["nodes"]).join(" and ")}: writes that only they had are lost.`;
+      return `The ring goes on without ${(detail.nodes ?? []).join(" and ")}: writes that only they had are lost.`;
     case "old-data":
-      return `${node} was away for longer than deletions are remembered: its ${number(detail?.["keys"]) ?? 0} old keys are ${text(detail?.["became"]) ?? "set aside"}.`;
+      return `${node} was away for longer than deletions are remembered: its ${detail.keys ?? 0} old keys are ${detail.became ?? "set aside"}.`;
     case "renamed":
       return `${node} had lost its memory, so its write of ${key ?? "a key"} counts as one of a new writer.`;
     case "member":
-      return `${node} now believes ${text(detail?.["about"]) ?? "a node"} is ${text(detail?.["status"]) ?? "changed"} (incarnation ${number(detail?.["incarnation"]) ?? 0}).`;
+      return `${node} now believes ${detail.about ?? "a node"} is ${detail.status ?? "changed"} (incarnation ${detail.incarnation ?? 0}).`;
     case "refute":
-      return `${node} heard itself called ${text(detail?.["was"]) ?? "dead"} and raised its incarnation to ${number(detail?.["incarnation"]) ?? 0}.`;
+      return `${node} heard itself called ${detail.was ?? "dead"} and raised its incarnation to ${detail.incarnation ?? 0}.`;
     case "event":
-      return `${node} did something by itself: ${said(event)}.`;
+      return `${node} did something by itself: ${said(detail)}.`;
     case "broadcast":
-      return `${node} broadcast ${said(event)} (${text(detail?.["order"]) ?? "in some order"}).`;
+      return `${node} broadcast ${said(detail)} (${detail.order ?? "in some order"}).`;
     case "held":
-      return `${node} has received ${said(event)} and holds it back: it waits for ${text(detail?.["waitsFor"]) ?? "another"}.`;
+      return `${node} has received ${said(detail)} and holds it back: it waits for ${detail.waitsFor ?? "another"}.`;
     case "delivered":
-      return `${node} delivered ${said(event)} of ${text(detail?.["origin"]) ?? "another"}.`;
+      return `${node} delivered ${said(detail)} of ${detail.origin ?? "another"}.`;
     case "minted":
-      return `${node} gave out the number ${text(detail?.["id"]) ?? "?"}.`;
+      return `${node} gave out the number ${detail.id ?? "?"}.`;
     case "snapshot-cut":
       return cutSentence(event);
     case "ordered":
-      return `${node} was told to ${detail?.["action"] === "recover" ? "recover the Raft groups" : "start an election"}.`;
+      return `${node} was told to ${detail.action === "recover" ? "recover the Raft groups" : "start an election"}.`;
     default:
       return null;
   }
 }
 
-function callEnd({ detail }: RecordedEvent): string {
-  if (detail?.["ok"] !== true) return `, which refused: ${text(detail?.["error"]) ?? "no reason given"}`;
-  return `: ${plural(number(detail["changed"]) ?? 0, "row")} changed`;
-}
+const callEnd = ({ ok, error = "no reason given", changed = 0 }: DetailOf<"reducer">): string =>
+  ok === true ? `: ${plural(changed, "row")} changed` : `, which refused: ${error}`;
 
-function keysOf(event: RecordedEvent): string {
-  const { length } = texts(event.detail?.["keys"]);
-  return length === 1 ? `the key ${texts(event.detail?.["keys"])[0]!}` : `${length} keys`;
-}
+const keysOf = ({ keys = [] }: { readonly keys?: readonly string[] }): string =>
+  keys.length === 1 ? `the key ${keys[0]!}` : `${keys.length} keys`;
 
-function exchangeEnd({ detail }: RecordedEvent): string {
-  const outcome = text(detail?.["outcome"]) ?? "over";
-  const { length } = texts(detail?.["keys"]);
-  return outcome === "repaired" ? `${plural(length, "key")} repaired` : outcome;
-}
+const exchangeEnd = ({ outcome, keys = [] }: DetailOf<"exchange-ended">): string =>
+  outcome === "repaired" ? `${plural(keys.length, "key")} repaired` : (outcome ?? "over");
 
-const said = (event: RecordedEvent) => `“${text(event.detail?.["text"]) ?? "?"}”`;
+const said = (detail: { readonly text?: string }) => `“${detail.text ?? "?"}”`;
 
 /** A busy key has very many events, and a table asks for each of its rows. */
 const searchedMax = 2_000;
 
 /** The version with this dot, which `event` speaks of. Null when its write is not among the recent events of the key. */
-function versionAt(history: History, event: RecordedEvent, dot: string | null): string | null {
-  if (event.key === undefined || dot === null) return null;
+function versionAt(history: History, event: RecordedEvent, dot: string | undefined): string | null {
+  if (event.key === undefined || dot === undefined) return null;
   const events = eventsOfKey(history, event.key);
   const end = lowerBound(events, ({ at }) => at <= event.at);
   for (let index = end - 1; index >= Math.max(0, end - searchedMax); index--) {
-    const { name, node, detail, request } = events[index]!;
-    if (name !== "stored" || detail?.["dot"] !== dot || request === undefined) continue;
+    const { node, request } = events[index]!;
+    if (detailOf(events[index], "stored").dot !== dot || request === undefined) continue;
     // Only at its writer is a version stored for the request that made it.
     if (!dot.startsWith(`${node}:`) && !dot.startsWith(`${node}._`)) continue;
     const asked = eventsOfRequest(history, request).find((each) => each.name === "request");
     if (asked?.op === "put" || asked?.op === "delete")
-      return describeVersion({ op: asked.op, value: text(asked.detail?.["value"]), node });
+      return describeVersion({ op: asked.op, value: text(detailOf(asked, "request").value), node });
   }
   return null;
 }

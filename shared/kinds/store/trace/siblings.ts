@@ -6,10 +6,10 @@
  * is no longer a replica, unless it returns.
  */
 import type { Key, NodeId, TimeMs } from "../../../ids.ts";
-import { number, texts } from "../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import type { ModelNode } from "../../../trace/fold.ts";
 import { recoveredDots, holderOf, isEmptying, listsAllKeys } from "../../../trace/holdings.ts";
+import { detailOf, fieldOf } from "../../../trace/typed.ts";
 
 export interface ModelConflict {
   /** The versions side by side, as "node:counter". */
@@ -37,20 +37,20 @@ export interface SiblingsState {
 }
 
 export function foldSiblings(state: SiblingsState, event: RecordedEvent): void {
-  const { node, name, type, key, at, id, detail = {} } = event;
+  const { node, name, type, key, at, id } = event;
   if (isEmptying(event)) empty(state, holderOf(event));
   else if (node === labLane || type !== "local") return;
   else if (key !== undefined) {
-    const dots = texts(detail["dots"]);
+    const dots = fieldOf(event, "dots") ?? [];
     if (name === "conflict") hold(state, key, node, { dots, at, event: id });
-    else if (name === "stored" && (number(detail["siblings"]) ?? 1) <= 1) release(state, key, node);
+    else if (name === "stored" && (detailOf(event, "stored").siblings ?? 1) <= 1) release(state, key, node);
     else if (name === "overtaken" && dots.length <= 1) release(state, key, node);
   } else if (name === "reaped" || name === "handover") {
     // If keys that were handed over are in conflict, the node reports that in its next event.
-    for (const each of texts(detail["keys"])) release(state, each as Key, node);
+    for (const each of detailOf(event, name).keys ?? []) release(state, each as Key, node);
   } else if (listsAllKeys(event)) {
-    if (detail["more"] === undefined) empty(state, node);
-    for (const each of texts(detail["conflicts"]) as Key[])
+    if (fieldOf(event, "more") === undefined) empty(state, node);
+    for (const each of (fieldOf(event, "conflicts") ?? []) as readonly Key[])
       hold(state, each, node, { dots: recoveredDots(event, each) ?? [], at, event: id });
   }
 }

@@ -3,11 +3,11 @@ import type { TimeMs } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
 import { bytesText } from "../../../text/size.ts";
 import type { Band } from "../../../trace/bands.ts";
-import { number } from "../../../trace/detail.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type History, lowerBound } from "../../../trace/history.ts";
 import { blindnessOf, isHeld } from "../../../trace/outside.ts";
+import { fieldOf } from "../../../trace/typed.ts";
 
 const heldIn = memoise((history: History) => listOf(history, isHeld));
 
@@ -29,7 +29,7 @@ function holds(band: Band, { node, peer }: RecordedEvent): boolean {
 export const heldBy = (history: History, band: Band, until: TimeMs = Infinity): readonly RecordedEvent[] =>
   heldBetween(history, band.from, Math.min(until, band.to ?? Infinity)).filter((send) => holds(band, send));
 
-export const bytesOf = ({ detail }: RecordedEvent): number => number(detail?.["bytes"]) ?? 0;
+export const bytesOf = (event: RecordedEvent): number => fieldOf(event, "bytes") ?? 0;
 
 /** How much some faults have held: "3.1 kB". Null when that is nothing. */
 export function heldAmount(

@@ -7,6 +7,7 @@ import { listOf } from "../../../trace/event-list.ts";
 import type { Json, RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { isRequest } from "../../../trace/requests.ts";
+import { detailOf } from "../../../trace/typed.ts";
 
 export interface Write {
   readonly asked: RecordedEvent;
@@ -18,15 +19,15 @@ const requestsIn = memoise((history: History) =>
 );
 
 const isAcknowledged = ({ reply }: Write): boolean =>
-  reply?.detail?.["ok"] === true && reply.detail["value"] !== false;
+  detailOf(reply, "reply").ok === true && detailOf(reply, "reply").value !== false;
 
 const hadNoEffect = (write: Write): boolean =>
-  write.reply?.detail?.["definite"] === true ||
-  (write.reply?.detail?.["ok"] === true && !isAcknowledged(write));
+  detailOf(write.reply, "reply").definite === true ||
+  (detailOf(write.reply, "reply").ok === true && !isAcknowledged(write));
 
 /** The value or element that a request writes; undefined for an operation whose meaning is not known. */
-function writtenBy({ detail = {} }: RecordedEvent): Json | undefined {
-  const { f, value = null } = detail;
+function writtenBy(asked: RecordedEvent): Json | undefined {
+  const { f, value = null } = detailOf(asked, "request");
   if (f === "cas") return Array.isArray(value) ? (value[1] as Json) : undefined;
   return f === "delete" ? null : f === "put" || f === "add" ? value : undefined;
 }
@@ -35,7 +36,8 @@ function writtenBy({ detail = {} }: RecordedEvent): Json | undefined {
 function writesBefore(history: History, reply: RecordedEvent, isOfSet: boolean): Write[] {
   return requestsIn(history)()
     .filter(
-      ({ at, key, detail }) => at <= reply.at && key === reply.key && (detail?.["f"] === "add") === isOfSet,
+      (each) =>
+        each.at <= reply.at && each.key === reply.key && (detailOf(each, "request").f === "add") === isOfSet,
     )
     .filter((asked) => writtenBy(asked) !== undefined)
     .map((asked) => ({ asked, reply: operationOf(history, asked).reply }))
@@ -52,9 +54,9 @@ export interface Reading {
 /** Null unless the event is the recorded answer to a read. */
 export function readingOf(history: History, reply: RecordedEvent): Reading | null {
   const { asked } = operationOf(history, reply);
-  const { ok, size, value = null } = reply.detail ?? {};
+  const { ok, size, value = null } = detailOf(reply, "reply");
   if (asked === undefined || reply.op !== "get" || ok !== true || size !== undefined) return null;
-  const isOfSet = asked.detail?.["f"] === "read" && Array.isArray(value);
+  const isOfSet = detailOf(asked, "request").f === "read" && Array.isArray(value);
   const writes = writesBefore(history, reply, isOfSet);
   const seen = new Set((isOfSet ? (value as Json[]) : [value]).map(valueText));
   const isSeen = (write: Write) => seen.has(valueText(writtenBy(write.asked)));

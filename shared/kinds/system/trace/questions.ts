@@ -22,6 +22,7 @@ import { otherLeaders, roleSpans } from "./roles.ts";
 import { caveatOf } from "./sentences.ts";
 import { serverOf } from "./session.ts";
 import { requestText } from "./words.ts";
+import { detailOf } from "../../../trace/typed.ts";
 
 export function systemQuestions(inquiry: Inquiry, event: RecordedEvent): Question[] {
   const { history } = inquiry;
@@ -38,7 +39,8 @@ export function systemQuestions(inquiry: Inquiry, event: RecordedEvent): Questio
   const { asked, reply } = isRequest(event) || isReply(event) ? operationOf(history, event) : {};
   if (asked === undefined || reply === undefined) return [];
   const ask = (kind: Question["kind"], explain: () => Explanation) => [{ kind, event: reply, explain }];
-  if (reply.detail?.["ok"] !== true) return ask("failed request", () => explainFailed(inquiry, asked, reply));
+  if (detailOf(reply, "reply").ok !== true)
+    return ask("failed request", () => explainFailed(inquiry, asked, reply));
   const reading = readingOf(history, reply);
   return reading === null || reading.missed.length === 0
     ? ask("knowledge", () => explainKnown(inquiry, reply, reading?.sources.at(-1)))
@@ -165,8 +167,9 @@ function explainHeld(inquiry: Inquiry, send: RecordedEvent): Explanation {
 }
 
 /** Whether a fault can lose bytes for the reason that was recorded. */
-function explainsLoss(band: Band, { node, peer, detail }: RecordedEvent): boolean {
-  const [link, reason] = [`${node}>${peer}`, detail?.["reason"]];
+function explainsLoss(band: Band, event: RecordedEvent): boolean {
+  const { node, peer } = event;
+  const [link, reason] = [`${node}>${peer}`, detailOf(event, "lost").reason];
   if (band.kind === "link") return band.link === link && reason === (band.isBlocked ? "blocked" : "loss");
   if (band.kind === "partition") return band.cut.includes(link) && reason === "blocked";
   return band.kind === "down" && band.node === peer && reason === "unreachable";

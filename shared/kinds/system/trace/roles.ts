@@ -1,11 +1,10 @@
 /** The roles of real servers over time. Each is a sample of what its node believes, so two nodes may lead at once. */
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import { bands } from "../../../trace/bands.ts";
-import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { lastingList } from "../../../trace/outside.ts";
-import { isLocal } from "../../../trace/typed.ts";
+import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { leadersIn } from "./session.ts";
 
 export interface RoleSpan {
@@ -27,7 +26,7 @@ const overlapMs = 300;
 export const samplesIn = lastingList((event) => isLocal(event, "role"));
 
 /** Null: the node did not answer. */
-export const roleOf = ({ detail }: RecordedEvent): string | null => text(detail?.["role"]);
+export const roleOf = (event: RecordedEvent): string | null => detailOf(event, "role").role ?? null;
 
 const isCut = (history: History, link: string, at: TimeMs): boolean =>
   bands(history).some(

@@ -7,7 +7,6 @@ import { duration } from "../../../text/time.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import { isHeld } from "../../../trace/outside.ts";
 import { cut, linesOf, valueText } from "../../../trace/words.ts";
-import { number, text } from "../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { bytesOf } from "./held.ts";
@@ -15,22 +14,23 @@ import { otherLeaders, roleOf } from "./roles.ts";
 import { leadersIn, serverOf } from "./session.ts";
 import { requestText, sentText } from "./words.ts";
 import { isProof } from "../../../trace/proof.ts";
+import { detailOf, fieldOf } from "../../../trace/typed.ts";
 
 /** "“SET k 1” (31 B)", or only the size. */
 function contentOf(send: RecordedEvent): string {
-  const [size, count] = [bytesText(bytesOf(send)), number(send.detail?.["messages"]) ?? 1];
+  const [size, count] = [bytesText(bytesOf(send)), detailOf(send, "send").messages ?? 1];
   if (send.name === "DATA") return size;
   const first = sentText({ ...send, detail: { ...send.detail, messages: 1 } });
   return `“${cut(first)}”${count > 1 ? ` and ${plural(count - 1, "more message")}` : ""} (${size})`;
 }
 
-const lossReasons: ReadonlyMap<string | null, string> = new Map([
+const lossReasons: ReadonlyMap<string | undefined, string> = new Map([
   ["blocked", "the link was cut"],
   ["loss", "the link drops a share of its datagrams"],
 ]);
 
-export const lossOf = ({ detail }: RecordedEvent): string =>
-  lossReasons.get(text(detail?.["reason"])) ?? "its connection ended, or nothing listened";
+export const lossOf = (event: RecordedEvent): string =>
+  lossReasons.get(detailOf(event, "lost").reason) ?? "its connection ended, or nothing listened";
 
 function messageSentence(event: RecordedEvent, history: History): string {
   const send = history.send(event.message!);
@@ -60,7 +60,7 @@ const listedMax = 12;
 
 function replySentence(reply: RecordedEvent, history: History): string {
   const [{ asked }, server] = [operationOf(history, reply), serverOf(history, reply)];
-  const { ok, value = null, size, error, definite } = reply.detail ?? {};
+  const { ok, value = null, size, error, definite } = detailOf(reply, "reply");
   const what = `${asked === undefined ? "a request" : `“${cut(requestText(asked))}”`} of the client at ${reply.node}`;
   const after = asked === undefined ? "" : ` after ${duration(reply.at - asked.at)}`;
   if (ok === true) {
@@ -78,7 +78,7 @@ function replySentence(reply: RecordedEvent, history: History): string {
     reply.op === "get" ? "" : definite === true ? " It had no effect." : " It may have had an effect.";
   const where = server === reply.node ? "" : ` at ${server}`;
   if (error === "timeout") return `No answer came to ${what}${where}, and it gave up${after}.${effect}`;
-  return `${what.replace(/^a/, "A")} failed${where}${after}: ${cut(text(error) ?? "no reason is recorded").replace(/\.$/, "")}.${effect}`;
+  return `${what.replace(/^a/, "A")} failed${where}${after}: ${cut(error ?? "no reason is recorded").replace(/\.$/, "")}.${effect}`;
 }
 
 function roleSentence(sample: RecordedEvent, history: History): string {
@@ -92,17 +92,17 @@ function roleSentence(sample: RecordedEvent, history: History): string {
 
 /** The whole sentence. Null when the general one is enough. */
 export function systemSentence(event: RecordedEvent, history: History): string | null {
-  const { name, node, message, detail } = event;
-  if (node === labLane) return isProof(event) ? text(detail?.["text"]) : null;
+  const { name, node, message } = event;
+  if (node === labLane) return isProof(event) ? (fieldOf(event, "text") ?? null) : null;
   if (message !== undefined) return messageSentence(event, history);
   if (name === "request") return `The client at ${node} began “${cut(requestText(event))}”.`;
   if (name === "reply") return replySentence(event, history);
   if (name === "role") return roleSentence(event, history);
   if (name === "unknown-sender")
-    return `An unknown sender sent ${bytesText(bytesOf(event))} to ${node}.${detail?.["held"] === true ? " The lab held them." : ""}`;
+    return `An unknown sender sent ${bytesText(bytesOf(event))} to ${node}.${fieldOf(event, "held") === true ? " The lab held them." : ""}`;
   if (name === "log")
-    return `${node} logged: ${cut(text(detail?.["note"]) ?? linesOf(event).map(messageOfLine).join(" ⏎ "))}`;
-  return name === "misbehaved" || name === "limited" ? text(detail?.["text"]) : null;
+    return `${node} logged: ${cut(detailOf(event, "log").note ?? linesOf(event).map(messageOfLine).join(" ⏎ "))}`;
+  return name === "misbehaved" || name === "limited" ? (fieldOf(event, "text") ?? null) : null;
 }
 
 /** What the lab does not know about an event of this kind. Null when there is nothing to add. */

@@ -1,18 +1,17 @@
 /** A session of real servers, as its events tell it (names.ts). No reader needs the system file. */
 import { operationOf } from "../../../trace/clients.ts";
 import { clusterIn } from "../../../trace/cluster.ts";
-import { isRecord, text, texts } from "../../../trace/detail.ts";
+import { text, texts } from "../../../trace/detail.ts";
 import type { NodeId } from "../../../ids.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { isHeartbeat, isHeld } from "../../../trace/outside.ts";
-import { isLocal } from "../../../trace/typed.ts";
+import { detailOf, fieldOf, isLocal } from "../../../trace/typed.ts";
 
 export const runsSystem = (history: History): boolean => clusterIn(history).features.includes("system");
 
 function infoIn({ lab, lasting }: History) {
-  const system = (lasting[0] ?? lab[0])?.detail?.["system"];
-  return isRecord(system) ? system : {};
+  return detailOf(lasting[0] ?? lab[0], "cluster").system ?? {};
 }
 
 /** The name from its system file. Null for the other kinds. */
@@ -22,16 +21,16 @@ export const systemNameIn = (history: History): string | null => text(infoIn(his
 export const leadersIn = (history: History): string[] => texts(infoIn(history)["leaders"]);
 
 /** A request or a reply of a live lab's own load. Its clients are "load at A", "load 2 at A" and so on. */
-export const isOfLoad = ({ request, detail }: RecordedEvent): boolean =>
-  request !== undefined && text(detail?.["client"])?.startsWith("load ") === true;
+export const isOfLoad = (event: RecordedEvent): boolean =>
+  event.request !== undefined && fieldOf(event, "client")?.startsWith("load ") === true;
 
 /** A line of the log that the system file has chosen. */
 export const isNote = (event: RecordedEvent): boolean =>
-  isLocal(event, "log") && event.detail?.["note"] !== undefined;
+  isLocal(event, "log") && detailOf(event, "log").note !== undefined;
 
 /** The node that has served the operation of a request or a reply. Their lane is only the client's location. */
 export const serverOf = (history: History, event: RecordedEvent): NodeId =>
-  (text(operationOf(history, event).reply?.detail?.["servedBy"]) as NodeId | null) ?? event.node;
+  (detailOf(operationOf(history, event).reply, "reply").servedBy as NodeId | undefined) ?? event.node;
 
 /** Output that follows within this time is drawn as one step. */
 const stepGapMs = 5;

@@ -4,31 +4,33 @@ import { bytesText } from "../../../text/size.ts";
 import { messageOfLine } from "../../../text/log-line.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import { linesOf, valueText } from "../../../trace/words.ts";
-import { number, text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { bytesOf } from "./held.ts";
 import { roleOf } from "./roles.ts";
+import { detailOf } from "../../../trace/typed.ts";
 
 /** A longer list is counted. */
 const listLettersMax = 20;
 /** A shorter error of a read stands for its answer. */
 const errorLettersMax = 20;
 
-export function requestText({ op, key, detail }: RecordedEvent): string {
-  const [f, value] = [text(detail?.["f"]) ?? op, detail?.["value"] ?? null];
+export function requestText(event: RecordedEvent): string {
+  const { op, key } = event;
+  const { f = op, value = null } = detailOf(event, "request");
   const asked = key === undefined ? f : `${f} ${key}`;
   if (value === null) return asked;
   if (f === "cas" && Array.isArray(value)) return `${asked} ${value.map(valueText).join(" → ")}`;
   return `${asked}${key === undefined ? "" : " ="} ${valueText(value)}`;
 }
 
-function answerText({ op, detail = {} }: RecordedEvent): string {
-  const { ok, value = null, size, error, definite } = detail;
+function answerText(reply: RecordedEvent): string {
+  const { op } = reply;
+  const { ok, value = null, size, error, definite } = detailOf(reply, "reply");
   if (error === "timeout") return "timed out";
   if (ok !== true && definite === true) return "refused";
   if (ok !== true && op !== "get") return "not known";
-  if (ok !== true) return typeof error === "string" && error.length <= errorLettersMax ? error : "failed";
+  if (ok !== true) return error !== undefined && error.length <= errorLettersMax ? error : "failed";
   if (op !== "get") return value === false ? "no" : "ok";
   if (size !== undefined) return "a long answer";
   if (value === null) return "nothing";
@@ -38,9 +40,9 @@ function answerText({ op, detail = {} }: RecordedEvent): string {
 }
 
 /** Names the node that has served a reply, if that is not the client's location. */
-export function viaText({ node, detail }: RecordedEvent): string {
-  const server = text(detail?.["servedBy"]) ?? node;
-  return server === node ? "" : ` (via ${server})`;
+export function viaText(event: RecordedEvent): string {
+  const { servedBy: server = event.node } = detailOf(event, "reply");
+  return server === event.node ? "" : ` (via ${server})`;
 }
 
 /** What the client was told. */
@@ -58,8 +60,8 @@ export const sentName = (send: RecordedEvent): string =>
 
 /** The same with the decoder's line. */
 export function sentText(send: RecordedEvent): string {
-  const [name, line] = [sentName(send), text(send.detail?.["text"])];
-  const more = (number(send.detail?.["messages"]) ?? 1) - 1;
+  const { text: line = null, messages = 1 } = detailOf(send, "send");
+  const [name, more] = [sentName(send), messages - 1];
   const said = line === null ? name : line.toUpperCase().startsWith(name) ? line : `${name} ${line}`;
   return more > 0 ? `${said}, and ${more} more` : said;
 }
@@ -71,7 +73,7 @@ const warnings: ReadonlyMap<string, string> = new Map([
 
 /** The words for any event on a lane. */
 export function systemText(history: History, event: RecordedEvent): string {
-  const { type, name, message, detail } = event;
+  const { type, name, message } = event;
   if (type !== "local") {
     const send = message && history.send(message);
     return send === undefined ? name : sentText(send);
@@ -79,10 +81,10 @@ export function systemText(history: History, event: RecordedEvent): string {
   if (name === "request") return requestText(event);
   if (name === "reply") return operationText(history, event);
   if (name === "role") return roleOf(event) ?? "no answer";
-  if (name === "log") return `log: ${text(detail?.["note"]) ?? messageOfLine(linesOf(event)[0] ?? "")}`;
+  if (name === "log") return `log: ${detailOf(event, "log").note ?? messageOfLine(linesOf(event)[0] ?? "")}`;
   if (name === "unknown-sender") return "from an unknown sender";
   if (name === "limited")
-    return detail?.["isOver"] === true ? "recording complete again" : "recording limited";
-  const kind = name === "misbehaved" ? text(detail?.["kind"]) : null;
-  return kind === null ? name : (warnings.get(kind) ?? kind.replaceAll("-", " "));
+    return detailOf(event, "limited").isOver === true ? "recording complete again" : "recording limited";
+  const { kind } = detailOf(event, "misbehaved");
+  return kind === undefined ? name : (warnings.get(kind) ?? kind.replaceAll("-", " "));
 }

@@ -7,6 +7,7 @@ import { describeWrite, describeVersion } from "../../../../trace/describe-versi
 import { faultBetween } from "../../../../trace/causes/apart.ts";
 import { type Inquiry, say, type Sentence } from "../../../../trace/causes/explanation.ts";
 import { sentenceAt } from "../../../../trace/causes/hindrance.ts";
+import { detailOf } from "../../../../trace/typed.ts";
 
 export interface ConflictDescription {
   /** One sentence. */
@@ -24,11 +25,10 @@ export function describeConflict(inquiry: Inquiry, proof: ConflictProof): Confli
   ) as [Side, Side];
   // A fault is not to blame if the first value arrived all the same, and the second client did not read it.
   const hadArrived = eventsOfKey(history, proof.key).some(
-    ({ name, node, at, detail }) =>
-      name === "stored" &&
-      node === second.write.node &&
-      at <= second.write.at &&
-      detail?.["dot"] === first.write.dot,
+    (each) =>
+      each.node === second.write.node &&
+      each.at <= second.write.at &&
+      detailOf(each, "stored").dot === first.write.dot,
   );
   const [a, b] = [first, second].map(({ write }) => history.event(write.stored)!);
   const fault = hadArrived ? null : faultBetween(history, a!, b!);

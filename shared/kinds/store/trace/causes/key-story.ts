@@ -4,13 +4,13 @@ import { memoise } from "../../../../memoise.ts";
 import type { Inquiry } from "../../../../trace/causes/explanation.ts";
 import type { Write } from "../../../../trace/versions.ts";
 import { type Holding, isSeen, keyPast, type KeyPast, partsOf } from "../copies.ts";
-import { text, texts } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { blindSpot } from "../../../../trace/gaps.ts";
 import { flowOf, type RequestFlow } from "../flow.ts";
 import { type History, lowerBound, timeOrder } from "../../../../trace/history.ts";
 import { eventsOfKey, eventsOfRequest, holdingsOf, inTime } from "../../../../trace/subjects.ts";
 import { holderOf, isEmptying, listsAllKeys } from "../../../../trace/holdings.ts";
+import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 
 export interface Acknowledged {
   readonly write: Write;
@@ -50,7 +50,7 @@ class KeyStory {
       this.past.writes.values().map((write) => [history.event(write.request ?? 0)?.request, write]),
     );
     for (const reply of this.events) {
-      if (reply.name !== "reply" || reply.detail?.["ok"] !== true || reply.request === undefined) continue;
+      if (detailOf(reply, "reply").ok !== true || reply.request === undefined) continue;
       const write = byRequest.get(reply.request);
       if (write !== undefined) this.#acknowledge({ write, reply });
     }
@@ -65,13 +65,14 @@ class KeyStory {
 
   /** Null unless this is the reply to a successful read, and the trace has every answer that counted. */
   readOf(reply: RecordedEvent): Read | null {
-    if (reply.op !== "get" || reply.detail?.["ok"] !== true || reply.request === undefined) return null;
+    if (reply.op !== "get" || detailOf(reply, "reply").ok !== true || reply.request === undefined)
+      return null;
     const flow = flowOf(this.#history, reply.request);
     if (flow === null) return null;
     const decided = flow.decided ?? reply;
     const events = eventsOfRequest(this.#history, reply.request).filter((event) => event.at <= decided.at);
     const answers: Answer[] = [];
-    for (const node of texts(reply.detail["answered"]) as NodeId[]) {
+    for (const node of (detailOf(reply, "reply").answered ?? []) as readonly NodeId[]) {
       const event = node === flow.coordinator ? ownReading(events, node) : this.#answerOf(events, node, flow);
       if (event === undefined) return null;
       answers.push({ node, event, ...this.past.holdingAt(event) });
@@ -117,11 +118,12 @@ class KeyStory {
     const informed = new Set<string | null>([write.node]);
     const carriers = new Set<string | undefined>();
     for (const event of inTime(during(this.events), during(holdingsOf(this.#history)))) {
-      const { node, type, name, message, detail } = event;
+      const { node, type, name, message } = event;
       if (isEmptying(event) || listsAllKeys(event)) informed.delete(holderOf(event));
       else if (type === "receive" && carriers.has(message)) informed.add(node);
       else if (informed.has(node) && type === "send" && withState.has(name)) carriers.add(message);
-      else if (informed.has(node) && name === "hints-delivered") informed.add(text(detail?.["target"]));
+      else if (informed.has(node) && name === "hints-delivered")
+        informed.add(fieldOf(event, "target") ?? null);
     }
     return informed.has(answer.node);
   }

@@ -6,13 +6,13 @@ import type { Key } from "../../../../ids.ts";
 import { listed } from "../../../../text/listed.ts";
 import type { Write } from "../../../../trace/versions.ts";
 import { isSeen } from "../copies.ts";
-import { text, texts } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
 import { describeWrite, describeVersion } from "../../../../trace/describe-version.ts";
 import { type Explanation, type Inquiry, say, type Sentence } from "../../../../trace/causes/explanation.ts";
 import { isJoined } from "../../../../trace/cluster.ts";
 import { keyStoryOf, type Read } from "./key-story.ts";
+import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 
 const means: ReadonlyMap<string, string> = new Map([
   ["REPLICATE", "replication"],
@@ -26,7 +26,7 @@ const unknown = "The write is not among these events.";
 
 /** `stored`: the event at which a node stored the version. */
 export function explainCopy(inquiry: Inquiry, key: Key, stored: RecordedEvent): Explanation {
-  const write = keyStoryOf(inquiry, key).past.writes.get(text(stored.detail?.["dot"]) ?? "");
+  const write = keyStoryOf(inquiry, key).past.writes.get(detailOf(stored, "stored").dot ?? "");
   const question = `Where did the copy of ${key} at ${stored.node} come from?`;
   if (write === undefined) return { question, answer: unknown, sentences: [inquiry.tell(stored)] };
   return { question, answer: describeWriter(write), sentences: wayTo(inquiry, key, write, stored) };
@@ -40,7 +40,9 @@ export function explainRead(inquiry: Inquiry, { flow, reply, answers }: Read): E
     .filter((dot) => !answers.some(({ dots, context }) => isSeen(dot, context) && !dots.includes(dot)))
     .flatMap((dot) => past.writes.get(dot) ?? []);
   // Last write wins shows one of the versions as it is; other strategies make one value of all.
-  const shown = live.filter(({ value }) => value !== null && texts(reply.detail?.["values"]).includes(value));
+  const shown = live.filter(
+    ({ value }) => value !== null && (detailOf(reply, "reply").values ?? []).includes(value),
+  );
   // A replica may have got another version while the lab did not hear it.
   const writes = shown.length > 0 || isJoined(inquiry.history) ? shown : live;
   const ways = writes.flatMap((write) => {
@@ -72,7 +74,7 @@ function wayTo(inquiry: Inquiry, key: Key, write: Write, last: RecordedEvent | u
   for (let gain = last; gain !== undefined && !visited.has(gain.id);) {
     visited.add(gain.id);
     const source = sourceOf(inquiry, key, write.dot, gain);
-    const target = text(gain.detail?.["target"]);
+    const target = fieldOf(gain, "target") ?? null;
     const kept = `${gain.node} stored ${version}${target === null ? "" : ` as a hint for ${target}`}`;
     hops.unshift(
       source === undefined

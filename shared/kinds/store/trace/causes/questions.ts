@@ -3,7 +3,6 @@ import type { Key } from "../../../../ids.ts";
 import type { Explanation, Inquiry } from "../../../../trace/causes/explanation.ts";
 import type { Question } from "../../../../trace/causes/question.ts";
 import { describeVersion } from "../../../../trace/describe-version.ts";
-import { text, texts } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { isRestated } from "../../../../trace/present.ts";
 import { beginsStrong, isReply, requestOf } from "../../../../trace/requests.ts";
@@ -22,18 +21,19 @@ import {
   missedStrongWrite,
 } from "./strong.ts";
 import { explainSuspicion, isSuspicion, rumourFor } from "./suspicion.ts";
+import { detailOf, fieldOf, typed } from "../../../../trace/typed.ts";
 
 /** Names what an event finds, so that what several nodes report is listed once. Null when it finds nothing new. */
 export function findingOf(inquiry: Inquiry, event: RecordedEvent): string | null {
   if (isRestated(event)) return null;
   const isConflict = event.name === "conflict" || event.name === "discarded";
   if (!isConflict && (!isSuspicion(event) || rumourFor(inquiry, event) !== undefined)) return null;
-  const { about, incarnation } = event.detail ?? {};
+  const { about, incarnation } = detailOf(event, "member");
   return JSON.stringify([event.key, dotsOf(event).sort(), about, incarnation]);
 }
 
 export function storeQuestions(inquiry: Inquiry, event: RecordedEvent): Question[] {
-  const { key, name, type, detail, request } = event;
+  const { key, name, type, request } = event;
   const ask = (kind: Question["kind"], explain: () => Explanation): Question[] => [{ kind, event, explain }];
   if (isRestated(event)) return [];
   if (isSuspicion(event)) return ask("suspicion", () => explainSuspicion(inquiry, event));
@@ -53,7 +53,7 @@ export function storeQuestions(inquiry: Inquiry, event: RecordedEvent): Question
       return reply ? storeQuestions(inquiry, reply) : [];
     }
     case "reply": {
-      if (detail?.["ok"] === false) return ask("failed request", () => explainRefusal(inquiry, event));
+      if (fieldOf(event, "ok") === false) return ask("failed request", () => explainRefusal(inquiry, event));
       const read = event.op === "get" ? keyStoryOf(inquiry, key).readOf(event) : null;
       if (read === null) return [];
       const missed = keyStoryOf(inquiry, key).missedBy(read);
@@ -69,7 +69,7 @@ export function storeQuestions(inquiry: Inquiry, event: RecordedEvent): Question
 
 /** Null unless the event is the beginning, the answer or the effect of a strong request. */
 function strongQuestions(inquiry: Inquiry, asked: RecordedEvent): Question[] | null {
-  const [written] = asked.name === "raft-apply" ? texts(asked.detail?.["keys"]) : [];
+  const [written] = detailOf(asked, "raft-apply").keys ?? [];
   if (written !== undefined)
     return [
       { kind: "origin", event: asked, explain: () => explainStrongOrigin(inquiry, written as Key, asked) },
@@ -79,8 +79,8 @@ function strongQuestions(inquiry: Inquiry, asked: RecordedEvent): Question[] | n
   const events = eventsOfRequest(inquiry.history, request);
   const [began, event] = [events.find(beginsStrong), events.find(isReply)];
   if (began === undefined || event === undefined) return null;
-  const { key, op, detail } = event;
-  if (detail?.["ok"] === false) {
+  const { key, op } = event;
+  if (fieldOf(event, "ok") === false) {
     const explain = () => explainStrongRefusal(inquiry, strongFlowOf(inquiry.history, request)!, event);
     return [{ kind: "failed request", event, explain }];
   }
@@ -94,8 +94,10 @@ function strongQuestions(inquiry: Inquiry, asked: RecordedEvent): Question[] | n
   ];
 }
 
-const dotsOf = ({ name, detail = {} }: RecordedEvent): string[] =>
-  name === "discarded" ? [text(detail["dot"]) ?? "", text(detail["by"]) ?? ""] : texts(detail["dots"]);
+function dotsOf(event: RecordedEvent): string[] {
+  const { name, detail } = typed(event);
+  return name === "discarded" ? [detail.dot ?? "", detail.by ?? ""] : [...(fieldOf(event, "dots") ?? [])];
+}
 
 function explainConflict(inquiry: Inquiry, key: Key, event: RecordedEvent): Explanation {
   const { history, causality } = inquiry;

@@ -1,6 +1,5 @@
 /** Explains a request that failed: what its error means, and why each replica that did not count was missing. */
 import { listed } from "../../../../text/listed.ts";
-import { text, texts } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { flowOf, type Leg, type RequestFlow } from "../flow.ts";
 import { causeOf } from "../../../../trace/causes/cause.ts";
@@ -13,6 +12,7 @@ import {
 } from "../../../../trace/causes/explanation.ts";
 import { avoidanceOf, diskSentences, silenceOf } from "../../../../trace/causes/hindrance.ts";
 import { keyStoryOf } from "./key-story.ts";
+import { detailOf } from "../../../../trace/typed.ts";
 
 const meanings: ReadonlyMap<string, string> = new Map([
   ["quorum_not_met", "Too few replicas could be reached for the quorum."],
@@ -32,14 +32,14 @@ const meanings: ReadonlyMap<string, string> = new Map([
 const ofReplicas = new Set(["quorum_not_met", "timed_out", "unavailable", "not_yet"]);
 
 export function explainRefusal(inquiry: Inquiry, reply: RecordedEvent): Explanation {
-  const error = text(reply.detail?.["error"]) ?? "unknown";
+  const error = detailOf(reply, "reply").error ?? "unknown";
   const question = `Why did the ${reply.op} of ${reply.key ?? "a key"} at ${reply.node} fail?`;
   const meaning = meanings.get(error) ?? `It was refused with the error ${error}.`;
   const flow = reply.request === undefined ? null : flowOf(inquiry.history, reply.request);
   if (flow === null) return { question, answer: meaning, sentences: [inquiry.tell(reply)] };
   if (!ofReplicas.has(error))
     return { question, answer: meaning, sentences: [inquiry.tell(flow.began), inquiry.tell(reply)] };
-  const answered = texts(reply.detail?.["answered"]);
+  const answered = detailOf(reply, "reply").answered ?? [];
   const count =
     answered.length === 0 ? "" : ` The key belongs to ${listed(flow.owners)}; ${listed(answered)} answered.`;
   const obstacles = missing(inquiry, flow, reply, answered);

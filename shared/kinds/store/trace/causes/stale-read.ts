@@ -4,18 +4,18 @@
  */
 import { listed } from "../../../../text/listed.ts";
 import { duration } from "../../../../text/time.ts";
-import { texts } from "../../../../trace/detail.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
 import { eventsOfRequest, holdingsOf } from "../../../../trace/subjects.ts";
 import { describeVersion } from "../../../../trace/describe-version.ts";
 import { type Explanation, type Inquiry, say, type Sentence } from "../../../../trace/causes/explanation.ts";
 import { avoidanceOf, hindranceOf } from "../../../../trace/causes/hindrance.ts";
 import type { Acknowledged, Answer, Read } from "./key-story.ts";
+import { detailOf } from "../../../../trace/typed.ts";
 
 export function explainStaleRead(inquiry: Inquiry, read: Read, missed: Acknowledged): Explanation {
   const { flow, reply, answers } = read;
   const version = describeVersion(missed.write);
-  const writers = texts(missed.reply.detail?.["answered"]);
+  const writers = detailOf(missed.reply, "reply").answered ?? [];
   const readers = answers.map(({ node }) => node);
   const common = readers.filter((node) => writers.includes(node));
   const overlap =

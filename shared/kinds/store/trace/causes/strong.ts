@@ -1,6 +1,5 @@
 /** Explains strong requests: why one failed, where a value came from, and why a read that skipped the leader was stale. */
 import type { Key } from "../../../../ids.ts";
-import { text } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { lowerBound } from "../../../../trace/history.ts";
 import { type StrongFlow, strongFlowOf } from "../raft/flow.ts";
@@ -17,6 +16,7 @@ import {
   type Sentence,
 } from "../../../../trace/causes/explanation.ts";
 import { faultOn, faultSentences, silenceOf } from "../../../../trace/causes/hindrance.ts";
+import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 
 const meanings: ReadonlyMap<string, string> = new Map([
   ["quorum_not_met", "The node reached no leader with a majority in time. The request had no effect."],
@@ -34,7 +34,7 @@ const tellAll = (inquiry: Inquiry, ...events: readonly (RecordedEvent | undefine
 
 export function explainStrongRefusal(inquiry: Inquiry, flow: StrongFlow, reply: RecordedEvent): Explanation {
   const { began, decided, index } = flow;
-  const error = text(reply.detail?.["error"]) ?? "unknown";
+  const error = fieldOf(reply, "error") ?? "unknown";
   const what = reply.key === undefined ? "request" : `${reply.op} of ${reply.key}`;
   const versions =
     error === "compare_failed" && reply.key !== undefined
@@ -62,9 +62,9 @@ export function explainStrongRefusal(inquiry: Inquiry, flow: StrongFlow, reply: 
 
 /** The messages that got no answer. If the node knew no leader to ask, they are those of its last election. */
 function obstacles(inquiry: Inquiry, { began, steps, group }: StrongFlow, reply: RecordedEvent): Sentence[] {
-  const earlier = () => inquiry.before(reply).filter(({ detail }) => detail?.["group"] === group);
+  const earlier = () => inquiry.before(reply).filter((each) => fieldOf(each, "group") === group);
   const replaced = earlier().find(({ name, at }) => name === "raft-log" || at < reply.at);
-  if (replaced?.at === reply.at && replaced.detail?.["reason"] === "snapshot")
+  if (replaced?.at === reply.at && detailOf(replaced, "raft-log").reason === "snapshot")
     return [
       say(
         `${reply.node} caught up by a snapshot, which does not say whether it contains the write.`,
@@ -79,7 +79,7 @@ function obstacles(inquiry: Inquiry, { began, steps, group }: StrongFlow, reply:
     const step = inquiry.history.lane(role.node).slice(...inquiry.history.span(role.node, role.at, reply.at));
     asked.push(
       ...step.filter(
-        ({ type, name, detail }) => type === "send" && name.endsWith("VOTE") && detail?.["group"] === group,
+        (each) => each.type === "send" && each.name.endsWith("VOTE") && fieldOf(each, "group") === group,
       ),
     );
   }

@@ -4,7 +4,6 @@
  */
 import { listed } from "../../../../text/listed.ts";
 import { duration } from "../../../../text/time.ts";
-import { number, text, texts } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import {
   distinct,
@@ -16,9 +15,10 @@ import {
 import { faultOn, faultSentences, silenceOf } from "../../../../trace/causes/hindrance.ts";
 import { blindSpot } from "../../../../trace/gaps.ts";
 import { isRestated } from "../../../../trace/present.ts";
+import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 
-const statusOf = ({ detail }: RecordedEvent) => text(detail?.["status"]);
-const aboutOf = ({ detail }: RecordedEvent) => text(detail?.["about"]) ?? "a node";
+const statusOf = (event: RecordedEvent) => detailOf(event, "member").status ?? null;
+const aboutOf = (event: RecordedEvent) => detailOf(event, "member").about ?? "a node";
 
 export const isSuspicion = (event: RecordedEvent): boolean =>
   event.name === "member" && (statusOf(event) === "suspect" || statusOf(event) === "dead");
@@ -65,8 +65,8 @@ const beliefBefore = (inquiry: Inquiry, event: RecordedEvent, about: string) =>
 /** The message from which a node took its belief; undefined when it came to that belief by itself. */
 export function rumourFor(inquiry: Inquiry, belief: RecordedEvent): RecordedEvent | undefined {
   const trigger = inquiry.triggerOf(belief);
-  const claims = texts(trigger?.detail?.["rumours"] ?? trigger?.detail?.["members"]);
-  const incarnation = number(belief.detail?.["incarnation"]);
+  const claims = fieldOf(trigger, "rumours") ?? detailOf(trigger, "JOIN", "JOIN_REPLY").members ?? [];
+  const incarnation = detailOf(belief, "member").incarnation ?? null;
   // A death in a list of members is taken as a suspicion.
   const wasReceived = [statusOf(belief), "dead"].some((status) =>
     claims.includes(`${aboutOf(belief)} ${status} ${incarnation}`),

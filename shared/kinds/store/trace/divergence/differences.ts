@@ -7,13 +7,13 @@
  * Where a copy is unknown, a comparison that the two nodes made themselves can still prove that they are equal.
  */
 import type { Key, NodeId, TimeMs } from "../../../../ids.ts";
-import { text, texts } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { blindSpot } from "../../../../trace/gaps.ts";
 import type { History } from "../../../../trace/history.ts";
 import { eventsOfRequest, exchangeEvents } from "../../../../trace/subjects.ts";
 import { type Change, type StoredDots, type Ledger, ledgerOf } from "./ledger.ts";
 import { isOwnedBy, type Pair, type LeafPosition, type Placement, type Range } from "./placement.ts";
+import { detailOf } from "../../../../trace/typed.ts";
 
 type KeyVerdict = "equal" | "differs" | "under way" | "unknown";
 
@@ -131,7 +131,7 @@ export class Survey {
     // A write with a smaller N is not sent to every owner.
     const changes = pair.flatMap((node) => this.#ledger.changeAt(key, node, this.#at) ?? []);
     const newest = changes.toSorted((a, b) => b.event.at - a.event.at)[0];
-    const replicas = texts(this.#requestOf(newest)?.detail?.["replicas"]);
+    const replicas = detailOf(this.#requestOf(newest), "request").replicas ?? [];
     return replicas.length === 0 || pair.every((node) => replicas.includes(node));
   }
 
@@ -169,9 +169,9 @@ export class Survey {
     const name = pair.join();
     if (!this.#proofs.has(name)) {
       const end = this.#ledger.agreementAt(...pair, this.#at);
-      const events = exchangeEvents(this.#history).get(text(end?.detail?.["exchange"]) ?? "");
+      const events = exchangeEvents(this.#history).get(detailOf(end, "exchange-ended").exchange ?? "");
       const start = events?.find((event) => event.name === "exchange");
-      const ranges = texts(start?.detail?.["ranges"]);
+      const ranges = detailOf(start, "exchange").ranges ?? [];
       this.#proofs.set(name, end && start ? { began: start.at, ended: end.at, ranges } : null);
     }
     return this.#proofs.get(name)!;

@@ -21,6 +21,7 @@ import {
   type Placement,
   placementIn,
 } from "./placement.ts";
+import { fieldOf } from "../../../../trace/typed.ts";
 
 export interface Wishes {
   readonly followed: Key | null;
@@ -150,7 +151,7 @@ class Chooser {
   compared(exchange: MerkleExchange): Focus {
     const { placement } = this.#survey;
     const diff = surveyAt(this.#history, placement, exchange.began.at).diffOf(pairIn(exchange));
-    const repairs = repairsIn(exchange).map(({ send }) => ({ send, keys: texts(send.detail?.["keys"]) }));
+    const repairs = repairsIn(exchange).map(({ send }) => ({ send, keys: texts(fieldOf(send, "keys")) }));
     const repaired = repairs.flatMap(({ keys }) => keys.map((key) => placement.of(key as Key)));
     const isOver = exchange.ended?.outcome === "repaired";
     const lead = this.#leadAmong(isOver || diff.differing.length === 0 ? repaired : diff.differing, diff);

@@ -4,9 +4,9 @@
  * Nodes compare every few seconds by themselves, so a difference would be gone before a class has seen it.
  */
 import type { Key, NodeId } from "../../../../ids.ts";
-import { text } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import type { History } from "../../../../trace/history.ts";
+import { detailOf } from "../../../../trace/typed.ts";
 
 export const keptApartName = "keep the difference";
 
@@ -18,12 +18,12 @@ export const keepingApart = (node: NodeId, key: string) =>
     { do: "drop", message: "REPLICATE", to: node, key, name: keptApartName },
   ] as const;
 
-const concerns = ({ name, detail }: RecordedEvent) =>
-  name === "heal" ? detail?.["rules"] === true : detail?.["name"] === keptApartName;
+const concerns = (event: RecordedEvent) =>
+  detailOf(event, "heal").rules === true || detailOf(event, "rule", "end-rule").name === keptApartName;
 
 /** The node and the key for which these rules are in force at the end of the history; null when they are not. */
 export function keptApartIn(history: History): { readonly node: NodeId; readonly key: Key } | null {
   const last = history.lab.findLast(concerns) ?? history.lasting.findLast(concerns);
-  const [node, key] = [text(last?.detail?.["to"]), text(last?.detail?.["key"])];
-  return node === null || key === null ? null : { node: node as NodeId, key: key as Key };
+  const { to: node, key } = detailOf(last, "rule");
+  return node === undefined || key === undefined ? null : { node: node as NodeId, key: key as Key };
 }

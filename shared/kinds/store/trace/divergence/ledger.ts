@@ -12,7 +12,6 @@ import type { Key, NodeId, TimeMs } from "../../../../ids.ts";
 import { oncePer } from "../../../../memoise.ts";
 import { isJoined } from "../../../../trace/cluster.ts";
 import { dottedCopiesAt } from "../copies.ts";
-import { isRecord, number, text, texts } from "../../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
 import {
   Following,
@@ -24,6 +23,7 @@ import {
 } from "../../../../trace/history.ts";
 import { holderOf, isEmptying, listsAllKeys } from "../../../../trace/holdings.ts";
 import { packedIn } from "../../../../trace/state.ts";
+import { detailOf, fieldOf, typed } from "../../../../trace/typed.ts";
 
 /** The dots of a copy, sorted and joined by spaces, so that equal copies are equal texts. Null when unknown. */
 export type StoredDots = string | null;
@@ -220,32 +220,33 @@ export class Ledger {
   }
 
   #file(event: RecordedEvent): void {
-    const { node, type, name, key, peer, detail } = event;
+    const { node, type, name, key, peer } = event;
     if (type === "receive") this.#received.set(node, event);
     else if (type === "lost") {
       if (name === "REPLICATE" && key !== undefined && peer !== undefined) this.#miss(event, key, peer);
     } else if (type !== "local") return;
     else if (isEmptying(event)) this.#report(event, new Map(), true);
     else if (node !== labLane) this.#fileLocal(event);
-    else if (name === "gap" || (name === "disconnected" && detail?.["ended"] !== true))
-      this.#report({ ...event, at: number(detail?.["from"]) ?? event.at }, new Map(), false, true);
+    else if (name === "gap" || (name === "disconnected" && detailOf(event, name).ended !== true))
+      this.#report({ ...event, at: detailOf(event, "gap").from ?? event.at }, new Map(), false, true);
     else if (name === "connected") this.#heardAgain(event);
-    else if (name === "cluster" && isRecord(detail?.["replication"]))
-      this.#hasTombstones = detail["replication"]["tombstones"] !== false;
+    else if (name === "cluster")
+      this.#hasTombstones = detailOf(event, name).replication?.["tombstones"] !== false;
   }
 
   #fileLocal(event: RecordedEvent): void {
-    const { node, name, key, detail = {} } = event;
+    const { node, key } = event;
+    const { name, detail } = typed(event);
     if (key !== undefined) {
       if (name === "stored" || name === "overtaken") this.#stored(event, key);
-      else if (name === "hint-kept") this.#miss(event, key, text(detail["target"]) as NodeId);
+      else if (name === "hint-kept") this.#miss(event, key, detail.target as NodeId);
     } else if (name === "handover" || name === "reaped") {
       const held = name === "reaped" ? "" : undefined;
-      for (const each of texts(detail["keys"])) this.#change({ event, key: each as Key, by: "other", held });
+      for (const each of detail.keys ?? []) this.#change({ event, key: each as Key, by: "other", held });
     } else if (listsAllKeys(event)) this.#recovered(event);
-    else if (name === "old-data" && detail["became"] === "taken back") this.#takenBack(event);
-    else if (name === "exchange-ended" && detail["outcome"] !== "given up") {
-      const ends = listIn(this.#agreements, pairName(node, text(detail["peer"]) ?? ""));
+    else if (name === "old-data" && detail.became === "taken back") this.#takenBack(event);
+    else if (name === "exchange-ended" && detail.outcome !== "given up") {
+      const ends = listIn(this.#agreements, pairName(node, detail.peer ?? ""));
       insertSorted(ends, { event }, inTime);
       this.#touch(event);
     }
@@ -261,12 +262,12 @@ export class Ledger {
   }
 
   #stored(event: RecordedEvent, key: Key): void {
-    const { op, detail = {} } = event;
-    const isSingle = (number(detail["siblings"]) ?? 1) === 1;
+    const { siblings = 1, dot } = detailOf(event, "stored");
+    const isSingle = siblings === 1;
     // Older sessions name only the new version.
-    const dots = detail["dots"] ?? (isSingle ? [detail["dot"] ?? null] : null);
-    const isForgotten = !this.#hasTombstones && op === "delete" && isSingle;
-    const held = isForgotten ? "" : dots === null ? undefined : joinedDots(texts(dots));
+    const dots = fieldOf(event, "dots") ?? (isSingle ? [dot ?? []].flat() : null);
+    const isForgotten = !this.#hasTombstones && event.op === "delete" && isSingle;
+    const held = isForgotten ? "" : dots === null ? undefined : joinedDots(dots);
     const change = { event, key, by: carrierOf(event, this.#received.get(event.node)), held };
     this.#change(change);
     if (change.by === "hint" || change.by === "read repair") insertSorted(this.#mends, change, inTime);
@@ -293,9 +294,8 @@ export class Ledger {
   }
 
   #recovered(event: RecordedEvent): void {
-    const { held, more } = event.detail!;
-    const rows = Array.isArray(held) ? held.map(texts) : [];
-    const copies = new Map(rows.map(([key = "", ...dots]) => [key as Key, joinedDots(dots)]));
+    const { held = [], more } = detailOf(event, "recovered", "present");
+    const copies = new Map(held.map(([key = "", ...dots]) => [key as Key, joinedDots(dots)]));
     this.#report(event, copies, more === undefined);
   }
 

@@ -13,7 +13,8 @@ import { modelAt } from "../../../../trace/model.ts";
 import { beginsStrong, type Flow, type FlowStep, isReply } from "../../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
 import { groupOfKey } from "./groups.ts";
-import { entriesIn, formatIndex, indexIn, numberIn } from "./state.ts";
+import { formatIndex, indexIn, numberIn } from "./state.ts";
+import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 
 export interface StrongFlow extends Flow {
   readonly group: number;
@@ -34,7 +35,7 @@ export function strongFlowOf(history: History, request: RequestId): StrongFlow |
   const began = events.find(beginsStrong);
   if (began === undefined) return null;
   const reply = events.find(isReply);
-  const group = groupOfKey(modelAt(history, null).raft, began.key ?? texts(began.detail?.["keys"])[0] ?? "");
+  const group = groupOfKey(modelAt(history, null).raft, began.key ?? texts(fieldOf(began, "keys"))[0] ?? "");
   const lanes = new Lanes(history, group);
   const way =
     began.op === "get" ? wayOfRead(lanes, began, reply) : wayOfWrite(lanes, request, events, began.node);
@@ -71,7 +72,7 @@ class Lanes {
         event.at > (until?.at ?? from.at + patienceMs)
       )
         return;
-      if (event.type === type && event.name === name && event.detail?.["group"] === this.#group) yield event;
+      if (event.type === type && event.name === name && fieldOf(event, "group") === this.#group) yield event;
     }
   }
 
@@ -119,7 +120,7 @@ function wayOfWrite(lanes: Lanes, request: RequestId, events: readonly RecordedE
   // A write whose leader failed is proposed again, so it can have an entry in each of several terms.
   const indexByTerm = new Map<number, number>();
   for (const append of named("raft-append")) {
-    const entries = entriesIn(append);
+    const { entries = [] } = detailOf(append, "raft-append");
     const offset = entries.findIndex((entry) => entry["request"] === request);
     const term = number(entries[offset]?.["term"]) ?? 0;
     if (indexByTerm.has(term)) continue;
@@ -158,7 +159,7 @@ function wayOfRead(lanes: Lanes, began: RecordedEvent, reply: RecordedEvent | un
   const answer = lanes.after(began, "receive", "READ_INDEX_REPLY", reply).find(questionOf);
   const answered = answer?.message === undefined ? undefined : lanes.history.send(answer.message);
   const question = answer === undefined ? questions[0] : questionOf(answer);
-  const decided = answered ?? (reply?.detail?.["ok"] === true ? reply : undefined);
+  const decided = answered ?? (fieldOf(reply, "ok") === true ? reply : undefined);
   const steps: FlowStep[] = [];
   if (question !== undefined)
     steps.push({

@@ -1,8 +1,8 @@
 /** The events and messages of Raft in plain sentences, and in a few words for the timeline. */
 import { listed } from "../../../../text/listed.ts";
-import { text, texts } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import { entriesIn, formatIndex, indexIn, nodeIn, numberIn, roleIn } from "./state.ts";
+import { formatIndex, indexIn, nodeIn, numberIn, roleIn } from "./state.ts";
+import { detailOf, type FieldName, fieldOf, typed } from "../../../../trace/typed.ts";
 
 const describeEntry = (first: number, count: number): string =>
   count === 1
@@ -20,55 +20,55 @@ export const raftSentence = (event: RecordedEvent): string | null => inGroup(eve
 
 /** What a message of Raft says; null for other messages. */
 export const raftMeaning = (event: RecordedEvent): string | null =>
-  event.detail?.["term"] === undefined && event.name !== "RAFT_HELLO" ? null : inGroup(event, meaning(event));
+  fieldOf(event, "term") === undefined && event.name !== "RAFT_HELLO" ? null : inGroup(event, meaning(event));
 
 function localSentence(event: RecordedEvent): string | null {
-  const { node, name, detail = {} } = event;
-  const said = (field: string) => text(detail[field]) ?? "?";
+  const { node } = event;
+  const { name, detail } = typed(event);
   const index = numberIn(event, "index");
   switch (name) {
     case "raft-charter": {
-      const count = texts(detail["splits"]).length + 1;
+      const count = (detail.splits ?? []).length + 1;
       return `${node} takes part in ${count === 1 ? "the Raft group" : `the ${count} Raft groups`} of the cluster.`;
     }
     case "raft-log":
-      if (detail["reason"] === "present")
+      if (detail.reason === "present")
         return `The Raft log of ${node} ends at entry ${indexIn(event, "last")}.`;
-      if (detail["reason"] === "start")
+      if (detail.reason === "start")
         return `${node} opened its Raft log, which ends at entry ${indexIn(event, "last")}.`;
-      return `${node} ${detail["reason"] === "snapshot" ? "installed the leader's snapshot" : "compacted its log"} up to entry ${indexIn(event, "base")}.`;
+      return `${node} ${detail.reason === "snapshot" ? "installed the leader's snapshot" : "compacted its log"} up to entry ${indexIn(event, "base")}.`;
     case "raft-role":
       return roleSentence(event);
     case "raft-append": {
-      const entries = entriesIn(event);
-      const first = text(entries[0]?.["text"]) ?? "nothing";
+      const { entries = [] } = detail;
+      const first = entries[0]?.text ?? "nothing";
       return `${node} appended ${describeEntry(index, entries.length)} to its log: ${first}${entries.length > 1 ? `, and ${entries.length - 1} more` : ""}.`;
     }
     case "raft-commit":
       return `${node} knows that the log is committed up to entry ${indexIn(event)}, and applies it.`;
     case "raft-apply":
-      return `${node} applied entry ${indexIn(event)}, which changed ${listed(texts(detail["keys"]))}.`;
+      return `${node} applied entry ${indexIn(event)}, which changed ${listed(detail.keys ?? [])}.`;
     case "raft-amnesia":
-      return `${node} may have forgotten a vote or an entry, so it goes on as a new member: ${said("why").replace(/\.$/, "")}.`;
+      return `${node} may have forgotten a vote or an entry, so it goes on as a new member: ${(detail.why ?? "?").replace(/\.$/, "")}.`;
     case "raft-violation":
-      return `${node} found ${said("invariant")} broken, and stopped its part of the group. ${said("why")}`;
+      return `${node} found ${detail.invariant ?? "?"} broken, and stopped its part of the group. ${detail.why ?? "?"}`;
     case "raft-recovery":
       return `${node} follows an operator's recovery, and goes on in generation ${numberIn(event, "generation")} of the Raft groups.`;
     case "raft-rival":
-      return `${node} met ${said("node")}, whose Raft groups were founded apart from its own.`;
+      return `${node} met ${detail.node ?? "?"}, whose Raft groups were founded apart from its own.`;
     case "raft-request":
-      return `A client sent ${node} a strong request: ${said("text")}.`;
+      return `A client sent ${node} a strong request: ${detail.text ?? "?"}.`;
     case "raft-reply":
-      return `${node} answered the client: the request ${detail["ok"] === true ? "is done" : `failed (${said("error").replaceAll("_", " ")})`}.`;
+      return `${node} answered the client: the request ${detail.ok === true ? "is done" : `failed (${(detail.error ?? "?").replaceAll("_", " ")})`}.`;
     default:
       return null;
   }
 }
 
 function roleSentence(event: RecordedEvent): string {
-  const { node, detail } = event;
+  const [{ node }, detail] = [event, detailOf(event, "raft-role")];
   const term = numberIn(event, "term");
-  const [vote, leader] = [nodeIn(detail?.["vote"]), nodeIn(detail?.["leader"])];
+  const [vote, leader] = [nodeIn(detail.vote), nodeIn(detail.leader)];
   switch (roleIn(event)) {
     case "leader":
       return `${node} is the leader of term ${term}.`;
@@ -83,11 +83,10 @@ function roleSentence(event: RecordedEvent): string {
 }
 
 function meaning(event: RecordedEvent): string | null {
-  const { name, detail = {} } = event;
-  const of = (field: string) => numberIn(event, field);
+  const { name, detail } = typed(event);
+  const of = (field: FieldName) => numberIn(event, field);
   const term = `term ${of("term")}`;
   const end = `The sender's log ends at entry ${indexIn(event, "lastIndex")} of term ${of("lastTerm")}.`;
-  const isGranted = detail["granted"] === true;
   const committed = `The log is committed up to entry ${indexIn(event, "commit")}.`;
   switch (name) {
     case "RAFT_HELLO":
@@ -95,13 +94,13 @@ function meaning(event: RecordedEvent): string | null {
     case "PRE_VOTE":
       return `It asks whether the sender would get a vote in term ${of("term") + 1}. ${end}`;
     case "PRE_VOTE_REPLY":
-      return isGranted
+      return detail.granted
         ? "The sender would give its vote."
         : "The sender would refuse its vote: it hears a leader, or has a newer term or log.";
     case "VOTE":
       return `It asks for a vote in ${term}. ${end}`;
     case "VOTE_REPLY":
-      return isGranted
+      return detail.granted
         ? `The sender gives its vote in ${term}.`
         : `The sender refuses its vote in ${term}: it has voted already, or has a newer term or log.`;
     case "APPEND": {
@@ -114,9 +113,8 @@ function meaning(event: RecordedEvent): string | null {
     case "APPEND_REJECT":
       return `The follower lacks the leader's entry ${indexIn(event, "previousIndex")}, so the leader must go further back.`;
     case "HEARTBEAT":
-      if (detail["purpose"] === "read")
-        return `A read waits, so the sender checks that it still leads ${term}.`;
-      return `The leader of ${term} is alive.${detail["purpose"] === "commit" ? ` ${committed}` : ""}`;
+      if (detail.purpose === "read") return `A read waits, so the sender checks that it still leads ${term}.`;
+      return `The leader of ${term} is alive.${detail.purpose === "commit" ? ` ${committed}` : ""}`;
     case "HEARTBEAT_ACK":
       return `The follower still accepts the leader of ${term}.`;
     case "COMMIT":
@@ -138,9 +136,9 @@ function meaning(event: RecordedEvent): string | null {
     case "READ_INDEX_REPLY":
       return `The read must see the log up to entry ${indexIn(event)}.`;
     case "STEER":
-      return `It passes an operator's order on to the leader: ${text(detail["order"]) ?? "?"}.`;
+      return `It passes an operator's order on to the leader: ${detail.order ?? "?"}.`;
     case "STEER_REFUSED":
-      return `The leader refuses the order. ${text(detail["why"]) ?? ""}`;
+      return `The leader refuses the order. ${detail.why ?? ""}`;
     case "NOT_LEADER":
       return `The sender is not the leader of ${term}.`;
     default:
@@ -150,21 +148,21 @@ function meaning(event: RecordedEvent): string | null {
 
 /** The words beside an event's sign; null when its name says enough. */
 export function raftLabel(event: RecordedEvent): string | null {
-  const { name, detail } = event;
+  const { name, detail } = typed(event);
   switch (name) {
     case "raft-role":
       return roleIn(event) === "pre-candidate"
         ? "timeout"
         : `${roleIn(event)}, term ${numberIn(event, "term")}`;
     case "raft-log":
-      return `log ${text(detail?.["reason"]) ?? ""}`;
+      return `log ${detail.reason ?? ""}`;
     case "raft-append":
     case "raft-commit":
     case "raft-apply":
       return `${name.slice("raft-".length)} ${indexIn(event)}`;
     case "PRE_VOTE_REPLY":
     case "VOTE_REPLY":
-      return `${name === "VOTE_REPLY" ? "vote" : "pre-vote"} ${detail?.["granted"] === true ? "granted" : "refused"}`;
+      return `${name === "VOTE_REPLY" ? "vote" : "pre-vote"} ${detail.granted === true ? "granted" : "refused"}`;
     default:
       return null;
   }

@@ -5,11 +5,11 @@
  * with the texts of only its newest entries, so the state stays small however long the log gets.
  */
 import type { NodeId, TimeMs } from "../../../../ids.ts";
-import { isRecord, number, text, texts } from "../../../../trace/detail.ts";
-import type { Detail, Json, RecordedEvent } from "../../../../trace/event.ts";
+import { number } from "../../../../trace/detail.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import { type DetailOf, detailOf, type FieldName, fieldOf, typed } from "../../../../trace/typed.ts";
 
-const roles = ["follower", "pre-candidate", "candidate", "leader"] as const;
-export type RaftRole = (typeof roles)[number];
+export type RaftRole = NonNullable<DetailOf<"raft-role">["role"]>;
 
 /** Names of members, like `node-1/k3x9a2`. `outgoing` is empty except during a change of voters. */
 export type RaftConfiguration = Readonly<Record<"voters" | "outgoing" | "learners", readonly string[]>>;
@@ -62,29 +62,27 @@ const newestMax = 48;
 const fromLeader = new Set(["APPEND", "HEARTBEAT", "COMMIT", "SNAPSHOT"]);
 
 export const nodeOf = (member: string): NodeId => member.split("/")[0] as NodeId;
-export const nodeIn = (member: Json | undefined): NodeId | null =>
+export const nodeIn = (member: string | null | undefined): NodeId | null =>
   typeof member === "string" ? nodeOf(member) : null;
 /** A number in the detail of an event; 0 when it is missing. */
-export const numberIn = ({ detail }: RecordedEvent, field: string): number => number(detail?.[field]) ?? 0;
+export const numberIn = (event: RecordedEvent, field: FieldName): number =>
+  number(fieldOf(event, field)) ?? 0;
 /** After a recovery, an index has 16 digits. The last ones tell it from its neighbours. */
 export const formatIndex = (index: number): string =>
   index < 1e9 ? String(index) : `…${String(index).slice(-6)}`;
 /** An index in the detail of an event, for a sentence. */
-export const indexIn = (event: RecordedEvent, field = "index"): string => formatIndex(numberIn(event, field));
-export const roleIn = ({ detail }: RecordedEvent): RaftRole =>
-  roles.find((role) => role === detail?.["role"]) ?? "follower";
-const listIn = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : []);
-export const entriesIn = ({ detail }: RecordedEvent): Detail[] =>
-  listIn(detail?.["entries"]).filter(isRecord);
+export const indexIn = (event: RecordedEvent, field: FieldName = "index"): string =>
+  formatIndex(numberIn(event, field));
+export const roleIn = (event: RecordedEvent): RaftRole => detailOf(event, "raft-role").role ?? "follower";
 
 export function foldRaft(state: RaftState, event: RecordedEvent): RaftState {
-  const { node, name, op, type, detail = {} } = event;
+  const { node, name, op, type } = event;
   const { members } = state;
   if (op === "lab" && (name === "wipe" || name === "node-removed"))
-    return { ...state, members: members.filter((member) => member.node !== detail["node"]) };
-  if (name === "raft-charter") return { ...state, splits: texts(detail["splits"]) };
-  const group = number(detail["group"]);
-  if (group === null || type === "send" || type === "lost") return state;
+    return { ...state, members: members.filter((member) => member.node !== fieldOf(event, "node")) };
+  if (name === "raft-charter") return { ...state, splits: detailOf(event, name).splits ?? [] };
+  const group = type === "send" || type === "lost" ? undefined : fieldOf(event, "group");
+  if (group === undefined) return state;
   const place = members.findIndex((member) => member.node === node && member.group === group);
   const before = members[place];
   if (before === undefined)
@@ -94,38 +92,38 @@ export function foldRaft(state: RaftState, event: RecordedEvent): RaftState {
 }
 
 function changed(member: RaftMember, event: RecordedEvent): Partial<RaftMember> | null {
-  const { name, at, detail = {} } = event;
+  const { name, detail } = typed(event);
   switch (name) {
     case "raft-log":
       return withLog(member, event);
     case "raft-role": {
-      const [role, term] = [roleIn(event), numberIn(event, "term")];
+      const { role = "follower", term = 0 } = detail;
       // A change of pace reports the role again. A pre-candidate begins a new round in the same term.
       const goesOn = role === member.role && term === member.term && role !== "pre-candidate";
       return {
         role,
         term,
-        vote: nodeIn(detail["vote"]),
-        leader: nodeIn(detail["leader"]),
-        timeout: numberIn(event, "timeout"),
-        dueAt: at + numberIn(event, "due"),
+        vote: nodeIn(detail.vote),
+        leader: nodeIn(detail.leader),
+        timeout: detail.timeout ?? 0,
+        dueAt: event.at + (detail.due ?? 0),
         ...(!goesOn && { granted: [member.node], matches: [] }),
-        ...(detail["matches"] !== undefined && { matches: matchesIn(detail["matches"]) }),
+        ...(detail.matches !== undefined && { matches: detail.matches as RaftMember["matches"] }),
       };
     }
     case "raft-append":
       return appended(member, event);
     case "raft-commit":
-      return { commit: numberIn(event, "index") };
+      return { commit: detail.index ?? 0 };
     case "raft-violation":
-      return { violation: text(detail["why"]) ?? "An invariant is broken." };
+      return { violation: detail.why ?? "An invariant is broken." };
     default:
       return null;
   }
 }
 
 function received(member: RaftMember, event: RecordedEvent): Partial<RaftMember> | null {
-  const { name, peer, at, detail } = event;
+  const { name, peer, at } = event;
   const { role, granted, matches } = member;
   if (peer === undefined || (numberIn(event, "term") !== member.term && name !== "PRE_VOTE_REPLY"))
     return null;
@@ -135,17 +133,17 @@ function received(member: RaftMember, event: RecordedEvent): Partial<RaftMember>
     return { matches: [...matches.filter(([node]) => node !== peer), [peer, match]] };
   }
   const isAwaited = name === (role === "pre-candidate" ? "PRE_VOTE_REPLY" : "VOTE_REPLY");
-  return isAwaited && detail?.["granted"] === true ? { granted: [...new Set([...granted, peer])] } : null;
+  return isAwaited && fieldOf(event, "granted") === true
+    ? { granted: [...new Set([...granted, peer])] }
+    : null;
 }
 
-const matchesIn = (value: Json): RaftMember["matches"] =>
-  listIn(value)
-    .map(listIn)
-    .map(([node, index]) => [(text(node) ?? "") as NodeId, number(index) ?? 0]);
-
-function configurationIn(value: Json | undefined): RaftConfiguration {
-  const { voters, outgoing, learners } = isRecord(value) ? value : {};
-  return { voters: texts(voters), outgoing: texts(outgoing), learners: texts(learners) };
+function configurationIn({
+  voters = [],
+  outgoing = [],
+  learners = [],
+}: Partial<RaftConfiguration> = {}): RaftConfiguration {
+  return { voters, outgoing, learners };
 }
 
 const atStart = {
@@ -161,42 +159,33 @@ const atStart = {
 } as const;
 
 function withLog(before: RaftMember | undefined, event: RecordedEvent): RaftMember {
-  const { node, detail = {} } = event;
-  const log = {
-    base: numberIn(event, "base"),
-    last: numberIn(event, "last"),
-    terms: listIn(detail["terms"])
-      .map(listIn)
-      .map(([index, term]) => [number(index) ?? 0, number(term) ?? 0] as const),
-  };
+  const [{ node }, detail] = [event, detailOf(event, "raft-log")];
+  const log = { base: detail.base ?? 0, last: detail.last ?? 0, terms: detail.terms ?? [] };
   return {
-    ...(before === undefined || detail["reason"] === "start" || detail["reason"] === "present"
-      ? atStart
-      : before),
+    ...(before === undefined || detail.reason === "start" || detail.reason === "present" ? atStart : before),
     ...log,
     node,
-    group: numberIn(event, "group"),
-    name: text(detail["member"]) ?? node,
-    charter: text(detail["charter"]) ?? "",
-    commit: numberIn(event, "commit"),
+    group: detail.group ?? 0,
+    name: detail.member ?? node,
+    charter: detail.charter ?? "",
+    commit: detail.commit ?? 0,
     newest: before?.newest.filter(({ index }) => termAt(log, index) === termAt(before, index)) ?? [],
-    configuration: configurationIn(detail["members"]),
+    configuration: configurationIn(detail.members),
   };
 }
 
 function appended(member: RaftMember, event: RecordedEvent): Partial<RaftMember> {
-  const { id, at, detail } = event;
-  const first = numberIn(event, "index");
-  const entries = entriesIn(event);
+  const { id, at } = event;
+  const { index: first = 0, entries = [], members } = detailOf(event, "raft-append");
   const terms = member.terms.filter(([index]) => index < first);
   const newest = member.newest.filter(({ index }) => index < first);
   for (const [offset, entry] of entries.entries()) {
-    const [index, term] = [first + offset, number(entry["term"]) ?? 0];
+    const [index, term] = [first + offset, entry.term ?? 0];
     if (terms.at(-1)?.[1] !== term) terms.push([index, term]);
     newest.push({
       index,
-      text: text(entry["text"]) ?? "",
-      isConfiguration: "members" in entry,
+      text: entry.text ?? "",
+      isConfiguration: entry.members !== undefined,
       event: id,
       at,
     });
@@ -205,7 +194,7 @@ function appended(member: RaftMember, event: RecordedEvent): Partial<RaftMember>
     terms,
     newest: newest.slice(-newestMax),
     last: first + entries.length - 1,
-    ...(detail?.["members"] !== undefined && { configuration: configurationIn(detail["members"]) }),
+    ...(members !== undefined && { configuration: configurationIn(members) }),
   };
 }
 

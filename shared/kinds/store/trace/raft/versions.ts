@@ -1,12 +1,13 @@
 /** The versions of a strong key. Every node applies the same log, so its commit index says which version it has. */
 import type { Key, RequestId, TimeMs } from "../../../../ids.ts";
-import { text, texts } from "../../../../trace/detail.ts";
+import { text } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import type { History } from "../../../../trace/history.ts";
 import { eventsOfKey } from "../../../../trace/subjects.ts";
 import type { Copy, KeyCopies, Write } from "../../../../trace/versions.ts";
 import { groupOfKey } from "./groups.ts";
-import { numberIn, type RaftMember, type RaftState } from "./state.ts";
+import type { RaftMember, RaftState } from "./state.ts";
+import { detailOf } from "../../../../trace/typed.ts";
 
 export interface StrongVersion {
   readonly index: number;
@@ -26,12 +27,11 @@ export function strongVersions(history: History, key: Key, at: TimeMs | null): S
   for (const event of eventsOfKey(history, key)) {
     if (at !== null && event.at > at) break;
     if (event.name !== "raft-apply") continue;
-    const { keys, values, request, charter: founding } = event.detail ?? {};
-    const [index, charter] = [numberIn(event, "index"), text(founding)];
-    const name = `${charter} ${index} ${text(request)}`;
+    const { keys = [], values = [], request, index = 0, charter = null } = detailOf(event, "raft-apply");
+    const name = `${charter} ${index} ${request}`;
     versions.get(name)?.nodes.add(event.node);
     if (versions.has(name)) continue;
-    const value = Array.isArray(values) ? text(values[texts(keys).lastIndexOf(key)]) : null;
+    const value = values[keys.lastIndexOf(key)] ?? null;
     versions.set(name, {
       nodes: new Set([event.node]),
       index,
