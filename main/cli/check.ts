@@ -32,7 +32,7 @@ import { messageOf, plural } from "../../shared/text/phrases.ts";
 import { parseBytes } from "../../shared/text/size.ts";
 import { isSqlite, textOf } from "../files/text.ts";
 import { aligned, print, printJson } from "../terminal/print.ts";
-import { consistencyModelsOption, maelstromRulesOption } from "../kinds/program/cli/program-options.ts";
+import { consistencyModelsOption, maelstromRulesOption } from "./model-options.ts";
 import { withSession } from "./recorded.ts";
 import { refusing } from "./refuse.ts";
 import { parsed, timeLimit } from "./typed-values.ts";

@@ -9,7 +9,7 @@ import { check, type CheckHooks } from "./storage/check.ts";
 import { exitCodes } from "./storage/report.ts";
 import { reportLines } from "./storage/report-lines.ts";
 import { targetAt } from "./storage/target.ts";
-import { namesSystem, validateSystem } from "../kinds/system/cli/validate.ts";
+import { kindCommands } from "../kinds/commands.ts";
 
 /** Time before the first message about progress, and between later ones. */
 const progressMs = 1_000;
@@ -25,7 +25,8 @@ export function validateCommand(): Command {
     .addHelpText("after", helpText)
     .action(
       refusing(async (path: string, flags: { json?: boolean }) => {
-        if (namesSystem(path)) return validateSystem(path, flags.json === true);
+        const [own] = kindCommands.flatMap((kind) => kind.validatorOf?.(path) ?? []);
+        if (own !== undefined) return own(flags.json === true);
         const report = await check(targetAt(path), checkHooks());
         if (flags.json) printJson(report);
         else print(...reportLines(report));

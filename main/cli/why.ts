@@ -26,8 +26,7 @@ import { print, printJson, tell } from "../terminal/print.ts";
 import { withRecorded } from "./recorded.ts";
 import { refusing } from "./refuse.ts";
 import { sessionPath } from "./session-path.ts";
-import { runsSystem } from "../../shared/kinds/system/trace/session.ts";
-import { explainKnown } from "../../shared/kinds/system/trace/questions.ts";
+import { explainerOf } from "../../shared/kinds/questions.ts";
 
 interface WhyFlags {
   readonly dataOnly?: boolean;
@@ -114,7 +113,8 @@ function eventNamed({ history, causality }: Inquiry, words: string): RecordedEve
 function explainEvent(inquiry: Inquiry, event: RecordedEvent): Explanation[] {
   const questions = questionsAbout(inquiry, event);
   if (questions.length > 0) return questions.map(({ explain }) => explain());
-  if (runsSystem(inquiry.history) && event.node !== labLane) return [explainKnown(inquiry, event)];
+  const own = event.node === labLane ? undefined : explainerOf(inquiry.history).explainAny?.(inquiry, event);
+  if (own !== undefined) return [own];
   const causes = inquiry.causality.causes(event.id).map((id) => inquiry.history.event(id)!);
   const guesses = guessesBefore(inquiry.history, event);
   const named = causes.map(({ id }) =>

@@ -1,7 +1,13 @@
 /** What each kind of node adds to the command line. */
 import type { KindCommands } from "../cli/kind-commands.ts";
+import { algorithmCommands } from "./algorithm/commands.ts";
 import { programCommands } from "./program/commands.ts";
 import { storeCommands } from "./store/commands.ts";
 import { systemCommands } from "./system/commands.ts";
 
-export const kindCommands: readonly KindCommands[] = [programCommands, systemCommands, storeCommands];
+export const kindCommands: readonly KindCommands[] = [
+  algorithmCommands,
+  programCommands,
+  systemCommands,
+  storeCommands,
+];

@@ -17,6 +17,7 @@ import {
   workloadOption,
 } from "./cli/program-options.ts";
 import { maelstromCommand } from "./cli/command.ts";
+import { newProgramCommand } from "./cli/new.ts";
 
 interface ProgramFlags extends Pick<ProgramSettings, "workload" | "topology" | "latency" | "latencyDist"> {
   readonly bin?: string;
@@ -73,6 +74,7 @@ function takeProgram(command: Command, named: readonly string[]): void {
 
 export const programCommands: KindCommands = {
   commands: (version) => ({ hunt: [maelstromCommand(version)] }),
+  starter: newProgramCommand,
   addLabFlags: addProgramFlags,
   takeLabFlags: takeProgram,
   takesArguments: (lab) => lab.opts<ProgramFlags>().bin !== undefined,

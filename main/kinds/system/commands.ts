@@ -1,4 +1,4 @@
-/** The flags of `lightcone lab` for real servers. --system is a short way to give --kind. */
+/** Real servers on the command line. The flag --system of `lightcone lab` is a short way to give --kind. */
 import { type Command, Option } from "commander";
 import type { CommandParams } from "../../../shared/contract/contract.ts";
 import { shippedSystems } from "../../../shared/kinds/system/kind.ts";
@@ -7,6 +7,8 @@ import { messageOf } from "../../../shared/text/phrases.ts";
 import { type KindCommands, ofOtherKinds } from "../../cli/kind-commands.ts";
 import { systemNamed } from "./lab/named.ts";
 import { typedPath } from "../../cli/arguments.ts";
+import { newSystemCommand } from "./cli/new.ts";
+import { namesSystem, validateSystem } from "./cli/validate.ts";
 
 interface SystemFlags extends Pick<
   CommandParams<"cluster.new">,
@@ -51,4 +53,9 @@ function takeSystem(command: Command): void {
   command.setOptionValueWithSource("load", load, "implied");
 }
 
-export const systemCommands: KindCommands = { addLabFlags: addSystemFlags, takeLabFlags: takeSystem };
+export const systemCommands: KindCommands = {
+  starter: newSystemCommand,
+  validatorOf: (path) => (namesSystem(path) ? (isJson) => validateSystem(path, isJson) : undefined),
+  addLabFlags: addSystemFlags,
+  takeLabFlags: takeSystem,
+};

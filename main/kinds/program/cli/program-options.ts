@@ -1,9 +1,7 @@
-/** Maelstrom's flags, with its defaults, that `maelstrom test` shares with `lab` and `check`. */
+/** Maelstrom's flags, with its defaults, that `maelstrom test` shares with `lab`. */
 import { Option } from "commander";
-import { consistencyModels } from "../../../../shared/checks/transactions/consistency.ts";
 import { latencyDistributions, topologyNames } from "../../../../shared/kinds/program/settings.ts";
-import { choiceOf } from "../../../cli/arguments.ts";
-import { listOf, parsed, wholeNumber } from "../../../cli/typed-values.ts";
+import { parsed, wholeNumber } from "../../../cli/typed-values.ts";
 import { workloadNames } from "../../../../shared/workloads/all.ts";
 
 /** Parses a number that may have a fraction. */
@@ -47,12 +45,3 @@ export const rateOption = (): Option =>
   new Option("--rate <number>", "requests a second over all clients; 0 for none")
     .argParser(decimal(0, 100_000, "a number of requests a second from 0 to 100000"))
     .default(5);
-
-export const consistencyModelsOption = (): Option =>
-  new Option(
-    "--consistency-models <names>",
-    "what transactions must satisfy, as a comma list (default: strict-serializable)",
-  ).argParser(listOf(choiceOf(consistencyModels)));
-
-export const maelstromRulesOption = (): Option =>
-  new Option("--maelstrom-rules", "judge by Maelstrom's rules, which ask for less evidence and pass more");
