@@ -3,10 +3,11 @@ import type { CommandParams } from "../../shared/contract/contract.ts";
 import type { LabError } from "../../shared/contract/errors.ts";
 import type { ClusterInfo, KindInfo, LabState } from "../../shared/contract/state.ts";
 import type { KindSettings } from "../../shared/kinds/labs.ts";
-import type { LabCluster, LabSupervisor, LabWorkload } from "../../shared/lab/types.ts";
+import type { LabSupervisor, LabWorkload } from "../../shared/lab/types.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { NodeBackend, NodeFinder } from "./backend.ts";
+import type { LabCluster } from "../../shared/lab/cluster.ts";
 
 export type NewCluster = CommandParams<"cluster.new">;
 

@@ -13,9 +13,9 @@ import type { TraceEvent } from "../../../shared/trace/event.ts";
 import type { LabEventDetails } from "../../../shared/trace/names.ts";
 import type { NodeToLab } from "../../worker/control.ts";
 import type { FinderListener, NodeBackend, NodeContact } from "../backend.ts";
-import type { LabCluster } from "../../../shared/lab/types.ts";
 import type { Supervisor } from "../processes/supervisor.ts";
 import type { Recorder } from "../../sessions/recorder.ts";
+import type { LabCluster } from "../../../shared/lab/cluster.ts";
 
 /** The parts of a cluster that follow its nodes. */
 interface Cluster extends Pick<LabCluster, "network" | "tempo" | "notify"> {
