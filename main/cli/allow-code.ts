@@ -8,7 +8,7 @@ import { whyOnlyReal } from "../../shared/scenario/only-real.ts";
 import { isSystemFile } from "../../shared/text/code-file.ts";
 import { lineOf } from "../../shared/text/escape.ts";
 import { loadModules } from "../plug-ins/modules.ts";
-import type { ScenarioText } from "../scenario/locate-code.ts";
+import type { ScenarioText } from "../scenario/kind-files.ts";
 import { readScenario } from "../scenario/read-scenario.ts";
 import { askYesOrNo } from "../terminal/ask.ts";
 import { tell } from "../terminal/print.ts";

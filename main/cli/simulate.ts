@@ -4,7 +4,7 @@
  * differs.
  */
 import { Command } from "commander";
-import { withVerdicts } from "../../shared/kinds/algorithm/scenario/verdict-events.ts";
+import { withVerdicts } from "../../shared/scenario/verdict-events.ts";
 import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import type { ExpectationResult } from "../../shared/scenario/run.types.ts";
 import { firstDifference } from "../../shared/simulation/canonical.ts";

@@ -23,11 +23,7 @@ import { readAlgorithm } from "../kinds/algorithm/read.ts";
 import { userPath } from "../files/path.ts";
 import { resolveCommand } from "../kinds/program/lab/command.ts";
 import { namedSystem } from "../kinds/system/named-system.ts";
-
-export interface ScenarioText {
-  readonly text: string;
-  readonly scenario: Scenario;
-}
+import type { ScenarioText } from "./kind-files.ts";
 
 const relativeFiles = (scenario: Scenario) =>
   [...codePathsOf(scenario), scenario.cluster.storage?.logDir ?? []]

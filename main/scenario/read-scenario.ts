@@ -12,7 +12,8 @@ import {
 } from "../../shared/scenario/recognise.ts";
 import { problemOfFolders } from "../files/folder-names.ts";
 import { decodeText, readText, TextError } from "../files/text.ts";
-import { locateCode, type ScenarioText } from "./locate-code.ts";
+import type { ScenarioText } from "./kind-files.ts";
+import { locateCode } from "./locate-code.ts";
 
 /** A scenario has at most 2^20 characters of at most four bytes each. */
 const bytesMax = 4 * 2 ** 20;

@@ -11,8 +11,8 @@ import type {
   NodeView,
   StepBegun,
 } from "../../shared/scenario/run.types.ts";
-import type { KindWatch } from "../../shared/scenario/dialect.ts";
 import { dialectOf, watchOf } from "../../shared/kinds/dialects.ts";
+import type { KindWatch } from "../../shared/scenario/run/kind-watch.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { Cluster } from "../lab/cluster.ts";

@@ -37,7 +37,7 @@ import { SessionFile, type SessionMeta } from "../sessions/file.ts";
 import { RealDisk } from "../storage/disk/real-disk.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
 import { setAsideDirectory } from "../storage/set-aside.ts";
-import { withVerdicts } from "../../shared/kinds/algorithm/scenario/verdict-events.ts";
+import { withVerdicts } from "../../shared/scenario/verdict-events.ts";
 import {
   holdsCopy,
   type RunFacts,

@@ -3,7 +3,7 @@ import { pageEventsMax } from "../../shared/formats/html-page/blocks.ts";
 import { noAnnotations, noteLengthMax } from "../../shared/contract/annotations.ts";
 import type { WholeSession } from "../../shared/formats/import/session.ts";
 import type { ExpectationResult, RunVerdict } from "../../shared/scenario/run.types.ts";
-import { proofIn } from "../../shared/kinds/algorithm/scenario/verdict-events.ts";
+import { proofIn } from "../../shared/scenario/verdict-events.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { excerptOf } from "../../shared/trace/excerpt.ts";
 import { isProof, withNewIds } from "../../shared/trace/proof.ts";

@@ -18,7 +18,7 @@ import { hasScenarioEnding, looksLikeScenario } from "../../shared/scenario/reco
 import { messageOf } from "../../shared/text/phrases.ts";
 import { fromBase64, textOf } from "../base/bytes.ts";
 import { inSlices } from "../base/slices.ts";
-import { withVerdicts } from "../../shared/kinds/algorithm/scenario/verdict-events.ts";
+import { withVerdicts } from "../../shared/scenario/verdict-events.ts";
 import { needsInstall, type SiteLab, type SitePart } from "./lab.ts";
 
 const simulator = () => import("./simulator.ts");

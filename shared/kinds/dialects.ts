@@ -4,9 +4,10 @@
  * keeps their additions from other kinds.
  */
 import type { History } from "../checks/types.ts";
+import { idleWatch, type KindWatch } from "../scenario/run/kind-watch.ts";
 import { programKind } from "./program/settings.ts";
 import { isSystemKind } from "./system/kind.ts";
-import type { Dialect, KindWatch } from "../scenario/dialect.ts";
+import type { Dialect } from "../scenario/dialect.ts";
 import { programDialect } from "./program/scenario/dialect.ts";
 import type { RunRecord } from "../scenario/run.types.ts";
 import type { Scenario } from "../scenario/schema.ts";
@@ -32,15 +33,6 @@ export const dialectOf = ({ kind = "store" }: Pick<RunRecord, "kind">): Dialect 
   if (kind === "store") return storeDialect;
   if (kind === programKind) return programDialect;
   return isSystemKind(kind) ? systemDialect : {};
-};
-
-const idleWatch: KindWatch = {
-  isReady: true,
-  start() {},
-  heeds: () => false,
-  see() {},
-  forget() {},
-  missing: () => null,
 };
 
 export const watchOf = (cluster: Scenario["cluster"]): KindWatch =>

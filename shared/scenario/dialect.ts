@@ -4,44 +4,24 @@
  *
  * A dialect must not import ../kinds/dialects.ts or a module that does, except for types.
  */
-import type { NodeId, TimeMs } from "../ids.ts";
-import type { Mutable } from "../mutable.ts";
+import type { TimeMs } from "../ids.ts";
 import type { Problem } from "../text/settings/problem.ts";
 import type { Causality } from "../trace/causality.ts";
-import type { Detail, RecordedEvent, TraceEvent } from "../trace/event.ts";
+import type { Detail, RecordedEvent } from "../trace/event.ts";
 import type { Subject } from "./expectations/subject.ts";
 import type { Request } from "./from-session/requests.ts";
 import type { KindRequest } from "../kinds/dialects.ts";
 import type { Names } from "./parse/names.ts";
 import type { Draw } from "../draw.ts";
+import type { KindStorm } from "./plan/fault.ts";
+import type { KindWatch } from "./run/kind-watch.ts";
+import type { Check } from "./schema/expectations.ts";
 import type { LoadWriter } from "./workload/planned-load.ts";
-import type { Fault } from "./plan/storm.ts";
-import type {
-  CallRecord,
-  ClientCall,
-  DataRequest,
-  ExpectationResult,
-  NodeView,
-  RunRecord,
-} from "./run.types.ts";
-import type { Acts, Done } from "./run/acts.ts";
-import type { Made } from "./run/calls.ts";
-import type {
-  Condition,
-  DataAction,
-  Expectation,
-  KindAction,
-  KindCondition,
-  KindFault,
-  Plan,
-  Scenario,
-  ScenarioSource,
-} from "./schema.ts";
-import type { RoleCondition, SystemFault } from "../kinds/system/scenario/format.ts";
+import type { CallRecord, ClientCall, ExpectationResult, RunRecord } from "./run.types.ts";
+import type { Expectation, Plan, Scenario, ScenarioSource } from "./schema.ts";
 import type { Client } from "./workload/client.ts";
 
 type Cluster = Scenario["cluster"];
-export type Check = Extract<Expectation, { check: unknown }>["check"];
 
 export interface Dialect {
   /** Replaces the schema's defaults, where the `source` of the file says nothing. */
@@ -76,42 +56,6 @@ export interface Dialect {
   /** The causal order for these two events, if it is not that of the whole trace. */
   causalityOf?(subject: Subject, a: RecordedEvent, b: RecordedEvent): Causality | undefined;
   recording?(cluster: Cluster): KindRecording;
-}
-
-/** Follows the nodes of one run by their events. The world feeds it until the run begins, and then the run does. */
-export interface KindWatch {
-  /** False while the events show that the run cannot begin yet. */
-  readonly isReady: boolean;
-  /** The run begins, and will wait for these conditions. */
-  start(conditions: readonly Condition[]): void;
-  /** Whether `see` uses such events of nodes. */
-  heeds(event: Pick<TraceEvent, "type" | "op" | "name">): boolean;
-  see(event: RecordedEvent): void;
-  /** The process of this node is about to end. */
-  forget(node: NodeId): void;
-  /** Null when the condition is true; otherwise a clause that says what is missing. */
-  missing(condition: KindCondition | RoleCondition, running: readonly NodeId[]): string | null;
-  /** For a kind that can tell whether it has recovered: null when it has, otherwise a clause that says what is missing. */
-  unready?(running: readonly NodeId[], views: readonly NodeView[]): string | null;
-  acts?(acts: Acts): KindActs;
-}
-
-export interface KindActs {
-  /** Adds the action's options to its request, when the client's turn has come. */
-  withOptions(request: Mutable<DataRequest>, action: DataAction, client: string): Made | string;
-  /** Like {@link Acts.perform}. */
-  perform(action: KindAction, done: Done, client: string | undefined): void;
-}
-
-/** Gets the faults of one storm in the order of their beginnings. */
-export interface KindStorm {
-  /** How long a fault lasts at least, unless the storm's `longest` is shorter. */
-  readonly leastMs?: TimeMs;
-  /** Null when there are too few nodes. */
-  faultOf(kind: KindFault | SystemFault, nodes: readonly NodeId[]): Fault | null;
-  allows(fault: Fault, at: TimeMs): boolean;
-  /** The fault is planned, and its nodes are back at `end`. */
-  note(fault: Fault, at: TimeMs, end: TimeMs): void;
 }
 
 /** Reads a recorded session that is saved as a scenario. */

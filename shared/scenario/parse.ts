@@ -1,6 +1,7 @@
 /** Reads a scenario file. */
 import type { AlgorithmInfo } from "../kinds/algorithm/types.ts";
 import { isAlgorithmFile } from "../text/code-file.ts";
+import type { NamedSystem } from "../kinds/system/scenario/format.ts";
 import { changed } from "./change.ts";
 import { type ParsedText, parseText } from "../text/settings/document.ts";
 import { type Problem, ScenarioError } from "../text/settings/problem.ts";
@@ -8,7 +9,6 @@ import { semanticProblems } from "./parse/problems.ts";
 import { parseBySchema } from "../text/settings/shape.ts";
 import { completed } from "./parse/completed.ts";
 import { type Scenario, scenarioSchema } from "./schema.ts";
-import type { NamedSystem } from "../kinds/system/scenario/cluster.ts";
 
 export { ScenarioError } from "../text/settings/problem.ts";
 

@@ -11,12 +11,12 @@
 import type { NodeId, TimeMs } from "../ids.ts";
 import type { RecordedEvent, TraceEvent } from "../trace/event.ts";
 import { stepGapOf } from "../kinds/algorithm/scenario/by-hand.ts";
-import type { KindWatch } from "./dialect.ts";
 import { clientOf, dialectOf, watchOf } from "../kinds/dialects.ts";
 import { planOf, seedsOf } from "./plan.ts";
 import type { CallRecord, EndingRecord, NodeView, RunInput, RunOutput, RunRecord } from "./run.types.ts";
 import { Acts } from "./run/acts.ts";
 import { ClusterWatch } from "./run/cluster.ts";
+import type { KindWatch } from "./run/kind-watch.ts";
 import { Planned } from "./run/planned.ts";
 import { type Progress, Steps } from "./run/steps.ts";
 import { Timers } from "./run/timers.ts";

@@ -19,8 +19,7 @@ import { showSchema } from "./schema/show.ts";
 import { slideFields, stepSlideFields } from "./schema/slides.ts";
 import { storageSettingsSchema } from "./schema/storage.ts";
 import { eventMatchSchema, key, labelsSchema, link, nodeIds } from "./schema/terms.ts";
-import type { NamedSystem } from "../kinds/system/scenario/cluster.ts";
-import { systemFormat } from "../kinds/system/scenario/format.ts";
+import { type NamedSystem, systemFormat } from "../kinds/system/scenario/format.ts";
 import { workloadNames } from "../workloads/all.ts";
 
 export type { Action, ActionName, DataAction, KindAction } from "./schema/actions.ts";

@@ -14,7 +14,7 @@ import { semanticProblems } from "../scenario/parse/problems.ts";
 import { expand } from "../scenario/plan.ts";
 import { leaderFaultNames } from "../scenario/run/leader-faults.ts";
 import type { Action, Expectation, Scenario, Step } from "../scenario/schema.ts";
-import { crashesByRestart, fairnessOf, keepsRestarts } from "./minimise-algorithm.ts";
+import { crashesByRestart, fairnessOf, keepsRestarts } from "../kinds/algorithm/simulation/minimise.ts";
 
 export interface MinimiseOptions {
   readonly scenario: Scenario;

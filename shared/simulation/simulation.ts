@@ -7,10 +7,10 @@
 import { createRarePaths } from "../buggify.ts";
 import type { NodeId } from "../ids.ts";
 import { judge, judgeEndedEarly, readsMessages } from "../scenario/expectations/judge.ts";
-import type { KindWatch } from "../scenario/dialect.ts";
 import { watchOf } from "../kinds/dialects.ts";
 import { ScenarioRun } from "../scenario/run.ts";
 import type { RunInput, RunOutput } from "../scenario/run.types.ts";
+import type { KindWatch } from "../scenario/run/kind-watch.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import type { Emitted } from "../node/types.ts";
 import { portableHasher, TraceHash } from "./canonical.ts";

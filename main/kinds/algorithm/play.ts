@@ -2,7 +2,7 @@
 import { setImmediate as breathe } from "node:timers/promises";
 import type { LoadedAlgorithm } from "../../../shared/kinds/algorithm/types.ts";
 import type { Printed } from "../../../shared/guard/types.ts";
-import { assertSameRun } from "../../../shared/simulation/repeatable.ts";
+import { assertSameRun } from "../../../shared/kinds/algorithm/simulation/repeatable.ts";
 import { Simulation } from "../../../shared/simulation/simulation.ts";
 import type { SimulationOptions, SimulationResult } from "../../../shared/simulation/types.ts";
 import { nativeHasher } from "../../scenario/native-hasher.ts";

@@ -1,5 +1,5 @@
 /** Reads the system file that a scenario names. Nothing runs. */
-import type { NamedSystem } from "../../../shared/kinds/system/scenario/cluster.ts";
+import type { NamedSystem } from "../../../shared/kinds/system/scenario/format.ts";
 import { infoOf } from "../../../shared/kinds/system/settings.ts";
 import { commandsOf, loadSystem } from "./lab/load.ts";
 

@@ -3,7 +3,7 @@ import { noAnnotations } from "../../contract/annotations.ts";
 import { LabError } from "../../contract/errors.ts";
 import { usualSeed } from "../../contract/runs.ts";
 import type { Source } from "../../contract/source.ts";
-import { withVerdicts } from "../../kinds/algorithm/scenario/verdict-events.ts";
+import { withVerdicts } from "../../scenario/verdict-events.ts";
 import { judge } from "../../scenario/expectations/judge.ts";
 import { parseLesson } from "../../scenario/parse.ts";
 import type { RunVerdict } from "../../scenario/run.types.ts";

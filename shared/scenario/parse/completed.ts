@@ -1,7 +1,7 @@
 /** Completes a scenario that is valid by its schema: with its system, the defaults of its kind, and its default check. */
 import { dialectOf } from "../../kinds/dialects.ts";
+import type { NamedSystem } from "../../kinds/system/scenario/format.ts";
 import type { Scenario } from "../schema.ts";
-import type { NamedSystem } from "../../kinds/system/scenario/cluster.ts";
 import { spelt } from "./features.ts";
 import { infoOf } from "../../kinds/algorithm/info.ts";
 import { shippedAlgorithm } from "../../kinds/algorithm/shipped.ts";

@@ -2,7 +2,7 @@
 import type { NodeId } from "../../ids.ts";
 import type { Action } from "../schema.ts";
 import type { Draw } from "../../draw.ts";
-import type { Fault } from "./storm.ts";
+import type { Fault } from "./fault.ts";
 
 /** Time for a leave. A node can only come back after it has left. */
 export const moveMs = 3_000;

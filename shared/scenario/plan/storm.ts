@@ -7,35 +7,12 @@
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
 import { crashFault } from "../../kinds/algorithm/scenario/plan.ts";
-import type { KindStorm } from "../dialect.ts";
 import { dialectOf } from "../../kinds/dialects.ts";
 import type { Action, FaultKind, KindFault, Plan, Scenario } from "../schema.ts";
 import type { SystemFault } from "../../kinds/system/scenario/format.ts";
 import type { Draw } from "../../draw.ts";
+import type { Fault, KindStorm } from "./fault.ts";
 import { stopFault } from "./stops.ts";
-
-/** A fault begins with `begin` and is over after `end`. No other fault may have any of its places meanwhile. */
-export interface Fault {
-  readonly places: readonly string[];
-  /** Places that later faults cannot have meanwhile, although this fault does not need them. */
-  readonly spoils?: readonly string[];
-  /** Pause before a place is used again; {@link restMs} when absent. */
-  readonly rest?: TimeMs;
-  /** Shortest duration of the fault; {@link shortestMs} when absent. */
-  readonly least?: TimeMs;
-  /** True when a node that holds copies cannot be reached during the fault. */
-  readonly isAway?: boolean;
-  /** True when a node crashes at the beginning, and restarts at the end. */
-  readonly isCrash?: boolean;
-  /** True when copies are lost. */
-  readonly isLoss?: boolean;
-  /** True when it may lose writes unless a majority of every Raft group is in reach. */
-  readonly needsMajority?: boolean;
-  /** The node that the fault removes for good. */
-  readonly gone?: NodeId;
-  readonly begin: readonly Action[] | ((length: TimeMs) => readonly Action[]);
-  readonly end: readonly Action[];
-}
 
 /** How long a restarted process is left alone. */
 const restMs = 250;

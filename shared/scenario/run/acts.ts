@@ -5,13 +5,13 @@ import type { AlgorithmRequest } from "../../kinds/algorithm/settings.ts";
 import type { Key, NodeId } from "../../ids.ts";
 import type { Mutable } from "../../mutable.ts";
 import { describeAction } from "../describe.ts";
-import type { KindActs } from "../dialect.ts";
 import { formatDuration } from "../phrases.ts";
-import type { CallAnswer, DataRequest, FaultAction, NodeView, RunOutput } from "../run.types.ts";
+import type { DataRequest, FaultAction, NodeView, RunOutput } from "../run.types.ts";
 import type { Action, DataAction, KindAction } from "../schema.ts";
 import { labActions } from "../schema/actions.ts";
 import { Calls, type Wanted } from "./calls.ts";
 import type { ClusterWatch } from "./cluster.ts";
+import type { Caller, Done, KindActs } from "./kind-watch.ts";
 import type { Timers } from "./timers.ts";
 
 /** If a world has not carried out an action after this time, it never will. */
@@ -20,15 +20,7 @@ const actLimitMs = 60_000;
 const fillAtOnce = 64;
 const getTries = 3;
 
-/** `answer`: that of a request, where the action is one. */
-export type Done = (error?: string, answer?: CallAnswer) => void;
 type Observed = (views: readonly NodeView[]) => void;
-
-interface Caller {
-  readonly node: NodeId;
-  readonly client?: string | undefined;
-  readonly as?: string | undefined;
-}
 
 const isOfLab = (action: Action): action is FaultAction => action.name in labActions;
 

@@ -7,8 +7,8 @@
 import type { NodeId } from "../../ids.ts";
 import { text } from "../../trace/detail.ts";
 import { labLane, type RecordedEvent, type TraceEvent } from "../../trace/event.ts";
-import type { KindWatch } from "../dialect.ts";
 import type { FaultAction } from "../run.types.ts";
+import type { KindWatch } from "./kind-watch.ts";
 
 export type NodeStatus = "running" | "paused" | "down";
 

@@ -1,7 +1,8 @@
 /** Faults that hit the node which leads at that moment. Each kind of node knows in its own way which one that is. */
 import type { NodeId } from "../../ids.ts";
 import type { Action } from "../schema.ts";
-import type { Acts, Done } from "./acts.ts";
+import type { Acts } from "./acts.ts";
+import type { Done } from "./kind-watch.ts";
 
 export const leaderFaultNames = ["kill-leader", "pause-leader", "isolate-leader"] as const;
 export type LeaderFaultName = (typeof leaderFaultNames)[number];

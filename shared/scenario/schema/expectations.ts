@@ -91,3 +91,5 @@ export const expectationSchemas = {
 export const expectationSchema = oneOf(expectationSchemas);
 export type Expectation = z.infer<typeof expectationSchema>;
 export type ExpectationName = keyof typeof expectationSchemas;
+
+export type Check = Extract<Expectation, { check: unknown }>["check"];

@@ -1,8 +1,8 @@
 /** What a load is judged by when its scenario expects nothing. Otherwise such a run would hold without a check. */
 import { workloads } from "../../workloads/all.ts";
 import type { Expectation, Scenario } from "../schema.ts";
+import type { Check } from "../schema/expectations.ts";
 import { typesIn } from "./generator.ts";
-import type { Check } from "../dialect.ts";
 
 type Load = NonNullable<Scenario["load"]>;
 type CheckedModel = Check["model"];

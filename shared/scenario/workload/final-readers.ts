@@ -1,8 +1,8 @@
 /** Which workloads read at the end of a run, and how long the ending waits. The judges go by this too. */
 import { workloadOfModel, workloads } from "../../workloads/all.ts";
 import type { Workload } from "../../workloads/types.ts";
-import type { Check } from "../dialect.ts";
 import type { Scenario } from "../schema.ts";
+import type { Check } from "../schema/expectations.ts";
 import type { Client } from "./client.ts";
 import { checksOf } from "./defaults.ts";
 

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { violationPage } from "../../../main/scenario/violation-page.ts";
 import { readPageFile } from "../../../main/transfer/page-file.ts";
-import { withVerdicts } from "../../../shared/kinds/algorithm/scenario/verdict-events.ts";
+import { withVerdicts } from "../../../shared/scenario/verdict-events.ts";
 import type { RunVerdict } from "../../../shared/scenario/run.types.ts";
 import { excerptEventsMax } from "../../../shared/trace/excerpt.ts";
 import { proofOf } from "../../../shared/trace/proof.ts";

@@ -1,8 +1,8 @@
 /** A world without a cluster: it answers what a run asks after a fixed time, and keeps who runs as a lab would. */
 import { asNodeId, type NodeId, type TimeMs } from "../../../shared/ids.ts";
+import type { StoreView } from "../../../shared/kinds/store/scenario/answers.ts";
 import { ScenarioRun } from "../../../shared/scenario/run.ts";
 import type { CallAnswer, FaultAction, RunInput, RunOutput } from "../../../shared/scenario/run.types.ts";
-import type { StoreView } from "../../../shared/kinds/store/scenario/requests.ts";
 import type { Scenario } from "../../../shared/scenario/schema.ts";
 import { describeAction } from "../../../shared/scenario/describe.ts";
 import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";

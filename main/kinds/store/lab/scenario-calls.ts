@@ -1,16 +1,12 @@
 /** The requests of a scenario's clients in the store's HTTP API, and what its answers mean. */
 import { z } from "zod";
+import { actAnswered, type StoreView, strongAnswered } from "../../../../shared/kinds/store/scenario/answers.ts";
 import type { CallAnswer, ClientCall, DataRequest } from "../../../../shared/scenario/run.types.ts";
 import { type Key, asKey, asNodeId, asRequestId } from "../../../../shared/ids.ts";
 import { type KeyState, parseDot } from "../../../../shared/clock/dotted.ts";
 import type { MemberStatus } from "../../../../shared/trace/names.ts";
 import { callAnswered, dataAnswered } from "../../../../shared/scenario/client-answers.ts";
-import {
-  actAnswered,
-  type ModuleRequest,
-  type StoreView,
-  strongAnswered,
-} from "../../../../shared/kinds/store/scenario/requests.ts";
+import type { ModuleRequest } from "../../../../shared/kinds/store/scenario/requests.ts";
 import { answerSchema, storeDataRequest } from "./data.ts";
 import type { HttpRequest } from "../../../lab/http.ts";
 

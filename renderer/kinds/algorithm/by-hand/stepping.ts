@@ -1,7 +1,7 @@
 /** Takes steps and goes back. Each change has the lab play the steps again from the beginning. */
 import { mistakeOf } from "../../../../shared/contract/algorithm.ts";
 import { type HandRun, handSeed, handStepsMax, type NamedStep } from "../../../../shared/contract/by-hand.ts";
-import { withJudged } from "../../../../shared/kinds/algorithm/scenario/verdict-events.ts";
+import { withJudged } from "../../../../shared/scenario/verdict-events.ts";
 import { labLane } from "../../../../shared/trace/event.ts";
 import { groupedCount, plural } from "../../../base/format.ts";
 import { pointAtNext } from "../../../base/pointed.ts";

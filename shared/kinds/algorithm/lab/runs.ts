@@ -1,13 +1,13 @@
 /** The jobs that simulate: one run, the seeds of a hunt, and the minimising of a failure. */
 import type { JobParams, JobResults } from "../../../contract/algorithm.ts";
-import { withVerdicts } from "../scenario/verdict-events.ts";
+import { withVerdicts } from "../../../scenario/verdict-events.ts";
 import { huntsRarePaths, takesRarePaths } from "../../../scenario/rare-paths.ts";
 import type { RunVerdict } from "../../../scenario/run.types.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 import { scenarioToYaml } from "../../../scenario/write.ts";
 import { minimise } from "../../../simulation/minimise.ts";
-import { wayOfFailing } from "../../../simulation/minimise-algorithm.ts";
-import { assertSameRun } from "../../../simulation/repeatable.ts";
+import { wayOfFailing } from "../simulation/minimise.ts";
+import { assertSameRun } from "../simulation/repeatable.ts";
 import { simulate, simulateForWindow } from "../../../simulation/simulate.ts";
 import type { SimulationResult } from "../../../simulation/types.ts";
 import { type Job, scenarioOf } from "./prepare.ts";

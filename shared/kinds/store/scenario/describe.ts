@@ -3,8 +3,8 @@ import { keysOf } from "../strong/operations.ts";
 import { listed } from "../../../text/listed.ts";
 import { formatDuration, quoted } from "../../../scenario/phrases.ts";
 import type { Action, KindAction, KindCondition } from "../../../scenario/schema.ts";
+import { transactionOf } from "./requests.ts";
 import type { storeLabActions } from "./schema/actions.ts";
-import { transactionOf } from "./transactions.ts";
 
 export function describeStoreAction(action: KindAction | Action<keyof typeof storeLabActions>): string {
   const { name } = action;

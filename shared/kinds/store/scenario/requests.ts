@@ -1,13 +1,9 @@
 /** What the store adds to the requests, answers and views of a run. It is the same in the simulator and over HTTP. */
-import type { KeyState } from "../../../clock/dotted.ts";
-import { emptyClock, type VectorClock } from "../../../clock/vector-clock.ts";
-import type { Key, NodeId, RequestId } from "../../../ids.ts";
+import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { Act } from "../broadcast/types.ts";
-import type { Claim } from "../membership/types.ts";
 import type { Consistency, Expected, Quorum, Session } from "../replication/types.ts";
-import type { AdminCommand, TransactionResult } from "../strong/operations.ts";
+import type { AdminCommand, Transaction, TransactionResult, TransactionStep } from "../strong/operations.ts";
 import type { Json } from "../../../trace/event.ts";
-import type { CallAnswer, NodeView } from "../../../scenario/run.types.ts";
 import type { TransactionBody } from "./schema/actions.ts";
 
 /** The session as the world returns it: sealed by a real node, plain in the simulator. */
@@ -72,31 +68,21 @@ export interface StoreAnswer {
   readonly transaction?: TransactionResult;
 }
 
-/** The state of a running node. */
-export interface StoreView extends NodeView {
-  readonly members: readonly Pick<Claim, "node" | "status" | "incarnation">[];
-  /** The nodes on its ring. */
-  readonly ring: readonly NodeId[];
-  readonly virtualNodes: number;
-  /** All keys that it holds. */
-  readonly keys: readonly (readonly [Key, KeyState])[];
+
+function stepOf(step: NonNullable<TransactionBody["success"]>[number]): TransactionStep {
+  if ("get" in step) return { kind: "get", key: step.get };
+  return "put" in step
+    ? { kind: "put", key: step.put, value: step.value }
+    : { kind: "delete", key: step.delete };
 }
 
-/** `minted`: the number that a mint returned. */
-export const actAnswered = (minted: string | undefined, request: RequestId): CallAnswer => ({
-  ok: true,
-  values: [],
-  dots: [],
-  context: emptyClock,
-  ...(minted !== undefined && { minted }),
-  request,
-});
-
-/** The answer to a transaction, whose values are those that it read. Without one, the answer to an operator. */
-export const strongAnswered = (transaction?: TransactionResult): CallAnswer => ({
-  ok: true,
-  values: transaction?.results.flatMap(({ value }) => value ?? []) ?? [],
-  dots: [],
-  context: emptyClock,
-  ...(transaction && { transaction }),
+export const transactionOf = ({
+  compare = [],
+  success = [],
+  failure = [],
+}: TransactionBody): Transaction => ({
+  kind: "transaction",
+  compare,
+  success: success.map(stepOf),
+  failure: failure.map(stepOf),
 });

@@ -5,29 +5,10 @@
  * reads the lists, and writes longer ones if they are unchanged. Each read then shows the order of all earlier writes,
  * which is what checks/transactions/lists.ts needs.
  */
-import type { TransactionStep, Transaction, TransactionResult } from "../strong/operations.ts";
+import type { TransactionResult } from "../strong/operations.ts";
 import type { Json } from "../../../trace/event.ts";
 import type { CallRecord } from "../../../scenario/run.types.ts";
-import type { TransactionRequest } from "./requests.ts";
-import type { TransactionBody } from "./schema/actions.ts";
-
-function stepOf(step: NonNullable<TransactionBody["success"]>[number]): TransactionStep {
-  if ("get" in step) return { kind: "get", key: step.get };
-  return "put" in step
-    ? { kind: "put", key: step.put, value: step.value }
-    : { kind: "delete", key: step.delete };
-}
-
-export const transactionOf = ({
-  compare = [],
-  success = [],
-  failure = [],
-}: TransactionBody): Transaction => ({
-  kind: "transaction",
-  compare,
-  success: success.map(stepOf),
-  failure: failure.map(stepOf),
-});
+import { transactionOf, type TransactionRequest } from "./requests.ts";
 
 const describeSteps = (value: string | null): string[] => value?.split(" ") ?? [];
 

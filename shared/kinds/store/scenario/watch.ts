@@ -1,8 +1,8 @@
 /** Follows the store's nodes in a run: their Raft groups, whom each sees alive, and which keys are moving. */
 import type { NodeId } from "../../../ids.ts";
+import type { KindActs, KindWatch } from "../../../scenario/run/kind-watch.ts";
 import { labLane, type RecordedEvent, type TraceEvent } from "../../../trace/event.ts";
 import { Beliefs } from "../trace/beliefs.ts";
-import type { KindActs, KindWatch } from "../../../scenario/dialect.ts";
 import type { Acts } from "../../../scenario/run/acts.ts";
 import type { Condition, KindCondition, Scenario } from "../../../scenario/schema.ts";
 import { StoreActs } from "./acts.ts";

@@ -1,7 +1,7 @@
 /** Everything that real servers add to the format of scenario files. */
 import { z } from "zod";
-import { leaderFaultNames } from "../../../scenario/run/leader-faults.ts";
 import { nodeId, nodeIds } from "../../../scenario/schema/terms.ts";
+import type { SystemInfo } from "../schema.ts";
 
 const weight = z.number().min(0).optional();
 
@@ -36,22 +36,11 @@ export const systemFormat = {
 export type RoleCondition = z.infer<typeof systemFormat.conditions.role>;
 export type SystemFault = keyof typeof systemFormat.faults;
 
-/** TCP never loses, duplicates or reorders bytes. */
-export const udpFaults = ["loss", "duplicate", "reorder"] as const;
-export const systemFaults = [
-  "partition",
-  "isolate",
-  "one-way",
-  "flap",
-  "delay",
-  "slow-link",
-  "reset",
-  "kill",
-  "pause",
-  "stop",
-  "stop-several",
-  "stop-all",
-  "wipe",
-  ...leaderFaultNames,
-  ...udpFaults,
-] as const;
+/** What a scenario knows of its system, once the system file has been read. */
+export interface NamedSystem {
+  readonly info: SystemInfo;
+  /** All that it would run, each as one line. */
+  readonly commands: readonly string[];
+  /** How long a node may take to start. */
+  readonly readyMs: number;
+}

@@ -4,9 +4,8 @@ import { listed } from "../../../text/listed.ts";
 import { suggestion } from "../../../text/names.ts";
 import type { Path, Problem } from "../../../text/settings/problem.ts";
 import { allActionsOf, type Names } from "../../../scenario/parse/names.ts";
-import { isLeaderFault } from "../../../scenario/run/leader-faults.ts";
+import { isLeaderFault, leaderFaultNames } from "../../../scenario/run/leader-faults.ts";
 import type { Action, Scenario, ScenarioSource } from "../../../scenario/schema.ts";
-import { systemFaults, udpFaults } from "./format.ts";
 import { workloadOfModel, workloads } from "../../../workloads/all.ts";
 import { operationFor } from "./client.ts";
 
@@ -136,3 +135,24 @@ function* udpProblems(scenario: Scenario, { name, hasUdp }: SystemInfo): Generat
       if ((link?.[fault] ?? 0) > 0) yield { path: [...path, fault], message };
   }
 }
+
+/** TCP never loses, duplicates or reorders bytes. */
+export const udpFaults = ["loss", "duplicate", "reorder"] as const;
+
+export const systemFaults = [
+  "partition",
+  "isolate",
+  "one-way",
+  "flap",
+  "delay",
+  "slow-link",
+  "reset",
+  "kill",
+  "pause",
+  "stop",
+  "stop-several",
+  "stop-all",
+  "wipe",
+  ...leaderFaultNames,
+  ...udpFaults,
+] as const;

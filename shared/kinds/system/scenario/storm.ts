@@ -1,9 +1,8 @@
 /** What a storm of real servers has besides the general faults. */
 import type { NodeId } from "../../../ids.ts";
-import type { KindStorm } from "../../../scenario/dialect.ts";
 import type { Draw } from "../../../draw.ts";
+import type { Fault, KindStorm } from "../../../scenario/plan/fault.ts";
 import { restart } from "../../../scenario/plan/stops.ts";
-import type { Fault } from "../../../scenario/plan/storm.ts";
 import { isLeaderFault } from "../../../scenario/run/leader-faults.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 

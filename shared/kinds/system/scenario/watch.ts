@@ -1,9 +1,9 @@
 /** Follows the roles of real servers in a run. A role is the latest sample of what a node believes. */
 import type { NodeId } from "../../../ids.ts";
+import type { KindActs, KindWatch } from "../../../scenario/run/kind-watch.ts";
 import { listed } from "../../../text/listed.ts";
 import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent, TraceEvent } from "../../../trace/event.ts";
-import type { KindActs, KindWatch } from "../../../scenario/dialect.ts";
 import type { Acts } from "../../../scenario/run/acts.ts";
 import { hitLeader, isLeaderFault, type LeaderFaultName } from "../../../scenario/run/leader-faults.ts";
 import type { Action, Scenario } from "../../../scenario/schema.ts";

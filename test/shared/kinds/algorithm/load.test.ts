@@ -7,7 +7,7 @@ import { shippedAlgorithms } from "../../../../shared/kinds/algorithm/shipped.ts
 import type { LoadedAlgorithm } from "../../../../shared/kinds/algorithm/types.ts";
 import { defaultScenario } from "../../../../shared/kinds/algorithm/scenario/default.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
-import { assertSameRun } from "../../../../shared/simulation/repeatable.ts";
+import { assertSameRun } from "../../../../shared/kinds/algorithm/simulation/repeatable.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
 
 /** The first field is on line 4. */

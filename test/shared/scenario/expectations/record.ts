@@ -2,6 +2,7 @@
 import type { KeyState } from "../../../../shared/clock/dotted.ts";
 import { merge, tick, type VectorClock } from "../../../../shared/clock/vector-clock.ts";
 import { asKey, asNodeId, type NodeId } from "../../../../shared/ids.ts";
+import type { StoreView } from "../../../../shared/kinds/store/scenario/answers.ts";
 import { judge } from "../../../../shared/scenario/expectations/judge.ts";
 import type {
   CallRecord,
@@ -9,7 +10,6 @@ import type {
   RunRecord,
   RunVerdict,
 } from "../../../../shared/scenario/run.types.ts";
-import type { StoreView } from "../../../../shared/kinds/store/scenario/requests.ts";
 import { scenarioSchema, type ScenarioSource } from "../../../../shared/scenario/schema.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
 import { TraceBuilder } from "../../trace/events.ts";

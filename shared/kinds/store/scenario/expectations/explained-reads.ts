@@ -18,7 +18,7 @@ import type { Key } from "../../../../ids.ts";
 import { memoise } from "../../../../memoise.ts";
 import { behaviourOf, Strategies } from "../../replication/strategies/behaviours.ts";
 import type { CallRecord } from "../../../../scenario/run.types.ts";
-import type { StoreView } from "../requests.ts";
+import type { StoreView } from "../answers.ts";
 import { quorumOf } from "../quorum.ts";
 import { isStrongCall } from "../strong.ts";
 import { lostKeys } from "./lost-keys.ts";

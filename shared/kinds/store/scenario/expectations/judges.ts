@@ -1,6 +1,6 @@
 /** The judge of each of the store's expectations. */
 import { type JudgeEntry, result, Subject } from "../../../../scenario/expectations/subject.ts";
-import type { StoreView } from "../requests.ts";
+import type { StoreView } from "../answers.ts";
 import type { storeExpectations } from "../schema/expectations.ts";
 import { isStrongCall } from "../strong.ts";
 import { judgeDeliveryViolations, judgeHeld } from "./broadcasts.ts";

@@ -4,7 +4,7 @@ import type { Key, NodeId } from "../../../../ids.ts";
 import { moduloOwner, Ring } from "../../ring/ring.ts";
 import { behaviourOf, Strategies } from "../../replication/strategies/behaviours.ts";
 import type { NodeView } from "../../../../scenario/run.types.ts";
-import type { StoreView } from "../requests.ts";
+import type { StoreView } from "../answers.ts";
 import { listed } from "../../../../text/listed.ts";
 import { quoted } from "../../../../scenario/expectations/describe-operations.ts";
 import { result } from "../../../../scenario/expectations/subject.ts";

@@ -4,7 +4,7 @@ import type { MembershipConfig } from "../../membership/types.ts";
 import type * as general from "../../../../scenario/expectations/subject.ts";
 import type { NodeView } from "../../../../scenario/run.types.ts";
 import type { ExpectationName } from "../../../../scenario/schema.ts";
-import type { StoreView } from "../requests.ts";
+import type { StoreView } from "../answers.ts";
 
 export type Subject<View extends NodeView = StoreView> = general.Subject<View>;
 export type Judge<Name extends ExpectationName> = general.Judge<Name, StoreView>;

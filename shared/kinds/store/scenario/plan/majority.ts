@@ -3,9 +3,9 @@
  * lose writes, and a correct core would be accused.
  */
 import type { TimeMs } from "../../../../ids.ts";
+import type { Fault } from "../../../../scenario/plan/fault.ts";
 import { strongSettingsOf } from "../../replication/strong-settings.ts";
 import type { Scenario } from "../../../../scenario/schema.ts";
-import type { Fault } from "../../../../scenario/plan/storm.ts";
 
 const linkPlaces: ReadonlySet<string> = new Set(["network", "loss", "delay"]);
 

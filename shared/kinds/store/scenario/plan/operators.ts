@@ -3,11 +3,11 @@
  * stopped and started with other settings.
  */
 import type { NodeId } from "../../../../ids.ts";
+import type { Fault } from "../../../../scenario/plan/fault.ts";
 import { asksForRaft } from "../../replication/strong-settings.ts";
 import { quorumOf } from "../quorum.ts";
 import type { Action, KindFault, Scenario } from "../../../../scenario/schema.ts";
 import type { Draw } from "../../../../draw.ts";
-import type { Fault } from "../../../../scenario/plan/storm.ts";
 import { moveMs, restart, ringFault, ringRestMs, stopTogether } from "../../../../scenario/plan/stops.ts";
 import type { RaftFault } from "./raft.ts";
 

@@ -1,9 +1,9 @@
 /** Faults that aim at a Raft group: at its leader, its voters and its elections. */
 import type { NodeId, TimeMs } from "../../../../ids.ts";
+import type { Fault } from "../../../../scenario/plan/fault.ts";
 import { strongSettingsOf } from "../../replication/strong-settings.ts";
 import type { Scenario } from "../../../../scenario/schema.ts";
 import type { Draw } from "../../../../draw.ts";
-import type { Fault } from "../../../../scenario/plan/storm.ts";
 
 const raftFaults = [
   "kill-leader",

@@ -1,6 +1,6 @@
 /** Simulated runs of algorithms, as their recordings have them. */
 import { loadAlgorithm } from "../../../../../shared/kinds/algorithm/load.ts";
-import { withVerdicts } from "../../../../../shared/kinds/algorithm/scenario/verdict-events.ts";
+import { withVerdicts } from "../../../../../shared/scenario/verdict-events.ts";
 import { parseScenario } from "../../../../../shared/scenario/parse.ts";
 import { infoOf } from "../../../../../shared/kinds/algorithm/info.ts";
 import { simulate } from "../../../../../shared/simulation/simulate.ts";

@@ -1,9 +1,9 @@
 /** Steps, loads, storms and checks of real servers, in a world that answers by a script. */
 import { describe, expect, it } from "vitest";
+import { systemFaults } from "../../../../../shared/kinds/system/scenario/problems.ts";
 import { judge } from "../../../../../shared/scenario/expectations/judge.ts";
 import { planOf } from "../../../../../shared/scenario/plan.ts";
 import type { CallAnswer } from "../../../../../shared/scenario/run.types.ts";
-import { systemFaults } from "../../../../../shared/kinds/system/scenario/format.ts";
 import { failed, ok, ScriptedWorld } from "../../../scenario/scripted-world.ts";
 import { scenarioOf } from "./scenarios.ts";
 

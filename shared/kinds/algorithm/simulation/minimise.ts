@@ -1,6 +1,6 @@
 /** The two rules that keep a minimised run of an algorithm honest. Without them, a correct algorithm would fail it too. */
-import type { Action, Scenario } from "../scenario/schema.ts";
-import type { SimulationResult } from "./types.ts";
+import type { Action, Scenario } from "../../../scenario/schema.ts";
+import type { SimulationResult } from "../../../simulation/types.ts";
 
 const actionsOf = ({ planned, steps }: Scenario): Action[] => [
   ...(planned?.faults ?? []).map((fault) => fault.do),

@@ -1,9 +1,9 @@
 /** Finds state that an algorithm keeps where its guard does not see it: the same seed then gives two different runs. */
-import type { LoadedAlgorithm } from "../kinds/algorithm/types.ts";
-import { CodeError } from "../guard/types.ts";
-import type { RecordedEvent } from "../trace/event.ts";
-import { firstDifference } from "./canonical.ts";
-import type { SimulationResult } from "./types.ts";
+import type { LoadedAlgorithm } from "../types.ts";
+import { CodeError } from "../../../guard/types.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { firstDifference } from "../../../simulation/canonical.ts";
+import type { SimulationResult } from "../../../simulation/types.ts";
 
 /** The runs are the first two after the file was loaded, with all their events. Throws CodeError when they differ. */
 export function assertSameRun(

@@ -1,0 +1,52 @@
+/** What a kind of node adds to a run: it follows its nodes by their events, and carries out its own actions. */
+import type { NodeId } from "../../ids.ts";
+import type { RoleCondition } from "../../kinds/system/scenario/format.ts";
+import type { Mutable } from "../../mutable.ts";
+import type { RecordedEvent, TraceEvent } from "../../trace/event.ts";
+import type { CallAnswer, DataRequest, NodeView } from "../run.types.ts";
+import type { Condition, DataAction, KindAction, KindCondition } from "../schema.ts";
+import type { Acts } from "./acts.ts";
+import type { Made } from "./calls.ts";
+
+/** Follows the nodes of one run by their events. The world feeds it until the run begins, and then the run does. */
+export interface KindWatch {
+  /** False while the events show that the run cannot begin yet. */
+  readonly isReady: boolean;
+  /** The run begins, and will wait for these conditions. */
+  start(conditions: readonly Condition[]): void;
+  /** Whether `see` uses such events of nodes. */
+  heeds(event: Pick<TraceEvent, "type" | "op" | "name">): boolean;
+  see(event: RecordedEvent): void;
+  /** The process of this node is about to end. */
+  forget(node: NodeId): void;
+  /** Null when the condition is true; otherwise a clause that says what is missing. */
+  missing(condition: KindCondition | RoleCondition, running: readonly NodeId[]): string | null;
+  /** For a kind that can tell whether it has recovered: null when it has, otherwise a clause that says what is missing. */
+  unready?(running: readonly NodeId[], views: readonly NodeView[]): string | null;
+  acts?(acts: Acts): KindActs;
+}
+
+export interface KindActs {
+  /** Adds the action's options to its request, when the client's turn has come. */
+  withOptions(request: Mutable<DataRequest>, action: DataAction, client: string): Made | string;
+  /** Like {@link Acts.perform}. */
+  perform(action: KindAction, done: Done, client: string | undefined): void;
+}
+
+/** `answer`: that of a request, where the action is one. */
+export type Done = (error?: string, answer?: CallAnswer) => void;
+
+export interface Caller {
+  readonly node: NodeId;
+  readonly client?: string | undefined;
+  readonly as?: string | undefined;
+}
+
+export const idleWatch: KindWatch = {
+  isReady: true,
+  start() {},
+  heeds: () => false,
+  see() {},
+  forget() {},
+  missing: () => null,
+};
