@@ -29,9 +29,9 @@ const masks: readonly (readonly [RegExp, string])[] = [
 /** Full stops in quotes do not end it. */
 const firstSentence = /^(?:"(?:[^"\\]|\\.)*"|[^"])*?\.(?=\s)/;
 
-/** Equal for the failures of one group. The later sentences about real servers differ with the timing of a run. */
-export function likenessOf({ verdict, expectation, found }: FoundFailure, isOfServers = false): string {
-  const compared = (isOfServers && firstSentence.exec(found)?.[0]) || found;
+/** Equal for the failures of one group. With `laterOnesVary`, only the first sentence of what was found counts. */
+export function likenessOf({ verdict, expectation, found }: FoundFailure, laterOnesVary = false): string {
+  const compared = (laterOnesVary && firstSentence.exec(found)?.[0]) || found;
   const sentence = masks.reduce((text, [pattern, mask]) => text.replace(pattern, mask), compared);
   return `${verdict} ${expectation} ${sentence.trim()}`;
 }
@@ -42,11 +42,11 @@ const sizeOf = ({ after }: MinimisedFailure) => after.nodes + after.faults + aft
 export function groupFailures(
   failures: Iterable<FoundFailure>,
   minimised: readonly MinimisedFailure[],
-  isOfServers = false,
+  laterOnesVary = false,
 ): FailureGroup[] {
   const inOrder = [...failures].toSorted((a, b) => a.seed - b.seed);
   const smallestFirst = minimised.toSorted((a, b) => sizeOf(a) - sizeOf(b) || a.seed - b.seed);
-  const groups = [...Map.groupBy(inOrder, (each) => likenessOf(each, isOfServers)).values()].map(
+  const groups = [...Map.groupBy(inOrder, (each) => likenessOf(each, laterOnesVary)).values()].map(
     (members) => {
       const bySeed = new Map(members.map((failure) => [failure.seed, failure]));
       const smallest = smallestFirst.find(({ seed }) => bySeed.has(seed)) ?? null;

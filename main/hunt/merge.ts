@@ -8,7 +8,6 @@ import { LabError } from "../../shared/contract/errors.ts";
 import { isOnlyReal } from "../../shared/scenario/only-real.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
-import { isSystem } from "../../shared/kinds/system/scenario/cluster.ts";
 import { runFiles } from "../scenario/run-files.ts";
 import { Coverage, type Span } from "./coverage.ts";
 import { type FailureGroup, groupFailures } from "./groups.ts";
@@ -23,6 +22,7 @@ import {
   scenarioHash,
 } from "./ledger-file.ts";
 import { type Shard, shardsMax } from "./seeds.ts";
+import { dialectOf } from "../../shared/kinds/dialects.ts";
 
 /** The seeds of one shard that no ledger has. */
 export interface Gap {
@@ -77,7 +77,7 @@ export function mergeLedgers(ledgers: readonly LedgerContents[]): MergedHunt {
     .filter(({ text, source }) => scenarioHash(text, source) === hunt.scenario);
   const origin = origins.find(({ array }) => array !== undefined) ?? origins[0];
   const cluster = scenarioOf({ origin })?.cluster;
-  const groups = groupFailures(failures, minimised, cluster !== undefined && isSystem(cluster));
+  const groups = groupFailures(failures, minimised, cluster && dialectOf(cluster).real?.hasVaryingFindings);
   const done = runsOf(batches);
   return {
     hunt,

@@ -1,15 +1,15 @@
 /** Messages between a hunt and its workers. */
-import type { AlgorithmSource } from "../../shared/kinds/algorithm/types.ts";
 import type { Sizes } from "../../shared/simulation/minimise.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { FinishedBatch, FoundFailure, MinimisedFailure } from "./ledger-file.ts";
+import type { Source } from "../../shared/guard/types.ts";
 
 export interface WorkerSetup {
   readonly text: string;
   readonly file: string;
   readonly version: string;
   /** The user's algorithm that the scenario names. */
-  readonly source?: AlgorithmSource | undefined;
+  readonly source?: Source | undefined;
 }
 
 export type ToWorker =

@@ -1,7 +1,7 @@
 /** Starts ./worker.ts: as a thread, or in a guarded process if it runs a user's algorithm. */
 import type { EventEmitter } from "node:events";
 import { Worker } from "node:worker_threads";
-import { GuardedWorker } from "../kinds/algorithm/guarded-worker.ts";
+import { GuardedWorker } from "../kinds/hunts.ts";
 import { reportingHangs } from "../plug-ins/hung-module.ts";
 import type { ToWorker, WorkerSetup } from "./messages.ts";
 

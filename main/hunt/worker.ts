@@ -4,8 +4,6 @@
  */
 import { setFlagsFromString } from "node:v8";
 import { parentPort, workerData } from "node:worker_threads";
-import { infoOf } from "../../shared/kinds/algorithm/info.ts";
-import { isAlgorithm } from "../../shared/kinds/algorithm/shipped.ts";
 import { stepAt } from "../../shared/contract/runs.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { expand } from "../../shared/scenario/plan.ts";
@@ -14,8 +12,6 @@ import { scenarioToYaml } from "../../shared/scenario/write.ts";
 import { huntsRarePaths, takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import { minimise, type Sizes, sizesOf } from "../../shared/simulation/minimise.ts";
-import { assertSameRun } from "../../shared/kinds/algorithm/simulation/repeatable.ts";
-import { wayOfFailing } from "../../shared/kinds/algorithm/simulation/minimise.ts";
 import { Simulation } from "../../shared/simulation/simulation.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";
 import type { SimulationResult } from "../../shared/simulation/types.ts";
@@ -25,6 +21,8 @@ import type { FromWorker, ToWorker, WorkerSetup } from "./messages.ts";
 import { loadModules } from "../plug-ins/modules.ts";
 import { nativeHasher } from "../scenario/native-hasher.ts";
 import { leaveRun, simulatedRun } from "../scenario/run-folder.ts";
+import { dialectOf } from "../../shared/kinds/dialects.ts";
+import { loadForHunt } from "../kinds/hunts.ts";
 
 /** Virtual time between two checks whether a run is over. */
 const strideMs = 60_000;
@@ -34,17 +32,13 @@ const strideMs = 60_000;
 setFlagsFromString("--no-allocation-site-pretenuring");
 
 const { text, file, version, source: code } = workerData as WorkerSetup;
-const algorithm = code && (await import("../kinds/algorithm/load-guarded.ts")).loadGuarded(code);
-const scenario = parseScenario(text, file, algorithm && infoOf(algorithm));
+const loaded = code && (await loadForHunt(code, { text, file, version }));
+const algorithm = loaded?.algorithm;
+const scenario = loaded?.scenario ?? parseScenario(text, file);
 const buggify = huntsRarePaths(scenario);
 const modules = loadModules(scenario.cluster.modules);
 const port = parentPort!;
 const post = (message: FromWorker) => port.postMessage(message);
-
-if (algorithm !== undefined) {
-  const first = () => simulate({ scenario, algorithm, seed: 1, version, buggify, hasher: null });
-  assertSameRun(algorithm, first(), first());
-}
 
 port.on("message", (message: ToWorker) => {
   if (message.kind === "run") runAll(message.seeds);
@@ -161,11 +155,12 @@ function smallest({ seed, expectation, budget }: MinimiseJob) {
   const { lesson: _lesson, setting: _setting, predict: _predict, ...rest } = scenario;
   const alone: Scenario = { ...rest, expect: expectation === null ? [] : [scenario.expect[expectation]!] };
   const crash = expectation === null ? crashSignature(ended(scenario, seed).thrown) : null;
-  const way = isAlgorithm(scenario.cluster.kind) ? wayOfFailing(ended(alone, seed).result) : null;
+  const { minimising } = dialectOf(scenario.cluster);
+  const way = minimising?.wayOfFailing(ended(alone, seed).result);
   const fails = (candidate: Scenario) => {
     try {
       const result = run(candidate, seed);
-      return result.verdict.verdict === "violated" && (way === null || wayOfFailing(result) === way);
+      return result.verdict.verdict === "violated" && minimising?.wayOfFailing(result) === way;
     } catch (error) {
       return crash !== null && crashSignature(describeError(error)) === crash;
     }

@@ -5,25 +5,16 @@
  * The text travels: to threads, into run and hunt folders, and into recordings. With full paths it names the same files
  * everywhere. Comments and line numbers stay as they are.
  */
-import { existsSync } from "node:fs";
 import { isAbsolute, resolve } from "node:path";
-import { isCollection, isMap, isPair, isScalar, isSeq, parseDocument, visit } from "yaml";
-import type { AlgorithmSource } from "../../shared/kinds/algorithm/types.ts";
-import { LabError } from "../../shared/contract/errors.ts";
+import { isCollection, isPair, parseDocument, visit } from "yaml";
 import { codePathsOf, isNamedFile } from "../../shared/scenario/code-files.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
-import { isProgram, programSettingsOf } from "../../shared/kinds/program/scenario/cluster.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
-import { isSystem } from "../../shared/kinds/system/scenario/cluster.ts";
-import { settingsOf } from "../../shared/kinds/system/settings.ts";
-import { isSameJson } from "../../shared/text/canonical.ts";
-import { isAlgorithmFile, isSystemFile } from "../../shared/text/code-file.ts";
-import { parseText } from "../../shared/text/settings/document.ts";
-import { readAlgorithm } from "../kinds/algorithm/read.ts";
 import { userPath } from "../files/path.ts";
-import { resolveCommand } from "../kinds/program/lab/command.ts";
-import { namedSystem } from "../kinds/system/named-system.ts";
 import type { ScenarioText } from "./kind-files.ts";
+import type { Source } from "../../shared/guard/types.ts";
+import { isCodeFile } from "../../shared/text/code-file.ts";
+import { kindFilesOf } from "../kinds/scenario-files.ts";
 
 const relativeFiles = (scenario: Scenario) =>
   [...codePathsOf(scenario), scenario.cluster.storage?.logDir ?? []]
@@ -37,11 +28,8 @@ export function locateCode(
   name: string,
   isRecorded = false,
 ): ScenarioText {
-  if (isProgram(read.scenario.cluster)) return locateProgram(read, folder, name);
   const located = locateFiles(read, folder, name);
-  const { kind = "" } = located.scenario.cluster;
-  if (isRecorded && isSystemFile(kind) && !existsSync(kind)) return located;
-  return isSystem(located.scenario.cluster) ? withSystem(located, name) : located;
+  return kindFilesOf(located.scenario.cluster).locate?.(located, { folder, name, isRecorded }) ?? located;
 }
 
 function locateFiles(read: ScenarioText, folder: string, name: string): ScenarioText {
@@ -54,58 +42,9 @@ function locateFiles(read: ScenarioText, folder: string, name: string): Scenario
   throw new ScenarioError(name, null, `write the path ${left} into "cluster" itself, without an alias`);
 }
 
-/** Reads the system file, and checks the scenario against it. Nothing runs. */
-function withSystem({ text, scenario }: ScenarioText, name: string): ScenarioText {
-  const { kind, settings = {} } = scenario.cluster;
-  const atLine = <Result>(path: readonly string[], work: () => Result): Result => {
-    try {
-      return work();
-    } catch (error) {
-      if (!(error instanceof LabError)) throw error;
-      throw new ScenarioError(name, parseText(text, name).lineOf(["cluster", ...path]), error.message);
-    }
-  };
-  const system = atLine(["kind"], () => namedSystem(kind!));
-  for (const [setting, value] of Object.entries(settings))
-    atLine(["settings", setting], () => settingsOf(system.info, { [setting]: value }));
-  return { text, scenario: parseScenario(text, name, undefined, system) };
-}
-
-const commandIn = ({ cluster }: Scenario) => programSettingsOf(cluster).command;
-
-/** Also checks that the program can run, without starting it. */
-function locateProgram(read: ScenarioText, folder: string, name: string): ScenarioText {
-  const refusal = (message: string) =>
-    new ScenarioError(name, parseText(read.text, name).lineOf(["cluster", "settings", "command"]), message);
-  const written = commandIn(read.scenario);
-  let command: string[];
-  try {
-    command = resolveCommand(written, folder);
-  } catch (error) {
-    throw error instanceof LabError ? refusal(error.message.replace(/^There /, "there ")) : error;
-  }
-  const text = wordsOfCommand(read.text).reduceRight<string>((rest, word, index) => {
-    if (!isScalar(word) || word.range == null || command[index] === written[index]) return rest;
-    const [from, to] = word.range;
-    const lineEnds = rest.slice(from, to).match(/\n*$/)![0];
-    return rest.slice(0, from) + JSON.stringify(command[index]) + lineEnds + rest.slice(to);
-  }, read.text);
-  const scenario = parseScenario(text, name);
-  if (isSameJson(commandIn(scenario), command)) return { text, scenario };
-  throw refusal(`write the words into "command" itself, without an alias`);
-}
-
-const fieldOf = (map: unknown, wanted: string) =>
-  isMap(map) ? map.items.find(({ key }) => String(key).toLowerCase() === wanted)?.value : undefined;
-
-function wordsOfCommand(text: string): readonly unknown[] {
-  const words = ["cluster", "settings", "command"].reduce<unknown>(fieldOf, parseDocument(text).contents);
-  return isSeq(words) ? words.items : [];
-}
-
 export interface Playable extends ScenarioText {
   /** The user's algorithm, which the scenario names as a file beside itself. */
-  readonly source?: AlgorithmSource | undefined;
+  readonly source?: Source | undefined;
 }
 
 /**
@@ -113,15 +52,15 @@ export interface Playable extends ScenarioText {
  * run can be repeated after the file has changed, and shards on several machines have the same text. Throws TextError.
  */
 export function withAlgorithm(read: ScenarioText, name: string): Playable {
-  const { kind } = read.scenario.cluster;
-  if (!isAlgorithmFile(kind)) return read;
-  const source = readAlgorithm(kind);
+  const { kind = "" } = read.scenario.cluster;
+  const source = isCodeFile(kind) ? kindFilesOf({ kind }).readSource?.(kind) : undefined;
+  if (source === undefined) return read;
   const text = namingCopy(read.text, kind, source);
   return { text, source, scenario: parseScenario(text, name) };
 }
 
 /** The scenario with `./name` for the path `kind`. It is always spelt the same, because a hunt is known by its text. */
-export const namingCopy = (text: string, kind: string, { file }: AlgorithmSource): string =>
+export const namingCopy = (text: string, kind: string, { file }: Source): string =>
   withPaths(text, [kind], () => `./${file}`);
 
 function withPaths(text: string, files: readonly string[], pathOf: (file: string) => string): string {

@@ -1,6 +1,6 @@
 /** Carries out the acts of a scenario on real processes and their network. */
 import { LabError } from "../../shared/contract/errors.ts";
-import { isHandAction, onlySimulated } from "../../shared/kinds/algorithm/scenario/by-hand.ts";
+import { isHandAction, onlySimulated } from "../../shared/kinds/formats.ts";
 import type { FaultAction } from "../../shared/scenario/run.types.ts";
 import type { Cluster } from "../lab/cluster.ts";
 import type { RealDisks } from "./real-disks.ts";

@@ -8,17 +8,13 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir, totalmem } from "node:os";
 import { join } from "node:path";
-import type { AlgorithmInfo, AlgorithmSource } from "../../shared/kinds/algorithm/types.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { KindSettings } from "../../shared/kinds/labs.ts";
 import { checkScenario } from "../../shared/lab/needs.ts";
 import { judge, judgeEndedEarly } from "../../shared/scenario/expectations/judge.ts";
-import { isByHand, onlySimulated } from "../../shared/kinds/algorithm/scenario/by-hand.ts";
 import { dialectOf } from "../../shared/kinds/dialects.ts";
 import { warningsIn } from "../../shared/scenario/misbehaviour.ts";
 import { isOnlyReal } from "../../shared/scenario/only-real.ts";
-import { isProgram } from "../../shared/kinds/program/scenario/cluster.ts";
-import { isSystem } from "../../shared/kinds/system/scenario/cluster.ts";
 import { ScenarioRun } from "../../shared/scenario/run.ts";
 import type {
   NodeView,
@@ -35,13 +31,15 @@ import type { NodeBackend } from "../lab/backend.ts";
 import { backendFor, kindSettingsOf } from "../kinds/hosts.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
 import { now } from "../time.ts";
-import { RealAlgorithm } from "../kinds/algorithm/real-run.ts";
 import { type Audience, RealWorld } from "./real-world.ts";
+import type { AlgorithmInfo } from "../../shared/kinds/formats.ts";
+import type { Source } from "../../shared/guard/types.ts";
+import { kindRunOf } from "../kinds/runs.ts";
 
 export interface RealRunOptions {
   readonly scenario: Scenario;
   /** The user's algorithm that the scenario names. `info` saves the time to describe it. */
-  readonly source?: AlgorithmSource | undefined;
+  readonly source?: Source | undefined;
   readonly info?: AlgorithmInfo | undefined;
   /** Seed for storm and load. No seed can determine the random behaviour of processes and networks. */
   readonly seed: number;
@@ -81,10 +79,12 @@ const gibibytes = (bytes: number) => (bytes / 2 ** 30).toFixed(1);
 
 /** Throws LabError when the scenario is by hand, a server is not installed, or the memory is too small for the nodes. */
 export function assertPlayable(scenario: Scenario, bytes = totalmem()): void {
-  if (isByHand(scenario)) throw new LabError("refused", onlySimulated);
   const { cluster } = scenario;
+  const { real } = dialectOf(cluster);
+  const refusal = real?.refusal?.(scenario) ?? null;
+  if (refusal !== null) throw new LabError("refused", refusal);
   // The backend looks for the programs, and starts nothing yet.
-  if (isSystem(cluster)) backendFor(kindSettingsOf(cluster), "").close();
+  if (real?.needsInstalling) backendFor(kindSettingsOf(cluster), "").close();
   const needed = cluster.nodes.length * (isOnlyReal(cluster) ? programBytes : nodeBytes);
   if (needed <= bytes) return;
   const other = isOnlyReal(cluster) ? "" : ", or play the scenario with lightcone simulate";
@@ -98,15 +98,16 @@ export function assertPlayable(scenario: Scenario, bytes = totalmem()): void {
 export async function runScenario(options: RealRunOptions): Promise<RealRunResult> {
   const { scenario, seed, signal } = options;
   assertPlayable(scenario);
-  const algorithm = await RealAlgorithm.of(scenario, options.source, options.info);
+  const { real } = dialectOf(scenario.cluster);
+  const kindRun = await kindRunOf(scenario, options.source, options.info);
   const logDir = logDirFor(scenario);
   const scratch = mkdtempSync(join(tmpdir(), "lightcone-run-"));
   try {
-    const settings = algorithm?.settingsIn(scratch) ?? kindSettingsOf(scenario.cluster);
+    const settings = kindRun?.settingsIn(scratch) ?? kindSettingsOf(scenario.cluster);
     const backend = options.backendFor?.(settings) ?? backendFor(settings, options.workerEntry);
     checkScenario(backend, scenario, seed);
     const startedAt = performance.now();
-    const world = new RealWorld({ ...options, backend, scratch, logDir, algorithm });
+    const world = new RealWorld({ ...options, backend, scratch, logDir, kindRun });
     const run = new ScenarioRun(scenario, seed, world.watch);
     let broken: string | null;
     let endedAt: number;
@@ -114,7 +115,7 @@ export async function runScenario(options: RealRunOptions): Promise<RealRunResul
     try {
       broken = await startTelling(world, options);
       if (broken === null) {
-        await new Player(run, world, options, algorithm?.slowdown ?? 1).play(signal);
+        await new Player(run, world, options, kindRun?.slowdown ?? 1).play(signal);
         // A run that was broken off could not observe its final state by itself.
         if (run.broken !== null) final = await world.observeLast();
       }
@@ -122,13 +123,9 @@ export async function runScenario(options: RealRunOptions): Promise<RealRunResul
       endedAt = now();
       await world.close();
     }
-    const record = run.record(
-      isSystem(scenario.cluster) ? until(world.events, endedAt) : world.events,
-      final,
-    );
-    const verdict = algorithm ? await algorithm.judge(record, endedAt) : verdictOf(scenario, record);
-    // A program that has failed is the result of the run, and not an obstacle to it.
-    const hasFailed = isProgram(scenario.cluster) && verdict.results.length > scenario.expect.length;
+    const record = run.record(real?.omitsShutdown ? until(world.events, endedAt) : world.events, final);
+    const verdict = kindRun ? await kindRun.judge(record, endedAt) : verdictOf(scenario, record);
+    const hasFailed = real?.isMistakeResult && verdict.results.length > scenario.expect.length;
     broken = hasFailed ? null : (fatalOf(scenario, record) ?? broken ?? run.broken);
     return {
       record,
@@ -149,7 +146,6 @@ export async function runScenario(options: RealRunOptions): Promise<RealRunResul
   }
 }
 
-/** The run itself stops its servers. A summary or a picture that had this would show it as a fault. */
 const until = (events: readonly RecordedEvent[], end: number) =>
   events.slice(0, events.findLastIndex(({ at }) => at < end) + 1);
 
@@ -174,7 +170,7 @@ async function startTelling(world: RealWorld, options: RealRunOptions): Promise<
 
 /** It may have been recorded after the last step. It is also the cause of what has failed because of it. */
 function fatalOf({ cluster }: Scenario, { events }: RunRecord): string | null {
-  const { fatalIn } = dialectOf(cluster);
+  const { fatalIn } = dialectOf(cluster).real ?? {};
   const event = fatalIn && events.find((each) => fatalIn(each) !== null);
   return event === undefined ? null : fatalIn!(event);
 }

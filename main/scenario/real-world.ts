@@ -20,11 +20,11 @@ import { DataDir } from "../lab/data-dir.ts";
 import type { ManagedNode } from "../lab/processes/managed-node.ts";
 import { Sessions } from "../sessions/sessions.ts";
 import type { ClusterSettings } from "../lab/processes/supervisor.ts";
-import type { RealAlgorithm } from "../kinds/algorithm/real-run.ts";
 import { RealDisks } from "./real-disks.ts";
 import { carryOut } from "./real-faults.ts";
 import { failed, harmless } from "../../shared/scenario/client-answers.ts";
 import type { NodeBackend } from "../lab/backend.ts";
+import type { KindRun } from "./kind-run.ts";
 
 /** Watches a run while it is being recorded. */
 export interface Audience {
@@ -42,7 +42,7 @@ export interface RealWorldOptions {
   /** Takes the place of the scenario's `logDir`. */
   readonly logDir?: string | undefined;
   readonly audience?: Audience;
-  readonly algorithm?: RealAlgorithm | undefined;
+  readonly kindRun?: KindRun | undefined;
 }
 
 /** A cluster that is not ready by then has failed. */
@@ -64,14 +64,14 @@ export class RealWorld {
   readonly #cluster: Cluster;
   readonly #disks: RealDisks;
   readonly #audience: Audience | undefined;
-  readonly #algorithm: RealAlgorithm | undefined;
+  readonly #kindRun: KindRun | undefined;
   #broken: string | null = null;
   #onWatchReady: (() => void) | null = null;
   #onBrokenEarly: (() => void) | null = null;
 
   constructor(options: RealWorldOptions) {
     const { scenario, backend, version, scratch, audience } = options;
-    this.#algorithm = options.algorithm;
+    this.#kindRun = options.kindRun;
     this.#scenario = scenario;
     this.#audience = audience;
     this.watch = watchOf(scenario.cluster);
@@ -140,7 +140,7 @@ export class RealWorld {
   /** Returns null when the act has taken effect, otherwise a sentence that says why it is not possible. */
   async act(action: FaultAction): Promise<string | null> {
     try {
-      await carryOut(this.#cluster, this.#disks, this.#algorithm?.stretched(action) ?? action);
+      await carryOut(this.#cluster, this.#disks, this.#kindRun?.stretched(action) ?? action);
       return null;
     } catch (error) {
       if (error instanceof LabError) return error.message;
@@ -201,7 +201,7 @@ export class RealWorld {
   #recorded(events: RecordedEvent[]): void {
     for (const event of events) this.events.push(event);
     this.#audience?.onRecorded(this.#cluster.recorder.file.meta.id, events);
-    const { fatalIn } = dialectOf(this.#scenario.cluster);
+    const { fatalIn } = dialectOf(this.#scenario.cluster).real ?? {};
     const fatal = fatalIn && events.find((event) => fatalIn(event) !== null);
     if (fatal !== undefined) this.#fail(fatalIn!(fatal)!);
     if (this.onEvents !== null) return this.onEvents(events);
@@ -218,7 +218,7 @@ export class RealWorld {
 
 const absent = ({ id }: ManagedNode): NodeView => ({ node: asNodeId(id), running: false });
 
-function settingsOf({ scenario, scratch, logDir, algorithm }: RealWorldOptions): ClusterSettings {
+function settingsOf({ scenario, scratch, logDir, kindRun }: RealWorldOptions): ClusterSettings {
   const { cluster, network = {} } = scenario;
   const { clocks: clockStore = "sqlite", ...storage } = cluster.storage ?? {};
   return {
@@ -226,6 +226,6 @@ function settingsOf({ scenario, scratch, logDir, algorithm }: RealWorldOptions):
     clockStore: cluster.clocks === "durable" ? clockStore : "memory",
     storage: withoutAbsent({ ...storage, logDir }),
     scratch,
-    link: withoutAbsent(algorithm?.stretchedLink(network) ?? network),
+    link: withoutAbsent(kindRun?.stretchedLink(network) ?? network),
   };
 }

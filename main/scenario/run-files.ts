@@ -11,10 +11,10 @@ import { lstatSync, readdirSync, readFileSync, readSync, rmdirSync, rmSync } fro
 import { basename, join } from "node:path";
 import { z } from "zod";
 import type { Source } from "../../shared/guard/types.ts";
-import { isAlgorithmFile } from "../../shared/text/code-file.ts";
 import { kindOfFolder, markName } from "../files/mark.ts";
 import { SessionFile } from "../sessions/file.ts";
 import { withFile } from "../files/with-file.ts";
+import { isCodeFile } from "../../shared/text/code-file.ts";
 
 export const runFiles = {
   scenario: "scenario.yaml",
@@ -140,7 +140,7 @@ export class RunFiles {
       : [];
     const { nodes: _, ...single } = runFiles;
     const code = Object.keys(this.facts?.files ?? {}).filter(
-      (name) => isAlgorithmFile(name) && basename(name) === name,
+      (name) => isCodeFile(name) && basename(name) === name,
     );
     return [...Object.values(single), ...code, ...this.#inNodes]
       .filter((name) => this.#isOwn(name))

@@ -20,13 +20,11 @@
 import { lstatSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { z } from "zod";
-import type { AlgorithmSource } from "../../shared/kinds/algorithm/types.ts";
 import { historyToJsonLines } from "../../shared/checks/json-lines.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { Source } from "../../shared/contract/source.ts";
 import type { World } from "../../shared/contract/studio.ts";
 import { isOnlyReal } from "../../shared/scenario/only-real.ts";
-import { isSystem } from "../../shared/kinds/system/scenario/cluster.ts";
 import type { RunRecord, RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { SimulationResult } from "../../shared/simulation/types.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
@@ -49,9 +47,10 @@ import {
   sqliteCompanions,
 } from "./run-files.ts";
 import { violationPage } from "./violation-page.ts";
-import { clientOf } from "../../shared/kinds/dialects.ts";
+import { clientOf, dialectOf } from "../../shared/kinds/dialects.ts";
 import { placedFaults } from "../../shared/scenario/workload/faults.ts";
 import { historiesOf } from "../../shared/scenario/workload/history.ts";
+import type { Source as CodeSource } from "../../shared/guard/types.ts";
 
 export interface FinishedRun {
   /** The scenario's name, and its text as it was run. */
@@ -101,7 +100,7 @@ export interface RunFolderOptions {
   /** Its file. The session keeps the name, without the folder. */
   readonly file?: string;
   /** The user's algorithm that it names. */
-  readonly source?: AlgorithmSource | undefined;
+  readonly source?: CodeSource | undefined;
   /** Accepts a folder that holds something other than a run. */
   readonly force?: boolean;
   /** The folder of the built window. With it, a violated run leaves a page. */
@@ -166,7 +165,7 @@ export function leaveRun(folder: string, run: FinishedRun, options: Omit<RunFold
 }
 
 /** Sets aside files that have a name which the run needs, but were not left by a run. */
-function quarantineForeignFiles(folder: string, source: AlgorithmSource | undefined): string | null {
+function quarantineForeignFiles(folder: string, source: CodeSource | undefined): string | null {
   const nodes = join(folder, runFiles.nodes);
   const hasNodes = lstatSync(nodes, { throwIfNoEntry: false })?.isDirectory() === true;
   const lanes = hasNodes ? readdirSync(nodes).filter((name) => /\.(jsonl|stderr|log)$/i.test(name)) : [];
@@ -220,7 +219,7 @@ function writeRun(folder: string, run: FinishedRun, options: RunFolderOptions): 
   const { run: _, nodes: lanes, page: pageName, figures, setHistory, ...single } = runFiles;
   const left = [...Object.values(single), ...nodes.map((node) => `${lanes}/${node}.jsonl`)];
   for (const [node, printed] of run.stderr ?? []) {
-    const file = `${lanes}/${node}.${isSystem(record) ? "log" : "stderr"}`;
+    const file = `${lanes}/${node}.${dialectOf(record).real?.outputEnding ?? "stderr"}`;
     writeFileSync(join(folder, file), printed);
     left.push(file);
   }

@@ -6,7 +6,7 @@ export const noPrograms = (root: string): Plugin => ({
   name: "site-no-programs",
   enforce: "pre",
   resolveId: {
-    filter: { id: /\/program\/scenario\/(dialect|judges)\.ts$/ },
+    filter: { id: /\/program\/scenario\/dialect\.ts$/ },
     handler: () => join(root, "renderer", "site", "no-programs.ts"),
   },
 });

@@ -1,39 +1,27 @@
-/**
- * The one place where scenarios meet the kinds of node. A kind may add to the format of the files, and to the way in
- * which they are checked, played and judged (../scenario/dialect.ts). The store, programs and real servers do. ../scenario/needs.ts
- * keeps their additions from other kinds.
- */
+/** The one place where the checking, playing and judging of scenarios meet the kinds of node: each family's dialect. */
 import type { History } from "../checks/types.ts";
-import { idleWatch, type KindWatch } from "../scenario/run/kind-watch.ts";
-import { programKind } from "./program/settings.ts";
-import { isSystemKind } from "./system/kind.ts";
 import type { Dialect } from "../scenario/dialect.ts";
-import { programDialect } from "./program/scenario/dialect.ts";
+import type { NamedKind } from "../scenario/format.ts";
 import type { RunRecord } from "../scenario/run.types.ts";
+import { idleWatch, type KindWatch } from "../scenario/run/kind-watch.ts";
 import type { Scenario } from "../scenario/schema.ts";
+import { type Client, dataClient } from "../scenario/workload/client.ts";
+import { historiesOf } from "../scenario/workload/history.ts";
+import { algorithmDialect } from "./algorithm/scenario/dialect.ts";
+import { type Family, familyOf } from "./formats.ts";
+import { programDialect } from "./program/scenario/dialect.ts";
 import { storeDialect } from "./store/scenario/dialect.ts";
 import { systemDialect } from "./system/scenario/dialect.ts";
 
-export {
-  describeStoreAction as describeKindAction,
-  describeStoreCondition as describeKindCondition,
-  describeStoreOptions as describeKindOptions,
-} from "./store/scenario/describe.ts";
-export { storeJudges as kindJudges } from "./store/scenario/expectations/judges.ts";
-export { storeFormat as kindFormat } from "./store/scenario/format.ts";
-export type {
-  StoreAnswer as KindAnswer,
-  StoreOptions as KindOptions,
-  StoreRequest as KindRequest,
-} from "./store/scenario/requests.ts";
-import { type Client, dataClient } from "../scenario/workload/client.ts";
-import { historiesOf } from "../scenario/workload/history.ts";
-
-export const dialectOf = ({ kind = "store" }: Pick<RunRecord, "kind">): Dialect => {
-  if (kind === "store") return storeDialect;
-  if (kind === programKind) return programDialect;
-  return isSystemKind(kind) ? systemDialect : {};
+export const dialects: Readonly<Record<Family, Dialect>> = {
+  algorithm: algorithmDialect,
+  program: programDialect,
+  store: storeDialect,
+  system: systemDialect,
+  plain: {},
 };
+
+export const dialectOf = (cluster: NamedKind): Dialect => dialects[familyOf(cluster)];
 
 export const watchOf = (cluster: Scenario["cluster"]): KindWatch =>
   dialectOf(cluster).watch?.(cluster) ?? idleWatch;

@@ -8,6 +8,8 @@ import { whyOnlyReal } from "../scenario/only-real.ts";
 import { type Cluster, type KindAdapter, plainAdapter } from "../simulation/adapter.ts";
 import { storeAdapter } from "./store/simulation/adapter.ts";
 
+export { type Hand, handOf, type Waiting } from "./algorithm/by-hand/hand.ts";
+
 export function adapterOf(
   cluster: Cluster,
   algorithm?: LoadedAlgorithm,

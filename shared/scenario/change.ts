@@ -1,11 +1,11 @@
 /** Changes one thing in a lesson: the scenario of one of its `changes`. */
-import type { NamedSystem } from "../kinds/system/scenario/format.ts";
 import type { ParsedText } from "../text/settings/document.ts";
 import { ScenarioError } from "../text/settings/problem.ts";
 import { completed } from "./parse/completed.ts";
 import { runProblems } from "./parse/problems.ts";
 import { parseBySchema } from "../text/settings/shape.ts";
 import { type Scenario, scenarioSchema } from "./schema.ts";
+import type { NamedSystem } from "../kinds/formats.ts";
 
 type Container = Record<string, unknown>;
 const isContainer = (value: unknown): value is Container => typeof value === "object" && value !== null;

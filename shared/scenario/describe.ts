@@ -1,13 +1,9 @@
 /** Describes steps, actions and conditions, for the player and for messages. */
 import { describeFault, isFault } from "../faults/table.ts";
-import { plural } from "../text/phrases.ts";
-import { describeAct } from "../kinds/algorithm/scenario/describe.ts";
-import { describeHandAction, isHandAction } from "../kinds/algorithm/scenario/by-hand.ts";
+import { kindFormat } from "../kinds/formats.ts";
 import { describeMatch } from "./expectations/describe-match.ts";
-import { describeKindAction, describeKindCondition, describeKindOptions } from "../kinds/dialects.ts";
 import { quoted } from "./phrases.ts";
 import type { Action, Condition, Step } from "./schema.ts";
-import { describeRole } from "../kinds/system/scenario/describe.ts";
 
 /** Most actions in the text of a step. */
 const actsMax = 3;
@@ -27,20 +23,14 @@ export function describeAction(action: Action): string {
   switch (action.name) {
     case "put": {
       const { node, key, value } = action.value;
-      return `put ${quoted(value)} under ${key} at ${node}${describeKindOptions(action.value)}`;
+      return `put ${quoted(value)} under ${key} at ${node}${kindFormat.describeOptions(action.value)}`;
     }
     case "get":
       return `get ${action.value.key} at ${action.value.node}`;
     case "delete":
-      return `delete ${action.value.key} at ${action.value.node}${describeKindOptions(action.value)}`;
+      return `delete ${action.value.key} at ${action.value.node}${kindFormat.describeOptions(action.value)}`;
     case "call":
       return `ask ${action.value.node} for ${action.value.request.kind}`;
-    case "act":
-      return describeAct(action.value);
-    case "crash":
-      return `crash ${action.value.node} after ${plural(action.value.sends, "more message")}`;
-    case "betray":
-      return `make ${action.value} a traitor`;
     case "fill":
       return `write ${action.value.keys} keys at ${action.value.node}`;
     case "get-all":
@@ -50,7 +40,7 @@ export function describeAction(action: Action): string {
     case "snapshot":
       return `snapshot ${quoted(action.value)}`;
     default:
-      return isHandAction(action) ? describeHandAction(action) : describeKindAction(action);
+      return kindFormat.describeAction(action);
   }
 }
 
@@ -62,5 +52,5 @@ export function describeCondition(condition: Condition): string {
   }
   if ("idle" in condition) return "no client operation to be under way";
   if ("calm" in condition) return "the end of the storm";
-  return "role" in condition ? describeRole(condition) : describeKindCondition(condition);
+  return kindFormat.describeCondition(condition);
 }

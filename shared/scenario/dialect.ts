@@ -1,61 +1,101 @@
 /**
- * A dialect: what a kind of node adds to the checking, playing and judging of scenarios. Every part is optional. A kind
- * without any has puts, gets, deletes and calls, the general faults and the general expectations.
+ * A dialect: what a family of kinds adds to the checking, playing and judging of scenarios. Every part is optional. A
+ * plain kind has none, and so has puts, gets, deletes and calls, the general faults and the general expectations.
  *
- * A dialect must not import ../kinds/dialects.ts or a module that does, except for types.
+ * A dialect must not import ../kinds/dialects.ts or a module that does.
  */
-import type { TimeMs } from "../ids.ts";
-import type { Problem } from "../text/settings/problem.ts";
-import type { Causality } from "../trace/causality.ts";
-import type { Detail, RecordedEvent } from "../trace/event.ts";
-import type { Subject } from "./expectations/subject.ts";
-import type { Request } from "./from-session/requests.ts";
-import type { KindRequest } from "../kinds/dialects.ts";
-import type { Names } from "./parse/names.ts";
 import type { Draw } from "../draw.ts";
-import type { KindStorm } from "./plan/fault.ts";
+import type { TimeMs } from "../ids.ts";
+import type { AlgorithmInfo } from "../kinds/formats.ts";
+import type { Problem } from "../text/settings/problem.ts";
+import type { Detail, RecordedEvent } from "../trace/event.ts";
+import type { Judges, Judging } from "./expectations/subject.ts";
+import type { Names } from "./parse/names.ts";
+import type { StormMaker } from "./plan/fault.ts";
+import type { ExpectationResult, RunRecord, RunVerdict } from "./run.types.ts";
 import type { KindWatch } from "./run/kind-watch.ts";
-import type { Check } from "./schema/expectations.ts";
+import type { Action, Expectation, ExpectationName, Plan, Scenario, ScenarioSource } from "./schema.ts";
 import type { LoadWriter } from "./workload/planned-load.ts";
-import type { CallRecord, ClientCall, ExpectationResult, RunRecord } from "./run.types.ts";
-import type { Expectation, Plan, Scenario, ScenarioSource } from "./schema.ts";
-import type { Client } from "./workload/client.ts";
 
 type Cluster = Scenario["cluster"];
 
-export interface Dialect {
+export interface Dialect extends Judging {
   /** Replaces the schema's defaults, where the `source` of the file says nothing. */
   withDefaults?(scenario: Scenario, source: ScenarioSource): Scenario;
+  /**
+   * What does not fit the code of its nodes. On one line of a file, these problems come before the general ones.
+   * `info` describes the user's file, once that is loaded.
+   */
+  codeProblems?(scenario: Scenario, names: Names, info: AlgorithmInfo | undefined): Iterable<Problem>;
   /** The contradictions in its own settings, actions and expectations. */
   problems?(scenario: Scenario, names: Names, source?: ScenarioSource): Iterable<Problem>;
-  watch?(cluster: Cluster): KindWatch;
-  /** Without it, the kind has put, get and delete. */
-  client?(cluster: Pick<Cluster, "settings" | "system">): Client;
   /** What a load is judged by when the scenario expects nothing, if that is not the model of its workload. */
-  promises?(scenario: Scenario): Expectation[];
+  promises?(scenario: Scenario, info: AlgorithmInfo | undefined): Expectation[] | undefined;
+
   /** Adds the kind's own options to the operations of a planned load. */
   load?(scenario: Scenario, draw: Draw): LoadWriter;
-  /** `mendMs`: how long lost copies take to be made again. */
-  storm?(scenario: Scenario, draw: Draw, mendMs: TimeMs): KindStorm;
+  /** Replaces the whole plan of a load. */
+  operations?(scenario: Scenario, draw: Draw): Plan["operations"] | undefined;
+  /** Adds the kind's own faults and limits to a storm. */
+  readonly storm?: StormMaker;
   /** Replaces the whole plan of a storm. */
-  readonly faults?: (scenario: Scenario, draw: Draw) => Plan["faults"];
-  /** The calls that a check judges, if not all, with a sentence for whatever it cannot judge of them. */
-  checked?(
-    check: Check,
-    calls: readonly CallRecord[],
-    cluster: Cluster,
-  ): { calls: readonly CallRecord[]; unjudged: string | null };
-  /** A sentence when the event is such a mistake that a run on real processes ends at once. */
-  readonly fatalIn?: (event: RecordedEvent) => string | null;
+  faults?(scenario: Scenario, draw: Draw): Plan["faults"];
+  watch?(cluster: Cluster): KindWatch;
+  /** The time after each step that does not set one, and after the last. By default, none. */
+  stepGapMs?(scenario: Scenario): TimeMs;
+
+  /** The judge of each expectation in its format. */
+  readonly judges?: Partial<Judges<ExpectationName, never>>;
   /** A bug in the code of a user, which violates the scenario whatever it expects. */
-  readonly mistakeIn?: (record: RunRecord) => ExpectationResult | null;
-  /** The name under which the expectation "operations" finds a request. */
-  nameOf?(request: KindRequest): string;
-  /** The name and the key by which it finds a request, if these are not the usual ones. */
-  operationOf?(call: ClientCall): { readonly f: string; readonly key?: string };
-  /** The causal order for these two events, if it is not that of the whole trace. */
-  causalityOf?(subject: Subject, a: RecordedEvent, b: RecordedEvent): Causality | undefined;
+  mistakeIn?(record: RunRecord): ExpectationResult | null;
+
+  readonly real?: RealRules;
+  readonly minimising?: MinimisingRules;
   recording?(cluster: Cluster): KindRecording;
+}
+
+/** What is different when its scenarios are played on real processes. */
+interface RealRules {
+  /** A sentence when the scenario can only be simulated. */
+  refusal?(scenario: Scenario): string | null;
+  /** True when its programs may not be installed. That is checked before anything starts. */
+  readonly needsInstalling?: true;
+  /** A sentence when the event is such a mistake that the run ends at once. */
+  readonly fatalIn?: (event: RecordedEvent) => string | null;
+  /** True when a mistake that ends the run is its result, and not an obstacle to it. */
+  readonly isMistakeResult?: true;
+  /** True when the record leaves out how the run stops its nodes, which a summary would show as a fault. */
+  readonly omitsShutdown?: true;
+  /** The ending of the file with a node's output, in the folder of a run. By default, "stderr". */
+  readonly outputEnding?: "log";
+  /** True when the later sentences about a violation differ with the timing of a run. */
+  readonly hasVaryingFindings?: true;
+}
+
+/** Keeps a minimised run honest. Without these rules, a correct node would fail it too. */
+interface MinimisingRules {
+  /** True when a run with fewer nodes would fail for another reason. */
+  readonly keepsNodes: boolean;
+  /** For each restart, the crash with which alone it may be removed. */
+  crashesByRestart(scenario: Scenario): ReadonlyMap<Action, Action>;
+  keepsRestarts(candidate: Scenario, crashes: ReadonlyMap<Action, Action>): boolean;
+  /** The further test of a failing candidate; null when only faults may be removed. */
+  fairnessOf(
+    whole: Scenario,
+    fails: (candidate: Scenario) => boolean,
+    isFault: (action: Action) => boolean,
+  ): ((candidate: Scenario) => boolean) | null;
+  /** Equal for two runs that fail in the same way. */
+  wayOfFailing(result: { readonly verdict: RunVerdict }): string;
+}
+
+/** A put, get or delete in a recorded session. */
+export interface RecordedRequest {
+  readonly op: "put" | "get" | "delete";
+  readonly key: string;
+  readonly detail: Detail;
+  /** Null when the answer never came. */
+  readonly reply: Detail | null;
 }
 
 /** Reads a recorded session that is saved as a scenario. */
@@ -65,5 +105,5 @@ export interface KindRecording {
   /** Whether the values of the key on a node follow from the recorded writes. */
   hasPlainValues(key: string): boolean;
   /** The options that a step must name. `recorded` is null in sessions that did not record options. */
-  optionsOf(request: Request, recorded: Detail | null): Detail;
+  optionsOf(request: RecordedRequest, recorded: Detail | null): Detail;
 }

@@ -1,15 +1,8 @@
 /** The kinds of node that have no `step`, so that the simulator cannot run them. */
-import { isProgram } from "../kinds/program/scenario/cluster.ts";
-import type { Scenario } from "./schema.ts";
-import { isSystem } from "../kinds/system/scenario/cluster.ts";
+import { formatOf } from "../kinds/formats.ts";
+import type { NamedKind } from "./format.ts";
 
 /** Null for a kind that can be simulated; otherwise a sentence that says what to do. */
-export function whyOnlyReal(cluster: Pick<Scenario["cluster"], "kind">): string | null {
-  if (isSystem(cluster)) return 'Real servers cannot be simulated: play the scenario with "lightcone run".';
-  return isProgram(cluster)
-    ? 'A program runs only as real processes, so it cannot be simulated: play the scenario with "lightcone run".'
-    : null;
-}
+export const whyOnlyReal = (cluster: NamedKind): string | null => formatOf(cluster).onlyReal ?? null;
 
-export const isOnlyReal = (cluster: Pick<Scenario["cluster"], "kind">): boolean =>
-  whyOnlyReal(cluster) !== null;
+export const isOnlyReal = (cluster: NamedKind): boolean => whyOnlyReal(cluster) !== null;

@@ -1,7 +1,4 @@
 /** Reads a scenario file. */
-import type { AlgorithmInfo } from "../kinds/algorithm/types.ts";
-import { isAlgorithmFile } from "../text/code-file.ts";
-import type { NamedSystem } from "../kinds/system/scenario/format.ts";
 import { changed } from "./change.ts";
 import { type ParsedText, parseText } from "../text/settings/document.ts";
 import { type Problem, ScenarioError } from "../text/settings/problem.ts";
@@ -9,6 +6,8 @@ import { semanticProblems } from "./parse/problems.ts";
 import { parseBySchema } from "../text/settings/shape.ts";
 import { completed } from "./parse/completed.ts";
 import { type Scenario, scenarioSchema } from "./schema.ts";
+import type { AlgorithmInfo, NamedSystem } from "../kinds/formats.ts";
+import { isCodeFile } from "../text/code-file.ts";
 
 export { ScenarioError } from "../text/settings/problem.ts";
 
@@ -56,7 +55,7 @@ export function parseLesson(
   const scenario = completed(shape.value, parsed.source, system, algorithm);
   refuse(semanticProblems(scenario, parsed.source, algorithm));
   const twins = (scenario.changes ?? []).map((_, index) => changed(parsed, fileName, index, system));
-  if (twins.some(({ cluster }) => isAlgorithmFile(cluster.kind)))
+  if (twins.some(({ cluster }) => isCodeFile(cluster.kind ?? "")))
     refuse([{ path: ["changes"], message: noTwins }]);
   return { scenario, twins, lineOf: (path) => parsed.lineOf(path) };
 }

@@ -8,7 +8,6 @@
  */
 import { createRandom } from "../random.ts";
 import type { Plan, Scenario } from "./schema.ts";
-import { actionsLoad, betrayals } from "../kinds/algorithm/scenario/plan.ts";
 import { clientOf, dialectOf } from "../kinds/dialects.ts";
 import { type Draw, drawFrom } from "../draw.ts";
 import { plannedLoad } from "./workload/planned-load.ts";
@@ -24,26 +23,27 @@ export function planOf(scenario: Scenario, seed: number): Plan {
   const { planned, storm, load } = scenario;
   if (planned !== undefined) return planned;
   const { stormSeed, loadSeed } = seedsOf(seed);
-  const { faults = faultsOf } = dialectOf(scenario.cluster);
   return {
     ...nothing,
     ...(load && { operations: operationsOf(scenario, drawFrom(loadSeed)) }),
-    ...(storm && { faults: faults(scenario, drawFrom(stormSeed)), until: storm.for }),
+    ...(storm && { faults: faultsOf(scenario, drawFrom(stormSeed)), until: storm.for }),
     ...(storm?.restarts === false && { restarts: false }),
   };
 }
 
 function operationsOf(scenario: Scenario, draw: Draw): Plan["operations"] {
-  if (scenario.load!.actions !== undefined) return actionsLoad(scenario, draw);
+  const dialect = dialectOf(scenario.cluster);
+  const own = dialect.operations?.(scenario, draw);
+  if (own !== undefined) return own;
   const client = clientOf(scenario.cluster);
   if (client.realTime !== undefined) return [];
-  return plannedLoad(scenario, draw, client, dialectOf(scenario.cluster).load?.(scenario, draw));
+  return plannedLoad(scenario, draw, client, dialect.load?.(scenario, draw));
 }
 
-const faultsOf = (scenario: Scenario, draw: Draw) => [
-  ...betrayals(scenario, draw),
-  ...stormOf(scenario, draw),
-];
+function faultsOf(scenario: Scenario, draw: Draw): Plan["faults"] {
+  const dialect = dialectOf(scenario.cluster);
+  return dialect.faults?.(scenario, draw) ?? stormOf(scenario, draw, dialect.storm);
+}
 
 export function seedsOf(seed: number): { readonly stormSeed: number; readonly loadSeed: number } {
   const random = createRandom(seed);

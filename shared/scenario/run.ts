@@ -10,7 +10,6 @@
  */
 import type { NodeId, TimeMs } from "../ids.ts";
 import type { RecordedEvent, TraceEvent } from "../trace/event.ts";
-import { stepGapOf } from "../kinds/algorithm/scenario/by-hand.ts";
 import { clientOf, dialectOf, watchOf } from "../kinds/dialects.ts";
 import { planOf, seedsOf } from "./plan.ts";
 import type { CallRecord, EndingRecord, NodeView, RunInput, RunOutput, RunRecord } from "./run.types.ts";
@@ -33,6 +32,7 @@ const finalLabel = "end";
 
 export class ScenarioRun {
   readonly #scenario: Scenario;
+  readonly #gapMs: TimeMs;
   readonly #timers = new Timers();
   readonly #cluster: ClusterWatch;
   readonly #acts: Acts;
@@ -57,6 +57,8 @@ export class ScenarioRun {
    */
   constructor(scenario: Scenario, seed: number, watch: KindWatch = watchOf(scenario.cluster)) {
     this.#scenario = scenario;
+    const dialect = dialectOf(scenario.cluster);
+    this.#gapMs = dialect.stepGapMs?.(scenario) ?? 0;
     watch.start(scenario.steps.flatMap(({ when }) => when ?? []));
     this.#cluster = new ClusterWatch(scenario.cluster.nodes, watch);
     const timers = this.#timers;
@@ -68,6 +70,7 @@ export class ScenarioRun {
     this.#steps = new Steps({
       ...parts,
       scenario,
+      gapMs: this.#gapMs,
       began: ({ step, ...progress }) => emit({ kind: "step", number: step, ...progress }),
       failed: (why) => this.#end(why),
     });
@@ -77,7 +80,7 @@ export class ScenarioRun {
       realTime && scenario.load && new FreeLoad(scenario, seedsOf(seed).loadSeed, client, this.#acts);
     const calm = realTime ? 0 : (scenario.calm ?? 0);
     this.#planned = new Planned({ ...parts, plan: planOf(scenario, seed), calm });
-    this.#ending = new Ending({ ...parts, scenario, client, dialect: dialectOf(scenario.cluster) });
+    this.#ending = new Ending({ ...parts, scenario, client, dialect });
     this.#showsEnding = realTime?.showsEnding ?? false;
   }
 
@@ -87,12 +90,12 @@ export class ScenarioRun {
   }
 
   /** Whether events of this kind always matter to the interpreter. */
-  heeds(event: Pick<TraceEvent, "type" | "op" | "name">, node: NodeId): boolean {
-    return this.#cluster.heeds(event, node);
+  usesEvent(event: Pick<TraceEvent, "type" | "op" | "name">, node: NodeId): boolean {
+    return this.#cluster.usesEvent(event, node);
   }
 
-  /** True when all events matter now. Otherwise only those for which `heeds` is true have to be passed. */
-  heedsAll(now: TimeMs): boolean {
+  /** True when all events matter now. Otherwise only those for which `usesEvent` is true have to be passed. */
+  usesAllEvents(now: TimeMs): boolean {
     return this.#steps.isWatching || this.#timers.isDue(now);
   }
 
@@ -215,7 +218,7 @@ export class ScenarioRun {
   #goOnToEnd(): void {
     this.#phase = "end";
     this.#acts.calls.dropWaiting();
-    const end = Math.max(this.#scenario.end, stepGapOf(this.#scenario));
+    const end = Math.max(this.#scenario.end, this.#gapMs);
     if (end === 0) this.#beginEnding();
     else this.#timers.set(this.#timers.now + end, () => this.#beginEnding());
   }

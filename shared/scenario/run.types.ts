@@ -8,7 +8,7 @@ import type { Evidence, Outcome } from "../checks/types.ts";
 import type { Key, NodeId, RequestId, TimeMs } from "../ids.ts";
 import type { Tagged } from "../node/types.ts";
 import type { Json, RecordedEvent } from "../trace/event.ts";
-import type { KindAnswer, KindOptions, KindRequest } from "../kinds/dialects.ts";
+import type { KindAnswer, KindOptions, KindRequest } from "../kinds/formats.ts";
 import type { Action, Scenario, Show } from "./schema.ts";
 import type { labActions } from "./schema/actions.ts";
 

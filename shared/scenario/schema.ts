@@ -10,16 +10,13 @@ import { z } from "zod";
 import type { NodeId } from "../ids.ts";
 import { codeFileEnding } from "../text/code-file.ts";
 import { duration } from "../text/duration.ts";
-import { byHandField } from "../kinds/algorithm/scenario/by-hand.ts";
-import { algorithmFormat } from "../kinds/algorithm/scenario/format.ts";
-import { kindFormat } from "../kinds/dialects.ts";
+import { kindFormat, type NamedSystem } from "../kinds/formats.ts";
 import { actionSchema } from "./schema/actions.ts";
 import { expectationSchema } from "./schema/expectations.ts";
 import { showSchema } from "./schema/show.ts";
 import { slideFields, stepSlideFields } from "./schema/slides.ts";
 import { storageSettingsSchema } from "./schema/storage.ts";
 import { eventMatchSchema, key, labelsSchema, link, nodeIds } from "./schema/terms.ts";
-import { type NamedSystem, systemFormat } from "../kinds/system/scenario/format.ts";
 import { workloadNames } from "../workloads/all.ts";
 
 export type { Action, ActionName, DataAction, KindAction } from "./schema/actions.ts";
@@ -34,7 +31,6 @@ export const conditionSchemas = {
     .strictObject({ calm: z.literal(true) })
     .describe("The storm is over, and everything is healed, resumed and restarted."),
   ...kindFormat.conditions,
-  ...systemFormat.conditions,
 };
 const conditionSchema = z.union(Object.values(conditionSchemas));
 export type Condition = z.infer<typeof conditionSchema>;
@@ -93,9 +89,7 @@ export const stormFaults = {
   stop: "A node stops gracefully, and starts again.",
   "stop-all": "All nodes stop gracefully at the same moment, and start again.",
   "stop-several": "At least two nodes, but not all, stop gracefully at the same moment, and start again.",
-  ...algorithmFormat.faults,
   ...kindFormat.faults,
-  ...systemFormat.faults,
 };
 export type FaultKind = keyof typeof stormFaults;
 export type KindFault = keyof typeof kindFormat.faults;
@@ -137,14 +131,12 @@ const loadSchema = z.strictObject({
       get: z.number().min(0).default(1).describe("Reads a key."),
       delete: z.number().min(0).default(0).describe("Deletes a key."),
       ...kindFormat.mix,
-      ...systemFormat.mix,
     })
     .prefault({})
     .describe(
       "The weight of each operation. The weights do not have to add up to 1. For real servers, a mix has only the operations that it names.",
     ),
   stick: z.boolean().default(false).describe("Whether a client always uses the same node, or any node."),
-  ...algorithmFormat.load,
   ...kindFormat.load,
 });
 
@@ -237,7 +229,7 @@ export const scenarioSchema = z.strictObject({
     .describe(
       "The settings of every link at the beginning. By default, simulated links have 1 ms, and real links are not changed.",
     ),
-  byHand: byHandField,
+  ...kindFormat.top,
   load: loadSchema.optional(),
   storm: z
     .strictObject({
@@ -265,7 +257,7 @@ export const scenarioSchema = z.strictObject({
         .boolean()
         .optional()
         .describe("False: a node that has crashed stays down, also after the storm."),
-      ...algorithmFormat.storm,
+      ...kindFormat.storm,
     })
     .optional()
     .describe(

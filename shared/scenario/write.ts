@@ -1,9 +1,6 @@
 /** Writes a scenario as YAML in the way people write it: short forms, durations with units, and no default values. */
 import type { Latency } from "./schema/terms.ts";
 import { parseDuration } from "../text/duration.ts";
-import { isOnlyReal } from "./only-real.ts";
-import { isSystem } from "../kinds/system/scenario/cluster.ts";
-import { isProgram } from "../kinds/program/scenario/cluster.ts";
 import {
   type Action,
   clusterDefaults,
@@ -13,6 +10,7 @@ import {
   type Step,
 } from "./schema.ts";
 import { yamlOf } from "./write/yaml.ts";
+import { formatOf } from "../kinds/formats.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -25,6 +23,8 @@ function sourceOf(scenario: Scenario): ScenarioSource {
   const { name, about, lesson, setting, predict, answer, rarePaths, cluster, network } = scenario;
   const { byHand, load, storm, planned, calm, steps, end, label, expect } = scenario;
   const { summary, choices, right, picture, proof, why, changes } = scenario;
+  // A field is also written with the schema's default when the kind has another one.
+  const { ownDefaults = [] } = formatOf(cluster);
   return given({
     name,
     lesson,
@@ -39,13 +39,12 @@ function sourceOf(scenario: Scenario): ScenarioSource {
     cluster: clusterSource(cluster),
     network: network && linkSource(network),
     byHand,
-    // The usual number of clients is another one for programs and real servers, and so is the usual mix.
     load: load && {
       ...loadSource(load),
-      ...((isOnlyReal(cluster) || load.workload !== undefined) && { clients: load.clients }),
-      ...(isSystem(cluster) && load.workload === undefined && { mix: load.mix }),
+      ...((ownDefaults.includes("clients") || load.workload !== undefined) && { clients: load.clients }),
+      ...(ownDefaults.includes("mix") && load.workload === undefined && { mix: load.mix }),
     },
-    storm: storm && timed(storm, isSystem(cluster) ? {} : { every: 1_000 }),
+    storm: storm && timed(storm, ownDefaults.includes("every") ? {} : { every: 1_000 }),
     calm: calm === undefined ? undefined : durationText(calm),
     planned: planned && plannedSource(planned),
     steps: isEmpty(steps) ? undefined : steps.map(stepSource),
@@ -61,8 +60,10 @@ function sourceOf(scenario: Scenario): ScenarioSource {
 
 function clusterSource(cluster: Scenario["cluster"]): Fields {
   const { kind, nodes, replication, storage, system: _, ...others } = cluster;
-  const numbered = (index: number) => (isProgram({ kind }) ? `n${index}` : `node-${index + 1}`);
-  const areNumbered = !isSystem({ kind }) && nodes.every((node, index) => node === numbered(index));
+  const format = formatOf(cluster);
+  const numbered = format.numberedNodes?.(nodes.length) ?? nodes.map((_node, index) => `node-${index + 1}`);
+  const areNumbered =
+    !format.ownDefaults?.includes("nodes") && nodes.every((node, index) => node === numbered[index]);
   const settings = {
     ...others,
     replication: replication && timed(replication),

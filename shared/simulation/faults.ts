@@ -5,20 +5,20 @@
 import { LabError } from "../contract/errors.ts";
 import { withoutAbsent } from "../fields.ts";
 import type { NodeId } from "../ids.ts";
-import { isHandAction } from "../kinds/algorithm/scenario/by-hand.ts";
+import { isHandAction } from "../kinds/formats.ts";
 import type { FaultAction } from "../scenario/run.types.ts";
 import type { Machine } from "./machines.ts";
 import { simulatedAddress } from "./network.ts";
-import type { World } from "./world.ts";
+import type { WorldParts } from "./parts.ts";
 
 type Done = (error?: string) => void;
 type Value<Name extends FaultAction["name"]> = Extract<FaultAction, { readonly name: Name }>["value"];
 
 export class Faults {
-  readonly #world: World;
+  readonly #world: WorldParts;
   #comparisons = 0;
 
-  constructor(world: World) {
+  constructor(world: WorldParts) {
     this.#world = world;
   }
 

@@ -8,13 +8,13 @@
  * again and again until nothing more can be removed, or the budget is spent.
  */
 import { faultNamed } from "../faults/table.ts";
-import { isAlgorithm } from "../kinds/algorithm/shipped.ts";
 import type { NodeId } from "../ids.ts";
 import { semanticProblems } from "../scenario/parse/problems.ts";
 import { expand } from "../scenario/plan.ts";
 import { leaderFaultNames } from "../scenario/run/leader-faults.ts";
 import type { Action, Expectation, Scenario, Step } from "../scenario/schema.ts";
-import { crashesByRestart, fairnessOf, keepsRestarts } from "../kinds/algorithm/simulation/minimise.ts";
+import { dialectOf } from "../kinds/dialects.ts";
+import type { Dialect } from "../scenario/dialect.ts";
 
 export interface MinimiseOptions {
   readonly scenario: Scenario;
@@ -101,18 +101,21 @@ class Search {
   #smallest: Sizes;
   #hasProgressed = false;
   readonly #options: MinimiseOptions;
+  readonly #rules: Dialect["minimising"];
   readonly #crashes: ReadonlyMap<Action, Action>;
   #isFair: ((candidate: Scenario) => boolean) | null = () => true;
 
   constructor(options: MinimiseOptions, whole: Scenario) {
     this.#options = options;
     this.#smallest = sizesOf(whole);
-    this.#crashes = isAlgorithm(whole.cluster.kind) ? crashesByRestart(whole) : new Map();
+    this.#rules = dialectOf(whole.cluster).minimising;
+    this.#crashes = this.#rules?.crashesByRestart(whole) ?? new Map();
   }
 
   /** Whether a candidate fails. If it does, the caller must continue with it, because it is the smallest so far. */
   isFailing(candidate: Scenario): boolean {
-    if (semanticProblems(candidate).length > 0 || !keepsRestarts(candidate, this.#crashes)) return false;
+    if (semanticProblems(candidate).length > 0) return false;
+    if (this.#rules?.keepsRestarts(candidate, this.#crashes) === false) return false;
     const options = this.#options;
     if (this.tried >= options.budget) this.isExhausted = true;
     if (this.isExhausted) return false;
@@ -130,7 +133,7 @@ class Search {
   reduce(whole: Scenario): Scenario {
     let smallest = whole;
     const fails = (twin: Scenario) => semanticProblems(twin).length === 0 && this.#options.fails(twin);
-    this.#isFair = fairnessOf(whole, fails, countsAsFault);
+    if (this.#rules) this.#isFair = this.#rules.fairnessOf(whole, fails, countsAsFault);
     do {
       this.#hasProgressed = false;
       smallest = this.#withoutSettings(smallest);
@@ -139,8 +142,7 @@ class Search {
       smallest = this.#withFewerPlanned(smallest, "operations");
       smallest = this.#withFewerSteps(smallest);
       smallest = this.#withShorterSteps(smallest);
-      // An algorithm may need its nodes, for example four for one traitor. With fewer it would fail for another reason.
-      if (!isAlgorithm(whole.cluster.kind)) smallest = this.#withFewerNodes(smallest);
+      if (!this.#rules?.keepsNodes) smallest = this.#withFewerNodes(smallest);
     } while (this.#hasProgressed && !this.isExhausted);
     return smallest;
   }

@@ -166,7 +166,7 @@ export class Simulation {
   #pass(): void {
     while (this.#hasNews) {
       const events = this.#fresh;
-      const isNeeded = this.#run !== null && (this.#isNeeded || this.#run.heedsAll(this.#now()));
+      const isNeeded = this.#run !== null && (this.#isNeeded || this.#run.usesAllEvents(this.#now()));
       this.#hasNews = this.#isNeeded = false;
       if (isNeeded || events.length > 0) this.#fresh = [];
       if (isNeeded) this.#feed({ kind: "events", events });
@@ -247,15 +247,15 @@ export class Simulation {
       this.#count += 1;
       const isMessage = type === "send" || type === "receive";
       const isKept = isMessage ? this.#keepsMessages : keepEvents !== false;
-      const isHeeded = !isMessage && (run === null ? this.#watch.heeds(event) : run.heeds(event, node));
-      const isPassed = run !== null && (isHeeded || this.#hasEventSteps);
-      if (!isKept && !isHeeded && !isPassed && onEvents === undefined) continue;
+      const isUsed = !isMessage && (run === null ? this.#watch.usesEvent(event) : run.usesEvent(event, node));
+      const isPassed = run !== null && (isUsed || this.#hasEventSteps);
+      if (!isKept && !isUsed && !isPassed && onEvents === undefined) continue;
       const whole = recorded(this.#count, node, life, seq + index, event);
       if (isKept) this.#events.push(whole);
       if (onEvents !== undefined) this.#unreported.push(whole);
       if (isPassed) this.#fresh.push(whole);
-      if (isHeeded && run === null) this.#watch.see(whole);
-      this.#isNeeded ||= isHeeded && run !== null;
+      if (isUsed && run === null) this.#watch.see(whole);
+      this.#isNeeded ||= isUsed && run !== null;
     }
     if (this.#unreported.length >= reportMax) this.#report();
     if (keepEvents !== false && this.#count > keptEventsMax) {

@@ -1,11 +1,11 @@
 /** The options and the result of a simulation: a whole cluster in one process on virtual time. */
-import type { LoadedAlgorithm } from "../kinds/algorithm/types.ts";
+import type { LoadedAlgorithm } from "../kinds/formats.ts";
 import type { Module } from "../node/tables/module.ts";
 import type { RunRecord, RunVerdict } from "../scenario/run.types.ts";
 import type { Scenario } from "../scenario/schema.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import type { Hasher } from "./canonical.ts";
-import type { Waiting } from "../kinds/algorithm/by-hand/hand.ts";
+import type { Waiting } from "../kinds/simulations.ts";
 
 export interface SimulationOptions {
   readonly scenario: Scenario;

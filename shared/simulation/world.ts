@@ -4,14 +4,11 @@
  * It does not know the steps and expectations of scenarios. It carries out actions and records events. Everything that
  * happens is determined by the seed and by these actions with their times.
  */
-import type { AlgorithmSettings } from "../kinds/algorithm/settings.ts";
-import type { AlgorithmInfo, LoadedAlgorithm } from "../kinds/algorithm/types.ts";
 import type { Module } from "../node/tables/module.ts";
 import type { RarePaths } from "../buggify.ts";
 import { restingLink } from "../contract/state.ts";
 import { withoutAbsent } from "../fields.ts";
 import type { NodeId } from "../ids.ts";
-import { isByHand } from "../kinds/algorithm/scenario/by-hand.ts";
 import type { FaultAction, NodeView } from "../scenario/run.types.ts";
 import { LinkTable } from "../lab/network/link-table.ts";
 import { Network } from "../lab/network/network.ts";
@@ -19,16 +16,17 @@ import { RuleTable } from "../lab/network/rule-table.ts";
 import type { Scenario } from "../scenario/schema.ts";
 import { type Detail, labLane } from "../trace/event.ts";
 import type { Emitted } from "../node/types.ts";
-import { adapterOf } from "../kinds/simulations.ts";
+import { adapterOf, type Hand, handOf } from "../kinds/simulations.ts";
 import type { KindAdapter } from "./adapter.ts";
 import { Clients } from "./clients.ts";
 import type { DiskImage } from "./disk.ts";
 import { Faults } from "./faults.ts";
-import { Hand } from "../kinds/algorithm/by-hand/hand.ts";
 import { Machines } from "./machines.ts";
 import { simulatedAddress, SimulatedNetwork } from "./network.ts";
 import type { Streams } from "./streams.ts";
 import { epochMs, VirtualTime } from "./virtual-time.ts";
+import type { LoadedAlgorithm } from "../kinds/formats.ts";
+import type { WorldParts } from "./parts.ts";
 
 /**
  * In larger clusters, nodes start one after the other, as operators would do it. Joining nodes enter the ring one at a
@@ -67,14 +65,13 @@ export interface WorldOptions {
   };
 }
 
-export class World {
+export class World implements WorldParts {
   readonly time = new VirtualTime();
   readonly machines: Machines;
   readonly network: SimulatedNetwork;
   readonly links: LinkTable;
   readonly networkFaults: Network;
   readonly clients: Clients;
-  /** Null unless the scenario is by hand. */
   readonly hand: Hand | null;
   readonly #options: WorldOptions;
   readonly #adapter: KindAdapter;
@@ -146,14 +143,7 @@ export class World {
       translate: (request) => adapter.translate(request),
     });
     this.#faults = new Faults(this);
-    this.hand = isByHand(options) ? this.#newHand() : null;
-  }
-
-  #newHand(): Hand {
-    const { cluster, byHand } = this.#options;
-    const { assumptions } = this.#adapter.kind.recorded!["algorithm"] as AlgorithmInfo;
-    const { links = assumptions.links } = this.#adapter.settings(cluster, true) as AlgorithmSettings;
-    return new Hand(this, { holdsAll: byHand === "all", isFifo: links === "fifo" });
+    this.hand = handOf(this, options);
   }
 
   /**
@@ -231,7 +221,6 @@ export class World {
     return this.#images.get(label)?.get(node);
   }
 
-  /** Records an action of the lab. */
   lab(name: string, detail: Detail): void {
     this.#labSeq += 1;
     const event: Emitted = { at: this.time.now, type: "local", op: "lab", name, clock: null, detail };

@@ -7,8 +7,7 @@ import { formatDuration } from "../phrases.ts";
 import type { CallRecord, ClientCall } from "../run.types.ts";
 import { operationsFound, describeOperations } from "./describe-operations.ts";
 import { rangeOf, verdictOn } from "./ranges.ts";
-import { result, type Judge } from "./subject.ts";
-import type { Dialect } from "../dialect.ts";
+import { result, type Judge, type Judging } from "./subject.ts";
 
 const keyOf = ({ call: { request } }: CallRecord) => (request.kind === "data" ? request.key : undefined);
 
@@ -28,13 +27,13 @@ function hasFields({ answer }: CallRecord, wanted: Json | undefined): boolean {
   return isRecord(found) && Object.entries(wanted).every(([name, field]) => isSameJson(found[name], field));
 }
 
-function nameOfRequest({ request }: ClientCall, dialect: Dialect): string {
+function nameOfRequest({ request }: ClientCall, dialect: Judging): string {
   if (request.kind === "data") return request.op;
   return request.kind === "call" ? request.kind : (dialect.nameOf?.(request) ?? request.kind);
 }
 
 /** "put", "mint", or the name of a driver's operation. */
-export const nameOfCall = (call: ClientCall, dialect: Dialect): string =>
+export const nameOfCall = (call: ClientCall, dialect: Judging): string =>
   dialect.operationOf?.(call).f ?? nameOfRequest(call, dialect);
 
 export const judgeOperations: Judge<"operations"> = (value, { record, dialect }) => {

@@ -5,25 +5,20 @@
  * events that prove it. Happened-before always comes from message edges and never from clocks, because a run with wrong
  * clocks must not be judged by them. This code is pure, and the same for real processes and the simulator.
  */
-import { shippedAlgorithm } from "../../kinds/algorithm/shipped.ts";
-import type { LoadedAlgorithm } from "../../kinds/algorithm/types.ts";
 import type { Limits } from "../../checks/types.ts";
 import { sentence } from "../../text/settings/problem.ts";
 import { isOfClient } from "../../trace/event.ts";
-import { algorithmJudges, handlerMistake } from "../../kinds/algorithm/scenario/judges.ts";
-import { dialectOf, kindJudges } from "../../kinds/dialects.ts";
+import { dialectOf, dialects } from "../../kinds/dialects.ts";
 import { featureProblems } from "../parse/features.ts";
-import { programJudges } from "../../kinds/program/scenario/judges.ts";
 import type { ExpectationResult, RunRecord, RunVerdict } from "../run.types.ts";
 import type { Expectation, ExpectationName, Scenario } from "../schema.ts";
 import { judgeNextWrite, judgeOperations } from "./clients.ts";
 import { judgeBefore, judgeConcurrent, judgeEvent, judgeOrder, judgePast } from "./order.ts";
-import { type JudgeEntry, result, Subject } from "./subject.ts";
+import { type JudgeEntry, type Judges, result, Subject } from "./subject.ts";
 import { judgeCheck, withEvidence } from "./check.ts";
+import type { kindFormat, LoadedAlgorithm } from "../../kinds/formats.ts";
 
-const generalJudges: {
-  readonly [Name in Exclude<ExpectationName, keyof typeof kindJudges>]: JudgeEntry<Name>;
-} = {
+const generalJudges: Judges<Exclude<ExpectationName, keyof typeof kindFormat.expectations>> = {
   event: { judge: judgeEvent, reads: "messages" },
   order: { judge: judgeOrder, reads: "messages" },
   before: { judge: judgeBefore, reads: "messages" },
@@ -32,10 +27,11 @@ const generalJudges: {
   operations: { judge: judgeOperations, reads: "calls" },
   check: { judge: judgeCheck, reads: "calls", seesEnding: true, isFinal: ({ is }) => is === "valid" },
   "next-write": { judge: judgeNextWrite, reads: "messages" },
-  ...algorithmJudges,
-  ...programJudges,
 };
-const judges = { ...generalJudges, ...kindJudges };
+const judges: Judges<ExpectationName> = Object.assign(
+  { ...generalJudges },
+  ...Object.values(dialects).map((dialect) => dialect.judges),
+);
 
 /** The type of the table connects each name with its judge, but TypeScript cannot follow a name chosen at run time. */
 function entryOf(
@@ -62,10 +58,10 @@ export function judge(
   scenario: Scenario,
   record: RunRecord,
   limits: Limits,
-  algorithm: LoadedAlgorithm | undefined = shippedAlgorithm(record.kind),
+  algorithm?: LoadedAlgorithm,
 ): RunVerdict {
-  const subjectOf = (seen: RunRecord) =>
-    new Subject(scenario, seen, limits, dialectOf(scenario.cluster), algorithm);
+  const dialect = dialectOf(scenario.cluster);
+  const subjectOf = (seen: RunRecord) => new Subject(scenario, seen, limits, dialect, algorithm);
   const subject = subjectOf(record);
   const earlier = record.ending?.before === undefined ? subject : subjectOf(beforeEnding(record));
   const hasLoad = scenario.load !== undefined;
@@ -82,7 +78,7 @@ export function judge(
         ? withEvidence(judged, weighs, earlier)
         : judged;
     });
-  const mistake = handlerMistake(record) ?? subject.dialect.mistakeIn?.(record) ?? null;
+  const mistake = dialect.mistakeIn?.(record) ?? null;
   // The crash was not planned, so the algorithm is not to blame for what follows from it.
   if (mistake !== null)
     return { verdict: "violated", results: [...results.map(unjudged), mistake], broken: null };

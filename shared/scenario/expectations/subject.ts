@@ -1,17 +1,17 @@
 /** The data that all expectations share: the record with its indexes, and the labelled events. */
-import type { LoadedAlgorithm } from "../../kinds/algorithm/types.ts";
 import type { EventRef, Limits, Verdict } from "../../checks/types.ts";
 import type { NodeId } from "../../ids.ts";
 import { Causality } from "../../trace/causality.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { History, timeOrder } from "../../trace/history.ts";
-import type { Dialect } from "../dialect.ts";
 import { candidates } from "../match.ts";
-import type { ExpectationResult, NodeView, RunRecord } from "../run.types.ts";
+import type { CallRecord, ClientCall, ExpectationResult, NodeView, RunRecord } from "../run.types.ts";
 import type { Expectation, ExpectationName, Scenario } from "../schema.ts";
 import type { DataType } from "../../workloads/types.ts";
 import { type Client, dataClient } from "../workload/client.ts";
 import { type FaultCase, faultsIn } from "../workload/faults.ts";
+import type { KindRequest, LoadedAlgorithm } from "../../kinds/formats.ts";
+import type { Check } from "../schema/expectations.ts";
 
 type ValueOf<Name extends ExpectationName> = Extract<Expectation, Record<Name, unknown>>[Name];
 export type Judge<Name extends ExpectationName, View extends NodeView = NodeView> = (
@@ -31,6 +31,28 @@ export interface JudgeEntry<Name extends ExpectationName, View extends NodeView 
   readonly weighs?: DataType;
 }
 
+export type Judges<Names extends ExpectationName, View extends NodeView = NodeView> = {
+  readonly [Name in Names]: JudgeEntry<Name, View>;
+};
+
+/** The part of a dialect that the general judges ask. */
+export interface Judging {
+  /** Without it, the kind has put, get and delete. */
+  client?(cluster: Pick<Scenario["cluster"], "settings" | "system">): Client;
+  /** The calls that a check judges, if not all, with a sentence for whatever it cannot judge of them. */
+  checked?(
+    check: Check,
+    calls: readonly CallRecord[],
+    cluster: Scenario["cluster"],
+  ): { calls: readonly CallRecord[]; unjudged: string | null };
+  /** The name under which the expectation "operations" finds a request. */
+  nameOf?(request: KindRequest): string;
+  /** The name and the key by which it finds a request, if these are not the usual ones. */
+  operationOf?(call: ClientCall): { readonly f: string; readonly key?: string };
+  /** The causal order for these two events, if it is not that of the whole trace. */
+  causalityOf?(subject: Subject, a: RecordedEvent, b: RecordedEvent): Causality | undefined;
+}
+
 /** A label that matches no event, or too few. */
 interface Unmatched {
   readonly verdict: "violated" | "unknown";
@@ -42,8 +64,8 @@ export class Subject<View extends NodeView = NodeView> {
   readonly scenario: Scenario;
   readonly record: RunRecord;
   readonly limits: Limits;
-  readonly dialect: Dialect;
-  /** The code of the properties, if the kind is an algorithm. */
+  readonly dialect: Judging;
+  /** The code of the properties, if the kind is a user's file. */
   readonly algorithm: LoadedAlgorithm | undefined;
   /** The results of `perSubject`. */
   readonly derived = new Map<unknown, unknown>();
@@ -58,7 +80,7 @@ export class Subject<View extends NodeView = NodeView> {
     scenario: Scenario,
     record: RunRecord,
     limits: Limits,
-    dialect: Dialect,
+    dialect: Judging,
     algorithm?: LoadedAlgorithm,
   ) {
     this.algorithm = algorithm;

@@ -2,11 +2,11 @@
 import { labLane } from "../../trace/event.ts";
 import { isOnlyReal } from "../only-real.ts";
 import { formatDuration } from "../phrases.ts";
-import { isProgram } from "../../kinds/program/scenario/cluster.ts";
 import type { FaultKind, Scenario } from "../schema.ts";
 import { settingWithoutFiles } from "../schema/storage.ts";
 import { latencyProblems } from "../../faults/network.ts";
 import type { Problem } from "../../text/settings/problem.ts";
+import { formatOf } from "../../kinds/formats.ts";
 
 /** Most operations of a load and most faults of a storm. More are usually a mistake in a unit. */
 const operationsMax = 1_000_000;
@@ -64,7 +64,7 @@ function* storageProblems({ clocks, storage }: Scenario["cluster"]): Generator<P
 function* loadProblems({ load, cluster }: Scenario): Generator<Problem> {
   if (load === undefined) return;
   if (load.for === 0) yield { path: ["load", "for"], message: `a load "for" no time does nothing` };
-  if (load.rate < rateMin && !isProgram(cluster))
+  if (load.rate < rateMin && !formatOf(cluster).hasOwnWorkload)
     yield {
       path: ["load", "rate"],
       message: `"rate" of the load must be at least ${rateMin}, not ${load.rate}`,

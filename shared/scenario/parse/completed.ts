@@ -1,15 +1,10 @@
 /** Completes a scenario that is valid by its schema: with its system, the defaults of its kind, and its default check. */
 import { dialectOf } from "../../kinds/dialects.ts";
-import type { NamedSystem } from "../../kinds/system/scenario/format.ts";
 import type { Scenario } from "../schema.ts";
 import { spelt } from "./features.ts";
-import { infoOf } from "../../kinds/algorithm/info.ts";
-import { shippedAlgorithm } from "../../kinds/algorithm/shipped.ts";
-import type { AlgorithmInfo } from "../../kinds/algorithm/types.ts";
 import { workloads } from "../../workloads/all.ts";
-import { expectationsOf } from "../../kinds/algorithm/scenario/default.ts";
-import { expectationSchema } from "../schema/expectations.ts";
 import { checksOf } from "../workload/defaults.ts";
+import type { AlgorithmInfo, NamedSystem } from "../../kinds/formats.ts";
 
 /** `algorithm`: the user's algorithm that it names, once that is loaded. */
 export function completed(
@@ -21,12 +16,9 @@ export function completed(
   const named = system ? { ...parsed, cluster: { ...parsed.cluster, system } } : parsed;
   const dialect = dialectOf(named.cluster);
   const scenario = withClients(dialect.withDefaults?.(named, spelt(source)) ?? named, source);
-  const { load, expect, cluster } = scenario;
+  const { load, expect } = scenario;
   if (load === undefined || expect.length > 0) return scenario;
-  const shipped = shippedAlgorithm(cluster.kind);
-  const info = shipped === undefined ? algorithm : infoOf(shipped);
-  const properties = info && expectationsOf(info).map((written) => expectationSchema.parse(written));
-  return { ...scenario, expect: properties ?? dialect.promises?.(scenario) ?? checksOf(load) };
+  return { ...scenario, expect: dialect.promises?.(scenario, algorithm) ?? checksOf(load) };
 }
 
 /** A workload's clients are spread evenly over the nodes. Real servers have more by their own default. */

@@ -1,22 +1,15 @@
 /** Checks that a scenario fits its kind of node: the kind's own settings and requests, and the features in ../needs.ts. */
 import type { z } from "zod";
-import { algorithmTraits } from "../../kinds/algorithm/settings.ts";
 import { kindNamed, kinds } from "../../kinds/cores.ts";
 import { oncePer } from "../../memoise.ts";
 import { type Feature, featureNames, missingFeature } from "../../node/features.ts";
 import type { NodeKind } from "../../node/types.ts";
-import { programKind, programTraits } from "../../kinds/program/settings.ts";
-import { shippedSystems } from "../../kinds/system/kind.ts";
-import { systemTraits } from "../../kinds/system/traits.ts";
-import { isAlgorithmFile, isSystemFile } from "../../text/code-file.ts";
 import { listed } from "../../text/listed.ts";
 import { suggestion } from "../../text/names.ts";
 import { type Path, type Problem, describeValue } from "../../text/settings/problem.ts";
 import { parseBySchema } from "../../text/settings/shape.ts";
 import { normaliseSpelling } from "../../text/spelling.ts";
-import { isByHand } from "../../kinds/algorithm/scenario/by-hand.ts";
 import * as needs from "../needs.ts";
-import { isProgram } from "../../kinds/program/scenario/cluster.ts";
 import {
   type Action,
   clusterDefaults,
@@ -27,34 +20,36 @@ import {
   type ScenarioSource,
 } from "../schema.ts";
 import { shotsOf } from "../slide-labels.ts";
-import { isSystem } from "../../kinds/system/scenario/cluster.ts";
 import { allActionsOf } from "./names.ts";
 import { workloadOfModel } from "../../workloads/all.ts";
+import { formatOf, kindFormat } from "../../kinds/formats.ts";
 
 /** A part of the file, and the features that it needs. `what` describes a value, and by default it is the field. */
 type Use = readonly [path: Path, needs: readonly Feature[], what?: string];
 type Traits = Pick<NodeKind, "name" | "features" | "settings" | "requests">;
 type Table = Readonly<Record<string, readonly Feature[]>>;
 
+const known = [...new Set([...kinds.map(({ name }) => name), ...kindFormat.names])];
+
 /** With the `source` of its file, the settings of the cluster that stand there count even if they are the defaults. */
 export function* featureProblems(scenario: Scenario, source?: unknown): Generator<Problem> {
   const { kind: name } = scenario.cluster;
-  const known = [...kinds.map((each) => each.name), programKind, ...shippedSystems];
-  if (name !== undefined && !isAlgorithmFile(name) && !isSystemFile(name) && !known.includes(name)) {
+  const format = formatOf(scenario.cluster);
+  if (name !== undefined && !known.includes(name) && !format.isFile?.(name)) {
     const choice =
       suggestion(name, known) ||
       `: choose ${listed([...known, "the path of an algorithm's or a system's file"], "or")}`;
     yield { path: ["cluster", "kind"], message: `there is no kind of node "${name}"${choice}` };
     return;
   }
-  const kind = traitsOf(name);
+  const kind: Traits = format.traits ? { ...format.traits, name: name! } : kindNamed(name);
   yield* ownProblems(scenario, kind);
   for (const [path, needed, what = describeValue(path)] of usesOf(
     withoutDefaultChecks(scenario, source),
     writtenSettings(source),
   )) {
     const missing = missingFeature(kind.features, needed);
-    if (missing !== undefined && !(isSystem(scenario.cluster) && needs.metBySystems.has(needed)))
+    if (missing !== undefined && !(format.hasDriver && needs.metBySystems.has(needed)))
       yield {
         path,
         message: `${what} is not possible, because the kind "${kind.name}" has no ${featureNames[missing]}`,
@@ -66,31 +61,16 @@ export function* featureProblems(scenario: Scenario, source?: unknown): Generato
 const withoutDefaultChecks = (scenario: Scenario, source: unknown): Scenario =>
   source === undefined || spelt(source).expect?.length ? scenario : { ...scenario, expect: [] };
 
-function traitsOf(name: string | undefined): Traits {
-  if (name === programKind) return { ...programTraits, name };
-  if (isSystem({ kind: name })) return { ...systemTraits, name: name! };
-  return isAlgorithmFile(name) ? { ...algorithmTraits, name } : kindNamed(name);
-}
-
 function* ownProblems(scenario: Scenario, kind: Traits): Generator<Problem> {
   const { settings } = scenario.cluster;
-  const isStore = kind === kindNamed();
+  const { refusals = {} } = formatOf(scenario.cluster);
   const path = ["cluster", "settings"];
-  if (!isStore) yield* shapeProblems(kind.settings, settings ?? {}, path, `the settings of the ${kind.name}`);
-  else if (settings !== undefined)
-    yield {
-      path,
-      message: `"settings" is for other kinds of node: those of the store stand directly under "cluster"`,
-    };
+  if (refusals.settings === undefined)
+    yield* shapeProblems(kind.settings, settings ?? {}, path, `the settings of the ${kind.name}`);
+  else if (settings !== undefined) yield { path, message: refusals.settings };
   for (const { action, path: at } of allActionsOf(scenario)) {
     if (action.name !== "call") continue;
-    if (isStore)
-      yield {
-        path: at,
-        message: `"call" is for other kinds of node: each request of the store has its own action`,
-      };
-    else if (kind.features.includes("algorithm"))
-      yield { path: at, message: `"call" is not for algorithms: use "act"` };
+    if (refusals.call !== undefined) yield { path: at, message: refusals.call };
     else
       yield* shapeProblems(
         kind.requests,
@@ -118,12 +98,12 @@ function* usesOf(scenario: Scenario, written: readonly string[]): Generator<Use>
     // A load needs keys unless it consists of actions, or of the requests of a workload.
     yield* fieldUses(load, ["load"], needs.loadNeeds, {
       ...loadDefaults,
-      ...((load.actions !== undefined || isProgram(cluster)) && { for: load.for }),
+      ...((load.actions !== undefined || formatOf(cluster).hasOwnWorkload) && { for: load.for }),
     });
     yield* fieldUses(load.mix, ["load", "mix"], needs.mixNeeds, loadDefaults.mix);
   }
   yield* fieldUses(scenario.network ?? {}, ["network"], needs.linkNeeds);
-  if (isByHand(scenario)) yield [["byHand"], needs.actionNeeds.deliver];
+  if (scenario.byHand) yield [["byHand"], needs.actionNeeds.deliver];
   if (storm?.traitors !== undefined) yield [["storm", "traitors"], needs.actionNeeds.betray];
   for (const [index, fault] of (storm?.faults ?? []).entries())
     yield [["storm", "faults", index], needs.faultNeeds[fault], `the fault "${fault}"`];

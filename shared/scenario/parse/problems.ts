@@ -1,11 +1,6 @@
 /** Checks what the schema cannot: whether the names, numbers and times of a scenario fit together. */
-import { infoOf } from "../../kinds/algorithm/info.ts";
-import { shippedAlgorithm } from "../../kinds/algorithm/shipped.ts";
-import type { AlgorithmInfo } from "../../kinds/algorithm/types.ts";
-import { algorithmProblems, handProblems } from "../../kinds/algorithm/scenario/problems.ts";
 import { clientOf, dialectOf } from "../../kinds/dialects.ts";
 import type { Scenario } from "../schema.ts";
-import { isSystem } from "../../kinds/system/scenario/cluster.ts";
 import type { Problem } from "../../text/settings/problem.ts";
 import { actionProblems } from "./actions.ts";
 import { clusterProblems } from "./cluster.ts";
@@ -15,6 +10,7 @@ import { allActionsOf, Names, undefinedName } from "./names.ts";
 import { slideProblems } from "./slides.ts";
 import { stepProblems } from "./steps.ts";
 import { workloadProblems } from "../workload/problems.ts";
+import { type AlgorithmInfo, formatOf } from "../../kinds/formats.ts";
 
 /** All problems of a scenario that is valid by its schema. `source`: its file, if it has one. `algorithm`: the
  * user's algorithm that it names, once that is loaded. */
@@ -30,21 +26,17 @@ export const semanticProblems = (
 /** The problems of the parts that are run and judged. */
 export function runProblems(scenario: Scenario, source: unknown, algorithm?: AlgorithmInfo): Problem[] {
   const { cluster } = scenario;
-  if (cluster.nodes.length === 0 && !isSystem(cluster))
+  if (cluster.nodes.length === 0 && !formatOf(cluster).ownDefaults?.includes("nodes"))
     return [{ path: ["cluster", "nodes"], message: `"nodes" is missing in the cluster` }];
   const lacks = [...featureProblems(scenario, source)];
   // Without its system file, a scenario that names no nodes cannot be checked further.
   if (lacks.length > 0 || cluster.nodes.length === 0) return lacks;
   const names = new Names(scenario);
-  const shipped = shippedAlgorithm(scenario.cluster.kind);
-  const info = shipped === undefined ? algorithm : infoOf(shipped);
+  const dialect = dialectOf(cluster);
   const written = source === undefined ? source : spelt(source);
   return [
     ...clusterProblems(scenario),
-    ...(info === undefined ? [] : algorithmProblems(scenario, info)),
-    ...Object.entries(scenario.load?.actions ?? {}).flatMap(([name, input]) =>
-      names.inFields(input, ["nodes"], ["load", "actions", name]),
-    ),
+    ...(dialect.codeProblems?.(scenario, names, algorithm) ?? []),
     ...Object.entries(scenario.label).flatMap(([name, { after }], index) =>
       undefinedName(
         "label",
@@ -54,11 +46,10 @@ export function runProblems(scenario: Scenario, source: unknown, algorithm?: Alg
         " further up",
       ),
     ),
-    ...handProblems(scenario),
     ...stepProblems(scenario, names),
     ...[...allActionsOf(scenario)].flatMap(({ action, path }) => actionProblems(action, path, names)),
     ...expectationProblems(scenario, names),
-    ...(dialectOf(cluster).problems?.(scenario, names, written) ?? []),
+    ...(dialect.problems?.(scenario, names, written) ?? []),
     ...workloadProblems(scenario, clientOf(cluster), written),
   ];
 }

@@ -1,16 +1,16 @@
 /** A fault of a storm, and what a kind of node adds to storms. */
 import type { NodeId, TimeMs } from "../../ids.ts";
-import type { SystemFault } from "../../kinds/system/scenario/format.ts";
-import type { Action, KindFault } from "../schema.ts";
+import type { Action, KindFault, Scenario } from "../schema.ts";
+import type { Draw } from "../../draw.ts";
 
 /** A fault begins with `begin` and is over after `end`. No other fault may have any of its places meanwhile. */
 export interface Fault {
   readonly places: readonly string[];
   /** Places that later faults cannot have meanwhile, although this fault does not need them. */
   readonly spoils?: readonly string[];
-  /** Pause before a place is used again; {@link restMs} when absent. */
+  /** Pause before a place is used again; a quarter of a second when absent. */
   readonly rest?: TimeMs;
-  /** Shortest duration of the fault; {@link shortestMs} when absent. */
+  /** Shortest duration of the fault; that of any fault when absent. */
   readonly least?: TimeMs;
   /** True when a node that holds copies cannot be reached during the fault. */
   readonly isAway?: boolean;
@@ -31,8 +31,11 @@ export interface KindStorm {
   /** How long a fault lasts at least, unless the storm's `longest` is shorter. */
   readonly leastMs?: TimeMs;
   /** Null when there are too few nodes. */
-  faultOf(kind: KindFault | SystemFault, nodes: readonly NodeId[]): Fault | null;
-  allows(fault: Fault, at: TimeMs): boolean;
+  faultOf(kind: KindFault, nodes: readonly NodeId[]): Fault | null;
+  allows?(fault: Fault, at: TimeMs): boolean;
   /** The fault is planned, and its nodes are back at `end`. */
-  note(fault: Fault, at: TimeMs, end: TimeMs): void;
+  note?(fault: Fault, at: TimeMs, end: TimeMs): void;
 }
+
+/** `repairMs`: how long lost copies take to be made again. */
+export type StormMaker = (scenario: Scenario, draw: Draw, repairMs: TimeMs) => KindStorm;

@@ -6,23 +6,20 @@
  * are chosen.
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
-import { crashFault } from "../../kinds/algorithm/scenario/plan.ts";
-import { dialectOf } from "../../kinds/dialects.ts";
 import type { Action, FaultKind, KindFault, Plan, Scenario } from "../schema.ts";
-import type { SystemFault } from "../../kinds/system/scenario/format.ts";
 import type { Draw } from "../../draw.ts";
-import type { Fault, KindStorm } from "./fault.ts";
+import type { Fault, KindStorm, StormMaker } from "./fault.ts";
 import { stopFault } from "./stops.ts";
 
 /** How long a restarted process is left alone. */
 const restMs = 250;
 /** If all nodes can be reached for this long, all lost copies have been made again. */
-const mendMs = 6_000;
+const repairMs = 6_000;
 /** A shorter fault would have no effect. */
 const shortestMs = 10;
 
 /** The faults in the order of their times. Empty when no node of the cluster can be hit. */
-export function stormOf(scenario: Scenario, draw: Draw): Plan["faults"] {
+export function stormOf(scenario: Scenario, draw: Draw, ofKind?: StormMaker): Plan["faults"] {
   const { for: length, faults: all, every, kinds: count = all.length, longest = 3 * every } = scenario.storm!;
   const kinds = count < all.length ? draw.shuffled(all).slice(0, count) : all;
   const { crashes = Infinity, restarts = true } = scenario.storm!;
@@ -31,8 +28,8 @@ export function stormOf(scenario: Scenario, draw: Draw): Plan["faults"] {
   const backAt: TimeMs[] = [];
   const planned: Plan["faults"] = [];
   const takenUntil = new Map<string, TimeMs>();
-  const mending = new Mending(draw);
-  const own = dialectOf(scenario.cluster).storm?.(scenario, draw, mendMs);
+  const repairs = new Repairs(draw);
+  const own = ofKind?.(scenario, draw, repairMs);
   const least = Math.min(own?.leastMs ?? 0, longest) || shortestMs;
   let at = draw.between(0, Math.min(every, length / 2));
   for (; at < length - shortestMs; at += Math.max(1, draw.between(every / 2, every * 1.5))) {
@@ -41,11 +38,11 @@ export function stormOf(scenario: Scenario, draw: Draw): Plan["faults"] {
     if (fault === null || fault.places.some((place) => (takenUntil.get(place) ?? 0) > at)) continue;
     const end = Math.floor(Math.min(length, at + Math.max(fault.least ?? least, wanted)));
     if (fault.isCrash && backAt.filter((time) => time > at).length >= crashes) continue;
-    if (own?.allows(fault, at) === false || !mending.allows(fault, at, end)) continue;
+    if (own?.allows?.(fault, at) === false || !repairs.allows(fault, at, end)) continue;
     const isFinal = fault.isCrash === true && !restarts;
     const freeAt = isFinal ? Infinity : end + (fault.rest ?? restMs);
     if (fault.isCrash) backAt.push(freeAt);
-    own?.note(fault, at, freeAt);
+    own?.note?.(fault, at, freeAt);
     const begin = typeof fault.begin === "function" ? fault.begin(end - at) : fault.begin;
     for (const action of begin) planned.push({ at, do: action });
     for (const action of isFinal ? [] : fault.end) planned.push({ at: end, do: action });
@@ -58,10 +55,10 @@ export function stormOf(scenario: Scenario, draw: Draw): Plan["faults"] {
 }
 
 /** Keeps losses apart. If a storm lost all copies of a write, a correct core would be accused. */
-class Mending {
+class Repairs {
   /** The time until which some node cannot be reached. */
   #awayUntil: TimeMs = 0;
-  #isMended = true;
+  #isRepaired = true;
   /**
    * From this time on, no node is made unreachable until the copies have been made again. Otherwise a second loss would
    * hardly ever be possible.
@@ -75,11 +72,11 @@ class Mending {
 
   /** Must be called with the faults in the order of their beginnings. */
   allows({ isAway = false, isLoss = false }: Fault, at: TimeMs, end: TimeMs): boolean {
-    if (at >= this.#awayUntil + mendMs) this.#isMended = true;
-    if (!this.#isMended && (isLoss || (isAway && at >= this.#quietFrom))) return false;
+    if (at >= this.#awayUntil + repairMs) this.#isRepaired = true;
+    if (!this.#isRepaired && (isLoss || (isAway && at >= this.#quietFrom))) return false;
     if (isLoss) {
-      this.#isMended = false;
-      this.#quietFrom = end + this.#draw.between(0, 2 * mendMs);
+      this.#isRepaired = false;
+      this.#quietFrom = end + this.#draw.between(0, 2 * repairMs);
     }
     if (isAway) this.#awayUntil = Math.max(this.#awayUntil, end);
     return true;
@@ -103,8 +100,6 @@ function faultOf(
     case "disk-error":
     case "clock":
       return nodeFault(kind, draw.one(nodes), draw);
-    case "crash":
-      return crashFault(nodes, draw);
     case "stop":
     case "stop-all":
     case "stop-several":
@@ -183,10 +178,7 @@ function nodeFault(kind: NodeFaultKind, node: NodeId, draw: Draw): Fault {
   }
 }
 
-type NetworkFaultKind = Exclude<
-  FaultKind,
-  NodeFaultKind | KindFault | SystemFault | "crash" | `stop${string}`
->;
+type NetworkFaultKind = Exclude<FaultKind, NodeFaultKind | KindFault | `stop${string}`>;
 
 function networkFault(
   kind: NetworkFaultKind,

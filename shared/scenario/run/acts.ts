@@ -1,7 +1,6 @@
 /**
  * Carries out actions: requests of clients go to their client, all others to the world. It waits for the end of each.
  */
-import type { AlgorithmRequest } from "../../kinds/algorithm/settings.ts";
 import type { Key, NodeId } from "../../ids.ts";
 import type { Mutable } from "../../mutable.ts";
 import { describeAction } from "../describe.ts";
@@ -11,7 +10,7 @@ import type { Action, DataAction, KindAction } from "../schema.ts";
 import { labActions } from "../schema/actions.ts";
 import { Calls, type Wanted } from "./calls.ts";
 import type { ClusterWatch } from "./cluster.ts";
-import type { Caller, Done, KindActs } from "./kind-watch.ts";
+import type { Caller, Done, KindActs, Performer } from "./kind-watch.ts";
 import type { Timers } from "./timers.ts";
 
 /** If a world has not carried out an action after this time, it never will. */
@@ -30,7 +29,7 @@ export interface ActsOptions {
   emit(output: RunOutput): void;
 }
 
-export class Acts {
+export class Acts implements Performer {
   readonly calls: Calls;
   readonly snapshots = new Map<string, readonly NodeView[]>();
   readonly timers: Timers;
@@ -55,10 +54,6 @@ export class Acts {
     return this.#options.cluster.in("running");
   }
 
-  /**
-   * Calls `done` once: without an argument when the action was answered or carried out, otherwise with one sentence. A
-   * refused request counts as answered.
-   */
   perform(action: Action, done: Done, client?: string): void {
     switch (action.name) {
       case "put":
@@ -69,18 +64,6 @@ export class Acts {
         const { request, ...who } = action.value;
         return this.ask({ client, ...who }, done, () => ({ request: { kind: "call", request } }));
       }
-      case "act": {
-        const { action: name, value, ...who } = action.value;
-        return this.#order(
-          { client, ...who },
-          { kind: "act", action: name, ...(value !== undefined && { value }) },
-          done,
-        );
-      }
-      case "crash":
-        return this.#order({ node: action.value.node }, { kind: "crash", sends: action.value.sends }, done);
-      case "betray":
-        return this.#order({ node: action.value }, { kind: "betray" }, done);
       case "fill":
         return this.#fill(action.value, done);
       case "get-all":
@@ -98,7 +81,6 @@ export class Acts {
     }
   }
 
-  /** Queues a request at its client. */
   ask(
     { node, client = `client-${node}`, as }: Caller,
     returned: Wanted["returned"],
@@ -129,10 +111,6 @@ export class Acts {
     observed(views);
   }
 
-  #order(caller: Caller, request: AlgorithmRequest, done: Done): void {
-    this.ask(caller, done, () => ({ request: { kind: "call", request } }));
-  }
-
   #ofKind(action: KindAction, done: Done, client: string | undefined): void {
     if (this.#kind === undefined) done(`This kind of node has no action "${action.name}".`);
     else this.#kind.perform(action, done, client);
@@ -145,7 +123,7 @@ export class Acts {
     this.ask(
       { node, client, as },
       done,
-      () => this.#kind?.withOptions(request, action, client) ?? { request },
+      () => this.#kind?.withOptions?.(request, action, client) ?? { request },
     );
   }
 

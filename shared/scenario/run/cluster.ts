@@ -89,12 +89,12 @@ export class ClusterWatch {
   }
 
   /** Whether `see` uses events of this kind. */
-  heeds(event: Pick<TraceEvent, "type" | "op" | "name">, node: NodeId): boolean {
-    return node === labLane || this.kind.heeds(event);
+  usesEvent(event: Pick<TraceEvent, "type" | "op" | "name">, node: NodeId): boolean {
+    return node === labLane || this.kind.usesEvent(event);
   }
 
   see(event: RecordedEvent): void {
-    if (!this.heeds(event, event.node)) return;
+    if (!this.usesEvent(event, event.node)) return;
     this.kind.see(event);
     this.#isChanged = true;
     if (event.node === labLane) this.#seeLab(event);

@@ -1,8 +1,7 @@
 /** Faults that hit the node which leads at that moment. Each kind of node knows in its own way which one that is. */
 import type { NodeId } from "../../ids.ts";
 import type { Action } from "../schema.ts";
-import type { Acts } from "./acts.ts";
-import type { Done } from "./kind-watch.ts";
+import type { Done, Performer } from "./kind-watch.ts";
 
 export const leaderFaultNames = ["kill-leader", "pause-leader", "isolate-leader"] as const;
 export type LeaderFaultName = (typeof leaderFaultNames)[number];
@@ -26,7 +25,7 @@ const faults: Readonly<Record<LeaderFaultName, (leader: NodeId) => readonly [beg
 };
 
 export function hitLeader(
-  acts: Acts,
+  acts: Performer,
   { name, value }: Action<LeaderFaultName>,
   leader: NodeId,
   done: Done,

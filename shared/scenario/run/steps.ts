@@ -2,7 +2,6 @@
 import type { TimeMs } from "../../ids.ts";
 import { plural } from "../../text/phrases.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
-import { stepGapOf } from "../../kinds/algorithm/scenario/by-hand.ts";
 import type { Scenario, Show, Step } from "../schema.ts";
 import { describeAction, describeCondition, describeStep } from "../describe.ts";
 import { formatDuration } from "../phrases.ts";
@@ -24,6 +23,8 @@ export interface Progress {
 
 export interface StepsOptions {
   readonly scenario: Scenario;
+  /** The time after a step, if the next one does not set it. */
+  readonly gapMs: TimeMs;
   readonly acts: Acts;
   readonly cluster: ClusterWatch;
   readonly timers: Timers;
@@ -83,7 +84,7 @@ export class Steps {
     else this.#giveUp ??= this.#setLimit(step);
   }
 
-  #earliest({ at = 0, after = stepGapOf(this.#options.scenario) }: Step): TimeMs {
+  #earliest({ at = 0, after = this.#options.gapMs }: Step): TimeMs {
     return Math.max(at, this.#doneAt! + after);
   }
 

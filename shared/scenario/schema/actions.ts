@@ -1,9 +1,7 @@
 /** The actions that a step can contain. */
 import { z } from "zod";
 import { faultSchemas } from "../../faults/table.ts";
-import { handActions } from "../../kinds/algorithm/scenario/by-hand.ts";
-import { algorithmFormat } from "../../kinds/algorithm/scenario/format.ts";
-import { kindFormat } from "../../kinds/dialects.ts";
+import { kindFormat } from "../../kinds/formats.ts";
 import { caller, key, label, oneOf } from "./terms.ts";
 
 const request = { node: caller.node, key, client: caller.client, as: caller.as };
@@ -44,7 +42,6 @@ const playedActions = {
   snapshot: label.describe(
     "Saves the present state of every node under a name, for expectations and old-disk.",
   ),
-  ...algorithmFormat.actions,
   ...kindFormat.actions,
 } as const;
 
@@ -52,7 +49,6 @@ const playedActions = {
 export const labActions = {
   ...appliedFaults,
   note: z.string().min(1).max(1_000).describe("Writes a text on the lab's lane."),
-  ...handActions,
   ...kindFormat.labActions,
 } as const;
 

@@ -1,10 +1,7 @@
 /** The expectations by which a run is judged. */
 import { z } from "zod";
 import { duration } from "../../text/duration.ts";
-import { algorithmFormat } from "../../kinds/algorithm/scenario/format.ts";
-import { kindFormat } from "../../kinds/dialects.ts";
-import { programFormat } from "../../kinds/program/scenario/format.ts";
-import { systemFormat } from "../../kinds/system/scenario/format.ts";
+import { kindFormat } from "../../kinds/formats.ts";
 import { eventMatchSchema, isolationLevels, key, label, nodeId, numbers, oneOf } from "./terms.ts";
 
 const modelNames = [
@@ -45,9 +42,7 @@ export const expectationSchemas = {
     .describe("Of all labelled events, exactly these are in the past of one."),
   operations: z
     .strictObject({
-      f: z
-        .enum(["put", "get", "delete", "call", ...kindFormat.operations, ...systemFormat.operations])
-        .optional(),
+      f: z.enum(["put", "get", "delete", "call", ...kindFormat.operations]).optional(),
       key: key.optional(),
       node: nodeId.optional(),
       client: z.string().optional(),
@@ -83,8 +78,6 @@ export const expectationSchemas = {
     .describe(
       "A write that begins after the labelled event is acknowledged within this time from that event.",
     ),
-  ...algorithmFormat.expectations,
-  ...programFormat.expectations,
   ...kindFormat.expectations,
 } as const;
 

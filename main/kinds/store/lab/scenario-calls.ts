@@ -1,6 +1,10 @@
 /** The requests of a scenario's clients in the store's HTTP API, and what its answers mean. */
 import { z } from "zod";
-import { actAnswered, type StoreView, strongAnswered } from "../../../../shared/kinds/store/scenario/answers.ts";
+import {
+  actAnswered,
+  type StoreView,
+  strongAnswered,
+} from "../../../../shared/kinds/store/scenario/answers.ts";
 import type { CallAnswer, ClientCall, DataRequest } from "../../../../shared/scenario/run.types.ts";
 import { type Key, asKey, asNodeId, asRequestId } from "../../../../shared/ids.ts";
 import { type KeyState, parseDot } from "../../../../shared/clock/dotted.ts";

@@ -5,16 +5,20 @@
  * possible: a FIFO link keeps its order, and a timer never overtakes one that was set earlier for no longer a time.
  */
 import type { HandCommand, AlgorithmCore, AlgorithmMessage, SetTimer } from "../core.ts";
-import type { Fields } from "../types.ts";
+import type { Fields, LoadedAlgorithm } from "../types.ts";
 import type { MessageId, NodeId, TimeMs } from "../../../ids.ts";
 import { lostEvent } from "../../../node/lost-event.ts";
 import type { OutgoingMessage } from "../../../node/types.ts";
-import type { HandAction } from "../scenario/by-hand.ts";
-import type { Action } from "../../../scenario/schema.ts";
+import { type ByHand, type HandAction, isByHand } from "../scenario/by-hand.ts";
+import type { Action, Scenario } from "../../../scenario/schema.ts";
 import { listed } from "../../../text/listed.ts";
 import type { SimulatedHost } from "../../../simulation/host.ts";
-import { usOf } from "../../../simulation/virtual-time.ts";
-import type { World } from "../../../simulation/world.ts";
+import { usOf, type VirtualTime } from "../../../simulation/virtual-time.ts";
+import type { Machines } from "../../../simulation/machines.ts";
+import type { SimulatedNetwork } from "../../../simulation/network.ts";
+import { infoOf } from "../info.ts";
+import { algorithmSettings } from "../settings.ts";
+import { shippedAlgorithm } from "../shipped.ts";
 
 type Named = Action<"deliver">["value"];
 
@@ -60,6 +64,25 @@ interface Held {
   readonly sender: SimulatedHost;
   readonly outgoing: OutgoingMessage;
   readonly sentAt: TimeMs;
+}
+
+interface World {
+  readonly time: VirtualTime;
+  readonly machines: Machines;
+  readonly network: SimulatedNetwork;
+}
+
+interface Played extends ByHand, Pick<Scenario, "cluster"> {
+  /** The user's file that the cluster names. */
+  readonly algorithm?: LoadedAlgorithm | undefined;
+}
+
+/** Null unless the scenario is by hand. */
+export function handOf(world: World, played: Played): Hand | null {
+  if (!isByHand(played)) return null;
+  const { byHand, cluster, algorithm = shippedAlgorithm(cluster.kind)! } = played;
+  const { links = infoOf(algorithm).assumptions.links } = algorithmSettings.parse(cluster.settings ?? {});
+  return new Hand(world, { holdsAll: byHand === "all", isFifo: links === "fifo" });
 }
 
 export class Hand {

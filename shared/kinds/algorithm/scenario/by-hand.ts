@@ -1,8 +1,7 @@
 /** Scenarios by hand: messages and timers wait, and the steps say which one goes next. */
 import { z } from "zod";
-import type { TimeMs } from "../../../ids.ts";
-import type { Action, Scenario } from "../../../scenario/schema.ts";
 import { nodeId } from "../../../scenario/schema/terms.ts";
+import type { ActionOf, Texts } from "../../../scenario/format.ts";
 
 const name = z.string().min(1).max(200);
 const waitingMessage = z.strictObject({
@@ -36,20 +35,27 @@ export const handActions = {
     .describe("Ends the waiting: from now on, messages and timers go by themselves. Needs `byHand`."),
 } as const;
 
-export type HandAction = Action<keyof typeof handActions>;
-export const isHandAction = (action: Action): action is HandAction => action.name in handActions;
+export type HandAction = ActionOf<typeof handActions>;
+export const isHandAction = (action: { readonly name: string }): action is HandAction =>
+  action.name in handActions;
 
-export const isByHand = ({ byHand = false }: Pick<Scenario, "byHand">): boolean => byHand !== false;
-
-/** The time after each step by hand. It keeps the steps apart on the timeline. */
-export const stepGapOf = (scenario: Scenario): TimeMs => (isByHand(scenario) ? 10 : 0);
+export interface ByHand {
+  readonly byHand?: z.output<typeof byHandField>;
+}
+export const isByHand = ({ byHand = false }: ByHand): boolean => byHand !== false;
 
 export const onlySimulated =
   "A scenario by hand cannot be played on real processes, whose timers do not wait: use lightcone simulate.";
 
-export function describeHandAction({ name: action, value }: HandAction): string {
-  if (action === "release") return "let it run";
-  if (action === "fire") return `fire ${value.timer} at ${value.node}`;
-  const { message, from, to, nth = 1 } = value;
-  return `${action} ${message} ${from} → ${to}${nth === 1 ? "" : ` (number ${nth})`}`;
-}
+const onMessage =
+  (action: string) =>
+  ({ message, from, to, nth = 1 }: z.output<typeof waitingMessage>) =>
+    `${action} ${message} ${from} → ${to}${nth === 1 ? "" : ` (number ${nth})`}`;
+
+export const handTexts: Texts<typeof handActions> = {
+  deliver: onMessage("deliver"),
+  drop: onMessage("drop"),
+  duplicate: onMessage("duplicate"),
+  fire: ({ timer, node }) => `fire ${timer} at ${node}`,
+  release: () => "let it run",
+};

@@ -1,6 +1,13 @@
 /** Everything that algorithms add to the format of scenario files. */
 import { z } from "zod";
 import { caller, count, nodeId, nodeIds } from "../../../scenario/schema/terms.ts";
+import type { ActionOf, KindFormat, Texts } from "../../../scenario/format.ts";
+import { plural } from "../../../text/phrases.ts";
+import { algorithmTraits } from "../settings.ts";
+import { shippedAlgorithms } from "../shipped.ts";
+import { byHandField, handActions, handTexts } from "./by-hand.ts";
+import { describeAct } from "./describe.ts";
+import { isAlgorithmFile } from "../../../text/code-file.ts";
 
 const name = z.string().min(1).max(200);
 const property = z.union([
@@ -8,20 +15,37 @@ const property = z.union([
   z.strictObject({ name, is: z.boolean().default(true).describe("False: the run must break the property.") }),
 ]);
 
+const actions = {
+  act: z
+    .strictObject({
+      ...caller,
+      action: name.describe("The name under the file's actions."),
+      value: z.json().optional().describe("Its argument."),
+    })
+    .describe("Runs an action of the algorithm on a node."),
+  crash: z
+    .strictObject({ node: nodeId, sends: count.describe("How many more of its messages leave.") })
+    .describe("Makes the node crash between two sends. Its disk has been saved by then."),
+  betray: nodeId.describe("Makes the node a traitor: from now on it uses the file's handlers for one."),
+};
+
+export type AlgorithmAction = ActionOf<typeof actions>;
+
+const actionTexts: Texts<typeof actions> = {
+  act: describeAct,
+  crash: ({ node, sends }) => `crash ${node} after ${plural(sends, "more message")}`,
+  betray: (node) => `make ${node} a traitor`,
+};
+
 export const algorithmFormat = {
-  actions: {
-    act: z
-      .strictObject({
-        ...caller,
-        action: name.describe("The name under the file's actions."),
-        value: z.json().optional().describe("Its argument."),
-      })
-      .describe("Runs an action of the algorithm on a node."),
-    crash: z
-      .strictObject({ node: nodeId, sends: count.describe("How many more of its messages leave.") })
-      .describe("Makes the node crash between two sends. Its disk has been saved by then."),
-    betray: nodeId.describe("Makes the node a traitor: from now on it uses the file's handlers for one."),
-  },
+  names: shippedAlgorithms.map(({ kind }) => kind),
+  isFile: isAlgorithmFile,
+  traits: algorithmTraits,
+  refusals: { call: `"call" is not for algorithms: use "act"` },
+  top: { byHand: byHandField },
+  actions,
+  labActions: handActions,
+  actionTexts: { ...actionTexts, ...handTexts },
   load: {
     actions: z
       .record(
@@ -46,4 +70,4 @@ export const algorithmFormat = {
     always: property.describe("This property under the algorithm's `always` is true after each step."),
     "at-end": property.describe("This property under the algorithm's `atEnd` is true at the end of the run."),
   },
-} as const;
+} as const satisfies KindFormat;

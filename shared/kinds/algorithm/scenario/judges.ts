@@ -1,22 +1,26 @@
 /** The judges of an algorithm's properties, and of mistakes in its file. */
 import { mistakeIn } from "../mistake.ts";
 import { type Broken, PropertyCheck, type PropertyGroup } from "../properties.ts";
-import { isAlgorithm } from "../shipped.ts";
-import { type JudgeEntry, perSubject, result, type Subject } from "../../../scenario/expectations/subject.ts";
+import { shippedAlgorithm } from "../shipped.ts";
+import { type Judges, perSubject, result, type Subject } from "../../../scenario/expectations/subject.ts";
 import type { ExpectationResult, RunRecord } from "../../../scenario/run.types.ts";
+import type { LoadedAlgorithm } from "../types.ts";
+import type { algorithmFormat } from "./format.ts";
 
 interface Checked {
+  readonly algorithm: LoadedAlgorithm;
   readonly check: PropertyCheck;
   readonly broken: readonly Broken[];
 }
 
 /** A sentence when the properties cannot be judged. */
-const checked = perSubject(({ algorithm, record, inTime }): Checked | string => {
+const checked = perSubject(({ algorithm: loaded, record, inTime }): Checked | string => {
+  const algorithm = loaded ?? shippedAlgorithm(record.kind);
   if (algorithm === undefined)
     return "The algorithm's file is not loaded, so its properties cannot be judged.";
   try {
     const check = new PropertyCheck(algorithm, record.nodes);
-    return { check, broken: inTime.flatMap((event) => check.see(event)) };
+    return { algorithm, check, broken: inTime.flatMap((event) => check.see(event)) };
   } catch (error) {
     return mistakeIn(algorithm, error, "state");
   }
@@ -28,7 +32,7 @@ const judgeOf =
     const words = `"${name}" is ${group === "always" ? (is ? "always true" : "false at some time") : `${is} at the end`}`;
     const run = checked(subject);
     if (typeof run === "string") return result(words, "unknown", run);
-    if (!Object.hasOwn(subject.algorithm!.definition[group] ?? {}, name))
+    if (!Object.hasOwn(run.algorithm.definition[group] ?? {}, name))
       return result(words, "unknown", `The algorithm has no property "${name}" under ${group}.`);
     const broken =
       group === "always" ? run.broken.find((one) => one.name === name) : run.check.now(group, name);
@@ -41,16 +45,13 @@ const judgeOf =
     return { ...judged, detail: { property: name, isBroken: Boolean(broken) } };
   };
 
-export const algorithmJudges: {
-  readonly always: JudgeEntry<"always">;
-  readonly "at-end": JudgeEntry<"at-end">;
-} = {
+export const algorithmJudges: Judges<keyof typeof algorithmFormat.expectations> = {
   always: { judge: judgeOf("always"), reads: "local", isFinal: ({ is }) => is },
   "at-end": { judge: judgeOf("atEnd"), reads: "local" },
 };
 
 /** The first mistake that has crashed a node of an algorithm. It violates every scenario. */
-export function handlerMistake({ kind, events }: RunRecord): ExpectationResult | null {
-  const event = isAlgorithm(kind) && events.find(({ type, name }) => type === "local" && name === "error");
+export function handlerMistake({ events }: RunRecord): ExpectationResult | null {
+  const event = events.find(({ type, name }) => type === "local" && name === "error");
   return event ? result("no handler fails", "violated", event.detail!["text"] as string, [event]) : null;
 }

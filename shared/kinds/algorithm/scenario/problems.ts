@@ -3,11 +3,23 @@ import type { AlgorithmInfo } from "../types.ts";
 import { listed } from "../../../text/listed.ts";
 import { suggestion } from "../../../text/names.ts";
 import type { Path, Problem } from "../../../text/settings/problem.ts";
-import { allActionsOf } from "../../../scenario/parse/names.ts";
+import { allActionsOf, type Names } from "../../../scenario/parse/names.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 import { isByHand, isHandAction } from "./by-hand.ts";
 
-export function* handProblems(scenario: Scenario): Generator<Problem> {
+/** Without `info`, the names that only the algorithm's file knows are not checked. */
+export function* codeProblems(
+  scenario: Scenario,
+  names: Names,
+  info: AlgorithmInfo | undefined,
+): Generator<Problem> {
+  if (info !== undefined) yield* algorithmProblems(scenario, info);
+  for (const [name, input] of Object.entries(scenario.load?.actions ?? {}))
+    yield* names.inFields(input, ["nodes"], ["load", "actions", name]);
+  yield* handProblems(scenario);
+}
+
+function* handProblems(scenario: Scenario): Generator<Problem> {
   if (isByHand(scenario)) return;
   for (const { action, path } of allActionsOf(scenario))
     if (isHandAction(action))

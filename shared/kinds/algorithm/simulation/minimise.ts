@@ -1,6 +1,6 @@
 /** The two rules that keep a minimised run of an algorithm honest. Without them, a correct algorithm would fail it too. */
 import type { Action, Scenario } from "../../../scenario/schema.ts";
-import type { SimulationResult } from "../../../simulation/types.ts";
+import type { RunVerdict } from "../../../scenario/run.types.ts";
 
 const actionsOf = ({ planned, steps }: Scenario): Action[] => [
   ...(planned?.faults ?? []).map((fault) => fault.do),
@@ -55,7 +55,7 @@ export function fairnessOf(
 }
 
 /** A smaller run of an algorithm must break the same property, or have a mistake in the same line. */
-export function wayOfFailing({ verdict }: Pick<SimulationResult, "verdict">): string {
+export function wayOfFailing({ verdict }: { readonly verdict: RunVerdict }): string {
   const { words = "", found = "" } = verdict.results.find((each) => each.verdict === "violated") ?? {};
   return `${words} ${/^[^"]*?\.m?[jt]s:\d+/.exec(found)?.[0] ?? ""}`;
 }

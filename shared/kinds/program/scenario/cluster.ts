@@ -1,11 +1,9 @@
 /** The cluster of a scenario whose nodes are programs: its settings, and its clients. */
 import type { NodeId } from "../../../ids.ts";
-import { programKind, type ProgramSettings, programSettingsSchema } from "../settings.ts";
+import { type ProgramSettings, programSettingsSchema } from "../settings.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 
 type Cluster = Scenario["cluster"];
-
-export const isProgram = ({ kind }: Pick<Cluster, "kind">): boolean => kind === programKind;
 
 /** With the defaults. Parsing has checked them. */
 export const programSettingsOf = ({ settings }: Pick<Cluster, "settings">): ProgramSettings =>

@@ -2,8 +2,19 @@
 import { z } from "zod";
 import { duration } from "../../../text/duration.ts";
 import { isolationLevels, share } from "../../../scenario/schema/terms.ts";
+import type { KindFormat, NamedKind } from "../../../scenario/format.ts";
+import { commandText } from "../../../text/command-text.ts";
+import { programKind, programNodes, programSettingsSchema, programTraits } from "../settings.ts";
 
 export const programFormat = {
+  names: [programKind],
+  traits: programTraits,
+  onlyReal:
+    'A program runs only as real processes, so it cannot be simulated: play the scenario with "lightcone run".',
+  commandsOf: ({ settings }: NamedKind) => [commandText(programSettingsSchema.parse(settings).command)],
+  hasOwnWorkload: true,
+  ownDefaults: ["clients"],
+  numberedNodes: programNodes,
   expectations: {
     workload: z
       .strictObject({
@@ -34,7 +45,7 @@ export const programFormat = {
       })
       .describe("The figures of a run of programs stay within these limits."),
   },
-} as const;
+} as const satisfies KindFormat;
 
 /** The faults of a storm of programs: those that cut links, and those that hit processes. */
 export const cutFaults = ["partition", "isolate", "one-way"] as const;

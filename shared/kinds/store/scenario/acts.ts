@@ -9,22 +9,22 @@ import { emptyClock } from "../../../clock/vector-clock.ts";
 import { withoutAbsent } from "../../../fields.ts";
 import type { NodeId } from "../../../ids.ts";
 import type { Mutable } from "../../../mutable.ts";
-import type { Done, KindActs } from "../../../scenario/run/kind-watch.ts";
+import type { Done, KindActs, Performer } from "../../../scenario/run/kind-watch.ts";
 import type { Act } from "../broadcast/types.ts";
 import type { CallAnswer, DataRequest } from "../../../scenario/run.types.ts";
-import type { Acts } from "../../../scenario/run/acts.ts";
 import type { Made, Wanted } from "../../../scenario/run/calls.ts";
 import { hitLeader, type LeaderFaultName } from "../../../scenario/run/leader-faults.ts";
-import type { Action, DataAction, KindAction, Scenario } from "../../../scenario/schema.ts";
+import type { Action, DataAction, Scenario } from "../../../scenario/schema.ts";
 import type { RaftGroups } from "./raft-groups.ts";
 import type { ClientSession, Steering, StoreOptions } from "./requests.ts";
 import { isStrong } from "./strong.ts";
 import { listsAppended, listsRead } from "./transactions.ts";
+import type { storeActions } from "./schema/actions.ts";
 
 type Options = Partial<Action<"delete">["value"]>;
 
 export class StoreActs implements KindActs {
-  readonly #acts: Acts;
+  readonly #acts: Performer;
   readonly #cluster: Scenario["cluster"];
   readonly #groups: RaftGroups;
   /** The session of each client. */
@@ -32,11 +32,11 @@ export class StoreActs implements KindActs {
   /** By client, key and token: the session of the first attempt, if it had one. */
   readonly #firstSessions = new Map<string, ClientSession | undefined>();
 
-  constructor(acts: Acts, cluster: Scenario["cluster"], groups: RaftGroups) {
+  constructor(acts: Performer, cluster: Scenario["cluster"], groups: RaftGroups) {
     [this.#acts, this.#cluster, this.#groups] = [acts, cluster, groups];
   }
 
-  perform(action: KindAction, done: Done, client: string | undefined): void {
+  perform(action: Action<keyof typeof storeActions>, done: Done, client: string | undefined): void {
     const acts = this.#acts;
     switch (action.name) {
       case "mint":

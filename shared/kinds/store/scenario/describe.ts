@@ -1,80 +1,54 @@
-/** Describes the store's actions and conditions, for the player and for messages. */
-import { keysOf } from "../strong/operations.ts";
-import { listed } from "../../../text/listed.ts";
+/** Describes the store's actions, for the player and for messages. */
+import type { z } from "zod";
+import type { Texts } from "../../../scenario/format.ts";
 import { formatDuration, quoted } from "../../../scenario/phrases.ts";
-import type { Action, KindAction, KindCondition } from "../../../scenario/schema.ts";
+import { listed } from "../../../text/listed.ts";
+import { keysOf } from "../strong/operations.ts";
 import { transactionOf } from "./requests.ts";
-import type { storeLabActions } from "./schema/actions.ts";
-
-export function describeStoreAction(action: KindAction | Action<keyof typeof storeLabActions>): string {
-  const { name } = action;
-  switch (name) {
-    case "transaction":
-      return `a transaction on ${listed([...new Set(keysOf(transactionOf(action.value)))])} at ${action.value.node}`;
-    case "append": {
-      const { value, keys, node } = action.value;
-      return `${value === undefined ? "read" : `append ${quoted(value)} to`} ${listed(keys)} at ${node}`;
-    }
-    case "reduce":
-    case "query":
-      return `${name === "reduce" ? "call" : "query"} ${action.value.name} at ${action.value.node}`;
-    case "transfer":
-      return `make ${action.value.to} the leader${ofGroup(action.value)}`;
-    case "voters": {
-      const { nodes } = action.value;
-      return `${nodes === null ? "let the cluster choose" : `make ${listed(nodes)}`} the voters${ofGroup(action.value)}`;
-    }
-    case "campaign":
-      return `the election timer${ofGroup(action.value)} runs out at ${action.value.node}`;
-    case "cluster-snapshot":
-      return `ask ${action.value.node} for a cluster snapshot`;
-    case "recover":
-      return `recover the Raft groups from ${action.value.node}`;
-    case "mint":
-      return `a new number from ${action.value.node}`;
-    case "local":
-      return `${action.value.node} does ${quoted(action.value.text)}`;
-    case "tell":
-      return `${action.value.node} tells ${action.value.to} ${quoted(action.value.text)}`;
-    case "broadcast": {
-      const { node, text, order } = action.value;
-      return `${node} broadcasts ${quoted(text)}${order === "unordered" ? "" : ` in ${order} order`}`;
-    }
-    case "kill-leader":
-    case "pause-leader":
-    case "isolate-leader": {
-      const lasting = action.value.for === undefined ? "" : ` for ${formatDuration(action.value.for)}`;
-      return `${name.replace("-", " the ")}${ofGroup(action.value)}${lasting}`;
-    }
-    case "compare":
-      return `${action.value.node} compares its Merkle trees with ${action.value.with}`;
-    case "settings": {
-      const { node, ...settings } = action.value;
-      const values = Object.entries(settings).map(([name, value]) => `${name} = ${value}`);
-      return `start ${node ?? "all nodes"} with ${listed(values)} from now on`;
-    }
-  }
-}
+import type { storeActions, storeLabActions, writeOptions } from "./schema/actions.ts";
 
 export const ofGroup = ({ group }: { readonly group?: number | undefined }): string =>
   group === undefined ? "" : ` of group ${group}`;
 
+const onLeader = (verb: string) => (value: z.output<(typeof storeActions)["kill-leader"]>) =>
+  `${verb} the leader${ofGroup(value)}${value.for === undefined ? "" : ` for ${formatDuration(value.for)}`}`;
+
+export const actionTexts: Texts<typeof storeActions & typeof storeLabActions> = {
+  transaction: (value) =>
+    `a transaction on ${listed([...new Set(keysOf(transactionOf(value)))])} at ${value.node}`,
+  append: ({ value, keys, node }) =>
+    `${value === undefined ? "read" : `append ${quoted(value)} to`} ${listed(keys)} at ${node}`,
+  reduce: ({ name, node }) => `call ${name} at ${node}`,
+  query: ({ name, node }) => `query ${name} at ${node}`,
+  transfer: (value) => `make ${value.to} the leader${ofGroup(value)}`,
+  voters: ({ nodes, group }) =>
+    `${nodes === null ? "let the cluster choose" : `make ${listed(nodes)}`} the voters${ofGroup({ group })}`,
+  campaign: (value) => `the election timer${ofGroup(value)} runs out at ${value.node}`,
+  "cluster-snapshot": ({ node }) => `ask ${node} for a cluster snapshot`,
+  recover: ({ node }) => `recover the Raft groups from ${node}`,
+  mint: ({ node }) => `a new number from ${node}`,
+  local: ({ node, text }) => `${node} does ${quoted(text)}`,
+  tell: ({ node, to, text }) => `${node} tells ${to} ${quoted(text)}`,
+  broadcast: ({ node, text, order }) =>
+    `${node} broadcasts ${quoted(text)}${order === "unordered" ? "" : ` in ${order} order`}`,
+  "kill-leader": onLeader("kill"),
+  "pause-leader": onLeader("pause"),
+  "isolate-leader": onLeader("isolate"),
+  compare: (value) => `${value.node} compares its Merkle trees with ${value.with}`,
+  settings({ node, ...settings }) {
+    const values = Object.entries(settings).map(([name, value]) => `${name} = ${value}`);
+    return `start ${node ?? "all nodes"} with ${listed(values)} from now on`;
+  },
+};
+
 /** The end of the description of a put or a delete. */
-export function describeStoreOptions({ if: expected }: Action<"delete">["value"]): string {
+export function describeOptions({
+  if: expected,
+}: {
+  readonly if?: z.output<typeof writeOptions.if>;
+}): string {
   if (expected === undefined) return "";
   if ("read" in expected) return ` if it is unchanged since ${quoted(expected.read)}`;
   if ("version" in expected) return ` if it has version ${expected.version}`;
   return expected.value === null ? " if it has no value" : ` if it is ${quoted(expected.value)}`;
-}
-
-export function describeStoreCondition(condition: KindCondition): string {
-  if ("caught-up" in condition) return "every running node to have the whole Raft log";
-  if ("leader" in condition) {
-    const who = condition.leader === true ? "a node" : [condition.leader].flat().join(" or ");
-    return `${who} to be the leader${ofGroup(condition)}`;
-  }
-  const { settled } = condition;
-  return settled === true
-    ? "every running node to see exactly the running nodes alive"
-    : `every running node to see exactly ${listed(settled)} alive`;
 }

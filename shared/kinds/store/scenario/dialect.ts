@@ -1,8 +1,7 @@
 /** What the store adds to the checking, playing and judging of scenarios. */
 import type { Dialect } from "../../../scenario/dialect.ts";
-import type { KindFault } from "../../../scenario/schema.ts";
 import { applicationIn } from "./expectations/application.ts";
-import { reducerMistake } from "./expectations/reducers.ts";
+import { reducerMistake, storeJudges } from "./expectations/judges.ts";
 import { storeLoad } from "./plan/load.ts";
 import { Majority } from "./plan/majority.ts";
 import { operatorFault } from "./plan/operators.ts";
@@ -12,15 +11,16 @@ import { storeRecording } from "./recording.ts";
 import { StoreWatch } from "./watch.ts";
 import { storeClient } from "./client.ts";
 import { checkedCalls, storePromises } from "./promises.ts";
+import type { StoreFault } from "./format.ts";
 
 export const storeDialect: Dialect = {
   problems: storeProblems,
   watch: (cluster) => new StoreWatch(cluster),
   load: storeLoad,
-  storm({ cluster }, draw, mendMs) {
-    const majority = new Majority(cluster, mendMs);
+  storm({ cluster }, draw, repairMs) {
+    const majority = new Majority(cluster, repairMs);
     return {
-      faultOf: (kind: KindFault, nodes) =>
+      faultOf: (kind: StoreFault, nodes) =>
         isRaftFault(kind) ? raftFault(kind, nodes, cluster, draw) : operatorFault(kind, nodes, cluster, draw),
       allows: (fault, at) => majority.allows(fault, at),
       note: (fault, at, end) => majority.note(fault, at, end),
@@ -29,6 +29,7 @@ export const storeDialect: Dialect = {
   client: () => storeClient,
   promises: storePromises,
   checked: checkedCalls,
+  judges: storeJudges,
   mistakeIn: reducerMistake,
   nameOf(request) {
     if (request.kind === "steer") return request.order.kind;

@@ -24,6 +24,9 @@ import { logsSchema } from "./schema/pictures/logs.ts";
 import { merkleSchema } from "./schema/pictures/merkle.ts";
 import { ringSchema } from "./schema/pictures/ring.ts";
 import { spreadSchema } from "./schema/pictures/spread.ts";
+import type { KindFormat, Texts } from "../../../scenario/format.ts";
+import { listed } from "../../../text/listed.ts";
+import { actionTexts, describeOptions, ofGroup } from "./describe.ts";
 
 const cluster = {
   preset: z.enum(presets).default("lab").describe("The timing of failure detection and gossip."),
@@ -88,6 +91,14 @@ const conditions = {
     .describe("Every Raft group has a leader, and every running node has its whole log."),
 };
 
+const conditionTexts: Texts<typeof conditions> = {
+  settled: ({ settled }) =>
+    `every running node to see exactly ${settled === true ? "the running nodes" : listed(settled)} alive`,
+  leader: ({ leader, ...where }) =>
+    `${leader === true ? "a node" : [leader].flat().join(" or ")} to be the leader${ofGroup(where)}`,
+  "caught-up": () => "every running node to have the whole Raft log",
+};
+
 const faults = {
   join: "A new node joins, and is removed again.",
   leave: "A node is removed, and joins again.",
@@ -107,7 +118,15 @@ const faults = {
   recover: "An operator asks for a recovery, while at most one node is away and no link is disturbed.",
 };
 
+export type StoreCondition = z.infer<(typeof conditions)[keyof typeof conditions]>;
+export type StoreFault = keyof typeof faults;
+
 export const storeFormat = {
+  names: ["store"],
+  refusals: {
+    settings: `"settings" is for other kinds of node: those of the store stand directly under "cluster"`,
+    call: `"call" is for other kinds of node: each request of the store has its own action`,
+  },
   cluster,
   load,
   mix,
@@ -118,8 +137,10 @@ export const storeFormat = {
   writeOptions,
   actions: storeActions,
   labActions: storeLabActions,
+  actionTexts,
+  conditionTexts,
+  describeOptions,
   expectations: storeExpectations,
-  /** The names under which the expectation "operations" finds its requests. */
   operations: [
     "mint",
     "transaction",
@@ -139,4 +160,4 @@ export const storeFormat = {
     ring: ringSchema,
     spread: spreadSchema,
   },
-} as const;
+} as const satisfies KindFormat;

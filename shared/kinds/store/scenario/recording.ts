@@ -5,8 +5,7 @@ import { Strategies } from "../replication/strategies/behaviours.ts";
 import type { Quorum } from "../replication/types.ts";
 import { texts } from "../../../trace/detail.ts";
 import type { Detail } from "../../../trace/event.ts";
-import type { KindRecording } from "../../../scenario/dialect.ts";
-import type { Request } from "../../../scenario/from-session/requests.ts";
+import type { KindRecording, RecordedRequest } from "../../../scenario/dialect.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 import { quorumOf } from "./quorum.ts";
 import { isStrong } from "./strong.ts";
@@ -24,7 +23,7 @@ export function storeRecording(cluster: Scenario["cluster"]): KindRecording {
 }
 
 /** Leaves out the options that change nothing: those that repeat the cluster's settings, and the R of a plain write. */
-function withoutUsual(options: Detail, { op, key }: Request, cluster: Scenario["cluster"]): Detail {
+function withoutUsual(options: Detail, { op, key }: RecordedRequest, cluster: Scenario["cluster"]): Detail {
   const quorum = quorumOf(cluster);
   const { consistency = "eventual", sloppy = false } = cluster.replication ?? {};
   const usual: Record<string, unknown> = { sloppy };
@@ -39,7 +38,7 @@ function withoutUsual(options: Detail, { op, key }: Request, cluster: Scenario["
 }
 
 /** A request succeeds as soon as it has its quorum, so the number of answers by then is its R or W. */
-function guessedOptions({ op, detail, reply }: Request, quorum: Quorum): Detail {
+function guessedOptions({ op, detail, reply }: RecordedRequest, quorum: Quorum): Detail {
   const { consistency, token } = detail;
   if (consistency !== undefined) return { consistency, ...(token !== undefined && { token }) };
   const name = op === "get" ? "r" : "w";

@@ -1,4 +1,4 @@
-/** What the store adds to the requests, answers and views of a run. It is the same in the simulator and over HTTP. */
+/** What the store adds to the requests and answers of a run. It is the same in the simulator and over HTTP. */
 import type { VectorClock } from "../../../clock/vector-clock.ts";
 import type { Act } from "../broadcast/types.ts";
 import type { Consistency, Expected, Quorum, Session } from "../replication/types.ts";
@@ -67,7 +67,6 @@ export interface StoreAnswer {
   readonly minted?: string;
   readonly transaction?: TransactionResult;
 }
-
 
 function stepOf(step: NonNullable<TransactionBody["success"]>[number]): TransactionStep {
   if ("get" in step) return { kind: "get", key: step.get };

@@ -1,12 +1,12 @@
 /** Follows the store's nodes in a run: their Raft groups, whom each sees alive, and which keys are moving. */
 import type { NodeId } from "../../../ids.ts";
-import type { KindActs, KindWatch } from "../../../scenario/run/kind-watch.ts";
+import type { KindActs, KindWatch, Performer } from "../../../scenario/run/kind-watch.ts";
 import { labLane, type RecordedEvent, type TraceEvent } from "../../../trace/event.ts";
 import { Beliefs } from "../trace/beliefs.ts";
-import type { Acts } from "../../../scenario/run/acts.ts";
-import type { Condition, KindCondition, Scenario } from "../../../scenario/schema.ts";
+import type { Condition, Scenario } from "../../../scenario/schema.ts";
 import { StoreActs } from "./acts.ts";
 import { isRaftEvent, RaftGroups } from "./raft-groups.ts";
+import type { StoreCondition } from "./format.ts";
 
 export class StoreWatch implements KindWatch {
   readonly #cluster: Scenario["cluster"];
@@ -31,7 +31,7 @@ export class StoreWatch implements KindWatch {
       this.#beliefs.assume(node, gossip ? nodes.filter((other) => other !== node) : []);
   }
 
-  heeds(event: Pick<TraceEvent, "type" | "op" | "name">): boolean {
+  usesEvent(event: Pick<TraceEvent, "type" | "op" | "name">): boolean {
     return isRaftEvent(event) || this.#beliefs?.heeds(event) === true;
   }
 
@@ -45,13 +45,13 @@ export class StoreWatch implements KindWatch {
     this.#beliefs?.assume(node, []);
   }
 
-  missing(condition: KindCondition, running: readonly NodeId[]): string | null {
+  missing(condition: StoreCondition, running: readonly NodeId[]): string | null {
     if ("leader" in condition) return this.#groups.unled(condition.leader, condition.group);
     if ("caught-up" in condition) return this.#groups.lag(running);
     return this.#unsettled(new Set(condition.settled === true ? running : condition.settled), running);
   }
 
-  acts(acts: Acts): KindActs {
+  acts(acts: Performer): KindActs {
     return new StoreActs(acts, this.#cluster, this.#groups);
   }
 

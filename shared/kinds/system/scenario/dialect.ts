@@ -15,9 +15,15 @@ export const systemDialect: Dialect = {
   storm: systemStorm,
   client: systemClient,
   operationOf,
-  // Faults do not reach nodes that talk past the lab, so the rest of such a run would prove nothing.
-  fatalIn: (event) =>
-    isMisbehaviour(event) && event.detail?.["kind"] === "bypass"
-      ? text(event.detail["text"])
-      : fatalIn(event),
+  real: {
+    needsInstalling: true,
+    // Faults do not reach nodes that talk past the lab, so the rest of such a run would prove nothing.
+    fatalIn: (event) =>
+      isMisbehaviour(event) && event.detail?.["kind"] === "bypass"
+        ? text(event.detail["text"])
+        : fatalIn(event),
+    omitsShutdown: true,
+    outputEnding: "log",
+    hasVaryingFindings: true,
+  },
 };

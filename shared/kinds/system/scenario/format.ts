@@ -2,24 +2,50 @@
 import { z } from "zod";
 import { nodeId, nodeIds } from "../../../scenario/schema/terms.ts";
 import type { SystemInfo } from "../schema.ts";
+import type { KindFormat, NamedKind } from "../../../scenario/format.ts";
+import { listed } from "../../../text/listed.ts";
+import { plural } from "../../../text/phrases.ts";
+import { shippedSystems } from "../kind.ts";
+import { systemTraits } from "../traits.ts";
+import { isSystemFile } from "../../../text/code-file.ts";
 
 const weight = z.number().min(0).optional();
 
+const conditions = {
+  role: z
+    .strictObject({
+      role: z.strictObject({
+        is: z.string().min(1).describe("A role, as the driver names it."),
+        node: z
+          .union([nodeId, nodeIds])
+          .optional()
+          .describe("This node has the role, or all of these. With count, only these are counted."),
+        count: z.number().int().min(0).optional().describe("Exactly so many nodes have it."),
+      }),
+    })
+    .describe("A running server has the role, by its latest sample."),
+};
+export type RoleCondition = z.infer<typeof conditions.role>;
+
+function describeRole({ role: { is, node, count } }: RoleCondition): string {
+  const nodes = node === undefined ? null : listed([node].flat());
+  if (count === undefined) return `${nodes ?? "a node"} to be ${is}`;
+  if (nodes !== null) return `${count === 0 ? "none" : `exactly ${count}`} of ${nodes} to be ${is}`;
+  return `${count === 0 ? "no node" : `exactly ${plural(count, "node")}`} to be ${is}`;
+}
+
 export const systemFormat = {
-  conditions: {
-    role: z
-      .strictObject({
-        role: z.strictObject({
-          is: z.string().min(1).describe("A role, as the driver names it."),
-          node: z
-            .union([nodeId, nodeIds])
-            .optional()
-            .describe("This node has the role, or all of these. With count, only these are counted."),
-          count: z.number().int().min(0).optional().describe("Exactly so many nodes have it."),
-        }),
-      })
-      .describe("A running server has the role, by its latest sample."),
-  },
+  names: shippedSystems,
+  isFile: isSystemFile,
+  traits: systemTraits,
+  onlyReal: 'Real servers cannot be simulated: play the scenario with "lightcone run".',
+  // A shipped system needs nobody's agreement.
+  commandsOf: ({ kind = "", system }: NamedKind & { readonly system?: NamedSystem }) =>
+    isSystemFile(kind) ? (system?.commands ?? []) : [],
+  hasDriver: true,
+  ownDefaults: ["nodes", "clients", "mix", "every"],
+  conditions,
+  conditionTexts: { role: describeRole },
   mix: {
     add: weight.describe("For real servers: adds a new number to one set."),
     read: weight.describe("For real servers: reads that set."),
@@ -31,10 +57,7 @@ export const systemFormat = {
   },
   /** The names under which the expectation "operations" finds a driver's operations, besides put, get and delete. */
   operations: ["cas", "add", "read"],
-} as const;
-
-export type RoleCondition = z.infer<typeof systemFormat.conditions.role>;
-export type SystemFault = keyof typeof systemFormat.faults;
+} as const satisfies KindFormat;
 
 /** What a scenario knows of its system, once the system file has been read. */
 export interface NamedSystem {

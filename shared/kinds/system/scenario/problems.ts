@@ -137,7 +137,7 @@ function* udpProblems(scenario: Scenario, { name, hasUdp }: SystemInfo): Generat
 }
 
 /** TCP never loses, duplicates or reorders bytes. */
-export const udpFaults = ["loss", "duplicate", "reorder"] as const;
+const udpFaults = ["loss", "duplicate", "reorder"] as const;
 
 export const systemFaults = [
   "partition",

@@ -36,7 +36,7 @@ export function systemStorm({ network, storm }: Pick<Scenario, "network" | "stor
   };
   // The end of the storm would cut a later fault short.
   const latest = Math.max(storm!.for - Math.min(leastMs, storm!.longest ?? leastMs), storm!.for / 2);
-  return { leastMs, faultOf, allows: (_, at) => at <= latest, note() {} };
+  return { leastMs, faultOf, allows: (_, at) => at <= latest };
 }
 
 const wipeOf = (node: NodeId): Fault => ({

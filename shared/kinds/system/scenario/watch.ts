@@ -1,10 +1,9 @@
 /** Follows the roles of real servers in a run. A role is the latest sample of what a node believes. */
 import type { NodeId } from "../../../ids.ts";
-import type { KindActs, KindWatch } from "../../../scenario/run/kind-watch.ts";
+import type { KindActs, KindWatch, Performer } from "../../../scenario/run/kind-watch.ts";
 import { listed } from "../../../text/listed.ts";
 import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent, TraceEvent } from "../../../trace/event.ts";
-import type { Acts } from "../../../scenario/run/acts.ts";
 import { hitLeader, isLeaderFault, type LeaderFaultName } from "../../../scenario/run/leader-faults.ts";
 import type { Action, Scenario } from "../../../scenario/schema.ts";
 import type { RoleCondition } from "./format.ts";
@@ -26,12 +25,12 @@ export class SystemWatch implements KindWatch {
 
   start(): void {}
 
-  heeds({ type, name }: Pick<TraceEvent, "type" | "name">): boolean {
+  usesEvent({ type, name }: Pick<TraceEvent, "type" | "name">): boolean {
     return type === "local" && (name === "role" || name === "start");
   }
 
   see(event: RecordedEvent): void {
-    if (!this.heeds(event)) return;
+    if (!this.usesEvent(event)) return;
     const { node, detail } = event;
     const role = text(detail?.["role"]);
     this.#roles.delete(node);
@@ -44,8 +43,8 @@ export class SystemWatch implements KindWatch {
     this.#roles.delete(node);
   }
 
-  missing(condition: Parameters<KindWatch["missing"]>[0], running: readonly NodeId[]): string | null {
-    const { is, node, count } = (condition as RoleCondition).role;
+  missing({ role }: RoleCondition, running: readonly NodeId[]): string | null {
+    const { is, node, count } = role;
     const asked = node === undefined ? running : [node].flat();
     const { length } = asked.filter((each) => running.includes(each) && this.#roles.get(each) === is);
     const holds =
@@ -69,9 +68,8 @@ export class SystemWatch implements KindWatch {
     return atFirst === 0 || (length > 0 && length <= atFirst) ? null : this.#describe(running, running);
   }
 
-  acts(acts: Acts): KindActs {
+  acts(acts: Performer): KindActs {
     return {
-      withOptions: (request) => ({ request }),
       perform: (action, done) => {
         if (!isLeaderFault(action.name)) return done(`Real servers have no action "${action.name}".`);
         // Of two leaders, the newer one.

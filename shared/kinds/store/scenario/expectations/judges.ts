@@ -1,5 +1,5 @@
 /** The judge of each of the store's expectations. */
-import { type JudgeEntry, result, Subject } from "../../../../scenario/expectations/subject.ts";
+import { type Judges, result, Subject } from "../../../../scenario/expectations/subject.ts";
 import type { StoreView } from "../answers.ts";
 import type { storeExpectations } from "../schema/expectations.ts";
 import { isStrongCall } from "../strong.ts";
@@ -18,6 +18,7 @@ import { judgeSpread } from "./spread.ts";
 import type { Judge } from "./subject.ts";
 import { judgeLatestValues } from "./values.ts";
 import { judgeSameView, judgeSettled } from "./views.ts";
+import type { ExpectationResult, RunRecord } from "../../../../scenario/run.types.ts";
 
 type Name = keyof typeof storeExpectations;
 
@@ -33,7 +34,7 @@ const eventual =
     return result(name, "unknown", found);
   };
 
-export const storeJudges: { readonly [One in Name]: JudgeEntry<One, StoreView> } = {
+export const storeJudges: Judges<Name, StoreView> = {
   stamps: { judge: judgeStamps, reads: "messages" },
   "earlier-by-wall-clock": { judge: judgeEarlierByWallClock, reads: "messages" },
   "sorted-by": { judge: judgeSortedBy, reads: "messages" },
@@ -70,3 +71,12 @@ export const storeJudges: { readonly [One in Name]: JudgeEntry<One, StoreView> }
   "caught-up": { judge: judgeCaughtUp, reads: "local" },
   "consistent-cuts": { judge: judgeCuts, reads: "messages" },
 };
+
+/** A bug in a user's module violates every scenario. Otherwise a run would hold although its calls did nothing. */
+export function reducerMistake({ calls }: RunRecord): ExpectationResult | null {
+  for (const { answer } of calls) {
+    if (answer?.ok === false && answer.code === "reducer_failed")
+      return result("no reducer or query has a bug", "violated", answer.message);
+  }
+  return null;
+}

@@ -18,16 +18,16 @@ function nodesHitBy({ places, isAway = false }: Fault): number {
 /** Must be given the faults in the order of their beginnings. */
 export class Majority {
   readonly #requestTimeout: TimeMs;
-  readonly #mendTime: TimeMs;
+  readonly #repairMs: TimeMs;
   /** How many nodes may be away. A storm may pin any group to three voters. */
   readonly #spare: number;
   #absences: { readonly nodes: number; readonly until: TimeMs }[] = [];
   #neededUntil: TimeMs = 0;
 
-  /** `mendTime`: how long a node that lost its disk needs to get its votes back. */
-  constructor({ nodes, requestTimeout, replication }: Scenario["cluster"], mendTime: TimeMs) {
+  /** `repairMs`: how long a node that lost its disk needs to get its votes back. */
+  constructor({ nodes, requestTimeout, replication }: Scenario["cluster"], repairMs: TimeMs) {
     this.#requestTimeout = requestTimeout;
-    this.#mendTime = mendTime;
+    this.#repairMs = repairMs;
     this.#spare = Number(Math.min(nodes.length, strongSettingsOf(replication?.raft).voters) >= 3);
   }
 
@@ -46,6 +46,6 @@ export class Majority {
     }
     const nodes = nodesHitBy(fault);
     if (nodes > 0) this.#absences.push({ nodes, until: end });
-    if (fault.isLoss === true) this.#absences.push({ nodes: 1, until: end + this.#mendTime });
+    if (fault.isLoss === true) this.#absences.push({ nodes: 1, until: end + this.#repairMs });
   }
 }

@@ -6,10 +6,11 @@ import type { NodeId } from "../../../../ids.ts";
 import type { Fault } from "../../../../scenario/plan/fault.ts";
 import { asksForRaft } from "../../replication/strong-settings.ts";
 import { quorumOf } from "../quorum.ts";
-import type { Action, KindFault, Scenario } from "../../../../scenario/schema.ts";
+import type { Action, Scenario } from "../../../../scenario/schema.ts";
 import type { Draw } from "../../../../draw.ts";
 import { moveMs, restart, ringFault, ringRestMs, stopTogether } from "../../../../scenario/plan/stops.ts";
 import type { RaftFault } from "./raft.ts";
+import type { StoreFault } from "../format.ts";
 
 /** Long enough for a leave whose batches are each delayed by seconds. */
 const slowMoveMs = 8_000;
@@ -18,7 +19,7 @@ const virtualNodesChosen = [20, 50, 150] as const;
 
 /** `nodes`: all nodes that were not lost for good. Returns null when there are too few. */
 export function operatorFault(
-  kind: Exclude<KindFault, RaftFault>,
+  kind: Exclude<StoreFault, RaftFault>,
   nodes: readonly NodeId[],
   cluster: Scenario["cluster"],
   draw: Draw,

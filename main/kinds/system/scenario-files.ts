@@ -1,0 +1,33 @@
+/** Reads the system file that a scenario of real servers names. */
+import { existsSync } from "node:fs";
+import { LabError } from "../../../shared/contract/errors.ts";
+import { settingsOf } from "../../../shared/kinds/system/settings.ts";
+import { parseScenario, ScenarioError } from "../../../shared/scenario/parse.ts";
+import { parseText } from "../../../shared/text/settings/document.ts";
+import type { KindFiles, ScenarioText } from "../../scenario/kind-files.ts";
+import { namedSystem } from "./named-system.ts";
+import { isSystemFile } from "../../../shared/text/code-file.ts";
+
+export const systemFiles: KindFiles = {
+  locate(read, { name, isRecorded }) {
+    const { kind = "" } = read.scenario.cluster;
+    return isRecorded && isSystemFile(kind) && !existsSync(kind) ? read : withSystem(read, name);
+  },
+};
+
+/** Reads the system file, and checks the scenario against it. Nothing runs. */
+function withSystem({ text, scenario }: ScenarioText, name: string): ScenarioText {
+  const { kind, settings = {} } = scenario.cluster;
+  const atLine = <Result>(path: readonly string[], work: () => Result): Result => {
+    try {
+      return work();
+    } catch (error) {
+      if (!(error instanceof LabError)) throw error;
+      throw new ScenarioError(name, parseText(text, name).lineOf(["cluster", ...path]), error.message);
+    }
+  };
+  const system = atLine(["kind"], () => namedSystem(kind!));
+  for (const [setting, value] of Object.entries(settings))
+    atLine(["settings", setting], () => settingsOf(system.info, { [setting]: value }));
+  return { text, scenario: parseScenario(text, name, undefined, system) };
+}

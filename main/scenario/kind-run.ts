@@ -1,0 +1,17 @@
+/** A run on real processes whose kind of node has a pace, settings and a way of judging of its own. */
+import type { Latency } from "../../shared/contract/state.ts";
+import type { KindSettings } from "../../shared/kinds/labs.ts";
+import type { FaultAction, RunRecord, RunVerdict } from "../../shared/scenario/run.types.ts";
+
+export interface KindRun {
+  /** The nodes' timers and the scenario's times take so many times as long. */
+  readonly slowdown: number;
+  /** Writes what the nodes need into `folder`. */
+  settingsIn(folder: string): KindSettings;
+  /** The settings of a link at this pace. */
+  stretchedLink<Link extends { readonly latency?: Latency | null | undefined }>(link: Link): Link;
+  /** The action at this pace. */
+  stretched(action: FaultAction): FaultAction;
+  /** `endedAt` is when the lab began to end the processes. */
+  judge(record: RunRecord, endedAt: number): Promise<RunVerdict>;
+}

@@ -1,0 +1,22 @@
+/** The parts of a simulated world, as those see it who act on it. */
+import type { NodeId } from "../ids.ts";
+import type { Hand } from "../kinds/simulations.ts";
+import type { LinkTable } from "../lab/network/link-table.ts";
+import type { Network } from "../lab/network/network.ts";
+import type { Detail } from "../trace/event.ts";
+import type { DiskImage } from "./disk.ts";
+import type { Machines } from "./machines.ts";
+import type { SimulatedNetwork } from "./network.ts";
+
+export interface WorldParts {
+  readonly machines: Machines;
+  readonly network: SimulatedNetwork;
+  readonly links: LinkTable;
+  readonly networkFaults: Network;
+  /** Null unless the scenario is by hand. */
+  readonly hand: Hand | null;
+  /** The disk of a node as it was saved under this label. */
+  image(label: string, node: NodeId): DiskImage | undefined;
+  /** Records an action of the lab. */
+  lab(name: string, detail: Detail): void;
+}
