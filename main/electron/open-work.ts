@@ -1,8 +1,7 @@
 /** Follows what runs in the lab, so that closing can say what it would end and what is kept. */
 import type { BrowserWindow } from "electron";
-import type { CommandName } from "../../shared/contract/contract.ts";
+import type { CommandName, LabState } from "../../shared/contract/contract.ts";
 import type { LabService } from "../../shared/contract/server.ts";
-import type { LabState } from "../../shared/contract/state.ts";
 
 const transferLabels: Partial<Record<CommandName, string>> = {
   "transfer.export": "An export is running. Its file will not be saved.",

@@ -14,8 +14,9 @@
  *
  * Both answer each "fence", and carry out the messages of the faults that they list.
  */
+import type { NodeState } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
-import type { ClockStoreKind, NodeState } from "../../shared/contract/state.ts";
+import type { ClockStoreKind } from "../../shared/contract/state.ts";
 import type { LiveDiskFault, StorageSettings } from "../../shared/contract/storage.ts";
 import type { LabCluster } from "../../shared/lab/cluster.ts";
 import type { LabBackend, LabNode } from "../../shared/lab/types.ts";

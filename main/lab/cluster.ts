@@ -6,8 +6,9 @@
  * records the effect of faults, and refreshes the counts.
  */
 import { setTimeout as wait } from "node:timers/promises";
+import type { LabState, NodeState } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
-import { type LabState, type NodeState, type Pace, restingLink } from "../../shared/contract/state.ts";
+import { type Pace, restingLink } from "../../shared/contract/state.ts";
 import type { LabCluster } from "../../shared/lab/cluster.ts";
 import { LinkTable } from "../../shared/lab/network/link-table.ts";
 import { Network } from "../../shared/lab/network/network.ts";

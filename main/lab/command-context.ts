@@ -1,6 +1,5 @@
 /** What the handlers of the lab's commands work on. */
-import type { CommandParams } from "../../shared/contract/contract.ts";
-import type { LabState } from "../../shared/contract/state.ts";
+import type { CommandParams, LabState } from "../../shared/contract/contract.ts";
 import type { Sessions } from "../sessions/sessions.ts";
 import type { SqlQueries } from "../sessions/sql/queries.ts";
 import type { Cluster } from "./cluster.ts";

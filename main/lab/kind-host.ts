@@ -1,7 +1,7 @@
 /** What a kind of node brings to the lab over real processes. main/kinds/hosts.ts has one for each kind. */
-import type { CommandParams } from "../../shared/contract/contract.ts";
+import type { CommandParams, LabState } from "../../shared/contract/contract.ts";
 import type { LabError } from "../../shared/contract/errors.ts";
-import type { ClusterInfo, KindInfo, LabState } from "../../shared/contract/state.ts";
+import type { ClusterInfo, KindInfo } from "../../shared/contract/state.ts";
 import type { KindSettings } from "../../shared/kinds/labs.ts";
 import type { LabSupervisor, LabWorkload } from "../../shared/lab/types.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";

@@ -15,15 +15,12 @@ import {
   commandSchemas,
   type LabEventName,
   type LabEvents,
+  type LabState,
+  withoutCluster,
 } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { type Handlers, paramsOf } from "../../shared/contract/handlers.ts";
-import {
-  type ClockStoreKind,
-  type LabState,
-  type Pace,
-  withoutCluster,
-} from "../../shared/contract/state.ts";
+import type { ClockStoreKind, Pace } from "../../shared/contract/state.ts";
 import type { StorageSettings } from "../../shared/contract/storage.ts";
 import { type KindSettings, kindSettingsFor } from "../../shared/kinds/labs.ts";
 import { checkCommand } from "../../shared/lab/needs.ts";

@@ -1,5 +1,5 @@
 /** What a lab of real servers prints for the user's own client. */
-import type { LabState } from "../../shared/contract/state.ts";
+import type { LabState } from "../../shared/contract/contract.ts";
 import { aligned } from "./print.ts";
 
 /** A table of the addresses for the user's own client. Empty for the other kinds. */

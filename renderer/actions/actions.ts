@@ -2,14 +2,9 @@
  * The actions on a node, a link or the network. Each is declared once. The keys, the palette, the lab bar and the
  * context menus of the map and the timeline use these declarations.
  */
-import type { CommandName, CommandParams } from "../../shared/contract/contract.ts";
+import type { CommandName, CommandParams, LabState } from "../../shared/contract/contract.ts";
 import { refusalIn } from "../../shared/contract/needs.ts";
-import {
-  type LabState,
-  type LinkSettings,
-  type NodeStatus,
-  restingLink,
-} from "../../shared/contract/state.ts";
+import { type LinkSettings, type NodeStatus, restingLink } from "../../shared/contract/state.ts";
 import type { FaultCommand } from "../../shared/faults/table.ts";
 import { listed } from "../../shared/text/listed.ts";
 import { isImpaired } from "../base/nodes.ts";

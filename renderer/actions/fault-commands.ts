@@ -1,9 +1,9 @@
 /** The actions of actions.ts as commands: by key for the selected target, and by name in the palette. */
+import type { NodeState } from "../../shared/contract/contract.ts";
 import { editToUndo, undoEdit } from "../base/session/annotations.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { labStore, type LabStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
-import type { NodeState } from "../../shared/contract/state.ts";
 import { refusalOf } from "../base/joined.ts";
 import { labOf, needsOf, noLab, perform } from "./act.ts";
 import { type Action, actionsFor, type Lab, type Target } from "./actions.ts";

@@ -1,5 +1,5 @@
 /** The nodes of the running cluster as entries of a menu, each with its colour. */
-import type { NodeState } from "../../shared/contract/state.ts";
+import type { NodeState } from "../../shared/contract/contract.ts";
 import { nodeTone } from "../../shared/pictures/story/tones.ts";
 import { actionOf, perform } from "./act.ts";
 import { colourOf } from "../base/colours.ts";

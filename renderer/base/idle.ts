@@ -1,4 +1,4 @@
-import type { LabState } from "../../shared/contract/state.ts";
+import type { LabState } from "../../shared/contract/contract.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { labStore } from "./store.ts";
 

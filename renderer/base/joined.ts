@@ -1,7 +1,6 @@
 /** What the window must know when the lab has joined a cluster: what it refuses, and that the data is somebody's own. */
-import type { CommandName } from "../../shared/contract/contract.ts";
+import type { CommandName, LabState } from "../../shared/contract/contract.ts";
 import { diskRefusal, refusalIn } from "../../shared/contract/needs.ts";
-import type { LabState } from "../../shared/contract/state.ts";
 import type { LiveDiskFault } from "../../shared/contract/storage.ts";
 import { confirm } from "./ask.ts";
 import { labStore, useLab } from "./store.ts";

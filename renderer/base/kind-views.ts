@@ -3,8 +3,8 @@
  * Every member is optional, so a plain kind such as the register needs no declaration.
  */
 import type { ComponentType, ReactNode } from "react";
-import type { CommandParams } from "../../shared/contract/contract.ts";
-import type { KindInfo, LabState, ProgramState } from "../../shared/contract/state.ts";
+import type { CommandParams, LabState } from "../../shared/contract/contract.ts";
+import type { KindInfo, ProgramState } from "../../shared/contract/state.ts";
 import type { NodeId, RequestId, TimeMs } from "../../shared/ids.ts";
 import type { Feature } from "../../shared/node/features.ts";
 import type { ValueTone } from "../../shared/pictures/story/tones.ts";

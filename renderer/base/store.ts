@@ -6,8 +6,9 @@ import type {
   CommandParams,
   CommandResults,
   LabConnection,
+  LabState,
 } from "../../shared/contract/contract.ts";
-import type { LabState, SessionInfo } from "../../shared/contract/state.ts";
+import type { SessionInfo } from "../../shared/contract/state.ts";
 import type { TimeMs } from "../../shared/ids.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { Causality } from "../../shared/trace/causality.ts";

@@ -2,7 +2,7 @@
  * What can be done to a cluster of programs or real servers: send a request, and start all nodes again. Each is
  * declared once here, for the lab's bar, the node's inspector and menu, and the palette.
  */
-import type { LabState } from "../../shared/contract/state.ts";
+import type { LabState } from "../../shared/contract/contract.ts";
 import { capitalised, messageOf } from "../../shared/text/phrases.ts";
 import { showFailure, startAgreed } from "../base/allow-code.ts";
 import type { WindowCommand } from "../base/commands.ts";

@@ -1,6 +1,7 @@
 /** The parts that the overviews of a live program and of live servers share: failures, warnings and the load. */
 import { TriangleAlert } from "lucide-react";
-import type { LabState, ProgramState } from "../../shared/contract/state.ts";
+import type { LabState } from "../../shared/contract/contract.ts";
+import type { ProgramState } from "../../shared/contract/state.ts";
 import { runCommand } from "../base/commands.ts";
 import { groupedCount, plural } from "../base/format.ts";
 import { liveKind } from "../base/kind-views.ts";

@@ -1,5 +1,5 @@
-import type { CommandName, CommandParams, CommandResults } from "../../shared/contract/contract.ts";
-import type { LabState, NodeStatus } from "../../shared/contract/state.ts";
+import type { CommandName, CommandParams, CommandResults, LabState } from "../../shared/contract/contract.ts";
+import type { NodeStatus } from "../../shared/contract/state.ts";
 import { asKey, asNodeId } from "../../shared/ids.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { readerFor } from "../../shared/kinds/readers.ts";

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
-import type { CommandParams } from "../../shared/contract/contract.ts";
-import type { KindInfo, LabState } from "../../shared/contract/state.ts";
+import type { CommandParams, LabState } from "../../shared/contract/contract.ts";
+import type { KindInfo } from "../../shared/contract/state.ts";
 import { defaultCluster } from "../../shared/trace/cluster.ts";
 import { type Chosen, kinds as declared, kindWith, liveKind } from "../base/kind-views.ts";
 import { closeOverlay, labStore, lacksCluster, useLab } from "../base/store.ts";

@@ -2,17 +2,18 @@
  * The lab of the site. It is the window's connection, but nothing leaves the page: its parts answer the commands, and a
  * command that no part answers is refused with a sentence.
  */
-import type {
-  CommandName,
-  CommandParams,
-  CommandResults,
-  LabConnection,
-  LabEventName,
-  LabEvents,
+import {
+  type CommandName,
+  type CommandParams,
+  type CommandResults,
+  type LabConnection,
+  type LabEventName,
+  type LabEvents,
+  type LabState,
+  withoutCluster,
 } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { type Handlers, paramsOf } from "../../shared/contract/handlers.ts";
-import { type LabState, withoutCluster } from "../../shared/contract/state.ts";
 import { Recordings } from "./recordings.ts";
 
 /** A part of the lab, such as its scenarios or its cluster. */

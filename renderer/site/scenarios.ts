@@ -1,5 +1,6 @@
 /** The scenarios of the site: those that come with it and those that somebody opened, and their runs. */
 import { scenarios as built } from "virtual:site";
+import type { LabState } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { Handlers } from "../../shared/contract/handlers.ts";
 import {
@@ -12,7 +13,6 @@ import {
   worldFor,
 } from "../../shared/contract/runs.ts";
 import type { Source } from "../../shared/contract/source.ts";
-import type { LabState } from "../../shared/contract/state.ts";
 import type { ScenarioRunState, World } from "../../shared/contract/studio.ts";
 import { hasScenarioEnding, looksLikeScenario } from "../../shared/scenario/recognise.ts";
 import { messageOf } from "../../shared/text/phrases.ts";

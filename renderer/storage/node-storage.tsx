@@ -1,6 +1,6 @@
 import { HardDriveUpload, RotateCcw, TriangleAlert, Undo2, Zap } from "lucide-react";
 import { useCallback, useEffect, useState } from "react";
-import type { NodeState } from "../../shared/contract/state.ts";
+import type { NodeState } from "../../shared/contract/contract.ts";
 import type { FileDamage, NodeStorage, RecordView } from "../../shared/contract/storage.ts";
 import { confirm } from "../base/ask.ts";
 import { labStore, select, useLab } from "../base/store.ts";

@@ -1,5 +1,5 @@
 import { useState } from "react";
-import type { NodeState } from "../../shared/contract/state.ts";
+import type { NodeState } from "../../shared/contract/contract.ts";
 import { closeOverlay, labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Dialog } from "../base/ui/dialog.tsx";

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from "react";
-import type { NodeState } from "../../shared/contract/state.ts";
+import type { NodeState } from "../../shared/contract/contract.ts";
 import type { NodeStorage } from "../../shared/contract/storage.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { labStore, useLab } from "../base/store.ts";

@@ -5,12 +5,15 @@
  * and events come from our own code, so they are typed but not validated.
  */
 import { z } from "zod";
+import type { AlgorithmInfo } from "../kinds/algorithm/types.ts";
+import type { SystemInfo } from "../kinds/system/schema.ts";
+import type { Feature } from "../node/features.ts";
 import { consistency, requestToken } from "../scenario/schema/terms.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import { type AlgorithmResults, algorithmSchemas, sourceSchema } from "./algorithm.ts";
 import { type AnnotationResults, annotationSchemas } from "./annotations.ts";
 import type { Source } from "./source.ts";
-import { allowCodeSchema, type StudioResults, studioSchemas } from "./studio.ts";
+import { allowCodeSchema, type StudioResults, studioSchemas, type StudioState } from "./studio.ts";
 import { type TransferResults, transferSchemas } from "./transfer.ts";
 import {
   diskLabelSchema,
@@ -24,14 +27,19 @@ import {
   clockStoreSchema,
   type ClusterInfo,
   type KindInfo,
-  type LabState,
   linkSettingsSchema,
+  linkStateSchema,
   nodeIdSchema,
-  partitionKinds,
-  type SessionInfo,
-  type SystemDescription,
+  nodeStatuses,
   paces,
+  partitionKinds,
+  partitionStateSchema,
   presets,
+  type ProgramState,
+  type SessionInfo,
+  sessionInfoSchema,
+  type SystemDescription,
+  type SystemState,
 } from "./state.ts";
 import { type SqlResults, sqlSchemas } from "./sql.ts";
 import { type SnapshotResults, snapshotSchemas } from "./snapshots.ts";
@@ -456,3 +464,91 @@ export type HostFrame =
   | { readonly id: number; readonly result: unknown }
   | { readonly id: number; readonly error: { code: string; message: string; definite: boolean } }
   | { readonly event: LabEventName; readonly payload: unknown };
+
+/** For each command that cannot work, the sentence with which the lab refuses it. */
+export type Refusals = Readonly<Partial<Record<CommandName, string>>>;
+
+const nodeStateSchema = z.object({
+  id: nodeIdSchema,
+  /** host:port for clients and other nodes. */
+  address: z.string(),
+  /** Null while the node does not run, and in a joined cluster. */
+  pid: z.number().nullable(),
+  life: z.number().nullable(),
+  status: z.enum(nodeStatuses),
+  clockStore: clockStoreSchema,
+  /** How the node stores everything else. If it does not run: how it will store it after its next start. */
+  storage: storageSettingsSchema,
+  /** "" in a joined cluster. */
+  dataDir: z.string(),
+  error: z.string().nullable(),
+  /** In a joined cluster: how far the clock of the node's host is ahead of the lab's. */
+  clockOffsetMs: z.number().optional(),
+  /** In a joined cluster: the commands that cannot work on this node, beside those that cannot work on any. */
+  refusals: z.custom<Refusals>().optional(),
+});
+
+export type NodeState = z.infer<typeof nodeStateSchema>;
+
+/** The state of the lab: one small value, sent as a whole whenever it changes. */
+const labStateSchema = z.object({
+  version: z.string(),
+  pace: z.enum(paces),
+  cluster: z.object({
+    name: z.string(),
+    /** The kind of its nodes. Absent means the store. */
+    kind: z.string().optional(),
+    /** What that kind has. Absent means everything. */
+    features: z.custom<readonly Feature[]>().optional(),
+    /** Present when the kind is an algorithm. */
+    algorithm: z.custom<AlgorithmInfo>().optional(),
+    /** Present when the nodes are real servers. `kind` is then a shipped system, or the path of a system file. */
+    system: z.custom<SystemInfo>().optional(),
+    /** For a user's algorithm that the lab has started: the name of its file, and the SHA-256 of the text that runs. */
+    source: z.object({ file: z.string(), sha256: z.string() }).optional(),
+    /** Present for every kind but the store. The fields below are the store's; for other kinds, `n` is 0. */
+    settings: z.record(z.string(), z.unknown()).optional(),
+    preset: z.enum(presets),
+    n: z.number(),
+    r: z.number(),
+    w: z.number(),
+    virtualNodes: z.number(),
+  }),
+  nodes: z.array(nodeStateSchema),
+  /** The links between all nodes, one for each ordered pair. */
+  links: z.array(linkStateSchema),
+  partition: partitionStateSchema.nullable(),
+  load: z.object({ running: z.boolean(), opsPerSecond: z.number(), ok: z.number(), failed: z.number() }),
+  session: sessionInfoSchema,
+  /** The action that Ctrl+Z would undo, in words; null when there is nothing to undo. */
+  undo: z.string().nullable(),
+});
+
+export type LabState = z.infer<typeof labStateSchema> & {
+  /** Scenarios and hunts that run beside the cluster. */
+  readonly studio: StudioState;
+  /** Present when the nodes are not processes. They have no ports and no files, and `pid` only says whether they run. */
+  readonly isSimulated?: true;
+  /** Present when the nodes are a user's program. */
+  readonly program?: ProgramState;
+  /** Present when the nodes are real servers. */
+  readonly system?: SystemState;
+  /** Present when the lab did not start the nodes, but has joined them. */
+  readonly joined?: {
+    /** As they were given to `cluster.join`. */
+    readonly addresses: readonly string[];
+    readonly refusals: Refusals;
+  };
+};
+
+/** The state of a lab in which no cluster has been started yet. In an installed lab, its session has the id "". */
+export const withoutCluster: Omit<LabState, "version" | "session"> = {
+  pace: "real",
+  cluster: { name: "", preset: "lan", n: 0, r: 0, w: 0, virtualNodes: 1 },
+  nodes: [],
+  links: [],
+  partition: null,
+  load: { running: false, opsPerSecond: 0, ok: 0, failed: 0 },
+  undo: null,
+  studio: { run: null, hunt: null },
+};

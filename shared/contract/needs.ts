@@ -1,8 +1,8 @@
 /** What a window can know about a command before it sends it: the feature that it needs, and why a lab would refuse it. */
 import { faultOfCommand } from "../faults/table.ts";
 import type { Ability } from "../node/features.ts";
-import type { CommandName } from "./contract.ts";
-import type { LabState, LinkSettings } from "./state.ts";
+import type { CommandName, LabState } from "./contract.ts";
+import type { LinkSettings } from "./state.ts";
 import type { LiveDiskFault } from "./storage.ts";
 
 type Group = CommandName extends infer Name ? (Name extends `${infer Head}.${string}` ? Head : never) : never;

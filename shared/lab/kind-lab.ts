@@ -1,9 +1,9 @@
 /** What a kind of node tells the lab: its settings, its nodes and its refusals. ../kinds/labs.ts has one for each kind. */
 import { z } from "zod";
-import type { CommandParams } from "../contract/contract.ts";
+import { type CommandParams, withoutCluster } from "../contract/contract.ts";
 import { LabError } from "../contract/errors.ts";
 import { parsedOrRefused } from "../contract/handlers.ts";
-import { type KindInfo, withoutCluster } from "../contract/state.ts";
+import type { KindInfo } from "../contract/state.ts";
 import { withoutAbsent } from "../fields.ts";
 import type { NodeKind } from "../node/types.ts";
 import type { LabKind } from "./types.ts";

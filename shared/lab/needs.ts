@@ -1,8 +1,7 @@
 /** Refuses a command or a scenario that needs a feature which the kind lacks, or something that the backend cannot do. */
-import { type CommandName, commandSchemas } from "../contract/contract.ts";
+import { type CommandName, commandSchemas, type Refusals } from "../contract/contract.ts";
 import { LabError } from "../contract/errors.ts";
 import { featureNeededBy, refusalForProgram } from "../contract/needs.ts";
-import type { Refusals } from "../contract/state.ts";
 import type { FaultFamily } from "../faults/row.ts";
 import { faultNamed, faultOfCommand } from "../faults/table.ts";
 import { type Feature, featureNames, isAble } from "../node/features.ts";

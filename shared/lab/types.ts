@@ -1,6 +1,6 @@
 /** The parts of a cluster that the modules of this folder work on: its nodes, its faults, its kind and its backend. */
-import type { CommandName, CommandParams, DataAnswer } from "../contract/contract.ts";
-import type { ClockStoreKind, LabState, NodeStatus } from "../contract/state.ts";
+import type { CommandName, CommandParams, DataAnswer, LabState } from "../contract/contract.ts";
+import type { ClockStoreKind, NodeStatus } from "../contract/state.ts";
 import type { LiveDiskFault, StorageSettings } from "../contract/storage.ts";
 import type { FaultFamily } from "../faults/row.ts";
 import type { Feature } from "../node/features.ts";

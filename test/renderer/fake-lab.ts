@@ -5,10 +5,11 @@ import type {
   LabConnection,
   LabEventName,
   LabEvents,
+  LabState,
 } from "../../shared/contract/contract.ts";
 import { noAnnotations } from "../../shared/contract/annotations.ts";
 import { LabError } from "../../shared/contract/errors.ts";
-import { type LabState, restingLink, type SessionInfo } from "../../shared/contract/state.ts";
+import { restingLink, type SessionInfo } from "../../shared/contract/state.ts";
 import { storageDefaults } from "../../shared/contract/storage.ts";
 import { asNodeId } from "../../shared/ids.ts";
 import type { RecordedEvent, TraceEvent } from "../../shared/trace/event.ts";

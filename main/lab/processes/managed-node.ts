@@ -9,8 +9,9 @@
  * Guarantee: when an end is reported, everything that the node had written to its trace is recorded before the `exited`
  * event. So the lane of a killed node ends where its life ended.
  */
+import type { NodeState } from "../../../shared/contract/contract.ts";
 import { LabError } from "../../../shared/contract/errors.ts";
-import type { ClockStoreKind, NodeState, NodeStatus } from "../../../shared/contract/state.ts";
+import type { ClockStoreKind, NodeStatus } from "../../../shared/contract/state.ts";
 import type { LiveDiskFault, StorageSettings } from "../../../shared/contract/storage.ts";
 import { withDiskFault } from "../../../shared/lab/disk-faults.ts";
 import { checkPause, checkResume, checkUp, pidOf, pidToStop } from "../../../shared/lab/node-checks.ts";

@@ -2,8 +2,7 @@
  * The sessions that are being read, and which of them the store shows. The live one is also read while a recording is
  * open, so that going back is fast.
  */
-import type { LabConnection } from "../../../shared/contract/contract.ts";
-import type { LabState } from "../../../shared/contract/state.ts";
+import type { LabConnection, LabState } from "../../../shared/contract/contract.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
 import { beforeNextFrame } from "../next-frame.ts";
 import { emptyHistory, labStore, type LabStore, lacksCluster, showsMembership } from "../store.ts";

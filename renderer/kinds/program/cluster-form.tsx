@@ -1,7 +1,7 @@
 /** A program's part of the dialog New cluster. The browser remembers the last choice. */
 import { useState } from "react";
 import { z } from "zod";
-import type { LabState } from "../../../shared/contract/state.ts";
+import type { LabState } from "../../../shared/contract/contract.ts";
 import { calmRate } from "../../../shared/lab/load.ts";
 import { commandText } from "../../../shared/text/command-text.ts";
 import {

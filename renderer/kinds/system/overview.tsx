@@ -1,5 +1,5 @@
 /** The inspector of live servers while nothing is selected: what happens now, and what to try next. */
-import type { LabState } from "../../../shared/contract/state.ts";
+import type { LabState } from "../../../shared/contract/contract.ts";
 import { commandText } from "../../../shared/text/command-text.ts";
 import { usualOperations } from "../../../shared/kinds/system/live-operations.ts";
 import type { SystemInfo } from "../../../shared/kinds/system/schema.ts";

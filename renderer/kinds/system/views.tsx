@@ -1,7 +1,6 @@
 /** What real servers add to the window. */
 import { MessagesSquare } from "lucide-react";
-import type { CommandParams } from "../../../shared/contract/contract.ts";
-import type { LabState } from "../../../shared/contract/state.ts";
+import type { CommandParams, LabState } from "../../../shared/contract/contract.ts";
 import { usualOperations } from "../../../shared/kinds/system/live-operations.ts";
 import { explainProof } from "../../../shared/kinds/system/trace/questions.ts";
 import { systemNameIn } from "../../../shared/kinds/system/trace/session.ts";

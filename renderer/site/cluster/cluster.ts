@@ -1,6 +1,6 @@
 /** The simulated cluster as a part of the site's lab: it gives it time, and keeps a bounded number of its events. */
+import type { LabState } from "../../../shared/contract/contract.ts";
 import type { Handlers } from "../../../shared/contract/handlers.ts";
-import type { LabState } from "../../../shared/contract/state.ts";
 import { SimulatedLab } from "../../../shared/lab/simulated/lab.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { labClock } from "../../base/lab-clock.ts";

@@ -2,8 +2,8 @@
  * One simulated cluster behind the lab's commands. It connects a simulated world with the parts that the real lab has
  * too: the link table, the pace, the load and undo.
  */
-import type { LabEvents } from "../../contract/contract.ts";
-import type { LabState, Pace } from "../../contract/state.ts";
+import type { LabEvents, LabState } from "../../contract/contract.ts";
+import type { Pace } from "../../contract/state.ts";
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Emitted } from "../../node/types.ts";
 import type { LabCluster } from "../cluster.ts";

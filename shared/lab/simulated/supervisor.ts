@@ -1,5 +1,6 @@
 /** Shows the machines of a simulated world as the nodes of a lab, and passes the lab's pace to them. */
-import type { NodeState, NodeStatus } from "../../contract/state.ts";
+import type { NodeState } from "../../contract/contract.ts";
+import type { NodeStatus } from "../../contract/state.ts";
 import { type LiveDiskFault, storageDefaults } from "../../contract/storage.ts";
 import type { NodeId } from "../../ids.ts";
 import { withDiskFault } from "../disk-faults.ts";

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { cpSync, readdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import type { LabState } from "../../../shared/contract/state.ts";
+import type { LabState } from "../../../shared/contract/contract.ts";
 import { commandText } from "../../../shared/text/command-text.ts";
 import { cliEntry } from "../../entries.ts";
 import { echoing, editableProgram } from "../kinds/program/lab/live-programs.ts";

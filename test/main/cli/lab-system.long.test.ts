@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import type { LabState } from "../../../shared/contract/state.ts";
+import type { LabState } from "../../../shared/contract/contract.ts";
 import { cliEntry } from "../../entries.ts";
 import { eventually, isRunning } from "../lab/running-lab.ts";
 import { editableSystem, notInstalled } from "../kinds/system/lab/live-systems.ts";

@@ -1,6 +1,6 @@
 /** A lab in a process of its own, to be ended from outside. Prints one line of JSON once node-2 is paused. */
+import type { LabState } from "../../../shared/contract/contract.ts";
 import { startLab } from "./in-process.ts";
-import type { LabState } from "../../../shared/contract/state.ts";
 
 const [dataDir, workerEntry] = process.argv.slice(2);
 const lab = await startLab({

@@ -2,11 +2,11 @@ import { readFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readTraceAfter } from "../../../main/storage/trace-blobs.ts";
+import type { LabState } from "../../../shared/contract/contract.ts";
 import { bands } from "../../../shared/trace/bands.ts";
 import { History } from "../../../shared/trace/history.ts";
 import type { PieceStart } from "../../../shared/trace/keyframes.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
-import type { LabState } from "../../../shared/contract/state.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { aliveAt, eventually, isRunning, RunningLab } from "./running-lab.ts";
 

@@ -6,7 +6,7 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-import type { NodeState } from "../../../shared/contract/state.ts";
+import type { NodeState } from "../../../shared/contract/contract.ts";
 import { workerEntry } from "../../entries.ts";
 import { skipped } from "../../skipped.ts";
 import { RunningLab } from "./running-lab.ts";

@@ -9,8 +9,9 @@ import type {
   CommandParams,
   CommandResults,
   LabConnection,
+  LabState,
+  NodeState,
 } from "../../../shared/contract/contract.ts";
-import type { LabState, NodeState } from "../../../shared/contract/state.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { eventually } from "../../eventually.ts";
 import { workerEntry } from "../../entries.ts";

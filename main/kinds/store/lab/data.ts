@@ -1,7 +1,6 @@
 /** The store's put, get and delete over HTTP, with their options. */
 import { z } from "zod";
-import type { DataAnswer } from "../../../../shared/contract/contract.ts";
-import type { NodeState } from "../../../../shared/contract/state.ts";
+import type { DataAnswer, NodeState } from "../../../../shared/contract/contract.ts";
 import { shownBeside } from "../../../../shared/lab/answers.ts";
 import type { DataRequest } from "../../../../shared/lab/types.ts";
 import { NodeClient } from "../../../http/node-client.ts";

@@ -3,7 +3,7 @@
  * declared once here, for the lab's bar, the node's inspector and menu, and the palette.
  */
 import { create } from "zustand";
-import type { LabState } from "../../../../shared/contract/state.ts";
+import type { LabState } from "../../../../shared/contract/contract.ts";
 import type { AlgorithmRequest } from "../../../../shared/kinds/algorithm/settings.ts";
 import type { AlgorithmInfo } from "../../../../shared/kinds/algorithm/types.ts";
 import { asNodeId } from "../../../../shared/ids.ts";

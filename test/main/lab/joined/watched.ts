@@ -6,8 +6,12 @@ import { join } from "node:path";
 import { expect } from "vitest";
 import { openLab } from "../../../../main/lab/lab.ts";
 import { sharedTime } from "../../../../main/time.ts";
-import type { CommandName, CommandParams, CommandResults } from "../../../../shared/contract/contract.ts";
-import type { LabState } from "../../../../shared/contract/state.ts";
+import type {
+  CommandName,
+  CommandParams,
+  CommandResults,
+  LabState,
+} from "../../../../shared/contract/contract.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
 import { workerEntry } from "../../../entries.ts";
 import { eventually } from "../../../eventually.ts";
