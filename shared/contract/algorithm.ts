@@ -5,9 +5,8 @@
  * A job keeps nothing, and is short. A hunt is a series of jobs, so the window has its progress and can stop asking.
  */
 import { z } from "zod";
-import type { AlgorithmInfo } from "../kinds/algorithm/types.ts";
+import { type AlgorithmInfo, variantSchema } from "../kinds/contracts.ts";
 import type { Printed } from "../guard/types.ts";
-import { variantSchema } from "../kinds/algorithm/scenario/default.ts";
 import type { RunVerdict } from "../scenario/run.types.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import { type HandChoices, type HandRun, handStepSchema, handStepsMax, type NamedStep } from "./by-hand.ts";

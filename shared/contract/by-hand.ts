@@ -1,8 +1,7 @@
 /** Step by hand, as the window sees it: the steps so far go in, and the run with its next choices comes out. */
 import { z } from "zod";
-import type { ActionInfo, Fields } from "../kinds/algorithm/types.ts";
+import type { ActionInfo, Fields, Variant } from "../kinds/contracts.ts";
 import type { MessageId, NodeId, TimeMs } from "../ids.ts";
-import type { Variant } from "../kinds/algorithm/scenario/default.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 
 export const handStepsMax = 2_000;

@@ -5,8 +5,7 @@
  * and events come from our own code, so they are typed but not validated.
  */
 import { z } from "zod";
-import type { AlgorithmInfo } from "../kinds/algorithm/types.ts";
-import type { SystemInfo } from "../kinds/system/schema.ts";
+import type { AlgorithmInfo, SystemInfo } from "../kinds/contracts.ts";
 import type { Feature } from "../node/features.ts";
 import { consistency, requestToken } from "../scenario/schema/terms.ts";
 import type { RecordedEvent } from "../trace/event.ts";

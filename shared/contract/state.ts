@@ -1,11 +1,9 @@
 /** The parts of the state of the lab, as a window sees them. `LabState` in ./contract.ts puts them together. */
 import { z } from "zod";
-import type { AlgorithmInfo } from "../kinds/algorithm/types.ts";
+import type { AlgorithmInfo, SystemInfo, SystemView } from "../kinds/contracts.ts";
 import { codeFileEnding } from "../text/code-file.ts";
 import { isNodeId } from "../ids.ts";
 import type { Feature } from "../node/features.ts";
-import type { SystemInfo } from "../kinds/system/schema.ts";
-import type { SystemView } from "../kinds/system/view.ts";
 
 export const nodeIdSchema = z
   .string()
