@@ -145,8 +145,6 @@ interface EventParts {
   readonly Facts: ComponentType<EventProps>;
   /** The clock of an event is shown only beside that of a second one. */
   readonly hidesClock?: boolean;
-  /** The lab sees only the bytes between the nodes. So an event has no clock, and a request has no way. */
-  readonly isSeenFromOutside?: boolean;
 }
 
 /** In the lab's bar, and with `node` in the inspector of that node. */

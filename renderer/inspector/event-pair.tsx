@@ -1,4 +1,5 @@
 /** Compares two selected events in one sentence and a table of their clocks. */
+import { readerOf } from "../../shared/kinds/readers.ts";
 import { describePair } from "../../shared/trace/causes/pair.ts";
 import { ownCounter, showsOwnCounters } from "../../shared/pictures/story/numbering.ts";
 import { relationOf } from "../../shared/pictures/story/order.ts";
@@ -8,7 +9,6 @@ import { laneName } from "../../shared/trace/sketched.ts";
 import { eventsOfRequest } from "../../shared/trace/subjects.ts";
 import { isTimed, describeTime } from "../../shared/trace/times.ts";
 import { runCommand } from "../base/commands.ts";
-import { kindIn } from "../base/kind-views.ts";
 import { conesOf, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Fact } from "../base/ui/event-parts.tsx";
@@ -67,9 +67,7 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
           {caveat}
         </ClockTable>
       )}
-      {kindIn(history).event?.isSeenFromOutside && caveat !== null && (
-        <p className={styles["quiet"]}>{caveat}</p>
-      )}
+      {!readerOf(history).seesInside && caveat !== null && <p className={styles["quiet"]}>{caveat}</p>}
       <div className={styles["actions"]}>
         {canHeal && partition !== null && (
           <Button variant="primary" onClick={() => runCommand("fault.heal")}>

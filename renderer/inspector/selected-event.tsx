@@ -1,5 +1,6 @@
 /** Explains the selected event, or compares it with a second one. */
 import { useEffect, useReducer } from "react";
+import { readerOf } from "../../shared/kinds/readers.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import { conesWithGaps, gapOf } from "../../shared/trace/gaps.ts";
 import { isWritten } from "../../shared/trace/imported.ts";
@@ -52,8 +53,8 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
   const cones = useLab(conesOf);
   const story = useShownStory((shown) => shown.story);
   const shown = shownEvent(history, story, event);
-  const { markSentence, Facts, hidesClock, isSeenFromOutside } = kindIn(history).event ?? {};
-  const isOpaque = isWritten(event) || isSeenFromOutside === true;
+  const { markSentence, Facts, hidesClock } = kindIn(history).event ?? {};
+  const isOpaque = isWritten(event) || !readerOf(history).seesInside;
   const request = isOpaque ? undefined : requestOf(event);
   return (
     <article className={styles["inspector"]} aria-label="Selected event">

@@ -1,5 +1,6 @@
 /** An event as the timeline shows it, so that the inspector uses the same words, colour and clock. */
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
+import { readerOf } from "../../shared/kinds/readers.ts";
 import type { ValueTone } from "../../shared/pictures/story/tones.ts";
 import type { Mark, Story } from "../../shared/pictures/story/types.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
@@ -47,8 +48,7 @@ export function shownEvent(history: History, story: Story | null, event: Recorde
   const mark = story?.markOf.get(event.id);
   const name = nameOf(history, story, mark, event);
   const lane = laneName(history, event.node);
-  const isCounted =
-    event.node !== labLane && event.type !== "lost" && !kindIn(history).event?.isSeenFromOutside;
+  const isCounted = event.node !== labLane && event.type !== "lost" && readerOf(history).seesInside;
   return {
     event,
     mark,

@@ -3,8 +3,8 @@ import type { LabConnection } from "../../../shared/contract/contract.ts";
 import type { SessionInfo } from "../../../shared/contract/state.ts";
 import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
 import { History } from "../../../shared/trace/history.ts";
+import { isBlindSpot } from "../../../shared/trace/outside.ts";
 import { isProof, type Proof, proofOf } from "../../../shared/trace/proof.ts";
-import { isLocal } from "../../../shared/trace/typed.ts";
 
 const pageEvents = 10_000;
 /** So many events around each step are kept, for what its node did in the same step. */
@@ -33,8 +33,7 @@ export async function readProof(
       node === labLane ||
       name === "start" ||
       name === "role" ||
-      // These may say that the lab has missed traffic.
-      isLocal(event, "misbehaved", "limited") ||
+      isBlindSpot(event) ||
       // In a stream, any bytes may have carried the write.
       (hasStreams && message !== undefined && first <= id && id <= end) ||
       subjects.has(message ?? request) ||

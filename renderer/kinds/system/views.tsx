@@ -108,7 +108,6 @@ export const systemViews: KindViews<never> = {
     markName: (event, history) =>
       `${shortName(event, history)}${event.type === "local" ? "" : event.type === "send" ? " sent" : " delivered"}`,
     Facts: SystemFacts,
-    isSeenFromOutside: true,
   },
   map: { marksAt: rolesAt, alarmOf: describeAlarm },
   timeline: {
