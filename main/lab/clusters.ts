@@ -7,7 +7,7 @@
  *     cluster.json            how the cluster is resumed (cluster-record.ts)
  *     node-1/ node-2/ …       a data directory each
  *     ~algorithm/paxos.ts     the copy of a user's algorithm (../kinds/algorithm/lab/code.ts)
- *     ~copies/node-1/…        earlier states of disks (disk-copies.ts)
+ *     ~copies/node-1/…        earlier states of disks (disks/copies.ts)
  *
  * The folder `nodes` may hold other things: the data of a stand-alone node, or a person's photos. So only a folder with
  * the mark, in the place where the lab put it, counts as a cluster. Up to version 0.1.0 there were no marks: such a

@@ -1,6 +1,6 @@
 /**
  * The adapter between the node process and one kind of node: what the process needs to start such a node, and what the
- * kind adds to the process. ./kinds chooses it.
+ * kind adds to the process. main/kinds/workers.ts chooses it.
  */
 import type { Server } from "node:http";
 import type { NodeId, TimeMs } from "../../shared/ids.ts";

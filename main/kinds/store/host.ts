@@ -1,11 +1,14 @@
 /** The store in the lab over real processes. */
-import type { StoreSettings } from "../../../shared/kinds/store/lab/settings.ts";
 import type { KindHost } from "../../lab/kind-host.ts";
 import { StoreBackend, storeSettingsOf } from "./lab/backend.ts";
+import { LabError } from "../../../shared/contract/errors.ts";
 
 export const storeHost: KindHost = {
-  backend: (settings, from) => new StoreBackend(settings as StoreSettings, from),
+  backend(settings, from) {
+    if (settings.kind === undefined) return new StoreBackend(settings, from);
+    throw new LabError("bad_input", 'The settings of the store name no "kind": leave that field out.');
+  },
   recordFormat: 1,
   scenarioSettings: storeSettingsOf,
-  codeFiles: (settings) => (settings as StoreSettings).modules ?? [],
+  codeFiles: (settings) => (settings.kind === undefined && settings.modules) || [],
 };

@@ -1,4 +1,4 @@
-/** The routes of a decommission while the node is still a member. ../decommission answers afterwards. */
+/** The routes of a decommission while the node is still a member. main/worker/decommission.ts answers afterwards. */
 import { z } from "zod";
 import { plural } from "../../../../shared/text/phrases.ts";
 import { decommissionPath, type DecommissionView } from "../../../worker/decommission.ts";

@@ -40,9 +40,10 @@ export const judgeWorkload: Judge<"workload"> = (wanted, subject) => {
   const usual = history.filter((each) => !isRetry(each) && (workload.isEventual || !each.isFinal));
   const missing = [...untested, ...onlyAfter(usual, history)];
   const verdict = checkRun(model, history, subject, { consistency, maelstromRules, missing });
+  const isExcused = !maelstromRules && neverSucceeded(history) === null;
   const missed = isCutShort(subject)
     ? null
-    : (neverSucceeded(maelstromRules ? usual : history) ?? demandMissed(workload, wanted, usual, subject));
+    : ((isExcused ? null : neverSucceeded(usual)) ?? demandMissed(workload, wanted, usual, subject));
   const failure =
     verdict.verdict === "invalid" ? null : (missed ?? (maelstromRules ? null : malformed(history)));
   const judged = resultOfCheck(words, verdict, history, subject);

@@ -1,5 +1,5 @@
 /**
- * Describes messages for the trace: the operation to which a message belongs, and the details that shared/trace/names
+ * Describes messages for the trace: the operation to which a message belongs, and the details that shared/kinds/store/trace/names
  * promises.
  */
 import type { Mutable } from "../../../mutable.ts";

@@ -6,7 +6,7 @@ import type { About } from "../../../node/types.ts";
 import type { ReplicationMessage } from "./messages.ts";
 import type { LogEntry, OperationLogItem, OperationOutcome, ReplicationRecord } from "./types.ts";
 
-/** The detail of an event: names and shapes as in shared/trace/names. */
+/** The detail of an event: names and shapes as in shared/kinds/store/trace/names. */
 type EventDetail = Readonly<Record<string, string | number | boolean | readonly string[]>>;
 
 /**

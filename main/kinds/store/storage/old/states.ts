@@ -28,7 +28,7 @@ function reading<Result>(what: string, read: () => Result): Result {
   try {
     return read();
   } catch (error) {
-    // The caller that opened the file adds its name, and says what to do (../../rescue).
+    // The caller that opened the file adds its name, and says what to do (main/storage/rescue.ts).
     throw new NodeStoreError("damaged", `${what} cannot be read`, error);
   }
 }

@@ -25,7 +25,7 @@ export function addFastPath(server: Server, service: Served, guard: Guard): () =
   const listeners = server.listeners("connection") as ((socket: Socket) => void)[];
   const sockets = new Map<Socket, Connection>();
   service.drain.include(() => sockets.keys().filter((socket) => sockets.get(socket)!.isAnswering));
-  /** A connection is announced again after each offer to upgrade that was ignored (../../../http/upgrades). */
+  /** A connection is announced again after each offer to upgrade that was ignored (main/http/upgrades.ts). */
   const handedOver = new WeakSet<Socket>();
   const serve = (socket: Socket) => listeners.forEach((listener) => listener.call(server, socket));
   const owner: ConnectionOwner = {

@@ -4,7 +4,7 @@ import type { Rings } from "./placements.ts";
 import { isUnfinished, type Phase, type TopologyRecord } from "./records.ts";
 import { transitions } from "./transitions.ts";
 
-/** The detail of the event "move" (shared/trace/names). */
+/** The detail of the event "move" (shared/kinds/store/trace/names). */
 export interface MoveProgress {
   readonly [Name: string]: string | number | readonly string[];
   readonly about: NodeId;
