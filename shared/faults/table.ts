@@ -2,8 +2,8 @@
  * The table of faults. A row has the schema of a fault's action, its needs, its undoing, its sentence and its chip
  * (./row.ts). The parser, the lab, the trace and the window read it, and a backend only applies it.
  *
- * To add a fault, add its row, and the fields of its event to ../trace/names.ts. The compiler then names the two
- * backends that must apply it: shared/simulation/faults.ts and main/scenario/real-faults.ts.
+ * To add a fault, declare the fields of its event in ../trace/names.ts, and then add its row. The compiler names the
+ * two backends that must apply it: shared/simulation/faults.ts and main/scenario/real-faults.ts.
  *
  * Every window and every exported page loads the table, so it must not import the interpreter or the code of a kind.
  */
@@ -22,7 +22,7 @@ import { type FaultEvent, isNodeSchema, type NodeNames, type Row } from "./row.t
 export const faultTable = { ...processFaults, ...dataFaults, ...networkFaults, ...machineFaults };
 
 type Table = typeof faultTable;
-export type FaultName = keyof Table;
+type FaultName = keyof Table;
 export type FaultCommand = Table[FaultName]["commands"][number];
 /** The faults whose rows have this optional field. */
 export type FaultWith<Field extends keyof Row<never>> = {
@@ -38,12 +38,12 @@ export type ActionOf<Names extends FaultName = FaultName> = {
 /** The same table, typed so that an action's name selects the row for its value. */
 const rows: { readonly [Name in FaultName]: Row<ValueOf<Name>, ActionOf> } = faultTable;
 
-export const isFaultName = (name: string): name is FaultName => Object.hasOwn(rows, name);
+const isFaultName = (name: string): name is FaultName => Object.hasOwn(rows, name);
 
 export const isFault = (action: { readonly name: string }): action is ActionOf => isFaultName(action.name);
 
 /** What a row says of its fault, whatever the value of the action. */
-export type FaultFacts = Omit<Row<never>, "describe" | "problems" | "undo">;
+type FaultFacts = Omit<Row<never>, "describe" | "problems" | "undo">;
 
 export const faultNamed = (name: string): FaultFacts | undefined =>
   isFaultName(name) ? rows[name] : undefined;
