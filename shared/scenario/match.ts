@@ -1,6 +1,7 @@
 /** Matches events. Conditions, labels and expectations of scenarios all use this function. */
 import { labLane, type RecordedEvent } from "../trace/event.ts";
 import type { EventMatch, Scenario } from "./schema.ts";
+import { fieldOf } from "../trace/typed.ts";
 
 /** True when the event has all fields of the match. The caller must count matches for `nth`. */
 export function matches(event: RecordedEvent, match: EventMatch): boolean {
@@ -59,5 +60,5 @@ const eventOfAct: Readonly<Record<string, string>> = {
 
 function isAct(event: RecordedEvent, action: string, node: string | undefined): boolean {
   if (event.node !== labLane || event.name !== (eventOfAct[action] ?? action)) return false;
-  return node === undefined || event.detail?.["node"] === node;
+  return node === undefined || fieldOf(event, "node") === node;
 }

@@ -5,10 +5,10 @@
  * effect of an action is never judged by the state before it.
  */
 import type { NodeId } from "../../ids.ts";
-import { text } from "../../trace/detail.ts";
 import { labLane, type RecordedEvent, type TraceEvent } from "../../trace/event.ts";
 import type { FaultAction } from "../run.types.ts";
 import type { KindWatch } from "./kind-watch.ts";
+import { fieldOf } from "../../trace/typed.ts";
 
 export type NodeStatus = "running" | "paused" | "down";
 
@@ -100,9 +100,10 @@ export class ClusterWatch {
     if (event.node === labLane) this.#seeLab(event);
   }
 
-  #seeLab({ name, detail }: RecordedEvent): void {
-    const node = text(detail?.["node"]) as NodeId | null;
-    if (node === null) return;
+  #seeLab(event: RecordedEvent): void {
+    const { name } = event;
+    const node = fieldOf(event, "node") as NodeId | undefined;
+    if (node === undefined) return;
     if (name === "node-removed") this.#become(node, null);
     else if (Object.hasOwn(statusAfter, name)) this.#become(node, statusAfter[name]!);
   }

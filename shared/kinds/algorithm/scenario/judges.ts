@@ -6,6 +6,7 @@ import { type Judges, perSubject, result, type Subject } from "../../../scenario
 import type { ExpectationResult, RunRecord } from "../../../scenario/run.types.ts";
 import type { LoadedAlgorithm } from "../types.ts";
 import type { algorithmFormat } from "./format.ts";
+import { detailOf } from "../../../trace/typed.ts";
 
 interface Checked {
   readonly algorithm: LoadedAlgorithm;
@@ -53,5 +54,5 @@ export const algorithmJudges: Judges<keyof typeof algorithmFormat.expectations> 
 /** The first mistake that has crashed a node of an algorithm. It violates every scenario. */
 export function handlerMistake({ events }: RunRecord): ExpectationResult | null {
   const event = events.find(({ type, name }) => type === "local" && name === "error");
-  return event ? result("no handler fails", "violated", event.detail!["text"] as string, [event]) : null;
+  return event ? result("no handler fails", "violated", detailOf(event, "error").text!, [event]) : null;
 }

@@ -4,6 +4,7 @@ import { CodeError } from "../../../guard/types.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { firstDifference } from "../../../simulation/canonical.ts";
 import type { SimulationResult } from "../../../simulation/types.ts";
+import { typed } from "../../../trace/typed.ts";
 
 /** The runs are the first two after the file was loaded, with all their events. Throws CodeError when they differ. */
 export function assertSameRun(
@@ -29,10 +30,11 @@ export function assertSameRun(
 
 /** The handler that has made the event at `index`, or would have made another one. */
 function partBefore(events: readonly RecordedEvent[], index: number): string {
-  for (const { type, name, detail } of events.slice(0, index).toReversed()) {
-    if (type === "receive") return `on.${name}`;
-    if (name === "action") return `actions.${detail!["action"] as string}`;
-    if (name === "timer") return `timers.${detail!["timer"] as string}`;
+  for (const event of events.slice(0, index).toReversed()) {
+    if (event.type === "receive") return `on.${event.name}`;
+    const { name, detail } = typed(event);
+    if (name === "action") return `actions.${detail.action}`;
+    if (name === "timer") return `timers.${detail.timer}`;
     if (name === "start") return "start";
   }
   return "";

@@ -9,13 +9,16 @@ import { programSettingsOf } from "./cluster.ts";
 import { programClient } from "./client.ts";
 import { historyOf } from "../../../scenario/workload/history.ts";
 import { resultFieldsOf } from "../../../trace/proof.ts";
+import { detailOf } from "../../../trace/typed.ts";
 
 export function programMistake(record: RunRecord): ExpectationResult | null {
   const event = record.events.find((each) => fatalIn(each) !== null);
   if (event === undefined) return null;
   const summary = fatalIn(event)!;
   const failure: Failure =
-    event.detail!["kind"] === "storm" ? { kind: "storm", summary } : { kind: "crash", summary, event };
+    detailOf(event, "misbehaved").kind === "storm"
+      ? { kind: "storm", summary }
+      : { kind: "crash", summary, event };
   const { workload } = programSettingsOf(record);
   const proof = explainFailure(
     { ...record, workload, history: historyOf(record, programClient(record)) },

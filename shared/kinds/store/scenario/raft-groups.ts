@@ -7,6 +7,7 @@ import { asksForRaft, strongSettingsOf } from "../replication/strong-settings.ts
 import { labLane, type RecordedEvent, type TraceEvent } from "../../../trace/event.ts";
 import type { RaftEventDetails } from "../trace/raft-names.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
+import { detailOf } from "../../../trace/typed.ts";
 
 export type RaftEvent = {
   [Name in keyof RaftEventDetails]: { readonly name: Name; readonly detail: RaftEventDetails[Name] };
@@ -93,7 +94,8 @@ export class RaftGroups {
 
   see(recorded: RecordedEvent): void {
     const { node } = recorded;
-    if (node === labLane && recorded.name === "exited") this.forget(recorded.detail?.["node"] as NodeId);
+    if (node === labLane && recorded.name === "exited")
+      this.forget(detailOf(recorded, "exited").node as NodeId);
     const event = raftEventOf(recorded);
     // A recovery may keep groups. Each of the others begins with its log.
     if (event?.name === "raft-charter")

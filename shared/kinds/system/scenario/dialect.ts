@@ -1,5 +1,4 @@
 /** What real servers add to the checking, playing and judging of scenarios. */
-import { text } from "../../../trace/detail.ts";
 import type { Dialect } from "../../../scenario/dialect.ts";
 import { fatalIn, isMisbehaviour } from "../../../scenario/misbehaviour.ts";
 import { withSystemDefaults } from "./defaults.ts";
@@ -7,6 +6,7 @@ import { systemProblems } from "./problems.ts";
 import { systemStorm } from "./storm.ts";
 import { SystemWatch } from "./watch.ts";
 import { operationOf, systemClient } from "./client.ts";
+import { detailOf } from "../../../trace/typed.ts";
 
 export const systemDialect: Dialect = {
   withDefaults: withSystemDefaults,
@@ -18,10 +18,10 @@ export const systemDialect: Dialect = {
   real: {
     needsInstalling: true,
     // Faults do not reach nodes that talk past the lab, so the rest of such a run would prove nothing.
-    fatalIn: (event) =>
-      isMisbehaviour(event) && event.detail?.["kind"] === "bypass"
-        ? text(event.detail["text"])
-        : fatalIn(event),
+    fatalIn(event) {
+      const { kind, text = null } = detailOf(event, "misbehaved");
+      return isMisbehaviour(event) && kind === "bypass" ? text : fatalIn(event);
+    },
     omitsShutdown: true,
     outputEnding: "log",
     hasVaryingFindings: true,

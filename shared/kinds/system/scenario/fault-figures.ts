@@ -3,13 +3,13 @@ import type { TimeMs } from "../../../ids.ts";
 import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
 import { bytesText } from "../../../text/size.ts";
-import { number } from "../../../trace/detail.ts";
 import { type RecordedEvent } from "../../../trace/event.ts";
 import { isHeld } from "../../../trace/outside.ts";
 import { bytesOf } from "../trace/held.ts";
 import { roughDuration } from "../../../scenario/phrases.ts";
 import type { RunRecord } from "../../../scenario/run.types.ts";
 import { type FaultCase, faultsIn } from "../../../scenario/workload/faults.ts";
+import { detailOf } from "../../../trace/typed.ts";
 
 /** All cases of one fault. */
 export interface FaultEffect {
@@ -56,7 +56,7 @@ function amountsOf(
   events: readonly RecordedEvent[],
   ms: TimeMs,
 ): Pick<FaultEffect, (typeof amounts)[number]> {
-  if (event.name === "reset") return { resetConnections: number(event.detail?.["connections"]) ?? 0 };
+  if (event.name === "reset") return { resetConnections: detailOf(event, "reset").connections ?? 0 };
   if (links.size === 0 && kind !== "pause") return {};
   const met = events.filter(
     ({ at, node, peer }) => at >= event.at && at <= event.at + ms && links.has(`${node}>${peer}`),
@@ -65,8 +65,8 @@ function amountsOf(
   const unheld = met.filter((each) => each.type === "send" && !isHeld(each));
   const messages = new Set(unheld.map(({ message }) => message));
   const droppedDatagrams = met.filter(
-    ({ type, message, detail }) =>
-      type === "lost" && messages.has(message) && detail?.["reason"] !== "unreachable",
+    (each) =>
+      each.type === "lost" && messages.has(each.message) && detailOf(each, "lost").reason !== "unreachable",
   ).length;
   return kind === "link"
     ? { droppedDatagrams, passedBytes: sum(met.filter(({ type }) => type === "send").map(bytesOf)) }

@@ -2,12 +2,12 @@
 import type { NodeId } from "../../../ids.ts";
 import type { KindActs, KindWatch, Performer } from "../../../scenario/run/kind-watch.ts";
 import { listed } from "../../../text/listed.ts";
-import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent, TraceEvent } from "../../../trace/event.ts";
 import { hitLeader, isLeaderFault, type LeaderFaultName } from "../../../scenario/run/leader-faults.ts";
 import type { Action, Scenario } from "../../../scenario/schema.ts";
 import type { RoleCondition } from "./format.ts";
 import type { NodeView } from "../../../scenario/run.types.ts";
+import { detailOf } from "../../../trace/typed.ts";
 
 export class SystemWatch implements KindWatch {
   readonly isReady = true;
@@ -31,8 +31,8 @@ export class SystemWatch implements KindWatch {
 
   see(event: RecordedEvent): void {
     if (!this.usesEvent(event)) return;
-    const { node, detail } = event;
-    const role = text(detail?.["role"]);
+    const { node } = event;
+    const { role = null } = detailOf(event, "role");
     this.#roles.delete(node);
     if (role === null) return;
     this.#roles.set(node, role);

@@ -13,9 +13,9 @@ import { asMessageId, type NodeId } from "../../../../ids.ts";
 import type { VectorClock } from "../../../../clock/vector-clock.ts";
 import { memoise } from "../../../../memoise.ts";
 import { Causality } from "../../../../trace/causality.ts";
-import { number, numbers, text } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { History } from "../../../../trace/history.ts";
+import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 
 /** One broadcast on one node: sent by it, or delivered there. */
 export interface Delivery {
@@ -41,16 +41,17 @@ function isOfApplication({ type, name, op }: RecordedEvent): boolean {
   return type === "local" ? ownEvents.has(name) : name === "TELL" && type !== "lost";
 }
 
-export const vectorOf = (event: RecordedEvent): VectorClock | null =>
-  event.detail?.["vector"] === undefined ? null : numbers(event.detail["vector"]);
-export const wallOf = (event: RecordedEvent) => number(event.detail?.["wall"]);
-export const lamportOf = (event: RecordedEvent) => number(event.detail?.["lamport"]);
+export const vectorOf = (event: RecordedEvent): VectorClock | null => fieldOf(event, "vector") ?? null;
+export const wallOf = (event: RecordedEvent) => fieldOf(event, "wall") ?? null;
+export const lamportOf = (event: RecordedEvent) => fieldOf(event, "lamport") ?? null;
 
 /** Origin and number of the broadcast of an event; null when the event does not have them. */
 export function broadcastOf(event: RecordedEvent): { origin: NodeId; number: number } | null {
-  const origin = event.name === "broadcast" ? event.node : text(event.detail?.["origin"]);
-  const position = number(event.detail?.["number"]);
-  return origin === null || position === null ? null : { origin: origin as NodeId, number: position };
+  const origin = event.name === "broadcast" ? event.node : fieldOf(event, "origin");
+  const position = fieldOf(event, "number");
+  return origin === undefined || position === undefined
+    ? null
+    : { origin: origin as NodeId, number: position };
 }
 
 const nameOf = ({ origin, number: position }: { origin: string; number: number }) => `${origin} ${position}`;
@@ -80,7 +81,12 @@ export class Application {
       if (about === null) continue;
       const name = nameOf(about);
       if (broadcasts.has(name)) ambiguous.push(name);
-      broadcasts.set(name, { ...about, name, order: text(event.detail?.["order"]) ?? "unordered", event });
+      broadcasts.set(name, {
+        ...about,
+        name,
+        order: detailOf(event, "broadcast").order ?? "unordered",
+        event,
+      });
     }
     this.broadcasts = broadcasts;
     this.ambiguous = ambiguous;
@@ -111,7 +117,7 @@ function deliveriesOf(lane: readonly RecordedEvent[]): readonly Delivery[] {
   const seen = new Set<string>();
   const deliveries: Delivery[] = [];
   for (const event of lane) {
-    const isOwn = event.name === "broadcast" && event.detail?.["order"] !== "total";
+    const isOwn = event.name === "broadcast" && detailOf(event, "broadcast").order !== "total";
     const about = isOwn || event.name === "delivered" ? broadcastOf(event) : null;
     if (about === null) continue;
     const broadcast = nameOf(about);

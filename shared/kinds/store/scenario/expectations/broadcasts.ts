@@ -17,6 +17,7 @@ import { plural } from "../../../../text/phrases.ts";
 import { amountOf, rangeOf, verdictOn } from "../../../../scenario/expectations/ranges.ts";
 import { result } from "../../../../scenario/expectations/subject.ts";
 import type { Judge, Subject } from "./subject.ts";
+import { detailOf } from "../../../../trace/typed.ts";
 
 const proofMax = 100;
 
@@ -131,8 +132,8 @@ function totalViolations(
 }
 
 const describe = ({ origin, number, event }: Broadcast) => {
-  const text = event.detail?.["text"];
-  return typeof text === "string" ? `"${text}" of ${origin}` : `broadcast ${number} of ${origin}`;
+  const { text } = detailOf(event, "broadcast");
+  return text !== undefined ? `"${text}" of ${origin}` : `broadcast ${number} of ${origin}`;
 };
 
 export const judgeHeld: Judge<"held"> = ({ node, ...numbers }, subject) => {

@@ -12,13 +12,13 @@ import {
 import { checkUniqueIds } from "../../../../checks/unique-ids.ts";
 import { type Dot, formatDot } from "../../../../clock/dotted.ts";
 import type { Key } from "../../../../ids.ts";
-import { text, texts } from "../../../../trace/detail.ts";
 import { storeHistoryOf } from "../client.ts";
 import { quorumOf } from "../quorum.ts";
 import type { CallRecord, ExpectationResult } from "../../../../scenario/run.types.ts";
 import { commonRing } from "./replicas.ts";
 import { asResult, result } from "../../../../scenario/expectations/subject.ts";
 import { type Judge, membershipOf, type Subject } from "./subject.ts";
+import { detailOf } from "../../../../trace/typed.ts";
 
 const isMint = ({ call: { request } }: CallRecord) => request.kind === "act" && request.act.kind === "mint";
 
@@ -33,18 +33,18 @@ export const judgeUniqueIds: Judge<"unique-ids"> = (areUnique, subject) => {
   const twice = verdict.counterExample?.operations[0]?.output;
   if (twice === undefined) return { ...judged, proof: [] };
   const minted = subject.inTime.filter(
-    (event) => event.name === "minted" && text(event.detail?.["id"]) === twice,
+    (event) => event.name === "minted" && detailOf(event, "minted").id === twice,
   );
   return { ...judged, proof: minted.map((event) => event.id) };
 };
 
 /** The number of replicas: that of the scenario, unless a step gave all nodes another one. */
 function replicasAtEnd({ scenario, ofLab }: Subject): number {
-  const change = ofLab.findLast(
-    ({ op, name, detail }) =>
-      op === "lab" && name === "settings" && detail?.["n"] !== undefined && detail["node"] === undefined,
+  const changes = ofLab.map((event) => detailOf(event, "settings"));
+  return (
+    changes.findLast(({ n, node }) => n !== undefined && node === undefined)?.n ??
+    quorumOf(scenario.cluster).n
   );
-  return Number(change?.detail?.["n"] ?? quorumOf(scenario.cluster).n);
 }
 
 export const judgeConverged: Judge<"converged"> = (_, subject) => {
@@ -68,10 +68,11 @@ export const judgeConverged: Judge<"converged"> = (_, subject) => {
 /** A node has forgotten a version when it reaped the key after the version was first stored. */
 const forgettingIn = (subject: Subject) => (node: string, key: string, dot: Dot) => {
   const stored = subject.inTime.find(
-    (event) => event.name === "stored" && event.key === key && event.detail?.["dot"] === formatDot(dot),
+    (event) =>
+      event.name === "stored" && event.key === key && detailOf(event, "stored").dot === formatDot(dot),
   );
   const reaped = subject.inTime.findLast(
-    (event) => event.name === "reaped" && event.node === node && texts(event.detail?.["keys"]).includes(key),
+    (event) => event.node === node && detailOf(event, "reaped").keys?.includes(key),
   );
   return stored !== undefined && reaped !== undefined && stored.at < reaped.at;
 };

@@ -9,6 +9,7 @@ import type { History } from "../../../../trace/history.ts";
 import { plural } from "../../../../text/phrases.ts";
 import { result } from "../../../../scenario/expectations/subject.ts";
 import type { Judge } from "./subject.ts";
+import { fieldOf } from "../../../../trace/typed.ts";
 
 const text = "no message is sent after the cut of a snapshot and received before it";
 /** After these acts of the lab, a node cannot know that it has cut. */
@@ -36,7 +37,9 @@ export const judgeCuts: Judge<"consistent-cuts"> = (_, { history }) => {
 function cutsBeforeSends(history: History): Map<MessageId, RecordedEvent> {
   const cuts = new Map<MessageId, RecordedEvent>();
   for (const node of history.lanes) {
-    const lost = history.lab.filter(({ name, detail }) => losses.includes(name) && detail?.["node"] === node);
+    const lost = history.lab.filter(
+      (event) => losses.includes(event.name) && fieldOf(event, "node") === node,
+    );
     let cut: RecordedEvent | null = null;
     let startedAt = -Infinity;
     for (const event of history.lane(node)) {

@@ -1,15 +1,9 @@
 /** Expectations about anti-entropy: which nodes compared their data, and how much was sent. */
-import { text } from "../../../../trace/detail.ts";
-import type { RecordedEvent } from "../../../../trace/event.ts";
 import { plural } from "../../../../text/phrases.ts";
 import { rangeOf, verdictOn } from "../../../../scenario/expectations/ranges.ts";
 import { result } from "../../../../scenario/expectations/subject.ts";
 import type { Judge } from "./subject.ts";
-
-const numberIn = (event: RecordedEvent, name: string) => {
-  const value = event.detail?.[name];
-  return typeof value === "number" ? value : 0;
-};
+import { detailOf } from "../../../../trace/typed.ts";
 
 export const judgeExchange: Judge<"exchange"> = (
   { node, with: peer, nth, outcome, keys, hashes },
@@ -27,17 +21,17 @@ export const judgeExchange: Judge<"exchange"> = (
     (event) =>
       event.name === "exchange-ended" &&
       (node === undefined || event.node === node) &&
-      (peer === undefined || event.detail?.["peer"] === peer),
+      (peer === undefined || detailOf(event, "exchange-ended").peer === peer),
   );
   const event = endings[nth - 1];
   if (event === undefined) return result(label, "violated", `There were ${endings.length}.`);
-  const transferred = event.detail?.["keys"];
-  const count = Array.isArray(transferred) ? transferred.length : 0;
-  const compared = numberIn(event, "hashes");
-  const bytes = `${numberIn(event, "bytes")} bytes of ${numberIn(event, "everything")}`;
-  const ended = text(event.detail?.["outcome"]) ?? "without a word";
+  const detail = detailOf(event, "exchange-ended");
+  const count = detail.keys?.length ?? 0;
+  const compared = detail.hashes ?? 0;
+  const bytes = `${detail.bytes ?? 0} bytes of ${detail.everything ?? 0}`;
+  const ended = detail.outcome ?? "without a word";
   const found = `It ended ${ended}, with ${plural(count, "key")} transferred, ${plural(compared, "hash", "hashes")} compared and ${bytes} sent.`;
-  const isOutcome = outcome === undefined || event.detail?.["outcome"] === outcome;
+  const isOutcome = outcome === undefined || detail.outcome === outcome;
   const isMet =
     isOutcome && verdictOn(keyRange, count) === "holds" && verdictOn(hashRange, compared) === "holds";
   return result(label, isMet ? "holds" : "violated", found, [event]);

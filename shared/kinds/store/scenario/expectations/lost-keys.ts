@@ -9,9 +9,9 @@
  * runs under its name. Nobody waits for a node that is taken out.
  */
 import type { Key } from "../../../../ids.ts";
-import { text, texts } from "../../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
 import { holderOf, isEmptying } from "../../../../trace/holdings.ts";
+import { typed } from "../../../../trace/typed.ts";
 
 interface Copies {
   readonly key: Key;
@@ -27,25 +27,25 @@ export function lostKeys(inTime: readonly RecordedEvent[], w: number): ReadonlyS
   /** Pairs of a node and a removed node whose leave it carries out. */
   const evicted = new Set<string>();
   for (const event of inTime) {
-    const { node, name, key, detail = {} } = event;
+    const { node, key } = event;
+    const { name, detail } = typed(event);
     if (name === "stored" && key !== undefined) {
-      const write = `${text(detail["dot"])} ${key}`;
+      const write = `${detail.dot} ${key}`;
       if (!writes.has(write)) writes.set(write, { key, ever: new Set(), now: new Set() });
       add(writes.get(write)!, node);
     } else if (name === "handover") {
       for (const copies of writes.values())
-        if (copies.now.has(text(detail["from"]) ?? "") && texts(detail["keys"]).includes(copies.key))
-          add(copies, node);
+        if (copies.now.has(detail.from ?? "") && detail.keys?.includes(copies.key)) add(copies, node);
     } else if (node === labLane && isEmptying(event)) {
       for (const { now } of writes.values()) now.delete(holderOf(event));
       if (name === "node-removed") removed.add(holderOf(event));
-    } else if (name === "move" && detail["kind"] === "leave") {
-      const about = text(detail["about"]) ?? "";
-      const isOver = detail["phase"] === "done" || detail["phase"] === "given up";
+    } else if (name === "move" && detail.kind === "leave") {
+      const about = detail.about ?? "";
+      const isOver = detail.phase === "done" || detail.phase === "given up";
       if (isOver) evicted.delete(`${node} ${about}`);
       else if (about !== node && removed.has(about)) evicted.add(`${node} ${about}`);
     } else if (name === "may-be-lost") {
-      const named = texts(detail["nodes"]);
+      const named = detail.nodes ?? [];
       for (const copies of writes.values()) {
         const isGone = [...copies.now].every((holder) => evicted.has(`${node} ${holder}`));
         if (isGone && named.filter((each) => copies.ever.has(each)).length >= w) lost.add(copies.key);

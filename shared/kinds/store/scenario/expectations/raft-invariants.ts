@@ -13,6 +13,7 @@ import type { Scenario } from "../../../../scenario/schema.ts";
 import { plural } from "../../../../text/phrases.ts";
 import { asResult, result } from "../../../../scenario/expectations/subject.ts";
 import type { Judge } from "./subject.ts";
+import { fieldOf, typed } from "../../../../trace/typed.ts";
 
 type Source = Pick<RaftFact, "node" | "event">;
 
@@ -54,7 +55,7 @@ class Trace {
   see(recorded: RecordedEvent): void {
     const { node, life, seq } = recorded;
     if (node === labLane && this.#isLoss(recorded)) {
-      const hit = recorded.detail?.["node"];
+      const hit = fieldOf(recorded, "node");
       this.#losses.set(hit, (this.#losses.get(hit) ?? 0) + 1);
     }
     const event = raftEventOf(recorded);
@@ -94,11 +95,13 @@ class Trace {
     return memories.length === 1 ? node : `${node} (memory ${memories.length})`;
   }
 
-  #isLoss({ name, detail }: RecordedEvent): boolean {
+  #isLoss(event: RecordedEvent): boolean {
+    const { name, detail } = typed(event);
     const { sync, log } = this.#storage;
-    if (name === "disk")
-      return detail?.["rot"] !== undefined || (detail?.["tear"] === true && sync === "off");
-    return ["wipe", "old-disk", "node-removed"].includes(name) || (name === "exited" && log === "memory");
+    if (name === "disk") return detail.rot !== undefined || (detail.tear === true && sync === "off");
+    return (
+      ["wipe", "old-disk", "node-removed"].includes(event.name) || (name === "exited" && log === "memory")
+    );
   }
 }
 

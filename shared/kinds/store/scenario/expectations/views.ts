@@ -1,14 +1,14 @@
 /** The states of a member as another node saw them, from its "member" events. */
-import { text } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { timeOrder } from "../../../../trace/history.ts";
 import { listed } from "../../../../text/listed.ts";
 import { result } from "../../../../scenario/expectations/subject.ts";
 import type { Judge } from "./subject.ts";
+import { detailOf } from "../../../../trace/typed.ts";
 
 export const isBelief = (event: RecordedEvent, about: string) =>
-  event.name === "member" && event.type === "local" && text(event.detail?.["about"]) === about;
-export const statusOf = (event: RecordedEvent) => text(event.detail?.["status"]) ?? "";
+  event.name === "member" && event.type === "local" && detailOf(event, "member").about === about;
+export const statusOf = (event: RecordedEvent) => detailOf(event, "member").status ?? "";
 
 export const judgeSameView: Judge<"same-view"> = ({ node, about, statuses, after }, subject) => {
   const label = `after ${listed(after)} ${node} sees ${about} go through the same: ${statuses.join(", ")}`;

@@ -12,13 +12,13 @@ import type { Access } from "../../../../checks/invariants/fresh-reads.ts";
 import { isNameOf, parseDot } from "../../../../clock/dotted.ts";
 import { emptyClock, merge, type VectorClock } from "../../../../clock/vector-clock.ts";
 import type { NodeId } from "../../../../ids.ts";
-import { text, texts } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { storeHistoryOf } from "../client.ts";
 import type { CallRecord } from "../../../../scenario/run.types.ts";
 import { isWrite } from "../../../../scenario/expectations/clients.ts";
 import { perSubject } from "../../../../scenario/expectations/subject.ts";
 import type { Subject } from "./subject.ts";
+import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 
 /** The puts, gets and deletes in the order of invocation, each with its operation in the history. */
 export const dataCallsOf = perSubject(({ record }: Subject) => {
@@ -105,12 +105,12 @@ const tracedWrites = perSubject(({ inTime }: Subject): WrittenVersion[] => {
   const writes: WrittenVersion[] = [];
   const holdings = new Holdings();
   for (const event of inTime) {
-    const { type, name, node, key, detail } = event;
+    const { type, name, node, key } = event;
     if (type !== "local") continue;
-    if (name === "start" && detail?.["keys"] === 0) holdings.lost(node);
+    if (name === "start" && detailOf(event, "start").keys === 0) holdings.lost(node);
     if (name === "handover") addHanded(holdings, event);
-    const dot = name === "stored" ? text(detail?.["dot"]) : null;
-    if (dot === null || key === undefined) continue;
+    const dot = name === "stored" ? fieldOf(event, "dot") : undefined;
+    if (dot === undefined || key === undefined) continue;
     const { node: writer, counter } = parseDot(dot);
     if (isNameOf(writer, (each) => each === node)) writes.push(written(event, dot, holdings.of(node, key)));
     holdings.gained(event, key, { [writer]: counter });
@@ -120,9 +120,10 @@ const tracedWrites = perSubject(({ inTime }: Subject): WrittenVersion[] => {
 
 /** One event for many keys. The node gets them in the state that the sender had when this node last heard from it. */
 function addHanded(holdings: Holdings, event: RecordedEvent): void {
-  const from = text(event.detail?.["from"]) as NodeId | null;
-  if (from === null) return;
-  for (const key of texts(event.detail?.["keys"])) {
+  const { from: sender, keys = [] } = detailOf(event, "handover");
+  if (sender === undefined) return;
+  const from = sender as NodeId;
+  for (const key of keys) {
     holdings.gained(event, key, holdings.of(from, key, event.clock?.[from]));
   }
 }
