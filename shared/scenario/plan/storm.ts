@@ -10,6 +10,7 @@ import type { Action, FaultKind, KindFault, Plan, Scenario } from "../schema.ts"
 import type { Draw } from "../../draw.ts";
 import type { Fault, KindStorm, StormMaker } from "./fault.ts";
 import { stopFault } from "./stops.ts";
+import { undoingOf } from "../../faults/table.ts";
 
 /** How long a restarted process is left alone. */
 const restMs = 250;
@@ -139,13 +140,10 @@ function nodeFault(kind: NodeFaultKind, node: NodeId, draw: Draw): Fault {
         begin: [{ name: "disk", value: { node, tear: true } }, kill],
         end: [restart("keep")],
       };
-    case "pause":
-      return {
-        places: [process],
-        isAway: true,
-        begin: [{ name: "pause", value: node }],
-        end: [{ name: "resume", value: node }],
-      };
+    case "pause": {
+      const pause = { name: kind, value: node };
+      return { places: [process], isAway: true, begin: [pause], end: [undoingOf(pause)] };
+    }
     case "slow-disk":
       return {
         places: [`disk ${node}`],
@@ -169,11 +167,8 @@ function nodeFault(kind: NodeFaultKind, node: NodeId, draw: Draw): Fault {
     }
     case "clock": {
       const value = { node, offset: draw.between(-10_000, 10_000), drift: draw.between(-500, 500) };
-      return {
-        places: [`clock ${node}`],
-        begin: [{ name: "clock", value }],
-        end: [{ name: "clock", value: { node, offset: 0, drift: 0 } }],
-      };
+      const clock = { name: kind, value };
+      return { places: [`clock ${node}`], begin: [clock], end: [undoingOf(clock)] };
     }
   }
 }
@@ -201,7 +196,7 @@ function networkFault(
       return cut({ name: "flap", value: { ...pair(nodes, draw), up, down } });
     }
     case "clog":
-      return cut({ name: "clog", value: pair(nodes, draw) }, "all");
+      return cut({ name: "clog", value: pair(nodes, draw) });
     case "loss":
       return onLinks(kind, nodes, draw, { loss: draw.share(0.05, 0.5) }, { loss: network.loss ?? 0 });
     case "duplicate":
@@ -226,14 +221,12 @@ const pair = (nodes: readonly NodeId[], draw: Draw) => {
   return { from, to };
 };
 
-/**
- * One partition at a time, because healing cannot end a single one. Only healing everything releases a clogged link.
- */
-const cut = (begin: Action, what: "cuts" | "all" = "cuts"): Fault => ({
+/** One partition at a time, because healing cannot end a single one. */
+const cut = (begin: Action<"partition" | "isolate" | "cut" | "flap" | "clog">): Fault => ({
   places: ["network"],
   isAway: true,
   begin: [begin],
-  end: [{ name: "heal", value: what }],
+  end: [undoingOf(begin)],
 });
 
 type LinkValue = Extract<Action, { name: "link" }>["value"];

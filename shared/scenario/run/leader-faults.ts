@@ -2,6 +2,7 @@
 import type { NodeId } from "../../ids.ts";
 import type { Action } from "../schema.ts";
 import type { Done, Performer } from "./kind-watch.ts";
+import { undoingOf } from "../../faults/table.ts";
 
 export const leaderFaultNames = ["kill-leader", "pause-leader", "isolate-leader"] as const;
 export type LeaderFaultName = (typeof leaderFaultNames)[number];
@@ -9,20 +10,7 @@ export type LeaderFaultName = (typeof leaderFaultNames)[number];
 export const isLeaderFault = (name: string): name is LeaderFaultName =>
   leaderFaultNames.includes(name as LeaderFaultName);
 
-const faults: Readonly<Record<LeaderFaultName, (leader: NodeId) => readonly [begin: Action, end: Action]>> = {
-  "kill-leader": (node) => [
-    { name: "kill", value: node },
-    { name: "restart", value: { node, clock: "keep" } },
-  ],
-  "pause-leader": (node) => [
-    { name: "pause", value: node },
-    { name: "resume", value: node },
-  ],
-  "isolate-leader": (node) => [
-    { name: "isolate", value: node },
-    { name: "heal", value: "cuts" },
-  ],
-};
+const faults = { "kill-leader": "kill", "pause-leader": "pause", "isolate-leader": "isolate" } as const;
 
 export function hitLeader(
   acts: Performer,
@@ -30,9 +18,9 @@ export function hitLeader(
   leader: NodeId,
   done: Done,
 ): void {
-  const [begin, end] = faults[name](leader);
+  const begin = { name: faults[name], value: leader };
   acts.perform(begin, (error) => {
     if (error !== undefined || value.for === undefined) done(error);
-    else acts.timers.set(acts.timers.now + value.for, () => acts.perform(end, done));
+    else acts.timers.set(acts.timers.now + value.for, () => acts.perform(undoingOf(begin), done));
   });
 }
