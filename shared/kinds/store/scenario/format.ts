@@ -18,15 +18,10 @@ import {
   writeOptions,
 } from "./schema/actions.ts";
 import { storeExpectations } from "./schema/expectations.ts";
-import { disksSchema } from "./schema/pictures/disks.ts";
-import { linksSchema } from "./schema/pictures/links.ts";
-import { logsSchema } from "./schema/pictures/logs.ts";
-import { merkleSchema } from "./schema/pictures/merkle.ts";
-import { ringSchema } from "./schema/pictures/ring.ts";
-import { spreadSchema } from "./schema/pictures/spread.ts";
 import type { KindFormat, Texts } from "../../../scenario/format.ts";
 import { listed } from "../../../text/listed.ts";
 import { actionTexts, describeOptions, ofGroup } from "./describe.ts";
+import { storeFigures } from "./schema/figures.ts";
 
 const cluster = {
   preset: z.enum(presets).default("lab").describe("The timing of failure detection and gossip."),
@@ -152,12 +147,5 @@ export const storeFormat = {
     "recover",
     "cluster-snapshot",
   ],
-  figures: {
-    links: linksSchema,
-    logs: logsSchema,
-    disks: disksSchema,
-    merkle: merkleSchema,
-    ring: ringSchema,
-    spread: spreadSchema,
-  },
+  figures: storeFigures,
 } as const satisfies KindFormat;

@@ -1,6 +1,6 @@
 /** The figure "disks": one key in the memory and on the disk of each node, with what the clients were told. */
 import type { Key, NodeId } from "../../../ids.ts";
-import type { DisksOptions } from "../scenario/schema/pictures/disks.ts";
+import type { DisksOptions } from "../scenario/schema/figures.ts";
 import { tonesInTurn } from "../../../pictures/story/tones.ts";
 import { valueLabel } from "../../../pictures/story/labels.ts";
 import { listed } from "../../../text/listed.ts";

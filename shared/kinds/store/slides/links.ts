@@ -1,5 +1,5 @@
 /** Who reaches whom in a Raft group: its nodes with their roles, the links that work, its leaders and its clients. */
-import type { LinksOptions } from "../scenario/schema/pictures/links.ts";
+import type { LinksOptions } from "../scenario/schema/figures.ts";
 import type { Shot } from "../../../pictures/slides/shot.ts";
 import type { Figure } from "../../../pictures/slides/types.ts";
 import { type Actor, castOf, noGroup, roleColour } from "./raft/cast.ts";

@@ -1,5 +1,5 @@
 /** The Raft logs of all nodes, as in the figures of the paper: a row for each node, with its role and its entries. */
-import type { LogsOptions } from "../scenario/schema/pictures/logs.ts";
+import type { LogsOptions } from "../scenario/schema/figures.ts";
 import type { Box, Point } from "../../../pictures/story/picture/shapes.ts";
 import type { Shot } from "../../../pictures/slides/shot.ts";
 import type { Canvas, Drawn, Figure } from "../../../pictures/slides/types.ts";

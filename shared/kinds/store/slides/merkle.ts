@@ -1,6 +1,6 @@
 /** The figure "merkle": the way that a recorded comparison took through two nodes' trees, down to the keys. */
 import { plural } from "../../../text/phrases.ts";
-import type { MerkleOptions } from "../scenario/schema/pictures/merkle.ts";
+import type { MerkleOptions } from "../scenario/schema/figures.ts";
 import type { Box, Point } from "../../../pictures/story/picture/shapes.ts";
 import type { Shot } from "../../../pictures/slides/shot.ts";
 import type { Figure } from "../../../pictures/slides/types.ts";

@@ -1,5 +1,5 @@
 /** The figure "ring": consistent hashing, with the keys that a new node takes. */
-import type { RingOptions } from "../scenario/schema/pictures/ring.ts";
+import type { RingOptions } from "../scenario/schema/figures.ts";
 import { listed } from "../../../text/listed.ts";
 import type { Shot } from "../../../pictures/slides/shot.ts";
 import type { Figure } from "../../../pictures/slides/types.ts";

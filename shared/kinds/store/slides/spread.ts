@@ -3,7 +3,7 @@
  * leads to each new dot from the node that told it, so one sees that the tellers multiply.
  */
 import { plural } from "../../../text/phrases.ts";
-import type { SpreadOptions } from "../scenario/schema/pictures/spread.ts";
+import type { SpreadOptions } from "../scenario/schema/figures.ts";
 import type { Shot } from "../../../pictures/slides/shot.ts";
 import type { Figure } from "../../../pictures/slides/types.ts";
 import { type Easel, easelFigure, fonts, heightOfLines } from "../../../pictures/slides/figures/easel.ts";

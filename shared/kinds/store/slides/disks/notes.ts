@@ -1,5 +1,5 @@
 /** The words above and below the rows: one note for each column, from the run or from the lesson. */
-import type { DisksOptions } from "../../scenario/schema/pictures/disks.ts";
+import type { DisksOptions } from "../../scenario/schema/figures.ts";
 import { stepOf } from "../../../../pictures/story/steps.ts";
 import { outcomeLabel, requestLabel } from "../../../../pictures/story/labels.ts";
 import { listed } from "../../../../text/listed.ts";

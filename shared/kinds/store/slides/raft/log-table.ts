@@ -1,5 +1,5 @@
 /** The logs of a shot as a table: a column for each index that matters, and in it a cell for each node that has it. */
-import type { LogsOptions } from "../../scenario/schema/pictures/logs.ts";
+import type { LogsOptions } from "../../scenario/schema/figures.ts";
 import { isRequest } from "../../../../trace/requests.ts";
 import { tonesInTurn, type ValueTone } from "../../../../pictures/story/tones.ts";
 import { timeOrder } from "../../../../trace/history.ts";
