@@ -138,7 +138,6 @@ describe("a plan", () => {
       "campaign",
       "clock",
       "clog",
-      "crash",
       "cut",
       "disk",
       "end-rule",
@@ -163,6 +162,15 @@ describe("a plan", () => {
       "voters",
       "wipe",
     ]);
+  });
+
+  it("draws crashes between two sends for an algorithm, each with its restart", () => {
+    const cluster = { kind: "paxos", nodes: 5 };
+    const { faults } = planOf(scenario({ cluster, storm: { for: "60s", faults: ["crash"] } }), 1);
+    const counts = Object.groupBy(faults, ({ do: { name } }) => name);
+    expect(Object.keys(counts)).toEqual(["crash", "restart"]);
+    expect(counts.crash!.length).toBeGreaterThan(10);
+    expect(counts.restart).toHaveLength(counts.crash!.length);
   });
 
   it("has some of the kinds in each run where it is told so, and every kind in some run", () => {

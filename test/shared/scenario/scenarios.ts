@@ -7,9 +7,12 @@ import {
   type ScenarioSource,
 } from "../../../shared/scenario/schema.ts";
 import { systemFormat } from "../../../shared/kinds/system/scenario/format.ts";
+import { algorithmFormat } from "../../../shared/kinds/algorithm/scenario/format.ts";
 
-/** Without those that only real servers have. */
-export const storeFaults = faultKinds.filter((kind) => !(kind in systemFormat.faults));
+/** Without those that only algorithms or real servers have. */
+export const storeFaults = faultKinds.filter(
+  (kind) => !(kind in { ...algorithmFormat.faults, ...systemFormat.faults }),
+);
 
 /** A scenario of three nodes A, B and C, with what else is said. */
 export const scenario = (more: Partial<ScenarioSource> = {}): Scenario =>
