@@ -137,8 +137,6 @@ export interface LabStore extends Prefs {
   readonly follow: (following: boolean) => void;
   readonly setSearch: (search: string) => void;
   readonly mark: (events: readonly number[]) => void;
-  /** Hides the events after the cursor from now on. */
-  readonly unfold: () => void;
   readonly showSpan: (from: TimeMs, to: TimeMs) => void;
   /** Shows the last seconds again, with nothing selected or marked. */
   readonly showPresent: () => void;
@@ -271,7 +269,6 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   follow: (following) => set(following ? { following, cursor: null } : { following }),
   setSearch: (search) => set({ search }),
   mark: (events) => set({ marked: new Set(events) }),
-  unfold: () => set({ unfolding: true }),
   showSpan: (from, to) => set({ frame: { span: { from, to } }, following: false }),
   showPresent: () =>
     set({

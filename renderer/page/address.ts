@@ -25,6 +25,8 @@ function chooseOpening(source: Source | null): void {
   const stop = useSlides.subscribe(({ recorded }) => {
     if (recorded === null) return;
     stop();
+    // A default deck is shown only when a link names one of its slides.
+    if (linked !== null) labStore.setState({ slides: "shown" });
     showSlide(linked ?? recorded.deck.slides.findIndex(({ kind }) => kind === "question"));
   });
 }

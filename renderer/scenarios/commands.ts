@@ -1,11 +1,12 @@
 /** Scenarios and hunts by key and from the palette. */
+import { stepsOf } from "../../shared/pictures/slides/steps.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import type { LabStore } from "../base/store.ts";
-import { stepsOf } from "./steps.ts";
-import { beginIn, goToNeighbour } from "./studio.ts";
+import { showNeighbourStep } from "./steps.ts";
+import { beginIn } from "./studio.ts";
 
 /** Only in the lab, so that a clicker does not lead there from another place. */
-const hasSteps = ({ history, place }: LabStore) => place === "lab" && stepsOf(history.lab).length > 0;
+const hasSteps = ({ history, place }: LabStore) => place === "lab" && stepsOf(history).length > 0;
 
 export const scenarioCommands: readonly WindowCommand[] = [
   {
@@ -30,20 +31,20 @@ export const scenarioCommands: readonly WindowCommand[] = [
     title: "Next step",
     group: "Scenarios",
     keys: [">", "PageDown", "ArrowRight"],
-    keywords: "scenario player forward",
+    keywords: "scenario forward",
     recorded: true,
     enabled: (state) => state.cursor !== null && hasSteps(state),
-    run: () => goToNeighbour(1),
+    run: () => showNeighbourStep(1),
   },
   {
     id: "step.previous",
     title: "Previous step",
     group: "Scenarios",
     keys: ["<", "PageUp", "ArrowLeft"],
-    keywords: "scenario player back",
+    keywords: "scenario back",
     recorded: true,
     enabled: hasSteps,
-    run: () => goToNeighbour(-1),
+    run: () => showNeighbourStep(-1),
   },
   {
     id: "replay.beginning",

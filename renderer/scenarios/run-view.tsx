@@ -8,7 +8,7 @@ import { Problem } from "../base/ui/form.tsx";
 import { Bar } from "./bar.tsx";
 import styles from "./panel.module.css";
 import { isRevealed, openRun, startRun, useStudio, watchRun } from "./studio.ts";
-import { useShownRun, useShownSession } from "./use-steps.ts";
+import { useShownRun, useShownSession } from "./use-shown-run.ts";
 import { Verdict } from "./verdict.tsx";
 import { describeProgress, describeWorld } from "./describe.ts";
 
@@ -89,7 +89,7 @@ function Over({ run }: { readonly run: ScenarioRunState }) {
     <>
       {!isRevealed(run, revealed) ? (
         <p className={styles["text"]}>
-          Decide first. The results of the steps stay hidden until the last one is done, or until you ask.
+          Decide first. The results stay hidden until you reach the answer, or the end of the recording.
         </p>
       ) : (
         <>

@@ -1,17 +1,11 @@
 /** The window's own state of scenarios and hunts, beside the lab's state, and the actions on it. */
 import { create } from "zustand";
 import type { ScenarioInfo, ScenarioRunState, World } from "../../shared/contract/studio.ts";
-import type { TimeMs } from "../../shared/ids.ts";
-import type { History } from "../../shared/trace/history.ts";
-import { isPlayedInSteps } from "../../shared/trace/waits.ts";
 import { runAgreed } from "../base/allow-code.ts";
-import { type LabStore, labStore, selectedId } from "../base/store.ts";
-import { neighbourMoment, useReplay } from "../session/replay.ts";
+import { type LabStore, labStore } from "../base/store.ts";
 import { showFirstFailure } from "../base/kind-views.ts";
 import { openFromStart, openSession } from "./open.ts";
-import { createPlayer } from "./player.ts";
-import { lookAtStep, lookAway } from "./look.ts";
-import { neighbourStep, type ShownStep, stepsOf, rangeOfStep } from "./steps.ts";
+import { showBeginning, showBeside } from "./steps.ts";
 import { inOrder } from "./describe.ts";
 
 interface Studio {
@@ -113,12 +107,17 @@ export function watchRun({ id, watchable }: ScenarioRunState): void {
   void openSession(watchable, () => {});
 }
 
-/** Opens the recording of a run. It begins before the first step; a storm is shown as a whole, and a failed run of an algorithm at its failure. */
+/**
+ * Opens the recording of a run. The lab shows it as a whole, or at the failure of an algorithm. If the run has a
+ * question, the lab below its slides must not give the answer away.
+ */
 export function openRun(session: string): void {
   void openFromStart(session, () => {
     const state = labStore.getState();
-    if (runOf(state)?.verdict?.verdict === "violated" && showFirstFailure()) return;
-    goTo(isPlayedInSteps(state.history) ? "before" : "end");
+    const run = runOf(state);
+    if (run?.verdict?.verdict === "violated" && showFirstFailure()) return;
+    if (run?.predict != null) showBeginning();
+    else state.showSpan(state.history.first, state.history.last);
   });
 }
 
@@ -132,48 +131,12 @@ export function reveal(run: ScenarioRunState): void {
 
 /** Opens the run that this window waits for, and reveals the outcome when the end of a run was reached. */
 export function watchRuns(): () => void {
-  useReplay.setState({ player: createPlayer() });
   return labStore.subscribe((now, before) => {
     if (now.lab !== before.lab) openAwaited();
-    if (now.history !== before.history) lookAway();
+    if (now.history !== before.history) showBeside(null);
     const reachedEnd = now.cursor === null && before.cursor !== null && now.history === before.history;
     const run = runOf(now);
     if (reachedEnd && now.mode.kind === "recorded" && run !== null && run.session === now.mode.session.id)
       reveal(run);
   });
-}
-
-/**
- * Shows a step with everything that it caused, and nothing after that. "before" is the last moment before the first
- * step, and "end" is the whole scenario.
- */
-export function goTo(place: ShownStep | "before" | "end"): void {
-  const { history, select, setCursor, showSpan, mark } = labStore.getState();
-  const steps = stepsOf(history.lab);
-  useReplay.setState({ playing: false });
-  mark([]);
-  labStore.setState({ unfolding: place !== "end" });
-  select(typeof place === "string" ? null : { kind: "event", id: place.event });
-  if (typeof place !== "string") {
-    const index = steps.findIndex(({ event }) => event === place.event);
-    setCursor(lookAtStep(steps, index).to);
-  } else if (place === "before") {
-    lookAway();
-    setCursor(beforeSteps(history));
-    if (steps.length > 0) showSpan(steps[0]!.at, rangeOfStep(history, steps, 0).to);
-  } else {
-    setCursor(null);
-    if (isPlayedInSteps(history)) lookAtStep(steps, steps.length - 1);
-    else showSpan(history.first, history.last);
-  }
-}
-
-function beforeSteps(history: History): TimeMs {
-  const [first] = stepsOf(history.lab);
-  return (first === undefined ? null : neighbourMoment(history, first.at, -1, true)) ?? history.first;
-}
-
-export function goToNeighbour(direction: 1 | -1): void {
-  const state = labStore.getState();
-  goTo(neighbourStep(stepsOf(state.history.lab), state.cursor, selectedId(state), direction));
 }

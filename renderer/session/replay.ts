@@ -9,14 +9,7 @@ import { useComingPart } from "../base/session/session-pager.ts";
 
 export const speeds = [0.1, 0.5, 1, 2, 10] as const;
 
-/**
- * Calculates the new cursor after `ms` of playing: a moment, null for the end, or "hold" to stop here. Undefined means
- * normal playing, where the session's time runs as fast as real time.
- */
-export type Player = (state: LabStore, ms: number) => TimeMs | null | "hold" | undefined;
-
 interface Replay {
-  readonly player: Player | null;
   readonly playing: boolean;
   /** Speed in seconds of the session per second. */
   readonly speed: number;
@@ -25,7 +18,6 @@ interface Replay {
 }
 
 export const useReplay = create<Replay>()((set, get) => ({
-  player: null,
   playing: false,
   speed: 1,
   setSpeed: (speed) => set({ speed }),
@@ -48,7 +40,7 @@ function later(state: LabStore, cursor: TimeMs, ms: number): TimeMs {
 
 function play(before: number): void {
   requestAnimationFrame((now) => {
-    const { playing, speed, player } = useReplay.getState();
+    const { playing, speed } = useReplay.getState();
     const state = labStore.getState();
     const { history, cursor, setCursor } = state;
     if (!playing || cursor === null) {
@@ -57,14 +49,8 @@ function play(before: number): void {
     }
     // A step now would cancel the jump to a part of the session that is still being read.
     if (useComingPart.getState().cancel !== null) return play(now);
-    const ms = (now - before) * speed;
-    const led = player?.(state, ms);
-    if (led === "hold") {
-      useReplay.setState({ playing: false });
-      return;
-    }
-    const next = led === undefined ? later(state, cursor, ms) : led;
-    if (next === null || (led === undefined && next >= history.last)) {
+    const next = later(state, cursor, (now - before) * speed);
+    if (next >= history.last) {
       setCursor(null);
       useReplay.setState({ playing: false });
       return;

@@ -9,7 +9,7 @@ import { Inspector } from "../inspector/inspector.tsx";
 import { Cards } from "../lessons/cards.tsx";
 import { useProgress } from "../lessons/progress.ts";
 import { PlayedRun } from "../scenarios/played-run.tsx";
-import { isAnswered, isExplorable, useSlides } from "../slides/store.ts";
+import { hasWrittenSlides, isAnswered, useSlides } from "../slides/store.ts";
 import styles from "./inspector-column.module.css";
 
 export function InspectorColumn() {
@@ -25,7 +25,7 @@ export function InspectorColumn() {
     return last !== null && [last.session, last.watchable].includes(shown) ? last : null;
   });
   // Somebody who comes from a slide asks about its events, so the run stands below them.
-  const hasSlides = useSlides(isExplorable);
+  const hasSlides = useSlides(hasWrittenSlides);
   const isOut = useSlides(isAnswered);
   // The cards are about keys. A kind with an overview introduces itself.
   const { Overview, LiveOverview } = useKind();

@@ -5,13 +5,10 @@ import { useAlgorithmDoor } from "../base/algorithm.ts";
 import { usePointed } from "../base/pointed.ts";
 import { isSimulated, labStore, useLab } from "../base/store.ts";
 import { IconButton } from "../base/ui/button.tsx";
-import { viewShown } from "../scenarios/look.ts";
+import { viewShown } from "../scenarios/steps.ts";
 import { shownAlone } from "./views.ts";
 import { Cards } from "../lessons/cards.tsx";
 import { useProgress } from "../lessons/progress.ts";
-import { Asked } from "../scenarios/asked.tsx";
-import { Opening } from "../scenarios/opening.tsx";
-import { StepStrip } from "../scenarios/step-strip.tsx";
 import { useShownStory } from "../timeline/story/shown-story.ts";
 import { Timeline } from "../timeline/timeline.tsx";
 import { LabGuard } from "./lab-guard.tsx";
@@ -72,7 +69,7 @@ export function Lecture() {
   );
 }
 
-/** The question, the map, the timeline and the steps. */
+/** The map, the timeline, and the view of a step or the cards. */
 function LabLecture() {
   const isRecorded = useLab((state) => state.mode.kind === "recorded");
   const show = usePointed((pointed) => pointed.show);
@@ -84,19 +81,19 @@ function LabLecture() {
   return (
     <main className={styles["lecture"]} data-panel={panel} data-card={isInCard} aria-label="Lecture mode">
       <header className={styles["head"]}>
-        <Asked />
         {!isRecorded && <span className={styles["about"]}>{[world, about].filter(Boolean).join(" · ")}</span>}
         <Leave />
       </header>
       {!isInCard && <div className={styles["map"]}>{panel === "ring" ? pointed : <ClusterMap />}</div>}
       <div className={styles["timeline"]}>
         <Timeline />
-        <Opening />
       </div>
       {pointed !== null && panel !== "ring" && <div className={styles["beside"]}>{pointed}</div>}
-      <footer className={styles["steps"]} data-part="steps">
-        {isRecorded ? <StepStrip /> : <Cards />}
-      </footer>
+      {!isRecorded && (
+        <footer className={styles["steps"]} data-part="steps">
+          <Cards />
+        </footer>
+      )}
       <Blank />
     </main>
   );

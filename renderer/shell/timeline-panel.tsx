@@ -8,10 +8,6 @@ import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Panel } from "../base/ui/panel.tsx";
 import { Choice, WordChoice } from "../base/ui/toggle.tsx";
-import { Asked } from "../scenarios/asked.tsx";
-import { Opening } from "../scenarios/opening.tsx";
-import { StepStrip } from "../scenarios/step-strip.tsx";
-import { isExplorable, useSlides } from "../slides/store.ts";
 import { TimelineMenu } from "../timeline/menus.tsx";
 import { useShownStory } from "../timeline/story/shown-story.ts";
 import { Timeline } from "../timeline/timeline.tsx";
@@ -103,20 +99,15 @@ function Time() {
 }
 
 export function TimelinePanel() {
-  // Slides ask and answer by themselves.
-  const hasSlides = useSlides(isExplorable);
   // A proof has no time cursor.
   const isProof = useShownProof() !== null;
   return (
     <Panel name="timeline" title="Timeline" subtitle={<About />} toolbar={<Tools />}>
       <div className={styles["column"]}>
-        {!hasSlides && <Asked />}
         <ProofHeadline />
         <div className={styles["canvas"]}>
           <Timeline />
-          {!hasSlides && <Opening />}
         </div>
-        {!isProof && <StepStrip />}
         {!isProof && <Time />}
       </div>
     </Panel>

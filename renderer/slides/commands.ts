@@ -15,7 +15,7 @@ import {
 } from "./moves.ts";
 import { closeDeck } from "./open.ts";
 import { fillScreen, presentWithNotes, usePresenting } from "./present.ts";
-import { canExplain, deckIn, isExplorable, showSlide, useSlides } from "./store.ts";
+import { canExplain, deckIn, hasWrittenSlides, isExplorable, showSlide, useSlides } from "./store.ts";
 
 const slides = useSlides.getState;
 const hasDeck = () => deckIn(slides()) !== null;
@@ -131,7 +131,17 @@ export const slideCommands: readonly WindowCommand[] = [
     title: "Back to the slide",
     group: "Slides",
     keys: ["X"],
-    enabled: (state) => state.place === "lab" && isExplorable(slides()),
+    enabled: (state) => state.place === "lab" && hasWrittenSlides(slides()),
+    run: backToSlides,
+  },
+  // Presenting leads back only to written slides. A default deck lacks the views of its steps, which the lab has.
+  {
+    id: "slide.steps",
+    title: "Show the steps as slides",
+    group: "Slides",
+    keys: ["X"],
+    keyOnly: true,
+    enabled: (state) => state.place === "lab" && isExplorable(slides()) && !hasWrittenSlides(slides()),
     run: backToSlides,
   },
   onSlides({

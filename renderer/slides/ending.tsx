@@ -22,7 +22,7 @@ export function Ending({ deck }: { readonly deck: Deck }) {
   const isPage = useLab((state) => state.isPage);
   const scenarios = useStudio((state) => state.scenarios);
   useEffect(() => (lesson === null ? undefined : watchScenarios()), [lesson]);
-  const decks = (scenarios ?? []).filter(({ hasSlides }) => hasSlides);
+  const decks = (scenarios ?? []).filter(({ hasSlides }) => hasSlides || deck.isDefault === true);
   const next = lesson === null || path !== null ? null : lessonAfter(decks, lesson);
   const again = () => (path === null ? useSlides.setState(atStart) : void playLesson(path.lessons[0]!));
   return (

@@ -4,7 +4,7 @@ import { commandItem, runCommand } from "../base/commands.ts";
 import { labStore } from "../base/store.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
-import { useShownRun } from "../scenarios/use-steps.ts";
+import { useShownRun } from "../scenarios/use-shown-run.ts";
 import { Verdict } from "../scenarios/verdict.tsx";
 import { describeWorld } from "../scenarios/describe.ts";
 import styles from "./player.module.css";

@@ -1,9 +1,12 @@
 /** The row below a slide: the events that it speaks of, and the buttons of the clicker. */
 import { ChevronLeft, ChevronRight } from "lucide-react";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
+import { commandItem } from "../base/commands.ts";
+import { labStore } from "../base/store.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
+import { viewShown } from "../scenarios/steps.ts";
 import styles from "./bars.module.css";
-import { canGo, go, neighbourLesson, showEvent } from "./moves.ts";
+import { canGo, explore, go, neighbourLesson, showEvent } from "./moves.ts";
 import { deckIn, playedOf, useSlides } from "./store.ts";
 
 function EventLinks() {
@@ -43,6 +46,14 @@ function EventLinks() {
   );
 }
 
+/** A view has no figure on a slide, so the view that a step names is shown in the lab. */
+function ViewLink() {
+  const show = useSlides((state) => (state.isAtEnd ? null : deckIn(state)?.slides[state.slide]?.step?.show));
+  if (show == null) return null;
+  const { label } = commandItem(`show.${viewShown(show)}`, labStore.getState());
+  return <Button onClick={() => void explore()}>{label}</Button>;
+}
+
 export function Foot() {
   const state = useSlides();
   const count = deckIn(state)?.slides.length;
@@ -50,6 +61,7 @@ export function Foot() {
   return (
     <footer className={styles["foot"]}>
       <EventLinks />
+      <ViewLink />
       <nav className={styles["clicker"]} aria-label="Clicker">
         <IconButton
           icon={ChevronLeft}

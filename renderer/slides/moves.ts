@@ -3,6 +3,7 @@ import { toBase64 } from "../base/bytes.ts";
 import { drawn } from "../base/idle.ts";
 import { showEvents } from "../base/show-event.ts";
 import { labStore } from "../base/store.ts";
+import { showBeside, showStep } from "../scenarios/steps.ts";
 import { startRun } from "../scenarios/studio.ts";
 import { playLesson } from "./open.ts";
 import { deckIn, isExplorable, showSlide, type Slides, useSlides } from "./store.ts";
@@ -64,11 +65,13 @@ export function showEvent(event: number): void {
 /** Shows the moment of the slide in the lab, with the events that it speaks of. */
 export async function explore(wanted?: number): Promise<void> {
   const { recorded, slide, selected } = useSlides.getState();
-  const { at, events } = recorded!.deck.slides[slide]!;
+  const { at, events, step } = recorded!.deck.slides[slide]!;
   const lab = labStore.getState();
   const id = wanted ?? selected ?? events[0];
   labStore.setState({ lecture: "off", enlarged: null, hidden: { ...lab.hidden, inspector: false } });
   lab.openPlace("lab");
+  if (step !== undefined && id === undefined) return drawn().then(() => showStep(step));
+  if (step !== undefined) showBeside(step.show);
   lab.setCursor(at);
   lab.mark(events);
   lab.select(id === undefined ? null : { kind: "event", id });

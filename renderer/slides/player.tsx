@@ -6,7 +6,7 @@ import { runCommand } from "../base/commands.ts";
 import { useLab } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { reveal } from "../scenarios/studio.ts";
-import { useShownRun } from "../scenarios/use-steps.ts";
+import { useShownRun } from "../scenarios/use-shown-run.ts";
 import { Bar } from "./bar.tsx";
 import { Explanation } from "./explanation.tsx";
 import { Foot } from "./foot.tsx";

@@ -1,4 +1,4 @@
-/** Gives each recording that has slides its deck, wherever it was opened. */
+/** Gives each recording of a scenario or sketch its deck, wherever it was opened. */
 import type { Source } from "../../shared/contract/source.ts";
 import type { ChangedRun } from "../../shared/pictures/slides/lesson-deck.ts";
 import type { Deck } from "../../shared/pictures/slides/types.ts";
@@ -25,12 +25,14 @@ const whenRead = (): Promise<void> =>
 type Decks = typeof import("./decks.ts");
 const loadDecks = (): Promise<Decks> => import("./decks.ts");
 
-function makeDeck({ deckOf }: Decks, source: Source, changes: readonly ChangedRun[]): Deck {
+function makeDeck({ deckFor }: Decks, source: Source, changes: readonly ChangedRun[]): Deck | null {
   const { history } = labStore.getState();
-  const deck = deckOf(source, history, changes)!;
-  useSlides.setState(({ own, slide }) => ({
+  const deck = deckFor(source, history, changes);
+  if (deck === null) return null;
+  useSlides.setState(({ own, slide, isExplained }) => ({
     recorded: { deck, history, source },
-    ...(own === null && { slide: within(deck, slide) }),
+    // The verdict of a default deck is a single sentence, so the expectations stand beside it.
+    ...(own === null && { slide: within(deck, slide), isExplained: isExplained || deck.isDefault === true }),
   }));
   return deck;
 }
@@ -43,24 +45,25 @@ async function addChanges(decks: Decks, source: Source, signal: AbortSignal): Pr
   if (changes !== null) makeDeck(decks, source, changes);
 }
 
-/** Null unless the open recording has slides. */
 async function sourceOf({ mode, connection }: LabStore): Promise<Source | null> {
   if (mode.kind === "live" || mode.session.recording) return null;
-  const { source } = await connection!.call("session.source", { session: mode.session.id });
-  return source !== null && (await loadDecks()).hasDeck(source) ? source : null;
+  return (await connection!.call("session.source", { session: mode.session.id })).source;
 }
 
 /** `signal` ends it when another recording is opened. */
-async function openSlides(signal: AbortSignal): Promise<void> {
+async function openSlides(isLastRun: boolean, signal: AbortSignal): Promise<void> {
   const source = await sourceOf(labStore.getState());
+  const decks = source && (await loadDecks());
   if (signal.aborted) return;
-  if (source === null) return showLab();
+  if (source === null || decks === null) return showLab();
+  if (!decks.opensWithDeck(source, isLastRun)) showLab();
   // The lab would show the whole run, and with it the answer, while the events are read.
-  if (labStore.getState().slides === "wanted") labStore.setState({ slides: "shown" });
-  const [decks] = await Promise.all([loadDecks(), whenRead()]);
+  else if (labStore.getState().slides === "wanted") labStore.setState({ slides: "shown" });
+  await whenRead();
   if (signal.aborted) return;
-  const { slides } = makeDeck(decks, source, []);
-  if (source.recorded === undefined && slides.some(({ kind }) => kind === "change"))
+  const deck = makeDeck(decks, source, []);
+  if (deck === null) return showLab();
+  if (source.recorded === undefined && deck.slides.some(({ kind }) => kind === "change"))
     await addChanges(decks, source, signal);
 }
 
@@ -87,7 +90,7 @@ function follow({ mode, lab }: LabStore): void {
   opening.abort();
   opening = new AbortController();
   const { signal } = opening;
-  openSlides(signal).catch((error: unknown) => {
+  openSlides(lesson !== null, signal).catch((error: unknown) => {
     if (signal.aborted) return;
     showToast({ level: "error", text: `The slides could not be made. ${messageOf(error)}` });
     showLab();

@@ -68,6 +68,10 @@ export const deckIn = (state: Slides): Deck | null => playedOf(state)?.deck ?? n
 /** Whether the lab can show the events of the deck. */
 export const isExplorable = ({ own, recorded }: Slides): boolean => own === null && recorded !== null;
 
+/** Whether the recording has slides that somebody has written. */
+export const hasWrittenSlides = (state: Slides): boolean =>
+  isExplorable(state) && state.recorded!.deck.isDefault !== true;
+
 /** The nearest slide that the deck has. */
 export const within = ({ slides }: Deck, slide: number): number =>
   Math.max(0, Math.min(slides.length - 1, Math.trunc(slide) || 0));
@@ -82,7 +86,8 @@ export function showSlide(slide: number): void {
 
 /** Whether the answer has been shown, so that nothing can give it away any more. */
 export function isAnswered(state: Slides): boolean {
-  const slides = deckIn(state)?.slides ?? [];
+  const { slides = [], isDefault = false } = deckIn(state) ?? {};
+  if (isDefault && !slides.some(({ kind }) => kind === "question")) return true;
   const answer = slides.findIndex(({ kind }) => kind === "answer" || kind === "why" || kind === "change");
   return state.slide >= (answer === -1 ? slides.length - 1 : answer);
 }

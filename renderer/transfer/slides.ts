@@ -38,9 +38,9 @@ export const hasRecordedSlides = (): boolean => useSlides.getState().recorded !=
 export function saveRecordedSlides(format: PictureFormatName, options: SlideOptions): Promise<boolean> {
   const { deck, source, history } = useSlides.getState().recorded!;
   const withChanges = async () => {
-    const { deckOf } = await import("../slides/decks.ts");
+    const { deckFor } = await import("../slides/decks.ts");
     const { playChanges } = await import("../../shared/pictures/slides/changes.ts");
-    return deckOf(source, history!, playChanges(source))!;
+    return deckFor(source, history!, playChanges(source))!;
   };
   // The player simulates the changes behind the first slides, and may not have them yet.
   const isWhole = deck.slides.every((slide) => slide.kind !== "change" || slide.panels().length > 0);

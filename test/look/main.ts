@@ -102,19 +102,22 @@ async function turnLecture(page: Page): Promise<void> {
 }
 
 /** Presented, so that a picture has nothing but the slide. */
-async function playSlides(looks: Looks, lesson: ScenarioInfo): Promise<void> {
+async function keepSlides(looks: Looks, name: string): Promise<void> {
   const { page } = looks;
-  await playLesson(page, lesson);
   await page.keyboard.press("l");
   for (let number = 1, isThere = true; isThere; number++) {
     const kind = await slideIn(page).getAttribute("data-kind");
-    if (values["every-step"])
-      await keep(looks, `lesson-${lesson.id}-${String(number).padStart(2, "0")}-${kind}`);
-    else if (kind === "answer") await keep(looks, `lesson-${lesson.id}`);
+    if (values["every-step"]) await keep(looks, `${name}-${String(number).padStart(2, "0")}-${kind}`);
+    else if (kind === "answer") await keep(looks, name);
     isThere = await nextSlide(page);
   }
   await page.keyboard.press("l");
   await command(page, "Go to Lab");
+}
+
+async function playSlides(looks: Looks, lesson: ScenarioInfo): Promise<void> {
+  await playLesson(looks.page, lesson);
+  await keepSlides(looks, `lesson-${lesson.id}`);
 }
 
 async function playSteps(looks: Looks, { id, name }: ScenarioInfo): Promise<void> {
@@ -123,18 +126,12 @@ async function playSteps(looks: Looks, { id, name }: ScenarioInfo): Promise<void
   const title = page.getByText(name, { exact: true });
   await page.getByRole("list", { name: "Scenarios" }).getByRole("button").filter({ has: title }).click();
   await page.getByRole("button", { name: "Simulate" }).click();
-  await page.getByText("Recorded session").waitFor();
-  // A storm has no steps.
-  const next = page.getByRole("button", { name: "Next step", exact: true });
-  // While a long recording is read, it stands at its end.
+  await page.getByText("Recorded session").or(slideIn(page)).first().waitFor();
   await page.evaluate("window.__lightcone.idle()");
+  if ((await slideIn(page).count()) > 0) return keepSlides(looks, `scenario-${id}`);
+  // A storm has no deck.
   await turnLecture(page);
-  for (let step = 0; ; step++) {
-    if (values["every-step"]) await keep(looks, `scenario-${id}-${step}`);
-    if ((await next.count()) === 0 || (await next.isDisabled())) break;
-    await next.click();
-  }
-  if (!values["every-step"]) await keep(looks, `scenario-${id}`);
+  await keep(looks, `scenario-${id}`);
   await turnLecture(page);
 }
 

@@ -4,6 +4,7 @@
  */
 import type { TimeMs } from "../../ids.ts";
 import type { Measure, Shape } from "../story/picture/shapes.ts";
+import type { RecordedStep } from "./steps.ts";
 
 /** No text on a slide is smaller than this, in pixels of a slide of 1024 × 768. */
 export const sizeMin = 20;
@@ -53,6 +54,8 @@ export interface Slide {
   readonly events: readonly number[];
   /** The moment that is shown; null for the end of the session. */
   readonly at: TimeMs | null;
+  /** In a default deck, the step that it shows. The lab shows the same step, with the view that it names. */
+  readonly step?: RecordedStep;
   /** A question that cannot be answered without its picture has the choices below it. */
   readonly keepsPicture?: boolean;
   /** Computed at the first call. */
@@ -63,6 +66,8 @@ export interface Deck {
   readonly title: string;
   /** Stands for the title until the answer is shown, because a title may give it away. */
   readonly teaser?: string | undefined;
+  /** True when nobody has written it: it is made from the steps of a scenario without slides. */
+  readonly isDefault?: true;
   /** The explanation for the presenter and for readers. It gives the answer away. */
   readonly notes: string | null;
   /** The answers that the slide with the question offers, and the index of the right one. */

@@ -12,6 +12,7 @@ import { exampleAlgorithm, exampleBlock } from "../../docs/example-algorithm.ts"
 import type { RunningLab } from "../../main/lab/running-lab.ts";
 import { temporaryDir } from "../../main/lab/temporary.ts";
 import { storeWith } from "../../main/plug-ins/stores.ts";
+import { goOnTo, nextSlide, slideIn } from "../slides/ways.ts";
 import { dropFile } from "../transfer/ways.ts";
 import { useRealWindow } from "../shell/real-window.ts";
 
@@ -59,15 +60,14 @@ describe("scenarios in the window", () => {
     page.getByRole("list", { name: "Scenarios" }).getByRole("button", { name });
   const isFocused = (name: RegExp) =>
     scenario(name).evaluate((element) => element === document.activeElement);
-  const strip = () => page.getByRole("region", { name: "Steps of the scenario" });
-  const presentStep = () => strip().locator('[aria-current="step"]').innerText();
+  const spoken = (text: string | RegExp) =>
+    page.locator('[data-part="spoken"]').getByText(text).waitFor({ state: "attached" });
+  const explanation = () => page.getByRole("complementary", { name: "Explanation" });
   const outcome = () => page.getByRole("region", { name: "The last run" });
-  const opening = () => page.getByRole("region", { name: "Before the first step" });
-  const asked = () => page.getByRole("region", { name: "Question" });
   const expectations = () => outcome().getByRole("list", { name: "Expectations" }).getByRole("button");
   const selectedEvent = (name: string) => panel("inspector").getByRole("heading", { name });
 
-  it("plays a scenario: simulated, step by step, the answer hidden until it is asked for, then its proof", async () => {
+  it("plays a scenario: simulated, as a deck of its steps, the answer hidden until its end, then its proof", async () => {
     // The inspector then calls events by their recorded names.
     await real.showDetail("messages");
     await real.listScenarios();
@@ -77,33 +77,32 @@ describe("scenarios in the window", () => {
     await page.getByLabel("Seed", { exact: true }).fill("4");
     await button("Simulate").click();
 
-    await page.getByText("Recorded session").waitFor();
+    await spoken(/^Slide 1 of 8\. Without slides.*C does e before anything reaches it/);
+    await nextSlide(page);
+    await spoken("Did e happen before that?");
+    await nextSlide(page);
+    await spoken('Step 1: C does "e"');
+    expect(await explanation().count()).toBe(0);
+
+    // The lab shows the same step, goes on from step to step, and does not give the answer away.
+    await page.keyboard.press("x");
     await outcome().getByText("simulated, seed 4").waitFor();
-    await opening().getByText("C does e before anything reaches it").waitFor();
-    await opening().getByText("Did e happen before that?").waitFor();
-    expect(await asked().count()).toBe(0);
-    expect(await expectations().count()).toBe(0);
-    await expect.poll(() => strip().getByRole("listitem").count()).toBe(5);
-    await expect.poll(() => strip().locator('[aria-current="step"]').count()).toBe(0);
-
-    await opening().getByRole("button", { name: 'First step: C does "e"' }).click();
-    await expect.poll(presentStep).toMatch(/C does "e"/);
-    expect(await opening().count()).toBe(0);
     await selectedEvent("step").waitFor();
+    await panel("inspector").getByText('Step 1 of the scenario: C does "e"').waitFor();
     await page.keyboard.press(">");
-    await expect.poll(presentStep).toMatch(/A does "a"/);
+    await panel("inspector").getByText('Step 2 of the scenario: A does "a"').waitFor();
     await page.keyboard.press("<");
-    await expect.poll(presentStep).toMatch(/C does "e"/);
-    await strip()
-      .getByRole("button", { name: /A tells B/ })
-      .click();
-    await expect.poll(presentStep).toMatch(/A tells B "m1"/);
+    await panel("inspector").getByText('Step 1 of the scenario: C does "e"').waitFor();
     expect(await expectations().count()).toBe(0);
 
-    await asked().getByText("Did e happen before that?").waitFor();
-    await button("Show the answer").click();
-    await asked().getByText("both pairs are concurrent.").waitFor();
-    await asked().getByRole("button", { name: "Next lesson: Patience" }).waitFor();
+    await button("Back to the slide").click();
+    await goOnTo(page, "answer");
+    await spoken("both pairs are concurrent.");
+    await explanation().getByText("Follow the arrows").waitFor();
+    await explanation().getByText("All 4 expectations hold.").waitFor();
+    await nextSlide(page);
+    await button("Next lesson: Patience").waitFor();
+    await button("Explore in the lab").click();
     await outcome().getByText("Follow the arrows").waitFor();
     await outcome().getByText("All 4 expectations hold.").click();
     const concurrent = expectations().filter({ hasText: "d ∥ e" });
@@ -137,28 +136,41 @@ describe("scenarios in the window", () => {
     await scenario(/Without slides/).click();
     await page.getByLabel("Seed", { exact: true }).fill("4");
     await page.getByLabel("Seed", { exact: true }).press("Enter");
-    await strip().waitFor();
+    await goOnTo(page, "step");
+    await page.keyboard.press("x");
     for (let step = 1; step <= 5; step++) {
-      await button("Next step").click();
-      await expect.poll(presentStep).toMatch(new RegExp(`^${step}`));
+      await panel("inspector").getByText(`Step ${step} of the scenario`).waitFor();
+      await outcome().getByText("Decide first.").waitFor();
+      await page.keyboard.press("PageDown");
     }
-    expect(await expectations().count()).toBe(0);
-    await button("Next step").click();
     await outcome().getByText("All 4 expectations hold.").waitFor();
-    await expect.poll(() => button("Next step").isDisabled()).toBe(true);
     await page.keyboard.press("Home");
     await expect.poll(() => page.getByLabel("Moment shown").getAttribute("aria-valuetext")).toBe("0.000 s");
     await real.listScenarios();
     await button("Simulate").click();
-    await opening().waitFor();
-    expect(await expectations().count()).toBe(0);
+    await slideIn(page, 0).waitFor();
+    await page.keyboard.press("x");
+    await outcome().getByText("Decide first.").waitFor();
     await button("Run again with another seed").click();
+    await slideIn(page, 0).waitFor();
+    await page.keyboard.press("x");
     await outcome().getByText("simulated, seed 5").waitFor();
-    await opening().waitFor();
     await button("Back to live").click();
     await real.listScenarios();
     await button("Open the recording").click();
-    await opening().waitFor();
+    await slideIn(page, 0).waitFor();
+  });
+
+  it("opens a run that has failed in the lab, and ends its deck with that verdict", async () => {
+    await real.listScenarios();
+    await scenario(/Numbers given out twice/).click();
+    await button("Simulate").click();
+    await outcome().getByText("1 of 1 expectation is violated.").waitFor();
+    await button("Back to the slide").waitFor();
+    await page.keyboard.press("x");
+    await goOnTo(page, "answer");
+    await spoken("This run did not meet its expectations.");
+    expect(complaints).toEqual([]);
   });
 
   const newestSeen = () => page.evaluate(() => window.__lightcone.events().at(-1)?.id ?? 0);
@@ -186,8 +198,8 @@ describe("scenarios in the window", () => {
     await real.listScenarios();
     await scenario(/A stale leader reads, cured/).click();
     await button("Simulate").click();
-    await opening().waitFor();
-    await page.keyboard.press("PageDown");
+    await goOnTo(page, "step");
+    await button("Show the Raft logs").click();
     await button("Close the Raft logs").waitFor();
     await page.keyboard.press("l");
     await page.getByRole("main", { name: "Lecture mode" }).getByRole("region", { name: "Group 0" }).waitFor();
@@ -255,7 +267,7 @@ describe("scenarios in the window", () => {
     const named = `window.__lightcone.events().find((event) => event.id === ${proof}).name`;
     await expect.poll(() => page.evaluate(named)).toBe("minted");
     await selectedEvent("minted").waitFor();
-    await strip().waitFor();
+    await button("Back to the slide").waitFor();
     expect(complaints).toEqual([]);
   });
 
@@ -348,7 +360,9 @@ steps: [{ do: { call: { node: n0, request: { kind: echo, echo: hi } } } }]`;
     await dialog.getByText(commandText(command)).waitFor();
     await dialog.getByRole("button", { name: "Run the code" }).click();
     await expect.poll(async () => (await running.state()).studio.run?.verdict?.verdict).toBe("holds");
-    await strip().waitFor();
+    await goOnTo(page, "answer");
+    await spoken(/This run met its expectations\..*echo/);
+    await page.keyboard.press("x");
     await real.goTo("Lessons");
     await outcome()
       .getByText(/^Note: .*debug/)

@@ -3,6 +3,7 @@ import type { Page } from "playwright-core";
 import { beforeEach, describe, expect, it } from "vitest";
 import { Axe } from "./axe.ts";
 import { makeConflict, throughTheWindow } from "./panels.ts";
+import { goOnTo } from "../slides/ways.ts";
 import { useRealWindow } from "./real-window.ts";
 
 describe("the window for everybody", () => {
@@ -68,10 +69,9 @@ describe("the window for everybody", () => {
       .getByRole("button", { name: "A quorum made linearizable" })
       .click();
     await button("Simulate").click();
-    await page.getByText("Recorded session").waitFor();
-    await button("Next step").click();
+    await goOnTo(page, "step");
     await axe.look("a scenario", "body");
-    await button("Show the answer").click();
+    await goOnTo(page, "answer");
     await axe.look("its answer", "body");
     expect(axe.found.join("\n")).toBe("");
   });

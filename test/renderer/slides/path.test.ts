@@ -28,6 +28,7 @@ const texts: Record<string, string> = {
   one: withSlides("one"),
   two: withSlides("two"),
   plain: plain("plain"),
+  idle: "name: idle\ncluster: { nodes: [A] }\nexpect: []\n",
 };
 
 let stops: (() => void)[];
@@ -115,8 +116,10 @@ it("shows the lesson that was asked for last", async () => {
   await reaches("two 1");
 });
 
-it("leaves a scenario without slides to the lab, and an unknown one to the list", async () => {
+it("gives a scenario without slides a deck, leaves one without steps to the lab, and an unknown one to the list", async () => {
   await playLessons(["plain"]);
+  await reaches("plain 0");
+  await playLessons(["idle"]);
   await reaches("lab");
   await playLessons(["unknown"]);
   await reaches("lessons");

@@ -119,7 +119,6 @@ it("shows the cone of an event, and the same moment in the lab, and comes back",
     .getByText(/B received/)
     .first()
     .waitFor();
-  expect(await page.getByRole("region", { name: "Question" }).count()).toBe(0);
   await button("Back to the slide").click();
   await slideIn(page, "answer").waitFor();
 

@@ -11,6 +11,7 @@ import { afterAll, expect, it, onTestFinished } from "vitest";
 import { writeRecording } from "../../../main/transfer/recording.ts";
 import { storeViews } from "../shell/panels.ts";
 import { markup, report, stormRecording } from "../../main/transfer/recordings.ts";
+import { nextSlide, slideIn } from "../slides/ways.ts";
 import { useRealWindow } from "../shell/real-window.ts";
 import { openView, showDetail } from "../shell/ways.ts";
 import { dropFile } from "./ways.ts";
@@ -184,7 +185,9 @@ it("saves what was done by hand as a scenario, plays it when it is dropped, and 
   await real.page.getByText(`mine.yaml:${line}: `).first().waitFor();
   expect(await real.page.getByRole("dialog").count()).toBe(0);
   await drop("mine.yaml", Buffer.from(text));
-  await real.page.getByText("kill node-3").first().waitFor();
+  await slideIn(real.page, 0).waitFor();
+  while ((await slideIn(real.page).getByText("kill node-3").count()) === 0)
+    expect(await nextSlide(real.page)).toBe(true);
   expect((await real.running.state()).studio.run).toMatchObject({ verdict: { verdict: "holds" } });
   expect(real.complaints).toEqual([]);
 });

@@ -2,15 +2,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { type SessionLoop, startSessionLoop } from "../../../renderer/base/session/session-loop.ts";
 import { labStore } from "../../../renderer/base/store.ts";
-import {
-  goTo,
-  goToNeighbour,
-  isRevealed,
-  startRun,
-  useStudio,
-  watchRuns,
-} from "../../../renderer/scenarios/studio.ts";
-import { createPlayer } from "../../../renderer/scenarios/player.ts";
+import { showBeginning, showNeighbourStep } from "../../../renderer/scenarios/steps.ts";
+import { isRevealed, startRun, useStudio, watchRuns } from "../../../renderer/scenarios/studio.ts";
 import { openSession, pointAt } from "../../../renderer/scenarios/open.ts";
 import type { ScenarioRunState } from "../../../shared/contract/studio.ts";
 import { labLane } from "../../../shared/trace/event.ts";
@@ -49,7 +42,7 @@ const shown = () => {
   return mode.kind === "recorded" ? mode.session.id : "live";
 };
 
-describe("the player of scenarios", () => {
+describe("the run of a scenario", () => {
   const first = labStore.getInitialState();
   let fake: ReturnType<typeof createFakeLab>;
   let loop: SessionLoop;
@@ -128,7 +121,7 @@ describe("the player of scenarios", () => {
     const walked: unknown[] = [];
     for (let times = 0; times < 3; times++) {
       walked.push([state().selection, reveals(over)]);
-      goToNeighbour(1);
+      showNeighbourStep(1);
     }
     expect(walked).toEqual([
       [null, false],
@@ -137,25 +130,8 @@ describe("the player of scenarios", () => {
     ]);
     expect(state().cursor).toBeNull();
     expect(reveals(over)).toBe(true);
-    goToNeighbour(-1);
+    showNeighbourStep(-1);
     expect(state().selection).toEqual(selected(5));
-  });
-
-  it("plays one step after the other in seconds that can be followed, and does not give the answer away", async () => {
-    await play();
-    const player = createPlayer();
-    const met: unknown[] = [];
-    let playedMs = 0;
-    for (; playedMs < 60_000; playedMs += 100) {
-      const next = player(state(), 100);
-      if (next === "hold") break;
-      if (typeof next === "number") state().setCursor(next);
-      if (met.at(-1) !== state().selection) met.push(state().selection);
-    }
-    expect(met).toEqual([selected(3), selected(5)]);
-    expect(playedMs).toBeGreaterThan(2 * 2_000);
-    expect(playedMs).toBeLessThan(2 * 6_000);
-    expect(reveals(over)).toBe(false);
   });
 
   it("asks nothing of a scenario without a question", () => {
@@ -166,9 +142,9 @@ describe("the player of scenarios", () => {
   it("does not take the end of another session for that of the run", async () => {
     await play();
     fake.record("other", recording);
-    await openSession("other", () => goTo("before"));
+    await openSession("other", showBeginning);
     await eventually(() => expect(state().cursor).toBe(recording[1]!.at));
-    goTo("end");
+    state().setCursor(null);
     expect(reveals(over)).toBe(false);
   });
 
