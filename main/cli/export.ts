@@ -8,7 +8,7 @@ import {
   pictureFormatNames,
   type SessionPart,
 } from "../../shared/contract/transfer.ts";
-import { allFormats, type FormatName, isPictureFormat } from "../../shared/pictures/handouts/formats.ts";
+import { allFormats, type FormatName, isPictureFormat } from "../../shared/formats/export/formats.ts";
 import { parseDuration } from "../../shared/text/duration.ts";
 import { Output } from "../terminal/output.ts";
 import { tell } from "../terminal/print.ts";

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, extname, join } from "node:path";
 import { app, type BrowserWindow, dialog, type FileFilter } from "electron";
-import { allFormats } from "../../shared/pictures/handouts/formats.ts";
+import { allFormats } from "../../shared/formats/export/formats.ts";
 import type { Preferences } from "./preferences.ts";
 
 const sessionEnding = ".lightcone";

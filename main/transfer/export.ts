@@ -3,7 +3,7 @@ import { closeSync, openSync, writeFileSync } from "node:fs";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { PageView, SessionPart } from "../../shared/contract/transfer.ts";
 import { needsOrder, writers } from "../../shared/formats/export/writers.ts";
-import { type FormatName, isPictureFormat } from "../../shared/pictures/handouts/formats.ts";
+import { type FormatName, isPictureFormat } from "../../shared/formats/export/formats.ts";
 import { bytesText } from "../../shared/text/size.ts";
 import type { SessionFile } from "../sessions/file.ts";
 import { pageOf } from "./page-file.ts";

@@ -1,9 +1,8 @@
 /** Writes a recording of the site in the formats that need nothing but code. */
 import type { CommandParams } from "../../shared/contract/contract.ts";
-import { formats, isInstalledFormat } from "../../shared/formats/export/formats.ts";
+import { formats, isInstalledFormat, isPictureFormat } from "../../shared/formats/export/formats.ts";
 import { choosePart } from "../../shared/formats/export/part.ts";
 import { needsOrder, writers } from "../../shared/formats/export/writers.ts";
-import { isPictureFormat } from "../../shared/pictures/handouts/formats.ts";
 import { HandEvents } from "../../shared/scenario/from-session/hand-events.ts";
 import { savedScenario } from "../../shared/scenario/from-session/saved-scenario.ts";
 import { needsInstall } from "./lab.ts";

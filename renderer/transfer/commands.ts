@@ -1,7 +1,11 @@
 /** The commands for exports and imports, for keys, menus and the palette. */
 import { exportFormatNames, pictureFormatNames } from "../../shared/contract/transfer.ts";
-import { isInstalledFormat } from "../../shared/formats/export/formats.ts";
-import { allFormats, type FormatName, slideFormats } from "../../shared/pictures/handouts/formats.ts";
+import {
+  allFormats,
+  type FormatName,
+  isInstalledFormat,
+  slideFormats,
+} from "../../shared/formats/export/formats.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { isSessionInFront, type LabStore } from "../base/store.ts";
 import { openTransferDialog } from "../base/host/transfer-dialog.ts";

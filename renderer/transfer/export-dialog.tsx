@@ -5,13 +5,14 @@ import {
   type PictureFormatName,
   pictureFormatNames,
 } from "../../shared/contract/transfer.ts";
-import { type Format, isInstalledFormat } from "../../shared/formats/export/formats.ts";
 import {
   allFormats,
+  type Format,
   type FormatName,
+  isInstalledFormat,
   isPictureFormat,
   slideFormats,
-} from "../../shared/pictures/handouts/formats.ts";
+} from "../../shared/formats/export/formats.ts";
 import { asSentence } from "../../shared/text/phrases.ts";
 import { useFeature } from "../base/features.ts";
 import { labStore, showsMembership } from "../base/store.ts";

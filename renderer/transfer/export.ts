@@ -1,6 +1,6 @@
 /** Exports the open session: into a file, to the clipboard, or to Perfetto. */
 import type { SessionPart } from "../../shared/contract/transfer.ts";
-import { allFormats, type FormatName } from "../../shared/pictures/handouts/formats.ts";
+import { allFormats, type FormatName } from "../../shared/formats/export/formats.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { plainFileName } from "../../shared/text/session-file-name.ts";
 import { saveFile } from "../base/host/save.ts";

@@ -9,7 +9,7 @@ import {
   Regex,
 } from "lucide-react";
 import { pictureFormatNames } from "../../shared/contract/transfer.ts";
-import { slideFormats } from "../../shared/pictures/handouts/formats.ts";
+import { slideFormats } from "../../shared/formats/export/formats.ts";
 import { commandItem as item } from "../base/commands.ts";
 import { type LabStore, labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";

@@ -1,6 +1,6 @@
 import { create } from "zustand";
 import type { LogSyntax } from "../../../shared/contract/transfer.ts";
-import type { FormatName } from "../../../shared/pictures/handouts/formats.ts";
+import type { FormatName } from "../../../shared/formats/export/formats.ts";
 
 export interface ExportRequest {
   readonly kind: "export";

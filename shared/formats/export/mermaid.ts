@@ -1,9 +1,9 @@
 /** A sequence diagram for Mermaid. It sets no theme, so it takes that of the page around it. */
 import { lineOf } from "../../text/escape.ts";
-import { beginningOf, diagramOf } from "./diagram/diagram.ts";
-import { type NoteStyle, type Statement, statementsOf } from "./diagram/sequence.ts";
-import type { Diagram } from "./diagram/types.ts";
-import { cutWarning } from "./left-out.ts";
+import { beginningOf, diagramOf } from "./sequence/diagram.ts";
+import { type NoteStyle, type Statement, statementsOf } from "./sequence/sequence.ts";
+import type { Diagram } from "./sequence/types.ts";
+import { cutWarning } from "../../pictures/part/left-out.ts";
 import type { Source } from "./source.ts";
 
 /** Mermaid refuses longer diagrams in its usual setting. */

@@ -1,8 +1,8 @@
 /** A sequence diagram for PlantUML. Its PNG ends at 4,096 pixels without a word, so a long diagram has pages. */
 import { lineOf } from "../../text/escape.ts";
-import { diagramOf } from "./diagram/diagram.ts";
-import { type NoteStyle, type Statement, statementsOf } from "./diagram/sequence.ts";
-import { cutWarning } from "./left-out.ts";
+import { diagramOf } from "./sequence/diagram.ts";
+import { type NoteStyle, type Statement, statementsOf } from "./sequence/sequence.ts";
+import { cutWarning } from "../../pictures/part/left-out.ts";
 import type { Source } from "./source.ts";
 
 const rowsMax = 500;

@@ -10,9 +10,9 @@ import type { History } from "../../trace/history.ts";
 import { coneCaveat } from "../../trace/outside.ts";
 import { laneName } from "../../trace/sketched.ts";
 import { runsSystem } from "../../kinds/system/trace/session.ts";
-import { Wording } from "./diagram/wording.ts";
+import { Wording } from "./sequence/wording.ts";
 import { lanesOf, type Source } from "./source.ts";
-import { keysOf } from "./story.ts";
+import { keysOf } from "../../pictures/part/story.ts";
 import { eventText, faultsText, hasOwnText, noteText, describeInStory } from "./labels.ts";
 
 /** In a file, ShiViz takes the first line for the pattern of events, and the second for the delimiter of executions. */

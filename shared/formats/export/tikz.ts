@@ -3,7 +3,7 @@
  * that is higher than a page is several pictures, between which LaTeX can break the page.
  */
 import type { Point } from "../../pictures/story/picture/shapes.ts";
-import { diagramOf } from "./diagram/diagram.ts";
+import { diagramOf } from "./sequence/diagram.ts";
 import {
   broken,
   type Figure,
@@ -13,11 +13,11 @@ import {
   leading,
   type Placed,
   textWidth,
-} from "./diagram/figure.ts";
-import { type Stretch, stretchesOf } from "./diagram/stretches.ts";
-import { printable, texOf, widthOf } from "./diagram/tex.ts";
-import type { Diagram, StepRow } from "./diagram/types.ts";
-import { cutSentence, cutWarning } from "./left-out.ts";
+} from "./sequence/figure.ts";
+import { type Stretch, stretchesOf } from "./sequence/stretches.ts";
+import { printable, texOf, widthOf } from "./tex.ts";
+import type { Diagram, StepRow } from "./sequence/types.ts";
+import { cutSentence, cutWarning } from "../../pictures/part/left-out.ts";
 import type { Source } from "./source.ts";
 
 const rowsMax = 300;

@@ -3,8 +3,6 @@
  * the window both use this. It brings fonts and large libraries with it, so both load it only when they need it.
  */
 import type { PictureFormatName } from "../../contract/transfer.ts";
-import { captionsOf } from "../../formats/export/captions.ts";
-import type { Source } from "../../formats/export/source.ts";
 import { drawSlide, sizeFor } from "../slides/draw-slide.ts";
 import type { Deck } from "../slides/types.ts";
 import { quotedList } from "../../text/listed.ts";
@@ -64,17 +62,13 @@ export async function handoutOf(deck: Deck, wish: HandoutWish, press: Press): Pr
 }
 
 export function diagramHandoutOf(
-  { origin = null, ...source }: DiagramSource & Pick<Source, "origin">,
+  source: DiagramSource,
   wish: DiagramHandoutWish,
   press: Press,
 ): Promise<Handout> {
   const typesetter = new Typesetter(press);
   const isOnePage = wish.format !== "pdf" && wish.takesSeveral !== true;
-  const { sheets, notes } = diagramOf(
-    { ...source, captions: captionsOf(origin, source.history) },
-    { widthCm: wish.widthCm, isOnePage },
-    typesetter.measure,
-  );
+  const { sheets, notes } = diagramOf(source, { widthCm: wish.widthCm, isOnePage }, typesetter.measure);
   const endings = sheets.map((_, index) => numberOf(index, sheets.length));
   return printed(
     { title: source.title, sheets, endings, notes, svgOf: printableSvg },

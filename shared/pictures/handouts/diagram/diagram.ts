@@ -4,8 +4,10 @@
  * Guarantees: no text is smaller than 7 points, a page is as large as its content, and its caption says what it does
  * not show. Lanes and arrows give no order that the session does not have.
  */
+import type { Source } from "../../../contract/source.ts";
 import { diagramWidthsCm } from "../../../contract/transfer.ts";
-import { type PartStory, type StorySource, storyOfPart } from "../../../formats/export/story.ts";
+import { captionsOf } from "../../part/captions.ts";
+import { type PartStory, type StorySource, storyOfPart } from "../../part/story.ts";
 import type { Key } from "../../../ids.ts";
 import { heightOf, paragraph, wrap } from "../../slides/wrap.ts";
 import type { Lane } from "../../story/picture/rows.ts";
@@ -13,7 +15,6 @@ import { type Measure, moved, type Shape } from "../../story/picture/shapes.ts";
 import type { Story } from "../../story/types.ts";
 import { listed } from "../../../text/listed.ts";
 import { elapsed } from "../../../text/time.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { isUntimed } from "../../../trace/imported.ts";
 import { isSketched } from "../../../trace/sketched.ts";
@@ -31,8 +32,8 @@ export interface DiagramSource extends StorySource {
   readonly title: string;
   /** The notes and bookmarks of readers. */
   readonly notes?: Job["notes"];
-  /** What the author of a lesson or sketch says, by the event before which it stands. */
-  readonly captions?: ReadonlyMap<RecordedEvent, string>;
+  /** The scenario or sketch that the session was made from, which has the captions. */
+  readonly origin?: Source | null;
   /** The key whose values the lanes show. */
   readonly followed?: Key | null;
   /** The lanes as a reader has arranged them. */
@@ -96,10 +97,10 @@ export function diagramOf(source: DiagramSource, wish: DiagramWish, measure: Mea
 }
 
 /** A step that was under way when the part begins has no place in it. */
-function captionsIn({ history, part, captions = new Map() }: DiagramSource, { to, cut }: PartStory) {
+function captionsIn({ history, part, origin = null }: DiagramSource, { to, cut }: PartStory) {
   const from = history.first + (part?.from ?? 0);
   const until = cut === null ? history.first + (part?.to ?? Infinity) : to;
-  return [...captions].filter(([{ at }]) => from <= at && at <= until);
+  return [...captionsOf(origin, history)].filter(([{ at }]) => from <= at && at <= until);
 }
 
 /** The steps of a sketch or of a log without times have only an order. */

@@ -1,7 +1,7 @@
 /** What exported diagrams say. Their order is the matter of order.test.ts. */
 import { describe, expect, it } from "vitest";
-import { diagramOf } from "../../../../shared/formats/export/diagram/diagram.ts";
-import { figureOf } from "../../../../shared/formats/export/diagram/figure.ts";
+import { diagramOf } from "../../../../shared/formats/export/sequence/diagram.ts";
+import { figureOf } from "../../../../shared/formats/export/sequence/figure.ts";
 import { crosses } from "../../../../shared/pictures/story/picture/labels.ts";
 import { overlaps } from "../../../../shared/pictures/story/picture/shapes.ts";
 import { importedMessage } from "../../../../shared/trace/imported.ts";

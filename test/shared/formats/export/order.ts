@@ -5,7 +5,7 @@
  * lane is the lane's third receive, its tail is the send of that message, and words that only one event has are that
  * event. What a node does in one step is one point, as in the window.
  */
-import { storyOfPart } from "../../../../shared/formats/export/story.ts";
+import { storyOfPart } from "../../../../shared/pictures/part/story.ts";
 import { describeInStory } from "../../../../shared/formats/export/labels.ts";
 import type { NodeId } from "../../../../shared/ids.ts";
 import { isForeign, stepOf } from "../../../../shared/pictures/story/steps.ts";

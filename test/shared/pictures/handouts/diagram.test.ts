@@ -4,7 +4,7 @@ import { join } from "node:path";
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import type { SessionPart } from "../../../../shared/contract/transfer.ts";
-import { storyOfPart } from "../../../../shared/formats/export/story.ts";
+import { storyOfPart } from "../../../../shared/pictures/part/story.ts";
 import type { DiagramSource } from "../../../../shared/pictures/handouts/diagram/diagram.ts";
 import { diagramHandoutOf } from "../../../../shared/pictures/handouts/handout.ts";
 import type { Press } from "../../../../shared/pictures/handouts/press.ts";

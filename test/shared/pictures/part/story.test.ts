@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { storyOfPart } from "../../../../shared/formats/export/story.ts";
+import { storyOfPart } from "../../../../shared/pictures/part/story.ts";
 import { played } from "../../trace/causes/played.ts";
 
 it("tells a lesson in the window's words, and says what it leaves out", () => {

@@ -9,7 +9,7 @@ import type { History } from "../../../trace/history.ts";
 import { isWritten } from "../../../trace/imported.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import { isLocal } from "../../../trace/typed.ts";
-import type { PartStory } from "../story.ts";
+import type { PartStory } from "../../../pictures/part/story.ts";
 import { hasOwnText, noteText, requestFor, describeInStory } from "../labels.ts";
 import { quotedLines, quotedMessage } from "./quoted.ts";
 import type { Message, StepRow, Work } from "./types.ts";

@@ -4,20 +4,26 @@
  * It leaves out what the window's story leaves out, but it covers the whole part. Guarantees: a message is drawn with
  * both its ends, even if only one was chosen, and each chosen event of a node is either drawn or counted in `leftOut`.
  */
+import type { SessionPart } from "../../contract/transfer.ts";
 import type { Key, TimeMs } from "../../ids.ts";
-import { choose } from "../../pictures/story/choose.ts";
-import { type Chosen, withOtherEnds } from "../../pictures/story/chosen.ts";
-import type { NodeStep } from "../../pictures/story/marks.ts";
-import { storyOf } from "../../pictures/story/story.ts";
-import type { Meaning, Story } from "../../pictures/story/types.ts";
+import { choose } from "../story/choose.ts";
+import { type Chosen, withOtherEnds } from "../story/chosen.ts";
+import type { NodeStep } from "../story/marks.ts";
+import { storyOf } from "../story/story.ts";
+import type { Meaning, Story } from "../story/types.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { type History, timeOrder } from "../../trace/history.ts";
 import { isReply, requestOf } from "../../trace/requests.ts";
 import { cutSentence, leftOutSentences } from "./left-out.ts";
-import type { Source } from "./source.ts";
 
-/** The history must have all events of the session: see `needsOrder` of `choosePart`. */
-export type StorySource = Pick<Source, "history" | "isWanted" | "part">;
+export interface StorySource {
+  /** It must have all events of the session: see `needsOrder` of `choosePart`. */
+  readonly history: History;
+  /** Which events are wanted. */
+  readonly isWanted: (event: RecordedEvent) => boolean;
+  /** The conditions by which they were chosen. */
+  readonly part?: SessionPart;
+}
 
 export interface StoryWish {
   /** The story ends early if it is about more events than this. A mark stands for about two. */
@@ -92,7 +98,7 @@ export function storyOfPart(source: StorySource, wish: StoryWish): PartStory {
   const missing = missingOf(story, wanted).filter((event) => !isOutside(event));
   const beyond = events.length - kept.length;
   const cut = beyond === 0 ? null : cutSentence(beyond);
-  const leftOut = [...leftOutSentences(source, missing), ...(cut === null ? [] : [cut])];
+  const leftOut = [...leftOutSentences(history, part, missing), ...(cut === null ? [] : [cut])];
   const acts = history.lab.filter((act) => act.at >= first && act.at <= to && !isOutside(act));
   return { story, keys, from, to, leftOut, cut, beyond, drawn, acts, isLiteral };
 }

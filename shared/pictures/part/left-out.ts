@@ -2,9 +2,9 @@
 import type { SessionPart } from "../../contract/transfer.ts";
 import { duration } from "../../text/time.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
+import type { History } from "../../trace/history.ts";
 import { coneCaveat, isHeartbeat } from "../../trace/outside.ts";
 import { laneName } from "../../trace/sketched.ts";
-import type { Source } from "./source.ts";
 import { runsSystem } from "../../kinds/system/trace/session.ts";
 
 const counted = (count: number): string => `${count.toLocaleString("en")} event${count === 1 ? "" : "s"}`;
@@ -23,7 +23,7 @@ function kindOf({ op, name, request, key }: RecordedEvent): string {
     : "the cluster's start and upkeep";
 }
 
-function conditionsOf({ history }: Pick<Source, "history">, part: SessionPart): string[] {
+function conditionsOf(history: History, part: SessionPart): string[] {
   const { key, node, request, from, to, filter = "", events } = part;
   return [
     key !== undefined && `key ${key}`,
@@ -38,18 +38,19 @@ function conditionsOf({ history }: Pick<Source, "history">, part: SessionPart): 
 
 /** `missing`: the events that were chosen and are not drawn. */
 export function leftOutSentences(
-  source: Pick<Source, "history" | "part">,
+  history: History,
+  part: SessionPart,
   missing: readonly RecordedEvent[],
 ): string[] {
-  const conditions = conditionsOf(source, source.part ?? {});
-  const isSystem = runsSystem(source.history);
+  const conditions = conditionsOf(history, part);
+  const isSystem = runsSystem(history);
   const kinds = [...Map.groupBy(missing, isSystem ? serverKindOf : kindOf)].map(
     ([kind, { length }]) => `${kind} (${counted(length)})`,
   );
   return [
     ...(conditions.length === 0 ? [] : [`Only a part of the session is shown: ${conditions.join(", ")}.`]),
     ...(kinds.length === 0 ? [] : [`Left out: ${kinds.join(", ")}.`]),
-    ...(isSystem ? ["Roles are samples of what each node believes.", coneCaveat(source.history)] : []),
+    ...(isSystem ? ["Roles are samples of what each node believes.", coneCaveat(history)] : []),
   ];
 }
 

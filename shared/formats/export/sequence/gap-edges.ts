@@ -4,7 +4,7 @@ import type { RecordedEvent } from "../../../trace/event.ts";
 import { standingFaults } from "../../../trace/faults.ts";
 import { gapLabels, gapsDuring } from "../../../trace/gaps.ts";
 import type { History } from "../../../trace/history.ts";
-import type { PartStory } from "../story.ts";
+import type { PartStory } from "../../../pictures/part/story.ts";
 import type { FaultRow } from "./types.ts";
 
 export class GapEdges {

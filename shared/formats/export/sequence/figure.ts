@@ -7,7 +7,7 @@ import type { NodeId } from "../../../ids.ts";
 import { wrap } from "../../../pictures/slides/wrap.ts";
 import { crosses } from "../../../pictures/story/picture/labels.ts";
 import { type Box, overlaps, type Point } from "../../../pictures/story/picture/shapes.ts";
-import { printable, widthOf } from "./tex.ts";
+import { printable, widthOf } from "../tex.ts";
 import type { CaptionRow, Diagram, FaultRow, Message, Row, StepRow, StubRow } from "./types.ts";
 
 export const font = { size: 7, weight: 400 };

@@ -2,7 +2,7 @@
 import type { NodeId } from "../../../ids.ts";
 import { wrap } from "../../../pictures/slides/wrap.ts";
 import { lineOf } from "../../../text/escape.ts";
-import { cutSentence } from "../left-out.ts";
+import { cutSentence } from "../../../pictures/part/left-out.ts";
 import { numberedSends } from "./sends.ts";
 import type { Diagram, FaultRow, Message, Row, StepRow, StubRow, Work } from "./types.ts";
 

@@ -1,5 +1,5 @@
 /** Text for pdfLaTeX with its default fonts and no package. */
-import { lineOf } from "../../../text/escape.ts";
+import { lineOf } from "../../text/escape.ts";
 
 const table = (signs: string, commands: string): [string, string][] =>
   commands.split(" ").map((command, index) => [signs[index]!, command]);

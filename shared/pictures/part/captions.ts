@@ -2,7 +2,7 @@
 import { LabError } from "../../contract/errors.ts";
 import type { Source } from "../../contract/source.ts";
 import { parseScenario, ScenarioError } from "../../scenario/parse.ts";
-import { validSketch } from "../../pictures/sketch/parse.ts";
+import { validSketch } from "../sketch/parse.ts";
 import { number } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { History } from "../../trace/history.ts";
