@@ -2,6 +2,7 @@
 import { closeSync, openSync, writeFileSync } from "node:fs";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { PageView, SessionPart } from "../../shared/contract/transfer.ts";
+import { tikz } from "../../shared/formats/export/tikz.ts";
 import { needsOrder, writers } from "../../shared/formats/export/writers.ts";
 import { type FormatName, isPictureFormat } from "../../shared/formats/export/formats.ts";
 import { bytesText } from "../../shared/text/size.ts";
@@ -10,6 +11,7 @@ import { pageOf } from "./page-file.ts";
 import { asRecording, readPart } from "./part.ts";
 import { type Report, writeRecording } from "./recording.ts";
 import { scenarioOf } from "./scenario.ts";
+import { styleIn } from "./viewer.ts";
 
 export interface ExportWish {
   /** The formats of pictures give the diagram. */
@@ -41,8 +43,9 @@ export async function piecesOf(
     return files.map(({ content }) => content);
   }
   const chosen = await readPart(session, part, needsOrder(format), report);
-  if (format !== "html")
-    return writers[format]({ ...chosen, name: session.meta.name, origin: session.source, warn });
+  const source = { ...chosen, name: session.meta.name, origin: session.source, warn };
+  if (format === "tikz") return [tikz(source, { style: styleIn(wish.rendererDir) })];
+  if (format !== "html") return writers[format](source);
   const { recording, view } = asRecording(session, chosen, wish.view);
   return pageOf(recording, view, wish.rendererDir);
 }

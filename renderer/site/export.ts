@@ -2,9 +2,11 @@
 import type { CommandParams } from "../../shared/contract/contract.ts";
 import { formats, isInstalledFormat, isPictureFormat } from "../../shared/formats/export/formats.ts";
 import { choosePart } from "../../shared/formats/export/part.ts";
+import { tikz } from "../../shared/formats/export/tikz.ts";
 import { needsOrder, writers } from "../../shared/formats/export/writers.ts";
 import { HandEvents } from "../../shared/scenario/from-session/hand-events.ts";
 import { savedScenario } from "../../shared/scenario/from-session/saved-scenario.ts";
+import style from "../base/tokens.css?raw";
 import { needsInstall } from "./lab.ts";
 import type { Recording } from "./recording.ts";
 
@@ -42,11 +44,7 @@ export async function exportOf(
   }
   const notes: string[] = [];
   const chosen = await choosePart(recording, part, needsOrder(format), pause);
-  const pieces = writers[format]({
-    ...chosen,
-    name,
-    origin: recording.source,
-    warn: (note) => notes.push(note),
-  });
+  const source = { ...chosen, name, origin: recording.source, warn: (note: string) => notes.push(note) };
+  const pieces = format === "tikz" ? [tikz(source, { style })] : writers[format](source);
   return { file: new Blob([...pieces] as BlobPart[]), notes };
 }

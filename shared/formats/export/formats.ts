@@ -28,7 +28,7 @@ export const formats: Readonly<Record<ExportFormatName, Format>> = {
   otel: format("OpenTelemetry", "otlp.json", "spans in OTLP JSON, with a trace for each request"),
   mermaid: format("Mermaid", "mmd", "a sequence diagram for Markdown, of up to 50,000 characters"),
   plantuml: format("PlantUML", "puml", "a sequence diagram of up to 500 steps"),
-  tikz: format("TikZ", "tex", "a space-time diagram for LaTeX, of up to 300 events"),
+  tikz: format("TikZ", "tex", "a space-time diagram for LaTeX, of up to 300 steps"),
   edn: format("Jepsen history", "edn", "the operations of the clients as a Jepsen history"),
   knossos: format(
     "Knossos register",

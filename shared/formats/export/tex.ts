@@ -86,5 +86,5 @@ function widthOfSign(sign: string): number {
   return /\p{Lu}|[_α-ω]/u.test(sign) ? 0.76 : 0.56;
 }
 
-export const widthOf = (text: string, { size }: { readonly size: number }): number =>
+export const widthOf = (text: string, size: number): number =>
   size * (text.match(/[^]/gu) ?? []).reduce((sum, sign) => sum + widthOfSign(sign), 0);

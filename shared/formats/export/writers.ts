@@ -11,7 +11,6 @@ import { otel } from "./otel.ts";
 import { perfetto } from "./perfetto.ts";
 import { plantuml } from "./plantuml.ts";
 import { shiviz } from "./shiviz.ts";
-import { tikz } from "./tikz.ts";
 
 export const writers = {
   jsonl: jsonLines,
@@ -22,7 +21,6 @@ export const writers = {
   otel,
   mermaid,
   plantuml,
-  tikz,
   edn,
   knossos,
 } as const;

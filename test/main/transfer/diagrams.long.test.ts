@@ -15,6 +15,8 @@ import {
   lesson,
   lessonNames,
   sample,
+  type SequenceFormat,
+  sequenceFormats,
   type Session,
   sessionOf,
 } from "../../shared/formats/export/sessions.ts";
@@ -86,7 +88,7 @@ const diagrams = makers.map(([name, make]) => {
   const texts = Object.fromEntries(
     diagramFormats.map((format) => [format, exported(format, session)]),
   ) as Record<DiagramFormat, string>;
-  const wrong = diagramFormats.flatMap((format) =>
+  const wrong = sequenceFormats.flatMap((format) =>
     compared(format, session, texts[format])
       .wrong.slice(0, 3)
       .map((words) => `${name}, ${format}: ${words}`),
@@ -95,7 +97,7 @@ const diagrams = makers.map(([name, make]) => {
 });
 
 /** The lines of a diagram that its picture lacks. */
-function missingIn(picture: string, format: DiagramFormat, text: string): string[] {
+function missingIn(picture: string, format: SequenceFormat, text: string): string[] {
   const { lanes, notes, arrows } = read(format, text);
   const letters = unspaced(picture);
   return [...lanes, ...[...notes, ...arrows].flatMap(({ words }) => words.split("\n"))].filter(

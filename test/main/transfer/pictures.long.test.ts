@@ -16,7 +16,7 @@ import {
   sample,
   type Session,
 } from "../../shared/formats/export/sessions.ts";
-import { readDiagram } from "../../shared/pictures/handouts/reader.ts";
+import { readDiagram, svgPage } from "../../shared/pictures/handouts/reader.ts";
 import { run } from "./consumers.ts";
 import { rendererDir } from "./recordings.ts";
 
@@ -79,7 +79,10 @@ it.each([
   ["a storm", () => partOf(lesson("storm-kv"), { to: 2_000 })] as const,
 ])("%s fits into an article, and librsvg draws it alike", async (_, sessionOf) => {
   const session = await sessionOf();
-  const { words, flaws } = readDiagram([(await written(session, "svg")) as string], session.history.lanes);
+  const { words, flaws } = readDiagram(
+    [svgPage((await written(session, "svg")) as string)],
+    session.history.lanes,
+  );
   expect(flaws).toEqual([]);
 
   await written(session, "pdf");

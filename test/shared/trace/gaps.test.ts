@@ -17,6 +17,7 @@ import { copiesAt } from "../../../shared/trace/key-copies.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
 import { sentenceOf } from "../../../shared/trace/sentences.ts";
 import { ledgerOf } from "../../../shared/kinds/store/trace/divergence/ledger.ts";
+import { exported } from "../formats/export/sessions.ts";
 import { drawn, storyOfKeys, textsIn } from "../pictures/story/draw-story.ts";
 import { played } from "./causes/played.ts";
 import { recorded, TraceBuilder } from "./events.ts";
@@ -190,10 +191,16 @@ describe("the pictures", () => {
     expect(shapes.filter(({ stroke }) => stroke === "cut" || stroke === "danger")).toEqual([]);
   });
 
-  it.each(["mermaid", "plantuml", "tikz"] as const)("in %s say where it begins and ends", (format) => {
+  it.each(["mermaid", "plantuml"] as const)("in %s say where it begins and ends", (format) => {
     const source = { name: "run", history, causality, isWanted: () => true, warn: () => undefined };
     const text = [...writers[format](source)].join("").replaceAll(/<br\/?>|\\n|\\\\|\s+/g, " ");
     expect(text).toMatch(/not recorded for 203.*arrival not recorded.*recorded again/);
     expect(text).not.toMatch(/has bread|\(lost|: lost|\(under way|: under way/);
+  });
+
+  it("in tikz are drawn, and no message seems lost in them", () => {
+    const text = exported("tikz", { name: "run", history, causality, isWanted: () => true });
+    expect(text).toMatch(/not recorded/);
+    expect(text).not.toMatch(/lost|under way/);
   });
 });

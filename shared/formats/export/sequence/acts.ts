@@ -62,7 +62,7 @@ export class Acts {
     const down = standing.flatMap((fault) =>
       fault.kind === "process" && isDown(fault.status) ? (fault.node as NodeId) : [],
     );
-    return [{ kind: "fault", node, lines: changes.map(({ phrase }) => phrase!), down, standing }];
+    return [{ kind: "fault", node, lines: changes.map(({ phrase }) => phrase!), down }];
   }
 
   /** `caption` takes the place of a step's actions, which the rows below it show. */

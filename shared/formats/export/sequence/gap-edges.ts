@@ -1,7 +1,6 @@
 /** The rows at which the gaps of a recording begin and end. A gap is reported afterwards, so they stand at no event. */
 import type { TimeMs } from "../../../ids.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { standingFaults } from "../../../trace/faults.ts";
 import { gapLabels, gapsDuring } from "../../../trace/gaps.ts";
 import type { History } from "../../../trace/history.ts";
 import type { PartStory } from "../../../pictures/part/story.ts";
@@ -14,13 +13,10 @@ export class GapEdges {
   constructor(history: History, { from, to }: PartStory) {
     // A gap that is still open begins with the last event of a recording.
     const edges = gapsDuring(history, from, to + 0.001).flatMap((gap) => {
-      const edge = (at: TimeMs, line: string, which: "begins" | "ends") => {
-        const standing = standingFaults(history, at);
-        return {
-          at,
-          row: { kind: "fault", node: gap.node, lines: [line], down: [], standing, gap: which } as const,
-        };
-      };
+      const edge = (at: TimeMs, line: string, which: "begins" | "ends") => ({
+        at,
+        row: { kind: "fault", node: gap.node, lines: [line], down: [], gap: which } as const,
+      });
       const end = gap.to === null ? [] : [edge(gap.to, "recorded again", "ends")];
       return [edge(gap.from, gapLabels(gap)[0]!, "begins"), ...end];
     });

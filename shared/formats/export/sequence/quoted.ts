@@ -3,12 +3,26 @@ import type { Arrow, Mark } from "../../../pictures/story/types.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
 import { writtenMessageLabel } from "../../../pictures/story/written.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import { type History, lowerBound, programOrder } from "../../../trace/history.ts";
 import { writtenHappening, writtenText } from "../../../trace/written.ts";
 import { lineLettersMax } from "../labels.ts";
 import type { Message } from "./types.ts";
 
 const isShortened = (label: string | null): boolean => label?.includes("…") === true;
+
+/** All the words of a step, if the story has shortened them at its mark or at the message that it sends. */
+export function wholeText(history: History, { label, lead }: Mark): string | null {
+  if (isShortened(label)) return shortened(writtenHappening(lead, history), lineLettersMax);
+  const isCut = lead.type === "send" && isShortened(writtenMessageLabel(history, lead));
+  return isCut ? shortened(writtenText(lead), lineLettersMax) : null;
+}
+
+/** The log of another program has no event for a restart. */
+export function isRestart(history: History, event: RecordedEvent): boolean {
+  const lane = history.lane(event.node);
+  const before = lane[lowerBound(lane, (other) => programOrder(other, event) < 0) - 1];
+  return before !== undefined && before.life !== event.life;
+}
 
 /** `isJoined`: the mark has an arrow or a stub, which may have its words. */
 export function quotedLines(history: History, { label, lead }: Mark, isJoined: boolean): string[] {
@@ -28,10 +42,7 @@ export function quotedMessage(history: History, send: RecordedEvent, arrow?: Arr
     from: send.node,
     to: arrow?.to.node ?? send.peer!,
     phrase: phrase ?? "",
-    atSend: arrow?.role === "answer" ? null : phrase,
-    atArrival: arrow?.role === "call" ? null : phrase,
     isQuoted: true,
     isGuessed: arrow?.guess !== undefined,
-    tone: null,
   };
 }

@@ -11,7 +11,7 @@ import { isReply, isRequest } from "../../../trace/requests.ts";
 import { isLocal } from "../../../trace/typed.ts";
 import type { PartStory } from "../../../pictures/part/story.ts";
 import { hasOwnText, noteText, requestFor, describeInStory } from "../labels.ts";
-import { quotedLines, quotedMessage } from "./quoted.ts";
+import { isRestart, quotedLines, quotedMessage } from "./quoted.ts";
 import type { Message, StepRow, Work } from "./types.ts";
 import { type Holding, Wording } from "./wording.ts";
 
@@ -39,7 +39,6 @@ export class Steps {
   /** At each mark, the key of the latest request. It goes without saying. */
   readonly #topics = new Map<Mark, Key | undefined>();
   readonly #begun = new Set<NodeId>();
-  readonly #lives = new Map<NodeId, number>();
 
   constructor(history: History, partStory: PartStory) {
     const { arrows, stubs, bars } = partStory.story;
@@ -53,8 +52,8 @@ export class Steps {
     for (const mark of partStory.story.marks)
       this.#topics.set(mark, (topic = mark.events.find(isRequest)?.key ?? topic));
     const works = worksOf(partStory.story);
-    this.#opened = Map.groupBy(works, ({ first }) => first);
-    this.#closed = Map.groupBy(works, ({ last }) => last);
+    this.#opened = Map.groupBy(works, (work) => ("asked" in work ? work.asked : work.marks[0]!));
+    this.#closed = Map.groupBy(works, lastOf);
     for (const arrow of arrows) {
       const send = history.send(arrow.to.events[0]!.message!)!;
       // A duplicate is the same message. In a log, several hosts may receive one send.
@@ -85,10 +84,7 @@ export class Steps {
     const { node, events } = mark;
     const wording = this.#wording;
     const earlier = this.#begun.size < this.#begun.add(node).size ? wording.holdingsBefore(events[0]!) : [];
-    const changes = events.flatMap((event) => wording.holdingsFrom(event));
-    const holding = [...earlier, ...changes].at(-1);
     const received = this.#received.get(mark) ?? null;
-    const written = isRequest(mark.lead) ? wording.writtenBy(mark.lead) : null;
     const sent = [
       ...events.flatMap((event) => this.#messages.get(event) ?? []),
       ...this.unarrivedOf(mark).map(({ message }) => message),
@@ -96,11 +92,10 @@ export class Steps {
     return {
       kind: "step",
       node,
-      sign: mark.kind,
       received,
       lines: hasOwnText(this.#history, mark.lead)
         ? [
-            ...this.#restartAt(mark),
+            ...(isRestart(this.#history, events[0]!) ? ["(after a restart)"] : []),
             ...quotedLines(this.#history, mark, received !== null || sent.length > 0),
           ]
         : [
@@ -110,18 +105,9 @@ export class Steps {
       sent,
       opens: this.#opened.get(mark) ?? [],
       closes: this.#closed.get(mark) ?? [],
-      holds: wording.hasOneKey && holding !== undefined ? holding.versions.map(({ tone }) => tone) : null,
-      tone: written?.tone ?? changes.at(-1)?.versions.at(-1)?.tone ?? null,
       isFailure: mark.kind === "discard" || mark.kind === "failure" || events.some(isRefusal),
       events: events.length,
     };
-  }
-
-  /** The log of another program has no event for a restart. */
-  #restartAt({ node, lead }: Mark): string[] {
-    const before = this.#lives.get(node) ?? lead.life;
-    this.#lives.set(node, lead.life);
-    return before === lead.life ? [] : ["(after a restart)"];
   }
 
   /** What a lane brings with it from the time before the diagram. */
@@ -136,9 +122,9 @@ export class Steps {
   }
 
   #linesOf(event: RecordedEvent, mark: Mark): readonly string[] | string | null {
-    const stored = this.#wording.holdingsFrom(event).map((holding) => {
-      return `${holding.versions.length === 1 ? "stores" : "holds"} ${this.#wording.describeHolding(holding, this.#topics.get(mark))}`;
-    });
+    const stored = this.#wording
+      .holdingsFrom(event)
+      .map((holding) => this.#wording.describeStoring(holding, this.#topics.get(mark)));
     if (stored.length > 0) return stored;
     const isTold = this.#partStory.story.look.isStepwise && isLocal(event, "label", "timer");
     if (!isTold && !this.#partStory.drawn.has(event.id)) return null;
@@ -184,19 +170,14 @@ export class Steps {
 const withoutRepeats = (lines: readonly string[]): string[] =>
   lines.filter((line, index) => lines[index + 1]?.startsWith(`${line}: `) !== true);
 
-/** `last` is null when the bar has no end in the story. */
-const worksOf = ({ bars, spans }: Story): (Work & { first: Mark; last: Mark | null })[] => [
-  // No lane is busy with a request that another node answers.
-  ...bars
-    .filter(({ asked, answered }) => (answered ?? asked).node === asked.node)
-    .map(({ asked, answered, outcome }) => ({
-      first: asked,
-      last: answered,
-      hasFailed: outcome === "failed",
-    })),
-  ...spans.map(({ marks, outcome }) => ({
-    first: marks[0]!,
-    last: outcome === "open" ? null : marks.at(-1)!,
-    hasFailed: outcome === "failed" || outcome === "no answer",
-  })),
+/** No lane is busy with a request that another node answers. */
+const worksOf = ({ bars, spans }: Story): Work[] => [
+  ...bars.filter(({ asked, answered }) => (answered ?? asked).node === asked.node),
+  ...spans,
 ];
+
+/** Null when it has no end in the story. */
+function lastOf(work: Work): Mark | null {
+  if ("asked" in work) return work.answered;
+  return work.outcome === "open" ? null : work.marks.at(-1)!;
+}

@@ -1,37 +1,27 @@
 /**
- * A story as rows from top to bottom, from which Mermaid, PlantUML and TikZ are written. The rows of one lane are in
+ * A story as rows of words from top to bottom, from which Mermaid and PlantUML are written. The rows of one lane are in
  * program order, a message ends below the row that sends it, and a row of the lab stands where it happened.
  */
 import type { NodeId } from "../../../ids.ts";
-import type { ValueTone } from "../../../pictures/story/tones.ts";
-import type { MarkKind } from "../../../pictures/story/types.ts";
-import type { Fault } from "../../../trace/faults.ts";
+import type { Bar, SpanBar } from "../../../pictures/story/types.ts";
 
 export interface Message {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** Along a level arrow. */
   readonly phrase: string;
-  /** At the two ends of a slanted arrow. Null where the steps there say enough. */
-  readonly atSend: string | null;
-  readonly atArrival: string | null;
   /** True when the words are those of another program, and get nothing added. */
   readonly isQuoted: boolean;
   /** True when an import has guessed it. */
   readonly isGuessed: boolean;
-  readonly tone: ValueTone | null;
 }
 
 /** A client's request from the step that took it to its answer, or a span. */
-export interface Work {
-  readonly hasFailed: boolean;
-}
+export type Work = Bar | SpanBar;
 
 /** A mark of the story. */
 export interface StepRow {
   readonly kind: "step";
   readonly node: NodeId;
-  readonly sign: MarkKind;
   readonly received: Message | null;
   readonly lines: readonly string[];
   /** Each has at least one later row that ends it. A duplicated message has several. */
@@ -39,9 +29,6 @@ export interface StepRow {
   /** The bars that begin here, and those that end here. A bar also ends when its node goes down. */
   readonly opens: readonly Work[];
   readonly closes: readonly Work[];
-  /** The colours of what the node holds from here on, if that changes and the story has one key. */
-  readonly holds: readonly ValueTone[] | null;
-  readonly tone: ValueTone | null;
   readonly isFailure: boolean;
   /** How many recorded events it stands for. */
   readonly events: number;
@@ -64,8 +51,6 @@ export interface FaultRow {
   readonly lines: readonly string[];
   /** The nodes that have no process from here on. */
   readonly down: readonly NodeId[];
-  /** Those in force from here on. */
-  readonly standing: readonly Fault[];
   /** Present when a gap in the lane of its node begins or ends here, and no fault does. */
   readonly gap?: "begins" | "ends";
 }

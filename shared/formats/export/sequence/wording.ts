@@ -5,7 +5,6 @@
 import type { Key, NodeId, RequestId } from "../../../ids.ts";
 import { isForeign } from "../../../pictures/story/steps.ts";
 import { valuesOf } from "../../../pictures/story/story.ts";
-import type { ValueTone } from "../../../pictures/story/tones.ts";
 import type { Value } from "../../../pictures/story/types.ts";
 import { carriedBy, heldAt, knownAt, type Values } from "../../../pictures/story/values.ts";
 import { errandLabel, messageLabel, shortened, valueLabel } from "../../../pictures/story/labels.ts";
@@ -23,17 +22,12 @@ import type { Message } from "./types.ts";
 import { runsProgram } from "../../../kinds/program/trace/session.ts";
 import { sentText } from "../../../kinds/program/trace/words.ts";
 import { runsSystem } from "../../../kinds/system/trace/session.ts";
-import { sentName, systemText } from "../../../kinds/system/trace/words.ts";
-
-/** A version of a key, in as many letters as a diagram has room for. */
-export interface Version {
-  readonly text: string;
-  readonly tone: ValueTone;
-}
+import { systemText } from "../../../kinds/system/trace/words.ts";
 
 export interface Holding {
   readonly key: Key;
-  readonly versions: readonly Version[];
+  /** Each in as many letters as a diagram has room for. */
+  readonly versions: readonly string[];
 }
 
 const answers: Readonly<Record<string, string>> = { FORWARD_REPLY: "answer", PROPOSE_REPLY: "answer" };
@@ -47,7 +41,6 @@ export class Wording {
   readonly #keys = new Map<RequestId, Key>();
   /** By the id of the event that changed it. */
   readonly #holdings = new Map<number, { key: Key; values: readonly Value[] }[]>();
-  readonly #tones = new Map<string, ValueTone>();
 
   constructor(history: History, keys: readonly Key[]) {
     this.#history = history;
@@ -65,7 +58,7 @@ export class Wording {
     }
   }
 
-  get hasOneKey(): boolean {
+  get #hasOneKey(): boolean {
     return this.#values.size === 1;
   }
 
@@ -84,79 +77,47 @@ export class Wording {
 
   /** "red", "milk and bread", or "k = red" if the story has several keys and `topic` is another one. */
   describeHolding({ key, versions }: Holding, topic?: Key): string {
-    const held = versions.length === 0 ? "nothing" : listed(versions.map((version) => version.text));
-    return this.hasOneKey || key === topic ? held : `${valueLabel(key, lettersMax)} = ${held}`;
+    const held = versions.length === 0 ? "nothing" : listed(versions);
+    return this.#hasOneKey || key === topic ? held : `${valueLabel(key, lettersMax)} = ${held}`;
   }
 
-  /** The version that a request writes. */
-  writtenBy(request: RecordedEvent): Version | null {
-    const id = requestOf(request);
-    const value = id && this.#written.get(id);
-    return value === undefined ? null : this.#version(this.#keys.get(id!)!, value);
+  describeStoring(holding: Holding, topic?: Key): string {
+    return `${holding.versions.length === 1 ? "stores" : "holds"} ${this.describeHolding(holding, topic)}`;
   }
 
   message(send: RecordedEvent, to: NodeId, topic?: Key): Message {
-    const ends = { from: send.node, to };
-    const plain = { ...ends, atSend: null, atArrival: null, isQuoted: false, isGuessed: false, tone: null };
-    if (runsAlgorithm(this.#history)) return { ...plain, phrase: messageText(send, lettersMax) };
-    if (runsProgram(this.#history)) return { ...plain, phrase: sentText(send, lettersMax) };
-    if (runsSystem(this.#history)) {
-      const held = isHeld(send) ? " (held)" : "";
-      const phrase = shortened(systemText(this.#history, send), lettersMax);
-      return { ...plain, phrase: `${phrase}${held}`, atSend: `sends ${sentName(send)}${held}` };
-    }
-    const said = text(send.detail?.["text"]);
-    if (send.name === "BROADCAST" && said !== null) return { ...plain, phrase: said };
-    if (send.name === "TELL" && said !== null)
-      return {
-        ...plain,
-        phrase: said,
-        atSend: said && `sends ${said}`,
-        atArrival: said && `receives ${said}`,
-      };
-    return { ...plain, ...this.#describeMessage(send, topic) };
+    return { from: send.node, to, phrase: this.#phraseOf(send, topic), isQuoted: false, isGuessed: false };
   }
 
-  #describeMessage(send: RecordedEvent, topic?: Key): Pick<Message, "phrase" | "atArrival" | "tone"> {
-    const { name, key, node } = send;
+  #phraseOf(send: RecordedEvent, topic?: Key): string {
+    if (runsAlgorithm(this.#history)) return messageText(send, lettersMax);
+    if (runsProgram(this.#history)) return sentText(send, lettersMax);
+    if (runsSystem(this.#history))
+      return `${shortened(systemText(this.#history, send), lettersMax)}${isHeld(send) ? " (held)" : ""}`;
+    const { name, key } = send;
+    const said = text(send.detail?.["text"]);
+    if ((name === "BROADCAST" || name === "TELL") && said !== null) return said;
     const values = key && this.#values.get(key);
-    if (name === "READ_REPLY" && values && knownAt(values, send) !== null) {
-      const held = this.#holding(key, heldAt(values, send));
-      const phrase = `has ${this.describeHolding(held, topic)}`;
-      const tone = held.versions.length === 1 ? held.versions[0]!.tone : null;
-      return { phrase, atArrival: `${node} ${phrase}`, tone };
-    }
-    const special = messageLabel(send);
+    if (name === "READ_REPLY" && values && knownAt(values, send) !== null)
+      return `has ${this.describeHolding(this.#holding(key, heldAt(values, send)), topic)}`;
     const own = isForeign(this.#history) ? name : name.toLowerCase().replaceAll("_", " ");
-    const word = special ?? errandLabel(send) ?? answers[name] ?? own;
+    const word = messageLabel(send) ?? errandLabel(send) ?? answers[name] ?? own;
     const carried = carriedBy(send, { written: this.#written });
-    if (carried !== null) {
-      const held = this.#holding(this.#keys.get(requestOf(send)!)!, [carried]);
-      return {
-        phrase: `${word} ${this.describeHolding(held, topic)}`,
-        atArrival: special && `${special} from ${node}`,
-        tone: held.versions[0]!.tone,
-      };
-    }
-    const phrase =
-      key === undefined || key === topic || this.hasOneKey ? word : `${word} ${valueLabel(key, lettersMax)}`;
-    const isOfRequest = requestOf(send) !== undefined && special === null;
-    return { phrase, atArrival: isOfRequest ? null : `${phrase} from ${node}`, tone: null };
+    if (carried !== null)
+      return `${word} ${this.describeHolding(this.#holding(this.#keys.get(requestOf(send)!)!, [carried]), topic)}`;
+    const isKeySaid = key === undefined || key === topic || this.#hasOneKey;
+    return isKeySaid ? word : `${word} ${valueLabel(key, lettersMax)}`;
   }
 
   #holding(key: Key, values: readonly Value[]): Holding {
-    return { key, versions: values.map((value) => this.#version(key, value)) };
+    return { key, versions: values.map((value) => this.#versionOf(value)) };
   }
 
-  /** Values get the colours in the order in which they appear. */
-  #version(key: Key, value: Value): Version {
+  #versionOf(value: Value): string {
     const request = this.#requests.get(value);
     const asked = request && eventsOfRequest(this.#history, request).find(isRequest);
     const whole = text(asked?.detail?.["value"]);
-    const phrase = whole === null ? value.text : valueLabel(whole, lettersMax);
-    const name = `${key} ${phrase}`;
-    if (!this.#tones.has(name)) this.#tones.set(name, `value-${(this.#tones.size % 4) + 1}` as ValueTone);
-    return { text: phrase, tone: this.#tones.get(name)! };
+    return whole === null ? value.text : valueLabel(whole, lettersMax);
   }
 }
 

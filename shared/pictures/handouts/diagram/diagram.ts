@@ -12,10 +12,10 @@ import type { Key } from "../../../ids.ts";
 import { heightOf, paragraph, wrap } from "../../slides/wrap.ts";
 import type { Lane } from "../../story/picture/rows.ts";
 import { type Measure, moved, type Shape } from "../../story/picture/shapes.ts";
-import type { Story } from "../../story/types.ts";
+import type { Mark, Story } from "../../story/types.ts";
 import { listed } from "../../../text/listed.ts";
 import { elapsed } from "../../../text/time.ts";
-import type { History } from "../../../trace/history.ts";
+import { type History, timeOrder } from "../../../trace/history.ts";
 import { isUntimed } from "../../../trace/imported.ts";
 import { isSketched } from "../../../trace/sketched.ts";
 import type { Sheet } from "../sheet.ts";
@@ -44,6 +44,10 @@ export interface DiagramWish {
   readonly widthCm?: number | undefined;
   /** True if the diagram must end with its first page. */
   readonly isOnePage?: boolean;
+  /** The diagram ends before it has more marks than these. */
+  readonly stepsMax?: number;
+  /** Words for some marks, in their order. They stand under the rows, like captions. */
+  readonly footnotesOf?: (partStory: PartStory) => readonly (readonly [Mark, string])[];
 }
 
 export interface Diagram {
@@ -65,8 +69,8 @@ interface Book extends Job {
 }
 
 export function diagramOf(source: DiagramSource, wish: DiagramWish, measure: Measure): Diagram {
-  const { history, followed = null, notes = [] } = source;
-  const partStory = storyOfPart(source, { eventsMax, followed, coloursAll: true, relabel });
+  const { history, notes = [] } = source;
+  const partStory = partStoryOf(source, wish);
   const story = withNamedArrows(beginningAt(partStory.story, partStory.from));
   const lanes =
     source.lanesOf?.(story) ?? story.order.map((node) => ({ name: story.nameOf(node), nodes: [node] }));
@@ -76,7 +80,7 @@ export function diagramOf(source: DiagramSource, wish: DiagramWish, measure: Mea
     story,
     paper: paperOf(story, lanes, Math.floor((wish.widthCm ?? diagramWidthsCm.usual) * pixelsPerCm), measure),
     notes: notes.filter(({ at }) => partStory.from <= at && at <= partStory.to),
-    captions: placedCaptions(captionsIn(source, partStory), story.columns),
+    captions: placedCaptions(captionsIn(source, partStory, wish), story.columns),
     timeText: timeTextOf(history, story),
     isOnePage: wish.isOnePage === true,
   };
@@ -96,11 +100,24 @@ export function diagramOf(source: DiagramSource, wish: DiagramWish, measure: Mea
   };
 }
 
-/** A step that was under way when the part begins has no place in it. */
-function captionsIn({ history, part, origin = null }: DiagramSource, { to, cut }: PartStory) {
+function partStoryOf(source: DiagramSource, { stepsMax = Infinity }: DiagramWish): PartStory {
+  const { followed = null } = source;
+  for (let most = eventsMax; ;) {
+    const partStory = storyOfPart(source, { eventsMax: most, followed, coloursAll: true, relabel });
+    const { length } = partStory.story.marks;
+    if (length <= stepsMax) return partStory;
+    most = Math.floor((Math.min(most, partStory.drawn.size) * stepsMax) / length);
+  }
+}
+
+/** A step of a lesson that was under way when the part begins has no place in it. */
+function captionsIn(source: DiagramSource, partStory: PartStory, { footnotesOf }: DiagramWish) {
+  const { history, part, origin = null } = source;
   const from = history.first + (part?.from ?? 0);
-  const until = cut === null ? history.first + (part?.to ?? Infinity) : to;
-  return [...captionsOf(origin, history)].filter(([{ at }]) => from <= at && at <= until);
+  const until = partStory.cut === null ? history.first + (part?.to ?? Infinity) : partStory.to;
+  const captions = [...captionsOf(origin, history)].filter(([{ at }]) => from <= at && at <= until);
+  const footnotes = (footnotesOf?.(partStory) ?? []).map(([{ events }, text]) => [events[0]!, text] as const);
+  return [...captions, ...footnotes].sort(([a], [b]) => timeOrder(a, b));
 }
 
 /** The steps of a sketch or of a log without times have only an order. */

@@ -9,9 +9,14 @@ const lettersMax = 40;
 
 /** The label of a mark is less shortened, and an election has one. */
 export function relabel(meaning: Meaning, { chosen }: NodeStep): Meaning {
-  const asksForVotes = chosen.some(({ type, name }) => type === "send" && name === "VOTE");
+  const asksForVotes = chosen.some(
+    ({ type, op, name }) => type === "send" && op === "consensus" && name === "VOTE",
+  );
   if (asksForVotes && meaning.label === null) return { ...meaning, label: "asks for votes" };
   const { lead, label } = meaning;
+  // A part that was exported and imported again is told like a foreign log, which calls a request only "request".
+  if (isRequest(lead) && label === lead.name)
+    return { ...meaning, label: requestLabel(lead, true, lettersMax) };
   const describers = isRequest(lead)
     ? [true, false].map((hasKey) => (most?: number) => requestLabel(lead, hasKey, most))
     : [(most?: number) => eventLabel(lead, most) ?? ""];

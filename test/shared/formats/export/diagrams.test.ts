@@ -1,13 +1,19 @@
 /** What exported diagrams say. Their order is the matter of order.test.ts. */
 import { describe, expect, it } from "vitest";
-import { diagramOf } from "../../../../shared/formats/export/sequence/diagram.ts";
-import { figureOf } from "../../../../shared/formats/export/sequence/figure.ts";
-import { crosses } from "../../../../shared/pictures/story/picture/labels.ts";
-import { overlaps } from "../../../../shared/pictures/story/picture/shapes.ts";
 import { importedMessage } from "../../../../shared/trace/imported.ts";
+import { readDiagram, tikzPages } from "../../pictures/handouts/reader.ts";
 import { TraceBuilder } from "../../trace/events.ts";
-import { lettersOf, read, unspaced } from "./reader.ts";
-import { diagramFormats, exported, lesson, partOf, sample, type Session, sessionOf } from "./sessions.ts";
+import { lettersOf, unspaced } from "./reader.ts";
+import {
+  diagramFormats,
+  exported,
+  lesson,
+  partOf,
+  sample,
+  sequenceFormats,
+  type Session,
+  sessionOf,
+} from "./sessions.ts";
 
 const [lunch, oddKeys] = [lesson("02-reply-before-question"), sample("odd-keys.yaml")];
 const siblings = lesson("07-siblings-and-their-repair");
@@ -25,7 +31,7 @@ const long = built((trace) => {
 describe.each([...diagramFormats, "shiviz"] as const)("%s", (format) => {
   const lettersIn = (session: Session) => {
     const text = exported(format, session);
-    return format === "shiviz" ? unspaced(text) : lettersOf(read(format, text));
+    return format === "shiviz" ? unspaced(text) : lettersOf(format, text);
   };
 
   it("has the texts of broadcasts", () => {
@@ -34,10 +40,10 @@ describe.each([...diagramFormats, "shiviz"] as const)("%s", (format) => {
   });
 
   it("has the value and the outcome of a request", async () => {
-    expect(lettersIn(await partOf(oddKeys, { key: "=1+1" }))).toContain(
-      unspaced("write =1+1 = -5: timed out"),
-    );
-    expect(lettersIn(sample("write-then-read.yaml"))).toContain(unspaced("read k: red"));
+    // A picture of one key names that key in its legend.
+    const [write, read] = format === "tikz" ? ["write", "read"] : ["write =1+1 =", "read k"];
+    expect(lettersIn(await partOf(oddKeys, { key: "=1+1" }))).toContain(unspaced(`${write} -5: timed out`));
+    expect(lettersIn(sample("write-then-read.yaml"))).toContain(unspaced(`${read}: red`));
   });
 
   it("has the words of a log as they were written, and once", () => {
@@ -68,12 +74,12 @@ describe.each([...diagramFormats, "shiviz"] as const)("%s", (format) => {
 });
 
 describe.each(diagramFormats)("a diagram for %s", (format) => {
-  const lettersIn = (session: Session) => lettersOf(read(format, exported(format, session)));
+  const lettersIn = (session: Session) => lettersOf(format, exported(format, session));
 
   it("has the captions and faults of a lesson, and names the cluster's start instead of drawing it", () => {
     const letters = lettersIn(lunch);
     for (const words of [
-      "Step 2: B replies to everybody.",
+      `${format === "tikz" ? "(b)" : "Step 2:"} B replies to everybody.`,
       "rule: hold BROADCAST from A to C",
       "s start and upkeep (50 events)",
     ])
@@ -81,13 +87,9 @@ describe.each(diagramFormats)("a diagram for %s", (format) => {
     expect(letters).not.toMatch(/move|handover/i);
   });
 
-  it("tells the outcome of a write below its storing, also when both are one step", () => {
-    expect(lettersIn(siblings)).toContain(unspaced("write cart = milk stores milk write cart = milk: ok"));
-  });
-
   it("marks the restart of a host in a log", () => {
     expect(lettersIn(sample("restarted-host.log"))).toContain(
-      unspaced("(after a restart) Initialization Complete"),
+      unspaced(format === "tikz" ? "after a restart" : "(after a restart) Initialization Complete"),
     );
   });
 
@@ -100,7 +102,7 @@ describe.each(diagramFormats)("a diagram for %s", (format) => {
   it("says in the picture and to the person who exports how much was cut off", () => {
     const warnings: string[] = [];
     const text = exported(format, long, warnings);
-    const letters = lettersOf(read(format, text));
+    const letters = lettersOf(format, text);
     const missing = (3_001 - letters.split("astepofsomelength").length).toLocaleString("en");
     expect(letters).toContain(unspaced(`The diagram is cut here: ${missing} more events do not fit.`));
     expect(warnings[0]).toContain(`${missing} more events do not fit`);
@@ -109,6 +111,15 @@ describe.each(diagramFormats)("a diagram for %s", (format) => {
 });
 
 describe("a sequence diagram", () => {
+  it.each(sequenceFormats)(
+    "in %s has the outcome of a write below its storing, also in one step",
+    (format) => {
+      expect(lettersOf(format, exported(format, siblings))).toContain(
+        unspaced("write cart = milk stores milk write cart = milk: ok"),
+      );
+    },
+  );
+
   it("has one plain arrow for a message that arrives at once", () => {
     const session = built((trace) => {
       trace.send("A", "B", `${importedMessage}1`, { name: "m1" });
@@ -163,27 +174,35 @@ describe("a figure in TikZ", () => {
 
   it("tells long names apart that begin alike", () => {
     const names = ["x2x4z", "q8r5t"].map((end) => `checkoutservice7d9f8b6c5canary${end}`);
-    const reading = read(
-      "tikz",
-      exported(
-        "tikz",
-        built((trace) => names.map((name) => trace.local(name, "Start"))),
-      ),
-    );
-    expect(new Set(reading.lanes).size).toBe(2);
-    for (const name of names) expect(lettersOf(reading)).toContain(name);
+    const session = built((trace) => names.map((name) => trace.local(name, "Start")));
+    for (const name of names) expect(lettersOf("tikz", exported("tikz", session))).toContain(name);
+  });
+
+  it("says what the nodes store of the keys that the lanes do not show", () => {
+    expect(lettersOf("tikz", exported("tikz", oddKeys))).toContain(unspaced("A: stores =1+1 = -5"));
+  });
+
+  it("has all the words of a log, also where they are too many for a label", () => {
+    const line = "The order was refused, because the warehouse has not answered within three seconds";
+    const session = built((trace) => trace.local("A", line));
+    expect(lettersOf("tikz", exported("tikz", session))).toContain(unspaced(`(a) A: ${line}`));
+  });
+
+  it("has 300 steps at most", () => {
+    expect(lettersOf("tikz", exported("tikz", long)).match(/astepofsomelength/g)).toHaveLength(300);
+  });
+
+  it("does not take the vote of an algorithm for an election of Raft", () => {
+    expect(exported("tikz", lesson("35-two-phase-commit"))).not.toContain("{asks for votes}");
   });
 
   it.each([
     ["a lesson", lunch],
     ["long keys", oddKeys],
-  ])("has no label on an arrow or on another label, with %s", (_, session) => {
-    const { placed } = figureOf(diagramOf({ ...session, warn: () => {} }, 300));
-    const boxes = placed.flatMap(({ label }) => label?.box ?? []);
-    const arrows = placed.flatMap(({ from, at }) => (from === null ? [] : [[from, at] as const]));
-    expect(Math.min(boxes.length, arrows.length)).toBeGreaterThan(3);
-    expect(boxes.filter((box) => arrows.some((arrow) => crosses(arrow, box)))).toEqual([]);
-    expect(boxes.filter((box) => boxes.some((other) => other !== box && overlaps(box, other)))).toEqual([]);
+  ])("has no label on a sign or on another label, with %s", (_, session) => {
+    const { messages, flaws } = readDiagram(tikzPages(exported("tikz", session)), session.history.lanes);
+    expect(messages.length).toBeGreaterThan(3);
+    expect(flaws).toEqual([]);
   });
 });
 

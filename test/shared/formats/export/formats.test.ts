@@ -9,6 +9,8 @@ import { History } from "../../../../shared/trace/history.ts";
 import { storm } from "../../simulation/storm.ts";
 import { recorded, TraceBuilder } from "../../trace/events.ts";
 import { Message } from "./protobuf.ts";
+import { lettersOf } from "./reader.ts";
+import { exported as diagramOf } from "./sessions.ts";
 
 const lab = storm({ seed: 7, nodes: 4, stormMs: 1_500, buggify: false });
 const history = new History();
@@ -150,6 +152,13 @@ describe("the faults in force", () => {
         expect(bytesOf(format, ({ id }) => id === 1).includes("B killed")).toBe(false);
     },
   );
+
+  it("are in tikz too", () => {
+    const lettersIn = (isWanted: typeof isData) =>
+      lettersOf("tikz", diagramOf("tikz", { name: "", ...recorded(builder.events), isWanted }));
+    expect(lettersIn(({ key }) => key === "k")).toContain("Bkilled");
+    expect(lettersIn(({ id }) => id === 1)).not.toContain("Bkilled");
+  });
 });
 
 it("gives Perfetto one flow for each message that arrived, forwards in time, and slices that do not overlap", () => {

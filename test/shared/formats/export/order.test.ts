@@ -1,4 +1,4 @@
-/** No diagram shows an order that its session does not have. The long test of diagrams goes through all lessons. */
+/** No sequence diagram shows an order that its session does not have. The long test goes through all lessons. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { importedMessage } from "../../../../shared/trace/imported.ts";
@@ -6,7 +6,7 @@ import { storm } from "../../simulation/storm.ts";
 import { TraceBuilder } from "../../trace/events.ts";
 import { compared } from "./order.ts";
 import {
-  diagramFormats,
+  sequenceFormats,
   exported,
   importedSamples,
   lesson,
@@ -17,7 +17,7 @@ import {
 } from "./sessions.ts";
 
 function expectTrueOrder(session: Session, arrowsLeast = 0): void {
-  for (const format of diagramFormats) {
+  for (const format of sequenceFormats) {
     const { arrows, wrong } = compared(format, session);
     expect({ format, wrong }).toEqual({ format, wrong: [] });
     expect(arrows).toBeGreaterThanOrEqual(arrowsLeast);

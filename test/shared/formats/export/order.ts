@@ -7,13 +7,12 @@
  */
 import { storyOfPart } from "../../../../shared/pictures/part/story.ts";
 import { describeInStory } from "../../../../shared/formats/export/labels.ts";
-import type { NodeId } from "../../../../shared/ids.ts";
 import { isForeign, stepOf } from "../../../../shared/pictures/story/steps.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
 import { programOrder } from "../../../../shared/trace/history.ts";
 import { isReply, isRequest } from "../../../../shared/trace/requests.ts";
 import { read, type Reading, type Spot, unspaced } from "./reader.ts";
-import { type DiagramFormat, exported, type Session } from "./sessions.ts";
+import { type SequenceFormat, exported, type Session } from "./sessions.ts";
 
 interface Found extends Spot {
   readonly event: RecordedEvent;
@@ -27,7 +26,7 @@ export interface Comparison {
 }
 
 export function compared(
-  format: DiagramFormat,
+  format: SequenceFormat,
   session: Session,
   text = exported(format, session),
 ): Comparison {
@@ -47,11 +46,7 @@ function eventsIn({ lanes, arrows, notes }: Reading, session: Session, wrong: st
   const { story } = storyOfPart(session, { eventsMax: 12_000 });
   const isCut = notes.some(({ words }) => unspaced(words).includes("iscuthere"));
   const found: Found[] = [];
-  // A name that a figure cannot print as it is, is known by its place.
-  const laneOf = (node: NodeId) =>
-    lanes.length === story.order.length && !lanes.includes(story.nameOf(node))
-      ? lanes[story.order.indexOf(node)]
-      : story.nameOf(node);
+  const laneOf = story.nameOf;
   for (const lane of lanes) {
     const isOwn = ({ node }: RecordedEvent) => laneOf(node) === lane;
     const receives = story.arrows
@@ -87,7 +82,7 @@ function eventsIn({ lanes, arrows, notes }: Reading, session: Session, wrong: st
         : "";
   const shown = notes.map((note) => ({
     ...note,
-    lines: note.words.replace(`${note.lane}: `, "").split("\n"),
+    lines: note.words.split("\n"),
   }));
   for (const [words, [event, ...others]] of Map.groupBy(locals, wordsOf)) {
     const same = shown.filter(({ lane, lines }) => lane === laneOf(event!.node) && lines[0] === words);

@@ -5,6 +5,7 @@ import { nativeHasher } from "../../../../main/scenario/native-hasher.ts";
 import type { SessionPart } from "../../../../shared/contract/transfer.ts";
 import { choosePart } from "../../../../shared/formats/export/part.ts";
 import type { Source } from "../../../../shared/formats/export/source.ts";
+import { tikz } from "../../../../shared/formats/export/tikz.ts";
 import { writers } from "../../../../shared/formats/export/writers.ts";
 import { readExecutions } from "../../../../shared/formats/import/read.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
@@ -13,7 +14,9 @@ import type { TraceEvent } from "../../../../shared/trace/event.ts";
 import { demonstrations } from "../../../assets/scenarios.ts";
 import { recorded } from "../../trace/events.ts";
 
-export const diagramFormats = ["mermaid", "plantuml", "tikz"] as const;
+export const sequenceFormats = ["mermaid", "plantuml"] as const;
+export type SequenceFormat = (typeof sequenceFormats)[number];
+export const diagramFormats = [...sequenceFormats, "tikz"] as const;
 export type DiagramFormat = (typeof diagramFormats)[number];
 
 export type Session = Omit<Source, "warn">;
@@ -67,5 +70,7 @@ export function exported(
   session: Session,
   warnings: string[] = [],
 ): string {
-  return [...writers[format]({ ...session, warn: (sentence) => warnings.push(sentence) })].join("");
+  const source = { ...session, warn: (sentence: string) => warnings.push(sentence) };
+  if (format !== "tikz") return [...writers[format](source)].join("");
+  return tikz(source, { style: readFileSync(join(root, "renderer/base/tokens.css"), "utf8") });
 }

@@ -1,4 +1,4 @@
-/** Diagrams for paper, read back from their SVG: they show no order that the session does not have. */
+/** Diagrams for paper, read back from their SVG and TikZ: they show no order that the session does not have. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as fc from "fast-check";
@@ -12,8 +12,8 @@ import { Causality } from "../../../../shared/trace/causality.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
 import type { History } from "../../../../shared/trace/history.ts";
 import { played } from "../../trace/causes/played.ts";
-import { lesson, sample } from "../../formats/export/sessions.ts";
-import { readDiagram, type Reading, type Sign } from "./reader.ts";
+import { exported, lesson, sample } from "../../formats/export/sessions.ts";
+import { readDiagram, type Reading, type Sign, svgPage, tikzPages } from "./reader.ts";
 
 const press: Press = {
   style: readFileSync(join(import.meta.dirname, "../../../../renderer/base/tokens.css"), "utf8"),
@@ -35,7 +35,7 @@ async function read(source: DiagramSource, widthCm?: number, takesSeveral = true
   const wish = { format: "svg", name: "x", widthCm, takesSeveral } as const;
   const { files, notes } = await diagramHandoutOf(source, wish, press);
   const reading = readDiagram(
-    files.map(({ content }) => content as string),
+    files.map(({ content }) => svgPage(content as string)),
     source.history.lanes,
   );
   return { ...reading, notes, pages: files.length, text: reading.words.map(({ text }) => text).join(" ") };
@@ -147,6 +147,20 @@ it.each([
   const { signs, messages, flaws } = await read({ ...sample(name), title: name });
   expect([signs.map(({ lane }) => lane).join(" "), flaws]).toEqual([lanes, []]);
   expect(new Set(messages.map((ends) => ends.map((sign) => signs.indexOf(sign))))).toEqual(new Set(arrows));
+});
+
+it.each([
+  ["a slow message", () => lesson("02-reply-before-question")],
+  ["siblings", () => lesson("07-siblings-and-their-repair")],
+  ["a death", () => sample("ack-then-kill.yaml")],
+  ["a log", () => sample("crossing-writes.jsonl")],
+  ["a storm", () => ({ name: "", ...sourceOf(played("storm-kv").history, { to: 250 }) })],
+])("in TikZ too, a reader finds only true orders, with %s", (_, make) => {
+  const session = { ...make(), title: "Test" };
+  const causality = new Causality(session.history);
+  const reading = readDiagram(tikzPages(exported("tikz", { ...session, causality })), session.history.lanes);
+  expect([...wrongOrders(session, reading, causality), ...reading.flaws]).toEqual([]);
+  expect(reading.messages.length).toBeGreaterThan(1);
 });
 
 it("goes on over pages, or ends with the first one and says so", async () => {

@@ -1,4 +1,5 @@
-/** Reads the SVG of a diagram as a person does: by where its lines, signs and words lie. It knows nothing of the session. */
+/** Reads the SVG or TikZ of a diagram as a person does: by where its lines, signs and words lie. It knows nothing of the session. */
+import { measure } from "../../../../shared/formats/export/tikz.ts";
 import type { Box, Point } from "../../../../shared/pictures/story/picture/shapes.ts";
 
 interface Word extends Box {
@@ -28,6 +29,13 @@ interface Path {
   readonly isDashed: boolean;
 }
 
+export interface Page {
+  readonly width: number;
+  readonly height: number;
+  readonly paths: readonly Path[];
+  readonly words: readonly Word[];
+}
+
 const attribute = (tag: string, name: string): string =>
   new RegExp(` ${name}="([^"]*)"`).exec(tag)?.[1] ?? "";
 const distance = (a: Point, b: Point): number => Math.hypot(a[0] - b[0], a[1] - b[1]);
@@ -50,19 +58,65 @@ const pathsIn = (svg: string): Path[] =>
     isDashed: tag.includes("stroke-dasharray"),
   }));
 
+const boxOf = ([x, y]: Point, width: number, size: number): Box => ({
+  left: x,
+  right: x + width,
+  top: y - size * 0.76,
+  bottom: y + size * 0.2,
+});
+
 /** Each word is drawn as outlines, and an invisible text of the same size says what it is. */
 function wordsIn(svg: string, pointsPerPixel: number): Word[] {
   return [...svg.matchAll(/(<text [^>]*>)([^<]*)/g)].flatMap(([, tag = "", text = ""]) => {
     const [x = 0, y = 0, size = 0, width = 0] = ["x", "y", "font-size", "textLength"].map((name) =>
       Number(attribute(tag, name)),
     );
-    const box = { left: x, right: x + width, top: y - size * 0.76, bottom: y + size * 0.2 };
     const plain = text.replaceAll(/&#(\d+);/g, (_, code: string) => String.fromCodePoint(Number(code)));
     return attribute(tag, "fill-opacity") !== "0"
       ? []
-      : { ...box, text: plain, points: size * pointsPerPixel };
+      : { ...boxOf([x, y], width, size), text: plain, points: size * pointsPerPixel };
   });
 }
+
+export function svgPage(svg: string): Page {
+  const [, , width = 0, height = 0] = attribute(svg, "viewBox").split(" ").map(Number);
+  const words = wordsIn(svg, Number.parseFloat(attribute(svg, "width")) / width);
+  return { width, height, paths: pathsIn(svg), words };
+}
+
+const pointsIn = (line: string): Point[] =>
+  [...line.matchAll(/\((-?[\d.]+),(-?[\d.]+)\)/g)].map(([, x, y]) => [Number(x), Number(y)]);
+
+/** With the commands that the same path has in an SVG. */
+function tikzPath(line: string): Path {
+  const [points, isDashed] = [pointsIn(line), line.includes("dash pattern")];
+  const [[x, y] = [0, 0], radius] = [points[0], 2 * Number(/circle \((.*)pt/.exec(line)?.[1])];
+  if (radius > 0)
+    return { points: [radius, -radius].map((side): Point => [x + side, y]), commands: "MAA", isDashed };
+  const commands = `M${"L".repeat(points.length - 1)}${line.includes("cycle") ? "Z" : ""}`;
+  return { points, commands: line.includes("rectangle") ? "Mhvh" : commands, isDashed };
+}
+
+/** Undoes the commands for ASCII, and leaves those for other letters. */
+function tikzWord(line: string): Word {
+  const [, size, tex = ""] = /fontsize\{(\d+)\}.*?\) \{(.*)\};$/.exec(line)!;
+  const text = tex
+    .replaceAll(/\$\{?([<>|])\}?\$|\\([&#%_])|(-)\{\}/g, "$1$2$3")
+    .replaceAll("\\texttt{\\char34}", '"');
+  const font = { size: 2 * Number(size), weight: 400 };
+  const width = measure(text.replaceAll(/\\\w+|\\\W|[{}$]/g, ""), font);
+  return { ...boxOf(pointsIn(line)[0]!, width, font.size), text, points: Number(size) };
+}
+
+export const tikzPages = (tex: string): Page[] =>
+  tex
+    .split("\\useasboundingbox")
+    .slice(1)
+    .map((picture) => {
+      const [width, height] = pointsIn(picture)[1]!;
+      const paths = (picture.match(/\\path.*/g) ?? []).map(tikzPath);
+      return { width, height, paths, words: (picture.match(/\\node.*/g) ?? []).map(tikzWord) };
+    });
 
 const isHeadOf = (line: Path | undefined, head: Path | undefined): boolean =>
   head?.commands === "MLLZ" &&
@@ -97,9 +151,7 @@ interface Half {
   number?: string;
 }
 
-function readPage(svg: string, names: readonly string[]) {
-  const [, , width = 0, height = 0] = attribute(svg, "viewBox").split(" ").map(Number);
-  const [paths, words] = [pathsIn(svg), wordsIn(svg, Number.parseFloat(attribute(svg, "width")) / width)];
+function readPage({ width, height, paths, words }: Page, names: readonly string[]) {
   const signs = signsIn(paths, words, names);
   const signAt = (point: Point) =>
     signs
@@ -132,8 +184,8 @@ function readPage(svg: string, names: readonly string[]) {
 }
 
 /** `names`: those of the lanes. */
-export function readDiagram(svgs: readonly string[], names: readonly string[]): Reading {
-  const pages = svgs.map((svg) => readPage(svg, names));
+export function readDiagram(drawn: readonly Page[], names: readonly string[]): Reading {
+  const pages = drawn.map((page) => readPage(page, names));
   const halves = pages.flatMap((page) => page.halves).filter(({ number }) => number !== undefined);
   const joined = halves
     .filter(({ isLeaving }) => !isLeaving)
