@@ -16,9 +16,9 @@ import {
 } from "../../shared/formats/html-page/blocks.ts";
 import { toColumns } from "../../shared/formats/html-page/columns.ts";
 import type { WholeSession } from "../../shared/formats/import/session.ts";
+import { isOnlyReal } from "../../shared/scenario/only-real.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
-import { isSystemKind } from "../../shared/kinds/system/kind.ts";
 import { markupOf } from "../../shared/text/escape.ts";
 import { loader, viewerIn } from "./viewer.ts";
 
@@ -28,7 +28,7 @@ const block = (type: string, text: string, attributes = "") =>
 /** Only a session with a source needs the code of decks, and only a lesson with simulated changes needs the simulator. */
 function lazyModulesFor(source: Source | null, scenario: Scenario | null): string[] {
   if (source === null) return [];
-  const isSimulated = scenario?.changes !== undefined && !isSystemKind(scenario.cluster.kind);
+  const isSimulated = scenario?.changes !== undefined && !isOnlyReal(scenario.cluster);
   return ["slides/decks.ts", ...(isSimulated ? ["../shared/pictures/slides/changes.ts"] : [])];
 }
 

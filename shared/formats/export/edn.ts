@@ -14,10 +14,10 @@ import type { EventRef, History } from "../../checks/types.ts";
 import { isList, isMap, type Value } from "../../checks/value.ts";
 import type { TimeMs } from "../../ids.ts";
 import { plural } from "../../text/phrases.ts";
-import { text } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { faultsAt, faultsDuring } from "../../trace/faults.ts";
 import { isRequest } from "../../trace/requests.ts";
+import { detailOf, fieldOf } from "../../trace/typed.ts";
 import { type Source } from "./source.ts";
 
 /** How a form writes the function and the value of a line. */
@@ -113,7 +113,7 @@ function* written({ history }: Source, operations: History, call: Call): Generat
     while (next < nemesis.length && nemesis[next]!.time <= time) yield map(nemesis[next++]!.fields);
     const [f, value] = call(line);
     const request = ends.get(placeOf(operation.events![0]!))!;
-    const client = text(request.detail?.["client"]);
+    const client = detailOf(request, "request").client ?? null;
     const faults = faultsAt(history, { at: start + time / 1e6, id: Infinity });
     yield map([
       `:type :${type}`,
@@ -165,7 +165,7 @@ const requestEnd = ({ type, name, request }: RecordedEvent): "request" | "reply"
 
 const placeOf = ({ node, life, seq }: EventRef) => `${node} ${life} ${seq}`;
 
-const errorOf = (last: RecordedEvent) => `:error ${termOf(text(last.detail?.["error"]) ?? "no reply")}`;
+const errorOf = (last: RecordedEvent) => `:error ${termOf(fieldOf(last, "error") ?? "no reply")}`;
 
 /** EDN has the numbers and the escapes of JSON. */
 function termOf(value: Value): string {

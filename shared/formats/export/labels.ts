@@ -1,3 +1,4 @@
+import { readerOf } from "../../kinds/readers.ts";
 import { isForeign } from "../../pictures/story/steps.ts";
 import {
   beliefLabel,
@@ -7,24 +8,17 @@ import {
   shortened,
 } from "../../pictures/story/labels.ts";
 import { lineOf } from "../../text/escape.ts";
-import { text } from "../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { faultsAt } from "../../trace/faults.ts";
 import type { History } from "../../trace/history.ts";
 import { isWritten } from "../../trace/imported.ts";
 import { coneCaveat, isHeld } from "../../trace/outside.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
-import { raftLabel } from "../../kinds/store/trace/raft/sentences.ts";
 import { sentenceOf } from "../../trace/sentences.ts";
 import { laneName, writtenName } from "../../trace/sketched.ts";
 import { eventsOfRequest } from "../../trace/subjects.ts";
+import { detailOf, fieldOf } from "../../trace/typed.ts";
 import { writtenHappening } from "../../trace/written.ts";
-import { runsAlgorithm } from "../../kinds/algorithm/trace/session.ts";
-import { localText } from "../../kinds/algorithm/trace/words.ts";
-import { runsProgram } from "../../kinds/program/trace/session.ts";
-import { programText } from "../../kinds/program/trace/words.ts";
-import { runsSystem } from "../../kinds/system/trace/session.ts";
-import { sentName, systemText } from "../../kinds/system/trace/words.ts";
 
 /** Whether another program wrote the event, whose words then stand as they are. */
 export const hasOwnText = (history: History, event: RecordedEvent): boolean =>
@@ -33,29 +27,29 @@ export const hasOwnText = (history: History, event: RecordedEvent): boolean =>
 /** A few words for an event, on one line: "send REPLICATE cart:ada to node-2". */
 export function eventText(history: History, event: RecordedEvent): string {
   if (hasOwnText(history, event)) return lineOf(writtenHappening(event, history));
-  const own = runsSystem(history) ? serverText(history, event) : null;
+  const own = readerOf(history).seesInside ? null : observedText(history, event);
   if (own !== null) return lineOf(own);
-  const { node, type, key, peer, op, detail } = event;
+  const { node, type, key, peer, op } = event;
   const name = writtenName(history, event) || event.name;
-  const about = node === labLane ? text(detail?.["node"]) : null;
+  const about = node === labLane ? fieldOf(event, "node") : undefined;
   const label = [
     ...(type === "local" ? [] : [type]),
     ...(name === "request" || name === "reply" ? [name, op] : [name]),
     ...(key === undefined ? [] : [key]),
-    ...(about === null ? [] : [about]),
+    ...(about === undefined ? [] : [about]),
     ...(peer === undefined ? [] : [type === "receive" ? "from" : "to", laneName(history, peer)]),
   ];
   return lineOf(label.join(" "));
 }
 
 /** Null for an act of the lab. A file has no legend, so its first event says what a flow of real servers means. */
-function serverText(history: History, event: RecordedEvent): string | null {
+function observedText(history: History, event: RecordedEvent): string | null {
   const { node, type, name, message, peer } = event;
   if (node === labLane) return name === "cluster" ? `cluster. ${coneCaveat(history)}` : null;
   if (type === "local")
     return `${isRequest(event) || isReply(event) ? `${name} ` : ""}${describeInStory(history, event)}`;
   const send = history.send(message!);
-  const what = send === undefined ? name : sentName(send);
+  const what = send === undefined ? name : readerOf(history).messageName(send);
   if (type === "receive") return `delivered ${what} from ${peer}`;
   return `${type} ${what} to ${peer}${isHeld(event) ? " (held)" : ""}`;
 }
@@ -76,20 +70,16 @@ export const lineLettersMax = 600;
 
 /** The story's words for what a node does by itself: "write k = red", "read k: timed out". Null when it has none. */
 export function describeInStory(history: History, event: RecordedEvent): string | null {
-  const own = runsAlgorithm(history) ? localText(event) : null;
-  if (own !== null) return shortened(own, lettersMax);
-  const isHosted = runsProgram(history) || runsSystem(history);
-  if (isHosted && event.node === labLane) return null;
-  if (isHosted && event.name === "start")
+  const reader = readerOf(history);
+  if (!reader.reportsItself && event.node === labLane) return null;
+  if (!reader.reportsItself && event.name === "start")
     return history.lane(event.node)[0] === event ? "starts" : "restarted";
-  if (runsProgram(history) && event.type === "local")
-    return shortened(programText(history, event, lettersMax), lettersMax);
-  if (runsSystem(history) && event.type === "local")
-    return shortened(`${event.name === "role" ? "role: " : ""}${systemText(history, event)}`, lettersMax);
+  const own = event.type === "local" ? (reader.words?.(history, event, lettersMax) ?? null) : null;
+  if (own !== null) return shortened(`${event.name === "role" ? "role: " : ""}${own}`, lettersMax);
   if (isRequest(event)) return requestLabel(event, true, lettersMax);
   if (!isReply(event)) {
     const label = eventLabel(event, lettersMax) ?? beliefLabel(event);
-    return label?.trim() ?? (event.name === "raft-role" ? raftLabel(event) : null);
+    return label?.trim() ?? (event.name === "raft-role" ? reader.label(event) : null);
   }
   return `${requestLabel(requestFor(history, event), true, lettersMax)}: ${outcomeLabel(event, lettersMax)}`;
 }
@@ -102,7 +92,7 @@ export function requestFor(history: History, reply: RecordedEvent): RecordedEven
 
 /** The operation of an event. A driver has its own names, such as "promote", which the events count as puts. */
 export const operationName = (history: History, event: RecordedEvent): string =>
-  (runsSystem(history) && text(requestFor(history, event).detail?.["f"])) || event.op;
+  (!readerOf(history).seesInside && detailOf(requestFor(history, event), "request").f) || event.op;
 
 /** "REPLICATE cart:ada" for a message, or "put cart:ada" for a request. */
 export const withKey = (word: string, { key }: RecordedEvent): string =>

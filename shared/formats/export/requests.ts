@@ -1,10 +1,10 @@
 /** The clients' requests as viewers of traces need them: no end without its beginning, and a reason for each failure. */
 import { outcomeLabel } from "../../pictures/story/labels.ts";
-import { text } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { History } from "../../trace/history.ts";
 import { failureOf } from "../../trace/imported.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
+import { fieldOf } from "../../trace/typed.ts";
 import { reasonOf } from "../../trace/words.ts";
 import { operationName, withKey } from "./labels.ts";
 
@@ -30,7 +30,7 @@ export function requestEnds(
     const begun = open.get(place);
     if (begun === undefined && isRequest(event)) {
       const name = withKey(
-        event.op === "consensus" ? (text(event.detail?.["text"]) ?? "") : operationName(history, event),
+        event.op === "consensus" ? (fieldOf(event, "text") ?? "") : operationName(history, event),
         event,
       );
       ends.set(event.id, { end: "request", id, name, request: event });
@@ -46,5 +46,5 @@ export function requestEnds(
 /** Why an event counts as an error, which may be empty. Null for all others. */
 export function errorOf(event: RecordedEvent): string | null {
   if (event.type === "lost") return `lost: ${reasonOf(event)}`;
-  return event.detail?.["ok"] === false ? outcomeLabel(event) : failureOf(event);
+  return fieldOf(event, "ok") === false ? outcomeLabel(event) : failureOf(event);
 }

@@ -4,12 +4,12 @@
  * The clocks are those of the true order and not of the nodes, because ShiViz refuses clocks that repeat or leave out a
  * number, and those of a node that lost its clock do. They count only the events that are written.
  */
+import { readerOf } from "../../kinds/readers.ts";
 import { lineOf } from "../../text/escape.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { History } from "../../trace/history.ts";
 import { coneCaveat } from "../../trace/outside.ts";
 import { laneName } from "../../trace/sketched.ts";
-import { runsSystem } from "../../kinds/system/trace/session.ts";
 import { Wording } from "./sequence/wording.ts";
 import { lanesOf, type Source } from "./source.ts";
 import { keysOf } from "../../pictures/part/story.ts";
@@ -21,19 +21,19 @@ const head = "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})\n\n";
 /** The words of another program stand as they were written. The lab's own events have those of the window. */
 function descriptionOf(history: History, wording: Wording, event: RecordedEvent): string {
   if (hasOwnText(history, event)) return eventText(history, event);
-  const isSystem = runsSystem(history);
-  if (isSystem && event.name === "cluster") return eventText(history, event);
+  const { seesInside } = readerOf(history);
+  if (!seesInside && event.name === "cluster") return eventText(history, event);
   if (event.type === "local") return describeInStory(history, event) || noteText(history, event);
   const { type, message, peer } = event;
   const send = message === undefined ? undefined : history.send(message);
   if (send === undefined || peer === undefined) return eventText(history, event);
   const { phrase } = wording.message(send, send.peer ?? event.node);
-  const [verb, way] = type === "send" ? ["sends", "to"] : [isSystem ? "is delivered" : "receives", "from"];
+  const [verb, way] = type === "send" ? ["sends", "to"] : [seesInside ? "receives" : "is delivered", "from"];
   return [verb, phrase && `“${phrase}”`, way, laneName(history, peer)].filter(Boolean).join(" ");
 }
 
 export function* shiviz({ history, causality, isWanted, warn }: Source): Generator<string> {
-  if (runsSystem(history)) warn(coneCaveat(history));
+  if (!readerOf(history).seesInside) warn(coneCaveat(history));
   /** For each lane: how many of its first events are written. */
   const written = new Map<string, readonly number[]>();
   for (const node of lanesOf(history)) {

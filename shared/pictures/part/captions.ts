@@ -3,9 +3,9 @@ import { LabError } from "../../contract/errors.ts";
 import type { Source } from "../../contract/source.ts";
 import { parseScenario, ScenarioError } from "../../scenario/parse.ts";
 import { validSketch } from "../sketch/parse.ts";
-import { number } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { History } from "../../trace/history.ts";
+import { detailOf, fieldOf } from "../../trace/typed.ts";
 
 /** By the event before which each stands. */
 export function captionsOf(source: Source | null, history: History): ReadonlyMap<RecordedEvent, string> {
@@ -22,14 +22,14 @@ export function captionsOf(source: Source | null, history: History): ReadonlyMap
 function ofScenario({ text, file }: Source, { lab }: History): [RecordedEvent, string][] {
   const { steps } = parseScenario(text, file);
   return lab.flatMap((event) => {
-    const step = event.name === "step" ? steps[number(event.detail?.["number"])! - 1] : undefined;
+    const step = steps[(detailOf(event, "step").number ?? 0) - 1];
     return step?.caption === undefined ? [] : [[event, step.caption]];
   });
 }
 
 function ofSketch({ text, file }: Source, { all }: History): [RecordedEvent, string][] {
   return validSketch(text, file).sketch.captions.flatMap((caption) => {
-    const first = all.find(({ detail }) => (number(detail?.["line"]) ?? 0) >= caption.line);
+    const first = all.find((event) => (fieldOf(event, "line") ?? 0) >= caption.line);
     return first === undefined ? [] : [[first, caption.text]];
   });
 }

@@ -1,15 +1,15 @@
 /** Tells the reader of a diagram what it does not show. */
 import type { SessionPart } from "../../contract/transfer.ts";
+import { readerOf } from "../../kinds/readers.ts";
 import { duration } from "../../text/time.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { History } from "../../trace/history.ts";
 import { coneCaveat, isHeartbeat } from "../../trace/outside.ts";
 import { laneName } from "../../trace/sketched.ts";
-import { runsSystem } from "../../kinds/system/trace/session.ts";
 
 const counted = (count: number): string => `${count.toLocaleString("en")} event${count === 1 ? "" : "s"}`;
 
-function serverKindOf(event: RecordedEvent): string {
+function observedKindOf(event: RecordedEvent): string {
   if (event.message !== undefined) return isHeartbeat(event) ? "heartbeats" : "further messages";
   return event.name === "log" ? "log lines" : event.request === undefined ? "starts" : "further operations";
 }
@@ -43,14 +43,14 @@ export function leftOutSentences(
   missing: readonly RecordedEvent[],
 ): string[] {
   const conditions = conditionsOf(history, part);
-  const isSystem = runsSystem(history);
-  const kinds = [...Map.groupBy(missing, isSystem ? serverKindOf : kindOf)].map(
+  const { seesInside } = readerOf(history);
+  const kinds = [...Map.groupBy(missing, seesInside ? kindOf : observedKindOf)].map(
     ([kind, { length }]) => `${kind} (${counted(length)})`,
   );
   return [
     ...(conditions.length === 0 ? [] : [`Only a part of the session is shown: ${conditions.join(", ")}.`]),
     ...(kinds.length === 0 ? [] : [`Left out: ${kinds.join(", ")}.`]),
-    ...(isSystem ? ["Roles are samples of what each node believes.", coneCaveat(history)] : []),
+    ...(seesInside ? [] : ["Roles are samples of what each node believes.", coneCaveat(history)]),
   ];
 }
 

@@ -1,10 +1,10 @@
 /** Simulates the runs of a lesson in which one thing is changed. A window loads this file only when it needs them. */
 import { finish, type Work } from "../../trace/causes/work.ts";
 import type { Source } from "../../contract/source.ts";
+import { isOnlyReal } from "../../scenario/only-real.ts";
 import { parseLesson } from "../../scenario/parse.ts";
 import { virtualMsMax } from "../../simulation/simulate.ts";
 import { Simulation } from "../../simulation/simulation.ts";
-import { isSystemKind } from "../../kinds/system/kind.ts";
 import { History } from "../../trace/history.ts";
 import type { ChangedRun } from "./lesson-deck.ts";
 
@@ -13,7 +13,7 @@ const happeningsAtOnce = 20;
 
 export function* playingChanges({ kind, text, file, seed }: Source): Work<ChangedRun[]> {
   const twins = kind === "scenario" ? parseLesson(text, file).twins : [];
-  const changes = twins.filter(({ cluster }) => !isSystemKind(cluster.kind));
+  const changes = twins.filter(({ cluster }) => !isOnlyReal(cluster));
   const runs: ChangedRun[] = [];
   for (const [index, scenario] of changes.entries()) {
     const simulation = new Simulation({ scenario, seed, version: "", buggify: false, hasher: null });

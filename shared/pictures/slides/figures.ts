@@ -1,12 +1,7 @@
 /** The figures that a lesson can ask for, by their names in its file. */
+import { kindFigures } from "../../kinds/figures.ts";
 import type { PictureOptions } from "../../scenario/schema/pictures.ts";
 import { diagramOf } from "./diagram/figure.ts";
-import { linksOf } from "../../kinds/store/slides/links.ts";
-import { logsOf } from "../../kinds/store/slides/logs.ts";
-import { disksOf } from "../../kinds/store/slides/disks.ts";
-import { merkleOf } from "../../kinds/store/slides/merkle.ts";
-import { ringOf } from "../../kinds/store/slides/ring.ts";
-import { spreadOf } from "../../kinds/store/slides/spread.ts";
 import type { Shot } from "./shot.ts";
 import type { Figure } from "./types.ts";
 
@@ -14,12 +9,7 @@ type Options = { [Name in keyof PictureOptions]-?: NonNullable<PictureOptions[Na
 
 const makers: { readonly [Name in keyof Options]: (options: Options[Name], shot: Shot) => Figure } = {
   diagram: diagramOf,
-  links: linksOf,
-  logs: logsOf,
-  disks: disksOf,
-  merkle: merkleOf,
-  ring: ringOf,
-  spread: spreadOf,
+  ...kindFigures,
 };
 
 const make = <Name extends keyof Options>(name: Name, options: Options[Name], shot: Shot): Figure =>

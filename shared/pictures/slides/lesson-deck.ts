@@ -3,9 +3,9 @@
  * runs in which one thing is changed.
  */
 import { describeRecorded, type Source } from "../../contract/source.ts";
-import { isSystemKind } from "../../kinds/system/kind.ts";
 import { type ParsedLesson, parseLesson, ScenarioError } from "../../scenario/parse.ts";
 import { hasSlides } from "../../scenario/has-slides.ts";
+import { isOnlyReal } from "../../scenario/only-real.ts";
 import type { ShotOptions } from "../../scenario/schema/slides.ts";
 import { labelsOfSlides } from "../../scenario/slide-labels.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
@@ -36,7 +36,7 @@ export function lessonDeck(
   if (!hasSlides(scenario)) return null;
   const { name, setting, predict, answer, proof = {}, choices = [], right } = scenario;
   const run = new Run(scenario, history);
-  const isReal = isSystemKind(scenario.cluster.kind);
+  const isReal = isOnlyReal(scenario.cluster);
   const changes = isReal ? recordedChanges(source).slice(0, parsed.twins.length) : simulated;
   const twins = changes.map((twin, index) => new Run(parsed.twins[index]!, twin.history));
   const text = joined(" ", setting, source.recorded && `This is a recording of ${source.recorded.server}.`);

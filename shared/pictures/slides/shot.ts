@@ -4,6 +4,7 @@ import type { Scenario } from "../../scenario/schema.ts";
 import { stepOf } from "../story/steps.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { History, timeOrder } from "../../trace/history.ts";
+import { detailOf, fieldOf } from "../../trace/typed.ts";
 
 export interface Shot {
   readonly scenario: Scenario;
@@ -37,7 +38,7 @@ export class Run {
 
   /** The event with which a step began; `index` counts from 0. */
   step(index: number): RecordedEvent | undefined {
-    return this.history.lab.find(({ name, detail }) => name === "step" && detail?.["number"] === index + 1);
+    return this.history.lab.find((event) => detailOf(event, "step").number === index + 1);
   }
 
   get start(): RecordedEvent {
@@ -48,12 +49,12 @@ export class Run {
   /** The last event before the lab stopped the processes of a real run. A simulated run has no such end. */
   get #end(): RecordedEvent | undefined {
     const { lab } = this.history;
-    const isAsked = ({ detail }: RecordedEvent) =>
-      lab.findLast((act) => act.name !== "exited" && act.detail?.["node"] === detail?.["node"])?.name ===
+    const isAsked = (exit: RecordedEvent) =>
+      lab.findLast((act) => act.name !== "exited" && fieldOf(act, "node") === fieldOf(exit, "node"))?.name ===
       "stop";
     const exit = lab
       .slice(lab.findLastIndex(({ name }) => name === "step"))
-      .find((event) => event.name === "exited" && event.detail?.["code"] === 0 && !isAsked(event));
+      .find((event) => detailOf(event, "exited").code === 0 && !isAsked(event));
     return exit && this.#inTime[this.#inTime.indexOf(exit) - 1];
   }
 
@@ -64,7 +65,7 @@ export class Run {
     if (!this.#parts.has(last.id)) {
       // The sender's network drops a message at once, but the loss is recorded after the step that sent it.
       const momentOf = (each: RecordedEvent): RecordedEvent =>
-        each.type === "lost" && each.detail?.["reason"] !== "unreachable"
+        each.type === "lost" && detailOf(each, "lost").reason !== "unreachable"
           ? (this.history.send(each.message!) ?? each)
           : each;
       const isIn = (each: RecordedEvent): boolean => timeOrder(momentOf(each), last) <= 0;

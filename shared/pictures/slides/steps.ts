@@ -4,6 +4,7 @@ import { type Show, showSchema } from "../../scenario/schema/show.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { History } from "../../trace/history.ts";
 import { modelAt } from "../../trace/model.ts";
+import { detailOf } from "../../trace/typed.ts";
 
 export interface RecordedStep {
   /** The lab's event with which it began. */
@@ -21,7 +22,7 @@ export function stepsOf({ lab }: History): RecordedStep[] {
     .filter(({ name }) => name === "step")
     .map((event, index, all) => {
       // A recording of a later version may name a view that this version does not have.
-      show = showSchema.safeParse(event.detail?.["show"]).data ?? show;
+      show = showSchema.safeParse(detailOf(event, "step").show).data ?? show;
       return { event, next: all[index + 1], show };
     });
 }

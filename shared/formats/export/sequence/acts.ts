@@ -1,6 +1,5 @@
 /** The rows for what the lab did: faults in the words of the window's chips, a scenario's steps, and notes. */
 import type { NodeId } from "../../../ids.ts";
-import { number, text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { faultLabel, nodesLabel } from "../../../trace/fault-labels.ts";
 import { changesFaults, type Fault, standingAt } from "../../../trace/faults.ts";
@@ -8,6 +7,7 @@ import type { History } from "../../../trace/history.ts";
 import { isDown } from "../../../trace/processes.ts";
 import { sentenceOf, stepText } from "../../../trace/sentences.ts";
 import { isSketched, laneName } from "../../../trace/sketched.ts";
+import { detailOf } from "../../../trace/typed.ts";
 import type { CaptionRow, FaultRow } from "./types.ts";
 
 /** The marks and the faults say all that these events do. */
@@ -70,9 +70,10 @@ export class Acts {
     const { name, detail } = event;
     if (name === "step") {
       this.#step = caption ?? stepText(detail);
-      return [{ kind: "caption", text: `Step ${number(detail?.["number"]) ?? "?"}: ${this.#step}` }];
+      return [{ kind: "caption", text: `Step ${detailOf(event, "step").number ?? "?"}: ${this.#step}` }];
     }
-    const isSaid = name === "note" && this.#step.includes((text(detail?.["text"]) ?? "").replace(/\.$/, ""));
+    const isSaid =
+      name === "note" && this.#step.includes((detailOf(event, "note").text ?? "").replace(/\.$/, ""));
     const isSingleAct = name === "node-removed" || !changesFaults(event);
     if (isSaid || !isSingleAct || silent.has(name) || isSketched(this.#history)) return [];
     return [{ kind: "caption", text: sentenceOf(event, this.#history) }];

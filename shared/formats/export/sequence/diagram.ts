@@ -1,14 +1,12 @@
 /** Puts the marks of a part's story, the ends of its messages and the acts of the lab into one list of rows. */
 import type { NodeId } from "../../../ids.ts";
+import { readerOf } from "../../../kinds/readers.ts";
 import type { Mark } from "../../../pictures/story/types.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { nodesLabel } from "../../../trace/fault-labels.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
 import { isSketched } from "../../../trace/sketched.ts";
-import { lossOf } from "../../../kinds/system/trace/sentences.ts";
-import { runsSystem } from "../../../kinds/system/trace/session.ts";
-import { reasonOf } from "../../../trace/words.ts";
 import { captionsOf } from "../../../pictures/part/captions.ts";
 import type { Source } from "../source.ts";
 import { type PartStory, storyOfPart } from "../../../pictures/part/story.ts";
@@ -147,7 +145,7 @@ function withStubs(history: History, placed: readonly Placed[]): Row[] {
         kind: "stub",
         message,
         fate: isHidden ? "arrival not recorded" : end === null ? "under way" : "lost",
-        reason: end === null || isSketched(history) ? null : (runsSystem(history) ? lossOf : reasonOf)(end),
+        reason: end === null || isSketched(history) ? null : readerOf(history).lossReason(end),
       });
     }
   return placed.flatMap(({ row }, index) => [row, ...behind[index]!]);

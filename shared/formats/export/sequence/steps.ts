@@ -8,7 +8,7 @@ import { hiddenEnd } from "../../../trace/gaps.ts";
 import type { History } from "../../../trace/history.ts";
 import { isWritten } from "../../../trace/imported.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
-import { isLocal } from "../../../trace/typed.ts";
+import { fieldOf, isLocal } from "../../../trace/typed.ts";
 import type { PartStory } from "../../../pictures/part/story.ts";
 import { hasOwnText, noteText, requestFor, describeInStory } from "../labels.ts";
 import { isRestart, quotedLines, quotedMessage } from "./quoted.ts";
@@ -23,7 +23,7 @@ export interface Unarrived {
   readonly isHidden: boolean;
 }
 
-const isRefusal = (event: RecordedEvent): boolean => isReply(event) && event.detail?.["ok"] === false;
+const isRefusal = (event: RecordedEvent): boolean => isReply(event) && fieldOf(event, "ok") === false;
 
 export class Steps {
   readonly #history: History;

@@ -3,6 +3,7 @@
  * more room than the window, and nobody can click on it to learn more.
  */
 import type { Key, NodeId, RequestId } from "../../../ids.ts";
+import { readerOf } from "../../../kinds/readers.ts";
 import { isForeign } from "../../../pictures/story/steps.ts";
 import { valuesOf } from "../../../pictures/story/story.ts";
 import type { Value } from "../../../pictures/story/types.ts";
@@ -15,14 +16,9 @@ import type { History } from "../../../trace/history.ts";
 import { isHeld } from "../../../trace/outside.ts";
 import { isRequest, requestOf } from "../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../trace/subjects.ts";
-import { messageText } from "../../../trace/words.ts";
+import { detailOf } from "../../../trace/typed.ts";
 import { lettersMax } from "../labels.ts";
-import { runsAlgorithm } from "../../../kinds/algorithm/trace/session.ts";
 import type { Message } from "./types.ts";
-import { runsProgram } from "../../../kinds/program/trace/session.ts";
-import { sentText } from "../../../kinds/program/trace/words.ts";
-import { runsSystem } from "../../../kinds/system/trace/session.ts";
-import { systemText } from "../../../kinds/system/trace/words.ts";
 
 export interface Holding {
   readonly key: Key;
@@ -90,18 +86,19 @@ export class Wording {
   }
 
   #phraseOf(send: RecordedEvent, topic?: Key): string {
-    if (runsAlgorithm(this.#history)) return messageText(send, lettersMax);
-    if (runsProgram(this.#history)) return sentText(send, lettersMax);
-    if (runsSystem(this.#history))
-      return `${shortened(systemText(this.#history, send), lettersMax)}${isHeld(send) ? " (held)" : ""}`;
+    const { words, seesInside } = readerOf(this.#history);
+    if (words !== undefined) {
+      const own = words(this.#history, send, lettersMax) ?? send.name;
+      return seesInside ? own : `${shortened(own, lettersMax)}${isHeld(send) ? " (held)" : ""}`;
+    }
     const { name, key } = send;
-    const said = text(send.detail?.["text"]);
-    if ((name === "BROADCAST" || name === "TELL") && said !== null) return said;
+    const said = detailOf(send, "BROADCAST", "TELL").text;
+    if (said !== undefined) return said;
     const values = key && this.#values.get(key);
     if (name === "READ_REPLY" && values && knownAt(values, send) !== null)
       return `has ${this.describeHolding(this.#holding(key, heldAt(values, send)), topic)}`;
-    const own = isForeign(this.#history) ? name : name.toLowerCase().replaceAll("_", " ");
-    const word = messageLabel(send) ?? errandLabel(send) ?? answers[name] ?? own;
+    const plain = isForeign(this.#history) ? name : name.toLowerCase().replaceAll("_", " ");
+    const word = messageLabel(send) ?? errandLabel(send) ?? answers[name] ?? plain;
     const carried = carriedBy(send, { written: this.#written });
     if (carried !== null)
       return `${word} ${this.describeHolding(this.#holding(this.#keys.get(requestOf(send)!)!, [carried]), topic)}`;
@@ -116,7 +113,7 @@ export class Wording {
   #versionOf(value: Value): string {
     const request = this.#requests.get(value);
     const asked = request && eventsOfRequest(this.#history, request).find(isRequest);
-    const whole = text(asked?.detail?.["value"]);
+    const whole = text(detailOf(asked, "request").value);
     return whole === null ? value.text : valueLabel(whole, lettersMax);
   }
 }

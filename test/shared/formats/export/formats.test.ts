@@ -154,8 +154,9 @@ describe("the faults in force", () => {
   );
 
   it("are in tikz too", () => {
+    const session = { name: "", ...recorded(builder.events) };
     const lettersIn = (isWanted: typeof isData) =>
-      lettersOf("tikz", diagramOf("tikz", { name: "", ...recorded(builder.events), isWanted }));
+      lettersOf("tikz", diagramOf("tikz", { ...session, isWanted }));
     expect(lettersIn(({ key }) => key === "k")).toContain("Bkilled");
     expect(lettersIn(({ id }) => id === 1)).not.toContain("Bkilled");
   });

@@ -24,6 +24,8 @@ function deckOfText(text: string, holds = true): Deck {
 
 const drawnOn = ({ slides }: Deck, index: number) => slides.at(index)!.panels()[0]!.figure.description;
 
+const lastOf = (text: string, holds: boolean) => deckOfText(text, holds).slides.at(-1)!.caption;
+
 const twoSteps = `
 name: Two steps
 cluster: { nodes: [A, B] }
@@ -51,7 +53,6 @@ it("has the scene, the question, each step with what came of it, and the answer"
 });
 
 it("ends with the verdict, and keeps the answer from a run that has failed", () => {
-  const lastOf = (text: string, holds: boolean) => deckOfText(text, holds).slides.at(-1)!.caption;
   expect(lastOf(twoSteps, true)).toBe("This run met its expectations.");
   expect(lastOf(`${twoSteps}answer: A is.\n`, false)).toBe("This run did not meet its expectations.");
 });
@@ -76,12 +77,12 @@ it.each(["12-quorum-not-linearizable-cured.yaml", "27-stale-leader-cured.yaml"])
   },
 );
 
-describe("a recorded step", () => {
-  const step = (detail: Detail, index: number) =>
-    eventOf(index + 1, { node: labLane, op: "lab", name: "step", detail });
-  const asked = (key: string, index: number) =>
-    eventOf(index + 1, { op: "put", name: "request", at: index + 1, key: asKey(key) });
+const step = (detail: Detail, index: number) =>
+  eventOf(index + 1, { node: labLane, op: "lab", name: "step", detail });
+const asked = (key: string, index: number) =>
+  eventOf(index + 1, { op: "put", name: "request", at: index + 1, key: asKey(key) });
 
+describe("a recorded step", () => {
   it("has the view that was named last, and none that this version does not know", () => {
     const show = { panel: "merkle", about: null };
     const details = [{ show: { panel: "hologram", about: null } }, { show: "merkle" }, {}, { show }];

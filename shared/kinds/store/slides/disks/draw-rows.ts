@@ -1,8 +1,8 @@
 /** Draws the rows of the nodes: bands for memory and disk, the marks of moments, and the messages between them. */
 import type { NodeId } from "../../../../ids.ts";
 import { between, type Box, cross, type Point } from "../../../../pictures/story/picture/shapes.ts";
-import { texts } from "../../../../trace/detail.ts";
 import { aimedAt, type Easel, fonts } from "../../../../pictures/slides/figures/easel.ts";
+import { fieldOf } from "../../../../trace/typed.ts";
 import type { Band, Bands } from "./bands.ts";
 import { isEnd, type Moment } from "./moments.ts";
 
@@ -125,7 +125,7 @@ export function drawMoments(
       link(from, centre, fill, 3, moment);
     }
     if (kind !== "reply" || event.op === "get") continue;
-    const answered = texts(event.detail?.["answered"]);
+    const answered = fieldOf(event, "answered") ?? [];
     for (const copy of moments)
       if (copy.kind === "copy" && copy.carrier!.request === event.request && answered.includes(copy.node))
         link(pointOf(grid, copy), centre, "faint", 2, moment);

@@ -5,6 +5,7 @@ import { keyPast } from "../../trace/copies.ts";
 import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
 import { type History, timeOrder } from "../../../../trace/history.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
+import { detailOf, type DetailOf } from "../../../../trace/typed.ts";
 
 /** The ways in which a process ends. After "failed flush", it has ended itself. */
 const endings = ["power cut", "failed flush", "killed", "stopped"] as const;
@@ -67,10 +68,10 @@ function holdings(history: History, key: Key): Unplaced[] {
 }
 
 function otherMoment(history: History, key: Key, event: RecordedEvent): Unplaced | null {
-  const [{ name, detail }, node] = [event, holderOf(event)];
+  const [{ name }, node] = [event, holderOf(event)];
   if (name === "reply" && event.key === key) return { kind: "reply", event, node };
   if (event.node !== labLane) return name === "start" ? { kind: "start", event, node } : null;
-  if (name === "disk" && detail?.["rot"] !== undefined) return { kind: "rot", event, node };
+  if (detailOf(event, "disk").rot !== undefined) return { kind: "rot", event, node };
   const kind = name === "exited" ? endingOf(history, event) : null;
   if (kind !== "failed flush") return kind === null ? null : { kind, event, node };
   const isUnanswered = (send: RecordedEvent) =>
@@ -93,9 +94,10 @@ function otherMoment(history: History, key: Key, event: RecordedEvent): Unplaced
 function endingOf({ lab }: History, exited: RecordedEvent): Ending | null {
   const own = lab.filter((event) => holderOf(event) === holderOf(exited) && timeOrder(event, exited) < 0);
   const life = own.slice(own.findLastIndex(({ name }) => name === "node-started") + 1);
-  const had = (fault: string) => life.some(({ name, detail }) => name === "disk" && Boolean(detail?.[fault]));
+  const had = (fault: keyof DetailOf<"disk">) =>
+    life.some((event) => Boolean(detailOf(event, "disk")[fault]));
   const was = (act: string) => life.some(({ name }) => name === act);
-  if (exited.detail?.["expected"] === false) return had("fail") ? "failed flush" : "stopped";
+  if (detailOf(exited, "exited").expected === false) return had("fail") ? "failed flush" : "stopped";
   if (had("power-cut") || (was("kill") && had("tear"))) return "power cut";
   return was("kill") ? "killed" : was("stop") ? "stopped" : null;
 }

@@ -3,12 +3,12 @@ import type { DisksOptions } from "../../scenario/schema/figures.ts";
 import { stepOf } from "../../../../pictures/story/steps.ts";
 import { outcomeLabel, requestLabel } from "../../../../pictures/story/labels.ts";
 import { listed } from "../../../../text/listed.ts";
-import { texts } from "../../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
 import { type History, timeOrder } from "../../../../trace/history.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
 import { filledIn } from "../../../../pictures/slides/diagram/fill-in.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
+import { fieldOf } from "../../../../trace/typed.ts";
 import type { Moment } from "./moments.ts";
 
 export interface Note {
@@ -62,9 +62,9 @@ function usualNote({ kind, event }: Moment, history: History): Pick<Note, "text"
       };
     case "reply":
       if (event.op === "get") return { text: `read: ${outcomeLabel(event)}` };
-      if (event.detail?.["ok"] !== true)
+      if (fieldOf(event, "ok") !== true)
         return { text: `${event.op === "put" ? "write" : event.op}: ${outcomeLabel(event)}` };
-      return { text: "acknowledged", note: `by ${listed(texts(event.detail["answered"]).sort())}` };
+      return { text: "acknowledged", note: `by ${listed((fieldOf(event, "answered") ?? []).toSorted())}` };
     case "rot":
       return { text: "a bit flips" };
     case "start":

@@ -3,7 +3,6 @@ import type { Key, NodeId } from "../../../../ids.ts";
 import { Ring } from "../../ring/ring.ts";
 import { valueLabel } from "../../../../pictures/story/labels.ts";
 import { dottedCopiesAt } from "../../trace/copies.ts";
-import { isRecord, text } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import {
   type Branch,
@@ -15,6 +14,7 @@ import {
 } from "../../trace/exchange.ts";
 import type { History } from "../../../../trace/history.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
+import { detailOf } from "../../../../trace/typed.ts";
 
 export interface Twig {
   readonly verdict: Verdict;
@@ -59,7 +59,7 @@ const digitsOf = (key: string): string =>
 export function comparisonOf({ history, whole }: Shot, nth: number): Comparison | null {
   const longer = whole.size > history.size ? whole : history;
   const began = longer.all.filter(({ name, type }) => name === "exchange" && type === "local")[nth - 1];
-  const id = text(began?.detail?.["exchange"]) ?? "";
+  const id = detailOf(began, "exchange").exchange ?? "";
   const [now, last] = [exchangeOf(history, id), exchangeOf(longer, id)];
   if (last === null) return null;
   const [levels, lastLevels] = [levelsOf(now), levelsOf(last)];
@@ -80,10 +80,11 @@ export function comparisonOf({ history, whole }: Shot, nth: number): Comparison 
 function levelsOf(exchange: MerkleExchange | null): Twig[][] {
   const root = exchange && treesAfter(exchange, exchange.messages.length, digitsOf);
   if (exchange === null || root === null) return [];
-  const asking = (field: string, name: string) =>
-    exchange.messages.find(
-      ({ send: { detail } }) => isRecord(detail?.[field]) && Object.hasOwn(detail[field], name),
-    )?.send;
+  const asking = (field: "keys" | "asked", name: string) =>
+    exchange.messages.find(({ send }) => {
+      const asked = field === "keys" ? detailOf(send, "COMPARE_KEYS").keys : detailOf(send, "COMPARE").asked;
+      return Object.hasOwn(asked ?? {}, name);
+    })?.send;
   const twigOf = (part: Branch | KeyPair, parent: number): Twig => {
     const key = "key" in part ? part.key : null;
     const event = "key" in part ? asking("keys", part.key) : asking("asked", part.prefix || part.range);

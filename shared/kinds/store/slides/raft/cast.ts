@@ -5,8 +5,9 @@ import type { RecordedEvent } from "../../../../trace/event.ts";
 import { modelAt } from "../../../../trace/model.ts";
 import { isDown, turnOf } from "../../../../trace/processes.ts";
 import { groupsOf } from "../../trace/raft/groups.ts";
-import { numberIn, type RaftMember } from "../../trace/raft/state.ts";
+import type { RaftMember } from "../../trace/raft/state.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
+import { fieldOf } from "../../../../trace/typed.ts";
 
 export interface Actor {
   readonly node: NodeId;
@@ -23,7 +24,7 @@ export interface Actor {
 }
 
 export const isOfFirstGroup = (event: RecordedEvent): boolean =>
-  event.type === "local" && event.detail?.["group"] !== undefined && numberIn(event, "group") === 0;
+  event.type === "local" && fieldOf(event, "group") === 0;
 
 export function castOf({ history }: Shot): Actor[] {
   const model = modelAt(history, null);

@@ -7,6 +7,7 @@ import type { Box, Point } from "../../../../pictures/story/picture/shapes.ts";
 import { boxOf, footHeight, type Grid } from "./draw-cells.ts";
 import type { LogTable } from "./log-table.ts";
 import { heightOfLines } from "../../../../pictures/slides/figures/easel.ts";
+import { fieldOf } from "../../../../trace/typed.ts";
 import { middleOf, type Pen } from "./pen.ts";
 import { type Remark, describeRemark } from "./remarks.ts";
 
@@ -40,7 +41,7 @@ function wayOf({ grid, table, nodes, discs, right }: Stage, { message, event }: 
       top + ((bottom - top) * (1 - Math.cos(turn))) / 2,
     ]);
   }
-  const index = Number(event.detail?.["previousIndex"] ?? 0) + 1;
+  const index = (fieldOf(event, "previousIndex") ?? 0) + 1;
   const carried = table.columns.findIndex(({ kind, last }) => kind !== "lost" && last >= index);
   const isCarrier = carried >= 0 && ["APPEND", "SNAPSHOT"].includes(event.name);
   const [start, end] = [from, to].map((row) => (isCarrier ? boxOf(grid, row, carried) : discs[row]!)) as [

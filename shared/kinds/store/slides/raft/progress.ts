@@ -7,6 +7,7 @@ import { duration } from "../../../../text/time.ts";
 import { timeOrder } from "../../../../trace/history.ts";
 import { roleSpans } from "../../trace/raft/role-spans.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
+import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 import { middleOf, type Pen, targetOf } from "./pen.ts";
 
 interface Chip {
@@ -29,7 +30,9 @@ export function leadersOf({ history, start }: Shot): ChipRow {
     .filter(({ group, role, to }) => group === 0 && role === "leader" && (to ?? Infinity) > start.at)
     .sort((a, b) => a.from - b.from);
   const chips = reigns.flatMap(({ node, term, from, to }, place): Chip[] => {
-    const elected = history.lane(node).find(({ at, detail }) => at === from && detail?.["role"] === "leader");
+    const elected = history
+      .lane(node)
+      .find((event) => event.at === from && detailOf(event, "raft-role").role === "leader");
     const forms = [`${node}, term ${term}`, `${node}, ${term}`] as const;
     const own = { forms, tone: nodeTone(node, history.lanes), event: elected?.id };
     return to !== null && to < (reigns[place + 1]?.from ?? Infinity) ? [own, nobody] : [own];
@@ -53,7 +56,7 @@ export function clientsOf({ history, start }: Shot): ChipRow {
     const what = all.length === 1 ? verb : `${all.length} ${verb}s`;
     const where = `${what} at ${nodesLabel([...new Set(all.map((each) => each.asked.node))])}: ${outcome}`;
     const took = reply === undefined || all.length > 1 ? "" : ` after ${duration(reply.at - asked.at)}`;
-    const tone = reply === undefined ? "value-old" : reply.detail?.["ok"] === true ? "value-1" : "danger";
+    const tone = reply === undefined ? "value-old" : fieldOf(reply, "ok") === true ? "value-1" : "danger";
     return { forms: [where + took, where, `${what}: ${outcome}`], tone, event: (reply ?? asked).id };
   });
   return { name: "client", chips };

@@ -1,10 +1,10 @@
 /** What a slide points at in a figure of Raft: words at a node, and messages between two nodes. */
 import type { Said } from "../../../../scenario/schema/pictures/diagram.ts";
 import { outcomeLabel, requestLabel } from "../../../../pictures/story/labels.ts";
-import { text } from "../../../../trace/detail.ts";
 import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
 import { filledIn } from "../../../../pictures/slides/diagram/fill-in.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
+import { fieldOf } from "../../../../trace/typed.ts";
 
 interface Message {
   readonly from: string;
@@ -41,7 +41,7 @@ export function remarksOf(say: Readonly<Record<string, Said>> = {}, shot: Shot):
       const usual = message?.isLost === true ? "cut" : isLoud ? "text" : "text-2";
       return {
         event,
-        node: event.node === labLane ? text(event.detail?.["node"]) : event.node,
+        node: event.node === labLane ? (fieldOf(event, "node") ?? null) : event.node,
         message: on === "mark" ? null : message,
         text: label,
         note,

@@ -4,10 +4,10 @@ import { turnOf } from "../../ring/arcs.ts";
 import { moduloOwner, Ring } from "../../ring/ring.ts";
 import { nodeTone } from "../../../../pictures/story/tones.ts";
 import { listed } from "../../../../text/listed.ts";
-import { texts } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
+import { detailOf } from "../../../../trace/typed.ts";
 
 export interface PlacedKey {
   readonly turn: number;
@@ -40,8 +40,8 @@ export function joinOf({ scenario, history }: Shot): Join {
   const [written, received] = [new Map<Key, RecordedEvent>(), new Map<string, RecordedEvent>()];
   for (const event of history.all) {
     if (event.name === "stored" && event.key !== undefined) written.set(event.key, event);
-    if (event.name === "handover" && event.node === newcomer?.node)
-      for (const key of texts(event.detail?.["keys"])) received.set(key, event);
+    if (event.node === newcomer?.node)
+      for (const key of detailOf(event, "handover").keys ?? []) received.set(key, event);
   }
   const keys = [...written].map(([key, stored]): PlacedKey => {
     const position = after.position(key);

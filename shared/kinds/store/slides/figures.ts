@@ -1,0 +1,16 @@
+/** The store's figures for slides, by their names in a lesson's file. */
+import { disksOf } from "./disks.ts";
+import { linksOf } from "./links.ts";
+import { logsOf } from "./logs.ts";
+import { merkleOf } from "./merkle.ts";
+import { ringOf } from "./ring.ts";
+import { spreadOf } from "./spread.ts";
+
+export const storeFigures = {
+  links: linksOf,
+  logs: logsOf,
+  disks: disksOf,
+  merkle: merkleOf,
+  ring: ringOf,
+  spread: spreadOf,
+};
