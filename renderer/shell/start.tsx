@@ -1,6 +1,5 @@
 import "@fontsource-variable/inter";
 import "@fontsource-variable/jetbrains-mono";
-import { kinds } from "../base/kind-views.ts";
 import "../base/tokens.css";
 import "../base/global.css";
 import { StrictMode } from "react";
@@ -10,6 +9,7 @@ import { Shell } from "./shell.tsx";
 import { handleKey } from "../base/commands.ts";
 import type { Files } from "../base/host/files.ts";
 import { exposeIdle } from "../base/idle.ts";
+import { kinds } from "../base/kind-views.ts";
 import { pageStorage } from "../base/host/page-storage.ts";
 import { releaseFocusAfterClicks } from "../base/pointer-focus.ts";
 import { loadPrefs, prefsOf, samePrefs, savePrefs, type Theme } from "../base/prefs.ts";

@@ -7,7 +7,7 @@ import { roleSpans } from "../../../shared/kinds/system/trace/roles.ts";
 import { detailOf } from "../../../shared/trace/typed.ts";
 import type { Held, MapMoment, NodeMarks } from "../../base/kind-views.ts";
 import { pairName, type ShownNode } from "../../base/nodes.ts";
-import { type LabStore } from "../../base/store.ts";
+import type { LabStore } from "../../base/store.ts";
 import { heldText } from "../../cluster/held.ts";
 import { isWarning, lastingList } from "../../../shared/trace/outside.ts";
 

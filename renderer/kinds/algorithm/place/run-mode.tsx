@@ -16,7 +16,6 @@ import styles from "./place.module.css";
 import { chooseScenario, runWith } from "./running.ts";
 import { useAlgorithm } from "./store.ts";
 
-/** The parts of the Lab that the place shows too. */
 function Seed() {
   const seed = useAlgorithm((state) => state.seed);
   const id = useId();
