@@ -6,11 +6,20 @@ import { asSentence } from "../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { lowerBound } from "../../../trace/history.ts";
 import { atomsOf } from "../trace/atoms.ts";
-import type { Miscount } from "./counters.ts";
+import type { Account } from "./account.ts";
 import { bodyOf, type Evidence, type Traced } from "./evidence.ts";
 import { arrivalOf, fateOf, isDropped } from "./fate.ts";
 import { isMap, type Value } from "../../../checks/value.ts";
 import { aMessage, barOf, counted, nodeList } from "./words.ts";
+
+export interface Miscount {
+  readonly account: Account;
+  readonly read: Traced;
+  /** By how much the read is above the sum of the acknowledged additions. */
+  readonly excess: number;
+  /** All additions but those of 0, in the order of their requests. */
+  readonly adds: readonly Traced[];
+}
 
 const deltaOf = ({ operation }: Traced): number => Number(operation.input);
 const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum, each) => sum + each, 0);

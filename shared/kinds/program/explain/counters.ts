@@ -6,7 +6,7 @@ import type { Anomaly } from "../../../checks/types.ts";
 import { asSentence } from "../../../text/phrases.ts";
 import type { Proof } from "../../../trace/proof.ts";
 import { Account } from "./account.ts";
-import { tellDeltas, tellTally, tellUnheardAdds } from "./counter-messages.ts";
+import { type Miscount, tellDeltas, tellTally, tellUnheardAdds } from "./counter-messages.ts";
 import { type Evidence, least, type Traced } from "./evidence.ts";
 import { endOfProcess } from "./fate.ts";
 import {
@@ -21,15 +21,6 @@ import {
 } from "./ledger.ts";
 import { changeOf, placeOf, showCall, tellOverwrite, tellStale } from "./services.ts";
 import { andMore, barOf, nodeList, shown } from "./words.ts";
-
-export interface Miscount {
-  readonly account: Account;
-  readonly read: Traced;
-  /** By how much the read is above the sum of the acknowledged additions. */
-  readonly excess: number;
-  /** All additions but those of 0, in the order of their requests. */
-  readonly adds: readonly Traced[];
-}
 
 const numberOf = (call: ServiceCall): number => Number(valueOf(call));
 
