@@ -177,7 +177,7 @@ function saysValues({ request, reply }: Call): boolean {
 }
 
 const isCut = ({ request, reply }: Call) =>
-  (fieldOf(request, "size") ?? detailOf(reply, "reply").size) !== undefined;
+  (detailOf(request, "request").size ?? detailOf(reply, "reply").size) !== undefined;
 
 const functionOf = ({ request }: Call) => detailOf(request, "request").f ?? request.op;
 

@@ -40,7 +40,7 @@ export const systemEvents = {
   /** A sample of what the node believes. Recorded when it differs from the last one. Null: it does not answer. */
   role: { role: nullable(text) },
   /** On the lane of the client's location. The op is "get" for "get" and "read", "delete" for "delete", otherwise "put". */
-  request: { client: text, f: text, value: optional(json) },
+  request: { client: text, f: text, value: optional(json), size: optional(number) },
   /** `servedBy`: the node that the client has dialled, when that is not its location. `size`: of a value that was cut. */
   reply: {
     client: text,
