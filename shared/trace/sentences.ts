@@ -125,8 +125,10 @@ function coordinated(event: RecordedEvent): string {
 
 /** The values that a client read. Null for any other event, and when the trace does not contain them. */
 export function valuesFound(event: RecordedEvent): readonly string[] | null {
-  const { ok, values = null } = detailOf(event, "reply");
-  return event.op === "get" && ok === true ? values : null;
+  if (event.op !== "get" || detailOf(event, "reply").ok !== true) return null;
+  // An imported reply may list numbers. The schema would drop them, and the read would seem to have found nothing.
+  const values = event.detail?.["values"];
+  return Array.isArray(values) ? values.map(String) : null;
 }
 
 function describeFound(key: string, values: readonly string[]): string {
