@@ -32,4 +32,5 @@ export function nodeIdsFor(names: readonly string[], reserved: readonly string[]
   });
 }
 
+/** Whether the lane is one of Maelstrom's services, which programs may call. */
 export const isService = (lane: string): boolean => /^(?:(?:lin|seq|lww)-kv|lin-tso)$/.test(lane);

@@ -14,10 +14,8 @@ export const isHeartbeat = ({ op, message }: RecordedEvent): boolean =>
   op === "membership" && message !== undefined;
 
 /** Whether a cut or a pause kept the bytes of this send waiting. */
-export const isHeld = (event: RecordedEvent): boolean => {
-  const { held, bytes } = detailOf(event, "send");
-  return event.type === "send" && held === true && bytes !== undefined;
-};
+export const isHeld = (event: RecordedEvent): boolean =>
+  event.type === "send" && fieldOf(event, "held") === true && fieldOf(event, "bytes") !== undefined;
 
 /** A line of a server's log that the system file has not chosen. It is listed, but not drawn. */
 export const isPlainLine = (event: Partial<Pick<RecordedEvent, "name" | "detail">>): boolean =>

@@ -1,4 +1,4 @@
-/** A session of an algorithm, as its events tell it (../types.ts). No reader needs the algorithm's code. */
+/** A session of an algorithm, as its events tell it (./names.ts). No reader needs the algorithm's code. */
 import { detailOf, isLocal } from "../../../trace/typed.ts";
 import type { AlgorithmInfo } from "../types.ts";
 import { memoise } from "../../../memoise.ts";

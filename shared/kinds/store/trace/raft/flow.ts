@@ -6,7 +6,7 @@
  * group, term, index and round.
  */
 import type { NodeId, RequestId } from "../../../../ids.ts";
-import { number, texts } from "../../../../trace/detail.ts";
+import { texts } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { type History, lowerBound, programOrder } from "../../../../trace/history.ts";
 import { modelAt } from "../../../../trace/model.ts";
@@ -121,8 +121,8 @@ function wayOfWrite(lanes: Lanes, request: RequestId, events: readonly RecordedE
   const indexByTerm = new Map<number, number>();
   for (const append of named("raft-append")) {
     const { entries = [] } = detailOf(append, "raft-append");
-    const offset = entries.findIndex((entry) => entry["request"] === request);
-    const term = number(entries[offset]?.["term"]) ?? 0;
+    const offset = entries.findIndex((entry) => entry.request === request);
+    const term = entries[offset]?.term ?? 0;
     if (indexByTerm.has(term)) continue;
     indexByTerm.set(term, numberIn(append, "index") + offset);
     steps.push(
