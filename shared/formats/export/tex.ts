@@ -4,8 +4,8 @@ import { lineOf } from "../../text/escape.ts";
 const table = (signs: string, commands: string): [string, string][] =>
   commands.split(" ").map((command, index) => [signs[index]!, command]);
 
-/** The default encoding lacks these signs. Every LaTeX has the other one too. */
-const inT1 = (command: string): string => `{\\fontencoding{T1}\\selectfont${command}}`;
+/** The default encoding lacks these signs. Every LaTeX has the other one too, but cannot make its small bold letters. */
+const inT1 = (command: string): string => `{\\fontencoding{T1}\\mdseries\\selectfont${command}}`;
 
 const greek =
   "alpha beta gamma delta epsilon zeta eta theta kappa lambda mu nu xi pi rho sigma tau phi chi psi omega";

@@ -172,6 +172,11 @@ describe("a figure in TikZ", () => {
     expect(warnings.at(-1)).toContain("pdfLaTeX lacks some of the letters");
   });
 
+  it("does not ask for a bold font that a plain LaTeX cannot make", () => {
+    const session = built((trace) => trace.local("A", "Đorđe"));
+    expect(exported("tikz", session)).toContain(String.raw`{\fontencoding{T1}\mdseries\selectfont\DJ}`);
+  });
+
   it("tells long names apart that begin alike", () => {
     const names = ["x2x4z", "q8r5t"].map((end) => `checkoutservice7d9f8b6c5canary${end}`);
     const session = built((trace) => names.map((name) => trace.local(name, "Start")));
