@@ -115,7 +115,7 @@ export interface LabStore extends Prefs {
   readonly isAsking: boolean;
   readonly overlay: Overlay;
   /**
-   * The view for lecture rooms: nothing but the slide, or without slides the timeline, map, question and steps in large
+   * The view for lecture rooms: nothing but the slide, or without slides the timeline and map in large
    * type. "blank" hides these too.
    */
   readonly lecture: "off" | "on" | "blank";

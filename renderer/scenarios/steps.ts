@@ -27,7 +27,8 @@ export function showStep({ event, next, show }: RecordedStep): void {
   labStore.setState({ unfolding: true });
   mark([]);
   select({ kind: "event", id: event.id });
-  showSpan(event.at, end);
+  // The step before stays in view, because its events are often the causes.
+  showSpan(stepsOf(history).findLast((step) => step.event.at < event.at)?.event.at ?? event.at, end);
   setCursor(end);
   showBeside(show, keysAt(history, end));
 }

@@ -1,5 +1,6 @@
-import { Pause, Play, SkipBack, StepBack, StepForward } from "lucide-react";
+import { ChevronsLeft, ChevronsRight, Pause, Play, SkipBack, StepBack, StepForward } from "lucide-react";
 import type { ReactNode } from "react";
+import { runCommand } from "../base/commands.ts";
 import { useHasTimes } from "../base/session/imported.ts";
 import { isGoingOn, isSimulated, labStore, useLab } from "../base/store.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
@@ -21,6 +22,9 @@ export function Transport({ overview }: { readonly overview: ReactNode }) {
   const isLive = useLab(isGoingOn);
   const { playing, speed, toggle, setSpeed } = useReplay();
   const hasTimes = useHasTimes();
+  const hasSteps = useLab(
+    ({ mode, history }) => mode.kind === "recorded" && history.lab.some(({ name }) => name === "step"),
+  );
   const isPresent = isLive && isAtEnd;
   const { follow, setCursor } = labStore.getState();
   return (
@@ -55,6 +59,23 @@ export function Transport({ overview }: { readonly overview: ReactNode }) {
             disabled={empty || isAtEnd}
             onClick={() => step(1)}
           />
+          {hasSteps && (
+            <>
+              <IconButton
+                icon={ChevronsLeft}
+                label="Previous step"
+                keys="<"
+                onClick={() => runCommand("step.previous")}
+              />
+              <IconButton
+                icon={ChevronsRight}
+                label="Next step"
+                keys=">"
+                disabled={isAtEnd}
+                onClick={() => runCommand("step.next")}
+              />
+            </>
+          )}
           <Select
             aria-label="Replay speed"
             value={speed}

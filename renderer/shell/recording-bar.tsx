@@ -12,7 +12,7 @@ import { dateText, plural } from "../base/format.ts";
 import { openComparison, useComparing } from "../compare/comparing.ts";
 import { LabBar } from "../controls/lab-bar.tsx";
 import { backToSlides } from "../slides/moves.ts";
-import { isExplorable, useSlides } from "../slides/store.ts";
+import { hasWrittenSlides, isExplorable, useSlides } from "../slides/store.ts";
 import { backTitle } from "../session/session-commands.ts";
 import styles from "./recording-bar.module.css";
 
@@ -29,9 +29,10 @@ export function RecordingBar() {
   const isWithoutCluster = useLab(lacksCluster);
   const isCompared = useComparing(({ shown }) => shown !== null);
   const hasSlides = useSlides(isExplorable);
+  const isWritten = useSlides(hasWrittenSlides);
   const note = useLateNotes((notes) => notes[session?.id ?? ""]) ?? session?.note;
   if (session === null) return null;
-  const facts = hasSlides
+  const facts = isWritten
     ? []
     : [...(hasDate(session) ? [] : [dateText(session.createdAt)]), plural(session.events, "event")];
   return (
@@ -45,11 +46,16 @@ export function RecordingBar() {
       </output>
       {note !== undefined && <SessionNote note={note} />}
       <LabBar />
-      {hasSlides && (
+      {isWritten && (
         <Tooltip text="Back to the slide that you came from" keys="X">
           <Button variant="primary" onClick={backToSlides}>
             Back to the slide
           </Button>
+        </Tooltip>
+      )}
+      {hasSlides && !isWritten && (
+        <Tooltip text="Show the steps of this run as slides" keys="X">
+          <Button onClick={backToSlides}>Show as slides</Button>
         </Tooltip>
       )}
       {isCompared && <Button onClick={openComparison}>Back to the comparison</Button>}

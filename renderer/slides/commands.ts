@@ -140,7 +140,6 @@ export const slideCommands: readonly WindowCommand[] = [
     title: "Show the steps as slides",
     group: "Slides",
     keys: ["X"],
-    keyOnly: true,
     enabled: (state) => state.place === "lab" && isExplorable(slides()) && !hasWrittenSlides(slides()),
     run: backToSlides,
   },

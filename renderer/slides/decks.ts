@@ -10,7 +10,7 @@ import type { History } from "../../shared/trace/history.ts";
 
 /**
  * Whether a recording opens with its deck. A default deck opens only for the lab's last run, and a run that has failed
- * opens at its proof, unless it asks a question first.
+ * opens in the lab, unless it asks a question first.
  */
 export function opensWithDeck({ kind, text, file, holds }: Source, isLastRun: boolean): boolean {
   if (kind === "sketch") return true;

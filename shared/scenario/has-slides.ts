@@ -1,4 +1,4 @@
-/** Tells lessons with slides from scenarios that are played step by step in the lab. */
+/** Tells lessons with slides from scenarios that get a default deck. */
 import type { Scenario } from "./schema.ts";
 
 export const hasSlides = ({ proof, steps }: Scenario): boolean =>

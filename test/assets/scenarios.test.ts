@@ -62,9 +62,7 @@ describe("simulated", () => {
       expect(verdict.verdict).toBe("holds");
       const history = new History();
       history.append(record.events);
-      expect(isPlayedInSteps(history), "the window goes through it step by step").toBe(
-        !storms.includes(file),
-      );
+      expect(isPlayedInSteps(history), "the window shortens its waits").toBe(!storms.includes(file));
     },
   );
 });

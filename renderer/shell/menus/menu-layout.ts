@@ -189,6 +189,7 @@ const present: readonly Spot[] = [
   named("slide.explain", "Explanation"),
   "slide.explore",
   "slide.back",
+  "slide.steps",
   "slide.code",
   "slide.real",
   "slide.escape",

@@ -95,7 +95,7 @@ describe("scenarios in the window", () => {
     await panel("inspector").getByText('Step 1 of the scenario: C does "e"').waitFor();
     expect(await expectations().count()).toBe(0);
 
-    await button("Back to the slide").click();
+    await button("Show as slides").click();
     await goOnTo(page, "answer");
     await spoken("both pairs are concurrent.");
     await explanation().getByText("Follow the arrows").waitFor();
@@ -166,7 +166,7 @@ describe("scenarios in the window", () => {
     await scenario(/Numbers given out twice/).click();
     await button("Simulate").click();
     await outcome().getByText("1 of 1 expectation is violated.").waitFor();
-    await button("Back to the slide").waitFor();
+    await button("Show as slides").waitFor();
     await page.keyboard.press("x");
     await goOnTo(page, "answer");
     await spoken("This run did not meet its expectations.");
@@ -267,7 +267,7 @@ describe("scenarios in the window", () => {
     const named = `window.__lightcone.events().find((event) => event.id === ${proof}).name`;
     await expect.poll(() => page.evaluate(named)).toBe("minted");
     await selectedEvent("minted").waitFor();
-    await button("Back to the slide").waitFor();
+    await button("Show as slides").waitFor();
     expect(complaints).toEqual([]);
   });
 

@@ -43,7 +43,7 @@ it("meets every step once on the way through, and again on the way back, whateve
 it("shows all that came of a step, and nothing of the next one", () => {
   open([step(2, 100), eventOf(3, { at: 110 }), step(4, 200), eventOf(5, { at: 201 })]);
   expect(go(1)).toMatchObject({ cursor: 110, unfolding: true, frame: { span: { from: 100, to: 110 } } });
-  expect(go(1).cursor).toBe(201);
+  expect(go(1)).toMatchObject({ cursor: 201, frame: { span: { from: 100, to: 201 } } });
 });
 
 it("opens the view that a step names, and keeps one that the person has opened since", () => {
