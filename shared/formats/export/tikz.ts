@@ -43,6 +43,8 @@ export function tikz(source: Source, style: Style): string {
   for (const note of notes) warn(note);
   if (sheets.length > 1)
     warn(`The diagram is ${sheets.length} pictures of up to a page each: \\input it outside of a figure.`);
+  if (sheets.some(({ height }) => height * pointsPerPixel > page.points))
+    warn("A row is higher than a page, so it is scaled down, and its text with it: choose a shorter part.");
   if (pictures.includes("[U+"))
     warn("pdfLaTeX lacks some of the letters, so they are written as numbers. An export as PDF has them.");
   const colours = [...new Set(sheets.flatMap(({ shapes }) => shapes.flatMap(tokensOf)))].map(

@@ -6,6 +6,7 @@ import { noLimits } from "../../checks/histories.ts";
 import { read } from "../../checks/history-files.ts";
 import { lostWrites, staleRead, SystemRun } from "../../pictures/story/system-run.ts";
 import { exported, partOf, type Session, sessionOf } from "./sessions.ts";
+import { lettersOf } from "./reader.ts";
 
 const sessionIn = ({ events }: SystemRun) => sessionOf(events, "run");
 
@@ -64,8 +65,7 @@ it("PlantUML and TikZ name held bytes, and do not call lost ones under way", () 
   const [plantuml, tikz] = [exported("plantuml", failover()), exported("tikz", failover())];
   expect(plantuml).toMatch(/sends.*APPEND.*\(held\)/);
   expect(plantuml).toMatch(/\(lost: its/);
-  expect(tikz).toMatch(/held/);
-  expect(tikz).toMatch(/lost/);
+  expect(lettersOf("tikz", tikz)).toMatch(/isalone,held150B.*APPENDtoB:lost/);
   expect(plantuml + tikz).not.toMatch(/under way/);
 });
 
