@@ -219,6 +219,7 @@ const allowed: Record<string, readonly string[]> = {
     "main/lab",
     "main/scenario",
     "main/kinds/hunts.ts",
+    "main/kinds/hunt-workers.ts",
   ],
   "main/speed": [],
   "main/studio": ["shared", "main/files", "main/lab", "main/scenario", "main/hunt"],

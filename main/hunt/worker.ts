@@ -22,7 +22,7 @@ import { loadModules } from "../plug-ins/modules.ts";
 import { nativeHasher } from "../scenario/native-hasher.ts";
 import { leaveRun, simulatedRun } from "../scenario/run-folder.ts";
 import { dialectOf } from "../../shared/kinds/dialects.ts";
-import { loadForHunt } from "../kinds/hunts.ts";
+import { loadForHunt } from "../kinds/hunt-workers.ts";
 
 /** Virtual time between two checks whether a run is over. */
 const strideMs = 60_000;

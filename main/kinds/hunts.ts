@@ -1,6 +1,2 @@
-/**
- * The one place where a hunt meets the kind of node whose code is a user's file: the guarded process for that code, and
- * its loading there. A hunt's worker imports this index, so it stays small.
- */
+/** The one place where a hunt gets the guarded process for a user's file of code. */
 export { GuardedWorker } from "./algorithm/guarded-worker.ts";
-export { loadForHunt } from "./algorithm/hunt.ts";

@@ -26,7 +26,7 @@ export interface OuterCode {
 }
 
 /** The settings of a new cluster, before it has a folder. */
-export interface NewSettings {
+interface NewSettings {
   readonly settings: KindSettings;
   /** Copies a user's code into the cluster's folder. Returns the settings that are not noted in the record. */
   readonly copyCode?: (folder: string) => object;

@@ -1,0 +1,2 @@
+/** The one place where a hunt's worker loads a user's file of code. It is apart from ./hunts.ts, so that the command does not load the compiler. */
+export { loadForHunt } from "./algorithm/hunt.ts";
