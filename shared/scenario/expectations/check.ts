@@ -18,17 +18,19 @@ import { inShort } from "../../checks/value.ts";
 import { checkAnswers } from "../../checks/check-answers.ts";
 import { hasAnsweredRead } from "../../checks/evidence/missing.ts";
 import { hasSucceeded, isWrite } from "../../checks/touches.ts";
+import { mixTypes } from "../../workloads/mix.ts";
 
 const faultsOf = perSubject(({ record, faults, client }) =>
   placedFaults(record, faults, client.realTime === undefined),
 );
 
 /** A load that waits for slow servers may end before it has drawn some operation of its mix. */
-function neverSent({ scenario: { load }, record, client, dialect }: Subject): string[] {
+function neverSent({ scenario: { load }, record, client, dialect }: Subject, type: DataType): string[] {
   if (load === undefined || load.workload !== undefined || client.own !== undefined || !client.realTime)
     return [];
   const sent = new Set(record.calls.map(({ call }) => nameOfCall(call, dialect)));
   return Object.entries(load.mix)
+    .filter(([name]) => mixTypes[name as keyof typeof mixTypes] === type)
     .filter(
       ([name, weight = 0]) =>
         weight > 0 && sent.size > 0 && !sent.has(name) && name !== "get" && name !== "read",
@@ -61,7 +63,7 @@ function circumstancesOf(
   const isCalm = scenario.storm !== undefined && faults.length === 0 && !hasOperator && more.length === 0;
   const missing = [
     ...more,
-    ...neverSent(subject),
+    ...neverSent(subject, type),
     ...(isCalm ? ["No fault took place: give the storm more time."] : []),
     ...(record.ending?.unready ? [`${record.ending.unready} So the final reads prove nothing.`] : []),
   ];

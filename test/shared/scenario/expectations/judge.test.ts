@@ -1,6 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { judgeEndedEarly } from "../../../../shared/scenario/expectations/judge.ts";
 import { ApplicationTrace, verdictOf } from "./record.ts";
+import { dialects } from "../../../../shared/kinds/dialects.ts";
+import { kindFormat } from "../../../../shared/kinds/formats.ts";
+
+it("each expectation of a kind has one judge", () => {
+  const judged = Object.values(dialects).flatMap(({ judges = {} }) => Object.keys(judges));
+  expect(judged.toSorted()).toEqual(Object.keys(kindFormat.expectations).toSorted());
+});
 
 describe("the verdict on a run", () => {
   const trace = new ApplicationTrace();

@@ -147,6 +147,10 @@ describe("the final reads", () => {
   });
 });
 
+/** Refuses each cas of the load. */
+const busy = () =>
+  store((call) => (requestOf(call).kind === "cas" && /^c\d/.test(call.client) ? down : undefined));
+
 describe("a write whose last attempt has failed", () => {
   it("is tried again on a new key, so that bad luck is not taken for missing evidence", () => {
     const unlucky = judged(scenarioOf("lin-kv", 1, "load: { for: 1s, rate: 10 }"), store());
@@ -161,8 +165,6 @@ describe("a write whose last attempt has failed", () => {
     ["in a few attempts", "load: { for: 1s, rate: 40 }"],
     ["in many, with a fault", "load: { for: 3s, rate: 200 }\nsteps: [{ at: 1s, do: { pause: n1 } }]"],
   ])("is neither accused nor passed when it succeeds only after the load: %s", (_, load) => {
-    const busy = () =>
-      store((call) => (requestOf(call).kind === "cas" && /^c\d/.test(call.client) ? down : undefined));
     const { verdict, evidence, notes = [] } = judged(scenarioOf("lin-kv", 2, load), busy());
     expect([verdict, notes]).toEqual(["unknown", []]);
     expect(evidence?.missing).toEqual([
