@@ -13,6 +13,36 @@ import { faultKinds, nemesis } from "./nemesis.ts";
 import type { Condition, EventRef, Fault } from "./types.ts";
 import { depthMax, isList, isMap, isNumber, isShallow, Numeral, type Value } from "./value.ts";
 
+const lineTypes = ["invoke", "ok", "fail", "info"] as const;
+export type LineType = (typeof lineTypes)[number];
+
+/** One line of a history: the invocation or the return of an operation. */
+export interface HistoryLine {
+  /** Line number from 1. */
+  readonly line: number;
+  readonly process: string;
+  readonly type: LineType;
+  readonly f: string;
+  readonly key: string | null;
+  /** The request (invoke) or the answer (ok). */
+  readonly value: Value;
+  /** Nanoseconds since the beginning; null when the line has no time. */
+  readonly time: number | null;
+  readonly index: number | null;
+  /** The client behind the process, where a client has several processes one after the other. */
+  readonly clientName?: string;
+  readonly isFinal?: boolean;
+  readonly token?: string;
+  readonly if?: Condition;
+  readonly error?: string;
+  readonly version?: number;
+  readonly node?: string;
+  readonly events?: readonly EventRef[];
+  /** On a line of the nemesis that names the kind of its fault. */
+  readonly kind?: Fault["kind"] | undefined;
+  readonly isIdle?: boolean;
+}
+
 /** How a notation writes a name, and the example that errors show. */
 export interface Notation {
   readonly name: (name: string) => string;
@@ -191,34 +221,3 @@ function isEventRef(value: Value): value is Value & EventRef {
     Number.isSafeInteger(value["seq"])
   );
 }
-
-export const lineTypes = ["invoke", "ok", "fail", "info"] as const;
-
-/** One line of a history: the invocation or the return of an operation. */
-export interface HistoryLine {
-  /** Line number from 1. */
-  readonly line: number;
-  readonly process: string;
-  readonly type: LineType;
-  readonly f: string;
-  readonly key: string | null;
-  /** The request (invoke) or the answer (ok). */
-  readonly value: Value;
-  /** Nanoseconds since the beginning; null when the line has no time. */
-  readonly time: number | null;
-  readonly index: number | null;
-  /** The client behind the process, where a client has several processes one after the other. */
-  readonly clientName?: string;
-  readonly isFinal?: boolean;
-  readonly token?: string;
-  readonly if?: Condition;
-  readonly error?: string;
-  readonly version?: number;
-  readonly node?: string;
-  readonly events?: readonly EventRef[];
-  /** On a line of the nemesis that names the kind of its fault. */
-  readonly kind?: Fault["kind"] | undefined;
-  readonly isIdle?: boolean;
-}
-
-export type LineType = (typeof lineTypes)[number];

@@ -38,7 +38,7 @@ export interface NodeNames {
   unknownNodes(nodes: readonly string[], path: Path): Problem[];
 }
 
-export interface Offer {
+interface Offer {
   /** What the undo will do: "Restart node-2". */
   readonly label: string;
   /** How things stand after it: "node-2 is running again". */

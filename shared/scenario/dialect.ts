@@ -23,7 +23,7 @@ export interface Dialect extends Judging {
   /** Replaces the schema's defaults, where the `source` of the file says nothing. */
   withDefaults?(scenario: Scenario, source: ScenarioSource): Scenario;
   /**
-   * What does not fit the code of its nodes. On one line of a file, these problems come before the general ones.
+   * What does not fit the code of its nodes. On one line of a file, these come before the problems of labels, steps and expectations.
    * `info` describes the user's file, once that is loaded.
    */
   codeProblems?(scenario: Scenario, names: Names, info: AlgorithmInfo | undefined): Iterable<Problem>;

@@ -31,6 +31,7 @@ const program = ["program"] as const;
 const system = ["system"] as const;
 const leaders = ["raft"] as const;
 const raftOrDriver = ["raft"] as const;
+/** A fault that needs a folder is possible on real servers, whatever features its row names. */
 const folders = Object.values(faultTable).flatMap((row) => ("withoutFolder" in row ? [row.needs] : []));
 /** Real servers meet these needs without the features. Their dialect checks them against the system file. */
 export const metBySystems: ReadonlySet<readonly Feature[]> = new Set([

@@ -12,11 +12,3 @@ export const texts = (value: Json | undefined): string[] =>
 export function isRecord(value: Json | undefined): value is { readonly [name: string]: Json } {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
-
-export function numbers(value: Json | undefined): Record<string, number> {
-  const counts: Record<string, number> = {};
-  if (isRecord(value)) {
-    for (const [name, count] of Object.entries(value)) if (typeof count === "number") counts[name] = count;
-  }
-  return counts;
-}

@@ -189,7 +189,7 @@ export interface Belief {
   readonly since: TimeMs;
 }
 
-export interface ModelKey {
+interface ModelKey {
   /** "found": a node had the key when a lab joined it, and no operation on it is recorded. */
   readonly op: DataOperation | "found";
   readonly at: TimeMs;

@@ -7,7 +7,7 @@ import { isRecord, number, text, texts } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 
-export const runsAlgorithm = (history: History): boolean => clusterIn(history).features.includes("algorithm");
+const runsAlgorithm = (history: History): boolean => clusterIn(history).features.includes("algorithm");
 
 /** The part of an algorithm's description that views read. */
 export type Described = Pick<AlgorithmInfo, "name" | "about" | "nodes" | "assumptions" | "always" | "atEnd">;

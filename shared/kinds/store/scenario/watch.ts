@@ -32,7 +32,7 @@ export class StoreWatch implements KindWatch {
   }
 
   usesEvent(event: Pick<TraceEvent, "type" | "op" | "name">): boolean {
-    return isRaftEvent(event) || this.#beliefs?.heeds(event) === true;
+    return isRaftEvent(event) || this.#beliefs?.usesEvent(event) === true;
   }
 
   see(event: RecordedEvent): void {

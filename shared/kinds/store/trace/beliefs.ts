@@ -36,12 +36,12 @@ export class Beliefs {
   }
 
   /** Whether `observe` uses events of this kind. */
-  heeds({ type, name }: Pick<TraceEvent, "type" | "name">): boolean {
+  usesEvent({ type, name }: Pick<TraceEvent, "type" | "name">): boolean {
     return type === "local" && names.has(name);
   }
 
   observe(event: TraceEvent): void {
-    if (!this.heeds(event)) return;
+    if (!this.usesEvent(event)) return;
     const { node, name } = event;
     if (name === "start" || name === "present") return this.assume(node, []);
     const { about } = detailOf(event, "member", "move");

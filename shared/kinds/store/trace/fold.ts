@@ -38,7 +38,7 @@ export interface ModelMove {
   readonly event: number;
 }
 
-export interface StoreState extends SiblingsState {
+interface StoreState extends SiblingsState {
   /** Null unless the session has a cluster of the store. */
   replication: Replication | null;
   raft: RaftState;
@@ -48,7 +48,7 @@ export interface StoreState extends SiblingsState {
   readonly moves: Map<string, ModelMove>;
 }
 
-export interface StoreModel extends Readonly<Omit<StoreState, "siblings">> {
+interface StoreModel extends Readonly<Omit<StoreState, "siblings">> {
   /** Keys of which at least one replica holds concurrent versions. */
   readonly conflicts: ReadonlyMap<Key, ModelConflict>;
 }

@@ -1,14 +1,11 @@
 /** A session of real servers, as its events tell it (names.ts). No reader needs the system file. */
 import { operationOf } from "../../../trace/clients.ts";
-import { clusterIn } from "../../../trace/cluster.ts";
 import { text, texts } from "../../../trace/detail.ts";
 import type { NodeId } from "../../../ids.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { isHeartbeat, isHeld } from "../../../trace/outside.ts";
 import { detailOf, fieldOf, isLocal } from "../../../trace/typed.ts";
-
-export const runsSystem = (history: History): boolean => clusterIn(history).features.includes("system");
 
 function infoIn({ lab, lasting }: History) {
   return detailOf(lasting[0] ?? lab[0], "cluster").system ?? {};
