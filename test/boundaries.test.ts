@@ -222,7 +222,7 @@ const allowed: Record<string, readonly string[]> = {
     "main/kinds/hunt-workers.ts",
   ],
   "main/speed": [],
-  "main/studio": ["shared", "main/files", "main/lab", "main/scenario", "main/hunt"],
+  "main/studio": ["shared", "main/files", "main/lab", "main/scenario", "main/hunt", "main/kinds/studios.ts"],
   "main/site": ["shared", "main/studio", "package.json"],
   "main/web": ["shared", "main/files", "main/http"],
   "main/electron": [

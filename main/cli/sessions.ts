@@ -21,14 +21,12 @@ import { walkSentence } from "../../shared/trace/causes/walk.ts";
 import { lettersWide } from "../../shared/text/abbreviate.ts";
 import { isWritten } from "../../shared/trace/imported.ts";
 import { isInLane, isOfRequest } from "../../shared/trace/matcher.ts";
-import { text } from "../../shared/trace/detail.ts";
-import { isProof } from "../../shared/trace/proof.ts";
-import { runsProgram } from "../../shared/kinds/program/trace/session.ts";
 import { laneName } from "../../shared/trace/sketched.ts";
 import { isTimed } from "../../shared/trace/times.ts";
 import { writtenText } from "../../shared/trace/written.ts";
 import { queryHelp, queryOf, termsOf } from "../../shared/trace/query.ts";
 import { wholeNumber } from "./typed-values.ts";
+import { readerOf } from "../../shared/kinds/readers.ts";
 
 export function sessionsCommand(): Command {
   return new Command("sessions")
@@ -155,21 +153,11 @@ function describePeer(event: RecordedEvent, peer: string): string {
   return isWritten(event) ? ` (${words})` : ` ${words}`;
 }
 
-/** A body is printed as it was sent, and a proof as its sentences. */
-function programDetail(event: RecordedEvent): string {
-  const { detail } = event;
-  if (detail === undefined) return "";
-  const { body, ...others } = detail;
-  if (isProof(event)) return ` ${lineOf(text(detail["text"]) ?? "")}`;
-  if (typeof body !== "string") return ` ${JSON.stringify(detail)}`;
-  return `${Object.keys(others).length === 0 ? "" : ` ${JSON.stringify(others)}`} ${lineOf(body)}`;
-}
-
 /** Formats events as lines. The columns are as wide as the longest number, time and node name of the session need. */
 function eventFormatter(history: History): (event: RecordedEvent) => string {
   const { first, last, lanes, size } = history;
   const nameOf = (node: string) => laneName(history, node);
-  const isOfPrograms = runsProgram(history);
+  const reader = readerOf(history);
   const since = (at: number) => `+${((at - first) / 1000).toFixed(3)} s`;
   const idWidth = Math.max(7, String(size).length);
   const timeWidth = Math.max(12, since(last).length);
@@ -180,11 +168,7 @@ function eventFormatter(history: History): (event: RecordedEvent) => string {
     const peer = event.peer === undefined ? "" : describePeer(event, nameOf(event.peer));
     const key = event.key === undefined ? "" : ` ${event.key}`;
     const clock = event.clock === null ? "" : ` ${format(event.clock, lanes)}`;
-    const detail = isOfPrograms
-      ? programDetail(event)
-      : event.detail === undefined
-        ? ""
-        : ` ${JSON.stringify(event.detail)}`;
+    const detail = event.detail === undefined ? "" : ` ${reader.detailText(event)}`;
     const time = (isTimed(history, event) ? since(at) : "").padStart(timeWidth);
     const lane = nameOf(node) + " ".repeat(Math.max(0, nodeWidth - lettersWide(nameOf(node))));
     const prefix = `${String(id).padStart(idWidth)} ${time}  ${lane}`;

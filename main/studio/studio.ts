@@ -5,13 +5,12 @@ import { usualSeed, worldFor } from "../../shared/contract/runs.ts";
 import { whyOnlyReal } from "../../shared/scenario/only-real.ts";
 import { assertInstalled } from "../files/installation.ts";
 import type { Studio, StudioMaker, StudioTools } from "../lab/studio.ts";
-import { Algorithms } from "../kinds/algorithm/studio.ts";
 import { AllowedCode } from "./allowed-code.ts";
 import { Hunts } from "./hunts.ts";
 import { Library } from "./library.ts";
 import { Runs } from "./runs.ts";
 import { playReal, playRecorded, playSimulated } from "./worlds.ts";
-import { Speeds } from "./speeds.ts";
+import { kindStudios } from "../kinds/studios.ts";
 
 export interface StudioOptions {
   /** The scenarios that come with Lightcone. */
@@ -42,19 +41,17 @@ export function studio(options: StudioOptions): StudioMaker {
     const runs = new Runs(tools, worlds);
     const unseen = new Runs(tools, worlds);
     const hunts = new Hunts(tools, options.version, options.huntWorkerEntry);
-    const speeds = new Speeds(tools, options.workerEntry);
-    const algorithms = new Algorithms(tools, options.version);
+    const ofKinds = kindStudios(tools, options);
     return {
       get state() {
         return {
           run: runs.state,
           hunt: hunts.state,
-          ...(speeds.state !== null && { speed: speeds.state }),
-          ...(algorithms.state !== undefined && { algorithm: algorithms.state }),
+          ...ofKinds.state(),
         };
       },
       handlers: {
-        ...algorithms.handlers,
+        ...ofKinds.handlers,
         "scenario.list": async () => {
           await library.readAhead();
           assertInstalled(options.huntWorkerEntry);
@@ -77,12 +74,9 @@ export function studio(options: StudioOptions): StudioMaker {
         "hunt.cancel": () => hunts.cancel(),
         "hunt.list": () => ({ hunts: hunts.list() }),
         "hunt.open": ({ path }) => hunts.open(path, library),
-        "speed.start": (plan) => speeds.start(plan),
-        "speed.cancel": () => speeds.cancel(),
       },
       close: async () => {
-        algorithms.close();
-        await Promise.all([runs.cancel(), unseen.cancel(), hunts.cancel(), speeds.cancel()]);
+        await Promise.all([runs.cancel(), unseen.cancel(), hunts.cancel(), ofKinds.close()]);
       },
     };
   };

@@ -46,6 +46,8 @@ export interface TraceReader {
   readonly words?: (history: History, event: RecordedEvent, most: number) => string | null;
   /** The words beside an event's sign, for a kind without `words`. Null when its name says enough. */
   label(event: RecordedEvent): string | null;
+  /** The whole detail of an event that has one, on one line. */
+  detailText(event: RecordedEvent): string;
   /** A message in one word. */
   messageName(send: RecordedEvent): string;
   /** Why a message was lost, as a clause. */
@@ -87,6 +89,7 @@ export const plainReader: TraceReader = {
   carriesData: ({ op }) => op !== "membership",
   sentence: () => null,
   label: () => null,
+  detailText: ({ detail }) => JSON.stringify(detail),
   messageName: ({ name }) => name,
   lossReason: reasonOf,
   refusals: new Map(),

@@ -31,7 +31,6 @@ import {
   nodeSilentBeatsMax,
 } from "../../worker/labs/terms.ts";
 import { type ClockOffset, OffsetEstimate } from "./clock-offset.ts";
-import { algorithmOf } from "../../../shared/kinds/algorithm/lab/lab.ts";
 
 export type JoinedMessage = Exclude<FromNode, { readonly kind: "hello" | "pong" | "goodbye" }>;
 
@@ -202,7 +201,8 @@ export class NodeConnection {
   #greet(hello: Hello): void {
     const settings = kindSettingsSchema.safeParse(hello.settings).data;
     const isKnown =
-      kinds.some(({ name }) => name === hello.nodeKind) || (settings && algorithmOf(settings)) !== undefined;
+      kinds.some(({ name }) => name === hello.nodeKind) ||
+      (settings?.kind !== undefined && settings.algorithm !== undefined);
     if (settings === undefined || !isKnown || (settings.kind ?? "store") !== hello.nodeKind) {
       const message = `${hello.node} is a ${hello.nodeKind} of version ${hello.version}, whose settings this lab cannot read. Use a lab of that version.`;
       return this.#end({ reason: "invalid", message });

@@ -1,9 +1,21 @@
 /** How the events of programs are read. */
+import { lineOf } from "../../../text/escape.ts";
 import { text } from "../../../trace/detail.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { isProof } from "../../../trace/proof.ts";
 import { plainReader, type TraceReader } from "../../../trace/reader.ts";
 import { programSentence } from "./sentences.ts";
 import { beginsProgramStep } from "./session.ts";
 import { programText } from "./words.ts";
+import { detailOf } from "../../../trace/typed.ts";
+
+/** A body is printed as it was sent, and a proof as its sentences. */
+function programDetail(event: RecordedEvent): string {
+  const { body, ...others } = event.detail ?? {};
+  if (isProof(event)) return lineOf(detailOf(event, "workload-failed").text ?? "");
+  if (typeof body !== "string") return plainReader.detailText(event);
+  return `${Object.keys(others).length === 0 ? "" : `${JSON.stringify(others)} `}${lineOf(body)}`;
+}
 
 export const programReader: TraceReader = {
   ...plainReader,
@@ -11,6 +23,7 @@ export const programReader: TraceReader = {
   beginsStep: beginsProgramStep,
   sentence: programSentence,
   words: programText,
+  detailText: programDetail,
   describeSettings(model) {
     const workload = text(model.cluster?.settings["workload"]);
     return workload === null ? plainReader.describeSettings(model) : [workload];

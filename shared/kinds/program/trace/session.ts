@@ -6,8 +6,6 @@ import type { Detail, Json, RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { fieldOf, isLocal } from "../../../trace/typed.ts";
 
-export const runsProgram = (history: History): boolean => clusterIn(history).features.includes("program");
-
 export const workloadIn = (history: History): string | null => text(clusterIn(history).settings["workload"]);
 
 type Reviver = (name: string, value: Json, context: { readonly source: string }) => Json;

@@ -2,8 +2,8 @@ import { globSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeEach, describe, expect, it, vi } from "vitest";
-import { measureSpeed } from "../../../../main/kinds/store/speed/measure.ts";
-import { workerEntry } from "../../../entries.ts";
+import { measureSpeed } from "../../../../../main/kinds/store/speed/measure.ts";
+import { workerEntry } from "../../../../entries.ts";
 
 describe("one node against several", () => {
   const never = new AbortController().signal;
