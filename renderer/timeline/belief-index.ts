@@ -60,8 +60,7 @@ export class BeliefIndex {
     const name = `${about} ${event.node}`;
     const changes = this.#changes.get(name) ?? [];
     this.#changes.set(name, changes);
-    const next =
-      changes[insert(changes, { at: event.at, status: status as MemberStatus }) + 1]?.at ?? Infinity;
+    const next = changes[insert(changes, { at: event.at, status }) + 1]?.at ?? Infinity;
     // The last events of a process may arrive after the event of its end.
     const ends = (this.#ends.get(event.node) ?? []).filter((at) => at >= event.at && at < next);
     if (ends.length > 0) insert(changes, { at: Math.min(...ends), status: null });

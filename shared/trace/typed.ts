@@ -15,6 +15,7 @@ type KeyOf<Union> = Union extends unknown ? keyof Union : never;
 type At<Union, Key> = Union extends unknown ? (Key extends keyof Union ? Union[Key] : never) : never;
 
 type Table = (typeof eventTables)[number];
+// oxlint-disable-next-line typescript/no-generated-empty-object-type -- it is a union, and some events have no fields
 type EveryFields = At<Table, KeyOf<Table>>;
 type Details = {
   [Name in KeyOf<Table>]: { readonly [Each in KeyOf<At<Table, Name>>]?: ReadBy<At<At<Table, Name>, Each>> };
@@ -67,8 +68,7 @@ export function detailOf<Name extends keyof Details>(
 ): Details[Name] {
   if (event?.detail === undefined) return nothing;
   for (const name of names)
-    if (name === event.name || name === event.type)
-      return (events.get(name)!.read(event.detail) ?? nothing) as Details[Name];
+    if (name === event.name || name === event.type) return events.get(name)!.read(event.detail) ?? nothing;
   return nothing;
 }
 

@@ -88,15 +88,15 @@ describe("a write repeated under its token", () => {
   });
 });
 
+const txn = (type: string, value: unknown, token?: string) =>
+  JSON.stringify({ process: token === undefined ? "B" : "A", type, f: "txn", value, token });
+const call = (value: unknown, answer: unknown, token?: string) => [
+  txn("invoke", value, token),
+  txn(answer === null ? "info" : "ok", answer, token),
+];
+const verdictOfCalls = (...calls: string[][]) => verdictOf(read(calls.flat().join("\n")), "txn-rw-register");
+
 describe("a transaction repeated under its token", () => {
-  const txn = (type: string, value: unknown, token?: string) =>
-    JSON.stringify({ process: token === undefined ? "B" : "A", type, f: "txn", value, token });
-  const call = (value: unknown, answer: unknown, token?: string) => [
-    txn("invoke", value, token),
-    txn(answer === null ? "info" : "ok", answer, token),
-  ];
-  const verdictOfCalls = (...calls: string[][]) =>
-    verdictOf(read(calls.flat().join("\n")), "txn-rw-register");
   const [write, other, reads] = [["w", "x", 1], ["w", "x", 2], (value: unknown) => ["r", "y", value]];
 
   it("has its second answer judged", () => {
