@@ -3,7 +3,8 @@
  *
  * An event is placed by (node, life, seq): the lane, the run of that node's process, and the position in program order.
  * Messages connect lanes: a send and its receives have the same message id. From these two relations alone the lab
- * computes happened-before (the truth). `clock` is what the node believed, and may be wrong.
+ * computes happened-before (the truth). `clock` is what the node believed, and may be wrong. Readers get the fields of
+ * `detail`, checked and typed, from ./typed.ts.
  */
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { Key, MessageId, NodeId, RequestId, TimeMs } from "../ids.ts";
@@ -51,7 +52,6 @@ export interface TraceEvent {
   readonly peer?: NodeId;
   readonly key?: Key;
   readonly request?: RequestId;
-  /** As it was recorded. Readers get its fields, checked and typed, from ./typed.ts. */
   readonly detail?: Detail;
 }
 

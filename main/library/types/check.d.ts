@@ -26,30 +26,6 @@ type WorkloadModelName =
   | "txn-rw-register"
   | "kafka";
 
-export interface Evidence {
-  /** By function. */
-  readonly operations: readonly Tally[];
-  /** Empty when the history does not name nodes. */
-  readonly nodes: readonly Tally[];
-  /** "before" the first fault, "during" the time until the last has ended, and "after". Empty without faults. */
-  readonly phases: readonly Tally[];
-  /** `tested`: how many of them could have shown something. */
-  readonly faults: readonly { readonly name: string; readonly times: number; readonly tested: number }[];
-  /** The nodes, or else the processes, that have answered all their final reads. */
-  readonly readFinally: readonly string[];
-  readonly leftOut: readonly { readonly name: string; readonly count: number }[];
-  /** What a pass needs and the history lacks, each with what to change. Any of these makes "valid" "unknown". */
-  readonly missing: readonly string[];
-}
-
-/** A number of operations, by their result. */
-interface Tally {
-  readonly name: string;
-  readonly ok: number;
-  readonly failed: number;
-  readonly unknown: number;
-}
-
 /**
  * The error for a history that cannot be read. It names the file, the line if there is one, the problem and what to do.
  * A history that cannot be trusted is not judged: half a file would otherwise be called valid.
@@ -167,6 +143,30 @@ interface Dependency {
   readonly why: "read" | "missed" | "overwrote" | "time" | "session";
   readonly key?: string;
   readonly value?: Value;
+}
+
+export interface Evidence {
+  /** By function. */
+  readonly operations: readonly Tally[];
+  /** Empty when the history does not name nodes. */
+  readonly nodes: readonly Tally[];
+  /** "before" the first fault, "during" the time until the last has ended, and "after". Empty without faults. */
+  readonly phases: readonly Tally[];
+  /** `tested`: how many of them could have shown something. */
+  readonly faults: readonly { readonly name: string; readonly times: number; readonly tested: number }[];
+  /** The nodes, or else the processes, that have answered all their final reads. */
+  readonly readFinally: readonly string[];
+  readonly leftOut: readonly { readonly name: string; readonly count: number }[];
+  /** What a pass needs and the history lacks, each with what to change. Any of these makes "valid" "unknown". */
+  readonly missing: readonly string[];
+}
+
+/** A number of operations, by their result. */
+interface Tally {
+  readonly name: string;
+  readonly ok: number;
+  readonly failed: number;
+  readonly unknown: number;
 }
 
 export type History = readonly Operation[];
