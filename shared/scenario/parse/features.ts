@@ -29,12 +29,11 @@ type Use = readonly [path: Path, needs: readonly Feature[], what?: string];
 type Traits = Pick<NodeKind, "name" | "features" | "settings" | "requests">;
 type Table = Readonly<Record<string, readonly Feature[]>>;
 
-const known = [...new Set([...kinds.map(({ name }) => name), ...kindFormat.names])];
-
 /** With the `source` of its file, the settings of the cluster that stand there count even if they are the defaults. */
 export function* featureProblems(scenario: Scenario, source?: unknown): Generator<Problem> {
   const { kind: name } = scenario.cluster;
   const format = formatOf(scenario.cluster);
+  const known = [...new Set([...kinds.map(({ name }) => name), ...kindFormat.names])];
   if (name !== undefined && !known.includes(name) && !format.isFile?.(name)) {
     const choice =
       suggestion(name, known) ||
