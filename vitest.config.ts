@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { defineConfig } from "vitest/config";
 import { packedFiles } from "./main/transfer/packed-plugin.ts";
-import { filesOf, type Suite } from "./test/suites.ts";
+import { filesOf, type Suite, wrongSystems } from "./test/suites.ts";
 
 /** Mocks, fake timers, the environment, trusted certificates and electron-builder's signals belong to the whole process. */
 const changesProcess =
@@ -42,12 +42,14 @@ export default defineConfig({
     // These limits end what hangs; a slow machine is not to meet them. What waits within a test names itself first.
     testTimeout: 180_000,
     hookTimeout: 180_000,
-    maxWorkers: 2,
+    // Tests of processes and of the browser often wait, so two cores have room for a third file.
+    maxWorkers: 3,
     expect: { poll: { timeout: 60_000 } },
     projects: [
       ...projectsOf("quick"),
       ...projectsOf("real"),
-      { extends: true, test: { name: "slow", include: filesOf("slow") } },
+      { extends: true, test: { name: "slow", include: filesOf("slow"), exclude: [wrongSystems] } },
+      { extends: true, test: { name: "slow-systems", include: [wrongSystems], sequence: { groupOrder: 1 } } },
     ],
   },
 });

@@ -4,17 +4,15 @@ import { join } from "node:path";
 
 const root = join(import.meta.dirname, "..");
 
+/** They fill both cores by themselves, and a starved load may never meet a mistake. So nothing runs beside them. */
+export const wrongSystems = "test/broken/systems/**/*.test.ts";
+
 /** A file belongs to the first suite with a pattern that matches it. */
 const patterns = {
   /** Many minutes each. They run every night. */
   long: ["test/**/*.long.test.ts"],
   /** Each view of the window in a browser, the build, the packages and the wrong systems. */
-  slow: [
-    "test/**/*.browser.test.ts",
-    "test/main/build.test.ts",
-    "test/packaging/**/*.test.ts",
-    "test/broken/systems/**/*.test.ts",
-  ],
+  slow: ["test/**/*.browser.test.ts", "test/main/build.test.ts", "test/packaging/**/*.test.ts", wrongSystems],
   /** `npm test`: the pure code, one real run of each kind of node, and the window's main path in a browser. */
   quick: [
     "test/{shared,renderer,project}/**/*.test.ts",

@@ -177,7 +177,7 @@ const linKv = [
     ["none", "valid", undefined, { flags: kill }],
     ["sometimes-unsure", "valid"],
     ["local-reads", "invalid", /n\d gave a stale answer/],
-    ["zero-is-missing", "invalid", /key/, { maelstrom: "valid" }],
+    ["zero-is-missing", "invalid", /key/, { flags: "--time-limit 7", maelstrom: "valid" }],
     ["missing-is-zero", "invalid", /\b0\b/],
     ["reads-text", "invalid", /"\d"/],
     ["cas-only-zero", "invalid", /cas/, { maelstrom: "valid" }],
