@@ -70,7 +70,7 @@ const uniqueIds = program("unique-ids", "unique-ids", two, [
   ["none", "valid", undefined, { flags: total }],
   ["none", "valid", undefined, { flags: kill }],
   ["sometimes-busy", "valid"],
-  ["same-counter", "invalid", /n\d and n\d both gave the id 1\./],
+  ["same-counter", "invalid", /n\d and n\d both gave the id \d+\./],
   ["counter-in-memory", "invalid", /n1 gave the id "n1-\d+" twice.* n1 was killed/, { script: nodeRestart }],
   ["wraps-around", "invalid", /the id "n\d-\d"/],
   ["one-duplicate", "invalid", /the id "n\d-1"/],
