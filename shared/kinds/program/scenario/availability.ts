@@ -2,7 +2,6 @@
  * What a program must answer, beyond what its model demands. A history of failures alone is valid for any model, and for
  * other kinds of node it is "unknown". But a program is graded, so here it is a failure, as in Maelstrom.
  */
-import { onlyAtTheEnd } from "../../../checks/evidence/missing.ts";
 import { unluckyMax } from "../../../checks/final-reads.ts";
 import type { History } from "../../../checks/types.ts";
 import type { Failure } from "../explain/types.ts";
@@ -33,26 +32,16 @@ export function withoutFinalPoll(history: History): Unavailable | null {
 const isLuck = (failed: History) =>
   failed.length < unluckyMax && failed.every(({ error }) => properErrors.has(error));
 
-/** Maelstrom counts the start of its final polls as an assign that has succeeded, so that kind fails no run. */
-const failingIn = (history: History): History[] =>
+/**
+ * The attempts of each kind of operation that never succeeded, and not by bad luck. Maelstrom counts the start of its
+ * final polls as an assign that has succeeded, so that kind fails no run.
+ */
+export const failingKinds = (history: History): History[] =>
   [...Map.groupBy(history, ({ f }) => f)].flatMap(([f, all]) =>
-    f !== "assign" && all.every(({ outcome }) => outcome !== "ok") ? [all] : [],
+    f !== "assign" && all.every(({ outcome }) => outcome !== "ok") && !isLuck(all) ? [all] : [],
   );
 
-export function neverSucceeded(history: History): Unavailable | null {
-  const failed = failingIn(history).find((all) => !isLuck(all));
-  return failed === undefined ? null : noneOf(failed[0]!.f, failed);
-}
-
-/**
- * A sentence for each kind of operation that succeeded only when the load was over. A busy machine does that to a correct
- * program, and so does a deadlock to a wrong one. A few attempts are enough if one of them got a proper answer.
- */
-export const onlyAfter = (load: History, whole: History): string[] =>
-  failingIn(load)
-    .filter((all) => all.length >= unluckyMax || !all.some(({ error }) => properErrors.has(error)))
-    .filter(([first]) => whole.some(({ f, outcome }) => f === first!.f && outcome === "ok"))
-    .map((all) => onlyAtTheEnd(all[0]!.f, all));
+export const neverSucceeded = (failed: History): Unavailable => noneOf(failed[0]!.f, failed);
 
 export function belowDemand(history: History, demand: "total" | number = 0): Unavailable | null {
   const all = countedIn(history);

@@ -14,7 +14,7 @@ import {
   belowDemand,
   malformed,
   neverSucceeded,
-  onlyAfter,
+  failingKinds,
   unanswered,
   withoutFinalPoll,
 } from "./availability.ts";
@@ -22,6 +22,7 @@ import { programSettingsOf } from "./cluster.ts";
 import { untestedKind } from "./fault-figures.ts";
 import { warningsOf } from "./mistake.ts";
 import { resultFieldsOf } from "../../../trace/proof.ts";
+import { onlyAtTheEnd } from "../../../checks/evidence/missing.ts";
 
 type Wanted = Parameters<Judge<"workload">>[0];
 
@@ -38,12 +39,19 @@ export const judgeWorkload: Judge<"workload"> = (wanted, subject) => {
   const { untested, sentences } = untestedKind(subject);
   // Maelstrom makes no other final reads than those after a calm, and tries no write again.
   const usual = history.filter((each) => !isRetry(each) && (workload.isEventual || !each.isFinal));
-  const missing = [...untested, ...onlyAfter(usual, history)];
+  const failing = failingKinds(usual);
+  // A kind that succeeds only after the load is unknown: a busy machine does that to a correct program, and a deadlock to
+  // a wrong one.
+  const { late = [], never = [] } = Object.groupBy(failing, ([first]) =>
+    !maelstromRules && history.some(({ f, outcome }) => f === first!.f && outcome === "ok")
+      ? "late"
+      : "never",
+  );
+  const missing = [...untested, ...late.map((all) => onlyAtTheEnd(all[0]!.f, all))];
   const verdict = checkRun(model, history, subject, { consistency, maelstromRules, missing });
-  const isExcused = !maelstromRules && neverSucceeded(history) === null;
   const missed = isCutShort(subject)
     ? null
-    : ((isExcused ? null : neverSucceeded(usual)) ?? demandMissed(workload, wanted, usual, subject));
+    : (never.map(neverSucceeded)[0] ?? demandMissed(workload, wanted, usual, subject));
   const failure =
     verdict.verdict === "invalid" ? null : (missed ?? (maelstromRules ? null : malformed(history)));
   const judged = resultOfCheck(words, verdict, history, subject);
@@ -61,7 +69,7 @@ export const judgeWorkload: Judge<"workload"> = (wanted, subject) => {
     whole.verdict !== "holds" &&
     !maelstromRules &&
     missed === null &&
-    neverSucceeded(usual) === null &&
+    failing.length === 0 &&
     verdict.evidence !== undefined &&
     passesMaelstrom(model, usual, limits, { consistency });
   return withNotes(whole, [...warningsOf(record), ...(isStricter ? [stricterThanMaelstrom] : [])]);

@@ -147,9 +147,10 @@ describe("the final reads", () => {
   });
 });
 
+const isOfLoad = ({ client }: ClientCall) => /^c\d/.test(client);
+
 /** Refuses each cas of the load. */
-const busy = () =>
-  store((call) => (requestOf(call).kind === "cas" && /^c\d/.test(call.client) ? down : undefined));
+const busy = () => store((call) => (requestOf(call).kind === "cas" && isOfLoad(call) ? down : undefined));
 
 describe("a write whose last attempt has failed", () => {
   it("is tried again on a new key, so that bad luck is not taken for missing evidence", () => {
@@ -174,10 +175,28 @@ describe("a write whose last attempt has failed", () => {
     expect(judged(graded, busy()).verdict).toBe("violated");
   });
 
-  it("is bad luck when some of its few attempts got a proper error, and others none", () => {
-    let refusals = 1;
-    const once = store((call) => (requestOf(call).kind === "cas" && refusals-- > 0 ? down : undefined));
-    expect(judged(scenarioOf("lin-kv", 1, "load: { for: 1s, rate: 10 }"), once).verdict).toBe("holds");
+  it("is not bad luck when a cas is refused whenever its key exists", () => {
+    const refusing = store((call, values) => {
+      const { kind, key } = requestOf(call);
+      return kind === "cas" && isOfLoad(call) && values.has(key) ? down : undefined;
+    });
+    const { verdict, calls } = judged(scenarioOf("lin-kv", 1, "load: { for: 2s, rate: 30 }"), refusing);
+    const errors = calls.flatMap(({ call, answer }) =>
+      requestOf(call).kind === "cas" && answer?.ok === false ? answer.code : [],
+    );
+    expect(new Set(errors)).toEqual(new Set(["key-does-not-exist", "temporarily-unavailable"]));
+    expect(verdict).toBe("unknown");
+  });
+
+  it("is named only if it never succeeded, also when another kind failed throughout the load", () => {
+    const refusing = store((call) => {
+      const { kind } = requestOf(call);
+      return kind === "cas" || (kind === "read" && isOfLoad(call)) ? down : undefined;
+    });
+    expect(judged(scenarioOf("lin-kv", 1, "load: { for: 2s, rate: 30 }"), refusing)).toMatchObject({
+      verdict: "violated",
+      found: expect.stringMatching(/^No cas succeeded/),
+    });
   });
 
   it("shows a system that has stopped taking writes", () => {
