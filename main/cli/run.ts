@@ -1,7 +1,6 @@
 /** `lightcone run`: plays a scenario on real processes, judges it, and leaves everything that happened in a folder. */
 import { join } from "node:path";
 import { Command } from "commander";
-import { isSystem } from "../../shared/kinds/system/scenario/cluster.ts";
 import { faultEffectsOf } from "../../shared/kinds/system/scenario/fault-figures.ts";
 import { assertPlayable, type RealRunResult, runScenario } from "../scenario/real-run.ts";
 import { realRun } from "../scenario/run-folder.ts";
@@ -14,6 +13,7 @@ import { refusing } from "./refuse.ts";
 import { scenarioFromArgument } from "./scenario-argument.ts";
 import { runCommandFor, type RunFlags, withRunFolder } from "./scenario-run.ts";
 import { systemLines } from "../kinds/system/cli/lines.ts";
+import { isSystemKind } from "../../shared/kinds/system/kind.ts";
 
 export function runCommand(version: string): Command {
   return runCommandFor("run", "the seed of storm and load; processes and networks stay unpredictable")
@@ -53,7 +53,7 @@ async function run(file: string, flags: RunFlags, version: string, report: Junit
     return { result, run: realRun(scenario.name, text, { seed, version, ...result }) };
   });
   const { verdict, record, ms } = result;
-  const faults = isSystem(scenario.cluster) ? faultEffectsOf(record, result.endedAt) : undefined;
+  const faults = isSystemKind(scenario.cluster.kind) ? faultEffectsOf(record, result.endedAt) : undefined;
   const output = faults
     ? systemLines({ ...result, scenario, seed, effects: faults, folder, page })
     : resultLines(result, folder);

@@ -80,7 +80,7 @@ const pointOf = ([x, y]: Point): string => `(${rounded(x)},${rounded(y)})`;
 const lengthOf = (pixels: number): string => `${rounded(pixels * pointsPerPixel)}pt`;
 
 function pictureOf({ width, height, shapes }: Sheet): string {
-  // A single row of very many lanes may be higher than a page.
+  // A single row with its footnotes may be higher than a page.
   const scale = page.points / (height * pointsPerPixel);
   const options = [
     `x=${lengthOf(1)}, y=-${lengthOf(1)}, line cap=round, line join=round`,

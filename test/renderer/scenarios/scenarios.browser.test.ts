@@ -93,6 +93,10 @@ describe("scenarios in the window", () => {
     await panel("inspector").getByText('Step 2 of the scenario: A does "a"').waitFor();
     await page.keyboard.press("<");
     await panel("inspector").getByText('Step 1 of the scenario: C does "e"').waitFor();
+    await button("Next step").click();
+    await panel("inspector").getByText('Step 2 of the scenario: A does "a"').waitFor();
+    await button("Previous step").click();
+    await panel("inspector").getByText('Step 1 of the scenario: C does "e"').waitFor();
     expect(await expectations().count()).toBe(0);
 
     await button("Show as slides").click();

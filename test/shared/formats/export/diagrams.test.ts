@@ -166,6 +166,15 @@ describe("a sequence diagram", () => {
 });
 
 describe("a figure in TikZ", () => {
+  it("warns when a row with long footnotes is scaled down to a page", () => {
+    const trace = new TraceBuilder();
+    for (let index = 0; index < 12; index++)
+      trace.local(`node-${index}`, "A long line of a log. ".repeat(27));
+    const warnings: string[] = [];
+    expect(exported("tikz", sessionOf(trace.events), warnings)).toContain("transform shape");
+    expect(warnings).toContainEqual(expect.stringContaining("A row is higher than a page"));
+  });
+
   it("prints Latin letters, and warns of those that pdfLaTeX lacks", () => {
     const warnings: string[] = [];
     expect(exported("tikz", oddKeys, warnings)).toContain(String.raw`\L{}\'{o}d\'{z}`);
