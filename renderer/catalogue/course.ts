@@ -54,8 +54,9 @@ export function chaptersWith(all: readonly ScenarioInfo[], typed: string): Chapt
   const known = chapters.map((chapter) => ({ title: chapter.title, lessons: lessonsOf(chapter, all) }));
   const own = all.filter((each) => each.hasSlides && !known.some(({ lessons }) => lessons.includes(each)));
   const words = typed.toLowerCase().split(/\s+/).filter(Boolean);
-  const fits = ({ lesson, name, summary, setting, predict, about }: ScenarioInfo, chapter: string) => {
-    const text = [chapter, name, summary, setting, predict, about].join(" ").toLowerCase();
+  const fits = (scenario: ScenarioInfo, chapter: string) => {
+    const { lesson, name, aliases = [], summary, setting, predict, about } = scenario;
+    const text = [chapter, name, ...aliases, summary, setting, predict, about].join(" ").toLowerCase();
     return words.every((word) => word === String(lesson) || (/\D/.test(word) ? text : name).includes(word));
   };
   return [{ title: "Your own lessons", lessons: own }, ...known]

@@ -6,10 +6,11 @@ import { labStore } from "../base/store.ts";
 import { inOrder } from "../scenarios/describe.ts";
 import { playLessons } from "./open.ts";
 
-const commandOf = ({ id, lesson, name }: ScenarioInfo): WindowCommand => ({
+const commandOf = ({ id, lesson, name, aliases = [] }: ScenarioInfo): WindowCommand => ({
   id: `play.${id}`,
   title: `Lesson${lesson === null ? "" : ` ${lesson}`}: ${name}`,
   group: "Lessons",
+  keywords: aliases.join(" "),
   slides: "too",
   run: () => playLessons([id]),
 });

@@ -30,6 +30,7 @@ export function scenarioInfoOf({ id, path, scenario, isRecorded }: LoadedScenari
     id,
     path,
     name,
+    ...(scenario.aliases !== undefined && { aliases: scenario.aliases }),
     lesson,
     hasSlides: hasSlides(scenario),
     summary,

@@ -24,7 +24,10 @@ const located = (shot: ShotOptions = {}, path: Path = [], change: number | null 
 export function shotsOf({ picture, steps, proof, why = [], changes = [] }: Scenario): LocatedShot[] {
   return [
     located({ picture }),
-    ...steps.map((step, index) => located(step, ["steps", index])),
+    ...steps.flatMap((step, index) => [
+      located(step, ["steps", index]),
+      ...(step.slides ?? []).map((slide, place) => located(slide, ["steps", index, "slides", place])),
+    ]),
     located(proof, ["proof"]),
     ...why.map((reason, index) => located(reason, ["why", index])),
     ...changes.flatMap((change, index) => [

@@ -44,10 +44,12 @@ export function lessonDeck(
   const slides: Slide[] = [
     { ...scene, kind: "scene", caption: scenario.summary ?? name },
     ...(predict === undefined ? [] : [{ ...scene, kind: "question", caption: predict.trim() } as const]),
-    ...scenario.steps.flatMap(({ caption, ...shot }, index): Slide[] =>
-      caption === undefined || run.step(index) === undefined
-        ? []
-        : [{ ...slideOf(run, shot, run.step(index + 1) ?? endOf(run)), kind: "step", caption }],
+    ...scenario.steps.flatMap((step, index) =>
+      [step, ...(step.slides ?? [])].flatMap(({ caption, ...shot }): Slide[] =>
+        caption === undefined || run.step(index) === undefined
+          ? []
+          : [{ ...slideOf(run, shot, run.step(index + 1) ?? endOf(run)), kind: "step", caption }],
+      ),
     ),
   ];
   if (!source.holds) slides.push({ ...slideOf(run, {}), kind: "answer", caption: unexpected });

@@ -40,6 +40,8 @@ export interface Chosen {
   readonly events: readonly RecordedEvent[];
   /** Those among them that were asked for by their ids. */
   readonly asked: ReadonlySet<number>;
+  /** The ids of those that are drawn although they look like detours, because they are causes. */
+  readonly kept?: ReadonlySet<number>;
   readonly bands: readonly Band[];
   readonly from: TimeMs;
   readonly to: TimeMs;

@@ -28,7 +28,7 @@ function partOf(
 
 export function stepsOf(
   history: History,
-  { events, asked, from, hides, apart }: Chosen,
+  { events, asked, kept, from, hides, apart }: Chosen,
 ): readonly NodeStep[] {
   const byEvent = new Map<number, NodeStep>();
   const add = (event: RecordedEvent): NodeStep => {
@@ -41,7 +41,7 @@ export function stepsOf(
     return step;
   };
   const direct = new Set(withoutDetours(history, events));
-  for (const event of events) if (direct.has(event) || asked.has(event.id)) add(event);
+  for (const event of events) if (direct.has(event) || asked.has(event.id) || kept?.has(event.id)) add(event);
   // A step that a message began is drawn with that message, unless it is gossip.
   for (const {
     events: [first],

@@ -41,13 +41,22 @@ export const valuesOf = (
   isUnknown: ({ node, at }, since) => blindSpot(history, node, since?.event.at ?? -Infinity, at) !== null,
 });
 
+const keyOf = (history: History, { keys }: Chosen): Key | null =>
+  styleOf(history).followsKeys ? (keys[0] ?? null) : null;
+
+/** What the bands on the lanes show. */
+export function laneValuesOf(history: History, chosen: Chosen): Values {
+  const key = keyOf(history, chosen);
+  return (
+    styleOf(history).values?.(history, chosen) ??
+    (key === null ? noValues : valuesOf(history, key, chosen.until, chosen.newFrom))
+  );
+}
+
 export function storyOf(history: History, chosen: Chosen, reword: Reword = (meaning) => meaning): Story {
   const style = styleOf(history);
   const { look } = style;
-  const key = style.followsKeys ? (chosen.keys[0] ?? null) : null;
-  const values =
-    style.values?.(history, chosen) ??
-    (key === null ? noValues : valuesOf(history, key, chosen.until, chosen.newFrom));
+  const [key, values] = [keyOf(history, chosen), laneValuesOf(history, chosen)];
   const steps = stepsOf(history, chosen);
   const timed = faultsOf(history, chosen, style.faults).filter(({ fault }) => {
     const event = history.event(fault.event);

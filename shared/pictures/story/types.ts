@@ -157,6 +157,8 @@ export interface RoleBand extends Interval {
   readonly node: NodeId;
   readonly text: string;
   readonly isLeader: boolean;
+  /** The node's events with which it begins and ends. A crash ends it without one. */
+  readonly turns: readonly RecordedEvent[];
 }
 
 export type Fault = Interval & {

@@ -14,9 +14,9 @@ export function slideProblems(scenario: Scenario): Problem[] {
       const defined = { ...label, ...(change !== null && changes[change]!.label) };
       return undefinedName("label", name, new Set(Object.keys(defined)), path);
     }),
-    ...steps.flatMap(({ caption, look, until, picture }, index) =>
+    ...steps.flatMap(({ caption, look, until, picture, slides }, index) =>
       when(
-        caption === undefined && (look ?? until ?? picture) !== undefined,
+        caption === undefined && (look ?? until ?? picture ?? slides) !== undefined,
         ["steps", index],
         `step ${index + 1} says what its slide shows, but has no "caption": add one`,
       ),

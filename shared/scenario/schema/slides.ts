@@ -23,9 +23,16 @@ const shotSchema = z.strictObject({
 });
 export type ShotOptions = z.infer<typeof shotSchema>;
 
+const captionedSchema = shotSchema.extend({ caption });
+
 export const stepSlideFields = {
   caption: caption.optional().describe("The headline of the step's slide. A step without one has no slide."),
   ...shotSchema.shape,
+  slides: z
+    .array(captionedSchema)
+    .max(20)
+    .optional()
+    .describe("Further slides of this step, after that of its caption. Each can end at an event of its own."),
 };
 
 const proofSchema = shotSchema.extend({ look: z.array(label).min(1) });
@@ -46,6 +53,11 @@ const changeSchema = z.strictObject({
 });
 
 export const slideFields = {
+  aliases: z
+    .array(z.string().min(1).max(100))
+    .max(10)
+    .optional()
+    .describe("Former names. They are not shown, but the lesson is still found by them."),
   summary: z
     .string()
     .max(100)
@@ -59,11 +71,7 @@ export const slideFields = {
   proof: proofSchema
     .optional()
     .describe("The picture of the answer. By default it shows the end of the run."),
-  why: z
-    .array(shotSchema.extend({ caption }))
-    .max(10)
-    .optional()
-    .describe("The reasons for the answer, one on each slide."),
+  why: z.array(captionedSchema).max(10).optional().describe("The reasons for the answer, one on each slide."),
   changes: z
     .array(changeSchema)
     .max(4)

@@ -8,7 +8,7 @@ import { modelAt } from "../../../trace/model.ts";
 import { beginsStrong } from "../../../trace/requests.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import { groupOfKey } from "../trace/raft/groups.ts";
-import { roleSpans } from "../trace/raft/role-spans.ts";
+import { changesRole, roleSpans } from "../trace/raft/role-spans.ts";
 import { strongVersions } from "../trace/raft/versions.ts";
 import { eventsOfKey, inTime } from "../../../trace/subjects.ts";
 import { valueLabel } from "../../../pictures/story/labels.ts";
@@ -75,6 +75,11 @@ export function roleBands(
   return nodes.flatMap((node) => {
     const { spans, hasGroups } = roleSpans(history, node);
     const group = key !== null && hasGroups ? groupOfKey(modelAt(history, null).raft, key) : 0;
+    const turnsAt = (at: TimeMs) =>
+      history
+        .lane(node)
+        .slice(...history.span(node, at, at))
+        .filter((event) => changesRole(event) && fieldOf(event, "group") === group);
     return spans
       .filter(({ group: its, role }) => its === group && role !== "pre-candidate")
       .filter(({ from, to }) => from <= span.to && (to ?? Infinity) > span.from)
@@ -82,6 +87,7 @@ export function roleBands(
         node,
         text: `${role}, term ${term}`,
         isLeader: role === "leader",
+        turns: [from, to].flatMap((at) => (at === null ? [] : turnsAt(at))),
         from: placeOf(from, node),
         to: to === null || to > span.to ? null : placeOf(to, node),
       }));

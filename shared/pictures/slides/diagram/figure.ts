@@ -48,6 +48,7 @@ export function diagramOf(options: DiagramOptions, shot: Shot): Figure {
     hidden: matching(options.hide),
     also: matching(options.also),
     only: options.only && all(options.only),
+    drawsCauses: true,
     said: new Map(said),
     clients: options.clients === true ? clientsOf(scenario, longer) : undefined,
     hasTombstones: scenario.cluster.replication?.tombstones,

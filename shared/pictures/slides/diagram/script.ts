@@ -22,6 +22,8 @@ export interface Script {
   readonly also?: readonly RecordedEvent[];
   /** Only the steps of these events are drawn, and those in `look` and `said`. */
   readonly only?: readonly RecordedEvent[] | undefined;
+  /** Adds the causes of all that is drawn, also those that `hidden` and `only` leave out. */
+  readonly drawsCauses?: boolean;
   /** These stand out, and all others are faint. Without any, all are drawn alike. */
   readonly look?: readonly RecordedEvent[];
   /** Whether the end of a message stands out with it, also when its words stand along the message. */

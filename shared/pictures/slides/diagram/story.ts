@@ -11,6 +11,7 @@ import type { Meaning, Story } from "../../story/types.ts";
 import { carriesDataIn } from "../../../trace/data-messages.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
+import { withCauses } from "./causes.ts";
 import type { Script } from "./script.ts";
 
 export const tell = (history: History, script: Script): Story =>
@@ -40,21 +41,19 @@ function chosenBy(history: History, script: Script): Chosen {
   const [left, wanted] = [idsOf(hidden.flatMap(ends)), idsOf(past(named).flatMap(ends))];
   const isDrawn = (node: string | undefined) =>
     node === undefined || (lanes?.some((lane) => lane.nodes.some((each) => each === node)) ?? true);
+  const isEarlier = (event: RecordedEvent) => from !== undefined && timeOrder(event, from) < 0;
   const hides = (event: RecordedEvent): boolean =>
     event.node === labLane
       ? left.has(event.id)
       : (left.has(event.id) && !wanted.has(event.id)) ||
         kept?.has(event.id) === false ||
         !isDrawn(event.node) ||
-        (from !== undefined && timeOrder(event, from) < 0);
+        isEarlier(event);
   const shown = [...usual.events, ...asked].filter((event) => event.node !== labLane && !hides(event));
-  // Without its reply, a request would seem to be still under way.
-  const open = new Set(script.clients && shown.filter(isRequest).map(requestOf));
-  const replies = usual.events.filter((event) => isReply(event) && open.has(requestOf(event)));
   const begin = from?.at ?? usual.from;
-  return {
+  let chosen: Chosen = {
     ...usual,
-    events: [...new Set([...shown, ...replies])].sort(timeOrder),
+    events: [...new Set(shown)].sort(timeOrder),
     asked: idsOf(asked),
     bands: usual.bands.filter(({ to }) => (to ?? Infinity) > begin),
     // A slide has its own words for a broken property.
@@ -67,6 +66,22 @@ function chosenBy(history: History, script: Script): Chosen {
     newFrom: from ?? null,
     labelTones: script.labelTones,
   };
+  const bounds = { isEarlier, hasLane: ({ node }: RecordedEvent) => isDrawn(node) };
+  // A cause may be a request, whose reply has causes of its own.
+  for (let size = -1; size < chosen.events.length;) {
+    if (script.clients !== undefined) chosen = withReplies(chosen, usual.events);
+    size = chosen.events.length;
+    if (script.drawsCauses === true) chosen = withCauses(history, chosen, bounds);
+    if (script.clients === undefined) break;
+  }
+  return chosen;
+}
+
+/** Without its reply, a request would seem to be still under way. */
+function withReplies(chosen: Chosen, all: readonly RecordedEvent[]): Chosen {
+  const open = new Set(chosen.events.filter(isRequest).map(requestOf));
+  const replies = all.filter((event) => isReply(event) && open.has(requestOf(event)));
+  return { ...chosen, events: [...new Set([...chosen.events, ...replies])].sort(timeOrder) };
 }
 
 /** These events are drawn as faults, so the script's words for them belong to the fault and not to the mark. */

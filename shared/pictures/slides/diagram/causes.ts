@@ -1,0 +1,73 @@
+/**
+ * Adds the causes of what a lesson's diagram shows, so that no author can hide a cause and keep its effect.
+ *
+ * Where a lane changes, the step that changed it is drawn. A drawn step that a message began gets that message, and the
+ * step that sent it. The chain ends at a step that no message began: a client's request, an action, a timer or a start.
+ * So of all heartbeats, only one that has changed something is drawn. The chain also ends at a sender whose lane is
+ * left out, and at the first sender before the diagram's beginning.
+ *
+ * Nobody knows why a real server sent something. Only the two ends of each of its messages are known to belong together.
+ */
+import { readerOf } from "../../../kinds/readers.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { type History, timeOrder } from "../../../trace/history.ts";
+import { listsAllKeys } from "../../../trace/holdings.ts";
+import { isLocal } from "../../../trace/typed.ts";
+import type { Chosen } from "../../story/chosen.ts";
+import { idsOf } from "../../story/lanes.ts";
+import { sendOf } from "../../story/marks.ts";
+import { stepOf } from "../../story/steps.ts";
+import { laneValuesOf, storyOf } from "../../story/story.ts";
+import type { Story } from "../../story/types.ts";
+
+/** The part of the run that a diagram has room for. */
+export interface Bounds {
+  hasLane(event: RecordedEvent): boolean;
+  isEarlier(event: RecordedEvent): boolean;
+}
+
+export function withCauses(history: History, chosen: Chosen, bounds: Bounds): Chosen {
+  const story = storyOf(history, chosen);
+  const { seesInside } = readerOf(history);
+  const turns = turnsOf(history, chosen, story).filter(
+    (event) => bounds.hasLane(event) && !bounds.isEarlier(event),
+  );
+  // A set visits what is added to it on the way.
+  const effects = new Set([...turns, ...story.marks.map(({ lead }) => lead)]);
+  const causes = new Set(turns);
+  for (const effect of effects) {
+    if (bounds.isEarlier(effect)) continue;
+    const first = seesInside ? stepOf(history, effect)[0]! : effect;
+    const send = sendOf(history, first);
+    if (send === undefined) causes.add(first);
+    else if (bounds.hasLane(send)) {
+      causes.add(first).add(send);
+      effects.add(send);
+    }
+  }
+  return {
+    ...chosen,
+    events: [...new Set([...chosen.events, ...causes])].sort(timeOrder),
+    kept: new Set([...causes].map(({ id }) => id)),
+    hides: (event) => !causes.has(event) && chosen.hides?.(event) === true,
+  };
+}
+
+/** The events at which a lane changes its value, its label or its role, or begins again after a crash. */
+function turnsOf(history: History, chosen: Chosen, story: Story): RecordedEvent[] {
+  const ofValues = [...laneValuesOf(history, chosen).changes.values()].flatMap((changes) =>
+    changes
+      .filter(({ values }, index) => idsOf(values) !== idsOf(changes[index - 1]?.values ?? []))
+      .map(({ event }) => event)
+      // What a start has found on the disk is drawn from that start on.
+      .filter((event) => !(event.name === "recovered" && listsAllKeys(event))),
+  );
+  const starts = story.faults.flatMap((fault) => {
+    if (fault.kind !== "down" || fault.to === null) return [];
+    return history.lane(fault.node).find((event) => isLocal(event, "start") && event.id > fault.event) ?? [];
+  });
+  // The lane of a real server also changes at events of the lab, which are drawn as faults.
+  return [...ofValues, ...story.roles.flatMap(({ turns }) => turns), ...starts].filter(
+    (event) => history.event(event.id) === event,
+  );
+}
