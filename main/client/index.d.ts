@@ -1864,6 +1864,8 @@ export interface ScenarioInfo {
   readonly id: string;
   readonly path: string;
   readonly name: string;
+  /** Its former names. Absent when it has none. */
+  readonly aliases?: readonly string[];
   readonly lesson: number | null;
   readonly hasSlides: boolean;
   /** One line that does not give the answer away. */

@@ -129,7 +129,7 @@ function drawChip(sheet: Sheet, fault: Exclude<Fault, Partition>, start: number)
   sheet.taken.push(box);
 }
 
-/** A traitor's lane has a red frame. The word stands under the lane's name, unless the node was loyal at first. */
+/** A traitor's lane has a red frame. On a slide the word stands in it, so that it is clear whom it means. */
 function drawTraitor(sheet: Sheet, fault: Exclude<Fault, Partition>, span: readonly [number, number]): void {
   const { em, half, layers, plot, story, thin } = sheet;
   const y = sheet.rows.rowOf.get(fault.node)?.y;
@@ -139,15 +139,14 @@ function drawTraitor(sheet: Sheet, fault: Exclude<Fault, Partition>, span: reado
   const target = { kind: "event", id: fault.event } as const;
   const box = { left, right: span[1], top: y - reach, bottom: y + reach };
   layers.faint.push({ kind: "box", box, radius: em * 0.3, stroke: "danger", width: thin * 1.1, target });
-  const underName: Places = (width) =>
-    left === plot.left && sheet.frame.slide !== undefined && em * 1.8 + width < left + em * 2
-      ? [[em * 1.8, y + reach]]
-      : [];
+  const onLane: Places = (_, height) =>
+    sheet.frame.slide === undefined ? [] : [[left + em * 0.4, y - height / 2]];
   sheet.labels.push({
     lines: [{ text: fault.text, fill: "danger", font: sheet.font(1.1, 700) }],
     importance: 95,
+    ...(sheet.frame.slide !== undefined && { halo: null }),
     places: either(
-      underName,
+      onLane,
       along([left, span[1]], box.top + em * 0.2, em),
       along([left, span[1]], box.bottom, em),
     ),

@@ -85,8 +85,8 @@ function placesInside(
       .map((at): Point => [at, (top + bottom - height) / 2]);
 }
 
-/** The words stand where the label begins, behind the step that gave it. A long last band repeats them at its end. */
-function writeInside({ em, labels }: Sheet, { band, box, inside }: Drawn, font: Font): void {
+/** The words stand where the label begins, behind the step that gave it. In the window, a long last band repeats them. */
+function writeInside({ em, labels, frame }: Sheet, { band, box, inside }: Drawn, font: Font): void {
   const { text, tone } = band.values[0]!;
   const label = {
     lines: [{ text, fill: isResting(band) ? "text-3" : tone, font }],
@@ -95,7 +95,7 @@ function writeInside({ em, labels }: Sheet, { band, box, inside }: Drawn, font: 
     isOptional: true,
   };
   labels.push({ ...label, importance: isResting(band) ? 4 : 87, places: inside });
-  if (band.to === null && box.right - box.left > em * 30 && !isResting(band))
+  if (frame.slide === undefined && band.to === null && box.right - box.left > em * 30 && !isResting(band))
     labels.push({
       ...label,
       importance: 3,
