@@ -3,7 +3,7 @@ import { kindFigures } from "../../kinds/figures.ts";
 import type { PictureOptions } from "../../scenario/schema/slides.ts";
 import { diagramOf } from "./diagram/figure.ts";
 import type { Shot } from "./shot.ts";
-import type { Figure } from "./types.ts";
+import type { Figure, Panel } from "./types.ts";
 
 type Options = { [Name in keyof PictureOptions]-?: NonNullable<PictureOptions[Name]> };
 
@@ -31,12 +31,13 @@ function merged(
 }
 
 /** `own`: the figures that one slide names. Their options are added to the `usual` ones of the lesson. */
-export function figuresOf(
+export function panelsOf(
   usual: PictureOptions = { diagram: {} },
   own: PictureOptions = usual,
   shot: Shot,
-): Figure[] {
-  return (Object.keys(own) as (keyof Options)[]).map((name) =>
-    make(name, merged(usual[name], own[name]) as Options[typeof name], shot),
-  );
+): Panel[] {
+  return (Object.keys(own) as (keyof Options)[]).map((name) => {
+    const figureOf = (its: Shot) => make(name, merged(usual[name], own[name]) as Options[typeof name], its);
+    return { heading: null, figure: figureOf(shot), isChanged: false, origin: { shot, figureOf } };
+  });
 }

@@ -10,7 +10,8 @@ import type { ShotOptions } from "../../scenario/schema/slides.ts";
 import { labelsOfSlides } from "../../scenario/slide-labels.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { History } from "../../trace/history.ts";
-import { figuresOf } from "./figures.ts";
+import { filledInSentence } from "./diagram/fill-in.ts";
+import { panelsOf } from "./figures.ts";
 import { Run } from "./shot.ts";
 import type { Deck, Panel, Slide } from "./types.ts";
 
@@ -42,33 +43,35 @@ export function lessonDeck(
   const text = joined(" ", setting, source.recorded && `This is a recording of ${source.recorded.server}.`);
   const scene = { ...slideOf(run, {}, run.start), text };
   const slides: Slide[] = [
-    { ...scene, kind: "scene", caption: scenario.summary ?? name },
+    { ...scene, kind: "scene", caption: scenario.summary ?? name, path: ["picture"] },
     ...(predict === undefined ? [] : [{ ...scene, kind: "question", caption: predict.trim() } as const]),
     ...scenario.steps.flatMap((step, index) =>
-      [step, ...(step.slides ?? [])].flatMap(({ caption, ...shot }): Slide[] =>
-        caption === undefined || run.step(index) === undefined
-          ? []
-          : [{ ...slideOf(run, shot, run.step(index + 1) ?? endOf(run)), kind: "step", caption }],
-      ),
+      [step, ...(step.slides ?? [])].flatMap(({ caption, ...shot }, place): Slide[] => {
+        if (caption === undefined || run.step(index) === undefined) return [];
+        const path = ["steps", index, ...(place === 0 ? ["caption"] : ["slides", place - 1])];
+        return [{ ...slideOf(run, shot, run.step(index + 1) ?? endOf(run)), kind: "step", caption, path }];
+      }),
     ),
   ];
   if (!source.holds) slides.push({ ...slideOf(run, {}), kind: "answer", caption: unexpected });
   else {
-    if (answer !== undefined) slides.push({ ...slideOf(run, proof), kind: "answer", caption: answer.trim() });
-    for (const { caption, ...shot } of scenario.why ?? [])
-      slides.push({ ...slideOf(run, shot, endOf(run)), kind: "why", caption });
+    if (answer !== undefined)
+      slides.push({ ...slideOf(run, proof), kind: "answer", caption: answer.trim(), path: ["proof"] });
+    for (const [index, { caption, ...shot }] of (scenario.why ?? []).entries())
+      slides.push({ ...slideOf(run, shot, endOf(run)), kind: "why", caption, path: ["why", index] });
     for (const [index, change] of (scenario.changes ?? []).entries()) {
       const [first, twin] = [slideOf(run, change.before ?? proof, endOf(run)), twins[index]];
       if (isReal && twin === undefined) continue;
-      const panels = (): Panel[] =>
+      let made: readonly Panel[] | undefined;
+      const panels = () =>
         twin === undefined
           ? []
-          : [
-              { ...first.panels()[0]!, heading: change.instead },
-              { ...slideOf(twin, change.proof).panels()[0]!, heading: change.what, isChanged: true },
-            ];
+          : (made ??= [
+              headed(first.panels()[0]!, change.instead),
+              { ...headed(slideOf(twin, change.proof).panels()[0]!, change.what), isChanged: true },
+            ]);
       const caption = changes[index]?.holds === false ? unexpected : change.answer;
-      slides.push({ ...first, kind: "change", caption, panels });
+      slides.push({ ...first, kind: "change", caption, panels, path: ["changes", index] });
     }
   }
   return {
@@ -77,10 +80,25 @@ export function lessonDeck(
     notes: joined("\n\n", scenario.about, describeRecorded(source)),
     choices,
     right: source.holds && right !== undefined ? choices.indexOf(right) : null,
-    slides,
+    slides: slides.map(withFilledCaption),
     problems: source.holds ? problemsOf(source.file, parsed, run, twins) : [],
+    ...(source.holds && { lesson: { ...parsed, file: source.file, seed: source.seed, run } }),
   };
 }
+
+const headed = (panel: Panel, heading: string): Panel => ({
+  ...panel,
+  heading: filledInSentence(heading, () => panel),
+});
+
+/** The headline of a change is about its second run. The answer stays as it is written: it is also told without slides. */
+const withFilledCaption = (slide: Slide): Slide =>
+  slide.kind === "step" || slide.kind === "why" || slide.kind === "change"
+    ? {
+        ...slide,
+        caption: filledInSentence(slide.caption, () => slide.panels()[slide.kind === "change" ? 1 : 0]),
+      }
+    : slide;
 
 const recordedChanges = ({ recorded }: Source): ChangedRun[] =>
   (recorded?.changes ?? []).map(({ events, holds }) => ({ history: History.of(events), holds }));
@@ -97,14 +115,14 @@ function slideOf(run: Run, options: ShotOptions, usual?: RecordedEvent): Omit<Sl
   const look = (options.look ?? []).flatMap((name) => run.labelled(name) ?? []);
   let panels: readonly Panel[] | undefined;
   const compute = () =>
-    figuresOf(run.scenario.picture, options.picture, {
+    panelsOf(run.scenario.picture, options.picture, {
       scenario: run.scenario,
       history: run.until(moment),
       whole: run.until(endOf(run)),
       start: run.start,
       look,
       labelled: (name) => run.labelled(name),
-    }).map((figure) => ({ heading: null, figure, isChanged: false }));
+    });
   return {
     text: null,
     events: look.map(({ id }) => id),

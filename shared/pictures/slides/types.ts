@@ -3,7 +3,10 @@
  * drawn as plain shapes. So the window, an exported page and a PDF all show the same.
  */
 import type { TimeMs } from "../../ids.ts";
+import type { ParsedLesson } from "../../scenario/parse.ts";
+import type { Path } from "../../text/settings/problem.ts";
 import type { Measure, Shape } from "../story/picture/shapes.ts";
+import type { Run, Shot } from "./shot.ts";
 import type { RecordedStep } from "./steps.ts";
 
 /** No text on a slide is smaller than this, in pixels of a slide of 1024 × 768. */
@@ -26,11 +29,16 @@ export interface Drawn {
   readonly missing: readonly string[];
 }
 
+/** What a student can count in a figure, by a noun in the plural: first the whole, and then its parts that stand out. */
+export type Counts = Readonly<Record<string, readonly number[]>>;
+
 export interface Figure {
   /** Wide figures stand above each other, and all others side by side. */
   readonly isWide: boolean;
   /** What it shows, in words for a screen reader. */
   readonly description: string;
+  /** A lesson's numbers are checked against these (rules/numbers.ts). */
+  readonly counts?: Counts;
   /** `selected`: the id of an event that somebody has clicked. */
   draw(canvas: Canvas, selected: number | null): Drawn;
 }
@@ -42,6 +50,8 @@ export interface Panel {
   readonly figure: Figure;
   /** True when it shows the run with one thing changed. The session does not have its events. */
   readonly isChanged: boolean;
+  /** In a lesson: what the figure shows, and how it is made of that. */
+  readonly origin?: { readonly shot: Shot; figureOf(shot: Shot): Figure };
 }
 
 export interface Slide {
@@ -54,12 +64,21 @@ export interface Slide {
   readonly events: readonly number[];
   /** The moment that is shown; null for the end of the session. */
   readonly at: TimeMs | null;
+  /** In a lesson, the place of its fields in the file. */
+  readonly path?: Path;
   /** In a default deck, the step that it shows. The lab shows the same step, with the view that it names. */
   readonly step?: RecordedStep;
   /** A question that cannot be answered without its picture has the choices below it. */
   readonly keepsPicture?: boolean;
   /** Computed at the first call. */
   readonly panels: () => readonly Panel[];
+}
+
+/** The file and the run of which a deck is made. */
+export interface Lesson extends ParsedLesson {
+  readonly file: string;
+  readonly seed: number;
+  readonly run: Run;
 }
 
 export interface Deck {
@@ -76,4 +95,6 @@ export interface Deck {
   readonly slides: readonly Slide[];
   /** Sentences with file and line about events that the slides name and the run does not have. */
   readonly problems: readonly string[];
+  /** For the rules (rules/warnings.ts). Only a lesson whose run went as it expects has it. */
+  readonly lesson?: Lesson;
 }

@@ -1,11 +1,14 @@
 /** A space-time diagram on a slide: a story that fits its room as a whole, with one thing loud. */
+import type { NodeId } from "../../../ids.ts";
 import { type Picture, pictureOf } from "../../story/picture/picture.ts";
 import type { Lane } from "../../story/picture/rows.ts";
 import { type Frame, plotOf } from "../../story/picture/sheet.ts";
 import { descriptionOf } from "../../story/summary.ts";
 import type { Story } from "../../story/types.ts";
 import type { History } from "../../../trace/history.ts";
-import { type Canvas, type Drawn, type Figure, sizeMin } from "../types.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { type Canvas, type Counts, type Drawn, type Figure, sizeMin } from "../types.ts";
+import { countsOf } from "./counts.ts";
 import { focusOf, staged } from "./stage.ts";
 import type { Script } from "./script.ts";
 import { tell } from "./story.ts";
@@ -38,6 +41,20 @@ export class Diagram implements Figure {
     this.#whole = whole.all.length > history.all.length ? staged(tell(whole, script), script) : this.story;
     this.#lanes = script.lanes ?? this.#whole.order.map((node) => ({ name: node, nodes: [node] }));
     this.#clients = [...new Set(this.#whole.bars.flatMap(({ client }) => client ?? []))];
+  }
+
+  /** Those that have a lane. */
+  get nodes(): readonly NodeId[] {
+    return this.#lanes.flatMap(({ nodes }) => nodes);
+  }
+
+  /** The event with which it begins. */
+  get from(): RecordedEvent | undefined {
+    return this.#script.from;
+  }
+
+  get counts(): Counts {
+    return countsOf(this.story, this.nodes);
   }
 
   get description(): string {

@@ -1,4 +1,4 @@
-/** Puts the details of an event into the words that a lesson writes beside it, so that figures come from the run. */
+/** Puts the details of an event into the words that a lesson writes, so that its numbers come from the run. */
 import { styleOf } from "../../../kinds/stories.ts";
 import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
 import { isRecord } from "../../../trace/detail.ts";
@@ -6,11 +6,12 @@ import { type Json, labLane, type RecordedEvent } from "../../../trace/event.ts"
 import { timeOrder } from "../../../trace/history.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import type { Shot } from "../shot.ts";
+import type { Panel } from "../types.ts";
 
 const noonMs = 12 * 3_600_000;
 
 /** What the node's wall clock showed at an event. A clock that is right shows noon when the slides begin. */
-function wallClock(event: RecordedEvent, { whole, start }: Shot): string {
+export function wallClock(event: RecordedEvent, { whole, start }: Shot): string {
   const set = whole.lab.findLast(
     (act) => detailOf(act, "clock").node === event.node && timeOrder(act, event) < 0,
   );
@@ -21,7 +22,7 @@ function wallClock(event: RecordedEvent, { whole, start }: Shot): string {
     .join(":");
 }
 
-function fieldsOf(event: RecordedEvent, { history, whole }: Shot): readonly (Json | undefined)[] {
+export function fieldsOf(event: RecordedEvent, { history, whole }: Shot): readonly (Json | undefined)[] {
   const run = history.event(event.id) === undefined ? whole : history;
   const isOfNode = event.node !== labLane && run.event(event.id) !== undefined;
   return (isOfNode ? styleOf(run).fieldsOf?.(run, event) : undefined) ?? [event.detail];
@@ -33,23 +34,40 @@ const fieldAt = (value: Json | undefined, path: readonly string[]): Json | undef
     value,
   );
 
+function detailText(event: RecordedEvent, name: string, shot: Shot): string | undefined {
+  if (name === "wall") return wallClock(event, shot);
+  const value = fieldsOf(event, shot)
+    .map((fields) => fieldAt(fields, name.split(".")))
+    .find((each) => each !== undefined);
+  if (value === undefined) return undefined;
+  return [value]
+    .flat()
+    .map((part) => (typeof part === "string" ? part : JSON.stringify(part)))
+    .join(", ");
+}
+
 /** A name in braces that is not a detail of the event stays as it is written. */
 export function filledIn(said: Said, event: RecordedEvent, shot: Shot): Said {
-  const fill = (text: string) =>
-    text.replaceAll(/\{([\w.]+)\}/g, (written, name: string) => {
-      if (name === "wall") return wallClock(event, shot);
-      const value = fieldsOf(event, shot)
-        .map((fields) => fieldAt(fields, name.split(".")))
-        .find((each) => each !== undefined);
-      if (value === undefined) return written;
-      return [value]
-        .flat()
-        .map((part) => (typeof part === "string" ? part : JSON.stringify(part)))
-        .join(", ");
-    });
+  const fill = (written: string) => {
+    const text = written.replaceAll(
+      /\{([\w.]+)\}/g,
+      (all, name: string) => detailText(event, name, shot) ?? all,
+    );
+    return shot.reword?.(text, event) ?? text;
+  };
   return {
     ...said,
     ...(said.text !== undefined && { text: fill(said.text) }),
     ...(said.note !== undefined && { note: fill(said.note) }),
   };
 }
+
+/** In a headline or a heading, {label.detail} is a detail of a labelled event, and {count.noun} a count of the figure. */
+export const filledInSentence = (sentence: string, panel: () => Panel | undefined): string =>
+  sentence.replaceAll(/\{([^{}.]+)\.([\w.]+)\}/g, (all, label: string, name: string) => {
+    const { figure, origin } = panel() ?? {};
+    const event = origin?.shot.labelled(label);
+    if (event !== undefined) return detailText(event, name, origin!.shot) ?? all;
+    const count = label === "count" ? figure?.counts?.[name]?.[0] : undefined;
+    return count?.toLocaleString("en-US") ?? all;
+  });
