@@ -30,6 +30,8 @@ steps:
     show: { panel: ring, about: E }
   - when: { settled: [A, B, C, D, E] }
     do: { snapshot: five nodes }
+    caption: C hands over the keys on the new arc of E.
+    look: [handover]
 label:
   joins: { action: add, node: E }
   handover: { node: E, name: handover }
@@ -50,13 +52,13 @@ proof:
   look: [handover]
   picture: { ring: { bars: moved } }
 why:
-  - caption: E cuts only the arc of C. For every other key, the next node is still the same.
+  - caption: E cuts only the arc of C. For the keys that stay, the next node is still the same.
     look: [joins]
-  - caption: With hash modulo n, a new n changes the remainder of most hashes.
+  - caption: With hash modulo n, most keys would move. Each key has the colour of its old node.
     picture: { ring: { placing: modulo } }
 changes:
-  - instead: "One token for each node: E cuts into one arc"
-    what: "32 tokens for each node: E cuts into many small arcs"
+  - instead: "One token for each node: one place on the ring"
+    what: "32 tokens for each node: 32 places on the ring"
     set: { cluster.virtualNodes: 32 }
     answer: With many tokens, E takes keys from all four nodes, and the shares are more even.
     before: { picture: { ring: { bars: shares } } }

@@ -5,7 +5,7 @@ export const scale: readonly Mutant[] = [
   {
     file: "15-merkle-anti-entropy.yaml",
     because: "nothing is lost",
-    change: (source) => without(source, "rule", "end-rule"),
+    change: (source) => without(source, "rule"),
     violates: [2],
   },
   {

@@ -20,10 +20,12 @@ const nothing = "No two nodes compare their trees in this run.";
 export function merkleOf({ nth = 1 }: MerkleOptions, shot: Shot): Figure {
   const comparison = comparisonOf(shot, nth);
   const description = comparison === null ? nothing : describeComparison(comparison);
-  return easelFigure(description, (easel) => {
+  const figure = easelFigure(description, (easel) => {
     if (comparison === null) easel.note(nothing);
     else drawComparison(easel, comparison);
   });
+  const sizes = comparison?.levels.map(({ length }) => length) ?? [];
+  return { ...figure, counts: { hashes: [sizes.reduce((sum, size) => sum + size, 0), ...sizes] } };
 }
 
 function drawComparison(easel: Easel, comparison: Comparison): void {
@@ -88,15 +90,30 @@ function drawExplanation(easel: Easel, comparison: Comparison, room: Box, step: 
     );
   }
   if (ended === null) return;
-  const hashes = plural(ended.hashes, "hash", "hashes");
+  const [hashes, ...parts] = describeCost(comparison, ended.hashes, !isNarrow);
   const cost = [
     { text: isNarrow ? hashes : `${hashes} compared`, font: strong, fill: "text" },
-    { text: isNarrow ? "compared" : `for ${withCommas(keys)} keys`, font: plain, fill: "text-2" },
+    ...parts.map((text) => ({ text, font: plain, fill: "text-2" })),
   ];
-  easel.writeAll(easel.wrapped(cost, room.right - middle - 30), [room.right, room.top], 0.5, {
+  easel.writeAll(easel.wrapped(cost, room.right - middle - 30), [room.right, room.top - 30], 0, {
     align: "right",
     event: ended.event,
   });
+}
+
+/** The number of hashes, its sum by levels, and the repeats by which the nodes' own count is higher. */
+function describeCost(
+  { levels, repeats }: Comparison,
+  counted: number,
+  hasSum: boolean,
+): [string, ...string[]] {
+  const [hashes, sizes] = [counted - repeats, levels.map(({ length }) => length)];
+  const addsUp = hasSum && sizes.length > 1 && sizes.reduce((sum, size) => sum + size) === hashes;
+  return [
+    plural(hashes, "hash", "hashes"),
+    ...(addsUp ? [sizes.join(" + ")] : []),
+    ...(repeats > 0 ? [`${repeats} of them twice`] : []),
+  ];
 }
 
 function describeRoots({ levels, pair: [a, b] }: Comparison): string {
@@ -125,7 +142,7 @@ function describeComparison(comparison: Comparison): string {
         ({ key, values, isRepaired }) =>
           `Key ${key}: ${values[0]} on ${pair[0]}, ${values[1]} on ${pair[1]}${isRepaired ? ", now repaired" : ""}`,
       ),
-    ...(ended === null ? [] : [`${plural(ended.hashes, "hash was", "hashes were")} compared`]),
+    ...(ended === null ? [] : [`Compared: ${describeCost(comparison, ended.hashes, true).join(", ")}`]),
   ]
     .map((sentence) => `${sentence}.`)
     .join(" ");

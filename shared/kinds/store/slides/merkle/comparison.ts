@@ -6,6 +6,7 @@ import { dottedCopiesAt } from "../../trace/copies.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import {
   type Branch,
+  type ExchangeMessage,
   type MerkleExchange,
   exchangeOf,
   type KeyPair,
@@ -46,6 +47,8 @@ export interface Comparison {
   readonly depth: number;
   /** The keys that differ by now, whether the comparison has found them yet or not. */
   readonly differences: readonly Difference[];
+  /** How many of the hashes were compared a second time. The levels have each of them once. */
+  readonly repeats: number;
   readonly ended: MerkleExchange["ended"];
 }
 
@@ -73,8 +76,17 @@ export function comparisonOf({ history, whole }: Shot, nth: number): Comparison 
     levels,
     depth: lastLevels.length,
     differences: differing.flatMap((key) => differenceOf(history, key as Key, last, now?.ended ?? null)),
+    repeats: now === null ? 0 : repeatsOf(now),
     ended: now?.ended ?? null,
   };
+}
+
+/** The root of an only range repeats the root of all ranges. And a key that differs is asked again before it is sent. */
+function repeatsOf({ ranges, messages }: MerkleExchange): number {
+  const isRepeat = ({ send }: ExchangeMessage) =>
+    (ranges.length === 1 && detailOf(send, "COMPARE").level === 1) ||
+    detailOf(send, "COMPARE_KEYS").prefixes?.length === 0;
+  return messages.filter(isRepeat).reduce((sum, { hashes }) => sum + hashes, 0);
 }
 
 function levelsOf(exchange: MerkleExchange | null): Twig[][] {

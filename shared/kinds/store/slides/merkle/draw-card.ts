@@ -22,7 +22,11 @@ export function drawCard(easel: Easel, { differences, pair }: Comparison, box: B
     return easel.writeAll(lines.length > 2 ? [count] : lines, [middle, box.top + cardHeight / 2], 0.5, {
       align: "centre",
     });
-  easel.write(lines.length > 1 ? count : names, [middle, box.top + 27], {
+  // The values are those from before the repair, so the title says where the newer one has gone.
+  const receiver = only!.isRepaired && only!.newer !== null ? pair[1 - only!.newer] : undefined;
+  const titles =
+    receiver === undefined ? [names] : [{ ...names, text: `${names.text} is sent to ${receiver}` }, names];
+  easel.write(titles.find((title) => easel.widthOf(title) <= room) ?? count, [middle, box.top + 27], {
     align: "centre",
     event: only!.event,
   });

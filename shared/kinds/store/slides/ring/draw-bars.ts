@@ -31,7 +31,7 @@ export function drawMoved(easel: Easel, { keys, newcomer, toneOf }: Join, { left
 
 /** One bar, which the nodes divide among them. Below each part stand its node and its share. */
 export function drawShares(easel: Easel, { after, toneOf }: Join, { left, right, top }: Box): void {
-  easel.write({ text: "Share of the ring", font: fonts.plain, fill: "text-2" }, [left, top + 12]);
+  easel.write({ text: "Share of the ring, rounded", font: fonts.plain, fill: "text-2" }, [left, top + 12]);
   let end = left;
   const parts = after.nodes.map((node) => {
     const [share, fill, from] = [after.share(node), toneOf(node), end];

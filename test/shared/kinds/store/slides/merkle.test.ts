@@ -15,8 +15,8 @@ describe("the figure of a Merkle tree", () => {
   });
 
   it("goes down only as far as the messages have come", () => {
-    const reds = [0, 1, 2, 3].map((later) => circlesOf(figureOn(deck, "step", later), "danger").length);
-    expect(reds).toEqual([0, 1, 2, 4]);
+    const reds = [0, 1, 2, 3, 4].map((later) => circlesOf(figureOn(deck, "step", later), "danger").length);
+    expect(reds).toEqual([0, 1, 2, 3, 4]);
   });
 
   it("leads from each branch on the way to the message that asked about it", () => {
@@ -26,12 +26,22 @@ describe("the figure of a Merkle tree", () => {
     ).toEqual(["COMPARE 0", "COMPARE 2", "COMPARE 3", 'COMPARE_KEYS "keys"']);
   });
 
-  it("shows the key with both values, and the recorded number of hashes", () => {
+  it("shows the key with both values", () => {
     const answer = figureOn(deck, "answer");
     expect(textsOf(answer)).toEqual(
-      expect.arrayContaining(["15 of 16 equal", "cart:ada", "A: milk", "B: bread", "39 hashes compared"]),
+      expect.arrayContaining(["15 of 16 equal", "cart:ada is sent to B", "A: milk", "B: bread"]),
     );
     expect(answer.description).toContain("Key cart:ada: milk on A, bread on B, now repaired.");
+  });
+
+  it("adds up the hashes that are drawn, and names the rest of the recorded number", () => {
+    expect(history.all.find(({ name }) => name === "exchange-ended")!.detail!["hashes"]).toBe(37 + 2);
+    expect(textsOf(figureOn(deck, "answer"))).toEqual(
+      expect.arrayContaining(["37 hashes compared", "1 + 16 + 16 + 4", "2 of them twice"]),
+    );
+    expect(figureOn(deck, "change", 1, 1).description).toContain(
+      "80 hashes, 1 + 16 + 48 + 15, 4 of them twice",
+    );
   });
 
   it("opens nothing below equal roots, and one way for each key that differs", () => {
@@ -53,7 +63,7 @@ describe("the figure of a Merkle tree", () => {
       ["n: 2", "n: 3"],
       ["keys: 999", "keys: 200"],
       ["with: B }", "with: C }"],
-      ["to: B,", "to: C,"],
+      ["to: B }", "to: C }"],
     ] as const;
     const ranges = edited(file, ...edits).deck;
     expect(figureOn(ranges, "answer").description).toContain("Level 1: 1 of 2 equal");
