@@ -7,7 +7,7 @@ setting: >
 predict: C does e. Later, B sends a message to C. Did e happen before that send?
 choices: ["Yes, e was earlier", "No, the send happened before e", Neither happened before the other]
 right: Neither happened before the other
-answer: No chain of messages leads from e to the send, so the two are concurrent.
+answer: No chain of messages leads from e to B's send, or back. So the two are concurrent.
 about: >
   Follow the lanes and arrows forwards: an event may have influenced whatever you can reach from it. It cannot have
   influenced anything else, whatever the wall clocks say. A vector clock is the shortest stamp that
@@ -27,7 +27,7 @@ steps:
     do:
       - local: { node: A, text: g }
       - tell: { node: B, to: C, text: m2 }
-    caption: B sends m2 to C.
+    caption: A does g. B sends m2 to C.
     look: [d]
   - when: { event: { node: C, type: receive, name: TELL, text: m2 } }
     do: { note: Now compare e with the sending of m2. }
@@ -61,18 +61,18 @@ proof:
         d: send
         e: { note: "earlier, but no message tells B" }
 why:
-  - caption: The past of the send has all that B can know of. Event a is in it, through m1.
+  - caption: The past of B's send has all that B can know by then. Event a is in that past, through m1.
     look: [a, d]
     picture: { diagram: { cone: d, concurrent: [a, d], say: { d: send } } }
-  - caption: "Vector clocks show it too: each of the two has an entry that is larger."
+  - caption: "Vector clocks show it too: e is ahead in the entry of C, and the send of m2 in those of A and B."
     look: [e, d]
     picture: { diagram: { clocks: vector } }
 changes:
   - instead: C tells nobody of e
-    what: "C sends B a message after e: now e happened before the send"
+    what: "C sends B a message after e"
     set:
       steps.1.do: [{ local: { node: C, text: e } }, { tell: { node: C, to: B, text: m0 } }]
-    answer: One message is enough. Now e happened before the send.
+    answer: One message is enough. Now e happened before B's send.
     before:
       look: [e, d]
       picture: { diagram: { concurrent: [e, d], say: { d: send } } }

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: The reply before the question
+name: The order of delivery
+aliases: [The reply before the question]
 lesson: 2
 summary: Three nodes chat, and one link is slow.
 setting: >
@@ -7,7 +8,7 @@ setting: >
 predict: A asks everybody a question, and B replies. What does C show first?
 choices: [The question, The reply, Nothing until it has both]
 right: The reply
-answer: C shows the reply first, because it overtakes the question.
+answer: C shows the reply first, because the reply overtakes the question.
 about: >
   The network keeps no order between the messages of different senders. To do better, C has to know what the author
   of the reply had seen. With causal delivery the reply carries that as a vector clock. So C knows that something is
@@ -18,7 +19,7 @@ steps:
   - do:
       - rule: { do: hold, message: BROADCAST, from: A, to: C, name: slow link }
       - broadcast: { node: A, text: Lunch at noon? }
-    caption: A asks everybody. B has the question at once.
+    caption: A asks everybody. B gets the question, and the copy for C is slow.
     look: [question]
   - when: { event: { node: B, name: delivered, text: Lunch at noon? } }
     do: { broadcast: { node: B, text: Yes! } }
@@ -27,13 +28,19 @@ steps:
     until: reply
   - when: { event: { node: C, type: receive, name: BROADCAST, text: Yes! } }
     do: { end-rule: slow link }
+    caption: The reply reaches C, and C shows it.
+    look: [C shows the reply]
+    until: C shows the reply
   - when: { event: { node: C, name: delivered, text: Lunch at noon? } }
     do: { note: C has both messages. }
+    caption: Then the question reaches C.
+    look: [C shows the question]
 label:
   question: { node: A, name: broadcast, text: Lunch at noon? }
   reply: { node: B, name: broadcast, text: Yes! }
   slow copy: { node: A, type: send, name: BROADCAST, peer: C }
   B shows the question: { node: B, name: delivered, text: Lunch at noon? }
+  A shows the reply: { node: A, name: delivered, text: Yes! }
   C shows the question: { node: C, name: delivered, text: Lunch at noon? }
   C shows the reply: { node: C, name: delivered, text: Yes! }
 expect:
@@ -42,12 +49,12 @@ expect:
   - delivery-violations: { of: causal, count: 1 }
 picture:
   diagram:
-    hide: [{ node: A, name: BROADCAST, type: receive }, { node: A, name: delivered, text: Yes! }]
     say:
       question: asks “{text}”
       reply: replies “{text}”
-      slow copy: { text: slow link, on: message }
+      slow copy: { text: slow copy to C, on: message }
       B shows the question: ""
+      A shows the reply: ""
       C shows the reply: { text: "“{text}”", note: shown first, tone: bad }
       C shows the question: { text: the question, note: shown second }
 proof:
@@ -60,7 +67,7 @@ changes:
   - instead: Delivery on arrival
     what: Causal delivery
     set: { steps.1.do.2.broadcast.order: causal, steps.2.do.broadcast.order: causal }
-    answer: The reply says what B had seen, so C holds it back.
+    answer: The reply says what B had seen, so C waits for the question.
     label:
       held: { node: C, name: held, text: Yes! }
     before:
@@ -80,7 +87,7 @@ changes:
         diagram:
           say:
             held: holds “{text}” back
-            C shows the question: { text: "both, in order", tone: good }
+            C shows the question: { text: shows both, tone: good }
     expect:
       - order: [held, C shows the question, C shows the reply]
       - delivery-violations: { of: causal, count: 0 }

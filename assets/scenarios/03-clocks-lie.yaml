@@ -1,14 +1,15 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: Clocks lie
+name: Sorting by wall clocks
+aliases: [Clocks lie]
 lesson: 3
 summary: Can timestamps put a chat in order?
 setting: >
-  Two nodes chat, and no link is slow. Each stamps its messages with its own wall clock. That of B is five seconds
-  slow.
+  Two nodes chat, and no link is slow. Each stamps its messages with its own wall clock. The clock of B is five
+  seconds behind.
 predict: You sort a question and its reply by their timestamps. Which comes first?
 choices: [The reply, The question, They have the same stamp]
 right: The reply
-answer: The reply has the earlier stamp, because the clock of B is slow.
+answer: The reply has the earlier stamp, because the clock of B is behind.
 about: >
   A list that is sorted by time can show an effect before its cause, whenever clocks differ by more than a message
   takes. Logical clocks are not fooled, because they do not look at the wall: they count events, and every message
@@ -23,6 +24,8 @@ steps:
     look: [question]
   - when: { event: { node: B, name: delivered, text: Lunch at noon? } }
     do: { broadcast: { node: B, text: Yes! } }
+    caption: B replies, and stamps the reply with its own clock.
+    look: [reply]
   - when: { event: { node: A, name: delivered, text: Yes! } }
     do: { note: Now sort the messages by time. }
 label:
@@ -51,10 +54,10 @@ why:
     look: [question, reply]
     picture: { diagram: { clocks: lamport, say: { question: question, reply: reply } } }
 changes:
-  - instead: The clock of B is slow
-    what: The clock of B is fast
+  - instead: The clock of B is behind
+    what: The clock of B is ahead
     set: { steps.1.do.1.clock.offset: 5s }
-    answer: Now the order is right, but only by luck.
+    answer: Now the order is right, but only because the clock that is ahead stamps the reply.
     proof:
       look: [question, reply]
       picture:

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: Lamport is not enough
+name: Lamport clocks
+aliases: [Lamport is not enough]
 lesson: 4
 summary: What does a smaller Lamport number tell you?
 setting: >
@@ -16,12 +17,12 @@ cluster:
   nodes: [A, B]
 steps:
   - do: { local: { node: A, text: a } }
-    caption: A does a. It is the first event there, so L = 1.
+    caption: A does a, its first event. So a has L = 1.
     look: [a]
   - after: 20ms
     do: { local: { node: B, text: x } }
   - do: { local: { node: B, text: b } }
-    caption: B does x, and then b. It counts to L = 2.
+    caption: B does x, and then b. So b has L = 2.
     look: [b]
 label:
   a: { node: A, name: event, text: a, detail: { lamport: 1 } }
@@ -40,10 +41,10 @@ proof:
     diagram:
       concurrent: [a, b]
       say:
-        a: { note: smaller Lamport clock }
+        a: { note: smaller number }
         b: { note: "larger, but no message from A" }
 why:
-  - caption: Vector clocks can tell. Neither of these two is below the other.
+  - caption: "Vector clocks can tell: a is ahead in A's entry, and b is ahead in B's."
     look: [a, b]
     picture: { diagram: { clocks: vector, concurrent: [a, b] } }
 changes:

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: FIFO is not causal
+name: FIFO delivery
+aliases: [FIFO is not causal]
 lesson: 5
 summary: Every sender's messages stay in order. Is that enough?
 setting: >
@@ -20,7 +21,7 @@ steps:
       - rule: { do: hold, message: BROADCAST, from: A, to: C, name: slow link }
       - broadcast: { node: A, text: Lost my cat, order: fifo }
       - broadcast: { node: A, text: Found it, order: fifo }
-    caption: A posts twice. B has both posts at once.
+    caption: A posts twice. B gets both posts, and the copies for C are slow.
     look: [first post, second post]
   - when: { event: { node: B, name: delivered, text: Found it } }
     do: { broadcast: { node: B, text: Great!, order: fifo } }
@@ -29,8 +30,13 @@ steps:
     until: comment
   - when: { event: { node: C, type: receive, name: BROADCAST, text: Great! } }
     do: { end-rule: slow link }
+    caption: The comment reaches C, and C shows it.
+    look: [C shows the comment]
+    until: C shows the comment
   - when: { event: { node: C, name: delivered, text: Found it } }
     do: { note: C has the whole thread. }
+    caption: Then the posts reach C.
+    look: [C shows the first, C shows the second]
 label:
   first post: { node: A, name: broadcast, text: Lost my cat }
   second post: { node: A, name: broadcast, text: Found it }
@@ -38,6 +44,7 @@ label:
   B reads the first: { node: B, name: delivered, text: Lost my cat }
   B reads the second: { node: B, name: delivered, text: Found it }
   comment: { node: B, name: broadcast, text: Great! }
+  A reads the comment: { node: A, name: delivered, text: Great! }
   C shows the first: { node: C, name: delivered, text: Lost my cat }
   C shows the second: { node: C, name: delivered, text: Found it }
   C shows the comment: { node: C, name: delivered, text: Great! }
@@ -48,22 +55,23 @@ expect:
   - delivery-violations: { of: causal, at-least: 1 }
 picture:
   diagram:
-    hide: [{ node: A, name: BROADCAST, type: receive }, { node: A, name: delivered, text: Great! }]
+    lanes: [B, A, C]
     say:
       first post: post 1
       second post: post 2
       slow copy: { text: slow link, on: message }
       B reads the first: ""
       B reads the second: ""
-      comment: comments
-      C shows the comment: { text: comment, note: "first: other sender", tone: bad }
+      comment: comment
+      A reads the comment: ""
+      C shows the comment: { text: comment, note: shown first, tone: bad }
       C shows the first: post 1
-      C shows the second: { text: post 2, note: FIFO per sender }
+      C shows the second: post 2
 proof:
   look: [C shows the comment]
-  picture: { diagram: { say: { comment: { text: comments, note: on post 2 } } } }
+  picture: { diagram: { say: { comment: comment on post 2 } } }
 why:
-  - caption: FIFO keeps its promise. It says nothing about two different senders.
+  - caption: "FIFO keeps its promise: post 1 comes before post 2. It promises no order between two senders."
     look: [C shows the first, C shows the second]
 changes:
   - instead: "FIFO delivery: keeps the order of each sender only"
@@ -77,10 +85,7 @@ changes:
       held: { node: C, name: held, text: Great! }
     before:
       look: [C shows the comment]
-      picture:
-        {
-          diagram: { say: { C shows the comment: { text: comment, tone: bad }, C shows the second: post 2 } },
-        }
+      picture: { diagram: { say: { C shows the comment: { text: comment, tone: bad } } } }
     proof:
       look: [held, C shows the second]
       picture:

@@ -1,14 +1,15 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: Last write wins loses a write
+name: Last write wins
+aliases: [Last write wins loses a write]
 lesson: 6
 summary: Two writes meet, and timestamps decide.
 setting: >
-  Two replicas keep one key. Of two writes, the one with the higher timestamp wins. The clock of B is five seconds
-  fast.
+  Two replicas keep one key, and one copy is enough for a write. Of two writes, the one with the higher timestamp
+  wins. The clock of B is five seconds ahead.
 predict: During a network cut, B writes first and A writes later. What is left afterwards?
 choices: [The later write, The first write, Both writes]
 right: The first write
-answer: The later write is thrown away, because the clock of B is 5 seconds fast.
+answer: The later write is thrown away, because the clock of B is 5 seconds ahead.
 about: >
   “Last” means the highest timestamp, and clocks differ. So a write that was acknowledged, and is newer in real time,
   can be thrown away, and no client is told. Even with perfect clocks, one of two concurrent writes is lost. A store
@@ -37,6 +38,9 @@ steps:
   - do: { heal: cuts }
   - when: { settled: true }
     do: { compare: { node: B, with: A } }
+    caption: The cut heals, and the nodes compare the key. B sends “first”, and A discards “later”.
+    look: [they meet]
+    until: they meet
   - when: { event: { node: B, name: exchange-ended } }
     do: { get: { node: A, key: k, r: 2, client: reader, as: read } }
 label:
@@ -44,6 +48,7 @@ label:
   first: { node: B, name: request, op: put, key: k }
   later: { node: A, name: request, op: put, key: k }
   healed: { action: heal }
+  compared: { node: B, type: send, name: COMPARE_KEYS, nth: 2 }
   repair: { node: B, type: send, name: REPAIR }
   they meet: { node: A, name: stored, key: k, nth: 2 }
 expect:
@@ -57,19 +62,21 @@ picture:
     only: [first, later, they meet]
     hide: [{ name: REPLICATE }, { name: REPAIRED }]
     say:
-      first: { text: "write “{value}”", note: "stamp {wall}" }
-      later: { text: "write “{value}”", note: "stamp {wall}" }
+      first: { text: "write “{value}”: ok", note: "stamp {wall}" }
+      later: { text: "write “{value}”: ok", note: "stamp {wall}" }
+      compared: compare
       repair: { text: "", on: message }
-      they meet: { text: "discarded:", note: its stamp is lower }
+      they meet: discarded
 proof:
   look: [first, later, they meet]
   until: they meet
+  picture: { diagram: { say: { they meet: { text: discarded, note: lower stamp } } } }
 why:
-  - caption: The writes are concurrent. No stamp can say which one was meant to replace the other.
+  - caption: The writes are concurrent. Neither writer had seen the other value, so neither meant to replace it.
     look: [first, later]
     picture: { diagram: { concurrent: [first, later], say: { they meet: "" } } }
 changes:
-  - instead: "Last write wins: the fast clock gives “first” the higher stamp"
+  - instead: "Last write wins: B's clock gives “first” the higher stamp"
     what: "Concurrent writes are kept as siblings: clocks do not count"
     set: { cluster.replication.conflicts: null }
     answer: With siblings nothing is lost, whatever the clocks say.

@@ -1,13 +1,15 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: Siblings and their repair
+name: Concurrent writes
+aliases: [Siblings and their repair]
 lesson: 7
 summary: Both sides of a cut write the same key.
 setting: >
-  Two replicas keep a shopping cart. A version replaces only those versions that its writer had seen.
-predict: During a network cut, A writes milk and B writes bread. What does a read return afterwards?
+  Two replicas keep a shopping cart, and one copy is enough for a write. A
+  version replaces only those versions that its writer had seen.
+predict: During a network cut, A writes milk and B writes bread. What does a read of both return afterwards?
 choices: [Milk and bread, Only the later write, An error]
 right: Milk and bread
-answer: The read returns both, because neither write has seen the other.
+answer: The read returns both values, because neither write has seen the other.
 about: >
   Neither write can have known of the other, so their clocks cannot be compared, and the store keeps both as siblings.
   The reader merges them, and writes the result with the context that it was given. That write has seen both, so it
@@ -25,11 +27,14 @@ steps:
     caption: The network is cut, and A takes a write.
     look: [milk]
   - do: { put: { node: B, key: cart, value: bread, client: right } }
-    caption: B takes a write too. It knows nothing of the milk.
+    caption: B takes a write too, and knows nothing of the milk.
     look: [bread]
   - do: { heal: cuts }
   - when: { settled: true }
     do: { get: { node: A, key: cart, r: 2, client: merger, as: before } }
+    caption: The cut heals. A client reads at A, which asks B.
+    look: [read]
+    until: read
   - after: 50ms
     do: { put: { node: A, key: cart, value: milk + bread, context: before, w: 2, client: merger } }
   - do: { get: { node: B, key: cart, r: 2, client: reader, as: after } }
@@ -54,21 +59,14 @@ picture:
 proof:
   look: [milk, bread, read]
   until: read
-  picture:
-    {
-      diagram:
-        {
-          concurrent: [milk, bread],
-          say: { milk: cart = milk, bread: cart = bread, read: { note: both are kept as siblings } },
-        },
-    }
+  picture: { diagram: { concurrent: [milk, bread], say: { read: { note: kept as siblings } } } }
 why:
-  - caption: The reader merges the two. Its write has seen both, so it replaces both.
+  - caption: The reader merges the two. This write has seen both values, so it replaces both.
     look: [merged, merged at B]
     until: merged at B
 changes:
-  - instead: Siblings
-    what: Last write wins
+  - instead: "Siblings: concurrent values are both kept"
+    what: "Last write wins: bread has the higher timestamp"
     set: { cluster.replication.conflicts: { cart: last-write-wins } }
     answer: The milk is discarded, and no client is told.
     before: { look: [read] }

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: The same writes without siblings
+name: Concurrent writes under last write wins
+aliases: [The same writes without siblings]
 lesson: 7
 setting: >
   The network is cut, and each side writes a cart: milk at A, bread at B. After the cut has healed a client reads it, and
@@ -9,7 +10,7 @@ predict: >
 answer: >
   Only bread. Milk is discarded, and no client is told.
 about: >
-  The same as "Siblings and their repair" but for one setting: last write wins. Both runs are the same until the two
+  The same as "Concurrent writes" but for one setting: last write wins. Both runs are the same until the two
   versions meet. Then one store keeps both for the reader to merge, and this one discards the one with the lower
   timestamp. Under Recordings, the two runs can be compared side by side.
 cluster:

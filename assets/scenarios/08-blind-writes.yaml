@@ -3,12 +3,12 @@ name: Blind writes
 lesson: 8
 summary: Two clients write through one server, and neither has read.
 setting: >
-  Each version of a key has a version vector with one counter for each server. A version replaces those with a lower
-  vector.
+  Each version of a key has a vector with one counter for each server, and replaces those with a lower vector. Here
+  A is the only server. It counts all its events, also those that are not drawn.
 predict: Ann and Bob write through the same server. Neither has read the key. What is left?
 choices: [Both values as siblings, Only Ann's value, Only Bob's value]
 right: Only Bob's value
-answer: Bob's write replaces Ann's, although he has never seen it.
+answer: Bob's bread replaces Ann's milk, although Bob has never seen the milk.
 about: >
   The server's counter grows with each write. So every vector is above the one before, and each write replaces the
   last, as if its client had read it. A dotted version vector keeps two things apart: the dot of the write itself, and
@@ -22,10 +22,14 @@ cluster:
     conflicts: { cart: server-vectors }
 steps:
   - do: { put: { node: A, key: cart, value: milk, context: blind, client: Ann } }
-    caption: Ann writes milk. The server stamps it with its counter.
+    caption: Ann writes milk. The version gets the counter of A.
     look: [milk]
   - do: { put: { node: A, key: cart, value: bread, context: blind, client: Bob } }
+    caption: Bob writes bread, and has not read. The counter of A is higher by now.
+    look: [bread]
   - do: { get: { node: A, key: cart, client: reader, as: read } }
+    caption: A read returns only bread.
+    look: [read]
 label:
   milk: { name: stored, key: cart }
   bread: { name: stored, key: cart, nth: 2 }
@@ -39,21 +43,16 @@ picture:
   diagram:
     say:
       milk: { text: Ann writes milk, note: "version {dot}" }
-      bread: { text: "Bob, blind, writes bread", note: "version {dot}" }
+      bread: { text: Bob writes bread, note: "version {dot}" }
 proof:
   look: [milk, bread, read]
   picture:
     diagram:
       say:
-        milk: { text: Ann writes milk, note: "vector: one counter per server" }
-        bread:
-          {
-            text: "Bob writes bread: concurrent, he has not read",
-            note: "A's counter is higher now, so bread replaces milk",
-          }
-        read: { note: should be siblings, tone: bad }
+        bread: { text: Bob writes bread, note: "version {dot} is higher" }
+        read: { note: milk is lost, tone: bad }
 why:
-  - caption: One counter for the server cannot say that two of its clients were concurrent.
+  - caption: The counter says in which order the writes reached A. It cannot say what Bob had read.
     look: [milk, bread]
 changes:
   - instead: "One counter for each server: the higher version replaces the lower"
@@ -65,7 +64,12 @@ changes:
       picture: { diagram: { say: { read: { tone: bad } } } }
     proof:
       look: [read]
-      picture: { diagram: { say: { read: { tone: good } } } }
+      picture:
+        diagram:
+          say:
+            milk: { text: Ann writes milk, note: "{dot}, has read nothing" }
+            bread: { text: Bob writes bread, note: "{dot}, has read nothing" }
+            read: { tone: good }
     expect:
       - operations: { as: read, values: [milk, bread], count: 1 }
       - lost-writes: { key: cart, count: 0 }

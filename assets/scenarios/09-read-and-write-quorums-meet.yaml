@@ -3,8 +3,9 @@ name: R + W > N
 lesson: 9
 summary: A copy is lost, and then a replica dies.
 setting: >
-  Three replicas hold v0. A write needs two of them (W = 2), and a read asks two (R = 2).
-predict: A takes a write that never reaches C. Then A dies. What does a read at C return?
+  Three replicas hold v0. A write needs two copies (W = 2), and a read needs two answers (R = 2). The node that
+  takes a request counts itself, and a read stores nothing.
+predict: A write at A succeeds, but never reaches C. Then A dies. What does a read at C return?
 choices: [The old value, The new value, An error]
 right: The new value
 answer: The read finds v1, because B is in both quorums.
@@ -23,11 +24,18 @@ steps:
   - do:
       - rule: { do: drop, message: REPLICATE, from: A, to: C, key: k }
       - put: { node: A, key: k, value: v1, client: writer, as: write }
-    caption: A and B have v1, which is a quorum. The copy for C is lost.
+    caption: A takes a write. B stores its copy, and the copy for C is lost.
     look: [write, copy at B]
+    until: copy at B
+    slides:
+      - caption: B confirms its copy. A and B are a quorum, so the client is told “ok”.
+        look: [acknowledged]
   - do: { kill: A }
     caption: A dies.
+    look: [killed]
   - do: { get: { node: C, key: k, client: reader, as: read } }
+    caption: A client reads at C. C asks B, and returns the newer value.
+    look: [read]
 label:
   write: { node: A, name: request, op: put, key: k, nth: 2 }
   copy at B: { node: B, name: stored, key: k, nth: 2 }
@@ -42,34 +50,27 @@ expect:
   - before: [copy at B, read]
 picture:
   diagram:
-    hide: [{ name: REPLICATE_ACK }, { name: READ, peer: A, type: send }, { node: A, name: reply }]
+    hide: [{ name: READ, peer: A, type: send }]
     say:
-      write: { note: "W = 2: A and B" }
+      acknowledged: { text: ok, note: "W = 2: A and B" }
       read: { note: "R = 2: B and C" }
 proof:
   look: [copy at B, read]
   picture: { diagram: { say: { copy at B: B is in both quorums } } }
 why:
-  - caption: 2 + 2 > 3. So every read quorum overlaps every write quorum.
-    look: [write, read]
+  - caption: R + W > N, here 2 + 2 > 3. So every read quorum overlaps every write quorum.
+    look: [acknowledged, read]
 changes:
-  - instead: "R = 2: a read asks two replicas, and meets the two of the write"
-    what: "R = 1: a read asks one replica"
+  - instead: "R = 2: C needs a second answer, and B has v1"
+    what: "R = 1: C's own answer is enough"
     set: { cluster.r: 1 }
     answer: With R + W = N, the quorums need not meet.
     before:
       look: [read]
-      picture: { diagram: { say: { write: {}, read: {} } } }
+      picture: { diagram: { say: { acknowledged: ok, read: {} } } }
     proof:
       look: [read]
       until: read
-      picture:
-        {
-          diagram:
-            {
-              hide: [{ name: REPLICATE_ACK }, { name: READ }, { node: A, name: reply }],
-              say: { write: {}, read: { tone: bad } },
-            },
-        }
+      picture: { diagram: { hide: [{ name: READ }], say: { acknowledged: ok, read: { tone: bad } } } }
     expect:
       - operations: { as: read, values: [v0], count: 1 }

@@ -7,10 +7,10 @@ setting: >
 predict: A write at A is acknowledged. After that, a client reads at C. What does it get?
 choices: [The new value, It waits for the copy, The old value]
 right: The old value
-answer: The read misses a write that was acknowledged, because its copy is still under way.
+answer: The read misses a write that was acknowledged, because the copy for C is still under way.
 about: >
-  A acknowledges a write when it has it alone, and the copies follow. A reader at C asks C alone, which may not have
-  heard yet. Both are as fast as they can be, and the replicas agree in the end. The longer a copy takes, the more reads
+  A acknowledges a write when it has it alone, and the copies follow. A read at C waits for no other replica,
+  and C may not have heard yet. Both are as fast as they can be, and the replicas agree in the end. The longer a copy takes, the more reads
   miss a write that was acknowledged before they began.
 cluster:
   nodes: [A, B, C]
@@ -27,7 +27,13 @@ steps:
     look: [write]
   - when: { event: { node: B, name: stored, key: k } }
     do: { get: { node: C, key: k, client: reader, as: first } }
+    caption: After that, a client reads at C. C answers at once, with v0.
+    look: [read]
+    until: read
   - do: { end-rule: slow copy }
+    caption: Then the copy reaches C.
+    look: [copy at C]
+    until: copy at C
   - when: { event: { node: C, name: stored, key: k } }
     do: { get: { node: C, key: k, client: reader, as: second } }
 label:
@@ -46,9 +52,9 @@ picture:
   diagram:
     hide: [{ name: REPLICATE_ACK }, { name: READ }, { name: READ_REPLY }]
     say:
-      write: { text: "write v1: ok", note: "W = 1: only A" }
-      slow copy: { text: slow copy, on: message }
-      read: { note: "R = 1: only C", tone: bad }
+      write: { text: "write v1: ok", note: "W = 1: A is enough" }
+      slow copy: { text: slow copy to C, on: message }
+      read: { note: "R = 1: C is enough", tone: bad }
 proof:
   look: [write, read]
   until: copy at C
@@ -57,10 +63,10 @@ why:
     look: [copy at C, second read]
     until: second read
 changes:
-  - instead: "R = 1: a read asks one replica"
-    what: "R = 3: a read asks all three, and takes the newest"
+  - instead: "R = 1: C's own answer is enough"
+    what: "R = 3: C waits for A and B, and returns the newest value"
     set: { cluster.r: 3 }
-    answer: With R + W > N, the read must meet the write.
+    answer: Now R + W > N, so the read must meet the write.
     before:
       look: [read]
       picture: { diagram: { say: { write: "write v1: ok", read: { tone: bad } } } }

@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Read repair
 lesson: 11
-summary: A copy is lost, and nobody sends it again.
+summary: One replica has missed a write.
 setting: >
-  Three replicas hold v0. One copy is enough for a write (W = 1), so A never repeats a copy that is lost.
-predict: The copy of v1 for C is lost. What can bring v1 to C?
-choices: [Only another write, A read that asks C too, Nothing]
-right: A read that asks C too
-answer: The read finds that C is behind, and sends it the newer value.
+  Three replicas hold v0. One copy is enough for a write, and a read waits for all three answers.
+predict: A takes v1, and the copy for C is lost. Then a client reads at B. Who sends v1 to C?
+choices: ["A, which took the write", "B, which took the read", The client]
+right: B, which took the read
+answer: B sees from the answers that C is behind, so B repairs C.
 about: >
   A read that asks several replicas sees where they differ. The reader gets the newest value, and the coordinator also
   sends it to those that knew less. No client has written anything for it. A key that nobody reads is not repaired in
@@ -27,9 +27,14 @@ steps:
     look: [lost]
   - when: { event: { node: B, name: stored, key: k } }
     do: { get: { node: B, key: k, r: 3, client: reader, as: read } }
-    caption: A client reads at B, which asks C too.
+    caption: A client reads at B, which asks A and C. C answers with the old value.
     look: [old answer]
     until: read
+    picture: { diagram: { hide: [{ name: REPLICATE_ACK }, { name: REPLICATE, op: get }] } }
+    slides:
+      - caption: B returns v1 to the client, and sends v1 to C.
+        look: [repaired]
+        until: repaired
 end: 300ms
 label:
   lost: { node: A, type: lost, name: REPLICATE, key: k }
@@ -45,13 +50,13 @@ expect:
   - state: { node: C, key: k, values: [v1] }
 picture:
   diagram:
-    hide: [{ name: REPLICATE_ACK }, { name: READ, peer: A, type: send }, { node: A, name: READ_REPLY }]
+    hide: [{ name: REPLICATE_ACK }]
     say:
       old answer: { text: old v0, on: message, tone: bad }
 proof:
   look: [old answer, repaired]
 why:
-  - caption: No client wrote anything. A key that nobody reads would stay behind.
+  - caption: The repair needs no new write, but it needs a read. A key that nobody reads would stay behind.
     look: [read, repaired]
 changes:
   - instead: Read repair

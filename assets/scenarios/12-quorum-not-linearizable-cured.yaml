@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: A quorum made linearizable
+name: Quorum reads that write back
+aliases: [A quorum made linearizable]
 lesson: 12
 setting: >
   The same slow write and the same two readers. One setting differs: a read is answered only when two replicas
@@ -7,11 +8,11 @@ setting: >
 predict: >
   Client 2 is shown v1 again. What is client 3 shown this time?
 answer: >
-  v1, for the first reader wrote it back before it was answered.
+  v1, because the first read wrote v1 back before it was answered.
 about: >
-  The story of "A quorum is not linearizable" with one setting changed: a read is answered only when a write quorum
-  has what it returns. Client 2, shown v1 by A, first writes it back to B. So client 3, who asks B and C, must meet
-  it. Reads cost a second round trip when replicas differ, and the register is linearizable (Attiya, Bar-Noy and
+  The story of "Are quorum reads linearizable?" with one setting changed: a read is answered only when a write quorum
+  has what it returns. B learns v1 from A, and stores it before it answers client 2. So client 3, who hears from
+  B and C, must meet v1. Reads cost a second round trip when replicas differ, and the register is linearizable (Attiya, Bar-Noy and
   Dolev 1995).
 cluster:
   nodes: [A, B, C]

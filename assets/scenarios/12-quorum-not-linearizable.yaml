@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: A quorum is not linearizable
+name: Are quorum reads linearizable?
+aliases: [A quorum is not linearizable]
 lesson: 12
 summary: Two readers ask a majority, one after the other.
 setting: >
-  Three replicas hold v0. A write needs two of them, and a read asks two. Client 1 writes v1 at A, but its copies to
-  B and C are slow.
+  Three replicas hold v0. A write needs two copies. A read takes the first two answers; the third is not drawn.
+  Client 1 writes v1 at A, but the copies for B and C are slow.
 predict: Client 2 reads v1. After that, client 3 reads. What can it get?
 choices: [Only v1, v0 or v1, It waits for the write]
 right: v0 or v1
@@ -34,9 +35,12 @@ steps:
   - when: { event: { node: A, name: stored, key: k, nth: 1 } }
     after: 1600ms
     do: { get: { node: B, key: k, client: client 2, as: first } }
-    caption: Client 2 asks B and A, and gets the newer value.
+    caption: Client 2 reads at B. A and B answer, and the newer value is v1.
     look: [first answered]
   - do: { get: { node: C, key: k, client: client 3, as: second } }
+    caption: Then client 3 reads at C. B and C answer.
+    look: [second answered]
+    until: second answered
   - do:
       - end-rule: slow copies
       - end-rule: C is late
@@ -76,7 +80,7 @@ proof:
         first answered: { text: "2 of 3: A and B", note: B does not store v1 }
         second answered: { text: "2 of 3: B and C", tone: bad }
 why:
-  - caption: Client 3 asked a majority too. But B and C have not heard of v1.
+  - caption: Client 3 heard from a majority too. But neither B nor C has stored v1.
     look: [second answered, slow copy]
   - caption: R + W > N covers only writes that were acknowledged. This one is still under way.
     look: [write]
@@ -84,7 +88,7 @@ changes:
   - instead: A read only reads
     what: A read writes its value back first
     set: { cluster.replication.readRepair: blocking }
-    answer: Client 2 first copies v1 to B, so client 3 must meet it.
+    answer: B stores v1 before it answers. So the second read must meet v1.
     before:
       look: [second answered]
       picture: { diagram: { clients: false } }
@@ -96,7 +100,7 @@ changes:
           diagram:
             {
               clients: false,
-              say: { first answered: "read: v1, and B stores it", second answered: { tone: good } },
+              say: { first answered: "stores v1, read: v1", second answered: { tone: good } },
             },
         }
     expect:

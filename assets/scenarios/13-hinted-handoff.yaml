@@ -3,11 +3,12 @@ name: Hinted handoff
 lesson: 13
 summary: An owner of the key is down during a write.
 setting: >
-  The key belongs on A, B and C, but not on D. Two copies are enough for a write.
-predict: C is down while the key is written. What becomes of its copy?
-choices: [D keeps it until C is back, It is dropped, The write waits for C]
-right: D keeps it until C is back
-answer: D keeps the write as a hint, and hands it to C when C is back.
+  The owners of the key are A, B and C. D is the next node on the ring. A write needs the copies of two owners.
+  The nodes probe each other, which is not drawn.
+predict: C is down while A takes a write. Who keeps the copy for C meanwhile?
+choices: ["A, which took the write", "B, the other owner", "D, which is not an owner"]
+right: D, which is not an owner
+answer: D keeps the write as a hint, and hands it over when C is back.
 about: >
   A hint is the write itself, with the name of the owner that it is meant for. The next node on the ring keeps it.
   Under a strict quorum a hint does not count as a copy. Under a sloppy quorum it does, so writes go on when most
@@ -20,23 +21,38 @@ cluster:
   replication: { readRepair: off, antiEntropyInterval: 0 }
 steps:
   - do: { kill: C }
-    caption: C dies.
+    caption: C dies, and answers no probes. So A thinks that C is dead.
+    look: [given up]
+    until: given up
   - when: { event: { node: A, name: member, about: C, status: dead } }
     do: { put: { node: A, key: k, value: v1, client: writer, as: write } }
-    caption: A client writes v1. A and B are a quorum.
-    look: [write]
-    until: write
-  - when: { event: { node: D, name: hint-kept, key: k } }
+    caption: A takes a write. B stores a copy and confirms it. The copy for C goes to D.
+    look: [write, kept]
+    picture: &ok { diagram: { say: { acknowledged: ok } } }
+  - after: 50ms
     do: { restart: C }
-  - when: { event: { node: D, name: hints-delivered } }
-    within: 30s
+    caption: C restarts, and D hears of it.
+    look: [seen again]
+    until: seen again
+    picture: *ok
+    slides:
+      - caption: D sends v1 to C.
+        look: [handed over]
+        until: handed over
+        picture: *ok
+  - when: { settled: true }
     do: { note: C is back. }
+end: 10s
 label:
   killed: { action: kill, node: C }
+  given up: { node: A, name: member, about: C, status: dead }
   write: { node: A, name: request, op: put, key: k }
   kept: { node: D, name: hint-kept, key: k }
+  acknowledged: { node: A, name: reply, op: put, key: k }
   restarted: { action: restart, node: C }
   back: { node: C, name: start, nth: 2 }
+  seen again: { node: D, name: member, about: C, status: alive, after: restarted }
+  hint: { node: D, type: send, name: HINTS }
   handed over: { node: C, name: stored, key: k }
 expect:
   - order: [killed, kept, restarted, handed over]
@@ -45,26 +61,33 @@ expect:
   - state: { node: C, key: k, values: [v1] }
 picture:
   diagram:
-    hide: [{ name: REPLICATE_ACK }, { name: HINTS_ACK }, { node: A, name: reply }]
+    hide: [{ node: D, name: REPLICATE_ACK }, { name: HINTS_ACK }]
     say:
-      kept: { text: keeps v1 for C, note: because C is down }
+      given up: thinks C is dead
+      kept: keeps v1 for C
+      seen again: C is back
+      hint: { text: "", on: message }
+      handed over: gets the hint
 proof:
   look: [kept, handed over]
+  picture: *ok
 why:
-  - caption: D is not an owner, so it answers no read. It only holds the write for C.
-    look: [kept]
+  - caption: D is not an owner, so its hint does not count as a copy. The “ok” needed A and B.
+    look: [kept, acknowledged]
+    picture: *ok
 changes:
   - instead: Hinted handoff
     what: No hints
-    # Without hints, there is none to wait for.
-    set: { cluster.replication.hints: false, steps.3.when: null, steps.4.when: { settled: true }, end: 10s }
+    set: { cluster.replication.hints: false }
     answer: Without a hint, C comes back without the write.
     before:
       look: [handed over]
-      picture: { diagram: { lanes: [A, C, D], say: { kept: keeps v1 for C } } }
+      picture:
+        diagram: { lanes: [A, C, D], hide: &answers [{ name: REPLICATE_ACK }, { name: HINTS_ACK }, { name: reply }] }
     proof:
       look: [back]
-      picture: { diagram: { lanes: [A, C, D], say: { back: { text: restarted without v1, tone: bad } } } }
+      picture:
+        diagram: { lanes: [A, C, D], hide: *answers, say: { back: { text: restarted without v1, tone: bad } } }
     expect:
       - order: [write, back]
       - state: { node: C, key: k, values: [] }

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: The deleted thing stays away
+name: A delete with a tombstone
+aliases: [The deleted thing stays away]
 lesson: 14
 setting: >
   The same delete, and again the news does not reach B. One setting differs: a delete leaves a tombstone, which
@@ -9,7 +10,7 @@ predict: >
 answer: >
   It repairs B: the tombstone takes the place of the value, and the key stays deleted.
 about: >
-  The story of "The deleted thing returns", but a delete leaves a tombstone: a version without a value, whose context
+  The story of "A delete without a tombstone", but a delete leaves a tombstone: a version without a value, whose context
   has seen the value it deleted. When both are read, the tombstone overwrites what B holds, as any newer version
   would. It may be forgotten only when every member has it.
 cluster:

@@ -1,9 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: The deleted thing returns
+name: A delete without a tombstone
+aliases: [The deleted thing returns]
 lesson: 14
 summary: One replica misses a delete.
 setting: >
-  Two replicas hold a photo. This store forgets a deleted key at once. A read repairs whoever is behind.
+  Two replicas hold a photo. This store forgets a deleted key at once. A read asks both, and repairs a replica
+  that lacks the newest version.
 predict: B never hears of the delete. What happens at the next read of both?
 choices: [B deletes the photo too, The photo is back on both, The two keep differing]
 right: The photo is back on both
@@ -27,6 +29,8 @@ steps:
     caption: A deletes the photo and forgets the key. The news for B is lost.
     look: [deleted, lost]
   - do: { get: { node: A, key: k, client: reader, as: read } }
+    caption: A client reads at A, which asks B. A stores the photo that B sends.
+    look: [read]
 end: 300ms
 label:
   deleted: { node: A, name: reply, op: delete, key: k }
@@ -42,7 +46,7 @@ expect:
 picture:
   diagram:
     say:
-      deleted: { text: delete, note: leaves no tombstone }
+      deleted: { text: "delete: ok", note: leaves no tombstone }
 proof:
   look: [deleted, lost, read]
   picture: { diagram: { say: { read: { text: the photo is back, note: by read repair, tone: bad } } } }

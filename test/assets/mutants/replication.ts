@@ -98,9 +98,6 @@ export const replication: readonly Mutant[] = [
     because: "nobody keeps hints",
     change(source) {
       source.cluster.replication = { ...source.cluster.replication, hints: false };
-      const [, , restart, back] = stepsOf(source);
-      delete restart!.when;
-      back!.when = { settled: true };
     },
     violates: [1, 3, 4],
   },

@@ -34,6 +34,6 @@ it("takes the clicker from one lesson of a path to the next", async () => {
 });
 
 it("the palette finds a lesson by its name", async () => {
-  await real.command("Lesson 3: Clocks lie");
+  await real.command("Lesson 3: Sorting by wall clocks");
   await slide("Can timestamps put a chat in order?").waitFor();
 });

@@ -235,11 +235,9 @@ describe("scenarios in the window", () => {
     await page.keyboard.press("Enter");
     await expect.poll(() => isFocused(/Happened-before/)).toBe(true);
     await page.keyboard.press("ArrowDown");
-    await expect.poll(() => isFocused(/The reply before the question/)).toBe(true);
+    await expect.poll(() => isFocused(/The order of delivery/)).toBe(true);
     await page.keyboard.press("Enter");
-    await expect
-      .poll(() => scenario(/The reply before the question/).getAttribute("aria-pressed"))
-      .toBe("true");
+    await expect.poll(() => scenario(/The order of delivery/).getAttribute("aria-pressed")).toBe("true");
   });
 
   it("hunts, makes the failure small, and opens it at the event that proves it", async () => {

@@ -66,7 +66,7 @@ describe("the window for everybody", () => {
     await real.listScenarios();
     await page
       .getByRole("list", { name: "Scenarios" })
-      .getByRole("button", { name: "A quorum made linearizable" })
+      .getByRole("button", { name: "Quorum reads that write back" })
       .click();
     await button("Simulate").click();
     await goOnTo(page, "step");

@@ -25,7 +25,8 @@ describe("the slides of lesson 12", () => {
   });
 
   it("do not draw what has not happened yet", () => {
-    for (let index = 0; index < answer; index++) expect(wordsOn(deck, index)).not.toContain("read: v0");
+    for (let index = 0; index < answer - 1; index++) expect(wordsOn(deck, index)).not.toContain("read: v0");
+    expect(wordsOn(deck, answer - 1)).toContain("read: v0");
   });
 
   it("show the title only from the answer on, because it gives the answer away", () => {
@@ -39,7 +40,7 @@ describe("the slides of lesson 12", () => {
 
   it("keep each mark where it was on the slide before", () => {
     const [before, after] = [answer - 1, answer].map((index) =>
-      shapesOn(deck, index).find(
+      shapesOn(deck, index).findLast(
         (shape) => shape.kind === "path" && shape.fill === "value-1" && shape.isClosed,
       ),
     );
