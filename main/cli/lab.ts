@@ -460,12 +460,19 @@ async function runInBrowser(flags: LabFlags, version: string): Promise<void> {
   try {
     const sessions = await sessionsOf(flags.files, (...asked) => lab.dispatch(...asked));
     for (const kind of kindCommands) kind.beforeStart?.(flags.kind);
-    if (flags.hasCluster) await lab.begin();
+    const opensBrowser = flags.open && hasDesktop();
+    const begun = flags.hasCluster ? lab.begin() : Promise.resolve();
+    // The page loads while the nodes start. A cluster that is refused before that opens no browser.
+    await (opensBrowser ? Promise.race([begun, untilNodesListed(lab)]) : begun);
     if (ending !== null) return;
     const rendererDir = join(import.meta.dirname, "..", "renderer");
     const { dataDir, port, listen } = flags;
     server = await serveLab({ lab, host: "browser", dataDir, rendererDir, port, listen });
     const url = addressShowing(server.url, sessions);
+    if (opensBrowser) void openInBrowser(url);
+    // Scripts take the address as the sign that the nodes serve.
+    await begun;
+    if (ending !== null) return;
     print(
       `${await describeCluster(lab)} Sessions are kept in ${join(flags.dataDir, "sessions")}. Ctrl+C ends the lab.`,
       ...describeAddresses(await ask(lab, "lab.state")),
@@ -474,11 +481,20 @@ async function runInBrowser(flags: LabFlags, version: string): Promise<void> {
       ...(listen === "0.0.0.0" ? [listensEverywhere] : []),
       url,
     );
-    if (flags.open && hasDesktop()) await openInBrowser(url);
   } catch (error) {
     tellError(error);
     await end(1);
   }
+}
+
+function untilNodesListed(lab: Lab): Promise<void> {
+  return new Promise((resolve) => {
+    const stop = lab.on("state", ({ nodes }) => {
+      if (nodes.length === 0) return;
+      stop();
+      resolve();
+    });
+  });
 }
 
 const ask = <Name extends CommandName>(lab: Lab, name: Name) =>
@@ -528,7 +544,7 @@ const hasDesktop = () =>
   Boolean(process.env["DISPLAY"]) ||
   Boolean(process.env["WAYLAND_DISPLAY"]);
 
-const tellNoBrowser = () => tell("No browser could be opened: open the address above by hand.");
+const tellNoBrowser = () => tell("No browser could be opened: open the lab's address by hand.");
 
 /** If no browser can be opened, this is reported and nothing else changes: the address is on the terminal. */
 async function openInBrowser(url: string): Promise<void> {

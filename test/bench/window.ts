@@ -101,7 +101,7 @@ export async function startToCluster(): Promise<void> {
           await page.evaluate(() => new Promise(requestAnimationFrame));
           times.push(Math.round(performance.now() - start));
         },
-        command,
+        { entry: command, opensBrowser: process.platform === "linux" },
       );
       await page.close();
     }

@@ -317,6 +317,26 @@ describe.skipIf(skipped(process.platform !== "linux", "every other system can op
       expect(lab.stdout.trimEnd().split("\n").at(-1)).toMatch(/^http:/);
     });
 
+    it("opens the browser while the nodes start, and prints the address when they run", async () => {
+      const { opened, env } = withBrowser();
+      const held = join(env.HOME, "hold-nodes.cjs");
+      const go = JSON.stringify(join(env.HOME, "go"));
+      writeFileSync(
+        held,
+        `if (process.argv.some((word) => word.startsWith("--node-id=")))
+          while (!require("fs").existsSync(${go})) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);`,
+      );
+      const lab = new LabCommand(temporaryDir(), [], undefined, {
+        ...env,
+        NODE_OPTIONS: `--require=${held}`,
+      });
+      await eventually(() => expect(opened()).toHaveLength(1));
+      expect(lab.stdout).not.toContain("http:");
+      writeFileSync(join(env.HOME, "go"), "");
+      await eventually(() => expect(lab.stdout.trimEnd().split("\n").at(-1)).toBe(opened()[0]));
+      expect(lab.stdout).toContain("2 nodes are running.");
+    });
+
     it("opens the browser without the variable that turns Electron into Node", async () => {
       const { opened, env } = withBrowser();
       const lab = new LabCommand(temporaryDir(), [], undefined, { ...env, ELECTRON_RUN_AS_NODE: "1" });
