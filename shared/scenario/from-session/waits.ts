@@ -90,6 +90,8 @@ class Pauses {
   /** What slow links and disks add to the way of a copy. */
   #slowMs = 0;
   #hasDoubted = false;
+  /** The scenario has waited in a partition. Its nodes have noticed that, even if those in slow motion did not. */
+  #isSplit = false;
 
   constructor(events: readonly RecordedEvent[], options: WaitOptions) {
     const { cluster, isPatient, probeMs = copyMs / noticeProbes } = options;
@@ -102,7 +104,12 @@ class Pauses {
 
   before(step: TimedStep): Wait {
     const use = this.#playUntil(step.at);
+    if (this.#isSplit && this.#isSettled) [use.hasNoticed, this.#isSplit] = [true, false];
     const wait = this.#previous === null ? {} : this.#wait(this.#previous, step, use);
+    this.#isSplit ||=
+      this.#network.partition !== null &&
+      (wait.after ?? 0) >= this.#noticeMs &&
+      this.#options.probeMs !== undefined;
     if (wait.after !== undefined) this.#travelling.clear();
     for (const key of step.request?.keys ?? []) this.#travelling.add(key);
     this.#slowMs = Math.max(this.#slowMs, ...step.actions.map(slownessOf));

@@ -69,6 +69,21 @@ function get(at: number, node: string, reply: Detail, asked: Detail = {}, ms = 1
 
 const everywhere = { A: 0, B: 0, C: 1 };
 
+it("waits for the nodes to find each other after a cut that only the scenario's nodes have time to notice", () => {
+  const { steps } = save([
+    lab(1_000, "partition", {
+      kind: "custom",
+      groups: [["A"], ["B", "C"]],
+      cut: ["A>B", "B>A", "A>C", "C>A"],
+    }),
+    ...put(2_000, "noon", { A: 0 }, { options: { w: 1 } }),
+    [3_000, "A", "hint-kept", { target: "B", dots: ["A:2000"] }, { op: "put", key: "k" }],
+    lab(5_000, "heal", {}),
+    ...get(5_100, "A", { values: ["noon"] }, { options: { r: 3 } }),
+  ]);
+  expect(steps.slice(-4).join("\n")).toMatch(/after: 3s\n.*heal.*\n.*when: \{ settled: true \}\n.*get/);
+});
+
 describe("processes and disks", () => {
   it("a restart and a removal are one step each, and a kill from outside is a kill", () => {
     const { steps } = save([
