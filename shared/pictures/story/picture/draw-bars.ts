@@ -12,6 +12,12 @@ function coloursOf({ outcome, value }: Bar, isAsked: boolean): readonly [strong:
   return [isAsked ? "text" : "text-3", "surface-2"];
 }
 
+/** Whether a bar in the row of the clients has room for its request and its outcome. Its marks then need no words. */
+export function saysAll(sheet: Sheet, bar: Bar): boolean {
+  const span = sheet.rows.barY.has(bar) && sheet.rows.hasBarsAtLanes !== true ? sheet.spanOf(bar) : null;
+  return span !== null && fits(sheet, bar.text, span[1] - span[0]);
+}
+
 export function drawBars(sheet: Sheet): void {
   const { em, rows, layers, thin, focus } = sheet;
   if (focus.slide !== undefined) return drawClients(sheet);
@@ -40,10 +46,12 @@ export function drawBars(sheet: Sheet): void {
       ...(bar.outcome === "open" && { dash: [em * 0.4, em * 0.3] }),
     });
     // Dotted lines lead to the steps that took the request and answered it.
-    const joined = isAsked ? [bar.asked, bar.answered] : barsNameRequests ? [bar.asked] : [];
+    const isWhole = saysAll(sheet, bar);
+    const isAnswerMeant = isAsked || (isWhole && focus.selected.some((mark) => mark === bar.answered));
+    const joined = isAnswerMeant ? [bar.asked, bar.answered] : barsNameRequests || isWhole ? [bar.asked] : [];
     for (const mark of isAtLane ? [] : joined) {
-      const point =
-        mark === null || !sheet.sees(mark.x) || focus.selected.includes(mark) ? null : sheet.pointOf(mark);
+      const isHidden = mark === null || !sheet.sees(mark.x) || (focus.selected.includes(mark) && !isWhole);
+      const point = isHidden ? null : sheet.pointOf(mark);
       if (point !== null)
         layers.lanes.push({
           kind: "path",

@@ -3,6 +3,7 @@ import { detailOf } from "../../../trace/typed.ts";
 import { inLines } from "../labels.ts";
 import { shownClock } from "../numbering.ts";
 import type { Mark } from "../types.ts";
+import { saysAll } from "./draw-bars.ts";
 import { stripeOf } from "./draw-lanes.ts";
 import { beside, either, type Label, level, type Line } from "./labels.ts";
 import { around, cross, type Point, type Shape } from "./shapes.ts";
@@ -249,7 +250,11 @@ function linesOf(sheet: Sheet, mark: Mark, fill: string): Line[] {
   const { story, focus, em } = sheet;
   const isSelected = focus.selected.includes(mark);
   const answer = story.bars.find(({ answered }) => answered === mark);
-  const text = labelOf(mark) ?? (isSelected || focus.marked.has(mark) ? (answer?.text ?? null) : null);
+  const own = labelOf(mark);
+  const bar = own === null ? answer : story.bars.find(({ asked }) => asked === mark);
+  const hasBar = bar !== undefined && sheet.rows.barY.has(bar);
+  const words = own ?? (isSelected || (focus.marked.has(mark) && !hasBar) ? (answer?.text ?? null) : null);
+  const text = bar !== undefined && saysAll(sheet, bar) ? null : words;
   const font = isSelected
     ? sheet.font(1.3, 700)
     : isLoud(sheet, mark)
