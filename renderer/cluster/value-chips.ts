@@ -1,5 +1,6 @@
 /** Describes what a node holds of a key, in so few words that they fit beside the node on the map. */
 import type { NodeId } from "../../shared/ids.ts";
+import { valueLabel } from "../../shared/pictures/story/labels.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
 import { contentOf, type KeyCopies } from "../../shared/trace/versions.ts";
 
@@ -38,6 +39,6 @@ export function chipsOf(node: NodeId, copies: KeyCopies, owners: readonly NodeId
     const write = contentOf(copies, dot);
     return write?.op === "delete"
       ? { kind: "deleted", text: "deleted", tone: toneOf(dot), ...kept }
-      : { kind: "value", text: write?.value ?? "a value", tone: toneOf(dot), ...kept };
+      : { kind: "value", text: valueLabel(write?.value ?? null, Infinity), tone: toneOf(dot), ...kept };
   });
 }

@@ -45,4 +45,10 @@ describe("what a node holds, in a few words", () => {
     const many = dottedCopiesAt(recorded(trace.events).history, k, null, owners);
     expect(chipsOf(a, many, owners)).toMatchObject([{ kind: "value", text: "4 values" }]);
   });
+
+  it("shows an empty value as the timeline does", () => {
+    write("B", "", ["B:9"]);
+    const later = dottedCopiesAt(recorded(trace.events).history, k, null, owners);
+    expect(chipsOf(b, later, owners)).toMatchObject([{ text: "“”" }]);
+  });
 });

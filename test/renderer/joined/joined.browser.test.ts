@@ -88,7 +88,7 @@ describe("a joined cluster", () => {
   });
 
   it("shows the data from before, and follows a write of another client", async () => {
-    await real.panel("merkle").getByText("All 30 keys are equal.").waitFor();
+    await real.panel("merkle").getByText("The 30 keys that both own are equal.").waitFor();
     await outside.nodes[2].put("cart", "milk");
     await labelOf(real.page, "write milk").waitFor();
     await real.panel("ring").getByText("cart belongs to nodes 1, 2, 3").waitFor();

@@ -4,6 +4,7 @@ import { useMemo } from "react";
 import type { Focus } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
 import { dotsOf, ledgerOf } from "../../../../shared/kinds/store/trace/divergence/ledger.ts";
 import type { Key, NodeId, TimeMs } from "../../../../shared/ids.ts";
+import { valueLabel } from "../../../../shared/pictures/story/labels.ts";
 import { type ValueTone, valueTones } from "../../../../shared/pictures/story/tones.ts";
 import { dottedCopiesAt } from "../../../../shared/kinds/store/trace/copies.ts";
 import { isJoined } from "../../../../shared/trace/cluster.ts";
@@ -112,7 +113,11 @@ function valuesOf(dots: readonly string[] | null, copies: KeyCopies): Value[] {
     .toSorted((a, b) => timeOf(a) - timeOf(b))
     .map((dot) => {
       const write = contentOf(copies, dot);
-      return { id: dot, text: write?.op === "delete" ? "deleted" : (write?.value ?? dot), tone: toneOf(dot) };
+      return {
+        id: dot,
+        text: write?.op === "delete" ? "deleted" : valueLabel(write?.value ?? dot, Infinity),
+        tone: toneOf(dot),
+      };
     });
 }
 

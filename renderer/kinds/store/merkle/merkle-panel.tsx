@@ -39,7 +39,9 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
   useEffect(() => usePairName.setState({ name }), [name]);
   if (focus === null || scene === null) return <NoPair model={model} />;
   const { exchange, lead } = focus;
-  const [fact, consequence] = scene.sentences;
+  // An empty tree explains nothing. Who enlarges the view gets it all the same, with the comparisons.
+  const isEmpty = !isLarge && model.keys.size === 0 && focus.diff.isListed && focus.diff.keys.length === 0;
+  const [fact, consequence] = isEmpty ? ["No keys yet.", ""] : scene.sentences;
   const text = (
     <div className={styles["text"]}>
       <p aria-live={hasActed && model.load?.running !== true ? "polite" : "off"} aria-atomic>
@@ -61,17 +63,26 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
     <div className={cx(styles["panel"], styles[isLarge ? "large" : "small"])}>
       <div className={styles["picture"]}>
         {isLarge && text}
-        <TreeFigure scene={scene} isLarge={isLarge} name={focus.diff.pair.join(" and ")}>
-          {lead !== null && scene.values !== null && (
-            <KeyValues
-              focus={focus}
-              keyName={lead.key}
-              relation={scene.values}
-              now={model.at}
-              isLarge={isLarge}
-            />
-          )}
-        </TreeFigure>
+        {isEmpty ? (
+          <EmptyState icon={GitCompareArrows} title="Do two copies agree?">
+            <p>
+              Two nodes compare trees of hashes to find the keys that differ. Their trees appear with the
+              first key.
+            </p>
+          </EmptyState>
+        ) : (
+          <TreeFigure scene={scene} isLarge={isLarge} name={focus.diff.pair.join(" and ")}>
+            {lead !== null && scene.values !== null && (
+              <KeyValues
+                focus={focus}
+                keyName={lead.key}
+                relation={scene.values}
+                now={model.at}
+                isLarge={isLarge}
+              />
+            )}
+          </TreeFigure>
+        )}
         {!isLarge && text}
         {hasLists && exchange !== null && (
           <ExchangeSteps

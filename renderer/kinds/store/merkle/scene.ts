@@ -83,9 +83,9 @@ function describeRest(
   }
   const proof = isBusy || underWay > 0 ? "Writes under way do not count." : "One hash proves it.";
   if (!isCounted) return ["All their keys are equal.", proof];
-  if (keys.length === 0) return ["No keys yet.", "Equal roots mean equal data."];
-  const equal = keys.length === 1 ? "Their one key is equal" : `All ${plural(keys.length, "key")} are equal`;
-  return [`${equal}.`, proof];
+  if (keys.length === 0) return ["No key belongs to both yet.", "Equal roots mean equal data."];
+  if (keys.length === 1) return ["The one key that both own is equal.", proof];
+  return [`The ${plural(keys.length, "key")} that both own are equal.`, proof];
 }
 
 /** Why the two cannot compare, and what helps; null when they can. */

@@ -54,6 +54,11 @@ export function TreeFigure(props: {
                     hasHashes={!isLecture && layout.step > 2.4 * room.em}
                   />
                 )}
+                {room.margin === 0 && level.kind === "ranges" && layout.rows[depth]!.xs[0]! > 5 * room.em && (
+                  <text className={styles["range"]} y={layout.rows[depth]!.y}>
+                    parts of the ring
+                  </text>
+                )}
                 <Marks level={level} row={layout.rows[depth]!} room={room} isPast={scene.isPast} />
               </g>
             ))}
@@ -67,6 +72,7 @@ export function TreeFigure(props: {
               )}
               style={{ ...layout.box, height: room.box.height }}
             >
+              {scene.values === "repaired" && <small className={styles["before"]}>before the repair</small>}
               {children}
             </div>
           )}

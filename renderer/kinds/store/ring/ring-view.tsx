@@ -48,6 +48,20 @@ interface RingProps {
 
 function SmallRing({ model, cluster }: RingProps) {
   const { subject } = useSubject(model, cluster, null);
+  const { topic, active, ring } = subject;
+  // Without a key or a node to follow, hundreds of places are only stripes.
+  if (topic.kind !== "nodes" || active !== null || ring.virtualNodes === 1)
+    return <RingFigure subject={subject} />;
+  const count = ring.nodes.length;
+  const owners = cluster.n < count ? `${cluster.n} of the ${count} nodes` : "every node";
+  return (
+    <EmptyState icon={CircleDashed} title="Where does a key live?">
+      <p>Each key is kept by {owners}. Write one to see how its place on the ring decides that.</p>
+    </EmptyState>
+  );
+}
+
+function RingFigure({ subject }: { readonly subject: RingSubject }) {
   const [box, size] = useSize<HTMLDivElement>();
   const scene = size === null ? null : sceneOf(subject, size, false);
   return (

@@ -12,7 +12,7 @@ describe("the Merkle diff", () => {
     const { page, button, complaints } = real;
     const axe = new Axe(real);
     await view().getByText("No keys yet.").waitFor();
-    await tree(/node-1 and node-2: the roots are equal/).waitFor();
+    expect(await tree(/Merkle trees/).count()).toBe(0);
     await button("Make these two differ").focus();
     await page.keyboard.press("Enter");
     await view().getByText("1 of 40 keys differs.").waitFor();
@@ -24,6 +24,7 @@ describe("the Merkle diff", () => {
     await button("Compare and repair").and(page.locator(":focus")).waitFor();
     await page.keyboard.press("Enter");
     await view().getByText("1 of 40 keys was repaired.").waitFor();
+    await view().getByText("before the repair").waitFor();
     await view().getByText("repairs", { exact: true }).waitFor({ state: "attached" });
 
     await real.enlarge("merkle");

@@ -36,9 +36,9 @@ const shown = ({ diff, lead }: Focus) => `${diff.pair.join("")} ${lead!.key}`;
 describe("the scene of the Merkle diff", () => {
   it("is calm without keys and with equal ones", () => {
     const watched = Watched.of(nodes);
-    expect(said(watched)).toBe("No keys yet. Equal roots mean equal data.");
+    expect(said(watched)).toBe("No key belongs to both yet. Equal roots mean equal data.");
     watched.fill(3);
-    expect(said(watched)).toBe("All 3 keys are equal. One hash proves it.");
+    expect(said(watched)).toBe("The 3 keys that both own are equal. One hash proves it.");
   });
 
   it("shows a difference during a partition, then the hint that repaired it, and then nothing", () => {
@@ -54,7 +54,7 @@ describe("the scene of the Merkle diff", () => {
     watched.lab.run(5_000);
     expect(said(watched)).toBe("1 of 3 keys differed. Repaired by a hint.");
     watched.lab.run(15_000);
-    expect(said(watched)).toBe("All 3 keys are equal. One hash proves it.");
+    expect(said(watched)).toBe("The 3 keys that both own are equal. One hash proves it.");
   });
 
   it("names no total when the nodes hold keys that the recording does not know", () => {

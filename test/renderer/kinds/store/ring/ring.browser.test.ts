@@ -11,7 +11,7 @@ const drawn = (view: string, text: string | RegExp) =>
 describe("ring and cluster", () => {
   it("follow a key into a partition, and a selected node", async () => {
     const { page, running, panel } = real;
-    await drawn("ring", "150 places each").waitFor();
+    await panel("ring").getByText("Each key is kept by every node.").waitFor();
     await running.call("data.put", { node: "node-1", key: "cart", value: "bread", w: 3 });
     await drawn("ring", "nodes 1, 2, 3").waitFor();
     await expect.poll(() => drawn("cluster", "bread").count()).toBe(3);
