@@ -22,6 +22,11 @@ export function showToast(toast: Omit<Toast, "id">): void {
   }));
 }
 
+/** An error stays until it is closed, and would seem to be about the next attempt. */
+export function closeErrors(): void {
+  useToasts.setState(({ toasts }) => ({ toasts: toasts.filter(({ level }) => level !== "error") }));
+}
+
 export function closeToast(id: number): void {
   useToasts.setState(({ toasts }) => ({ toasts: toasts.filter((toast) => toast.id !== id) }));
 }

@@ -5,7 +5,7 @@ import type { LogSyntax } from "../../shared/contract/transfer.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { kindPlaces } from "../base/kind-views.ts";
 import { labStore, type LabStore } from "../base/store.ts";
-import { showToast } from "../base/toasts.ts";
+import { closeErrors, showToast } from "../base/toasts.ts";
 import { openTransferDialog } from "../base/host/transfer-dialog.ts";
 import { sendImport } from "../base/host/transfer.ts";
 import { checkIfHistory } from "../history/checking.ts";
@@ -26,6 +26,7 @@ async function showIfCode(files: readonly File[]): Promise<boolean> {
 
 export async function importFiles(files: readonly File[], syntax: LogSyntax = {}): Promise<void> {
   if (files.length === 0) return;
+  closeErrors();
   try {
     if (
       syntax.pattern === undefined &&
