@@ -75,7 +75,7 @@ export function ClockTable({ events, story, children }: Props) {
               return (
                 <tr key={shown.event.id}>
                   <th scope="row" style={{ color: strong }} title={shown.name}>
-                    {shown.short}
+                    {shown.name}
                   </th>
                   {nodes.map((node) => {
                     const entry = entryOf(shown, node);

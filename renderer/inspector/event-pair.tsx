@@ -14,6 +14,7 @@ import { Button } from "../base/ui/button.tsx";
 import { Fact } from "../base/ui/event-parts.tsx";
 import { Fold } from "../base/ui/fold.tsx";
 import styles from "../base/ui/inspector.module.css";
+import { WholeNames } from "../base/ui/whole-names.tsx";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { duration } from "../base/format.ts";
 import { useShownStory } from "../timeline/story/shown-story.ts";
@@ -55,7 +56,9 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
     <article className={styles["inspector"]} aria-label="Two selected events">
       <header aria-live="polite">
         <h2>{title}</h2>
-        <p>{sentence}</p>
+        <p>
+          <WholeNames text={sentence} />
+        </p>
       </header>
       {a.clock !== null && b.clock !== null && (
         <ClockTable events={[a, b]} story={story}>

@@ -18,8 +18,6 @@ export interface ShownEvent {
   readonly name: string;
   /** The same as a heading. */
   readonly title: string;
-  /** As few words as possible, for a table. */
-  readonly short: string;
   readonly tone: ValueTone;
   readonly clock: VectorClock | null;
 }
@@ -54,7 +52,6 @@ export function shownEvent(history: History, story: Story | null, event: Recorde
     mark,
     name,
     title: name.startsWith(lane) || event.node === labLane ? name : `${lane}: ${name}`,
-    short: mark?.kind === "write" && mark.value !== null ? mark.value.text : name,
     tone: mark?.value?.tone ?? "value-old",
     clock: !isCounted
       ? null

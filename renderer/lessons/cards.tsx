@@ -9,6 +9,7 @@ import { EmptyState } from "../base/ui/empty-state.tsx";
 import parts from "../base/ui/inspector.module.css";
 import { plural } from "../base/format.ts";
 import { refusing } from "../base/ui/refusal.tsx";
+import { WholeNames } from "../base/ui/whole-names.tsx";
 import styles from "./cards.module.css";
 import { JoinedCluster } from "./joined-cluster.tsx";
 import { type Lesson, lessonAfter, refusalOfLesson, supportedLessons } from "./lessons.ts";
@@ -97,7 +98,11 @@ function Running({ lesson }: { readonly lesson: Lesson }) {
         <IconButton icon={X} label="Close the card" onClick={() => choose(null)} />
       </header>
       <div aria-live="polite">
-        {last !== undefined && <p className={styles["seen"]}>{last.text}</p>}
+        {last !== undefined && (
+          <p className={styles["seen"]}>
+            <WholeNames text={last.text} />
+          </p>
+        )}
         {step !== undefined && <p className={styles["coming"]}>{step.text}</p>}
       </div>
       {error !== null && (

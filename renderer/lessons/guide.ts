@@ -3,11 +3,12 @@ import type { NodeStatus } from "../../shared/contract/state.ts";
 import { asKey, asNodeId } from "../../shared/ids.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { readerFor } from "../../shared/kinds/readers.ts";
+import type { History } from "../../shared/trace/history.ts";
 import { modelAt } from "../../shared/trace/model.ts";
 import { isReply } from "../../shared/trace/requests.ts";
 import { eventsOfRequest } from "../../shared/trace/subjects.ts";
 import { isSupported } from "../base/features.ts";
-import { labStore, type LabStore } from "../base/store.ts";
+import { conesOf, labStore, type LabStore } from "../base/store.ts";
 
 /** The functions that a step of a lesson uses: for the lab, and for pointing at parts of the window. */
 export interface Guide {
@@ -16,6 +17,9 @@ export interface Guide {
   lab(): LabState;
   /** Waits until `pick` finds something. If it does not, rejects with an error that names `what`. */
   until<Found>(what: string, pick: (state: LabStore) => Found | null | undefined): Promise<Found>;
+  /** Waits until something is so, but not for ever: the card then tells that it did not happen. */
+  patiently(isSo: (state: LabStore) => boolean, withinMs?: number): Promise<void>;
+  history(): History;
   /**
    * All events that a client's request caused, when none of its messages is under way any more. After some seconds,
    * returns those that are known.
@@ -23,20 +27,26 @@ export interface Guide {
   outcomeOf(request: RecordedEvent): Promise<readonly RecordedEvent[]>;
   /** The owners of a key among the nodes that run, in the order of the ring. */
   ownersOf(key: string): readonly string[];
+  /** Whether a leader serves the key. A cluster of strong keys elects its first one at the first request. */
+  hasLeader(key: string): boolean;
+  /** The node that leads the strong requests for a key; null when none does. */
+  leaderOf(key: string): string | null;
+  areConcurrent(one: RecordedEvent, other: RecordedEvent): boolean;
   /** Ends a step: shows the latest events, with none, one or two of them selected. */
   show(...selected: readonly RecordedEvent[]): void;
 }
 
 const waitMs = 15_000;
-const underWayMs = 4_000;
+/** Long enough for a few messages in slow motion. */
+export const underWayMs = 4_000;
 
 export const guide: Guide = {
   call(name, params) {
     const { connection } = labStore.getState();
     if (connection === null) return Promise.reject(new Error("There is no connection to the lab yet."));
-    // The cards teach quorums and siblings, also in a cluster whose keys are strong by default.
+    // Unless a card says otherwise, it teaches quorums and siblings, also in a cluster whose keys are strong by default.
     const mayBeStrong = name.startsWith("data.") && isSupported({ needs: ["raft"] });
-    return connection.call(name, mayBeStrong ? { ...params, consistency: "eventual" } : params);
+    return connection.call(name, mayBeStrong ? { consistency: "eventual", ...params } : params);
   },
   lab() {
     const { lab } = labStore.getState();
@@ -47,15 +57,19 @@ export const guide: Guide = {
     untilFound(pick, waitMs).catch(() => {
       throw new Error(`Waited ${waitMs / 1000} s for ${what}. Try the step again.`);
     }),
+  async patiently(isSo, withinMs = waitMs) {
+    await untilFound((state) => isSo(state) || null, withinMs).catch(() => false);
+  },
+  history: () => labStore.getState().history,
   async outcomeOf({ request }) {
     if (request === undefined) return [];
     const isOver = ({ history }: LabStore) => {
       const events = eventsOfRequest(history, request);
       const hasEnded = ({ type, message }: RecordedEvent) =>
         type !== "send" || history.receives(message!).length > 0 || history.lost(message!) !== undefined;
-      return (events.some(isReply) && events.every(hasEnded)) || null;
+      return events.some(isReply) && events.every(hasEnded);
     };
-    await untilFound(isOver, underWayMs).catch(() => {});
+    await guide.patiently(isOver, underWayMs);
     return eventsOfRequest(labStore.getState().history, request);
   },
   ownersOf(key) {
@@ -64,6 +78,15 @@ export const guide: Guide = {
     const owners = readerFor(model.cluster).ownersOf(model, nodes, asKey(key));
     return owners.filter((node) => runningNodes(guide.lab()).includes(node));
   },
+  hasLeader(key) {
+    const model = modelAt(guide.history(), null);
+    return guide.leaderOf(key) !== null || readerFor(model.cluster).isStrong(model, key, "");
+  },
+  leaderOf(key) {
+    const model = modelAt(guide.history(), null);
+    return readerFor(model.cluster).leaderOf(model, asKey(key))?.node ?? null;
+  },
+  areConcurrent: (one, other) => conesOf(labStore.getState()).relation(one.id, other.id) === "concurrent",
   show(...selected) {
     const { setSearch, showPresent } = labStore.getState();
     const last = selected.at(-1);

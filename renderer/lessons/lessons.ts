@@ -1,14 +1,26 @@
+/** The three cards: what each step does. What it then says is in ./outcomes.ts. */
 import { listed } from "../../shared/text/listed.ts";
-import type { CommandName, DataAnswer } from "../../shared/contract/contract.ts";
+import type { CommandName } from "../../shared/contract/contract.ts";
 import { asNodeId, type NodeId } from "../../shared/ids.ts";
-import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { naturalOrder } from "../../shared/trace/history.ts";
 import { modelAt } from "../../shared/trace/model.ts";
 import { isSupported, type Needing } from "../base/features.ts";
-import { duration } from "../base/format.ts";
 import { refusalOf } from "../base/joined.ts";
 import { labStore } from "../base/store.ts";
-import { type Guide, newestEvent, runningNodes, statusOf } from "./guide.ts";
+import { here, read, someNode, write } from "./client.ts";
+import { type Guide, newestEvent, runningNodes, statusOf, underWayMs } from "./guide.ts";
+import {
+  describeElection,
+  describeRead,
+  describeReturn,
+  describeReunion,
+  describeSplitWrites,
+  describeSurvivors,
+  describeWrite,
+  hasHints,
+  holdersOf,
+  type Written,
+} from "./outcomes.ts";
 
 /** The result of a step. */
 export interface Seen {
@@ -21,11 +33,11 @@ export interface LessonStep {
   /** Explains the step before it is done. */
   readonly text: string;
   /** Does the step and shows its result. */
-  perform(guide: Guide): Promise<Seen>;
+  perform(): Promise<Seen>;
 }
 
 export interface Lesson extends Needing {
-  readonly id: "follow" | "cut" | "clock";
+  readonly id: "follow" | "cut" | "kill";
   readonly title: string;
   readonly text: string;
   /** The key that the lesson writes. If it is played again on the same cluster, it takes a new key. */
@@ -33,40 +45,7 @@ export interface Lesson extends Needing {
   /** The commands that a joined cluster must allow. */
   readonly commands: readonly CommandName[];
   /** Returns the steps for one run with this key. They share the state of that run. */
-  start(key: string): readonly LessonStep[];
-}
-
-const quoted = (answer: DataAnswer) => listed(answer.values.map(({ value }) => `“${value}”`));
-
-/** Waits for the newest event with this name about a key. */
-const newest = (guide: Guide, name: string, key: string, since: number, node?: string) =>
-  guide.until(`the event “${name}” of ${key}`, ({ history }) =>
-    newestEvent(
-      history.all,
-      (each) =>
-        each.id > since &&
-        each.name === name &&
-        each.key === key &&
-        (node === undefined || each.node === node),
-    ),
-  );
-
-/** A client's request, all events that it caused, and the reply. */
-async function followed(guide: Guide, node: string, key: string, since: number) {
-  const request = await newest(guide, "request", key, since, node);
-  const events = await guide.outcomeOf(request);
-  const reply = events.find((event) => event.name === "reply" && event.node === node);
-  return { request, reply: reply ?? request };
-}
-
-/** The id of the newest event. All later events have higher ids. */
-const here = (guide: Guide) => guide.until("the timeline", ({ history }) => history.all.at(-1)?.id ?? 0);
-
-function someNode(guide: Guide, among: readonly string[] = runningNodes(guide.lab())): string {
-  const running = runningNodes(guide.lab());
-  const node = among.find((each) => running.includes(each));
-  if (node === undefined) throw new Error("No node runs. Start one with the button Restart.");
-  return node;
+  start(key: string, guide: Guide): readonly LessonStep[];
 }
 
 const follow: Lesson = {
@@ -76,43 +55,29 @@ const follow: Lesson = {
   key: "drink",
   commands: ["data.put"],
   needs: ["keys"],
-  start(key) {
-    let write: RecordedEvent;
+  start(key, guide) {
+    let written: Written;
     return [
       {
         action: `Write ${key} = tea`,
         text: "A client asks one node to store a value. That node passes it on to the other owners of the key.",
-        async perform(guide) {
-          const since = await here(guide);
+        async perform() {
           // The first owner will coordinate the read. If another one takes the write, the way between them can be seen.
-          const node = someNode(guide, [
-            ...guide.ownersOf(key).slice(1).sort(naturalOrder),
-            ...runningNodes(guide.lab()),
-          ]);
-          const answer = await guide.call("data.put", { node, key, value: "tea" });
-          const { request, reply } = await followed(guide, node, key, since);
-          write = request;
+          const node = someNode(guide, guide.ownersOf(key).slice(1).sort(naturalOrder));
+          written = await write(guide, { node, key, value: "tea" });
           guide.show();
-          const holders = answer.replicas.length > 0 ? answer.replicas : guide.ownersOf(key);
-          return {
-            text: `${listed(holders)} each hold a copy: their lanes show it. The client had its answer after ${duration(reply.at - request.at)}, when ${answer.successful.length || "enough"} of them had stored it.`,
-          };
+          return { text: describeWrite(guide.history(), written) };
         },
       },
       {
         action: "Read it elsewhere",
         text: "Ask another node for the value, and see how it can know of the write.",
-        async perform(guide) {
-          const since = await here(guide);
+        async perform() {
           const owners = guide.ownersOf(key);
           const others = runningNodes(guide.lab()).filter((node) => !owners.includes(node));
-          const node = someNode(guide, [...others, ...owners]);
-          const answer = await guide.call("data.get", { node, key });
-          const { reply } = await followed(guide, node, key, since);
-          guide.show(write, reply);
-          return {
-            text: `${node} answered ${quoted(answer)}, because a chain of arrows leads from the write to its answer.`,
-          };
+          const asked = await read(guide, { node: someNode(guide, [...others, ...owners]), key });
+          guide.show(written.request, asked.reply);
+          return { text: describeRead(asked, written) };
         },
       },
     ];
@@ -137,128 +102,178 @@ const cut: Lesson = {
   key: "meeting",
   commands: ["partition.make", "data.put"],
   needs: ["dots", "ring", "membership"],
-  start(key) {
+  start(key, guide) {
     let sides: readonly [string[], string[]] = [[], []];
-    let writes: readonly RecordedEvent[] = [];
+    let writes: readonly Written[] = [];
     return [
       {
         action: "Cut the network",
         text: `Find the owners of the key “${key}” and cut between them, so that each side holds a copy.`,
-        async perform(guide) {
+        async perform() {
           const owners = guide.ownersOf(key);
           if (owners.length < 2)
             throw new Error("This needs two running owners of the key. Start the nodes that are down.");
           sides = sidesAround(owners, runningNodes(guide.lab()));
           await guide.call("partition.make", { kind: "custom", groups: sides.map((side) => [...side]) });
           guide.show();
-          return { text: `${listed(sides[0])} on one side, ${listed(sides[1])} on the other.` };
+          const [left, right] = sides.map((side) => listed(side.toSorted(naturalOrder)));
+          return { text: `${left} on one side, ${right} on the other.` };
         },
       },
       {
         action: "Write on both sides",
-        text: "Each write waits for one copy only (W = 1), so both succeed.",
-        async perform(guide) {
-          const write = async (side: readonly string[], value: string) => {
-            const [since, node] = [await here(guide), someNode(guide, side)];
-            await guide.call("data.put", { node, key, value, context: {}, w: 1 });
-            return (await followed(guide, node, key, since)).request;
-          };
-          writes = [await write(sides[0], "noon"), await write(sides[1], "six")];
-          guide.show(...writes);
-          return { text: "Both clients were told that their value is stored. No arrow crosses the cut." };
+        text: "Each write waits for one copy only (W = 1), so neither needs the other side.",
+        async perform() {
+          const writeOn = (side: readonly string[], value: string) =>
+            write(guide, { node: someNode(guide, side), key, value, context: {}, w: 1 });
+          const [noon, six] = [await writeOn(sides[0], "noon"), await writeOn(sides[1], "six")];
+          writes = [noon, six];
+          guide.show(noon.request, six.request);
+          const areConcurrent = guide.areConcurrent(noon.request, six.request);
+          return { text: describeSplitWrites(guide.history(), writes, areConcurrent) };
         },
       },
       {
         action: "Heal and read",
-        text: "The sides find each other again. A read that asks every owner brings their copies together.",
-        async perform(guide) {
+        text: "Let the sides find each other again. Then ask every owner for its copy.",
+        async perform() {
+          const since = here(guide);
           await guide.call("partition.heal", {});
           await untilAllAlive(guide);
-          const [since, node] = [await here(guide), someNode(guide, sides[0])];
-          const answer = await guide.call("data.get", { node, key, r: guide.ownersOf(key).length });
-          await followed(guide, node, key, since);
-          guide.show(...writes);
-          return {
-            text: `${node} answered ${quoted(answer)}. Neither write could have known of the other, so neither is thrown away.`,
-          };
+          const owners = guide.ownersOf(key);
+          const asked = await read(guide, { node: someNode(guide, sides[0]), key, r: owners.length });
+          guide.show(...writes.map(({ request }) => request));
+          return { text: describeReunion(guide.history(), asked, { writes, owners, since }) };
         },
       },
     ];
   },
 };
 
-/** Right after a heal, an owner may still be thought dead, and a read would miss its version. */
+/** Right after a heal or a start, an owner may still be thought dead, and a read would miss its version. */
 const untilAllAlive = (guide: Guide) =>
-  guide.until("the nodes to find each other", ({ history }) => {
+  guide.patiently(({ history }) => {
+    if (!isSupported({ needs: ["membership"] })) return true;
     const { beliefs } = modelAt(history, null);
     const nodes = runningNodes(guide.lab()).map(asNodeId);
     const isAlive = (observer: NodeId, node: NodeId) =>
       observer === node || beliefs.get(observer)?.get(node)?.status === "alive";
-    return nodes.every((observer) => nodes.every((node) => isAlive(observer, node))) || null;
+    return nodes.every((observer) => nodes.every((node) => isAlive(observer, node)));
   });
 
-const clock: Lesson = {
-  id: "clock",
-  title: "Kill a node and lose its clock",
-  text: "A node that forgets its clock gives new events old numbers. See what that does.",
+async function killNode(guide: Guide, node: string): Promise<void> {
+  if (runningNodes(guide.lab()).length < 2)
+    throw new Error("This needs a second running node. Start or add one in the menu of the cluster.");
+  await guide.call("node.kill", { node });
+  await guide.until(`${node} to be gone`, (state) => {
+    const isRecorded = modelAt(state.history, null).nodes.get(asNodeId(node))?.status === "killed";
+    return (isRecorded && statusOf(state, node) === "killed") || null;
+  });
+}
+
+async function restartNode(guide: Guide, node: string): Promise<void> {
+  // Somebody may have been faster with the button Restart.
+  if (!runningNodes(guide.lab()).includes(node)) {
+    const since = here(guide);
+    await guide.call("node.restart", { node });
+    await guide.until(`${node} to run`, (state) =>
+      statusOf(state, node) === "running"
+        ? newestEvent(
+            state.history.all,
+            (each) => each.id > since && each.node === node && each.name === "start",
+          )
+        : null,
+    );
+  }
+  await untilAllAlive(guide);
+}
+
+/** In slow motion an election takes about ten seconds, and a split vote repeats it. */
+const electionMsMax = 60_000;
+
+const kill: Lesson = {
+  id: "kill",
+  title: "Kill a node and keep writing",
+  text: "Kill the leader, or a replica if the cluster has no leader. Does the next write succeed?",
   key: "greeting",
   commands: ["node.kill", "node.restart", "data.put"],
   needs: ["keys"],
-  start(key) {
-    let node = "";
-    let write: RecordedEvent;
+  start(key, guide) {
+    const hasLeader = guide.hasLeader(key);
+    const asked = { key, ...(hasLeader && { consistency: "strong" as const }) };
+    let [victim, killedAt] = ["", 0];
+    let written: Written;
+    const holders = () => holdersOf(guide.history(), key, written.value).map(({ node }): string => node);
+    /** Followers apply an entry only when they hear that it is committed. */
+    const untilApplied = () =>
+      guide.patiently(
+        () =>
+          !hasLeader ||
+          written.answer === null ||
+          runningNodes(guide.lab()).every((node) => holders().includes(node)),
+        underWayMs,
+      );
+    async function writeValue(value: string): Promise<Seen> {
+      const node = someNode(guide, hasLeader ? [guide.leaderOf(key) ?? ""] : guide.ownersOf(key));
+      written = await write(guide, { ...asked, node, value });
+      await untilApplied();
+      guide.show();
+      return { text: describeWrite(guide.history(), written) };
+    }
+    const killLeader: LessonStep = {
+      action: "Kill the leader",
+      text: "A crash, without a goodbye. The others notice it only by the silence, which takes some seconds.",
+      async perform() {
+        victim = await guide.until("a leader", () => guide.leaderOf(key));
+        await killNode(guide, victim);
+        killedAt = here(guide);
+        const running = runningNodes(guide.lab()).length;
+        const isMajority = running * 2 > guide.lab().nodes.length;
+        await guide.patiently(() => guide.leaderOf(key) !== null, isMajority ? electionMsMax : undefined);
+        guide.show();
+        return { text: describeElection(guide.history(), victim, key, running) };
+      },
+    };
+    const killReplica: LessonStep = {
+      action: "Kill a replica",
+      text: "This cluster has no leader: any owner of the key can take a write. Crash one of them.",
+      async perform() {
+        victim = someNode(guide, guide.ownersOf(key).toReversed());
+        await killNode(guide, victim);
+        killedAt = here(guide);
+        guide.show();
+        return { text: describeSurvivors(guide.history(), victim, written) };
+      },
+    };
     return [
       {
-        action: "Write through one node",
-        text: "A node numbers all its events. It saves that clock on disk before anything leaves the node.",
-        async perform(guide) {
-          const since = await here(guide);
-          node = someNode(guide, [...guide.ownersOf(key), ...runningNodes(guide.lab())]);
-          await guide.call("data.put", { node, key, value: "hello" });
-          write = (await followed(guide, node, key, since)).request;
-          guide.show();
-          return { text: `Watch ${node}. It gave the write the number ${countAt(write)}.` };
-        },
+        action: `Write ${key} = hello`,
+        text: "First store a value, so that there is something to lose.",
+        perform: () => writeValue("hello"),
+      },
+      hasLeader ? killLeader : killReplica,
+      {
+        action: "Write again",
+        text: "Replace the value while the node is down. Are the others enough?",
+        perform: () => writeValue("goodbye"),
       },
       {
-        action: "Kill it",
-        text: "A crash: no goodbye, no flush. What was on disk is all that is left.",
-        async perform(guide) {
-          await guide.call("node.kill", { node });
-          await guide.until(`${node} to be gone`, (state) =>
-            statusOf(state, node) === "killed" ? true : null,
-          );
+        action: "Restart it and read",
+        text: "The node comes back with what was on its disk. Ask it for the value.",
+        async perform() {
+          await restartNode(guide, victim);
+          await untilApplied();
+          await guide.patiently(({ history }) => !hasHints(history, key), underWayMs);
+          const answer = await read(guide, { ...asked, node: victim });
           guide.show();
-          return { text: `${node} is dead: its lane ends. The others will notice by its silence.` };
-        },
-      },
-      {
-        action: "Start it without its clock",
-        text: "Its data is still there, but its clock store is emptied, as after restoring an old backup.",
-        async perform(guide) {
-          const since = await here(guide);
-          await guide.call("node.restart", { node, clock: "lose" });
-          await guide.until(`${node} to run`, (state) => (statusOf(state, node) === "running" ? true : null));
-          const start = await guide.until(`the first event of ${node}`, ({ history }) =>
-            newestEvent(
-              history.all,
-              (event) => event.id > since && event.node === node && event.name === "start",
-            ),
-          );
-          guide.show(write, start);
-          return {
-            text: `The write was number ${countAt(write)} of ${node}. Its restart came later, and is number ${countAt(start)}.`,
-          };
+          return { text: describeReturn(guide.history(), answer, written, killedAt) };
         },
       },
     ];
   },
 };
 
-/** The counter of the event's own node in its clock. */
-const countAt = (event: RecordedEvent) => event.clock?.[event.node] ?? 0;
-
-export const lessons: readonly Lesson[] = [follow, cut, clock];
+export const lessons: readonly Lesson[] = [follow, cut, kill];
 
 /** The cards that can run on the present cluster. */
 export const supportedLessons = (): readonly Lesson[] => lessons.filter((lesson) => isSupported(lesson));

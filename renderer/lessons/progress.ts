@@ -59,7 +59,7 @@ export function choose(lesson: Lesson | null): void {
   const prefix = labStore.getState().lab?.joined === undefined ? "" : "lightcone-card/";
   const key = lesson === null ? "" : unused(prefix + lesson.key);
   pointTo(lesson === null ? {} : aloneOf(key));
-  useProgress.setState({ ...nothing, lesson, key, steps: lesson?.start(key) ?? [], wasOpened: true });
+  useProgress.setState({ ...nothing, lesson, key, steps: lesson?.start(key, guide) ?? [], wasOpened: true });
 }
 
 /** Opens a card and does its first step. */
@@ -85,7 +85,9 @@ export async function perform(step: LessonStep): Promise<void> {
   // If a recording was opened meanwhile, this returns to the lesson.
   pointTo(aloneOf(key));
   try {
-    const shown = await step.perform(guide);
+    // The window opens while the nodes start.
+    await guide.patiently(({ lab }) => lab?.nodes.every(({ status }) => status !== "starting") === true);
+    const shown = await step.perform();
     if (isOpen()) useProgress.setState(({ seen }) => ({ seen: [...seen, shown], busy: false }));
   } catch (failure) {
     if (isOpen()) useProgress.setState({ busy: false, error: messageOf(failure) });

@@ -3,7 +3,7 @@ import type { Key, NodeId, TimeMs } from "../ids.ts";
 import type { RecordedEvent } from "./event.ts";
 import type { History } from "./history.ts";
 import type { SessionModel } from "./state.ts";
-import { type KeyCopies, type KeyVersions, orderedVersionsAt } from "./versions.ts";
+import { type Carrier, type KeyCopies, type KeyVersions, orderedVersionsAt } from "./versions.ts";
 import { reasonOf } from "./words.ts";
 
 /** A span of time in which a node has a role. A leader's is drawn filled, and any other dashed. */
@@ -70,6 +70,10 @@ export interface TraceReader {
   isStrong(model: SessionModel, key: string, consistency: string): boolean;
   /** The nodes that should have a key. */
   ownersOf(model: Pick<SessionModel, "replication">, nodes: readonly NodeId[], key: Key): readonly NodeId[];
+  /** What brought a node the version of a key that it stored at this event. */
+  carrierOf(history: History, key: Key, stored: RecordedEvent): Carrier;
+  /** The node that leads the strong requests for a key; null when none does. */
+  leaderOf(model: SessionModel, key: Key): { readonly node: NodeId; readonly term: number } | null;
   /** "leader" or "leads groups 0, 2"; null for a node that leads nothing. */
   describeLead(model: SessionModel, node: NodeId): string | null;
   /** The settings that a person needs to know first. */
@@ -102,6 +106,8 @@ export const plainReader: TraceReader = {
   strongCopiesAt: () => null,
   isStrong: () => false,
   ownersOf: (_model, nodes) => nodes,
+  carrierOf: () => "other",
+  leaderOf: () => null,
   describeLead: () => null,
   // Those that are switched off, and the links.
   describeSettings: ({ cluster }) =>

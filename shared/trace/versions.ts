@@ -38,6 +38,9 @@ export interface Copy {
   readonly isUnknown?: true;
 }
 
+/** What brought a version to a replica. */
+export type Carrier = "write" | "hint" | "read repair" | "comparison" | "log" | "other";
+
 export interface KeptHint {
   readonly holder: NodeId;
   readonly target: NodeId;

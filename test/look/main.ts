@@ -8,6 +8,7 @@ import { parseArgs } from "node:util";
 import type { Page } from "playwright-core";
 import { WebSocket } from "ws";
 import { connectToLab } from "../../main/web/connect.ts";
+import { guide } from "../../renderer/lessons/guide.ts";
 import { lessons } from "../../renderer/lessons/lessons.ts";
 import type { ScenarioInfo } from "../../shared/contract/studio.ts";
 import { launchBrowser } from "../browser.ts";
@@ -77,7 +78,7 @@ async function playCards(looks: Looks): Promise<void> {
     if (!isWanted(title)) continue;
     await command(page, title);
     const card = page.getByRole("region", { name: title });
-    const steps = lesson.start(lesson.key);
+    const steps = lesson.start(lesson.key, guide);
     for (const [step, { action }] of steps.entries()) {
       await card.getByRole("button").last().click();
       const complaint = card.getByRole("alert");

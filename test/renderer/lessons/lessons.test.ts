@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { newestEvent } from "../../../renderer/lessons/guide.ts";
+import { guide, newestEvent } from "../../../renderer/lessons/guide.ts";
 import { lessons, sidesAround } from "../../../renderer/lessons/lessons.ts";
 import { textOfFile } from "../../docs/guides/guide.ts";
 import { eventOf } from "../fake-lab.ts";
@@ -30,11 +30,11 @@ describe("the three cards", () => {
     expect(lessons.map((lesson) => lesson.title)).toEqual([
       "Write a value and follow it",
       "Cut the network and write on both sides",
-      "Kill a node and lose its clock",
+      "Kill a node and keep writing",
     ]);
     for (const lesson of lessons) {
-      expect(lesson.start(lesson.key).length).toBeGreaterThanOrEqual(2);
-      expect(lesson.start(lesson.key)).not.toBe(lesson.start(lesson.key));
+      expect(lesson.start(lesson.key, guide).length).toBeGreaterThanOrEqual(2);
+      expect(lesson.start(lesson.key, guide)).not.toBe(lesson.start(lesson.key, guide));
     }
   });
 });

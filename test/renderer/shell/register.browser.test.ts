@@ -84,9 +84,15 @@ describe("the register in the window", () => {
     await running.call("cluster.new", { nodes: 3, kind: "register" });
     await page.getByText("Register · 3 nodes").waitFor();
     await button("Write a value and follow it").click();
-    for (const step of ["Read it elsewhere", "Next card", "Write through one node", "Kill it"])
+    for (const step of [
+      "Read it elsewhere",
+      "Next card",
+      "Write greeting = hello",
+      "Kill a replica",
+      "Write again",
+    ])
       await button(step).click();
-    await button("Start it without its clock").click();
+    await button("Restart it and read").click();
     await button("Go on to the lessons").waitFor();
     expect(complaints).toEqual([]);
   });

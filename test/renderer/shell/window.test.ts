@@ -5,6 +5,8 @@ import { addressShowing } from "../../../main/web/running.ts";
 import type { RunningLab } from "../../main/lab/running-lab.ts";
 import { sessionFileIn } from "../../main/sessions/session-file-in.ts";
 import { temporaryDir } from "../../main/lab/temporary.ts";
+import { textOfFile } from "../../docs/guides/guide.ts";
+import { dropFile } from "../transfer/ways.ts";
 import { useRealWindow } from "./real-window.ts";
 import { statusInCluster, undoOffered } from "./ways.ts";
 
@@ -37,8 +39,9 @@ describe("the window", () => {
 
   it("leads from the invitation through a first write, and ends with the write and its read in view", async () => {
     await button("Write a value and follow it").click();
-    await page.getByText(/each hold a copy/).waitFor();
+    await page.getByText(/have stored “tea”/).waitFor();
     await drawn("write tea");
+    expect(await panel("timeline").locator("svg").getByText("write tea").count()).toBe(1);
     await button("Read it elsewhere").click();
     await panel("cards")
       .getByText(/answered “tea”/)
@@ -51,17 +54,17 @@ describe("the window", () => {
     await openCard("Cut the network and write on both sides");
     await button("Cut the network").click();
     await button("Write on both sides").click();
-    await page.getByText("No arrow crosses the cut.").waitFor();
+    await page.getByText("No chain of arrows leads from one write to the other.").waitFor();
     await drawn("write noon");
     await drawn("write six");
     await button("Heal and read").click();
-    await page.getByText(/Neither write could have known of the other/).waitFor();
+    await page.getByText(/so both are kept/).waitFor();
     await expect.poll(async () => (await running.state()).partition).toBeNull();
     await button("1 conflict").click();
     await button("Why").click();
     await page.getByText(/So both stay/).waitFor();
     await button("Next card").click();
-    await button("Write through one node").waitFor();
+    await button("Write greeting = hello").waitFor();
     await page.getByRole("region", { name: "Time", exact: true }).getByText("live").waitFor();
   });
 
@@ -71,7 +74,7 @@ describe("the window", () => {
     await page.getByRole("main", { name: "Lecture mode" }).waitFor();
     expect(await real.live().count()).toBe(0);
     await page.keyboard.press("PageDown");
-    await page.getByText(/each hold a copy/).waitFor();
+    await page.getByText(/have stored “tea”/).waitFor();
     await page.keyboard.press("b");
     await page.getByText("B shows the screen again").waitFor();
     await page.keyboard.press("b");
@@ -79,20 +82,17 @@ describe("the window", () => {
     await page.keyboard.press("Escape");
     await real.live().waitFor();
     // What was seen in front of the room is still there.
-    await page.getByText(/each hold a copy/).waitFor();
+    await page.getByText(/have stored “tea”/).waitFor();
   });
 
-  it("leads through a lost clock to the first stamp that is wrong", async () => {
-    await openCard("Kill a node and lose its clock");
-    await button("Write through one node").click();
-    await button("Kill it").click();
-    await button("Start it without its clock").click();
-    await page.getByText(/Its restart came later/).waitFor();
-    const warning = panel("inspector").getByRole("heading", { name: "A clock that ran backwards" });
-    await warning.waitFor();
-    // This is the point of the card, so all of it is in sight without scrolling.
-    const [box, room] = [(await warning.boundingBox())!, (await panel("inspector").boundingBox())!];
-    expect(box.y + box.height).toBeLessThanOrEqual(room.y + room.height);
+  it("leads through the kill of a replica to its return", async () => {
+    await openCard("Kill a node and keep writing");
+    for (const step of ["Write greeting = hello", "Kill a replica", "Write again", "Restart it and read"])
+      await button(step).click();
+    await panel("cards")
+      .getByText(/answered “goodbye”\. .* brought “goodbye” to node-/)
+      .waitFor();
+    await drawn("restarted");
     await running.untilAlive(["node-1", "node-2", "node-3"]);
   });
 
@@ -123,6 +123,22 @@ describe("the window", () => {
     await page.mouse.click(plot.x + 30, plot.y + plot.height / 2, { button: "right" });
     await page.getByRole("menuitem", { name: "Kill (SIGKILL)" }).waitFor();
     await page.keyboard.press("Escape");
+  });
+
+  it("forgets the mistake of a lesson when it is dropped again, and keeps its messages off the slide's buttons", async () => {
+    const lesson = /```yaml\n(.*?)```/s.exec(textOfFile("docs/writing-lessons.md"))![1]!;
+    const drop = (text: string) => dropFile(page, "mine.yaml", Buffer.from(text));
+    const mistake = page.getByText(/"captoin" is not a field/);
+    await drop(lesson.replace("caption:", "captoin:"));
+    await mistake.first().waitFor();
+    await drop(lesson);
+    const next = page.getByRole("button", { name: "Next slide" });
+    await next.waitFor();
+    await expect.poll(() => mistake.count()).toBe(0);
+    await drop("name: [");
+    const message = page.getByRole("listitem").filter({ hasText: "not well-formed YAML" });
+    const [box, below] = [(await message.boundingBox())!, (await next.boundingBox())!];
+    expect(box.y + box.height).toBeLessThanOrEqual(below.y);
   });
 
   it("says what to select when a key has nothing to work on", async () => {

@@ -1,6 +1,5 @@
 /** The messages and the outcome of a comparison, in words. */
 import { mendDuring } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
-import type { Carrier } from "../../../../shared/kinds/store/trace/divergence/ledger.ts";
 import {
   type MerkleExchange,
   type ExchangeMessage,
@@ -9,6 +8,7 @@ import {
 } from "../../../../shared/kinds/store/trace/exchange.ts";
 import type { History } from "../../../../shared/trace/history.ts";
 import { detailOf } from "../../../../shared/trace/typed.ts";
+import type { Carrier } from "../../../../shared/trace/versions.ts";
 import { bytesText, plural } from "../../../base/format.ts";
 
 export function describeMessage(exchange: MerkleExchange, message: ExchangeMessage): string {

@@ -7,7 +7,7 @@ import { importedMessage } from "../../../trace/imported.ts";
 import { dottedVersionsAt } from "./copies.ts";
 import { ledgerOf } from "./divergence/ledger.ts";
 import { isStrongIn, ringOwners } from "./owners.ts";
-import { describeLedGroups, groupsOf } from "./raft/groups.ts";
+import { describeLedGroups, groupOfKey, groupsOf } from "./raft/groups.ts";
 import { strongCopies, strongVersions } from "./raft/versions.ts";
 import { storeSentence } from "./sentences.ts";
 import { detailOf } from "../../../trace/typed.ts";
@@ -59,6 +59,10 @@ export const storeReader: TraceReader = {
     replication !== null && (consistency === "" ? isStrongIn(replication, key) : consistency === "strong"),
   ownersOf: ({ replication }, nodes, key) =>
     replication === null ? [] : ringOwners(nodes, replication, key),
+  carrierOf: (history, key, { name, node, at }) =>
+    name === "raft-apply" ? "log" : (ledgerOf(history).changeAt(key, node, at)?.by ?? "other"),
+  leaderOf: (model, key) =>
+    groupsOf(model).find(({ number }) => number === groupOfKey(model.raft, key))?.leader ?? null,
   describeLead: (model, node) => describeLedGroups(groupsOf(model), node),
   describeSettings({ replication }) {
     if (replication === null) return [];

@@ -1,5 +1,6 @@
 /** The cards of the first screen on the simulated cluster. They take their time, because it runs in slow motion. */
 import { expect, it } from "vitest";
+import { guide } from "../../../../renderer/lessons/guide.ts";
 import { lessons } from "../../../../renderer/lessons/lessons.ts";
 import { Visits } from "../visit.ts";
 
@@ -12,7 +13,7 @@ it("plays the three cards to their ends", async () => {
   for (const [index, lesson] of lessons.entries()) {
     const card = page.getByRole("region", { name: lesson.title });
     // The first step of the first card begins with the invitation.
-    for (const { action } of lesson.start(lesson.key).slice(index === 0 ? 1 : 0))
+    for (const { action } of lesson.start(lesson.key, guide).slice(index === 0 ? 1 : 0))
       await card.getByRole("button", { name: action }).click();
     const next = card.getByRole("button", { name: /^Next card|^Go on/ });
     await next.waitFor();
@@ -21,5 +22,5 @@ it("plays the three cards to their ends", async () => {
   }
   expect(ends[0]).toContain("answered “tea”");
   expect(ends[1]).toMatch(/“noon” and “six”|“six” and “noon”/);
-  expect(ends[2]).toContain("Its restart came later, and is number 1.");
+  expect(ends[2]).toContain("answered “goodbye”");
 });

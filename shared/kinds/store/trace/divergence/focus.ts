@@ -11,7 +11,8 @@ import { type MerkleExchange, exchangesAt, foundIn } from "../exchange.ts";
 import type { History } from "../../../../trace/history.ts";
 import type { SessionModel } from "../../../../trace/model.ts";
 import { type Difference, type PairDiff, Survey, surveyAt } from "./differences.ts";
-import { type Carrier, type Change, justBefore, ledgerOf } from "./ledger.ts";
+import type { Carrier } from "../../../../trace/versions.ts";
+import { type Change, justBefore, ledgerOf } from "./ledger.ts";
 import {
   isOwnedBy,
   isSamePair,

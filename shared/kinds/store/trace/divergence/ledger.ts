@@ -24,12 +24,10 @@ import {
 import { holderOf, isEmptying, listsAllKeys } from "../../../../trace/holdings.ts";
 import { packedIn } from "../../../../trace/state.ts";
 import { detailOf, fieldOf, typed } from "../../../../trace/typed.ts";
+import type { Carrier } from "../../../../trace/versions.ts";
 
 /** The dots of a copy, sorted and joined by spaces, so that equal copies are equal texts. Null when unknown. */
 export type StoredDots = string | null;
-
-/** What brought a version to a replica. */
-export type Carrier = "write" | "hint" | "read repair" | "comparison" | "other";
 
 export interface Change {
   readonly event: RecordedEvent;

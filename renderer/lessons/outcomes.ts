@@ -1,0 +1,226 @@
+/**
+ * The sentences with which a card tells what a step brought. The cluster is live, and may have other settings or more
+ * faults than the card expects. So each sentence is made from the recorded events and the client's answer.
+ */
+import type { DataAnswer } from "../../shared/contract/contract.ts";
+import { asKey } from "../../shared/ids.ts";
+import { readerOf } from "../../shared/kinds/readers.ts";
+import { outcomeLabel } from "../../shared/pictures/story/labels.ts";
+import { listed } from "../../shared/text/listed.ts";
+import type { RecordedEvent } from "../../shared/trace/event.ts";
+import { type History, naturalOrder } from "../../shared/trace/history.ts";
+import { modelAt } from "../../shared/trace/model.ts";
+import { eventsOfRequest } from "../../shared/trace/subjects.ts";
+import { fieldOf } from "../../shared/trace/typed.ts";
+import { type Carrier, contentOf, copiesOf, type KeyCopies } from "../../shared/trace/versions.ts";
+import { duration, plural } from "../base/format.ts";
+
+/** A client's request that is over. */
+export interface Asked {
+  readonly key: string;
+  readonly request: RecordedEvent;
+  /** The request itself when no reply was recorded. */
+  readonly reply: RecordedEvent;
+  /** Null when the request failed. */
+  readonly answer: DataAnswer | null;
+}
+
+export interface Written extends Asked {
+  readonly value: string;
+}
+
+const named = (nodes: readonly string[]) => listed([...new Set(nodes)].sort(naturalOrder));
+const quoted = (values: readonly string[]) => listed(values.map((value) => `“${value}”`));
+const joined = (...sentences: readonly (string | false)[]) => sentences.filter(Boolean).join(" ");
+const valuesOf = ({ shown, values }: DataAnswer) => shown ?? values.map(({ value }) => value);
+
+function copiesNow(history: History, name: string): KeyCopies {
+  const [reader, key] = [readerOf(history), asKey(name)];
+  const strong = reader.strongCopiesAt(history, modelAt(history, null), key, null);
+  return strong ?? copiesOf(reader.versionsAt(history, key, null), []);
+}
+
+/** The nodes that hold the value now, each with the event at which it got it. */
+export function holdersOf(history: History, key: string, value: string) {
+  const all = copiesNow(history, key);
+  return all.copies.flatMap(({ node, versions }) =>
+    versions.filter(({ dot }) => contentOf(all, dot)?.value === value).map(({ event }) => ({ node, event })),
+  );
+}
+
+const describeFailure = ({ request, reply }: Asked, what: string) =>
+  `The ${what} at ${request.node} failed: ${reply === request ? "no answer came" : outcomeLabel(reply)}.`;
+
+export const hasHints = (history: History, key: string): boolean => copiesNow(history, key).hints.length > 0;
+
+/** Who keeps a hint at present. */
+function describeHints(history: History, key: string): string | false {
+  const { hints } = copiesNow(history, key);
+  const holders = [...new Set(hints.map(({ holder }) => holder))];
+  return (
+    hints.length > 0 &&
+    `${named(holders)} kept a hint for ${named(hints.map(({ target }) => target))}: a copy to hand over later.`
+  );
+}
+
+/** Unless the answer names them: the coordinator, and those whose last round of answers had reached it. */
+function confirmersOf(history: History, { request, reply, answer }: Written): readonly string[] {
+  if (answer !== null && answer.successful.length > 0) return answer.successful;
+  const heard = eventsOfRequest(history, request.request!).filter(
+    ({ node, type, seq }) => node === request.node && type === "receive" && seq < reply.seq,
+  );
+  return [
+    request.node,
+    ...heard.flatMap(({ name, peer }) => (name === heard.at(-1)!.name ? (peer ?? []) : [])),
+  ];
+}
+
+export function describeWrite(history: History, written: Written): string {
+  const { key, value, request, reply, answer } = written;
+  const holders = holdersOf(history, key, value).map(({ node }) => node);
+  const held =
+    holders.length > 0 &&
+    `${named(holders)} ${holders.length === 1 ? "has" : "have"} stored ${quoted([value])}.`;
+  if (answer === null)
+    return joined(
+      describeFailure(written, "write"),
+      held && `All the same, ${held}`,
+      describeHints(history, key),
+    );
+  const after = reply === request ? "" : ` after ${duration(reply.at - request.at)}`;
+  const confirmed =
+    answer.raft === undefined
+      ? `${named(confirmersOf(history, written))} had confirmed it`
+      : `the leader of term ${answer.raft.term} had committed it`;
+  return joined(held, `The client had its answer${after}, when ${confirmed}.`, describeHints(history, key));
+}
+
+function describeAnswer(read: Asked): string {
+  if (read.answer === null) return describeFailure(read, "read");
+  const values = valuesOf(read.answer);
+  return `${read.request.node} ${values.length === 0 ? "found no value" : `answered ${quoted(values)}`}.`;
+}
+
+/** A read that follows one write. */
+export function describeRead(read: Asked, { value }: Written): string {
+  const said = describeAnswer(read);
+  if (read.answer === null) return said;
+  return read.answer.values.some((each) => each.value === value)
+    ? `${said} A chain of arrows leads from the write to this answer.`
+    : `${said} No copy that it asked held ${quoted([value])} as its newest value.`;
+}
+
+/** Two writes on the two sides of a cut. */
+export function describeSplitWrites(
+  history: History,
+  writes: readonly Written[],
+  areConcurrent: boolean,
+): string {
+  const failed = writes.filter(({ answer }) => answer === null);
+  return joined(
+    ...failed.map((write) => describeFailure(write, "write")),
+    failed.length === 0 && "Both clients were told that their value is stored.",
+    areConcurrent
+      ? "No chain of arrows leads from one write to the other."
+      : "The cut did not hold: a chain of arrows leads from one write to the other.",
+    describeHints(history, writes[0]!.key),
+  );
+}
+
+const carriers: Readonly<Record<Carrier, string>> = {
+  write: "The write itself",
+  hint: "Hinted handoff",
+  "read repair": "The read",
+  comparison: "A comparison of Merkle trees",
+  log: "The leader's log",
+  other: "A message",
+};
+
+/** What brought these values to the nodes that got them after the event `since`, and who still lacked one. */
+function describeRepairs(
+  history: History,
+  read: Asked,
+  values: readonly string[],
+  nodes: readonly string[],
+  since: number,
+): string {
+  const key = asKey(read.key);
+  const reader = readerOf(history);
+  const carrierOf = (gain: RecordedEvent): Carrier =>
+    gain.request === read.request.request ? "read repair" : reader.carrierOf(history, key, gain);
+  const held = values.flatMap((value) =>
+    holdersOf(history, key, value).map(({ node, event }) => ({
+      node,
+      value,
+      event,
+      by: carrierOf(history.event(event)!),
+    })),
+  );
+  // The version of a strong key has the event of the node that applied it first.
+  const gains = held.filter(({ node, event, by }) => nodes.includes(node) && (event > since || by === "log"));
+  const brought = Array.from(
+    Map.groupBy(gains, ({ by }) => by),
+    ([by, own]) => {
+      const parts = Array.from(
+        Map.groupBy(own, ({ value }) => value),
+        ([value, each]) => `${quoted([value])} to ${named(each.map(({ node }) => node))}`,
+      );
+      return `${carriers[by]} brought ${parts.join(", and ")}.`;
+    },
+  );
+  const lacked = values.map((value) => {
+    const lacking = nodes.filter((node) => !held.some((each) => each.node === node && each.value === value));
+    return lacking.length > 0 && `${named(lacking)} still lacked ${quoted([value])}.`;
+  });
+  const hasHint = gains.some(({ by }) => by === "hint");
+  return joined(...brought, hasHint && "A hint is a copy that waits for an owner out of reach.", ...lacked);
+}
+
+/** The read after a heal. `since` is the last event before the heal. */
+export function describeReunion(
+  history: History,
+  read: Asked,
+  { writes, owners, since }: { writes: readonly Written[]; owners: readonly string[]; since: number },
+): string {
+  const values = writes.map(({ value }) => value);
+  const discarded = copiesNow(history, read.key).losses.flatMap(({ value }) => value ?? []);
+  const kept = values.filter((value) => read.answer?.values.some((each) => each.value === value));
+  return joined(
+    describeAnswer(read),
+    kept.length === values.length && "Neither client knew of the other's value, so both are kept.",
+    discarded.length > 0 && `The last write wins here, so ${quoted(discarded)} was thrown away.`,
+    describeRepairs(history, read, kept, owners, since),
+  );
+}
+
+export function describeSurvivors(history: History, killed: string, { key, value }: Written): string {
+  const others = holdersOf(history, key, value).flatMap(({ node }) => (node === killed ? [] : node));
+  return joined(
+    `${killed} is dead: its lane ends.`,
+    others.length === 0
+      ? `No other node holds ${quoted([value])}.`
+      : `${named(others)} still ${others.length === 1 ? "holds" : "hold"} ${quoted([value])}.`,
+  );
+}
+
+/** What followed the kill of a leader. */
+export function describeElection(history: History, killed: string, key: string, running: number): string {
+  const reader = readerOf(history);
+  const leader = reader.leaderOf(modelAt(history, null), asKey(key));
+  const dead = `${killed} is dead: its lane ends.`;
+  if (leader === null)
+    return `${dead} Nobody was elected. That takes a majority of the voters, and ${plural(running, "node")} ${running === 1 ? "is" : "are"} left.`;
+  const kill = history.lab.findLast((act) => act.name === "kill" && fieldOf(act, "node") === killed);
+  const won = reader.roles(history, leader.node).findLast(({ isLeader }) => isLeader);
+  const after = kill && won && won.from > kill.at ? ` after ${duration(won.from - kill.at)}` : "";
+  return `${dead} The others elected ${leader.node}${after}. It leads term ${leader.term}.`;
+}
+
+/** The read at a node that has started again. `since` is the last event before it was down. */
+export function describeReturn(history: History, read: Asked, missed: Written, since: number): string {
+  const isStored = holdersOf(history, missed.key, missed.value).length > 0;
+  return joined(
+    describeAnswer(read),
+    isStored && describeRepairs(history, read, [missed.value], [read.request.node], since),
+  );
+}
