@@ -130,6 +130,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/pictures/story",
     "shared/pictures/sketch",
     "shared/kinds/figures.ts",
+    "shared/kinds/readers.ts",
     "shared/kinds/stories.ts",
   ],
   "shared/pictures/handouts": [

@@ -13,10 +13,12 @@ import { parseDuration } from "../../shared/text/duration.ts";
 import { Output } from "../terminal/output.ts";
 import { tell } from "../terminal/print.ts";
 import { exportTo, piecesOf } from "../transfer/export.ts";
+import { readPart } from "../transfer/part.ts";
 import { builtRenderer } from "../transfer/viewer.ts";
 import { allowCodeOption, type CodeFlags } from "./allow-code.ts";
 import { inputPath, withSessionOf } from "./export-input.ts";
 import { diagramOption, type PictureFlags, slideOption, writePictures } from "./export-pictures.ts";
+import { lessonWarnings } from "./lesson-warnings.ts";
 import { parsed, parseSeed, wholeNumber } from "./typed-values.ts";
 import { assertFree, Work } from "./work.ts";
 
@@ -119,8 +121,12 @@ async function run(file: string, flags: ExportFlags, version: string, work: Work
         await work.writeFile(output, (unfinished) => exportTo(unfinished, session, wish));
       }
     }
+    const isSlides =
+      (format === "html" || isPictureFormat(format)) && diagramOption(flags, part) === undefined;
+    const historyOf = async () => (await readPart(session, {}, true, work.report)).history;
+    if (isSlides) notes.push(...(await lessonWarnings(session.source, historyOf)));
     work.clear();
-    for (const note of notes) tell(note);
+    for (const note of new Set(notes)) tell(note);
   });
 }
 

@@ -4,17 +4,20 @@
  * differs.
  */
 import { Command } from "commander";
+import { sourceOfRun } from "../../shared/contract/source.ts";
 import { withVerdicts } from "../../shared/scenario/verdict-events.ts";
 import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import type { ExpectationResult } from "../../shared/scenario/run.types.ts";
 import { firstDifference } from "../../shared/simulation/canonical.ts";
 import type { SimulationResult } from "../../shared/simulation/types.ts";
+import { History } from "../../shared/trace/history.ts";
 import { playingOf, writeScenario } from "../kinds/playing.ts";
 import { readRunFolder, simulatedRun } from "../scenario/run-folder.ts";
 import type { Watcher } from "../scenario/simulated-run.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
 import { abortOnInterrupt } from "../worker/interrupts.ts";
 import { type JunitReport, withJunit } from "./junit.ts";
+import { lessonWarnings } from "./lesson-warnings.ts";
 import { refusing } from "./refuse.ts";
 import { exitCodes, runLines, terminalColumns } from "./report.ts";
 import { scenarioFromArgument } from "./scenario-argument.ts";
@@ -111,6 +114,8 @@ async function runSimulation(
       ...runLines(left, terminalColumns()),
       ...trace,
     );
+  const source = sourceOfRun({ file, text, seed }, verdict);
+  for (const warning of await lessonWarnings(source, () => History.of(result.record.events))) tell(warning);
   return differences.length > 0 ? exitCodes.violated : exitCodes[verdict.verdict];
 }
 

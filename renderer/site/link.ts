@@ -42,7 +42,8 @@ export function fragmentOf(link: Link, scenarios: Scenarios): string {
     return `#${link.place}=${encodeURIComponent(link.name)}${link.packed === null ? "" : `&code=${link.packed}`}`;
   if (link.kind === "recording") return `#recording=${link.session}`;
   const { lesson, slide, path } = link;
-  const fields = new URLSearchParams({ lesson });
+  // The name of a lesson's file may give its answer away.
+  const fields = new URLSearchParams({ lesson: shortName(lesson, scenarios) });
   if (slide > 0) fields.set("slide", String(slide + 1));
   if (path !== null) fields.set("path", path.lessons.map((id) => shortName(id, scenarios)).join("."));
   if (path?.title != null) fields.set("title", path.title);

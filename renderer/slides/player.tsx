@@ -15,6 +15,7 @@ import { Presenter } from "./presenter.tsx";
 import { Remote } from "./remote.tsx";
 import { Stage } from "./stage.tsx";
 import { canExplain, deckIn, isAnswered, playedOf, type Slides, useSlides } from "./store.ts";
+import { Warnings } from "./warnings.tsx";
 import { describeSlide } from "./describe.ts";
 
 function spoken(state: Slides): string {
@@ -65,6 +66,7 @@ export function Player({ tools }: { readonly tools: ReactNode }) {
     <main ref={element} tabIndex={-1} className={styles["player"]} aria-label="Slides">
       {!isPresenting && <Bar tools={tools} />}
       {!isPresenting && <Problems />}
+      {!isPresenting && <Warnings />}
       <div className={styles["middle"]}>
         <Stage />
         {!isPresenting && isExplained && <Explanation />}

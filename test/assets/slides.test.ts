@@ -5,6 +5,7 @@ import { describe, expect, it } from "vitest";
 import { recordingOf } from "../../main/scenario/recorded-lesson.ts";
 import { replay } from "../../shared/formats/recorded-lesson/replay.ts";
 import { deckOf } from "../../shared/pictures/slides/deck.ts";
+import { warningsOf } from "../../shared/pictures/slides/rules/warnings.ts";
 import { judge } from "../../shared/scenario/expectations/judge.ts";
 import { parseLesson } from "../../shared/scenario/parse.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";
@@ -65,6 +66,7 @@ it.each(lessons)("%s shows what its run proves", (file) => {
   expect(scenario.summary).toBeDefined();
   expect(deck.choices[deck.right!]).toBeDefined();
   expect(deck.problems).toEqual([]);
+  expect(warningsOf(deck)).toEqual([]);
   expect(unproven(scenario, record, verdict)).toEqual([]);
 
   for (const { caption, events, panels } of deck.slides) {

@@ -39,8 +39,13 @@ const refusal = (words: string) => ({ code: 2, stderr: expect.stringContaining(w
 
 describe.concurrent("lightcone export", () => {
   it("writes a page for each slide of a run, with both runs of a change", async () => {
-    await lightcone("simulate tiny.yaml --out run");
-    expect(await lightcone("export run --output run.pdf")).toEqual(done);
+    // The read has no step of its own. A warning stops nothing.
+    const warned = {
+      code: 0,
+      stderr: expect.stringMatching(/^tiny\.yaml:18: on slide 4, the deciding event.*\n$/),
+    };
+    expect(await lightcone("simulate tiny.yaml --out run")).toEqual(warned);
+    expect(await lightcone("export run --output run.pdf")).toEqual(warned);
     const { pages, bookmarks } = await readPdf(read("run.pdf"));
     expect(bookmarks).toEqual(tinyCaptions);
     expect(pages[1]).toMatch(/Nothing.*What does B read\?/);

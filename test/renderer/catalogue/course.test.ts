@@ -19,6 +19,10 @@ it("the search finds numbers, titles and words of the explanation", () => {
   expect(found("zebra")).toEqual([]);
 });
 
+it("the search finds a lesson by a former name", () => {
+  expect(found("zebra crossing", [{ ...all[0]!, aliases: ["The zebra crossing"] }])).toEqual([1]);
+});
+
 it("a lesson of one's own does not take the place of one with the same number", () => {
   const own = { ...all[0]!, id: "mine", name: "Mine" };
   const [first, second] = chaptersWith([own, ...all], "");

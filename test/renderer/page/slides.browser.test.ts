@@ -18,9 +18,9 @@ let browser: Browser;
 
 function lightcone(file: string, text: string, command: string, ...words: string[]): void {
   writeFileSync(join(dir, file), text);
-  expect(
-    spawnSync(process.execPath, [cliEntry, command, file, ...words], { cwd: dir }).stderr.toString(),
-  ).toBe("");
+  const { stderr } = spawnSync(process.execPath, [cliEntry, command, file, ...words], { cwd: dir });
+  // The read of the tiny lesson has no step of its own.
+  expect(stderr.toString().replace(/^tiny\.yaml:.* the deciding event .*\n/, "")).toBe("");
 }
 
 beforeAll(async () => {

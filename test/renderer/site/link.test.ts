@@ -15,7 +15,7 @@ describe("a link", () => {
 
   it.each<[Link, string]>([
     [{ kind: "place", place: "lab" }, "#lab"],
-    [{ kind: "lesson", lesson: "12-quorum", slide: 0, path: null }, "#lesson=12-quorum"],
+    [{ kind: "lesson", lesson: "12-quorum", slide: 0, path: null }, "#lesson=12"],
     [
       { kind: "lesson", lesson: "storm", slide: 2, path },
       "#lesson=storm&slide=3&path=1.12-quorum-cured.storm&title=Cause+%26+effect+%231",
@@ -24,6 +24,10 @@ describe("a link", () => {
   ])("is written and read back: %j", (link, fragment) => {
     expect(fragmentOf(link, scenarios)).toBe(fragment);
     expect(read(fragment)).toEqual(link);
+  });
+
+  it("may name a lesson by its file, as older links do", () => {
+    expect(read("#lesson=12-quorum")).toMatchObject({ lesson: "12-quorum" });
   });
 
   it("may name a lesson by its number, and begins at the first slide when its slide makes no sense", () => {

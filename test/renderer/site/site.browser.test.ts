@@ -92,7 +92,7 @@ it("from the disk, the address follows lesson and slide, and Back and a reload r
   await page.locator(slideText).first().waitFor();
   expect(await shownSlide(page)).toMatch(/\b2 of \d/);
   await page.keyboard.press("ArrowRight");
-  const third = `#lesson=${lesson}&slide=3`;
+  const third = "#lesson=12&slide=3";
   await expect.poll(() => fragmentOf(page)).toBe(third);
   expect(await page.title()).toBe("Lesson 12 · Lightcone");
   expect(await copiedLink(page)).toBe(`${visits.site.onDisk}${third}`);

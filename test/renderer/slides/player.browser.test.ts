@@ -101,6 +101,16 @@ it("asks first, gives nothing away, and says whether the prediction was right", 
   expect(real.complaints).toEqual([]);
 });
 
+it("warns the author of a broken rule, but not the class", async () => {
+  const summary = page.getByText("1 warning for the author");
+  await summary.click();
+  await page.getByText(/^one\.yaml:\d+: on slide 5, the deciding event "arrived"/).waitFor();
+  await button("Present").click();
+  await summary.waitFor({ state: "detached" });
+  await press("Escape");
+  await summary.waitFor();
+});
+
 it("shows the cone of an event, and the same moment in the lab, and comes back", async () => {
   await goOnTo(page, "answer");
   const cone = written("future");

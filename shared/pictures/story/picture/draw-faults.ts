@@ -144,7 +144,7 @@ function drawTraitor(sheet: Sheet, fault: Exclude<Fault, Partition>, span: reado
   sheet.labels.push({
     lines: [{ text: fault.text, fill: "danger", font: sheet.font(1.1, 700) }],
     importance: 95,
-    ...(sheet.frame.slide !== undefined && { halo: null }),
+    ...(sheet.frame.slide !== undefined && { onBar: y, halo: null }),
     places: either(
       onLane,
       along([left, span[1]], box.top + em * 0.2, em),

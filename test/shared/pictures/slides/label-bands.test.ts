@@ -1,6 +1,7 @@
 /** The words of an algorithm's bands on a slide. */
 import { expect, it } from "vitest";
-import { indexOf, lessonOf, wordsOn } from "./decks.ts";
+import { indexOf, lessonOf, shapesOn, wordsOn } from "./decks.ts";
+import { oldText } from "./rules/lessons.ts";
 
 /** The coordinator commits and crashes at once, so its band is too short for its word. */
 function wordsWith(diagram: string): string[] {
@@ -29,4 +30,15 @@ it("a short band does not repeat what its step says", () => {
   expect(wordsWith("{ say: { decision: decides } }")).toContain("commit");
   const words = wordsWith("{ say: { decision: decides commit } }");
   expect(words.filter((word) => word.includes("commit"))).toEqual(["decides commit"]);
+});
+
+it("a traitor is named on the line of its name, and its band has its word once", () => {
+  const { deck } = lessonOf(oldText("44-byzantine-generals"));
+  const heightsOf = (word: string) =>
+    shapesOn(deck, indexOf(deck, "change")).flatMap((shape) =>
+      shape.kind === "text" && shape.text === word ? Math.round(shape.at[1]) : [],
+    );
+  const traitors = [heightsOf("B")[0], heightsOf("General")[1]];
+  expect(heightsOf("traitor")).toEqual(traitors);
+  expect(heightsOf("lies")).toEqual(traitors);
 });

@@ -1,0 +1,74 @@
+name: How fast gossip spreads
+lesson: 20
+summary: News travels through 24 nodes, and nobody tells everybody.
+setting: >
+  24 nodes gossip. In every round, each tells its news to two others that it picks at random. A message takes one
+  round.
+predict: A newcomer greets three nodes. After how many rounds do all 24 know of it?
+choices: ["A few: at most 10", About 24, More than 50, Some never hear of it]
+right: "A few: at most 10"
+answer: A few rounds are enough, because every node that hears the news passes it on.
+about: >
+  One node that told two others in each round would need 12 rounds. But every listener becomes a teller, so at first
+  the number of nodes that know nearly triples in each round. Near the end, most messages reach a node that knows
+  already, and the curve flattens to an S. The number of rounds grows with the logarithm of the number of nodes. It
+  depends on chance: most runs take 4 to 6 rounds. No single message matters, so lost messages only cost time.
+cluster:
+  nodes: 24
+  preset: lan
+  virtualNodes: 8
+  replication: { antiEntropyInterval: 0 }
+  # Probes carry news too. They are rare here, so that the rounds of gossip do the work.
+  membership: { gossipNodes: 2, gossipInterval: 400, retransmitMult: 8, probeInterval: 30s }
+steps:
+  # The news of the cluster's own start must die down first.
+  - after: 12s
+    do:
+      - rule: { do: delay, by: 400ms, message: JOIN }
+      - rule: { do: delay, by: 400ms, message: GOSSIP }
+  - do: { add: newcomer }
+    caption: The newcomer greets three nodes.
+    look: [third hears]
+    until: third hears
+    show: { panel: members, about: newcomer }
+  - after: 1s
+    do: { note: The news spreads. }
+    caption: Each of the three tells two others. In the next round, these tell too.
+    until: second round
+  - when: { settled: true }
+    within: 60s
+    do: { note: Every node knows the newcomer. }
+label:
+  # The newcomer is the first to know of itself.
+  third hears: { name: member, about: newcomer, status: alive, nth: 4 }
+  last hears: { name: member, about: newcomer, status: alive, nth: 25 }
+  second round: { node: lab, name: note }
+expect:
+  - spread: { about: newcomer, status: alive, rounds: 10, s-curve: true }
+picture:
+  spread: {}
+proof:
+  look: [last hears]
+  until: last hears
+why:
+  - caption: At first the tellers multiply. So twice as many nodes need only one or two rounds more.
+    look: [third hears]
+  - caption: The last few take long, because most messages reach a node that knows already.
+    look: [last hears]
+    picture: { spread: { repeats: true } }
+changes:
+  - instead: No message is lost
+    what: Half of the messages are lost
+    set:
+      steps.2.do: [{ add: newcomer }, { link: { loss: 0.5 } }]
+      # With so many losses, the ring takes long to settle.
+      steps.4: { after: 7s, do: { note: 20 rounds are over. } }
+    answer: Lost messages only cost some rounds. Every node still hears the news from somebody.
+    before: { until: last hears, picture: { spread: { rounds: 12 } } }
+    proof:
+      look: [last hears]
+      until: last hears
+      picture: { spread: { rounds: 12 } }
+    expect:
+      - spread: { about: newcomer, status: alive, rounds: 20 }
+      - event: { type: lost, name: GOSSIP, at-least: 20 }
