@@ -61,7 +61,9 @@ function deckWith(changed: string) {
 it("the recorded etcd node still believes that it leads when it answers, which not every run gives", () => {
   const deck = deckWith(text);
   const words = wordsOn(deck, indexOf(deck, "answer"));
-  expect(words).toContain("thinks it is still leader");
+  // Both lanes say "leader": that of A does not change when B is elected, because nothing has happened at A.
+  expect(words.filter((word) => word === "leader").length).toBeGreaterThanOrEqual(2);
+  expect(words).not.toContain("thinks it is still leader");
   expect(words).not.toContain("no leader");
 });
 

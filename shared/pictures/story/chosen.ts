@@ -70,6 +70,8 @@ export interface Chosen {
   readonly countsHeld?: boolean | "ended";
   /** True when the picture has room for longer words on its bands, as a slide has. */
   readonly isRoomy?: boolean;
+  /** True when a lane changes only at an event of its own node, as in a lesson. */
+  readonly turnsAtMarks?: boolean;
   /** The least length of the bar that a reply ends, on the axis. */
   readonly barRoom?: (reply: RecordedEvent) => number;
 }

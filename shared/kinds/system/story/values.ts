@@ -21,7 +21,7 @@ const still = "still ";
 
 function roleChanges(
   history: History,
-  { until, labelTones, leftOut, isRoomy }: Chosen,
+  { until, labelTones, leftOut, isRoomy, turnsAtMarks }: Chosen,
 ): Map<NodeId, Change[]> {
   const valueOf = (id: string, tone: ValueTone): Value => ({
     id,
@@ -32,7 +32,10 @@ function roleChanges(
   const changes = roleSpans(history).flatMap(({ node, role, isLeader, event, rival }): Change[] =>
     [
       { event, values: [valueOf(role, isLeader ? "value-3" : "value-old")] },
-      ...(rival === null ? [] : [{ event: { ...rival, node }, values: [valueOf(still + role, "danger")] }]),
+      // Nothing happens at a node when its rival begins to lead.
+      ...(rival === null || turnsAtMarks === true
+        ? []
+        : [{ event: { ...rival, node }, values: [valueOf(still + role, "danger")] }]),
     ].map((change) => (leftOut?.has(event.id) === true ? { ...change, values: [] } : change)),
   );
   const ends = [

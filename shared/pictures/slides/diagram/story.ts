@@ -60,6 +60,7 @@ function chosenBy(history: History, script: Script): Chosen {
     violations: [],
     countsHeld: false,
     isRoomy: true,
+    turnsAtMarks: script.drawsCauses === true,
     from: begin,
     hides,
     leftOut: left,
