@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: Why a reader must write back
+name: ABD with reads of one round
+aliases: [Why a reader must write back]
 lesson: 34
 summary: The ABD register, with reads of only one round.
 setting: >
   Three nodes form a register that holds v0. A read asks a majority and returns the value with the highest timestamp.
   Client 1 writes v1 at A, but its copies are slow.
-predict: Client 2 reads v1. After that, client 3 reads. Do the timestamps keep it from reading v0?
+predict: Client 2 reads v1. After that, client 3 reads. Do the timestamps keep client 3 from reading v0?
 choices: ["Yes, it reads v1", "No, it reads v0", It waits for the write]
 right: No, it reads v0
 answer: Client 3 reads v0. The highest timestamp in its majority is the old one.
@@ -30,14 +31,18 @@ steps:
       - rule: { do: hold, from: C, to: A, name: slow }
   - do: { put: { node: A, key: k, value: v1, client: client 1, as: slow write } }
     background: true
-    caption: Client 1 writes v1. Only A has it so far.
+    caption: To write v1, A asks B for its timestamp, and takes a higher one. The copies of v1 are slow.
     look: [write]
+    picture: { diagram: { say: { first phase: { text: timestamp?, on: message } } } }
   - when: { event: { node: A, name: stored, key: k } }
     after: 200ms
     do: { get: { node: B, key: k, client: client 2, as: first } }
-    caption: Client 2 asks B and A. The value of A has the higher timestamp.
+    caption: Client 2 reads at B, which asks A. The v1 of A has a higher timestamp than the v0 of B.
     look: [first answered]
   - do: { get: { node: C, key: k, client: client 3, as: second } }
+    caption: Then client 3 reads at C, which asks B. Both have v0.
+    look: [second answered]
+    until: second answered
   - do:
       - call: { node: B, request: { kind: state, key: k }, as: state of B }
       - end-rule: slow
@@ -45,6 +50,7 @@ steps:
     do: { note: The write is acknowledged at last. }
 label:
   write: { node: A, name: request, op: put, key: k, nth: 2 }
+  first phase: { node: A, type: send, name: READ, peer: B, after: write }
   slow copy: { node: A, type: send, name: WRITE, peer: B, after: write }
   first question: { node: B, type: send, name: READ, peer: A, op: get }
   first reply: { node: A, type: send, name: READ_REPLY, peer: B }
@@ -70,7 +76,8 @@ picture:
       - { node: B, type: send, name: WRITE, peer: C }
       - { node: C, type: send, peer: A }
     say:
-      slow copy: { text: slow copies, on: message }
+      first phase: { text: "", on: message }
+      slow copy: { text: slow, on: message }
       first question: { text: "", on: message }
       first reply: { text: v1, on: message }
       second question: { text: "", on: message }
@@ -96,7 +103,7 @@ changes:
   - instead: A read has one round
     what: A read writes its value back to a majority
     set: { cluster.settings.writeBack: true }
-    answer: Client 2 answers only when a majority has v1, so every later read meets it.
+    answer: Client 2 gets its answer only when a majority has v1, so every later read finds v1.
     label:
       written back: { node: B, name: stored, after: write }
       first copy: { node: B, type: send, name: WRITE, peer: A }
@@ -108,7 +115,7 @@ changes:
       picture:
         diagram:
           clients: false
-          say: { slow copy: { text: slow, on: message }, second answered: { tone: bad } }
+          say: { first reply: { text: "", on: message }, second answered: { tone: bad } }
     proof:
       look: [written back, second answered]
       until: second answered
@@ -116,7 +123,6 @@ changes:
         diagram:
           clients: false
           say:
-            slow copy: { text: slow, on: message }
             written back: writes v1 back
             first copy: { text: "", on: message }
             first ack: { text: ok, on: message }

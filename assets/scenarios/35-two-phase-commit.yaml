@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: Why two-phase commit blocks
+name: "Two-phase commit: the coordinator crashes"
+aliases: [Why two-phase commit blocks]
 lesson: 35
 summary: Two-phase commit, and a coordinator that crashes.
 setting: >
@@ -34,6 +35,13 @@ steps:
     caption: The coordinator decides to commit, and crashes before it has told anybody.
     look: [crash]
     until: down
+    slides:
+      - caption: No decision comes. A and B time out and ask for it, but nobody answers.
+        look: [A waits, B waits]
+        until: no answer
+        picture:
+          diagram:
+            say: { A waits: timeout, B waits: timeout, A asks: &ask { text: ASK, on: message }, B asks: *ask }
   - do: { restart: Coordinator }
   - when: { event: { type: receive, name: DECISION, nth: 2 } }
     do: { note: The coordinator has answered. }
@@ -46,6 +54,8 @@ label:
   down: { node: lab, name: exited }
   A waits: { node: A, name: timer }
   B waits: { node: B, name: timer }
+  A asks: { node: A, type: send, name: ASK }
+  B asks: { node: B, type: send, name: ASK }
   no answer: { node: lab, name: note }
   back: { node: Coordinator, name: start, nth: 2 }
   A again: { node: A, name: timer, after: back }
@@ -80,7 +90,7 @@ proof:
         A waits: { text: "timeout: blocked", note: commit or abort?, tone: bad }
         B waits: { text: "timeout: blocked", note: commit or abort?, tone: bad }
 why:
-  - caption: A timeout cannot decide. If A gave up and aborted, it would contradict the coordinator.
+  - caption: A timeout cannot decide. If A gave up and aborted, A would contradict the coordinator.
     look: [A waits]
     picture: { diagram: { say: { A waits: must not abort, B waits: "" } } }
   - caption: The wait ends when the coordinator is back and finds the decision on its disk.
@@ -88,11 +98,10 @@ why:
     until: end
     picture:
       diagram: &recovery
-        from: decision
+        from: crash
         hide:
           - { name: label, text: idle }
           - { name: label, text: collecting }
-          - { name: VOTE }
           - { node: A, name: timer, nth: 1 }
           - { node: B, name: timer, nth: 1 }
           - { node: A, type: send, name: ASK, nth: 1 }
@@ -127,11 +136,9 @@ changes:
       - event: { name: output, text: abort, count: 3 }
       - always: one outcome
   - instead: "The coordinator has a disk: it remembers commit"
-    what: "It tells only A, and has no disk: it forgets, and presumes abort"
-    set: { cluster.settings.disk: false, steps.1.do.crash.sends: 3, steps.3.when.event.nth: 1 }
-    answer: A commits and B aborts, because the coordinator has forgotten its decision.
-    label:
-      tells A: { node: Coordinator, type: send, name: DECISION }
+    what: "The coordinator has no disk: it forgets, and presumes abort"
+    set: { cluster.settings.disk: false }
+    answer: The coordinator has committed, but forgets that in the crash. So A and B abort.
     before:
       look: [A ends, B ends]
       until: end
@@ -139,25 +146,11 @@ changes:
     proof:
       look: [A ends, B ends]
       until: end
-      picture:
-        diagram:
-          from: decision
-          hide:
-            - { name: label, text: idle }
-            - { name: label, text: collecting }
-            - { name: VOTE }
-            - { node: A, name: timer }
-            - { node: B, name: timer, nth: 1 }
-            - { node: B, type: send, name: ASK, nth: 1 }
-            - { node: Coordinator, type: send, name: DECISION, nth: 2 }
-          say:
-            tells A: { text: "", on: message }
-            back: restarts
-            B again: timeout
-            A ends: commits
-            B ends: { text: aborts, tone: bad }
+      picture: { diagram: *recovery }
     expect:
-      - order: [decision, A ends, back, B ends]
-      - event: { node: A, name: output, text: commit }
+      - order: [decision, back, A ends]
+      - order: [decision, back, B ends]
+      - event: { node: Coordinator, name: output, text: commit }
+      - event: { node: A, name: output, text: abort }
       - event: { node: B, name: output, text: abort }
       - always: { name: one outcome, is: false }

@@ -1,14 +1,15 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: Why Paxos chooses only one value
+name: "Paxos: a second proposer"
+aliases: [Why Paxos chooses only one value]
 lesson: 36
 summary: Paxos, with two proposers one after the other.
 setting: >
   Three nodes must choose one value. A proposer asks a majority to promise for its ballot, and then to accept a
-  value. A and C cannot reach each other, but both reach B.
-predict: A and B accept milk. C knows nothing of it, and proposes eggs with a higher ballot. Which value does C choose?
+  value. It is one of that majority itself, without an arrow. A and C cannot reach each other, but both reach B.
+predict: A and B accept milk. C does not know that, and proposes eggs with a higher ballot. Which value does C choose?
 choices: ["Eggs, which has the higher ballot", "Milk, which came first", "None, because B refuses"]
 right: Milk, which came first
-answer: C chooses milk. It must adopt the accepted value that B reports with its promise.
+answer: C chooses milk. A proposer must adopt the accepted value that a promise reports.
 about: >
   This is Paxos for one value, from Lamport's "The Part-Time Parliament" (1998) and "Paxos Made Simple" (2001). A value
   is chosen as soon as a majority has accepted it in one ballot, even if nobody knows that yet. An acceptor that
@@ -28,26 +29,13 @@ steps:
       - rule: { do: drop, message: CHOSEN }
       - rule: { do: delay, from: B, by: 50ms }
   - do: { act: { node: A, action: propose, value: milk } }
-    caption: A wants milk. First it asks for promises. B promises ballot 1, and has accepted nothing yet.
+    caption: A wants milk, and prepares ballot 1. B promises, and has accepted nothing yet.
     look: [promise 1]
     until: A asks
-    picture:
-      {
-        diagram:
-          {
-            from: A prepares,
-            say:
-              {
-                A prepares: "wants {value}",
-                promise 1: { text: promise, on: message },
-                prepare 1: { text: "ballot {ballot}", on: message },
-                accept 1: { text: "", on: message },
-              },
-          },
-      }
+    picture: { diagram: { say: { promise 1: { text: promise, on: message } } } }
   - when: { event: { node: A, name: output } }
     do: { kill: B }
-    caption: A and B accept milk. They are a majority, so milk is chosen.
+    caption: A accepts milk itself, and B accepts it too. They are a majority, so milk is chosen.
     look: [A chooses]
     until: A chooses
   - do: { restart: B }
@@ -58,10 +46,18 @@ steps:
     until: C prepares
   - when: { event: { node: C, name: output } }
     do: { note: C has chosen. }
+    caption: B promises, and reports that it has accepted milk. C asks B to accept milk, not eggs.
+    look: [B reports, C adopts]
+    until: C adopts
+    slides:
+      - caption: C accepts milk itself, and B accepts it again.
+        look: [C chooses]
+        until: C chooses
 label:
   A prepares: { node: A, name: timer }
   prepare 1: { node: A, type: send, name: PREPARE, peer: B }
   promise 1: { node: B, type: send, name: PROMISE, peer: A }
+  A is promised: { node: A, type: receive, name: PROMISE, peer: B }
   accept 1: { node: A, type: send, name: ACCEPT, peer: B }
   A asks: { node: A, type: send, name: ACCEPT }
   B accepts: { node: B, name: label, text: accepted milk }
@@ -84,7 +80,6 @@ expect:
   - always: one value is chosen
 picture:
   diagram:
-    from: A asks
     hide:
       - { name: action }
       - { name: CHOSEN }
@@ -108,38 +103,38 @@ picture:
         chose eggs: orange,
       }
     say:
-      accept 1: { text: "{value}", on: message }
-      accepted 1: { text: "", on: message }
+      A prepares: { text: "prepare {ballot}", note: "wants {value}" }
+      prepare 1: &unnamed { text: "", on: message }
+      promise 1: *unnamed
+      A is promised: { text: "accept {ballot}", note: "{value}" }
+      accept 1: *unnamed
+      accepted 1: *unnamed
       B crashes: crashes
       B restarts: restarts
-      C prepares: wants {value}
-      prepare 3: { text: "ballot {ballot}", on: message }
+      C prepares: { text: "prepare {ballot}", note: "wants {value}" }
+      prepare 3: *unnamed
       B reports: reports {accepted.value}
-      promise 3: { text: promise, on: message }
-      accept 3: { text: "{value}", on: message }
-      accepted 3: { text: "", on: message }
+      promise 3: *unnamed
+      C adopts: { text: "accept {ballot}", note: "{value}" }
+      accept 3: *unnamed
+      accepted 3: *unnamed
 proof:
   look: [C prepares, B reports, C adopts, C chooses]
   until: C chooses
   picture:
     diagram:
       say:
-        A chooses: "majority: A and B"
+        A chooses: &ofA { text: majority, note: A and B }
         B reports: { text: "reports {accepted.value}", note: from its disk }
-        B accepts: accepts
-        C prepares: { text: wants, note: "{value}" }
-        accept 1: { text: "ballot {ballot}: {value}", on: message }
-        prepare 3: { text: "prepare, higher ballot {ballot}", on: message }
-        C adopts: { text: must adopt, note: "{value}" }
-        C chooses: { text: "majority:", note: B and C }
-        promise 3: { text: "", on: message }
+        C adopts: { text: "accept {ballot}", note: "adopts {value}" }
+        C chooses: &ofC { text: majority, note: B and C }
 why:
   - caption: Any two majorities share a node. Here it is B, so C cannot miss the chosen value.
     look: [B reports]
-    picture: { diagram: { say: { A chooses: "majority: A and B", C chooses: "majority: B and C" } } }
-  - caption: C cannot tell whether a reported value was chosen. It may have been, so C gives up its own.
+    picture: { diagram: { say: { A chooses: *ofA, C chooses: *ofC } } }
+  - caption: C cannot tell whether a reported value was chosen. It may have been, so C gives up eggs.
     look: [C adopts]
-    picture: { diagram: { say: { C adopts: gives up eggs } } }
+    picture: { diagram: { say: { C adopts: { text: "accept {ballot}", note: "{value}, not eggs" } } } }
 changes:
   - instead: "B has a disk: it remembers milk"
     what: "B has no disk: it forgets milk in the crash"
@@ -150,22 +145,27 @@ changes:
       picture:
         diagram:
           say:
-            prepare 3: &prepare { text: prepare, on: message }
-            accepted 3: &ok { text: OK, on: message }
-            A chooses: &first "majority: A itself and B"
-            C chooses: { text: "C itself and B: the same value", tone: good }
+            A prepares: &wants "wants {value}"
+            C prepares: *wants
+            A is promised: ""
+            C adopts: ""
+            B restarts: ""
+            A chooses: &first "A and B: milk"
+            C chooses: { text: "B and C: the same value", tone: good }
     proof:
       look: [A chooses, B reports, promise 3, C chooses]
       until: C chooses
       picture:
         diagram:
           say:
-            prepare 3: *prepare
-            accepted 3: *ok
-            promise 3: { text: promise, tone: bad, on: message }
+            A prepares: *wants
+            C prepares: *wants
+            A is promised: ""
+            C adopts: ""
+            B restarts: ""
             B reports: { text: reports nothing, tone: bad }
             A chooses: *first
-            C chooses: { text: "C itself and B: a second value", tone: bad }
+            C chooses: { text: "B and C: a second value", tone: bad }
     expect:
       - order: [A chooses, B restarts, B reports, C chooses]
       - event: { node: C, name: output, text: eggs }

@@ -4,7 +4,7 @@ lesson: 37
 summary: Paxos, with two proposers at the same time.
 setting: >
   A proposes milk and C proposes eggs. They cannot reach each other, so each needs B for its majority. Their requests
-  to accept are slow. A proposer that is refused tries a higher ballot at once.
+  to accept are slow. A refused proposer tries its next ballot at once: A has 1, 4, 7, and C has 3, 6, 9.
 predict: No node crashes, and every message to or from B arrives. Which value is chosen?
 choices: ["Milk, which came first", "Eggs, which has the higher ballot", Possibly none]
 right: Possibly none
@@ -28,16 +28,26 @@ steps:
       - rule: { do: delay, message: ACCEPT, to: B, by: 1200ms }
       - rule: { do: delay, from: B, by: 50ms }
   - do: { act: { node: A, action: propose, value: milk } }
-    caption: B promises ballot 1. A asks it to accept milk.
+    caption: B promises ballot 1. Then A asks B to accept milk.
     look: [accept 1]
+    picture: { diagram: { say: { promise 1: { text: promise, on: message } } } }
   - after: 650ms
     do: { act: { node: C, action: propose, value: eggs } }
-    caption: C's ballot 3 arrives first. B promises it, so B must refuse ballot 1.
+    caption: C's ballot 3 overtakes that request. B promises 3, so B must refuse ballot 1.
     look: [promises 3, refuses 1]
     until: refuses 1
     picture: { diagram: { say: { accept 3: { text: "", on: message } } } }
   - when: { event: { node: B, type: send, name: REJECT, nth: 3 } }
     do: { note: The duel goes on. }
+    caption: A retries with ballot 4. B promises 4, and refuses ballot 3.
+    look: [promises 4, refuses 3]
+    until: refuses 3
+    picture: { diagram: { say: { accept 4: { text: "", on: message }, refuses 1: "" } } }
+    slides:
+      - caption: C retries with ballot 6. B promises 6, and refuses ballot 4.
+        look: [promises 6, refuses 4]
+        until: refuses 4
+        picture: { diagram: { say: { refuses 1: "", refuses 3: "", refuses 4: refused } } }
 label:
   A prepares: { node: A, name: timer }
   C prepares: { node: C, name: timer }
@@ -47,6 +57,9 @@ label:
   prepare 3: { node: C, type: send, name: PREPARE, peer: B }
   prepare 4: { node: A, type: send, name: PREPARE, peer: B, nth: 2 }
   prepare 6: { node: C, type: send, name: PREPARE, peer: B, nth: 2 }
+  promise 1: { node: B, type: send, name: PROMISE, detail: { ballot: 1 } }
+  promise 3: { node: B, type: send, name: PROMISE, detail: { ballot: 3 } }
+  promise 4: { node: B, type: send, name: PROMISE, detail: { ballot: 4 } }
   accept 1: { node: A, type: send, name: ACCEPT, peer: B }
   accept 3: { node: C, type: send, name: ACCEPT, peer: B }
   accept 4: { node: A, type: send, name: ACCEPT, peer: B, nth: 2 }
@@ -68,7 +81,7 @@ picture:
     hide:
       - { name: action }
       - { name: CHOSEN }
-      - { name: PROMISE }
+      - { name: PROMISE, detail: { ballot: 6 } }
       - { name: REJECT, detail: { ballot: 4 } }
       - { name: ACCEPT, detail: { ballot: 6 } }
       - { node: A, peer: A }
@@ -97,7 +110,11 @@ picture:
       prepare 3: *unnamed
       prepare 4: *unnamed
       prepare 6: *unnamed
+      promise 1: *unnamed
+      promise 3: *unnamed
+      promise 4: *unnamed
       reject 1: &no { text: "no", on: message }
+      reject 3: *no
       accept 1: &accept { text: "accept {ballot}", on: message }
       accept 3: *accept
       accept 4: *accept
@@ -113,16 +130,15 @@ proof:
         promises 1: promises {promised}
         promises 3: ""
         promises 4: ""
-        reject 3: *no
         C again: { text: "retries with {ballot}", note: nothing is chosen }
 why:
   - caption: A's new ballot undoes the work of C, just as C's ballot undid the work of A.
     look: [promises 4, refuses 3]
     until: refuses 3
-    picture: { diagram: { say: { accept 4: *unnamed, reject 3: *no, refuses 1: "" } } }
+    picture: { diagram: { say: { accept 4: *unnamed, refuses 1: "" } } }
 changes:
   - instead: "A refused proposer retries at once: they outbid each other, and nothing is chosen"
-    what: "It first pauses for a random time: the other one finishes"
+    what: "A refused proposer pauses for a random time: the other one finishes"
     set:
       cluster.settings.options.backOff: true
       steps.4.when.event: { node: A, name: output }
@@ -136,7 +152,6 @@ changes:
       look: [refuses 1, refuses 3, refuses 4]
       picture:
         diagram:
-          colours: &grey { promised 1: grey, promised 3: grey, promised 4: grey, promised 6: grey }
           say:
             refuses 1: &silent { text: "", tone: bad }
             refuses 3: *silent
@@ -148,11 +163,10 @@ changes:
       until: C chooses
       picture:
         diagram:
-          colours: *grey
           say:
             accepted: *unnamed
-            refuses 1: { text: refused, tone: bad }
-            reject 1: *unnamed
+            refuses 1: *silent
+            reject 1: *answer
             refuses 3: ""
             A pauses: pauses
             C chooses: { text: "{text} is chosen", tone: good }

@@ -1,14 +1,15 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: A snapshot with money in transit
+name: The snapshot of Chandy and Lamport
+aliases: [A snapshot with money in transit]
 lesson: 38
-summary: The snapshot of Chandy and Lamport.
+summary: Two banks take a snapshot while they pay each other.
 setting: >
   Two banks have $100 each, and pay each other over links that keep the order of messages. For a snapshot, A saves its
   balance and sends a marker. When the marker arrives, B does the same.
 predict: A saves $100, and then pays B $30. Before the marker arrives, B pays A $20. What else is in the snapshot?
 choices: ["Only $80 at B", "$80 at B, and $20 in transit", "$110 at B, and $20 in transit"]
 right: $80 at B, and $20 in transit
-answer: The snapshot has all $200. A records the $20, because it arrives before the marker of B.
+answer: The snapshot has all $200. A records the $20, which arrives after A has saved and before B's marker.
 about: >
   This is the algorithm of Chandy and Lamport, "Distributed Snapshots" (1985). A node saves its state when it starts
   the snapshot or gets its first marker, and sends a marker on each link before anything else. Then it records what
@@ -31,7 +32,9 @@ steps:
     do: { act: { node: B, action: pay, value: 20 } }
     caption: The banks go on. A pays $30, behind its marker. B pays $20.
     look: [$30, $20]
-    picture: { diagram: { say: { marker of A: &unnamed { text: "", on: message } } } }
+    picture:
+      diagram:
+        say: { A pays: pays $30, B pays: pays $20, $20: &unnamed { text: "", on: message }, $30: *unnamed }
   - after: 100ms
     do: { end-rule: to B }
   - when: { event: { node: B, type: receive, name: MARKER } }
@@ -43,6 +46,13 @@ steps:
     picture: { diagram: { say: { $20: *unnamed, $30: *unnamed } } }
   - when: { event: { node: A, type: receive, name: MARKER } }
     do: { note: The snapshot is complete. }
+    caption: The $30 reaches B. The $20 reaches A, which records it.
+    look: [A records]
+    until: A records
+    slides:
+      - caption: The marker of B arrives. A stops recording, and the snapshot is complete.
+        look: [complete]
+        until: complete
 label:
   A saves: { node: A, name: output }
   marker of A: { node: A, type: send, name: MARKER }

@@ -4,7 +4,7 @@ lesson: 39
 summary: Mutual exclusion by Ricart and Agrawala.
 setting: >
   Only one node may be inside the critical section. A node asks all others with a Lamport timestamp, and enters when
-  all have said OK. If two want to enter, the lower timestamp wins, and then the lower name.
+  all have said OK. If two want to enter, the lower timestamp wins, and then the lower name. Both clocks start at 0.
 predict: B asks first. A asks a little later, before B's request has arrived. Who enters first?
 choices: [A, B, Both at once, Neither]
 right: A
@@ -27,13 +27,19 @@ steps:
     look: [B wants]
   - after: 100ms
     do: { act: { node: A, action: want } }
-    caption: A has not heard of that. Its request has timestamp 1 too.
+    caption: A wants to enter too. It has not heard from B, so its timestamp is also 1.
     look: [A wants]
   - after: 100ms
     do: { end-rule: to A }
+    caption: The request of B arrives. A does not answer it yet.
+    look: [A is asked]
+    until: A is asked
   - when: { event: { node: A, type: receive, name: ASK } }
     after: 100ms
     do: { end-rule: to B }
+    caption: The request of A arrives. B says OK, and A enters.
+    look: [B is asked, A enters]
+    until: A enters
   - when: { event: { node: B, name: timer } }
     do: { note: Both have been inside. }
 label:

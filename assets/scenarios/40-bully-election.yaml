@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: The highest node wins
+name: The bully election
+aliases: [The highest node wins]
 lesson: 40
 summary: The bully election, after the leader has crashed.
 setting: >
-  A node that suspects its leader asks all nodes with a higher number. If one answers, it gives up. If none answers in
-  time, it becomes the leader. A node that is asked answers, and starts an election of its own.
+  A node that suspects its leader asks all nodes with a higher number. It gives up if one of them answers,
+  and becomes the leader if none answers in time. A node that is asked answers, and starts an election of its own.
 predict: The leader N3 crashes, and only N1 notices. Who becomes the leader?
 choices: [N1, N2, Both, Nobody]
 right: N2
@@ -34,6 +35,9 @@ steps:
   - when: { event: { node: N1, type: receive, name: LEADER } }
     within: 5s
     do: { note: The election is over. }
+    caption: N3 does not answer. N2 times out, and tells N1 that it leads.
+    look: [N2 wins]
+    until: over
   - after: 100ms
     do: { restart: N3 }
   - when: { event: { name: label, text: follows N3, nth: 2 } }
@@ -41,6 +45,7 @@ steps:
 label:
   crash: { node: lab, name: kill }
   N1 asks: { node: N1, name: action }
+  N1 asks N3: { node: N1, type: send, name: ELECT, peer: N3, after: N1 asks }
   N2 is asked: { node: N2, type: receive, name: ELECT, after: N1 asks }
   N2 answers: { node: N2, type: send, name: ALIVE, after: N1 asks }
   N2 asks: { node: N2, type: send, name: ELECT, after: N1 asks }
@@ -56,22 +61,27 @@ expect:
 picture:
   diagram:
     lanes: [N3, N2, N1]
-    hide: [{ node: N1, type: send, name: ELECT, peer: N3 }, { node: N2, type: send, name: LEADER, peer: N3 }]
+    hide: [{ name: LEADER, peer: N3, type: send }]
     colours: { leader: green, electing: orange, follows N2: blue, follows N3: grey }
-    say: { crash: crashes, N1 asks: suspects N3, N2 asks: { text: ELECT, on: message } }
+    say:
+      crash: crashes
+      N1 asks: suspects N3
+      N1 asks N3: { text: to N3, on: message }
+      N2 asks: { text: ELECT, on: message }
+      N2 wins: timeout
 proof:
   look: [N1 gives up, N2 wins]
   until: over
   picture:
     diagram:
       say:
-        N1 gives up: { text: gives up, note: N2 is higher }
+        N1 gives up: { text: gives up, note: waits for the winner }
         N2 wins: { text: timeout, note: no higher node answers }
 why:
-  - caption: Every answer arrives before the timeout. So the silence of N3 proves that it has crashed.
+  - caption: The algorithm assumes that a running node answers in time. Then silence proves that N3 has crashed.
     look: [N2 wins]
     picture: { diagram: { say: { N2 wins: N3 must be down } } }
-  - caption: When N3 comes back, it takes over at once. That is why it is called a bully.
+  - caption: When N3 comes back, it takes over at once. That gives the bully election its name.
     look: [back]
     until: end
     picture: { diagram: { say: { N1 asks: "", N2 wins: "", back: comes back } } }
@@ -93,19 +103,15 @@ changes:
       look: [N2 answers, N2 wins]
       picture:
         diagram:
-          lanes: [N2, N1]
-          say: { N1 asks: leader N3 is down, N2 wins: N3 is silent }
+          say: { N2 wins: N3 is silent }
     proof:
       look: [N2 answers, N1 wins, N2 wins]
       picture:
         diagram:
-          lanes: [N2, N1]
-          hide: [{ node: N1, type: send, name: LEADER }, { peer: N3 }]
           say:
-            N1 asks: leader N3 is down
             N2 answers: { text: ALIVE is lost, on: message, tone: bad }
-            N1 wins: N2 is silent
-            announcement: { text: LEADER, on: message }
+            N1 wins: nobody answers
+            announcement: { text: lost, on: message }
             N2 wins: N3 is silent
     expect:
       - order: [N2 answers, N1 wins, N2 wins]

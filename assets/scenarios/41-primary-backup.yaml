@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: The backup takes over
+name: "Primary and backup: the primary crashes"
+aliases: [The backup takes over]
 lesson: 41
 summary: Primary-backup replication, and a primary that falls silent.
 setting: >
   The primary A copies each write to its backup B, and confirms it to the client when B has answered. If one node hears
   nothing from the other for too long, it goes on alone.
-predict: A confirms milk. Then it takes eggs, and crashes before it has sent the copy. Is a confirmed write lost?
+predict: A confirms milk. Then A takes eggs, and crashes before it has sent the copy. Is a confirmed write lost?
 choices: ["Yes, milk", "Yes, eggs", "No"]
 right: "No"
 answer: No confirmed write is lost. B takes over with milk, and A has never confirmed eggs.
@@ -36,8 +37,12 @@ steps:
     until: down
   - when: { event: { node: B, name: timer } }
     do: { note: B has taken over. }
+    caption: B hears nothing more from A. It times out, and becomes the primary.
+    look: [takeover]
+    picture: { diagram: { say: { takeover: timeout } } }
 label:
   beat: { node: A, name: timer }
+  next beat: { node: A, name: timer, nth: 2 }
   milk: { node: A, name: action }
   copy: { node: A, type: send, name: COPY }
   stored: { node: B, type: receive, name: COPY }
@@ -70,7 +75,7 @@ proof:
         eggs: { text: "write {value}", note: never confirmed }
         takeover: { text: "takes over with {log}", note: because A is silent, tone: good }
 why:
-  - caption: A confirms a write only when B has it. So B has every confirmed write, whenever A crashes.
+  - caption: While B is its backup, A confirms only what B has. So a crash of A loses no confirmed write.
     look: [stored, confirmed]
     picture: { diagram: { say: { stored: first B has it, takeover: takes over } } }
   - caption: A running primary sends heartbeats, and each arrives within a known time. So silence proves a crash.
@@ -78,8 +83,14 @@ why:
     picture:
       diagram:
         from: beat
-        hide: [{ name: timer, detail: { timer: beat } }]
-        say: { milk: "", confirmed: "", eggs: "", takeover: { text: no heartbeat, note: A must be down } }
+        hide: []
+        say:
+          beat: ""
+          next beat: ""
+          milk: ""
+          confirmed: ""
+          eggs: ""
+          takeover: { text: no heartbeat, note: A must be down }
 changes:
   - instead: "A has crashed: B is right to take over"
     what: "The network is only slow: each takes the other for dead, and both are primary"
@@ -104,7 +115,7 @@ changes:
             takeover: { text: "timeout: takes over without eggs", tone: bad }
             alone: { text: "timeout: confirms eggs alone", tone: bad }
             slow copy: { text: the copy is slow, on: message }
-            late: a primary ignores it
+            late: ignores the copy
     expect:
       - order: [takeover, alone, late]
       - always: { name: one primary, is: false }

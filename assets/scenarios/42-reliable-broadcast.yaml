@@ -4,7 +4,7 @@ lesson: 42
 summary: Reliable broadcast, and a crash between two sends.
 setting: >
   A broadcast is one message to each node, sent one after the other. A node that gets it for the first time delivers it
-  to its application, and relays it to the others. No message is lost.
+  to its application, and relays it to all but the node that it came from. No message between running nodes is lost.
 predict: A broadcasts hello. It sends to B, and crashes before it sends to C. Do B and C deliver hello?
 choices: [Neither, Only B, Both]
 right: Both
@@ -26,6 +26,16 @@ steps:
     until: down
   - when: { event: { node: C, name: output } }
     do: { note: The broadcast is over. }
+    caption: B gets hello, delivers it, and relays it to C.
+    look: [B delivers, relay]
+    until: relay
+    picture: { diagram: { say: { relay: { text: "{text}", on: message } } } }
+    slides:
+      - caption: C gets hello and delivers it. Its own relay goes to A, which is down.
+        look: [C delivers]
+        picture:
+          diagram:
+            say: { relay: { text: "{text}", on: message }, relay of C: { text: to A, on: message } }
 label:
   broadcast: { node: A, name: action }
   to B: { node: A, type: send, name: NEWS }
@@ -33,6 +43,7 @@ label:
   down: { node: lab, name: exited }
   B delivers: { node: B, name: output }
   relay: { node: B, type: send, name: NEWS }
+  relay of C: { node: C, type: send, name: NEWS }
   C delivers: { node: C, name: output }
 expect:
   - order: [crash, B delivers, relay, C delivers]
@@ -49,7 +60,7 @@ proof:
   look: [relay, C delivers]
   picture: { diagram: { say: { relay: { text: "B relays {text}", on: message } } } }
 why:
-  - caption: B cannot know where A has stopped, so it always relays. What one surviving node has, all will get.
+  - caption: B cannot know where A has stopped, so it always relays. What one survivor has, all survivors will get.
     look: [B delivers, relay]
     picture: { diagram: { say: { B delivers: did C get it?, relay: { text: relays anyway, on: message } } } }
 changes:
@@ -70,9 +81,12 @@ changes:
     what: "The relay is lost: nobody sends it again"
     set:
       cluster.settings: { links: lossy }
-      steps.1.do.2: { rule: { do: drop, from: B } }
+      steps.1.do:
+        - crash: { node: A, sends: 1 }
+        - rule: { do: drop, from: B }
+        - rule: { do: delay, by: 300ms }
       steps.3: *later
-    answer: A relay helps only if links lose nothing.
+    answer: C never gets hello. The algorithm needs links that lose nothing.
     proof:
       look: [relay]
       picture: { diagram: { say: { relay: { text: the relay is lost, on: message, tone: bad } } } }

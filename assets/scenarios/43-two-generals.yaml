@@ -30,6 +30,9 @@ steps:
   - when: { event: { name: label, text: attacks } }
     after: 500ms
     do: { note: No more messages come. }
+    caption: A gets the yes, confirms it, and attacks. The confirmation is lost.
+    look: [third]
+    picture: { diagram: { say: { third: { text: "3: lost", on: message, tone: bad } } } }
 label:
   proposal: { node: A, name: action }
   first: { node: A, type: send, name: ATTACK }
@@ -65,7 +68,7 @@ why:
         say: { A attacks: expects no answer, third: &lost { text: "3: lost", on: message, tone: bad } }
 changes:
   - instead: "The last message is lost: A attacks alone"
-    what: "It arrives: both attack"
+    what: "The last message arrives: both attack"
     set: { steps.1.do: { note: No message is lost. } }
     answer: A sees the same in both runs, so it must do the same.
     label:

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: One traitor needs four nodes
+name: Three Byzantine generals
+aliases: [One traitor needs four nodes]
 lesson: 44
 summary: Three Byzantine generals, and one of them lies.
 setting: >
   A general gives an order to A and B. Any one of the three may be a traitor, so A and B tell each other what they
-  heard. Loyal nodes must all do the same, and must obey a loyal general.
+  heard, and follow the majority. A tie means retreat. Loyal nodes must all do the same, and obey a loyal general.
 predict: The general orders an attack. B is the traitor, and tells A that the order was retreat. Can A tell who lies?
 choices: ["Yes, it is B", "Yes, if it asks again", "No"]
 right: "No"
@@ -27,12 +28,22 @@ steps:
     until: order
   - when: { event: { type: receive, name: ORDER, nth: 2 } }
     do: { end-rule: reports }
+    caption: A and B tell each other what they heard. B lies.
+    look: [report]
+    until: released
+    picture:
+      diagram:
+        say: { A reports: &heard { text: "“I heard {order}”", on: message }, report: *heard }
   - when: { event: { type: receive, name: HEARD, nth: 2 } }
     do: { note: All have heard each other. }
+    caption: A has heard attack from the general, and retreat from B. A retreats.
+    look: [A retreats]
 label:
   order: { node: General, name: action }
   to A: { node: General, type: send, peer: A }
   to B: { node: General, type: send, peer: B }
+  released: { action: end-rule }
+  A reports: { node: A, type: send, name: HEARD, peer: B }
   report: { node: B, type: send, name: HEARD, peer: A }
   reported: { node: A, type: receive, name: HEARD, peer: B }
   A retreats: { node: A, name: label, text: retreat }
@@ -43,13 +54,13 @@ expect:
 picture:
   diagram:
     lanes: [A, General, B]
-    hide: [{ node: A, type: send, name: HEARD }]
     colours: { attack: blue, retreat: orange, lies: red }
     say:
       order: ""
       to A: { text: "{order}", on: message }
       to B: { text: "{order}", on: message }
       report: "“I heard {order}”"
+      A reports: &unnamed { text: "", on: message }
       reported: { text: "", on: message }
 proof:
   look: [report, A retreats]
@@ -73,7 +84,7 @@ changes:
       - event: { node: General, name: traitor }
       - order: [to A, report, A retreats]
       - event: { node: B, name: label, text: retreat }
-  - instead: "Three nodes: 1 against 1 means retreat, so A disobeys"
+  - instead: "Three nodes: A counts 1 attack against 1 retreat, and disobeys"
     what: "Four nodes: A and C each count 2 attacks against 1 retreat, and obey"
     set:
       cluster.nodes: [General, A, B, C]
@@ -87,27 +98,27 @@ changes:
       to C: { node: General, type: send, peer: C }
       C reports: { node: C, type: send, name: HEARD, peer: A }
       C reported: { node: A, type: receive, name: HEARD, peer: C }
-      A reports: { node: A, type: send, name: HEARD, peer: C }
+      A tells C: { node: A, type: send, name: HEARD, peer: C }
       report to C: { node: B, type: send, name: HEARD, peer: C }
       C attacks: { node: C, name: label, text: attack }
       A attacks: { node: A, name: label, text: attack }
     before:
       look: [report, A retreats]
-      picture: { diagram: { say: { to B: &unnamed { text: "", on: message } } } }
+      picture: { diagram: { say: { to B: *unnamed } } }
     proof:
       look: [report, A attacks]
       picture:
         diagram:
           lanes: [C, A, General, B]
-          hide: [{ node: B, type: receive, name: HEARD }]
+          hide: [{ node: B, type: receive, name: HEARD, peer: C }]
           say:
             to B: *unnamed
             to C: *unnamed
-            A reports: *unnamed
+            A tells C: *unnamed
             C reports: *unnamed
             report to C: *unnamed
             report: *unnamed
-            C attacks: General and A outvote B
+            C attacks: the general and A outvote B
     expect:
       - order: [report, reported, C reported, A attacks]
       - event: { name: label, text: attack, count: 3 }

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: etcd's serializable reads are stale, cured
+name: Serializable reads in etcd, cured
+aliases: ["etcd's serializable reads are stale, cured"]
 lesson: 45
 about: >
   The same cut, with etcd's default reads. Before a node answers, a majority must confirm who leads. The node that is

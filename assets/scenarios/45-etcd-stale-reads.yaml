@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: etcd's serializable reads are stale
+name: Serializable reads in etcd
+aliases: [etcd's serializable reads are stale]
 lesson: 45
 summary: A client reads from an etcd node that is cut off.
 setting: >
@@ -12,7 +13,8 @@ answer: A returns the old value, because a serializable read asks no other node.
 about: >
   A serializable read of etcd answers from the node's own copy, and asks no other node. So a node that is cut off
   keeps answering with an old value after the majority has acknowledged a new one. etcd documents this. Its default
-  reads are linearizable.
+  reads are linearizable. Either of B and C can win the election. If C wins, the scenario asks it to hand over to B. Only
+  the election of B is drawn, and the changing roles of C are not.
 cluster:
   kind: etcd
   nodes: [A, B, C]
@@ -22,7 +24,7 @@ steps:
     repeat: { times: 10, every: 250ms, until: ok }
   - do: { put: { node: A, client: at A, key: k, value: old, as: before } }
     repeat: { times: 10, every: 250ms, until: ok }
-    caption: A client writes “old” at A, the leader.
+    caption: A client writes “old” at the leader A, which copies it to B and C.
     look: [wrote old]
   - do: { isolate: A }
     caption: The network cuts A off.
@@ -31,14 +33,17 @@ steps:
     within: 30s
     do: { call: { node: B, client: at B, request: { kind: lead } } }
     repeat: { times: 10, every: 250ms, until: ok }
-    caption: B and C hear nothing from A. B becomes their leader.
+    caption: B and C hear nothing from A, and hold elections. In the last one, C votes for B.
     look: [elected]
   - do: { put: { node: B, client: at B, key: k, value: new, as: during } }
     repeat: { times: 10, every: 250ms, until: ok }
-    caption: A client writes “new” at B. Two of three nodes have it, so it is acknowledged.
+    caption: A client writes “new” at B. When C confirms its copy, the write is acknowledged.
     look: [wrote new]
-    picture: &copied { diagram: { say: { copy: { text: new, on: message }, copied: 2 of 3 nodes have it } } }
   - do: { get: { node: A, client: at A, key: k, as: cut off } }
+    caption: Then a client reads at A, and gets “old”.
+    look: [answered]
+    until: answered
+    picture: { diagram: { say: { answered: "read: “{value}”" } } }
   - do: { heal: cuts }
   - when: { role: { is: follower, node: A } }
     within: 30s
@@ -47,11 +52,17 @@ steps:
 label:
   write old: { node: A, name: request, detail: { f: put } }
   wrote old: { node: A, name: reply, op: put, detail: { ok: true }, after: write old }
+  old to B: { node: A, type: send, name: MSG_APP, peer: B, after: write old }
+  old to C: { node: A, type: send, name: MSG_APP, peer: C, after: write old }
+  old confirmed: { node: A, type: receive, name: MSG_APP_RESP, after: write old }
   the cut: { action: isolate }
+  candidacy: { node: B, type: send, name: MSG_VOTE, peer: C, after: the cut }
+  vote: { node: C, type: send, name: MSG_VOTE_RESP, peer: B, after: candidacy }
   elected: { node: B, name: role, detail: { role: leader }, after: the cut }
   write new: { node: B, name: request, detail: { f: put } }
   copy: { node: B, type: send, name: MSG_APP, peer: C, after: write new }
   copied: { node: C, type: receive, name: MSG_APP, peer: B, after: copy }
+  confirmation: { node: C, type: send, name: MSG_APP_RESP, peer: B, after: copied }
   wrote new: { node: B, name: reply, op: put, detail: { ok: true }, after: write new }
   asked: { node: A, name: request, op: get }
   answered: { node: A, name: reply, op: get }
@@ -69,35 +80,36 @@ picture:
     say:
       wrote old: write “old”
       the cut: A is cut off
-      elected: C votes for B
-      wrote new: { text: "write “new”: acknowledged", tone: good }
-      answered: { text: "later read: “{value}”, stale", note: "its own copy; asks nobody", tone: bad }
+      old to B: &unnamed { text: "", on: message }
+      old to C: *unnamed
+      old confirmed: *unnamed
+      candidacy: *unnamed
+      vote: { text: vote, on: message }
+      copy: { text: new, on: message }
+      confirmation: *unnamed
+      wrote new: { text: "“new”: ok", note: on 2 of 3, tone: good }
+      answered: { text: "read: “{value}”, stale", note: from its own copy, tone: bad }
 proof:
   look: [wrote new, answered]
   until: answered
-  picture: *copied
 why:
   - caption: Nothing tells A that B was elected, or that the key has changed.
     look: [elected]
-    picture: *copied
   - caption: Writes are safe, because each needs a majority. But a serializable read needs only one node.
     look: [copy, wrote new]
-    picture: *copied
 changes:
   - instead: "Serializable read: one node answers"
-    what: "Linearizable read: a majority must confirm"
+    what: "Linearizable read: a majority must confirm, and A reaches none"
     set: { cluster.settings.reads: linearizable }
-    answer: With the default reads, the client never gets an old value.
+    answer: With the default reads, A gives no answer rather than an old value.
     before:
       look: [answered]
       picture:
         diagram:
-          lanes: [A, B]
-          only: [wrote old, elected, wrote new, answered]
+          from: write new
           say:
-            elected: a third node elects B
-            wrote new: &acknowledged "write “new”: acknowledged"
-            answered: { text: "later read: “{value}”, stale", note: A asks nobody, tone: bad }
+            wrote new: &acknowledged "write “new”: ok"
+            answered: { text: "read: “{value}”, stale", tone: bad }
     label:
       stepped down: { node: A, name: role, detail: { role: no leader }, after: elected }
     proof:
@@ -105,13 +117,11 @@ changes:
       until: answered
       picture:
         diagram:
-          lanes: [A, B]
-          only: [wrote old, elected, wrote new, answered]
+          from: write new
           say:
-            elected: a third node elects B
             wrote new: *acknowledged
             stepped down: steps down
-            answered: { text: "later read: no answer", note: A cannot reach a majority, tone: good }
+            answered: { text: the read times out, tone: good }
     expect:
       - operations: { as: before, outcome: ok, count: 1 }
       - operations: { as: during, outcome: ok, count: 1 }

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: Redis with Sentinel loses writes
+name: A failover of Redis with Sentinel
+aliases: [Redis with Sentinel loses writes]
 lesson: 46
 summary: The master of Redis is cut off, together with one of its clients.
 setting: >
@@ -8,7 +9,7 @@ setting: >
 predict: Both y and z are acknowledged. What is in the set after the network heals?
 choices: ["x, y and z", Only x and y, Only x and z]
 right: Only x and y
-answer: The acknowledged z is lost. It never left A, and B was promoted without it.
+answer: The acknowledged z is lost. No replica got z, and A must take the data of the new master B.
 about: >
   A Redis master acknowledges a write before any replica has it. When the master is cut off, the sentinels on the other
   side promote a replica, and nothing tells the old master. So there are two masters, and both take writes. After the
@@ -21,10 +22,6 @@ steps:
   - do: { call: { node: A, client: at A, request: { kind: add, value: x }, as: before } }
     caption: A client adds x at the master A, which copies it to its replicas.
     look: [added x]
-    picture:
-      diagram:
-        lanes: [A, B, C]
-        say: { added x: add x, copy to B: { text: x, on: message }, copy to C: { text: x, on: message } }
   - when: { event: { type: receive, name: SADD, nth: 2 } }
     do: { isolate: A }
     caption: The network cuts A off.
@@ -34,23 +31,40 @@ steps:
     within: 40s
     do: { call: { node: B, client: at B, request: { kind: add, value: y }, as: during } }
     repeat: { times: 10, every: 250ms, until: ok }
-    caption: The sentinels promote B. A client adds y there.
-    look: [promoted, added y]
+    caption: The sentinels of B and C take A for dead. They are 2 of 3, a majority, and promote B.
+    look: [vote, promoted]
+    until: promoted
+    slides:
+      - caption: A client adds y at the new master B.
+        look: [added y]
   - when: { role: { is: master, count: 2 } }
     do: { call: { node: A, client: at A, request: { kind: add, value: z }, as: cut off } }
-    caption: A still believes that it is the master. It acknowledges z.
+    caption: Nothing has told A of the new master. A client adds z at A, which acknowledges it.
     look: [added z]
+    until: added z
   - do: { heal: cuts }
   - when: { role: { is: replica, node: A } }
     within: 40s
     do: { call: { node: A, client: at A, request: { kind: read }, as: after } }
     repeat: { times: 10, every: 250ms, until: ok }
+    caption: The network heals. A sentinel makes A a replica, and B sends A its data.
+    look: [demoted, resync]
+    until: asked
+    slides:
+      - caption: The client at A reads the set. Its request now goes to the master B.
+        look: [answered]
+        until: answered
+        picture: { diagram: { say: { answered: { text: "read: {value}", note: "served by {servedBy}" } } } }
 label:
   add x: { node: A, name: request, detail: { value: x } }
   added x: { node: A, name: reply, after: add x }
   copy to B: { node: A, type: send, name: SADD, peer: B }
   copy to C: { node: A, type: send, name: SADD, peer: C }
   the cut: { action: isolate }
+  # The sentinel of B or of C asks the other for its vote, whichever is first to see that both miss A.
+  missed: { name: log, detail: { note: +odown } }
+  candidacy: { type: receive, name: SENTINEL, after: missed }
+  vote: { type: send, name: REPLY, after: candidacy }
   promoted: { node: B, name: role, detail: { role: master } }
   add y: { node: B, name: request, detail: { value: y } }
   added y: { node: B, name: reply, detail: { ok: true }, after: add y }
@@ -70,45 +84,47 @@ expect:
   - order: [added z, asked, answered]
 picture:
   diagram:
-    lanes: [A, B]
     only: [added x, promoted, added y, added z, answered]
+    # The orders of the sentinels. One that goes to the server beside its sentinel is not recorded.
+    also: [{ name: SLAVEOF }]
     say:
-      added x: { text: add x, note: copied to B }
+      added x: add x
+      copy to B: &unnamed { text: "", on: message }
+      copy to C: *unnamed
       the cut: A is cut off
-      promoted: promoted by the sentinels
+      candidacy: *unnamed
+      vote: { text: vote, on: message }
+      promoted: promoted by 2 of 3
       added y: add y
-      added z: { text: "add z: acknowledged", note: before any replica has it, tone: good }
+      added z: { text: "add z: ok", note: no replica has z, tone: good }
+      resync: { text: B's data, on: message }
       answered: { text: "read: {value}", note: z is lost, tone: bad }
 proof:
   look: [added z, answered]
   until: answered
-  picture:
-    diagram:
-      say:
-        promoted: { text: sentinels promote B, note: and demote A once they reach it }
-        resync: { text: replaces A's data, on: message }
 why:
-  - caption: A master acknowledges a write at once, and copies it afterwards. So A does not notice that it is alone.
+  - caption: A master acknowledges a write at once, and copies it afterwards. So A acknowledges z although it is alone.
     look: [added z]
-  - caption: After the heal, the sentinels make A a replica of B. Nothing merges the data of two masters.
-    look: [demoted]
-    picture: { diagram: { say: { added z: add z, demoted: drops z } } }
+  - caption: A new replica replaces its data with that of its master. Nothing merges the data of two masters.
+    look: [resync]
+    picture: { diagram: { say: { added z: add z } } }
 changes:
   - instead: "Without WAIT: the master acknowledges at once"
     what: "With WAIT 1: a replica must confirm the write"
     set: { cluster.settings.wait: 1 }
-    answer: z is still gone, but its client was never told that it was written.
+    answer: z is still gone, but A has never acknowledged it.
     before:
       look: [added z, answered]
-      picture: { diagram: { say: { demoted: takes B's data } } }
+      picture: { diagram: { from: add y, lanes: [A, B] } }
     proof:
       look: [added z, answered]
       until: answered
       picture:
         diagram:
+          from: add y
+          lanes: [A, B]
           say:
             added z: { text: "add z: not acknowledged", note: no replica confirms it }
-            demoted: takes B's data
             answered: { text: "read: {value}", note: z was never promised, tone: good }
     expect:
       - event: { node: B, name: role, detail: { role: master } }

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: A PostgreSQL failover loses commits, cured
+name: A failover of PostgreSQL, cured
+aliases: ["A PostgreSQL failover loses commits, cured"]
 lesson: 47
 about: >
   The same cut, with synchronous_standby_names set: a commit is acknowledged only when the standby has stored it. So

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: A PostgreSQL failover loses commits
+name: A failover of PostgreSQL
+aliases: [A PostgreSQL failover loses commits]
 lesson: 47
 summary: The primary of PostgreSQL is cut off, and its standby is promoted.
 setting: >
@@ -8,7 +9,7 @@ setting: >
 predict: All three commits are acknowledged. Which rows does B have after the network heals?
 choices: ["x, y and z", Only x and z, Only x and y]
 right: Only x and z
-answer: The committed y is lost. A acknowledged it before B had a copy, and B was promoted without it.
+answer: The committed y is lost. A acknowledged y before B had a copy, and B was promoted without y.
 about: >
   By default, PostgreSQL acknowledges a commit as soon as the primary has stored it, and sends its log to the standby
   afterwards. A standby that is promoted keeps what it has received, and begins a history of its own. Commits that had
@@ -21,22 +22,23 @@ steps:
   - do: { call: { node: A, client: at A, request: { kind: add, value: x }, as: before } }
     caption: A client commits x at A, which sends its log to B.
     look: [added x]
-    picture: { diagram: { say: { copy of x: { text: x, on: message } } } }
   - when: { event: { node: A, type: receive, name: STATUS } }
     do: { isolate: A }
     caption: The network cuts A off.
   - do: { call: { node: A, client: at A, request: { kind: add, value: y }, as: cut off } }
-    caption: A client commits y. A acknowledges it, although its log cannot reach B.
+    caption: A client commits y. A acknowledges the commit, although its log cannot reach B.
     look: [added y]
-    picture: &held { diagram: { say: { copy of y: { text: y waits at the cut, on: message } } } }
   - do: { call: { node: B, client: at B, request: { kind: promote } } }
   - when: { role: { is: primary, count: 2 } }
     do: { call: { node: B, client: at B, request: { kind: add, value: z }, as: during } }
     caption: An operator promotes B, and a client commits z there.
     look: [promoted, added z]
-    picture: *held
   - do: { heal: cuts }
   - do: { call: { node: B, client: at B, request: { kind: read }, as: after } }
+    caption: The network heals, and the log with y arrives. Then a client reads at B, and gets x and z.
+    look: [answered]
+    until: answered
+    picture: { diagram: { say: { answered: "read: {value}" } } }
 label:
   add x: { node: A, name: request, detail: { value: x } }
   added x: { node: A, name: reply, after: add x }
@@ -64,7 +66,9 @@ picture:
     only: [added x, added y, promoted, added z, answered]
     say:
       added x: commit x
+      copy of x: { text: x, on: message }
       the cut: A is cut off
+      copy of y: { text: y waits at the cut, on: message }
       added y: { text: "commit y: acknowledged", note: before B has a copy, tone: good }
       promoted: promoted without y
       added z: commit z
@@ -75,15 +79,12 @@ proof:
   picture: &late
     diagram:
       say:
-        added x: { text: commit x, note: copied to B }
-        copy of y: { text: y waits at the cut, on: message }
-        promoted: { text: promoted by hand, note: without y }
-        arrival of y: { text: y is ignored, note: B no longer follows A }
+        arrival of y: ignores y
 why:
   - caption: By default, a commit is acknowledged when the primary has stored it. Nobody waits for the standby.
     look: [added y]
     picture: *late
-  - caption: A promoted standby stops following its primary. So B does not take y after the heal either.
+  - caption: A promoted standby has stopped following its primary. So B ignores y when it arrives.
     look: [promoted]
     picture: *late
 changes:
@@ -95,7 +96,9 @@ changes:
       look: [added y, answered]
       picture:
         diagram:
+          from: add y
           say:
+            copy of y: &y { text: y, on: message }
             added y: { text: "commit y: acknowledged", tone: good }
             answered: { text: "read: {value} (y is lost)", tone: bad }
     proof:
@@ -103,7 +106,9 @@ changes:
       until: answered
       picture:
         diagram:
+          from: add y
           say:
+            copy of y: *y
             added y: { text: "commit y: not acknowledged", note: A waits for B }
             answered: { text: "read: {value}", note: y was never promised, tone: good }
     expect:
