@@ -111,11 +111,11 @@ changes:
       second copy: { node: C, type: send, name: WRITE, peer: B }
       second ack: { node: B, type: send, name: WRITE_ACK, peer: C }
     before:
-      look: [second answered]
+      look: [first answered, second answered]
       picture:
         diagram:
           clients: false
-          say: { first reply: { text: "", on: message }, second answered: { tone: bad } }
+          say: { first answered: "", second answered: { tone: bad } }
     proof:
       look: [written back, second answered]
       until: second answered

@@ -9,7 +9,7 @@ setting: >
 predict: A saves $100, and then pays B $30. Before the marker arrives, B pays A $20. What else is in the snapshot?
 choices: ["Only $80 at B", "$80 at B, and $20 in transit", "$110 at B, and $20 in transit"]
 right: $80 at B, and $20 in transit
-answer: The snapshot has all $200. A records the $20, which arrives after A has saved and before B's marker.
+answer: A records the $20, which arrives before B's marker. So the snapshot has $100 + $80 + $20 = $200.
 about: >
   This is the algorithm of Chandy and Lamport, "Distributed Snapshots" (1985). A node saves its state when it starts
   the snapshot or gets its first marker, and sends a marker on each link before anything else. Then it records what
@@ -95,7 +95,7 @@ proof:
         $20: &amount { text: "${amount}", on: message }
         $30: *amount
         A records: { text: "{text}", note: before B's marker }
-        complete: { text: total $200, note: 100 + 80 + 20 }
+        complete: total $200
 why:
   - caption: The $20 left B before B saved, and reached A after A saved. It is in neither saved balance.
     look: [$20]
@@ -118,7 +118,7 @@ changes:
           say:
             $20: *amount
             $30: { text: "${amount}", tone: good, on: message }
-            complete: total $200
+            complete: 100 + 80 + 20 = 200
     proof:
       look: [A saves, B is paid, B saves, complete]
       until: complete
@@ -129,7 +129,7 @@ changes:
             $20: *amount
             $30: *amount
             B is paid: { text: $30 counted twice, tone: bad }
-            complete: { text: total $230, tone: bad }
+            complete: { text: 100 + 110 + 20 = 230, tone: bad }
     expect:
       - order: [A saves, B is paid, B saves, A records, complete]
       - event: { node: B, name: output, text: saves $110 }

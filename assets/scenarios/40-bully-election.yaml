@@ -93,8 +93,6 @@ changes:
       steps.1.do:
         [{ rule: { do: delay, message: ELECT, by: 10ms } }, { rule: { do: drop, from: N2, to: N1 } }]
       steps.4: { after: 5s, do: { note: Both lead. } }
-      steps.5.do: { note: N3 stays down. }
-      steps.6.when: null
     answer: With lost messages, there are two leaders.
     label:
       N1 wins: { node: N1, name: timer, after: N1 asks }
@@ -106,6 +104,7 @@ changes:
           say: { N2 wins: N3 is silent }
     proof:
       look: [N2 answers, N1 wins, N2 wins]
+      until: over
       picture:
         diagram:
           say:
@@ -114,5 +113,5 @@ changes:
             announcement: { text: lost, on: message }
             N2 wins: N3 is silent
     expect:
-      - order: [N2 answers, N1 wins, N2 wins]
-      - at-end: { name: all follow one leader, is: false }
+      - order: [N2 answers, N1 wins, N2 wins, over]
+      - event: { node: N1, name: label, text: follows N2, count: 0 }

@@ -22,17 +22,20 @@ cluster:
   settings: { links: lossy }
 rarePaths: false
 steps:
-  - do: { rule: { do: drop, from: A, nth: 2 } }
+  - do: { rule: { do: delay, by: 300ms } }
   - do: { act: { node: A, action: propose } }
     caption: A proposes the attack. B says yes, and waits for a confirmation.
     look: [B confirms]
     until: B confirms
   - when: { event: { name: label, text: attacks } }
-    after: 500ms
-    do: { note: No more messages come. }
+    # The first to attack has just sent the last message, however many there are.
+    do: { isolate: A }
+    until: lost
     caption: A gets the yes, confirms it, and attacks. The confirmation is lost.
     look: [third]
     picture: { diagram: { say: { third: { text: "3: lost", on: message, tone: bad } } } }
+  - after: 500ms
+    do: { note: No more messages come. }
 label:
   proposal: { node: A, name: action }
   first: { node: A, type: send, name: ATTACK }
@@ -47,6 +50,7 @@ expect:
   - at-end: { name: both or neither, is: false }
 picture:
   diagram:
+    hide: [{ name: partition }]
     colours: { waits: orange, attacks: green }
     say:
       proposal: ""
@@ -69,7 +73,7 @@ why:
 changes:
   - instead: "The last message is lost: A attacks alone"
     what: "The last message arrives: both attack"
-    set: { steps.1.do: { note: No message is lost. } }
+    set: { steps.3.do: { note: No message is lost. } }
     answer: A sees the same in both runs, so it must do the same.
     label:
       B attacks: { node: B, name: label, text: attacks }
@@ -84,7 +88,7 @@ changes:
       - at-end: both or neither
   - instead: "Three messages, and the last is lost: A attacks alone"
     what: "Four messages, and the last is lost: B attacks alone"
-    set: { cluster.settings.options: { messages: 4 }, steps.1.do.rule.from: B }
+    set: { cluster.settings.options: { messages: 4 } }
     answer: One more message only moves the risk to B.
     label:
       B attacks: { node: B, name: label, text: attacks }

@@ -39,6 +39,7 @@ steps:
     caption: A has heard attack from the general, and retreat from B. A retreats.
     look: [A retreats]
 label:
+  betrayal: { name: traitor }
   order: { node: General, name: action }
   to A: { node: General, type: send, peer: A }
   to B: { node: General, type: send, peer: B }
@@ -78,7 +79,7 @@ changes:
     answer: A cannot tell these two runs apart.
     before: &same
       look: [to A, report, A retreats]
-      picture: { diagram: { say: { A retreats: "hears the same: a tie means retreat" } } }
+      picture: { diagram: { say: { A retreats: "hears the same: a tie means retreat", betrayal: "" } } }
     proof: *same
     expect:
       - event: { node: General, name: traitor }
@@ -86,13 +87,7 @@ changes:
       - event: { node: B, name: label, text: retreat }
   - instead: "Three nodes: A counts 1 attack against 1 retreat, and disobeys"
     what: "Four nodes: A and C each count 2 attacks against 1 retreat, and obey"
-    set:
-      cluster.nodes: [General, A, B, C]
-      steps.1.do.2.rule.to: A
-      steps.1.do.2.rule.from: C
-      steps.3.when.event: { type: receive, name: HEARD, nth: 5 }
-      steps.3.after: 100ms
-      steps.4.when.event.nth: 1
+    set: { cluster.nodes: [General, A, B, C], steps.4.when.event.nth: 6 }
     answer: With four nodes, one traitor is outvoted.
     label:
       to C: { node: General, type: send, peer: C }
@@ -104,9 +99,9 @@ changes:
       A attacks: { node: A, name: label, text: attack }
     before:
       look: [report, A retreats]
-      picture: { diagram: { say: { to B: *unnamed } } }
+      picture: { diagram: { say: { to B: *unnamed, betrayal: "" } } }
     proof:
-      look: [report, A attacks]
+      look: [report, report to C]
       picture:
         diagram:
           lanes: [C, A, General, B]
@@ -116,10 +111,12 @@ changes:
             to C: *unnamed
             A tells C: *unnamed
             C reports: *unnamed
-            report to C: *unnamed
-            report: *unnamed
+            report to C: { text: "", on: message, tone: bad }
+            report: { text: "“I heard {order}”", tone: bad }
+            betrayal: ""
             C attacks: the general and A outvote B
     expect:
-      - order: [report, reported, C reported, A attacks]
+      - order: [report, reported, A attacks]
+      - order: [C reports, C reported, A attacks]
       - event: { name: label, text: attack, count: 3 }
       - always: loyal nodes agree

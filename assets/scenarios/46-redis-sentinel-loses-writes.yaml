@@ -86,7 +86,7 @@ picture:
   diagram:
     only: [added x, promoted, added y, added z, answered]
     # The orders of the sentinels. One that goes to the server beside its sentinel is not recorded.
-    also: [{ name: SLAVEOF }]
+    also: [{ name: SLAVEOF, type: send, peer: A }, { name: SLAVEOF, type: send, peer: B }]
     say:
       added x: add x
       copy to B: &unnamed { text: "", on: message }
@@ -115,17 +115,19 @@ changes:
     answer: z is still gone, but A has never acknowledged it.
     before:
       look: [added z, answered]
-      picture: { diagram: { from: add y, lanes: [A, B] } }
+      picture:
+        diagram:
+          from: add y
+          say: { added z: { text: "add z: ok", tone: good }, answered: { text: "read: {value}", tone: bad } }
     proof:
       look: [added z, answered]
       until: answered
       picture:
         diagram:
           from: add y
-          lanes: [A, B]
           say:
-            added z: { text: "add z: not acknowledged", note: no replica confirms it }
-            answered: { text: "read: {value}", note: z was never promised, tone: good }
+            added z: "add z: times out"
+            answered: { text: "read: {value}", tone: good }
     expect:
       - event: { node: B, name: role, detail: { role: master } }
       - operations: { as: before, outcome: ok, count: 1 }
