@@ -18,7 +18,7 @@ import {
   pointOf,
   type Row,
 } from "./disks/draw-rows.ts";
-import { type Moment, momentsOf } from "./disks/moments.ts";
+import { isEnd, type Moment, momentsOf } from "./disks/moments.ts";
 import { type Note, notesOf } from "./disks/notes.ts";
 import { type Easel, easelFigure, fonts } from "../../../pictures/slides/figures/easel.ts";
 
@@ -67,7 +67,8 @@ function sceneOf({ key: named, memory = true, say }: DisksOptions, shot: Shot): 
     rows: memory ? ["memory", "disk"] : ["disk"],
     bands: new Map(nodes.map((node) => [node, bandsOfNode(node)])),
     moments,
-    columns: Math.max(1, ...all.map(({ column }) => column)),
+    // The words of a node that has ended are longer than a value.
+    columns: Math.max(1, ...all.map((moment) => moment.column + (isEnd(moment) ? 0.5 : 0))),
     notes: notesOf(moments, say, shot),
     lookOf: ({ state, dots }) => {
       if (state !== "held") return { text: state === "off" ? "not running" : state, tone: "danger" };

@@ -1,5 +1,6 @@
 /** Who reaches whom in a Raft group: its nodes with their roles, the links that work, its leaders and its clients. */
 import type { LinksOptions } from "../scenario/schema/figures.ts";
+import { plural } from "../../../text/phrases.ts";
 import type { Shot } from "../../../pictures/slides/shot.ts";
 import type { Figure } from "../../../pictures/slides/types.ts";
 import { type Actor, castOf, noGroup, roleColour } from "./raft/cast.ts";
@@ -14,7 +15,10 @@ export function linksOf(options: LinksOptions, shot: Shot): Figure {
   const links = linksIn(shot, cast);
   const said = remarksOf(options.say, shot);
   const remarks = [...(options.votes === true ? votesOf(cast, shot) : []), ...said];
-  const roles = cast.flatMap((actor) => roleOf(actor, cast, links, said, shot));
+  // The arrows of the votes show how far a leader reaches.
+  const roles = cast
+    .flatMap((actor) => roleOf(actor, cast, links, said, shot))
+    .map((role) => (options.votes === true ? { ...role, note: null } : role));
   const rows = [leadersOf(shot), clientsOf(shot)];
   const pairs = links.map(([a, b]) => `${a.node} and ${b.node}`).join(", ");
   const sentences = [
@@ -114,8 +118,8 @@ function roleOf(
   const isSpokenOf = said.some(
     (remark) => remark.node === node && remark.message === null && remark.text !== null,
   );
-  const reached = 1 + links.filter((link) => link.includes(actor)).length;
-  const isAlone = reached === 1 && cast.length > 1 && !isDown && !isLeader;
+  const reached = links.filter((link) => link.includes(actor)).length;
+  const isAlone = reached === 0 && cast.length > 1 && !isDown && !isLeader;
   if (!isLeader && (isSpokenOf || (role.length === 0 && !isAlone))) return [];
   const isWhole = links.length === pairsOf(cast);
   return [
@@ -126,7 +130,7 @@ function roleOf(
         : actor.member.role === "pre-candidate" && !isDown
           ? "hears no leader"
           : role.join(", "),
-      note: isLeader && !isWhole && !isSpokenOf ? `reaches ${reached} of ${cast.length}` : null,
+      note: isLeader && !isWhole && !isSpokenOf ? `reaches ${plural(reached, "other")}` : null,
       isLoud: !isSpokenOf && shot.look.some(({ id }) => id === actor.event),
       colour: isAlone ? "cut" : roleColour(actor),
     },

@@ -14,19 +14,22 @@ import { type Rumour, rumourOf } from "./spread/rounds.ts";
 export function spreadOf({ about, rounds = 4, repeats = false }: SpreadOptions, shot: Shot): Figure {
   const rumour = rumourOf(shot, about);
   const { counts, listeners, source, hearers } = rumour;
+  const news = counts.map((count, index) => count - (counts[index - 1] ?? 0));
   const remark = remarkOn(rumour, repeats);
   const description = [
     `The news of a node spreads among ${plural(listeners, "node")}.`,
     ...counts.map((count, index) => `After round ${index + 1}, ${count} know.`),
     `${remark.text}.`,
   ].join(" ");
-  return easelFigure(description, (easel) => {
+  const figure = easelFigure(description, (easel) => {
     if (source === undefined && hearers.length === 0) drawNodes(easel, rumour);
     else {
       const top = drawExplanation(easel, rumour, remark);
       drawRounds(easel, rumour, Math.max(rounds, counts.length), top, repeats ? rumour.repeats : []);
     }
   });
+  const messages = counts.slice(0, -1).map((tellers) => tellers * rumour.fanout);
+  return { ...figure, counts: { rounds: [counts.length], messages: [...messages.toReversed(), ...news] } };
 }
 
 interface Remark {
@@ -34,17 +37,22 @@ interface Remark {
   readonly fill: string;
 }
 
-function remarkOn({ lost, sent, fanout, repeats, hearers }: Rumour, hasRepeats: boolean): Remark {
+function remarkOn({ lost, sent, fanout, repeats, hearers, counts }: Rumour, hasRepeats: boolean): Remark {
   const [most] = [...Map.groupBy(repeats, ({ round }) => round).values()].sort((a, b) => b.length - a.length);
   if (hasRepeats && most !== undefined) {
     const { round } = most[0]!;
-    const all = most.length + hearers.filter((hearer) => hearer.round === round).length;
+    const news = hearers.filter((hearer) => hearer.round === round).length;
+    const all = most.length + news;
+    // A node that picks the subject of the news sends nothing. Then the total does not follow from the picture.
+    const isCountable = all === fanout * (counts[round - 2] ?? 0);
+    const share = isCountable ? `${most.length} of ${all} messages` : `all messages but ${news}`;
     return {
-      text: `In round ${round}, ${most.length} of ${all} messages are old news`,
+      text: `In round ${round}, ${share} ${most.length === 1 ? "is" : "are"} old news`,
       fill: "warning",
     };
   }
-  if (lost > 0) return { text: `${lost} of ${sent} messages are lost`, fill: "danger" };
+  if (lost > 0)
+    return { text: `${Math.round((100 * lost) / sent)} % of all messages are lost`, fill: "danger" };
   return { text: `Each node that knows tells ${plural(fanout, "other")} per round`, fill: "text" };
 }
 

@@ -118,10 +118,13 @@ export function drawMoments(
     else easel.marks.push({ kind: "circle", centre, radius, fill: toneOf(moment), ...aimedAt(event) });
     if (carrier !== undefined) {
       const write = moments.find((each) => each.kind === "write" && each.event.request === carrier.request);
-      const from: Point = [grid.xOf(write?.column ?? column - 0.6), grid.yOf(carrier.node, "memory")];
+      const from: Point = [grid.xOf(write?.column ?? column - 0.5), grid.yOf(carrier.node, "memory")];
       const fill = toneOf(write ?? moment);
       if (write === undefined)
         easel.marks.push({ kind: "circle", centre: from, radius, fill, ...aimedAt(carrier) });
+      const before = moments.findLast((each) => each.node === moment.node && each.column < column);
+      if (moment.isAskedFor === true && before !== undefined)
+        link(pointOf(grid, before), from, "faint", 2, moment);
       link(from, centre, fill, 3, moment);
     }
     if (kind !== "reply" || event.op === "get") continue;

@@ -22,6 +22,8 @@ export interface Moment {
   readonly dots?: readonly string[];
   /** The send of the message that brought the copy, or whose flush failed. */
   readonly carrier?: RecordedEvent | undefined;
+  /** Whether the copy was sent in answer to a message of this node. */
+  readonly isAskedFor?: boolean;
 }
 
 type Unplaced = Omit<Moment, "column">;
@@ -40,13 +42,14 @@ export function momentsOf(history: History, key: Key, start: RecordedEvent): Mom
   for (const moment of [...others, ...copies].sort((a, b) => timeOrder(a.event, b.event))) {
     const { kind, node, event, carrier } = moment;
     const own = placed.findLast((each) => each.node === node)?.column ?? 0;
-    // The copies of one write share a column, and so does the same fault or start on several nodes.
+    // The copies of one write share a column until its reply, and so does the same fault or start on several nodes.
     const group = carrier?.request ?? kind;
     const alike = shared.get(group) ?? 0;
     const isShared =
       alike > own && (carrier !== undefined || (alike === columns && kind !== "write" && kind !== "reply"));
     const column = timeOrder(event, start) < 0 ? 0 : kind === "found" ? own : isShared ? alike : ++columns;
     shared.set(group, column);
+    if (kind === "reply") shared.delete(event.request ?? kind);
     placed.push({ ...moment, column });
   }
   return placed;
@@ -62,7 +65,10 @@ function holdings(history: History, key: Key): Unplaced[] {
       const [first] = stepOf(history, event);
       const carrier = first!.type === "receive" ? history.send(first!.message!) : undefined;
       const isCopy = carrier !== undefined && carrier.name !== "FORWARD";
-      return [isCopy ? { kind: "copy", event, node, dots, carrier } : { kind: "write", event, node, dots }];
+      if (!isCopy) return [{ kind: "write", event, node, dots }];
+      const [cause] = stepOf(history, carrier);
+      const isAskedFor = cause!.type === "receive" && cause!.peer === node;
+      return [{ kind: "copy", event, node, dots, carrier, isAskedFor }];
     }),
   );
 }

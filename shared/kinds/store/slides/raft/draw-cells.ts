@@ -32,21 +32,17 @@ export function drawTable(
   loud: ReadonlySet<number>,
 ): void {
   for (const [place, column] of columns.entries()) {
-    drawHead(pen, columns, place, grid);
+    drawHead(pen, column, boxOf(grid, 0, place));
     drawVerdict(pen, column, boxOf(grid, rows.length - 1, place));
     for (const [row, cells] of rows.entries())
-      if (column.kind !== "lost" && !cells.some(({ from, to }) => from <= place && place <= to))
+      if (!cells.some(({ from, to }) => from <= place && place <= to))
         pen.back.push({ kind: "box", box: boxOf(grid, row, place), radius: 8, fill: "surface-2" });
   }
   for (const [row, cells] of rows.entries())
     for (const cell of cells) drawCell(pen, cell, boxOf(grid, row, cell.from, cell.to), loud.has(cell.event));
 }
 
-/** Lost entries share the heading of their index. */
-function drawHead(pen: Pen, columns: readonly Column[], place: number, grid: Grid): void {
-  const { kind, first, last } = columns[place]!;
-  if (kind === "lost") return;
-  const box = boxOf(grid, 0, columns[place - 1]?.kind === "lost" ? place - 1 : place, place);
+function drawHead(pen: Pen, { kind, first, last }: Column, box: Box): void {
   const [font, range] = [pen.font(23, 500), first === last ? `${first}` : `${first}–${last}`];
   const isNamed = kind === "entry" && pen.measure(`index ${range}`, font) < box.right - box.left;
   pen.writeLines(
@@ -57,52 +53,79 @@ function drawHead(pen: Pen, columns: readonly Column[], place: number, grid: Gri
   pen.rule(box.left, box.right, box.top - 10);
 }
 
-function drawVerdict(pen: Pen, { kind, verdict }: Column, lowest: Box): void {
-  const [fill, weight] = kind === "lost" ? ["danger", 650] : ["text-2", 500];
-  const forms = [[verdict.join(" ")], verdict, verdict.slice(-1), verdict.at(-1)?.split(" ") ?? []].flatMap(
-    (parts) =>
+/** The name of an entry, with and without its key. */
+const namesOf = (text: string): string[] => [text, text.replace(/^.*? = /, "")];
+
+/** Where the name of its entry has no room, the verdict still has the colour of that entry. */
+function drawVerdict(pen: Pen, { verdict }: Column, lowest: Box): void {
+  if (verdict === null) return;
+  const { subject, count, state } = verdict;
+  const [fill, weight] = subject === null ? ["text-2", 500] : [subject.tone, 600];
+  const names = subject === null ? [""] : [...namesOf(subject.text).map((name) => `${name} `), ""];
+  const heads = names.map((name) => (count === null ? name.trim() : `${name}${count},`)).filter(Boolean);
+  const whole = heads.flatMap((head) => [[`${head} ${state}`], [head, state]]);
+  const lines = [...whole, [state], state.split(/ (.*)/, 2)]
+    .flatMap((parts) =>
       [24, sizeMin].map((size) => parts.map((text) => ({ text, fill, font: pen.font(size, weight) }))),
-  );
-  const lines = forms.find((form) => pen.widest(form) <= lowest.right - lowest.left + 4);
-  if (verdict.length === 0 || lines === undefined) return;
+    )
+    .find((form) => pen.widest(form) <= lowest.right - lowest.left + 6);
+  if (lines === undefined) return;
   pen.rule(lowest.left, lowest.right, lowest.bottom + 10);
   pen.writeLines(lines, [middleOf(lowest)[0], lowest.bottom + 14 + heightOfLines(lines) / 2], 0.5);
 }
 
-/** A committed entry has a solid edge, as in RaftScope, and any other a dashed one. */
+/** A committed entry has a solid edge, as in RaftScope, and any other a dashed one. A lost one has none. */
 function drawCell(pen: Pen, cell: Cell, box: Box, isLoud: boolean): void {
   const { kind, tone, isCommitted, event } = cell;
   const isSnapshot = kind === "snapshot";
-  pen.marks.push({
-    kind: "box",
-    box,
-    radius: 8,
-    fill: isSnapshot ? "value-old" : `${tone}-soft`,
-    stroke: tone,
-    width: isLoud ? 4.5 : 2,
-    ...(!isCommitted && { dash: [8, 8] }),
-    target: targetOf(event),
-  });
+  const look =
+    kind === "lost"
+      ? { fill: "surface-2" }
+      : {
+          fill: isSnapshot ? "value-old" : `${tone}-soft`,
+          stroke: tone,
+          width: isLoud ? 4.5 : 2,
+          ...(!isCommitted && { dash: [8, 8] }),
+        };
+  pen.marks.push({ kind: "box", box, radius: 8, ...look, target: targetOf(event) });
   const lines = formsOf(cell, isSnapshot ? "surface" : tone).find(
     (form) => pen.widest(form) <= box.right - box.left - 10 && heightOfLines(form) <= box.bottom - box.top,
   );
   if (lines === undefined) pen.missing.push(cell.text);
-  else pen.writeLines(lines, middleOf(box), 0.5, event, kind === "lost" ? `${tone}-soft` : undefined);
-  if (kind !== "lost") return;
-  const stroke = { stroke: "danger", width: 4, target: targetOf(event) };
-  const points = [[box.left + 3, box.bottom - 6] as const, [box.right - 3, box.top + 6] as const];
-  pen.marks.push({ kind: "path", points, ...stroke });
+  else pen.writeLines(lines, middleOf(box), 0.5, event);
 }
 
 /** The ways to write a cell, the best one first. The shorter ones leave the key out. */
-function formsOf({ kind, text, term }: Cell, fill: string): Line[][] {
+function formsOf({ kind, text, term, replaced }: Cell, fill: string): Line[][] {
   const line = (label: string, size: number, weight = 700): Line => ({
     text: label,
     font: { size, weight },
     fill,
   });
-  if (kind === "folded") return [[line(text, 24, 500)], [line(text, sizeMin, 500)], [line("…", 24)]];
-  return [text, text.replace(/^.*? = /, "")].flatMap((label) =>
+  const past = (label: string, size = sizeMin): Line => ({ ...line(label, size, 650), fill: "danger" });
+  if (kind === "folded")
+    return [[text], text.split(" "), ["…"]].flatMap((parts) =>
+      [24, sizeMin].map((size) => parts.map((part) => line(part, size, 500))),
+    );
+  if (kind === "lost")
+    return namesOf(text).flatMap((name) => [
+      [past(`lost: ${name}`, 24)],
+      [past(`lost: ${name}`)],
+      [past("lost:"), past(name)],
+    ]);
+  if (replaced !== undefined) {
+    const labels = [...(term === null ? [] : namesOf(`${text}, term ${term}`)), ...namesOf(text)];
+    const formers =
+      replaced.text === text && term !== null ? [`term ${replaced.term}`] : namesOf(replaced.text);
+    const pairs = labels.flatMap((label) => formers.map((former) => [label, `was ${former}`] as const));
+    return [
+      ...pairs.flatMap(([label, was]) =>
+        [28, 24, sizeMin].map((size) => [line(label, size, 650), past(was)]),
+      ),
+      ...pairs.map((pair) => [line(pair.join(", "), sizeMin, 650)]),
+    ];
+  }
+  return namesOf(text).flatMap((label) =>
     term === null
       ? [28, 24, sizeMin].map((size) => [line(label, size)])
       : [

@@ -42,7 +42,7 @@ function wayOf({ grid, table, nodes, discs, right }: Stage, { message, event }: 
     ]);
   }
   const index = (fieldOf(event, "previousIndex") ?? 0) + 1;
-  const carried = table.columns.findIndex(({ kind, last }) => kind !== "lost" && last >= index);
+  const carried = table.columns.findIndex(({ last }) => last >= index);
   const isCarrier = carried >= 0 && ["APPEND", "SNAPSHOT"].includes(event.name);
   const [start, end] = [from, to].map((row) => (isCarrier ? boxOf(grid, row, carried) : discs[row]!)) as [
     Box,

@@ -10,14 +10,23 @@ import { type Entries, entriesIn, entriesOf, type Entry } from "./entries.ts";
 export interface Column {
   readonly first: number;
   readonly last: number;
-  /** "lost": entries that nodes had at this index before. "folded": indexes whose entries are not drawn. */
-  readonly kind: "entry" | "lost" | "folded";
-  /** Stands below it: how many nodes have its entry, and whether that is committed. */
-  readonly verdict: readonly string[];
+  /** "folded": indexes whose entries are not drawn. */
+  readonly kind: "entry" | "folded";
+  readonly verdict: Verdict | null;
+}
+
+/** Stands below a column: how many nodes have its entry, and whether that is committed. */
+export interface Verdict {
+  /** The entry that is meant, where the column shows more than one. */
+  readonly subject: { readonly text: string; readonly tone: ValueTone | "danger" } | null;
+  readonly count: string | null;
+  /** Like "committed", or "was on 3 of 5" for an entry that is gone. */
+  readonly state: string;
 }
 
 export interface Cell {
-  readonly kind: Column["kind"] | "snapshot";
+  /** "lost": the node had an entry here, and now has none. */
+  readonly kind: Column["kind"] | "snapshot" | "lost";
   /** The places of its first and last column. Only a snapshot covers several. */
   readonly from: number;
   readonly to: number;
@@ -27,6 +36,8 @@ export interface Cell {
   readonly tone: ValueTone;
   readonly isCommitted: boolean;
   readonly event: number;
+  /** The entry that the node had here before this one. */
+  readonly replaced?: Cell;
 }
 
 export interface LogTable {
@@ -44,15 +55,16 @@ export function logTableOf(options: LogsOptions, shot: Shot, cast: readonly Acto
   const entries = entriesIn(shot.history);
   const all = shot.whole.size > shot.history.size ? entriesIn(shot.whole).all : entries.all;
   const indexes = options.indexes ?? writesOf(options, shot, all).map(({ index }) => index);
-  const spans = spansOf(indexes, entries, cast);
+  const spans = spansOf(indexes, cast);
   const shown = all.filter(({ index }) => indexes.includes(index));
   const isNew = ({ event }: Entry) => timeOrder(shot.start, shot.history.event(event) ?? shot.start) <= 0;
   const toneOf = tonesInTurn(shown.filter(isNew).map(({ id }) => id));
-  const found = cast.map((actor) => spans.map((span) => entryAt(span, actor, entries)));
+  const held = cast.map(({ member }) => spans.map((span) => entryAt(span, entriesOf(member))));
+  const lost = cast.map(({ node }) => spans.map((span) => entryAt(span, entries.lost.get(node))));
   const hasTerms =
     options.terms ?? shown.some((a) => shown.some((b) => a.index === b.index && a.term !== b.term));
-  const cellOf = (entry: Entry, place: number): Cell => ({
-    kind: spans[place]!.kind,
+  const cellOf = (kind: "entry" | "lost", entry: Entry, place: number): Cell => ({
+    kind,
     from: place,
     to: place,
     text: shortened(entry),
@@ -61,15 +73,22 @@ export function logTableOf(options: LogsOptions, shot: Shot, cast: readonly Acto
     isCommitted: entries.committed.has(entry.id),
     event: entry.event,
   });
+  const cellAt = (row: number, place: number): Cell | undefined => {
+    const [now, before] = [held[row]![place], lost[row]![place]];
+    const replaced = before && cellOf("lost", before, place);
+    return now === undefined ? replaced : { ...cellOf("entry", now, place), ...(replaced && { replaced }) };
+  };
   return {
     columns: spans.map((span, place) => {
-      const own = found.flatMap((row) => row[place] ?? []);
+      const [own, gone] = [held, lost].map((rows) => rows.flatMap((row) => row[place] ?? []));
       const isPartlyCompacted = cast.some(({ member }) => member.base >= span.first);
-      return { ...span, verdict: isPartlyCompacted ? [] : verdictOf(span, own, entries, cast.length) };
+      const verdict =
+        lossOf(gone!, own!, entries, cast.length) ?? verdictOf(own!, entries, cast.length, toneOf);
+      return { ...span, verdict: isPartlyCompacted ? null : verdict };
     }),
     rows: cast.map((actor, row) => [
       ...blocksOf(spans, actor, shot),
-      ...found[row]!.flatMap((entry, place) => (entry === undefined ? [] : [cellOf(entry, place)])),
+      ...spans.flatMap((_, place) => cellAt(row, place) ?? []),
     ]),
   };
 }
@@ -85,43 +104,62 @@ function writesOf({ keys }: LogsOptions, { whole, start }: Shot, all: readonly E
 }
 
 /** A column ends at each index that matters, before it, and wherever a snapshot ends. */
-function spansOf(indexes: readonly number[], { lost }: Entries, cast: readonly Actor[]): Span[] {
+function spansOf(indexes: readonly number[], cast: readonly Actor[]): Span[] {
   const bases = cast.map(({ member }) => member.base);
   const [from, to] = [Math.min(...indexes), Math.max(...indexes)];
   const inLogs = indexes.filter((index) => index > Math.min(...bases));
   const ends = [...new Set([...inLogs.flatMap((index) => [index - 1, index]), ...bases, to])]
     .filter((end) => end >= from && end <= to)
     .sort((a, b) => a - b);
-  return ends.flatMap((last, place): Span[] => {
-    const first = (ends[place - 1] ?? from - 1) + 1;
-    if (!inLogs.includes(last)) return [{ kind: "folded", first, last }];
-    const isLost = [...lost.values()].flat().some(({ index }) => index === last);
-    return (isLost ? (["lost", "entry"] as const) : (["entry"] as const)).map((kind) => ({
-      kind,
-      first,
-      last,
-    }));
-  });
+  return ends.map((last, place) => ({
+    kind: inLogs.includes(last) ? "entry" : "folded",
+    first: (ends[place - 1] ?? from - 1) + 1,
+    last,
+  }));
 }
 
-function entryAt({ kind, first }: Span, { node, member }: Actor, { lost }: Entries): Entry | undefined {
-  const among = kind === "entry" ? entriesOf(member) : kind === "lost" ? lost.get(node) : [];
-  return among?.findLast(({ index }) => index === first);
+const entryAt = ({ kind, first }: Span, among: readonly Entry[] = []): Entry | undefined =>
+  kind === "entry" ? among.findLast(({ index }) => index === first) : undefined;
+
+/** The copies of each entry, those of the most widespread one first. */
+const copiesOf = (entries: readonly Entry[]): Entry[][] =>
+  [...Map.groupBy(entries, ({ id }) => id).values()].sort((a, b) => b.length - a.length);
+
+/** The verdict on an entry that was never committed, and that no node has any more. */
+function lossOf(
+  gone: readonly Entry[],
+  own: readonly Entry[],
+  { committed }: Entries,
+  nodes: number,
+): Verdict | null {
+  const [copies] = copiesOf(
+    gone.filter(({ id }) => !committed.has(id) && !own.some((entry) => entry.id === id)),
+  );
+  if (copies === undefined) return null;
+  const subject = { text: shortened(copies[0]!), tone: "danger" } as const;
+  return { subject, count: null, state: `was on ${copies.length} of ${nodes}` };
 }
 
-function verdictOf({ kind }: Span, own: readonly Entry[], { committed }: Entries, nodes: number): string[] {
-  const ids = [...new Set(own.map(({ id }) => id))];
-  const sure = ids.filter((id) => committed.has(id));
-  if (ids.length === 0 || (kind === "lost" && sure.length > 0)) return [];
-  if (sure.length > 1)
-    return [`${sure.length === ids.length && ids.length === 2 ? "both" : sure.length} committed`];
-  if (ids.length > 1) {
-    const winner = own.find(({ id }) => id === sure[0]);
-    return winner === undefined ? ["not committed"] : [`${shortened(winner)} is`, "committed"];
+/** Where the nodes disagree, it is about the committed entry, or else about the most widespread one. */
+function verdictOf(
+  own: readonly Entry[],
+  { committed }: Entries,
+  nodes: number,
+  toneOf: (id: string) => ValueTone,
+): Verdict | null {
+  const rivals = copiesOf(own);
+  const sure = rivals.filter(([entry]) => committed.has(entry!.id));
+  if (sure.length > 1) {
+    const state = `${sure.length === 2 && rivals.length === 2 ? "both" : sure.length} committed`;
+    return { subject: null, count: null, state };
   }
-  if (kind === "lost") return [`was on ${own.length} of ${nodes},`, "not committed"];
-  const verdict = sure.length > 0 ? "committed" : "not committed";
-  return own.length === nodes ? [verdict] : [`on ${own.length} of ${nodes},`, verdict];
+  const copies = sure[0] ?? rivals[0];
+  if (copies === undefined) return null;
+  return {
+    subject: rivals.length > 1 ? { text: shortened(copies[0]!), tone: toneOf(copies[0]!.id) } : null,
+    count: copies.length === nodes ? null : `on ${copies.length} of ${nodes}`,
+    state: sure.length > 0 ? "committed" : "not committed",
+  };
 }
 
 /** The node's snapshot, and the entries that it has in folded columns. */
@@ -142,8 +180,10 @@ function blocksOf(spans: readonly Span[], { node, member }: Actor, { history }: 
   return covered < 0 ? folded : [{ ...snapshot, kind: "snapshot" }, ...folded];
 }
 
-export function describeCell({ kind, text, term, isCommitted }: Cell): string {
+export function describeCell({ kind, text, term, isCommitted, replaced }: Cell): string {
   const entry = term === null ? text : `${text} of term ${term}`;
   if (kind === "lost") return `${entry} (lost)`;
-  return kind === "entry" ? `${entry} (${isCommitted ? "committed" : "not committed"})` : text;
+  if (kind !== "entry") return text;
+  const before = replaced === undefined ? "" : `${describeCell(replaced)}, `;
+  return `${before}${entry} (${isCommitted ? "committed" : "not committed"})`;
 }

@@ -17,16 +17,25 @@ describe("the figure of disks", () => {
     expect(aimed).toEqual(expect.arrayContaining(["disk", "HANDOVER", "handover", "reply"]));
   });
 
+  it("draws the message that asked for a copy", () => {
+    const heads = shapesOf(figureOn(rot.deck, "answer")).filter(
+      (shape) => shape.kind === "path" && shape.isClosed,
+    );
+    expect(heads).toHaveLength(2);
+  });
+
   it.each([1, 2, 3])("does not claim to know what a failed flush has left, under seed %i", (seed) => {
-    // Without the lesson's own words at the reply, the figure says who has acknowledged.
-    const text = textOf("22-flush-fails.yaml").replace(/ +answered: \{ text: .*\n/, "");
-    const { description } = figureOn(lessonOf(text, seed).deck, "answer");
+    const { description } = figureOn(lessonOf(textOf("22-flush-fails.yaml"), seed).deck, "answer");
     expect(description).toContain("acknowledged by A and B.");
     expect(description).toContain("B: memory milk, disk milk. C: memory not running, disk unknown.");
   });
 
   it("does not show the failure before it happens", () => {
     expect(figureOn(flush.deck, "step", 1).description).toMatch(/C: memory empty, disk empty\.$/);
+  });
+
+  it("draws a copy that arrives after the reply to the right of it", () => {
+    expect(figureOn(flush.deck, "answer").description).toMatch(/acknowledged.*flush fails/);
   });
 
   it("keeps a write that is not flushed in memory only, and loses it with the power", () => {

@@ -10,7 +10,7 @@ const sentencesOf = (...given: Parameters<typeof linksOf>) => linksOf(...given).
 it("has the links that work, how far the leader reaches, and a client that waits", () => {
   expect(sentencesOf({}, shotOf(bridge, "write"))).toEqual([
     "The links that work: A and B, B and C, B and D, C and D",
-    "A: leader, term 1, reaches 2 of 5",
+    "A: leader, term 1, reaches 1 other",
     "E: cut off",
     "The leader: A, term 1",
     "The client: write at C: waiting",

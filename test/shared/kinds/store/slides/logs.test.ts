@@ -26,15 +26,19 @@ it("has the value and the term of each entry, and knows nothing of what comes la
   ]);
 });
 
-it("strikes out an overwritten entry on each node that had it", () => {
+it("names an overwritten entry in the cell of each node that had it", () => {
   const figure = logsOf({ indexes: [4] }, shotOf(figure8));
   expect(figure.description).toContain(
     "S3: x = new of term 1 (lost), no-op of term 2 (committed). S4: no-op",
   );
-  expect(shapesOf(figure).filter(({ kind, stroke }) => kind === "path" && stroke === "danger")).toHaveLength(
-    3,
-  );
-  expect(textsOf(figure).map(({ text }) => text)).toContain("was on 3 of 5,");
+  const texts = textsOf(figure).map(({ text }) => text);
+  expect(texts.filter((text) => text === "was x = new")).toHaveLength(3);
+  expect(texts).toContain("x = new was on 3 of 5");
+});
+
+it("counts the copies of the most widespread entry where the nodes disagree", () => {
+  const texts = textsOf(logsOf({ indexes: [4] }, shotOf(figure8, "third copy"))).map(({ text }) => text);
+  expect(texts.join(" ")).toContain("x = new on 3 of 5, not committed");
 });
 
 it("names the votes of the newest term on request", () => {

@@ -50,11 +50,16 @@ describe("the figure of a rumour", () => {
     }
   });
 
+  it("gives the number of a round's messages only where it is two for each node that knew", () => {
+    expect(figureOn(deck, "step", 2).description).toContain("After round 2, 8 know.");
+    expect(figureOn(deck, "step", 2).description).toContain("In round 3, 13 of 16 messages are old news.");
+    expect(figureOn(deck, "why", 1).description).toContain("In round 6, all messages but 1 are old news.");
+  });
+
   it("tells of lost messages only where there are some", () => {
     const [plain, lossy] = [0, 1].map((panel) => figureOn(deck, "change", 0, panel).description);
     expect(plain).not.toContain("lost");
-    const [lost, sent] = /(\d+) of (\d+) messages are lost/.exec(lossy!)!.slice(1).map(Number);
-    expect(lost! / sent!).toBeCloseTo(0.5, 0.7);
+    expect(Number(/(\d+) % of all messages are lost/.exec(lossy!)![1]) / 100).toBeCloseTo(0.5, 0.7);
   });
 
   it("fits every canvas", () => expect(layoutFaults(deck)).toEqual([]));
