@@ -7,16 +7,17 @@ setting: >
 predict: Which of the three can A tell apart?
 choices: [All three, Only the kill from the others, None of them]
 right: None of them
-answer: All three are the same to A, because all it gets is silence.
+answer: All three look the same to A, because each time its ping gets no answer before the timeout.
 about: >
   These are three very different things: a process that is gone, one that will go on as if nothing had happened, and
   one that keeps working and thinks that the others are gone. A timeout cannot tell them apart. Only when B answers
-  again does A learn that it was wrong, and never why.
+  again does A learn that it was wrong, and never why. (A refused connection makes A suspect B sooner. But it
+  proves no death, and a machine without power refuses nothing.)
 cluster:
   nodes: [A, B]
 steps:
   - do: { kill: B }
-    caption: B is killed. A gets no answer, and after a while calls it dead.
+    caption: B is killed. A gets no answer, and after a while calls B dead.
     look: [dead]
   - when: { event: { node: A, name: member, about: B, status: dead } }
     within: 30s
@@ -24,16 +25,22 @@ steps:
   - when: { settled: [A, B] }
     within: 30s
     do: { pause: B }
-    caption: B is back. Then it pauses, as in a long garbage collection.
-    until: paused
+    caption: B is back, and then pauses, as in a long garbage collection. A calls B dead again.
+    look: [dead again]
+    until: dead again
   - when: { event: { node: A, name: member, about: B, status: dead } }
     within: 30s
     do: { resume: B }
   - when: { settled: [A, B] }
     within: 30s
     do: { isolate: B }
-    caption: B runs again. Then the network cuts it off.
+    caption: B goes on and answers, too late. Then the network cuts B off.
+    look: [late answer]
     until: cut off
+    slides:
+      - caption: The next ping is lost, and A calls B dead for the third time.
+        look: [dead for the third time]
+        until: dead for the third time
   - when: { event: { node: A, name: member, about: B, status: dead } }
     within: 30s
     do: { heal: cuts }
@@ -48,6 +55,7 @@ label:
   paused: { action: pause, node: B }
   second ping: { node: A, type: send, name: PING, after: paused }
   dead again: { node: A, name: member, about: B, status: dead, after: paused }
+  late answer: { node: A, type: receive, name: ACK, after: dead again }
   cut off: { action: isolate }
   third ping: { node: A, type: send, name: PING, after: cut off }
   dead for the third time: { node: A, name: member, about: B, status: dead, after: cut off }
@@ -65,6 +73,7 @@ picture:
       back: restarts
       ping: { text: ping, on: message }
       second ping: { text: ping, on: message }
+      late answer: { text: answer, on: message }
       third ping: { text: ping, on: message }
       dead: { text: “B is dead”, note: "timeout: right" }
       dead again: { text: “B is dead”, note: "timeout: wrong", tone: bad }
@@ -73,14 +82,15 @@ proof:
   look: [dead, dead again, dead for the third time]
   until: dead for the third time
 why:
-  - caption: Two times out of three, A is wrong. A timeout is a guess.
+  - caption: Two times out of three, A is wrong. A longer timeout errs less, but notices a death later.
     look: [dead again, dead for the third time]
 changes:
   - instead: "A long pause: no answer before the timeout"
-    what: "A pause that ends before the timeout: B answers in time"
+    what: "A short pause: it ends before the timeout"
     set: { steps.4.when.event.status: suspect }
-    answer: B answers in time. A longer timeout is wrong less often, but notices a death later.
+    answer: After a short pause, B answers in time. A judges only by the length of the silence.
     label:
+      first answer: { node: A, type: receive, name: ACK, after: paused }
       cleared: { node: A, name: member, about: B, status: alive, after: paused }
     before:
       look: [dead again]
@@ -89,7 +99,7 @@ changes:
     proof:
       look: [cleared]
       until: cleared
-      picture: { diagram: { from: paused, say: { cleared: { text: “B is alive”, tone: good } } } }
+      picture: { diagram: { from: paused, say: { second ping: { text: "", on: message }, first answer: { text: answers, on: message }, cleared: { text: “B is alive”, tone: good } } } }
     expect:
       - order: [paused, cleared, cut off]
       - event: { node: A, name: member, about: B, status: dead, count: 2 }

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: Crash amnesia, cured
+name: Unique numbers and a crash, cured
+aliases: ["Crash amnesia, cured"]
 lesson: 18
 setting: >
   A hands out three numbers, is killed, and is started again. One setting differs: its counter is on disk before a
@@ -9,7 +10,7 @@ predict: >
 answer: >
   A:4, the next one.
 about: >
-  The same as "Crash amnesia" but for one setting: A puts its clock on disk before an answer leaves. It is killed in
+  The same as lesson 18 but for one setting: A puts its clock on disk before an answer leaves. It is killed in
   the same place and started again, finds its clock, and goes on counting where it stopped. What was
   promised to the world must be durable before the world hears of it: that is all there is to it, and it must not be
   forgotten once.

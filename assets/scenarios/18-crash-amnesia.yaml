@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: Crash amnesia
+name: Unique numbers and a crash
+aliases: [Crash amnesia]
 lesson: 18
 summary: A node hands out unique numbers, and crashes.
 setting: >
@@ -7,7 +8,7 @@ setting: >
 predict: A has given out A:1, A:2 and A:3 when it is killed. Which number is next after its restart?
 choices: ["A:4", "A:1", None until it has asked the others]
 right: "A:1"
-answer: A gives out A:1 a second time, because the crash took its counter.
+answer: A gives out A:1 a second time, because the counter was lost in the crash.
 about: >
   Every message was sent correctly, and no line of code is wrong. But an algorithm that is correct for nodes that stop
   for ever can fail when they come back. What a node has promised must be on its disk before it speaks. The same holds
@@ -26,6 +27,9 @@ steps:
     until: starts again
   - do: { mint: { node: A, client: after } }
     repeat: { times: 3 }
+    caption: A client asks for the next number, and gets A:1.
+    look: [first again]
+    until: first again
 label:
   first: { node: A, name: minted }
   second: { node: A, name: minted, nth: 2 }
@@ -54,7 +58,7 @@ proof:
         starts again: { text: restarts at 0, note: its counter was in memory }
         first again: { note: a second time, tone: bad }
 why:
-  - caption: The counter was in memory only. After the restart, A knows nothing of its past.
+  - caption: After the restart, A knows nothing of its past. What a node has promised belongs on its disk.
     look: [starts again]
     picture: { diagram: { say: { starts again: restarts at 0 } } }
 changes:

@@ -1,13 +1,15 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: A retry is not harmless
+name: Retrying a write
+aliases: [A retry is not harmless]
 lesson: 19
 summary: A write times out, and its client tries again.
 setting: >
-  Two replicas keep an order, and a write needs both. Ann writes “tea”, but the acknowledgement is lost.
+  Two replicas keep an order. A write replaces the value that its node has, and needs both replicas. Ann writes
+  “tea”, but the acknowledgement is lost.
 predict: Bob changes the order to coffee. Then Ann retries her write. What is the order now?
 choices: ["Coffee, because it is the newer wish", Both as siblings, Tea again]
 right: Tea again
-answer: The retry is carried out a second time, and undoes the write of Bob.
+answer: Ann's write is carried out a second time, and undoes that of Bob.
 about: >
   A timeout does not say that nothing happened. Ann's write was done, and only the acknowledgement was lost. Writing
   the same value twice looks harmless, but not when somebody else writes in between. With a request token the store
@@ -24,12 +26,15 @@ steps:
       - rule: { do: drop, message: REPLICATE_ACK, to: A, name: no acknowledgement }
       - put: { node: A, key: order, value: tea, client: Ann, as: first try }
       - end-rule: no acknowledgement
-    caption: Both replicas have Ann's write, but she is told “timed out”.
+    caption: Both replicas have Ann's write, but she gets a timeout.
     look: [lost, timed out]
   - do: { put: { node: B, key: order, value: coffee, client: Bob, as: change } }
-    caption: Bob sees the tea, and changes it to coffee.
+    caption: Bob changes the order to coffee.
     look: [change]
   - do: { put: { node: A, key: order, value: tea, client: Ann, as: retry } }
+    caption: Ann sends her write again. Both replicas store tea.
+    look: [retry]
+    until: retry answered
   - do: { get: { node: B, key: order, client: reader, as: read } }
 label:
   first try: { node: A, name: request, op: put }
@@ -51,12 +56,13 @@ picture:
     say:
       first try: "tea: timeout"
       change: "coffee: ok"
-      timed out: timeout
+      timed out: A gives up
       lost: { text: ack lost, on: message }
-      retry: { text: retry tea, note: "no request id: applied again", tone: bad }
+      retry: "tea: ok"
 proof:
   look: [lost, retry]
   until: retry answered
+  picture: { diagram: { say: { retry: { text: "tea: ok", note: taken for a new write, tone: bad } } } }
 why:
   - caption: A timeout does not mean that nothing happened. The first try had been carried out.
     look: [lost, timed out]
@@ -65,6 +71,8 @@ changes:
     what: Both tries have the same request token
     set: { steps.1.do.2.put.token: order-7, steps.3.do.put.token: order-7 }
     answer: The store recognises the retry, and the coffee stays.
+    label:
+      lookup: { node: A, type: send, name: READ }
     before:
       look: [retry]
       picture:
@@ -83,7 +91,7 @@ changes:
           diagram:
             {
               clients: false,
-              say: { first try: write tea, change: write coffee, retry: { text: already done, tone: good } },
+              say: { first try: write tea, change: write coffee, lookup: { text: "token known?", on: message }, retry: { text: already done, tone: good } },
             },
         }
     expect:

@@ -4,7 +4,7 @@ lesson: 20
 summary: News travels through 24 nodes, and nobody tells everybody.
 setting: >
   24 nodes gossip. In every round, each tells its news to two others that it picks at random. A message takes one
-  round.
+  round. Nobody tells a node about itself.
 predict: A newcomer greets three nodes. After how many rounds do all 24 know of it?
 choices: ["A few: at most 10", About 24, More than 50, Some never hear of it]
 right: "A few: at most 10"
@@ -32,18 +32,29 @@ steps:
     look: [third hears]
     until: third hears
     show: { panel: members, about: newcomer }
-  - after: 1s
-    do: { note: The news spreads. }
-    caption: Each of the three tells two others. In the next round, these tell too.
-    until: second round
-  - when: { settled: true }
-    within: 60s
-    do: { note: Every node knows the newcomer. }
+  - after: 600ms
+    do: { note: The messages of round 2 are under way. }
+  # Each note falls between the arrivals of two rounds.
+  - after: 400ms
+    do: { note: A round is over. }
+    repeat: { times: 5, every: 400ms }
+    caption: Each of the three tells two others. Two of them pick the same node.
+    until: round 2
+    picture: &all { spread: { repeats: true } }
+    slides:
+      - { caption: "In round 3, each of the eight tells two others. Most of those know already.", until: round 3, picture: *all }
+      - { caption: "In round 4, the number of nodes that know doubles.", until: round 4 }
+      - { caption: Rounds 5 and 6 reach the last two nodes., look: [last hears], until: last hears }
+  - after: 5s
+    do: { note: About 20 rounds are over. }
 label:
   # The newcomer is the first to know of itself.
   third hears: { name: member, about: newcomer, status: alive, nth: 4 }
   last hears: { name: member, about: newcomer, status: alive, nth: 25 }
-  second round: { node: lab, name: note }
+  round 2: { node: lab, name: note, nth: 2 }
+  round 3: { node: lab, name: note, nth: 3 }
+  round 4: { node: lab, name: note, nth: 4 }
+  round 6: { node: lab, name: note, nth: 6 }
 expect:
   - spread: { about: newcomer, status: alive, rounds: 10, s-curve: true }
 picture:
@@ -52,18 +63,17 @@ proof:
   look: [last hears]
   until: last hears
 why:
-  - caption: At first the tellers multiply. So twice as many nodes need only one or two rounds more.
+  - caption: At first the tellers multiply. So the rounds grow only with the logarithm of the cluster size.
     look: [third hears]
+    until: round 4
   - caption: The last few take long, because most messages reach a node that knows already.
     look: [last hears]
-    picture: { spread: { repeats: true } }
+    until: round 6
+    picture: *all
 changes:
   - instead: No message is lost
-    what: Half of the messages are lost
-    set:
-      steps.2.do: [{ add: newcomer }, { link: { loss: 0.5 } }]
-      # With so many losses, the ring takes long to settle.
-      steps.4: { after: 7s, do: { note: 20 rounds are over. } }
+    what: From round 3 on, half are lost
+    set: { steps.3.do: { link: { loss: 0.5 } } }
     answer: Lost messages only cost some rounds. Every node still hears the news from somebody.
     before: { until: last hears, picture: { spread: { rounds: 12 } } }
     proof:

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Bit rot
 lesson: 21
-summary: A stored value changes on a disk, and no program has touched it.
+summary: A stored value changes on a disk, all by itself.
 setting: Three nodes have the value “milk” on their disks. While C is off, one bit of its copy flips.
-predict: C starts again, and a client reads from C alone. What does it get?
+predict: C starts again. A moment later, a client reads from C alone. What does it get?
 choices: [The right value, The damaged value, Nothing]
 right: The right value
 answer: "The client gets milk: C finds the damage by a checksum, and fetches a good copy."
@@ -28,12 +28,18 @@ steps:
     caption: C is off, and one bit flips on its disk. Nothing reports an error.
     look: [rots]
   - do: { restart: C }
-    caption: C starts and reads its log. The checksum of one record is wrong.
+    caption: C starts and reads its log. The checksum of one record is wrong, so C drops its data.
     look: [discards]
     until: discards
+    slides:
+      - caption: C tells the others that it needs its data again. The first copy comes from A.
+        look: [refilled]
+        until: refilled
   - when: { settled: true }
     within: 30s
     do: { get: { node: C, key: cart, client: reader, as: read } }
+    caption: A client reads from C alone, and gets milk.
+    look: [answered]
 label:
   rots: { action: disk, node: C }
   discards: { node: C, name: start, detail: { keys: 0, clock: restored } }
@@ -47,21 +53,19 @@ picture:
   disks:
     memory: false
     say:
-      rots: { tone: bad }
-      discards: { text: wrong checksum, note: found at its restart, tone: bad }
+      rots: { tone: bad, note: C is off }
+      discards: { text: wrong checksum, note: C drops its data, tone: bad }
+      refilled: { text: a good copy, note: "from {from}", tone: good }
       answered: { tone: good }
 proof:
   look: [discards, refilled, answered]
   until: answered
-  picture: &repair
-    disks: { say: { refilled: { text: a good copy, note: "from {from}", tone: good } } }
 why:
-  - caption: A checksum shows that a record has changed. It cannot tell what the record was.
+  - caption: A checksum shows that a record has changed. But it cannot tell what the record was.
     look: [rots, discards]
     until: discards
-  - caption: Only another replica can bring the value back. Until then, C answers no read.
+  - caption: Only another replica can bring the value back.
     look: [refilled]
-    picture: *repair
 changes:
   - instead: C fetches good copies
     what: C only drops the damaged record
@@ -69,11 +73,11 @@ changes:
     answer: The checksum alone prevents a wrong value, but it does not bring milk back.
     before:
       look: [answered]
-      picture: { disks: { say: { discards: { text: wrong checksum } } } }
+      picture: { disks: { say: { rots: { tone: bad }, discards: { text: wrong checksum }, refilled: { text: "" } } } }
     proof:
       look: [answered]
       until: answered
-      picture: { disks: { say: { discards: { text: wrong checksum }, answered: { tone: bad } } } }
+      picture: { disks: { say: { rots: { tone: bad }, discards: { text: wrong checksum }, answered: { tone: bad } } } }
     expect:
       - order: [rots, discards, answered]
       - operations: { as: read, outcome: ok, values: [], count: 1 }

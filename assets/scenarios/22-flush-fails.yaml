@@ -5,7 +5,7 @@ summary: A disk reports one error, and works again afterwards.
 setting: >
   A write needs two of three nodes. A node flushes a write to its disk before it acknowledges it. On C, one flush will
   fail.
-predict: The flush has failed, and a second one would succeed. What should C do?
+predict: The flush has failed, and a second one would report success. What should C do?
 choices: [Flush again and acknowledge, Stop without acknowledging, Acknowledge from its memory]
 right: Stop without acknowledging
 answer: "C stops and acknowledges nothing: it cannot know what is on its disk."
@@ -26,20 +26,23 @@ steps:
       - rule: { do: delay, by: 300ms, message: REPLICATE, to: C }
   - do: { put: { node: A, key: cart, value: milk, as: write } }
     background: true
-    caption: A client writes milk. A stores it, and sends copies to B and C.
+    caption: A client writes milk. A flushes it to its disk.
     look: [write]
     until: write
   - when: { event: { name: exited, detail: { node: C } } }
     do: { note: C has ended. }
-    caption: B flushes its copy to the disk, and only then acknowledges it. C is next.
-    look: [flushed]
-    until: flushed
+    caption: B flushes its copy to the disk, and only then acknowledges it. That makes two of three.
+    look: [answered]
+    until: answered
+    slides:
+      - caption: The copy for C arrives later. The flush fails, and C stops.
+        look: [stops]
+        until: stops
   - when: { idle: true }
     do: { note: The client has its answer. }
 label:
   breaks: { action: disk, node: C }
   write: { node: A, name: request, op: put }
-  flushed: { node: B, name: stored }
   stops: { name: exited, detail: { node: C, expected: false } }
   answered: { node: A, name: reply, op: put }
 expect:
@@ -56,11 +59,10 @@ proof:
       say:
         stops:
           text: "flush fails: C stops without acknowledging"
-          note: "the kernel drops the data, so a retry falsely succeeds"
+          note: a second flush could succeed and write nothing
           tone: bad
-        answered: { text: acknowledged, note: 2 of 3 are enough }
 why:
-  - caption: The system may drop the data when a flush fails. A second flush then succeeds, and writes nothing.
+  - caption: When a flush fails, the operating system may drop the data. A second flush has nothing to write.
     look: [stops]
     picture: *cause
   - caption: The write is safe without C, because A and B have it on their disks.
@@ -70,7 +72,7 @@ changes:
   - instead: A write needs two nodes
     what: A write needs all three
     set: { cluster.w: 3 }
-    answer: Now the write needs C. The client gets an error, and never a false promise.
+    answer: Now the write needs C. The client gets an error, and no false promise.
     before:
       look: [answered]
       picture: { disks: { say: { answered: { tone: good } } } }

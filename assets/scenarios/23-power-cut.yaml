@@ -34,6 +34,9 @@ steps:
   - do: [{ restart: A }, { restart: B }, { restart: C }]
   - when: { settled: true }
     do: { get: { node: A, key: cart, client: reader, as: read } }
+    caption: The nodes start again. A client reads, and gets nothing.
+    look: [answered]
+    until: answered
 label:
   copied: { node: C, name: stored, key: cart }
   acknowledged: { node: A, name: reply, op: put }
@@ -58,7 +61,7 @@ why:
   - caption: An acknowledgement without a flush only says that the write is in memory.
     look: [copied, acknowledged]
     picture: *cause
-  - caption: Three copies help when nodes fail one by one. A power cut hits them all at once.
+  - caption: Three copies help when nodes fail one by one. This power cut hits all three at once.
     look: [dark]
     picture: *cause
 changes:

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: Several nodes keep the data
+name: Who may lead next?
+aliases: [Several nodes keep the data]
 lesson: 24
 summary: The leader dies after a write that only one follower has.
 setting: >
@@ -13,14 +14,14 @@ about: >
   A write is acknowledged when a majority has it on disk: here A and B. A leader needs the votes of a majority too,
   and any two majorities share a node. That node refuses every candidate whose log is behind its own. So C cannot win,
   however early it asks. B wins, and brings C up to date. Three nodes survive the loss of any one, and five the loss
-  of any two. (Election timers run out only on request here, and pre-vote is off.)
+  of any two. (The timer of C is made to run out first, and pre-vote is off.)
 cluster:
   nodes: [A, B, C]
   requestTimeout: 5s
   replication:
     consistency: strong
     antiEntropyInterval: 0
-    raft: { electionTimeout: 10m, preVote: false }
+    raft: { preVote: false }
 steps:
   - do: { transfer: { to: A } }
     show: raft
@@ -33,12 +34,19 @@ steps:
     caption: A dies, and does not come back.
     look: [death]
   - do: { campaign: { node: C } }
-    caption: The election timer of C runs out first. It asks B for its vote.
+    caption: The election timer of C runs out first. C asks B for a vote.
     look: [C asks]
     until: C asks
     picture: { logs: { say: { C asks: "vote for me?" } } }
-  - when: { event: { node: C, type: receive, name: VOTE_REPLY, peer: B } }
-    do: { campaign: { node: B } }
+    slides:
+      - caption: B says no.
+        look: [C is answered]
+        until: C is answered
+        picture: { logs: { say: { C is answered: { text: no vote, tone: bad } } } }
+      - caption: C tries once more, in vain. Then the timer of B runs out, and C votes for B.
+        look: [B is answered]
+        until: elected
+        picture: { logs: { say: { B is answered: vote } } }
   - when: { leader: [B, C] }
     do: { get: { node: C, key: order, as: read } }
 label:
@@ -48,6 +56,7 @@ label:
   death: { action: kill, node: A }
   C asks: { node: C, type: send, name: VOTE, peer: B }
   C is answered: { node: C, type: receive, name: VOTE_REPLY, peer: B }
+  B is answered: { node: B, type: receive, name: VOTE_REPLY, peer: C, after: death }
   elected: { node: B, name: raft-role, detail: { role: leader } }
   caught up: { node: C, type: receive, name: APPEND, peer: B, detail: { entries: 2 } }
   read: { node: C, name: reply, key: order }
@@ -63,11 +72,11 @@ proof:
   until: elected
   picture:
     logs:
+      votes: true
       say:
-        acknowledged: { text: old leader, note: "acknowledged it, then died" }
-        C is answered: { text: "no vote for C: its log lacks the write", tone: bad }
-        elected: { text: wins the vote of C, note: the write survives, tone: good }
-        C asks: { text: asked first, note: and lost the election, on: mark }
+        acknowledged: { text: old leader, note: acknowledged the write }
+        C is answered: { text: "no vote in term {term}: C lacks the write", tone: bad }
+        elected: { text: has the write, tone: good }
 why:
   - caption: A write needs a majority, and so does a leader. Any two majorities share a node.
     look: [copy, C is answered]
@@ -77,14 +86,14 @@ why:
         say:
           copy: { text: "the write needed A and B", tone: good }
           C is answered: { text: "C needs B, and B says no", tone: bad }
-  - caption: So a leader has every acknowledged write. B copies this one to C.
+  - caption: So a new leader has every acknowledged write. B copies this one to C.
     look: [read]
     until: read
     picture: { logs: { say: { caught up: copy, read: { tone: good } } } }
 changes:
-  - instead: "The write reaches B: B refuses C, whose log lacked it"
-    what: "The write reaches nobody: the logs are equal, so B votes for C"
-    set: { steps.2.do.rule.to: null, steps.6: null }
+  - instead: "The write reaches B: B refuses C, whose log is behind"
+    what: "The write reaches nobody: B and C have equal logs, so B votes for C"
+    set: { steps.2.do.rule.to: null }
     answer: Now C is elected, and the write is lost. But A never acknowledged it.
     label:
       timed out: { node: A, name: reply, key: order }
@@ -93,12 +102,12 @@ changes:
       until: read
       picture:
         logs:
-          say: { acknowledged: { tone: good }, C is answered: no vote, read: { tone: good } }
+          say: { acknowledged: { tone: good }, C is answered: "no vote in term {term}", caught up: "", read: { tone: good } }
     proof:
       look: [read]
       picture:
         logs:
-          say: { timed out: { tone: bad }, C is answered: vote, read: {} }
+          say: { timed out: { tone: bad }, C is answered: "vote in term {term}", read: {} }
     expect:
       - operations: { as: write, outcome: unknown, count: 1 }
       - leader: { is: C }

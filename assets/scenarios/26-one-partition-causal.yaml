@@ -22,7 +22,8 @@ cluster:
 steps:
   - do: { put: { node: A, key: room, value: free, w: 3, client: hotel, consistency: causal } }
     show: key
-  - do: { partition: { groups: [[A, B], [C]] } }
+  - after: 200ms
+    do: { partition: { groups: [[A, B], [C]] } }
   - do: { put: { node: A, key: room, value: Ann, client: Ann, consistency: causal, as: Ann books } }
   - do: { get: { node: C, key: room, client: Ann, consistency: causal, as: Ann checks } }
   - do: { put: { node: C, key: room, value: Bob, client: Bob, consistency: causal, as: Bob books } }

@@ -23,7 +23,8 @@ cluster:
 steps:
   - do: { put: { node: A, key: room, value: free, w: 3, client: hotel, consistency: strong } }
     show: raft
-  - do: { partition: { groups: [[A, B], [C]] } }
+  - after: 200ms
+    do: { partition: { groups: [[A, B], [C]] } }
   - do: { put: { node: A, key: room, value: Ann, client: Ann, consistency: strong, as: Ann books } }
   - do: { get: { node: C, key: room, client: Ann, consistency: strong, as: Ann checks } }
   - do: { put: { node: C, key: room, value: Bob, client: Bob, consistency: strong, as: Bob books } }

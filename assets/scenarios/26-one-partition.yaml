@@ -23,16 +23,20 @@ cluster:
 steps:
   - do: { put: { node: A, key: room, value: free, w: 3, client: hotel } }
     show: key
-  - do: { partition: { groups: [[A, B], [C]] } }
+  - after: 200ms
+    do: { partition: { groups: [[A, B], [C]] } }
     caption: The network cuts C off.
   - do: { put: { node: A, key: room, value: Ann, client: Ann, as: Ann books } }
-    caption: Ann books the room at A.
+    caption: Ann books the room at A, and is told “ok”.
     look: [Ann is answered]
   - after: 50ms
     do: { get: { node: C, key: room, client: Ann, as: Ann checks } }
     caption: Ann checks her booking at C. There the room is still free.
     look: [Ann checks]
   - do: { put: { node: C, key: room, value: Bob, client: Bob, as: Bob books } }
+    caption: Bob books the same room at C, and is told “ok”.
+    look: [Bob is answered]
+    until: Bob is answered
   - after: 50ms
     do: { heal: cuts }
   - when: { settled: true }
@@ -41,6 +45,8 @@ label:
   Ann is answered: { node: A, name: reply, op: put, nth: 2 }
   Ann checks: { node: C, name: reply, op: get }
   Bob is answered: { node: C, name: reply, op: put }
+  A replies: { node: C, type: receive, name: READ_REPLY, peer: A }
+  B replies: { node: C, type: receive, name: READ_REPLY, peer: B }
   afterwards: { node: C, name: reply, op: get, nth: 2 }
 expect:
   - operations: { as: Ann checks, value: free, count: 1 }
@@ -68,14 +74,14 @@ proof:
   picture:
     diagram: { say: { Bob is answered: { text: "Bob books it too: ok", note: C answers alone, tone: bad } } }
 why:
-  - caption: After the cut has healed, both bookings stand. The hotel must settle it.
-    look: [afterwards]
+  - caption: After the cut has healed, a read of all copies finds both bookings. The hotel must choose.
+    look: [A replies, B replies, afterwards]
     until: afterwards
 changes:
   - instead: "Eventual: one copy is enough for an answer"
     what: "Causal: a client is never shown less than it wrote"
     set: { steps.3.do.put.consistency: causal, steps.4.do.get.consistency: causal }
-    answer: C refuses Ann, because it lacks her booking. Bob is still accepted.
+    answer: C lacks Ann's booking, so it refuses her read. Bob is still accepted.
     before: &before
       look: [Bob is answered]
     proof:
@@ -87,7 +93,9 @@ changes:
   - instead: "Eventual: one copy is enough for an answer"
     what: "Strong: an answer needs a majority, and C is alone"
     set: { cluster.replication.consistency: strong }
-    answer: C has no majority, so it refuses both. The room is Ann's alone.
+    answer: C has no majority, so it refuses Ann's read and Bob's booking. The room is Ann's alone.
+    label:
+      told: { node: B, type: receive, name: HEARTBEAT, after: Ann is answered }
     before: *before
     proof:
       look: [Bob is answered]
@@ -96,7 +104,7 @@ changes:
         diagram:
           only: [Ann is answered, Ann checks]
           roles: false
-          say: { Bob is answered: "Bob: refused", Ann checks: "read: refused" }
+          say: { told: { text: committed, on: message }, Bob is answered: "Bob: refused", Ann checks: "read: refused" }
     expect:
       - operations: { as: Ann checks, outcome: fail, count: 1 }
       - operations: { as: Bob books, outcome: fail, count: 1 }

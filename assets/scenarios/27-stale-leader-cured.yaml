@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: A stale leader reads, cured
+name: Reading from a leader, cured
+aliases: ["A stale leader reads, cured"]
 lesson: 27
 setting: >
   The same cut and the same two clients. One setting differs: before the leader answers a read, a majority must answer

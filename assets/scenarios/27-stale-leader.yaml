@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: A stale leader reads
+name: Reading from a leader
+aliases: [A stale leader reads]
 lesson: 27
 summary: A leader is cut off, and a client asks it for a value.
 setting: >
@@ -8,7 +9,7 @@ setting: >
 predict: The change is acknowledged. Then another client asks A. What does it get?
 choices: [The new password, The old password, An error]
 right: The old password
-answer: A returns the old password, because it does not know that it was replaced.
+answer: A returns the old password, because A does not know of the new leader.
 about: >
   Nothing tells a leader that it was replaced. For a while there are two leaders, in different terms. That is harmless
   for writes, because A cannot commit without a majority. But a read that asks nobody is not protected, and the
@@ -34,10 +35,13 @@ steps:
     look: [elected]
   - when: { leader: B }
     do: { put: { node: B, key: password, value: new, as: change } }
-    caption: A client changes the password at B. Two of three have it, so it is acknowledged.
+    caption: A client changes the password at B. Two of three logs have it, so the client is told “ok”.
     look: [changed]
   - after: 200ms
     do: { get: { node: A, key: password, as: read } }
+    caption: Then another client reads at A, and gets the old password.
+    look: [answered]
+    until: answered
 label:
   the cut: { action: isolate }
   vote: { node: B, type: receive, name: VOTE_REPLY, peer: C, after: the cut }
@@ -45,6 +49,7 @@ label:
   change: { node: B, name: request, op: put }
   copied: { node: C, type: receive, name: APPEND, key: password, peer: B }
   changed: { node: B, name: reply, op: put }
+  told: { node: C, type: receive, name: HEARTBEAT, peer: B, after: changed }
   asked: { node: A, name: request, op: get }
   answered: { node: A, name: reply, op: get }
 expect:
@@ -56,14 +61,14 @@ picture:
   diagram:
     hide: [{ name: VOTE }, { name: raft-role, detail: { role: candidate } }]
     only: [elected, change, copied, changed, asked, answered]
-    say: { changed: acknowledged, vote: { text: vote, on: message } }
+    say: { changed: ok, vote: { text: vote, on: message }, told: { text: committed, on: message } }
 proof:
   look: [answered]
   until: answered
   picture:
     diagram:
       say:
-        answered: { note: "A thinks it still leads, and asks nobody", tone: bad }
+        answered: { note: A asks nobody, tone: bad }
 why:
   - caption: Nothing tells A about term 2. For a while there are two leaders, in different terms.
     look: [elected]
@@ -77,12 +82,12 @@ changes:
     answer: A gets no confirmation. Its client gets an error, and not an old value.
     before:
       look: [answered]
-      picture: { diagram: { say: { answered: { tone: bad } } } }
+      picture: { diagram: { say: { told: { text: "", on: message }, answered: { tone: bad } } } }
     label:
       heartbeat: { node: A, type: send, name: HEARTBEAT, peer: B, detail: { purpose: read } }
     proof:
       look: [answered]
-      picture: { diagram: { say: { heartbeat: { text: "", on: message }, answered: { tone: good } } } }
+      picture: { diagram: { say: { told: { text: "", on: message }, heartbeat: { text: "", on: message }, answered: { tone: good } } } }
     expect:
       - operations: { as: change, outcome: ok, count: 1 }
       - operations: { as: read, error: quorum_not_met, count: 1 }

@@ -1,14 +1,15 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: A vote that was not durable
+name: Raft without flushes
+aliases: [A vote that was not durable]
 lesson: 28
-summary: Raft without flushes, a power cut, and one free seat.
+summary: Two elections, a power cut, and one free seat.
 setting: >
   Three Raft nodes do not wait for their disks, and A cannot reach C. B elects A, where Ann books the last seat. Then B
   has a power cut.
 predict: Bob asks C for the same seat, but only if it is still free. Does he get it?
 choices: ["Yes", "No: Ann's booking is committed", "No: C cannot be elected"]
 right: "Yes"
-answer: B has forgotten its vote, and votes again. One term has two leaders, and both sell the seat.
+answer: B has forgotten its vote and the entry. One term has two leaders, and both sell the seat.
 about: >
   A term has at most one leader, because two majorities share a node, and that node votes once. This proof needs the
   node to remember. B had its vote and Ann's entry only in the cache of the operating system. After the power cut it
@@ -40,14 +41,27 @@ steps:
     look: [Ann is told]
     picture: { logs: { say: { copy: copy, Ann is told: { text: Ann gets the seat, tone: good } } } }
   - do: [{ disk: { node: B, tear: true } }, { kill: B }, { restart: B }]
-    caption: B loses its power. When it is back, C will ask it for a vote, also in term 3.
+    caption: B loses its power.
     look: [power cut]
     until: power cut
     picture: { logs: { say: { power cut: { text: power cut, tone: bad } } } }
   - when: { settled: true }
     do: { campaign: { node: C } }
+    caption: B starts again, without Ann's entry. C asks B for a vote, also in term 3.
+    look: [C asks]
+    until: C asks
+    picture: { logs: { say: { C asks: "vote for me?" } } }
+    slides:
+      - caption: B votes for C. Now A and C both lead term 3.
+        look: [C is answered]
+        until: C is answered
+        picture: { logs: { say: { C is answered: "vote in term {term}" } } }
   - when: { event: { node: C, type: receive, name: VOTE_REPLY, peer: B } }
     do: { put: { node: C, key: seat, value: Bob, if: { value: null }, as: Bob books } }
+    caption: Bob books the seat at C. B and C have the entry, so it is committed too.
+    look: [Bob is told]
+    until: Bob is told
+    picture: { logs: { say: { second copy: copy, Bob is told: { text: Bob gets the seat, tone: bad } } } }
 label:
   the cut: { action: partition }
   first vote: { node: A, type: receive, name: VOTE_REPLY, peer: B, after: the cut }
@@ -56,6 +70,7 @@ label:
   power cut: { action: kill, node: B, after: the cut }
   C asks: { node: C, type: send, name: VOTE, peer: B }
   C is answered: { node: C, type: receive, name: VOTE_REPLY, peer: B }
+  second copy: { node: B, type: receive, name: APPEND, peer: C, key: seat }
   Bob is told: { node: C, name: reply, op: put }
 expect:
   - operations: { as: Ann books, outcome: ok, count: 1 }
@@ -63,7 +78,7 @@ expect:
   - raft-invariants: broken
   - check: { model: kv, is: invalid }
   - order: [first vote, power cut, C is answered]
-picture: { logs: {} }
+picture: { logs: { say: { the cut: A and C cannot reach each other } } }
 proof:
   look: [power cut, C is answered]
   until: Bob is told
@@ -74,14 +89,14 @@ proof:
         Ann is told: Ann gets the seat
         power cut: { text: power cut, note: "vote and entry were not flushed", tone: bad }
         C is answered: { text: "second vote in term {term}", tone: bad }
-        Bob is told: { text: Bob gets it too, note: C is cut off from A }
+        Bob is told: Bob gets it too
 why:
   - caption: Two majorities share a node. A term has one leader only if that node votes once.
     look: [first vote, C is answered]
     until: C is answered
     picture:
       logs: { say: { first vote: "A and B: a majority", C is answered: "B and C: a majority" } }
-  - caption: B had answered before its disk had the vote and the entry. So it lost both.
+  - caption: B had answered before its disk had the vote and the entry. So B lost both.
     look: [power cut]
     until: C asks
     picture:
@@ -98,6 +113,7 @@ changes:
       picture:
         logs:
           say:
+            the cut: ""
             first vote: vote
             C is answered: { text: second vote, tone: bad }
             Bob is told: { text: C sells the seat again, tone: bad }
@@ -106,6 +122,7 @@ changes:
       picture:
         logs:
           say:
+            the cut: ""
             first vote: vote
             C is answered: { text: "no: B has voted", tone: good }
             Bob is told: C refuses Bob

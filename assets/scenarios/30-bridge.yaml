@@ -3,12 +3,12 @@ name: The bridge
 lesson: 30
 summary: The leader keeps one link, to a node that the others need.
 setting: >
-  A leads five Raft nodes, but most links have just failed. A reaches only B, the bridge. B, C and D reach each other, and
-  E reaches nobody.
+  A leads five Raft nodes, with pre-vote and check-quorum. Most links have just failed. A reaches only B, the bridge.
+  B, C and D reach each other, and E reaches nobody.
 predict: A client writes at C. Is the write acknowledged while the cut lasts?
 choices: ["Yes: B passes it on to A", "Yes: a new leader commits it", "No: B stays loyal to A"]
 right: "Yes: a new leader commits it"
-answer: A steps down, because no majority answers it. That frees B, and a new leader commits the write.
+answer: A steps down, because no majority answers it. Then the others can elect a leader, which commits the write.
 about: >
   With pre-vote, a node that hears a leader supports no other candidate. So B refuses C and D at first, although A
   cannot commit anything with B alone. Check-quorum ends this: a leader that no majority has answered for two election
@@ -30,10 +30,30 @@ steps:
     until: write
   - when: { event: { type: receive, name: PRE_VOTE_REPLY, peer: B, detail: { granted: false } } }
     do: { note: B refuses its pre-vote. }
-    caption: C and D want a new leader, and need the vote of B. But B still hears A.
-    look: [refusal]
-    until: refusal
-    picture: { links: { say: { heartbeat: heartbeats, refusal: { text: "no", tone: bad } } } }
+    caption: C and D hear no leader, and ask for pre-votes. B still hears A, and refuses both.
+    look: [refusal, second refusal]
+    until: second refusal
+    picture:
+      links:
+        say:
+          heartbeat: heartbeats
+          D times out: hears no leader
+          C times out: hears no leader
+          refusal: &no { text: "no", tone: bad }
+          second refusal: *no
+    slides:
+      - caption: A steps down, and sends no more heartbeats.
+        look: [steps down]
+        until: steps down
+        picture: { links: { say: { D times out: hears no leader, steps down: { text: steps down, tone: bad } } } }
+      - caption: The election timer of B runs out, and B is elected.
+        look: [elected]
+        until: elected
+        picture: { links: { votes: true } }
+      - caption: C passes the write to B, and the client is told “ok”.
+        look: [passed on]
+        until: answered
+        picture: { links: { say: { passed on: the write } } }
   - when: { idle: true }
     do: { note: The client has its answer. }
 label:
@@ -41,8 +61,12 @@ label:
   write: { node: C, name: request, op: put }
   heartbeat: { node: B, type: receive, name: HEARTBEAT, peer: A, after: the cut }
   refusal: { type: receive, name: PRE_VOTE_REPLY, peer: B, detail: { granted: false } }
+  second refusal: { type: receive, name: PRE_VOTE_REPLY, peer: B, detail: { granted: false }, nth: 2 }
+  C times out: { node: C, name: raft-role, detail: { role: pre-candidate }, after: the cut }
+  D times out: { node: D, name: raft-role, detail: { role: pre-candidate }, after: the cut }
   steps down: { node: A, name: raft-role, detail: { role: follower }, after: the cut }
   elected: { name: raft-role, detail: { role: leader }, after: the cut }
+  passed on: { node: C, type: send, name: PROPOSE, after: elected }
   answered: { node: C, name: reply, op: put }
 expect:
   - leader: { is: [B, C, D] }
@@ -59,13 +83,13 @@ proof:
       votes: true
       say:
         steps down: { text: old leader steps down, note: no majority answers it, tone: bad }
-        answered: { text: the write waits, note: for a new leader }
+        answered: { text: "write: ok", tone: good }
 why:
   - caption: This rule is check-quorum. A leader that no majority answers gives up, and falls silent.
     look: [steps down]
     until: steps down
-    picture: { links: { say: { steps down: { text: steps down, note: no more heartbeats, tone: bad } } } }
-  - caption: B hears no leader any more, so it may vote. B, C and D are a majority.
+    picture: { links: { say: { D times out: hears no leader, steps down: { text: steps down, note: no more heartbeats, tone: bad } } } }
+  - caption: B hears no leader any more, so it takes part in an election. And it reaches a majority.
     look: [elected]
     until: elected
     picture: { links: { votes: true } }
@@ -79,7 +103,7 @@ changes:
       picture: { links: { say: { steps down: steps down } } }
     proof:
       look: [refusal]
-      picture: { links: { say: { heartbeat: "", refusal: { text: no vote, tone: bad } } } }
+      picture: { links: { say: { heartbeat: heartbeats, refusal: *no, second refusal: *no } } }
     expect:
       - leader: { is: A }
       - order: [the cut, refusal, answered]

@@ -1,14 +1,14 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Two leaves
 lesson: 31
-summary: One node hears no leader, and its election timer keeps running out.
+summary: One node hears no leader, and keeps timing out.
 setting: >
   A leads five Raft nodes, with pre-vote. Half the links have failed, and two nodes are leaves: D reaches only B, and E
   only A.
 predict: The election timer of D runs out again and again. How often does the term rise?
 choices: [Never, Once, At each timeout]
 right: Never
-answer: The term never rises. D asks before it raises its term, and B says no.
+answer: The term never rises. D first asks for pre-votes, and never gets a majority.
 about: >
   With pre-vote, a node first asks whether it could win, and raises its term only when a majority says yes (Ongaro
   2014, §9.6). D reaches only B, which hears the leader and says no. So D asks for ever, and disturbs nobody. It gets
@@ -35,6 +35,11 @@ steps:
     look: [timeout]
     until: timeout
     picture: { links: { say: { timeout: { text: timeout, note: D hears no leader } } } }
+    slides:
+      - caption: D asks B for a pre-vote, and B says no. The same happens at each timeout.
+        look: [refusal]
+        until: refusal
+        picture: { links: { say: { question: "pre-vote?", refusal: "no" } } }
 label:
   the cut: { action: partition }
   first write: { node: C, name: reply, op: put }
@@ -61,33 +66,46 @@ proof:
         refusal: { text: refused, note: B hears the leader, tone: good }
         timeout: { text: keeps timing out, note: but stays in term 1 }
 why:
-  - caption: A pre-vote only asks whether D could win. It changes the term of no node.
+  - caption: A pre-vote only asks whether D could win. The question changes no term.
     look: [question]
     until: question
     picture: { links: { say: { question: "could I win?" } } }
-  - caption: B still gets heartbeats, so it says no. D stays without a majority, and disturbs nobody.
+  - caption: B still gets heartbeats, so it says no. Even with its yes, D would have only two of five.
     look: [heartbeat]
     picture: { links: { say: { heartbeat: heartbeats, refusal: "no" } } }
 changes:
   - instead: "With pre-vote: D asks first, and B still hears the leader"
     what: "Without pre-vote: D times out and raises its term"
     set: { cluster.replication.raft.preVote: false }
-    answer: Every leader is out of reach of one leaf, whose higher term deposes it.
+    answer: The higher term of D passes through B, and deposes A.
     label:
       D disturbs: { node: B, type: receive, name: VOTE, peer: D }
       A is told: { node: A, type: receive, name: STALE_TERM, peer: B }
       A is deposed: { node: A, name: raft-role, after: the cut }
     before:
       look: [refusal]
+      until: refusal
       picture: { links: { say: { refusal: { text: "no", tone: good } } } }
     proof:
       look: [D disturbs, A is told, A is deposed]
+      until: A is deposed
       picture:
         links:
           say:
-            D disturbs: { text: higher term, tone: bad }
-            A is told: { tone: bad }
+            D disturbs: { text: "term {term}", tone: bad }
+            A is told: { text: "term {term}", tone: bad }
             A is deposed: { text: deposed, tone: bad }
     expect:
       - new-terms: { after: the cut, at-least: 4 }
       - order: [the cut, D disturbs, A is told, A is deposed]
+  - instead: "With pre-vote: to the end of the run"
+    what: "Without pre-vote: to the end of the run"
+    set: { cluster.replication.raft.preVote: false }
+    answer: No leader lasts. D cannot hear A, and E cannot hear B, so one of them always raises the term.
+    label:
+      replaced: { name: raft-role, detail: { role: leader }, after: the cut }
+    before: { until: last write }
+    proof: { look: [replaced] }
+    expect:
+      - new-terms: { after: the cut, at-least: 4 }
+      - order: [the cut, replaced]

@@ -3,7 +3,8 @@ name: The star
 lesson: 32
 summary: All links fail except those of one follower.
 setting: >
-  A leads five Raft nodes, but all links have just failed except those of the hub. No three nodes all reach each other.
+  A leads five Raft nodes, with pre-vote and check-quorum. All links have just failed except those of the hub. No
+  three nodes all reach each other.
 predict: A client writes at the hub. Can the write be acknowledged?
 choices: ["No: there is no majority", "Yes: A commits it through the hub", "Yes: the hub takes over"]
 right: "Yes: the hub takes over"
@@ -28,20 +29,32 @@ steps:
     caption: A client writes at the hub. A and the hub get the entry, but two of five cannot commit it.
     look: [copy]
     until: copy
-    picture: { links: { say: { copy: the entry } } }
+    picture: { links: { say: { passed on: the write, copy: the entry } } }
   - when: { event: { type: receive, name: PRE_VOTE_REPLY, peer: hub, detail: { granted: false } } }
     do: { note: The hub refuses its pre-vote. }
-    caption: The other three hear no leader. But the hub still does, so it refuses them.
-    look: [refusal]
-    until: refusal
-    picture: { links: { say: { heartbeat: heartbeats, refusal: no vote } } }
+    caption: B, C and D hear no leader, and ask for pre-votes. The hub still hears A, and refuses them.
+    look: [refusal, second refusal, third refusal]
+    until: third refusal
+    picture: { links: { say: { heartbeat: heartbeats, refusal: "no", second refusal: "no", third refusal: "no" } } }
+    slides:
+      - caption: A steps down, and sends no more heartbeats.
+        look: [steps down]
+        until: steps down
+        picture: { links: { say: { steps down: { text: steps down, tone: bad } } } }
+      - caption: The timer of the hub runs out. The hub is elected, and commits the write.
+        look: [elected]
+        until: answered
+        picture: { links: { votes: true } }
   - when: { idle: true }
     do: { note: The client has its answer. }
 label:
   the cut: { action: partition }
+  passed on: { node: A, type: receive, name: PROPOSE, peer: hub }
   copy: { node: hub, type: receive, name: APPEND, peer: A, key: k }
   heartbeat: { node: hub, type: receive, name: HEARTBEAT, peer: A, after: the cut }
   refusal: { type: receive, name: PRE_VOTE_REPLY, peer: hub, detail: { granted: false } }
+  second refusal: { type: receive, name: PRE_VOTE_REPLY, peer: hub, detail: { granted: false }, nth: 2 }
+  third refusal: { type: receive, name: PRE_VOTE_REPLY, peer: hub, detail: { granted: false }, nth: 3 }
   steps down: { node: A, name: raft-role, detail: { role: follower }, after: the cut }
   elected: { node: hub, name: raft-role, detail: { role: leader } }
   answered: { node: hub, name: reply, op: put }
@@ -57,6 +70,7 @@ proof:
   until: answered
   picture:
     links:
+      votes: true
       say:
         steps down: { text: old leader steps down, note: it reaches no majority, tone: bad }
 why:
@@ -64,7 +78,7 @@ why:
     look: [steps down]
     until: steps down
     picture: { links: { say: { steps down: { text: steps down, note: no more heartbeats, tone: bad } } } }
-  - caption: Then the timer of the hub runs out. Votes and copies need only the links of the hub.
+  - caption: Votes and copies go only between the leader and each follower. So the links of the hub suffice.
     look: [elected]
     until: elected
     picture: { links: { votes: true } }
