@@ -19,8 +19,8 @@ let browser: Browser;
 function lightcone(file: string, text: string, command: string, ...words: string[]): void {
   writeFileSync(join(dir, file), text);
   const { stderr } = spawnSync(process.execPath, [cliEntry, command, file, ...words], { cwd: dir });
-  // The read of the tiny lesson has no step of its own.
-  expect(stderr.toString().replace(/^tiny\.yaml:.* the deciding event .*\n/, "")).toBe("");
+  // The answer of the tiny lesson breaks rules, which only warns.
+  expect(stderr.toString().replaceAll(/^tiny\.yaml:\d+: on slide 4, .*\n/gm, "")).toBe("");
 }
 
 beforeAll(async () => {

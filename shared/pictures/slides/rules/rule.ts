@@ -2,7 +2,7 @@
 import type { Path } from "../../../text/settings/problem.ts";
 import type { Lesson, Slide } from "../types.ts";
 
-export interface Finding {
+interface Finding {
   /** The index of the slide. */
   readonly slide: number;
   /** The place in the file to mend. By default, that of the slide. */
