@@ -153,6 +153,13 @@ describe("numbers", () => {
     expect(faultsOf(deck)).toEqual(['"41 messages" cannot be counted in the picture, which has 44']);
   });
 
+  it("22 nodes that each tell two others send 44 messages, and not 41", () => {
+    const text = oldText("20-gossip-spreads").replace(/^answer: .*/m, "answer: Round 5 has 41 messages.");
+    expect(faultsOf(lessonOf(text).deck)).toContainEqual(
+      expect.stringMatching(/^"41 messages" cannot be counted in the picture, which has .*\b44\b/),
+    );
+  });
+
   it("a caption takes details and counts from the run", () => {
     const why = [{ caption: "{count.messages} messages, and ok is {read.ok}. {no.such} stays." }];
     expect(deckWith({ why }).slides.at(-1)!.caption).toBe("5 messages, and ok is true. {no.such} stays.");
