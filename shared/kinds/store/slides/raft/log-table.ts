@@ -16,7 +16,7 @@ export interface Column {
 }
 
 /** Stands below a column: how many nodes have its entry, and whether that is committed. */
-export interface Verdict {
+interface Verdict {
   /** The entry that is meant, where the column shows more than one. */
   readonly subject: { readonly text: string; readonly tone: ValueTone | "danger" } | null;
   readonly count: string | null;
