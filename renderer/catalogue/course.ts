@@ -13,8 +13,9 @@ export const chapters: readonly Part[] = [
   { title: "Placement and repair", numbers: [16, 11, 13, 15] },
   { title: "Failure detection and gossip", numbers: [17, 20] },
   { title: "Crashes and disks", numbers: [18, 21, 22, 23] },
-  { title: "Consensus with Raft", numbers: [24, 25, 27, 28, 29, 30, 31, 32] },
-  { title: "Two-phase commit and Paxos", numbers: [35, 36, 37] },
+  { title: "Consensus with Raft", numbers: [48, 49, 24, 25, 27, 28, 29, 30, 31, 32] },
+  { title: "Two-phase commit", numbers: [51, 35] },
+  { title: "Paxos", numbers: [50, 36, 37] },
   { title: "Snapshots and mutual exclusion", numbers: [38, 39] },
   { title: "Failover and broadcast", numbers: [40, 41, 42] },
   { title: "The limits of agreement", numbers: [43, 44] },
@@ -29,11 +30,16 @@ export const paths: readonly (Part & { readonly about: string })[] = [
     numbers: [10, 9, 12, 11, 13, 6, 7],
   },
   { title: "Failures", about: "How nodes go on when one falls silent.", numbers: [17, 40, 41, 42, 19, 18] },
-  { title: "Consensus", about: "Why Raft has each of its rules.", numbers: [26, 17, 24, 27, 28, 29, 32] },
+  {
+    title: "Consensus",
+    about: "How Raft works, and why it has its rules.",
+    numbers: [48, 49, 26, 27, 28, 29, 32],
+  },
+  { title: "Commit and Paxos", about: "How each decides, and what stops it.", numbers: [51, 35, 50, 36, 37] },
   {
     title: "Classic algorithms",
     about: "What each one assumes, and why.",
-    numbers: [38, 39, 43, 35, 36, 37, 44],
+    numbers: [38, 39, 40, 43, 44],
   },
 ];
 

@@ -59,6 +59,10 @@ const slow: readonly string[] = [
   "42-reliable-broadcast.yaml",
   "43-two-generals.yaml",
   "44-byzantine-generals.yaml",
+  "48-raft-election.yaml",
+  "49-raft-log.yaml",
+  "50-paxos-chooses-a-value.yaml",
+  "51-two-phase-commit-without-a-crash.yaml",
 ];
 
 export const slowDemonstrations = demonstrations.filter((file) => slow.includes(file));

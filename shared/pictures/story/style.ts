@@ -15,6 +15,7 @@ import type { NodeStep } from "./marks.ts";
 import { plainMeaning, plainSlideLabel } from "./meaning.ts";
 import type { Lane } from "./picture/rows.ts";
 import type { Stressed } from "./picture/sheet.ts";
+import type { NodeState } from "./states.ts";
 import type { Arrow, Bar, Look, Mark, Meaning, MessageWords, RoleBand, Story } from "./types.ts";
 import { carriedBy, storedValues, type Values } from "./values.ts";
 
@@ -73,6 +74,8 @@ export interface StoryStyle {
   slideLabel(meaning: Meaning, step: NodeStep, hasBars: boolean, history: History): string | null;
   /** The records whose fields a lesson may put into its words about an event. Without it, that is the detail. */
   fieldsOf?(history: History, event: RecordedEvent): readonly (Json | undefined)[];
+  /** What a node holds after each of its steps, in program order. Of a log, `since` tells which part matters. */
+  states?(history: History, node: NodeId, since: RecordedEvent): readonly NodeState[];
   /** `letterRoom`: the room on the axis for a letter of a bar. Null when the history has none of the proof's events. */
   proof?(history: History, proof: Proof, letterRoom: number, tell: Tell): ProofStory | null;
   /** For a kind that can tell which steps led to the events of a proof. */

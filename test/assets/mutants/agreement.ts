@@ -7,6 +7,8 @@ const paxos = "36-paxos.yaml";
 const duel = "37-duelling-proposers.yaml";
 const snapshot = "38-chandy-lamport.yaml";
 const exclusion = "39-ricart-agrawala.yaml";
+const plainPaxos = "50-paxos-chooses-a-value.yaml";
+const plainCommit = "51-two-phase-commit-without-a-crash.yaml";
 
 function withoutDisk({ cluster }: ScenarioSource): void {
   cluster.settings = { ...cluster.settings, disk: false };
@@ -64,6 +66,41 @@ export const agreement: readonly Mutant[] = [
       replace(source, "100ms", "1ms");
       source.cluster.nodes = ["A", "B", "C"];
       stepsOf(source).unshift({ do: { rule: { do: "duplicate", message: "OK", from: "C" } } });
+    },
+    violates: [4],
+  },
+  {
+    file: plainPaxos,
+    because: "no request to accept arrives",
+    change: (source) => void stepsOf(source).unshift({ do: { rule: { do: "drop", message: "ACCEPT" } } }),
+    violates: [1, 2],
+  },
+  {
+    file: plainPaxos,
+    because: "B and C forget milk, and choose eggs",
+    change(source) {
+      withoutDisk(source);
+      stepsOf(source).push(
+        { do: [{ kill: "A" }, { restart: "B" }, { restart: "C" }] },
+        { after: "1s", do: { act: { node: "C", action: "propose", value: "eggs" } } },
+        { after: "1s", do: { note: "C has chosen." } },
+      );
+    },
+    violates: [3],
+  },
+  {
+    file: plainCommit,
+    because: "the coordinator crashes before it tells anybody",
+    change: (source) => void stepsOf(source).unshift({ do: { crash: { node: "Coordinator", sends: 2 } } }),
+    violates: [1, 2, 3, 5],
+  },
+  {
+    file: plainCommit,
+    because: "B is not told, and the coordinator forgets its decision",
+    change(source) {
+      withoutDisk(source);
+      stepsOf(source).unshift({ do: { crash: { node: "Coordinator", sends: 3 } } });
+      stepsOf(source).push({ do: { restart: "Coordinator" } }, { after: "3s", do: { note: "B has asked." } });
     },
     violates: [4],
   },

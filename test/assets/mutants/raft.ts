@@ -13,6 +13,11 @@ const losing = (message: string) => (source: ScenarioSource) => {
   stepsOf(source).splice(1, 0, { do: { rule: { do: "drop", message } } });
 };
 
+const withSecondLeader: Mutant["tamper"] = (record) =>
+  tampered(record, ({ node, name, detail }) =>
+    node === "C" && name === "raft-role" && detail?.["term"] === 2 ? { role: "leader" } : undefined,
+  );
+
 export const raft: readonly Mutant[] = [
   {
     file: "24-several-nodes-keep-the-data.yaml",
@@ -176,4 +181,20 @@ export const raft: readonly Mutant[] = [
       ),
     violates: [3],
   },
+  {
+    file: "48-raft-election.yaml",
+    because: "every vote is lost",
+    change: losing("VOTE_REPLY"),
+    violates: [1, 2, 4],
+  },
+  {
+    file: "48-raft-election.yaml",
+    because: "C is a candidate too",
+    change: (source) =>
+      void (stepsOf(source)[3]!.do = [{ campaign: { node: "B" } }, { campaign: { node: "C" } }]),
+    violates: [3],
+  },
+  { file: "48-raft-election.yaml", because: "C leads too", tamper: withSecondLeader, violates: [5] },
+  { file: "49-raft-log.yaml", because: "no copy arrives", change: losing("APPEND"), violates: [1, 2, 3] },
+  { file: "49-raft-log.yaml", because: "C leads too", tamper: withSecondLeader, violates: [4] },
 ];

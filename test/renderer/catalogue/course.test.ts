@@ -8,8 +8,16 @@ const found = (typed: string, scenarios = all) =>
 
 it("every lesson is in exactly one chapter, and every lesson of a path exists", () => {
   expect(chaptersWith(all, "").map(({ title }) => title)).toEqual(chapters.map(({ title }) => title));
-  expect(found("").toSorted((a, b) => a! - b!)).toEqual(Array.from({ length: 47 }, (_, index) => index + 1));
+  expect(found("").toSorted((a, b) => a! - b!)).toEqual(Array.from({ length: 51 }, (_, index) => index + 1));
   for (const path of paths) expect(lessonsOf(path, all).map(({ lesson }) => lesson)).toEqual(path.numbers);
+});
+
+it("the plain run of a protocol comes before its traps, in chapters and in paths", () => {
+  const traps = { 48: [27, 28, 32], 49: [27, 29], 50: [36, 37], 51: [35] };
+  for (const { title, numbers } of [...chapters, ...paths])
+    for (const [plain, later] of Object.entries(traps))
+      for (const trap of later.filter((number) => numbers.includes(number)))
+        expect(numbers.slice(0, numbers.indexOf(trap)), title).toContain(Number(plain));
 });
 
 it("the search finds numbers, titles and words of the explanation", () => {

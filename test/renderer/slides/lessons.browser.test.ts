@@ -26,7 +26,9 @@ const textsOf = ({
 }: ReturnType<typeof sourceOf>) => [
   [setting],
   [predict!, ...choices],
-  ...steps.flatMap(({ caption }) => (caption === undefined ? [] : [[caption]])),
+  ...steps
+    .flatMap((step) => [step, ...(step.slides ?? [])])
+    .flatMap(({ caption }) => (caption === undefined ? [] : [[caption]])),
   [answer!],
   ...why.map(({ caption }) => [caption]),
   ...changes.map((change) => [change.answer, ...change.instead.split(": "), ...change.what.split(": ")]),

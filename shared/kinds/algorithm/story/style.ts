@@ -17,6 +17,7 @@ import { withAlgorithmFaults } from "./faults.ts";
 import { labelValues } from "./labels.ts";
 import { algorithmMeaning } from "./meaning.ts";
 import { withoutRepeats } from "./repeats.ts";
+import { algorithmStates } from "./states.ts";
 import { chooseSteps } from "./steps.ts";
 import { breachOf } from "./violations.ts";
 
@@ -94,6 +95,7 @@ export const algorithmStyle: StoryStyle = {
   arrow: null,
   waitsAtCut: meetsCut,
   fieldsOf,
+  states: algorithmStates,
   leadUp,
   // The first labels and traitors come without a mark.
   revision: (history) => history.size,

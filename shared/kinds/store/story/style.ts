@@ -10,6 +10,7 @@ import { isWritten } from "../../../trace/imported.ts";
 import { isReply } from "../../../trace/requests.ts";
 import { isTold, storeContext, storePlot } from "./plot.ts";
 import { roleBands, strongValues } from "./raft.ts";
+import { raftStates } from "./states.ts";
 
 function arrowOf(send: RecordedEvent, { from, to }: Ends, values: Values, key: string | null): Arrow {
   if (send.name === "READ_REPLY" && send.key === key) {
@@ -48,4 +49,5 @@ export const storeStyle: StoryStyle = {
   },
   messageWords: (send, history) => ({ label: stubLabel(history, send) }),
   arrow: arrowOf,
+  states: raftStates,
 };

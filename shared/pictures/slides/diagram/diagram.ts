@@ -1,14 +1,16 @@
 /** A space-time diagram on a slide: a story that fits its room as a whole, with one thing loud. */
 import type { NodeId } from "../../../ids.ts";
 import { type Picture, pictureOf } from "../../story/picture/picture.ts";
-import type { Lane } from "../../story/picture/rows.ts";
+import { type Lane, slideRowsOf } from "../../story/picture/rows.ts";
 import { type Frame, plotOf } from "../../story/picture/sheet.ts";
 import { descriptionOf } from "../../story/summary.ts";
 import type { Story } from "../../story/types.ts";
 import type { History } from "../../../trace/history.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type Canvas, type Counts, type Drawn, type Figure, sizeMin } from "../types.ts";
+import { type Card, cardsOf, describeCard } from "./cards.ts";
 import { countsOf } from "./counts.ts";
+import { drawCards } from "./draw-cards.ts";
 import { focusOf, staged } from "./stage.ts";
 import type { Script } from "./script.ts";
 import { tell } from "./story.ts";
@@ -16,7 +18,7 @@ import { tell } from "./story.ts";
 /** Font sizes in pixels. A diagram takes the largest in which all its words have room. */
 const ems = [28, 25, 22] as const;
 /** In multiples of the font size: the room before the first mark and behind the last one, and the largest unit of the axis. */
-const room = { before: 3, behind: 3.2, unit: 6 };
+const room = { before: 3, beforeWithCards: 1, behind: 3.2, unit: 6 };
 
 export interface DrawnDiagram extends Drawn, Picture {
   /** The horizontal position of a place on the story's axis. */
@@ -29,6 +31,7 @@ const flawsOf = ({ missing, crossings, omissions }: DrawnDiagram): number =>
 export class Diagram implements Figure {
   readonly isWide = true;
   readonly story: Story;
+  readonly cards: readonly Card[];
   readonly #whole: Story;
   readonly #script: Script;
   readonly #lanes: readonly Lane[];
@@ -41,6 +44,7 @@ export class Diagram implements Figure {
     this.#whole = whole.all.length > history.all.length ? staged(tell(whole, script), script) : this.story;
     this.#lanes = script.lanes ?? this.#whole.order.map((node) => ({ name: node, nodes: [node] }));
     this.#clients = [...new Set(this.#whole.bars.flatMap(({ client }) => client ?? []))];
+    this.cards = cardsOf(history, script, this.nodes);
   }
 
   /** Those that have a lane. */
@@ -58,7 +62,7 @@ export class Diagram implements Figure {
   }
 
   get description(): string {
-    return descriptionOf(this.story, this.#lanes);
+    return [descriptionOf(this.story, this.#lanes), ...this.cards.map(describeCard)].join(" ");
   }
 
   /** `type`: the font size in pixels, for a diagram that is not on a slide. */
@@ -68,6 +72,8 @@ export class Diagram implements Figure {
     // Every band of an algorithm has words, so a dense diagram of one begins with smaller type.
     const length = this.story.look.bands === "labels" ? (this.#whole.columns.at(-1)?.x ?? 0) : 0;
     const [first, ...smaller] = ems
+      // A change of size would move the cards between slides, and hide what has changed in them.
+      .filter((em) => em === ems.at(-1) || this.cards.length === 0)
       .filter((em) => em === ems.at(-1) || (length * 1.3 + 10) * em <= canvas.width || length === 0)
       .filter((em) => em === ems.at(-1) || canvas.height / (rows + 0.8) >= em * 5.6);
     let best = this.#drawIn(canvas, selected, first!, sizeMin);
@@ -81,7 +87,17 @@ export class Diagram implements Figure {
   }
 
   #drawIn(canvas: Canvas, selected: number | null, em: number, least: number): DrawnDiagram {
-    const still = { ...canvas, em, lanes: this.#lanes, slide: { clients: this.#clients, sizeMin: least } };
+    const rows = slideRowsOf(this.story, { ...canvas, em, lanes: this.#lanes }, this.#clients);
+    const cards = drawCards(this.cards, rows, canvas);
+    const width = Math.min(canvas.width, cards.left + em * 0.5);
+    const before = em * (this.cards.length === 0 ? room.before : room.beforeWithCards);
+    const still = {
+      ...canvas,
+      width,
+      em,
+      lanes: this.#lanes,
+      slide: { clients: this.#clients, sizeMin: least },
+    };
     const plot = plotOf(still);
     const span = Math.max(1, ...[this.#whole, this.story].map(({ columns }) => columns.at(-1)?.x ?? 0));
     // The last band of a lane needs room for its words. A role that began early has it already.
@@ -93,10 +109,15 @@ export class Diagram implements Figure {
       0,
       ...held.map(({ text }) => canvas.measure(text, { size: em * 1.05, weight: 650 })),
     );
-    const free = plot.right - plot.left - em * room.before - Math.max(em * room.behind, widest + em * 2.2);
+    const free = plot.right - plot.left - before - Math.max(em * room.behind, widest + em * 2.2);
     const unit = Math.min(em * room.unit, Math.max(free, em) / span);
-    const frame: Frame = { ...still, unit, left: -(em * room.before + (free - unit * span) / 2) / unit };
+    const frame: Frame = { ...still, unit, left: -(before + (free - unit * span) / 2) / unit };
     const picture = pictureOf(this.story, frame, focusOf(this.story, this.#script, this.#lanes, selected));
-    return { ...picture, px: (x) => plot.left + (x - frame.left) * unit };
+    return {
+      ...picture,
+      layers: [...picture.layers, ...cards.layers],
+      missing: [...picture.missing, ...cards.missing],
+      px: (x) => plot.left + (x - frame.left) * unit,
+    };
   }
 }

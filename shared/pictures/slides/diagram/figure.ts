@@ -56,6 +56,7 @@ export function diagramOf(options: DiagramOptions, shot: Shot): Figure {
       Object.entries(options.colours ?? {}).map(([label, colour]) => [label, tones[colour]]),
     ),
     hasRoles: options.roles,
+    states: options.states,
     clocks: options.clocks,
     cone: one(options.cone),
     concurrent: all(options.concurrent),

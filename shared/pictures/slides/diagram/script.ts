@@ -1,6 +1,6 @@
 /** The script of a slide's diagram: which events it draws, which of them stand out, and the words beside them. */
 import type { Key, RequestId } from "../../../ids.ts";
-import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
+import type { Said, ShownField } from "../../../scenario/schema/pictures/diagram.ts";
 import type { Lane } from "../../story/picture/rows.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
@@ -37,6 +37,8 @@ export interface Script {
   /** Colours for the labels of an algorithm's nodes. */
   readonly labelTones?: ReadonlyMap<string, ValueTone> | undefined;
   readonly hasRoles?: boolean | undefined;
+  /** The fields of the nodes that stand beside their lanes. */
+  readonly states?: readonly ShownField[] | undefined;
   readonly clocks?: Clocks | undefined;
   /** Changes the text of a clock, or with null leaves it out. */
   readonly clockText?: (text: string, event: RecordedEvent) => string | null;

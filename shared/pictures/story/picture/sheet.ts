@@ -81,7 +81,7 @@ export function plotOf({ lanes, em, measure, width, height, slide }: Omit<Frame,
       ...lanes.map(({ name }) => measure(name, laneFont(em))),
       ...slide.clients.map((name) => measure(name, clientFont(em))),
     ];
-    const left = Math.min(width * 0.3, em * 2.8 + Math.max(em, ...names));
+    const left = Math.min(width / 3, em * 2.8 + Math.max(em, ...names));
     return { left, top: 0, right: width - em * 1.8, bottom: height };
   }
   const widest = Math.max(

@@ -15,6 +15,14 @@ export const saidSchema = z.strictObject({
 });
 export type Said = z.infer<typeof saidSchema>;
 
+const fieldName = z.string().min(1).max(30);
+const shownFieldSchema = z.strictObject({
+  field: fieldName,
+  as: fieldName.optional().describe("Its name on the slide."),
+  at: nodeIds.optional().describe("The nodes at which it is shown. By default, all."),
+});
+export type ShownField = z.infer<typeof shownFieldSchema>;
+
 const pair = z.tuple([label, label]);
 
 export const diagramSchema = z
@@ -32,6 +40,12 @@ export const diagramSchema = z
       .record(z.string(), z.enum(["green", "orange", "blue", "purple", "teal", "yellow", "red", "grey"]))
       .describe(
         "Colours for an algorithm's labels by their text, and for its messages by their type or a text in their body.",
+      ),
+    states: z
+      .array(z.union([fieldName.transform((field): ShownField => ({ field })), shownFieldSchema]))
+      .max(8)
+      .describe(
+        "Fields that are shown beside each lane: those of an algorithm's state and disk, or Raft's role, term, vote, votes, leader, log, commit and copies.",
       ),
     clocks: z.enum(["none", "lamport", "vector"]),
     cone: label.describe("The light cone of this event."),

@@ -1,0 +1,24 @@
+/** What a node holds after each of its steps, as fields that a slide can show beside the node's lane. */
+import type { RecordedEvent } from "../../trace/event.ts";
+
+/** An entry of a log. */
+export interface Cell {
+  readonly text: string;
+  readonly isCommitted: boolean;
+}
+
+export interface StateField {
+  readonly value: string | readonly Cell[];
+  /** True when it is known to outlast a crash. Only such fields are shown while the node is down. */
+  readonly isDurable?: boolean;
+}
+
+export interface NodeState {
+  /** The state holds from this event on. */
+  readonly event: RecordedEvent;
+  /** A field that the node does not have in its present role is null. */
+  readonly fields: ReadonlyMap<string, StateField | null>;
+}
+
+/** The text of a field that is empty. */
+export const none = "none";
