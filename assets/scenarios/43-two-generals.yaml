@@ -22,20 +22,17 @@ cluster:
   settings: { links: lossy }
 rarePaths: false
 steps:
-  - do: { rule: { do: delay, by: 300ms } }
+  - do: { rule: { do: drop, from: A, nth: 2 } }
   - do: { act: { node: A, action: propose } }
     caption: A proposes the attack. B says yes, and waits for a confirmation.
     look: [B confirms]
     until: B confirms
   - when: { event: { name: label, text: attacks } }
-    # The first to attack has just sent the last message, however many there are.
-    do: { isolate: A }
-    until: lost
+    after: 500ms
+    do: { note: No more messages come. }
     caption: A gets the yes, confirms it, and attacks. The confirmation is lost.
     look: [third]
     picture: { diagram: { say: { third: { text: "3: lost", on: message, tone: bad } } } }
-  - after: 500ms
-    do: { note: No more messages come. }
 label:
   proposal: { node: A, name: action }
   first: { node: A, type: send, name: ATTACK }
@@ -50,7 +47,6 @@ expect:
   - at-end: { name: both or neither, is: false }
 picture:
   diagram:
-    hide: [{ name: partition }]
     colours: { waits: orange, attacks: green }
     say:
       proposal: ""
@@ -73,7 +69,7 @@ why:
 changes:
   - instead: "The last message is lost: A attacks alone"
     what: "The last message arrives: both attack"
-    set: { steps.3.do: { note: No message is lost. } }
+    set: { steps.1.do: { note: No message is lost. } }
     answer: A sees the same in both runs, so it must do the same.
     label:
       B attacks: { node: B, name: label, text: attacks }
@@ -86,25 +82,19 @@ changes:
     expect:
       - order: [A attacks, third, B attacks]
       - at-end: both or neither
-  - instead: "Three messages, and the last is lost: A attacks alone"
-    what: "Four messages, and the last is lost: B attacks alone"
-    set: { cluster.settings.options: { messages: 4 } }
-    answer: One more message only moves the risk to B.
+  - instead: "The third message is the last: it is lost, and A attacks alone"
+    what: "B must confirm the third message: it is lost, and nobody attacks"
+    set: { cluster.settings.options: { messages: 4 }, steps.3.when.event: { type: lost } }
+    answer: A fourth message only moves the risk. Now B would attack alone if the fourth were lost.
     label:
-      B attacks: { node: B, name: label, text: attacks }
-      fourth: { node: B, type: send, name: ATTACK, nth: 2 }
+      A confirms: { node: A, type: receive, name: ATTACK }
     before:
       look: [third]
-      picture: { diagram: { say: { A attacks: &blind the last sender cannot see the loss, third: *lost } } }
+      picture: { diagram: { say: { A attacks: expects no answer, third: *lost } } }
     proof:
-      look: [fourth]
-      picture:
-        diagram:
-          say:
-            third: { text: "3: got it", on: message }
-            B attacks: *blind
-            fourth: { text: "4: lost", on: message, tone: bad }
+      look: [third]
+      picture: { diagram: { say: { A confirms: needs message 4, third: *lost } } }
     expect:
-      - order: [third, B attacks, fourth, lost]
-      - event: { node: A, name: label, text: attacks, count: 0 }
-      - at-end: { name: both or neither, is: false }
+      - order: [A confirms, third, lost]
+      - event: { name: label, text: attacks, count: 0 }
+      - at-end: both or neither

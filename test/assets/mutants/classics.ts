@@ -26,7 +26,7 @@ export const classics: readonly Mutant[] = [
   {
     file: "43-two-generals.yaml",
     because: "no message is lost",
-    change: (source) => without(source, "isolate"),
+    change: (source) => without(source, "rule"),
     violates: [1, 2, 3],
   },
   {
