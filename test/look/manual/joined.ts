@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { joinInWindow, startByHand } from "../../renderer/joined/by-hand.ts";
 import { showDetail } from "../../renderer/shell/ways.ts";
-import { labelOf } from "../../renderer/timeline/story/by-hand.ts";
+import { writeOf } from "../../renderer/timeline/story/by-hand.ts";
 import type { Scene } from "./scenes.ts";
 
 /** A node keeps its trace for 30 s after a break, and only a longer one leaves a gap. */
@@ -25,7 +25,7 @@ export const joined: Scene = {
     const { nodes, gate } = outside;
     const write = async (value: string) => {
       await nodes[0].put("cart", value, undefined, "?w=3");
-      await labelOf(page, `write ${value}`).waitFor();
+      await writeOf(page, value).waitFor();
     };
     try {
       await joinInWindow(page, nodes[0].address);

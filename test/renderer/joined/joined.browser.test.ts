@@ -8,7 +8,7 @@ import { freePort } from "../../main/worker/cluster.ts";
 import { Axe } from "../shell/axe.ts";
 import { RealWindow } from "../shell/real-window.ts";
 import { liveSign, statusInCluster } from "../shell/ways.ts";
-import { labelOf } from "../timeline/story/by-hand.ts";
+import { labelOf, writeOf } from "../timeline/story/by-hand.ts";
 import { type ByHand, startByHand } from "./by-hand.ts";
 
 const real = new RealWindow(2);
@@ -90,7 +90,7 @@ describe("a joined cluster", () => {
   it("shows the data from before, and follows a write of another client", async () => {
     await real.panel("merkle").getByText("The 30 keys that both own are equal.").waitFor();
     await outside.nodes[2].put("cart", "milk");
-    await labelOf(real.page, "write milk").waitFor();
+    await writeOf(real.page, "milk").waitFor();
     await real.panel("ring").getByText("cart belongs to nodes 1, 2, 3").waitFor();
     await outside.nodes[2].put("item-7", "y");
     await labelOf(real.page, "x").first().waitFor();
@@ -134,7 +134,7 @@ describe("a joined cluster", () => {
     outside.gate.shut();
     await statusInCluster(page, "lab not connected").waitFor();
     await outside.nodes[0].put("cart", "eggs", undefined, "?w=3");
-    await labelOf(page, "write cart = eggs").waitFor();
+    await writeOf(page, "cart = eggs").waitFor();
     await gap.first().click();
     await real.panel("inspector").getByText("A gap in the recording").waitFor();
     expect(

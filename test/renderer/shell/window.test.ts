@@ -96,6 +96,19 @@ describe("the window", () => {
     await running.untilAlive(["node-1", "node-2", "node-3"]);
   });
 
+  it("says that a clock ran backwards when a node has lost it", async () => {
+    await running.call("data.put", { node: "node-1", key: "counted", value: "early", w: 3 });
+    await running.call("node.restart", { node: "node-1", clock: "lose" });
+    await running.untilAlive(["node-1", "node-2", "node-3"]);
+    const labels = panel("timeline").locator("svg text");
+    await labels.getByText("write early").last().click({ force: true });
+    await labels
+      .getByText(/clock/)
+      .last()
+      .click({ force: true, modifiers: ["Shift"] });
+    await panel("inspector").getByRole("heading", { name: "A clock that ran backwards" }).waitFor();
+  });
+
   it("kills, restarts and cuts off what is selected by single keys, and takes a cut back", async () => {
     const status = async () => (await running.node("node-3")).status;
     const partition = async () => (await running.state()).partition?.kind;

@@ -6,6 +6,12 @@ export const pictureOf = (page: Page): Locator => page.getByLabel(/^Timeline of/
 export const labelOf = (page: Page, text: string): Locator =>
   pictureOf(page).getByText(text, { exact: true });
 
+/** A write has its words on its mark, or on its bar if that has room for them. */
+export const writeOf = (page: Page, words: string) =>
+  labelOf(page, `write ${words}`)
+    .or(pictureOf(page).getByText(`write ${words}: `))
+    .first();
+
 const press = (page: Page, name: string) =>
   page.locator('[aria-label="Lab controls"]').getByRole("button", { name, exact: true }).click();
 
@@ -18,7 +24,7 @@ async function write(page: Page, node: string, value: string): Promise<void> {
   await form.getByRole("radio", { name: "W 1" }).check();
   await form.getByLabel("Value").fill(value);
   await page.keyboard.press("Enter");
-  await labelOf(page, `write ${value}`).waitFor();
+  await writeOf(page, value).waitFor();
   await pictureOf(page).getByText("under way").first().waitFor({ state: "detached" });
 }
 
