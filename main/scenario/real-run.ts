@@ -91,9 +91,14 @@ const nodeBytes = 85 * 2 ** 20;
 const programBytes = 10 * 2 ** 20;
 const gibibytes = (bytes: number) => (bytes / 2 ** 30).toFixed(1);
 
-/** Throws LabError when the scenario is by hand, a server is not installed, or the memory is too small for the nodes. */
+/** Throws LabError when the scenario is by hand or has what-ifs, a server is not installed, or the memory is too small for the nodes. */
 export function assertPlayable(scenario: Scenario, bytes = totalmem()): void {
   const { cluster } = scenario;
+  if (scenario.whatIf !== undefined)
+    throw new LabError(
+      "refused",
+      'A scenario with "whatIf" needs the exact times of a simulation: simulate it.',
+    );
   const { real } = dialectOf(cluster);
   const refusal = real?.refusal?.(scenario) ?? null;
   if (refusal !== null) throw new LabError("refused", refusal);

@@ -17,6 +17,7 @@ import { showSchema } from "./schema/show.ts";
 import { slideFields, stepSlideFields } from "./schema/slides.ts";
 import { storageSettingsSchema } from "./schema/storage.ts";
 import { eventMatchSchema, key, labelsSchema, link, nodeIds } from "./schema/terms.ts";
+import { whatIfSchema } from "./schema/what-if.ts";
 import type { Source } from "../guard/types.ts";
 import type { OwnWorkload } from "../workloads/types.ts";
 import { workloadNames } from "../workloads/all.ts";
@@ -276,6 +277,11 @@ export const scenarioSchema = z.strictObject({
     ),
   planned: plannedSchema.optional(),
   steps: z.array(stepSchema).max(10_000).default([]),
+  whatIf: z
+    .array(whatIfSchema)
+    .max(20)
+    .optional()
+    .describe("Single faults that leave the run as it was up to their moment. Only simulations have them."),
   end: duration.default(0).describe("How long the run continues after the last step."),
   label: labelsSchema
     .default({})

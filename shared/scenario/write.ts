@@ -50,6 +50,9 @@ function sourceOf(scenario: Scenario): ScenarioSource {
     search,
     planned: planned && plannedSource(planned),
     steps: isEmpty(steps) ? undefined : steps.map(stepSource),
+    whatIf: scenario.whatIf?.map((whatIf) =>
+      Object.fromEntries(Object.entries(whatIf).map(([name, value]) => [name, timed(value)])),
+    ),
     end: end === 0 ? undefined : durationText(end),
     label: isEmpty(label) ? undefined : label,
     expect: isEmpty(expect) ? undefined : expect.map(expectationSource),

@@ -17,6 +17,7 @@ import type { Agreement } from "../node/agreement.ts";
 import type {
   Disk,
   Emitted,
+  Envelope,
   NodeContext,
   NodeCore,
   NodeInput,
@@ -37,6 +38,8 @@ export interface HostOwner {
   send(host: SimulatedHost, message: OutgoingMessage): void;
   /** A commit has failed, so the process ends itself, and nothing of the turn is sent. */
   commitFailed(host: SimulatedHost, why: string): void;
+  /** True when a message that arrives must not reach the node. */
+  intercepts?(host: SimulatedHost, envelope: Envelope): boolean;
   /** All output of a turn has been sent. */
   turned?(host: SimulatedHost): void;
 }
@@ -124,6 +127,7 @@ export class SimulatedHost {
 
   input(input: NodeInput): void {
     if (this.#hasEnded) return;
+    if (input.kind === "message" && this.#owner.intercepts?.(this, input.envelope) === true) return;
     if (this.#isBlocked()) {
       this.#inbox.push(input);
       return;

@@ -7,7 +7,7 @@ import type { RarePaths } from "../buggify.ts";
 import type { NodeId } from "../ids.ts";
 import { storageDefaults } from "../scenario/schema/storage.ts";
 import type { Detail } from "../trace/event.ts";
-import type { Emitted, NodeContext, OutgoingMessage } from "../node/types.ts";
+import type { Emitted, Envelope, NodeContext, OutgoingMessage } from "../node/types.ts";
 import type { Cluster, KindAdapter } from "./adapter.ts";
 import { SimulatedDisk } from "./disk.ts";
 import { type HostOwner, SimulatedHost } from "./host.ts";
@@ -37,6 +37,7 @@ interface MachinesOwner {
   lab(name: string, detail: Detail): void;
   emitted(host: SimulatedHost, events: readonly Emitted[]): void;
   send(host: SimulatedHost, message: OutgoingMessage): void;
+  intercepts(host: SimulatedHost, envelope: Envelope): boolean;
   addressed(node: NodeId, address: string): void;
   /** Called before the process gets its first input. */
   processStarted(host: SimulatedHost): void;
@@ -199,6 +200,10 @@ export class Machines implements HostOwner {
 
   send(host: SimulatedHost, message: OutgoingMessage): void {
     this.#options.owner.send(host, message);
+  }
+
+  intercepts(host: SimulatedHost, envelope: Envelope): boolean {
+    return this.#options.owner.intercepts(host, envelope);
   }
 
   commitFailed(host: SimulatedHost, why: string): void {

@@ -80,10 +80,11 @@ export class Simulation {
       network: scenario.network,
       byHand: scenario.byHand,
       exact: scenario.exact,
+      whatIf: scenario.whatIf,
       streams,
       rare: buggify ? createRarePaths(streams.open("buggify"), reached) : { buggify: () => false, reached },
       repliesEarly: buggify,
-      skipsMessages: !isRead && !this.#keepsMessages,
+      skipsMessages: !isRead && !this.#keepsMessages && scenario.whatIf === undefined,
       recorded: (node, life, seq, events) => this.#record(node, life, seq, events),
     });
     this.#world.start((why) => (this.#broken ??= `The cluster did not start: ${why}`));

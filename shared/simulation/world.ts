@@ -27,6 +27,7 @@ import type { Streams } from "./streams.ts";
 import { epochMs, VirtualTime } from "./virtual-time.ts";
 import type { LoadedAlgorithm } from "../kinds/formats.ts";
 import type { WorldParts } from "./parts.ts";
+import { WhatIfs } from "./what-ifs.ts";
 
 /**
  * In larger clusters, nodes start one after the other, as operators would do it. Joining nodes enter the ring one at a
@@ -48,6 +49,7 @@ export interface WorldOptions {
   readonly network: Scenario["network"];
   readonly byHand?: Scenario["byHand"];
   readonly exact?: Scenario["exact"];
+  readonly whatIf?: Scenario["whatIf"];
   readonly streams: Streams;
   readonly rare: RarePaths;
   /** True when the reply to a durable write does not wait for the flush of its turn. When absent, false, as in a lab. */
@@ -77,6 +79,7 @@ export class World implements WorldParts {
   readonly #options: WorldOptions;
   readonly #adapter: KindAdapter;
   readonly #faults: Faults;
+  readonly #whatIfs: WhatIfs | null;
   readonly #images = new Map<string, ReadonlyMap<NodeId, DiskImage>>();
   #labSeq = 0;
 
@@ -101,7 +104,9 @@ export class World implements WorldParts {
         emitted: (host, events) => {
           options.recorded(host.node, host.life, host.seq + 1, events);
           host.seq += events.length;
+          this.#whatIfs?.emitted(host, events);
         },
+        intercepts: (host, envelope) => this.#whatIfs?.intercepts(host, envelope) ?? false,
         send: (host, message) => {
           if (this.hand?.holds(host, message) !== true) this.network.send(host, message);
         },
@@ -147,6 +152,7 @@ export class World implements WorldParts {
     });
     this.#faults = new Faults(this);
     this.hand = handOf(this, options);
+    this.#whatIfs = options.whatIf === undefined ? null : new WhatIfs(this, options.whatIf);
   }
 
   /**

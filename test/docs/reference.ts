@@ -5,6 +5,7 @@ import { type Feature, featureNames } from "../../shared/node/features.ts";
 import type { NodeKind } from "../../shared/node/types.ts";
 import { programKind, programTraits } from "../../shared/kinds/program/settings.ts";
 import { scenarioSchema } from "../../shared/scenario/schema.ts";
+import { whatIfSchemas } from "../../shared/scenario/schema/what-if.ts";
 import { type Part, parts } from "../shared/scenario/parts.ts";
 
 type Json = z.core.JSONSchema.JSONSchema;
@@ -142,7 +143,7 @@ Every setting, action, condition, fault and expectation of a scenario file. [Sce
 
 <!-- Made from the schema by: UPDATE=1 npm test -- test/docs/reference.test.ts -->
 
-[Features](#features) · [Cluster](#cluster) · [Network](#network) · [Steps](#steps) · [Conditions](#conditions) · [Actions](#actions) · [Options of requests](#options-of-requests) · [Load](#load) · [Storm](#storm) · [Expectations](#expectations)
+[Features](#features) · [Cluster](#cluster) · [Network](#network) · [Steps](#steps) · [What-ifs](#what-ifs) · [Conditions](#conditions) · [Actions](#actions) · [Options of requests](#options-of-requests) · [Load](#load) · [Storm](#storm) · [Expectations](#expectations)
 
 A duration is written as \`250ms\`, \`5s\` or \`2m\`, or as a number of milliseconds. The examples use the nodes \`A\` to \`D\` and the labels \`a\` and \`b\`.
 
@@ -179,6 +180,14 @@ ${fieldTable({ byHand, exact })}
 The default scenario of an algorithm has the field for [its searches](search.md).
 
 ${fieldTable({ search })}
+
+## What-ifs
+
+\`whatIf\` at the top of a scenario is a list of single faults, as [a lesson's slides](lessons.md#what-if) save them. Each leaves the run as it was up to its moment, and does nothing if that never comes. Such a scenario can only be simulated.
+
+${Object.entries(whatIfSchemas)
+  .map(([name, schema]) => `${code(name)}: ${descriptionOf(schema)}\n\n${fieldTable(schema.shape)}`)
+  .join("\n\n")}
 
 ## Conditions
 

@@ -1,5 +1,7 @@
 /** Draws the figures of a slide beside or above each other, each under its heading. */
+import type { NodeId } from "../../ids.ts";
 import { type Box, type Measure, moved, type Shape } from "../story/picture/shapes.ts";
+import { movedHandle, nameHandles } from "./handles.ts";
 import { type Drawn, margin, type Panel, sizeMin } from "./types.ts";
 import { paragraph, wrap } from "./wrap.ts";
 
@@ -14,6 +16,7 @@ export function drawPanels(
   body: Box,
   measure: Measure,
   selected: number | null,
+  nodes: readonly NodeId[] = [],
 ): Drawn {
   const [width, height] = [body.right - body.left, body.bottom - body.top];
   const isStacked = panels.some(({ figure }) => figure.isWide) || height > width;
@@ -26,22 +29,31 @@ export function drawPanels(
   const used = Math.max(0, ...headings.map((heading) => heading?.height ?? 0));
   const drawn = panels.map(({ figure, isChanged }, index): Drawn => {
     const [left, top] = isStacked ? [0, body.top + index * size.height] : [index * size.width, body.top];
-    const { layers, missing } = figure.draw(
-      { ...size, height: size.height - used, measure },
-      isChanged ? null : selected,
-    );
+    const {
+      layers,
+      missing,
+      handles: own = [],
+    } = figure.draw({ ...size, height: size.height - used, measure }, isChanged ? null : selected);
     const placed = layers.map((layer) =>
       layer.map((shape) => moved(isChanged ? withoutTarget(shape) : shape, [left, top + used])),
     );
+    const handles = [...own, ...nameHandles(layers.flat(), nodes, measure)].map((handle) => ({
+      ...movedHandle(handle, [left, top + used]),
+      isChanged,
+    }));
     const heading = headings[index];
-    if (heading == null) return { layers: placed, missing };
+    if (heading == null) return { layers: placed, missing, handles };
     const start = left + (isStacked || index === 0 ? margin : margin / 4);
     const box = { left: start, right: start + room, top: top + 2, bottom: top + used };
     const ground: Shape = { kind: "box", box, radius: 6, fill: isChanged ? "accent-soft" : "surface-2" };
     const text = heading.shapes.map((shape) => moved(shape, [start + padding, box.top]));
-    return { layers: [...placed, [ground], text], missing };
+    return { layers: [...placed, [ground], text], missing, handles };
   });
-  return { layers: drawn.flatMap(({ layers }) => layers), missing: drawn.flatMap(({ missing }) => missing) };
+  return {
+    layers: drawn.flatMap(({ layers }) => layers),
+    missing: drawn.flatMap(({ missing }) => missing),
+    handles: drawn.flatMap(({ handles = [] }) => handles),
+  };
 }
 
 /** The reason stands behind the name if it fits there, and otherwise below it. */

@@ -1,4 +1,5 @@
 /** Draws one slide: the title of its deck, a dot for each slide, the headline, and below it the figures or choices. */
+import type { NodeId } from "../../ids.ts";
 import { type Box, type Measure, type Shape } from "../story/picture/shapes.ts";
 import { drawPanels } from "./draw-panels.ts";
 import { type Canvas, type Deck, type Drawn, margin, sizeMin } from "./types.ts";
@@ -10,6 +11,8 @@ export interface Doing {
   readonly chosen?: number | null;
   /** The id of an event that they clicked. */
   readonly selected?: number | null;
+  /** The nodes whose names they may click. */
+  readonly nodes?: readonly NodeId[] | undefined;
 }
 
 export interface DrawnSlide extends Drawn {
@@ -35,16 +38,20 @@ export function drawSlide(deck: Deck, index: number, canvas: Canvas, doing: Doin
   const { lines, font } = headline(slide.caption, room, measure);
   const label = [...head(deck, index, canvas, doing), ...paragraph(lines, margin, 64, font, "text")];
   const top = 64 + heightOf(lines, font) + 8;
-  const textFont = { size: 26, weight: 450 };
+  // Two runs need all the room that they can get.
+  const [textSize, gap] = slide.kind === "what-if" ? [22, 0] : [26, 10];
+  const textFont = { size: textSize, weight: 450 };
   const text = slide.text === null ? [] : wrap(slide.text, textFont, room, measure);
-  label.push(...paragraph(text, margin, top + 10, textFont, "text-2"));
+  label.push(...paragraph(text, margin, top + gap, textFont, "text-2"));
   // A picture stays where it is, whether its headline has one line or two.
   const below =
-    text.length > 0 ? top + heightOf(text, textFont) + 24 : Math.max(top, slide.kind === "change" ? 0 : 157);
+    text.length > 0
+      ? top + heightOf(text, textFont) + 14 + gap
+      : Math.max(top, slide.kind === "change" || slide.kind === "what-if" ? 0 : 157);
   const body = { left: 0, top: below, right: width, bottom: height - 12 };
   if (slide.kind !== "question" || deck.choices.length === 0) {
-    const drawn = drawPanels(slide.panels(), body, measure, doing.selected ?? null);
-    return { layers: [...drawn.layers, label], missing: drawn.missing, choices: [], top };
+    const drawn = drawPanels(slide.panels(), body, measure, doing.selected ?? null, doing.nodes);
+    return { ...drawn, layers: [...drawn.layers, label], choices: [], top };
   }
   const keepsPicture = slide.keepsPicture === true;
   const choices = keepsPicture ? choicesBelow(deck, body, measure) : choiceBoxes(deck.choices.length, body);
@@ -79,6 +86,7 @@ const beats = {
   answer: "Answer",
   why: "Why",
   change: "Change one thing",
+  "what-if": "What if?",
 };
 const dotsMax = 14;
 

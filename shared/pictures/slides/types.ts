@@ -2,10 +2,10 @@
  * A deck of slides: a lesson or a sketch as a class sees it. Each figure is computed from the events of a run, and is
  * drawn as plain shapes. So the window, an exported page and a PDF all show the same.
  */
-import type { TimeMs } from "../../ids.ts";
+import type { MessageId, NodeId, TimeMs } from "../../ids.ts";
 import type { ParsedLesson } from "../../scenario/parse.ts";
 import type { Path } from "../../text/settings/problem.ts";
-import type { Measure, Shape } from "../story/picture/shapes.ts";
+import type { Measure, Point, Shape } from "../story/picture/shapes.ts";
 import type { Run, Shot } from "./shot.ts";
 import type { RecordedStep } from "./steps.ts";
 
@@ -22,11 +22,23 @@ export interface Canvas {
   readonly measure: Measure;
 }
 
+/** A line on a slide, and what a click near it means. */
+export interface Handle {
+  readonly points: readonly Point[];
+  /** `after`: the moment of that place on the node's lane. Null when the place has none. */
+  readonly aim:
+    | { readonly messages: readonly MessageId[] }
+    | { readonly node: NodeId; readonly after: TimeMs | null };
+  /** See `Panel`. */
+  readonly isChanged?: boolean;
+}
+
 export interface Drawn {
   /** From the back to the front. */
   readonly layers: readonly (readonly Shape[])[];
   /** Words that belong in the drawing, and for which there was no room. */
   readonly missing: readonly string[];
+  readonly handles?: readonly Handle[];
 }
 
 /** What a student can count in a figure, by a noun in the plural: first the whole, and then its parts that stand out. */
@@ -55,7 +67,7 @@ export interface Panel {
 }
 
 export interface Slide {
-  readonly kind: "scene" | "question" | "step" | "answer" | "why" | "change";
+  readonly kind: "scene" | "question" | "step" | "answer" | "why" | "change" | "what-if";
   /** The headline. */
   readonly caption: string;
   /** A paragraph in smaller type. */

@@ -50,6 +50,11 @@ export function runProblems(scenario: Scenario, source: unknown, algorithm?: Alg
     ),
     ...stepProblems(scenario, names),
     ...[...allActionsOf(scenario)].flatMap(({ action, path }) => actionProblems(action, path, names)),
+    ...(scenario.whatIf ?? []).flatMap((whatIf, index) =>
+      Object.entries(whatIf).flatMap(([name, value]) =>
+        names.inFields(value, ["node", "from", "to"], ["whatIf", index, name]),
+      ),
+    ),
     ...expectationProblems(scenario, names),
     ...(dialect.problems?.(scenario, names, written) ?? []),
     ...workloadProblems(scenario, clientOf(cluster), written),

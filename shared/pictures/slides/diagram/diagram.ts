@@ -9,6 +9,7 @@ import type { History } from "../../../trace/history.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type Canvas, type Counts, type Drawn, type Figure, sizeMin } from "../types.ts";
 import { type Card, cardsOf, describeCard } from "./cards.ts";
+import { handlesOf } from "../handles.ts";
 import { countsOf } from "./counts.ts";
 import { drawCards } from "./draw-cards.ts";
 import { focusOf, staged } from "./stage.ts";
@@ -86,7 +87,19 @@ export class Diagram implements Figure {
     return smallest.missing.length < best.missing.length ? smallest : best;
   }
 
-  #drawIn(canvas: Canvas, selected: number | null, em: number, least: number): DrawnDiagram {
+  /** At the same scale as another diagram with the same lanes. */
+  drawBeside(other: Diagram, canvas: Canvas, selected: number | null): DrawnDiagram {
+    return this.#drawIn(canvas, selected, sizeMin, sizeMin, [this.#whole, other.#whole]);
+  }
+
+  /** `wholes`: the stories that must fit at its scale. */
+  #drawIn(
+    canvas: Canvas,
+    selected: number | null,
+    em: number,
+    least: number,
+    wholes = [this.#whole],
+  ): DrawnDiagram {
     const rows = slideRowsOf(this.story, { ...canvas, em, lanes: this.#lanes }, this.#clients);
     const cards = drawCards(this.cards, rows, canvas);
     const width = Math.min(canvas.width, cards.left + em * 0.5);
@@ -99,12 +112,12 @@ export class Diagram implements Figure {
       slide: { clients: this.#clients, sizeMin: least },
     };
     const plot = plotOf(still);
-    const span = Math.max(1, ...[this.#whole, this.story].map(({ columns }) => columns.at(-1)?.x ?? 0));
+    const span = Math.max(1, ...[...wholes, this.story].map(({ columns }) => columns.at(-1)?.x ?? 0));
     // The last band of a lane needs room for its words. A role that began early has it already.
     const late = this.#whole.look.bands === "roles" ? span * 0.7 : -Infinity;
-    const held = this.#whole.bands.flatMap(({ from, to, values }) =>
-      to === null && from >= late ? values : [],
-    );
+    const held = wholes
+      .flatMap(({ bands }) => bands)
+      .flatMap(({ from, to, values }) => (to === null && from >= late ? values : []));
     const widest = Math.max(
       0,
       ...held.map(({ text }) => canvas.measure(text, { size: em * 1.05, weight: 650 })),
@@ -113,11 +126,13 @@ export class Diagram implements Figure {
     const unit = Math.min(em * room.unit, Math.max(free, em) / span);
     const frame: Frame = { ...still, unit, left: -(before + (free - unit * span) / 2) / unit };
     const picture = pictureOf(this.story, frame, focusOf(this.story, this.#script, this.#lanes, selected));
+    const px = (x: number) => plot.left + (x - frame.left) * unit;
     return {
       ...picture,
       layers: [...picture.layers, ...cards.layers],
       missing: [...picture.missing, ...cards.missing],
-      px: (x) => plot.left + (x - frame.left) * unit,
+      px,
+      handles: handlesOf(this.story, picture, px, this.#script.from?.at),
     };
   }
 }

@@ -10,6 +10,7 @@ import { isRequest, requestOf } from "../../../trace/requests.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import { Diagram } from "./diagram.ts";
 import { filledIn } from "./fill-in.ts";
+import type { Script } from "./script.ts";
 import type { Shot } from "../shot.ts";
 import type { Figure } from "../types.ts";
 
@@ -24,7 +25,10 @@ const tones = {
   grey: "value-old",
 } as const;
 
-export function diagramOf(options: DiagramOptions, shot: Shot): Figure {
+export const diagramOf = (options: DiagramOptions, shot: Shot): Figure =>
+  new Diagram(shot.history, scriptOf(options, shot));
+
+export function scriptOf(options: DiagramOptions, shot: Shot): Script {
   const { history, whole, scenario, look } = shot;
   const one = (name = "") => shot.labelled(name);
   const all = (names: readonly string[] = []): RecordedEvent[] => names.flatMap((name) => one(name) ?? []);
@@ -39,7 +43,7 @@ export function diagramOf(options: DiagramOptions, shot: Shot): Figure {
   const said = Object.entries(options.say ?? {}).flatMap(([name, text]) =>
     all([name]).map((event) => [event.id, filledIn(text, event, shot)] as const),
   );
-  return new Diagram(history, {
+  return {
     whole,
     from,
     look,
@@ -62,7 +66,7 @@ export function diagramOf(options: DiagramOptions, shot: Shot): Figure {
     concurrent: all(options.concurrent),
     next: all(options.next),
     cut: options.cut && all(options.cut),
-  });
+  };
 }
 
 /**

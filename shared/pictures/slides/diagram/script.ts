@@ -26,6 +26,8 @@ export interface Script {
   readonly drawsCauses?: boolean;
   /** These stand out, and all others are faint. Without any, all are drawn alike. */
   readonly look?: readonly RecordedEvent[];
+  /** Sends whose messages have the accent colour, while nothing else becomes faint. */
+  readonly accented?: readonly RecordedEvent[];
   /** Whether the end of a message stands out with it, also when its words stand along the message. */
   readonly stressesEnds?: boolean;
   /** By the id of an event of a node, or of a fault. */

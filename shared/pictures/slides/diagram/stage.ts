@@ -72,6 +72,11 @@ export function focusOf(
     hasCones: false,
     slide: {
       stress: stressOf(story, script),
+      accented: new Set(
+        [...story.arrows, ...story.stubs].filter((part) =>
+          endsOf(part).some((end) => script.accented?.includes(end)),
+        ),
+      ),
       clocks: clocksOf(story, script, lanes),
       cone: cone ?? null,
       pair: pair.length === 2 && clicked === undefined ? [pair[0]!, pair[1]!] : null,

@@ -100,9 +100,10 @@ function drawAlike(sheet: Sheet, way: ReadonlySet<Arrow>): void {
 /** On a slide, only the messages that its author points at are loud. So is one that makes a cut inconsistent. */
 function drawOnSlide(sheet: Sheet, way: ReadonlySet<Arrow>): void {
   const { story } = sheet;
-  const { stress, cut, hidesVerdict } = sheet.focus.slide!;
+  const { stress, accented, cut, hidesVerdict } = sheet.focus.slide!;
   const orphans = new Set<Arrow | Stub>(cut === null || hidesVerdict ? [] : orphansOf(story, cut));
   const penOf = (part: Arrow | Stub): Pen => {
+    if (accented?.has(part) === true) return { colour: "accent", isLoud: true };
     const plain =
       stress === null ? (isNew(part.value) ? part.value.tone : story.key === null ? "text-2" : null) : null;
     const colour = orphans.has(part)
@@ -194,6 +195,7 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
   );
   drawLine(sheet, [...corners, tip], pen, dashOf(sheet, arrow));
   drawHead(sheet, last, tip, pen);
+  sheet.ways.push({ part: arrow, points: [...corners, tip] });
   if (label === null) return;
   const needsClearRoom = sheet.story.look.namesMessages && sheet.frame.slide === undefined;
   const isAlongside = needsClearRoom || sheet.frame.slide !== undefined || arrow.role !== undefined;
@@ -343,6 +345,7 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
     ];
     const target = { kind: "event", id: stub.events[0]!.id } as const;
     drawLine(sheet, [start, end], pen, isOpen ? [em * 0.3, em * 0.3] : undefined);
+    sheet.ways.push({ part: stub, points: [start, end] });
     if (isOpen) drawHead(sheet, start, end, pen);
     else if (stub.fate === "held") drawHeld(sheet, end, target);
     else {

@@ -25,6 +25,7 @@ export interface Picture {
   readonly rows: readonly Row[];
   /** The part right of the lanes' names. */
   readonly plot: Box;
+  readonly ways: Readonly<Sheet["ways"]>;
   /** The words for which there was no room. */
   readonly missing: readonly string[];
   /** How many labels lie on a line. */
@@ -83,6 +84,7 @@ export function pictureOf(story: Story, frame: Frame, focus: Focus): Picture {
     layers: [...sheet.inOrder, labels, names],
     rows: sheet.rows.rows,
     plot,
+    ways: sheet.ways,
     missing,
     crossings,
     omissions,

@@ -28,6 +28,8 @@ export type Stressed = Mark | Arrow | Stub | Bar;
 interface SlideFocus {
   /** The parts that are loud, with their colours. Null when the author points at nothing. */
   readonly stress: ReadonlyMap<Stressed, string> | null;
+  /** Messages that are loud without making the others faint. */
+  readonly accented?: ReadonlySet<Arrow | Stub>;
   readonly clocks: ReadonlyMap<Mark, string>;
   readonly cone: Mark | null;
   /** Two marks whose relation is drawn. */
@@ -113,6 +115,8 @@ export class Sheet {
   readonly labels: Label[] = [];
   readonly taken: Box[] = [];
   readonly lines: (readonly [Point, Point])[] = [];
+  /** The line of each message that is drawn. */
+  readonly ways: { readonly part: Arrow | Stub; readonly points: readonly Point[] }[] = [];
   /** By the place of a mark, the row of its span. */
   readonly #depths: ReadonlyMap<number, number>;
 

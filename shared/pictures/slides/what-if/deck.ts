@@ -1,0 +1,140 @@
+/** The slides of a what-if: the original run above the changed one, at one scale. A long story takes several. */
+import type { Source } from "../../../contract/source.ts";
+import type { WhatIf } from "../../../scenario/schema/what-if.ts";
+import { listed } from "../../../text/listed.ts";
+import { plural } from "../../../text/phrases.ts";
+import type { Work } from "../../../trace/causes/work.ts";
+import { type Both, type Side, sides } from "../../../trace/compare/comparison.ts";
+import { type History, timeOrder } from "../../../trace/history.ts";
+import type { Mark } from "../../story/types.ts";
+import type { Diagram } from "../diagram/diagram.ts";
+import { tell } from "../diagram/story.ts";
+import { panelsOf } from "../figures.ts";
+import { Moments, Run } from "../shot.ts";
+import type { Deck, Panel, Slide } from "../types.ts";
+import { describeWhatIf, hitBy } from "./aims.ts";
+import { MarkedDiagram } from "./marked-diagram.ts";
+import { type Outcome, outcomeOf } from "./outcome.ts";
+import { playingWhatIfs, whatIfFile, type WhatIfRuns } from "./runs.ts";
+import { onBoth, type Scripts, scriptsOf } from "./scripts.ts";
+
+export interface WhatIfDeck {
+  readonly runs: WhatIfRuns;
+  readonly outcome: Outcome;
+  readonly deck: Deck;
+  /** The text of a scenario with the changed run. */
+  file(): string;
+}
+
+/** More marks than these cannot be told apart on half a slide. */
+const marksMax = 22;
+/** If the story needs several slides, the first one has at most so many marks before the difference. */
+const marksBefore = 8;
+/** A longer story goes from its first slides straight to its last one. */
+const slidesMax = 5;
+
+/** The marks of one run that a slide shows: from an index up to the one before `end`. */
+interface Part {
+  readonly begin: number;
+  readonly end: number;
+}
+
+function partsOf(count: number, begin: number, slides: number): Part[] {
+  const needed = Math.max(1, Math.ceil((count - begin) / marksMax));
+  const size = needed > slides ? marksMax : Math.ceil((count - begin) / needed);
+  return Array.from({ length: slides }, (_, slide) => {
+    // The run that has ended first stays as it is.
+    const first = begin + Math.min(slide, needed - 1) * size;
+    const isCut = needed > slides && slide === slides - 1;
+    return isCut ? { begin: count - size, end: count } : { begin: first, end: Math.min(count, first + size) };
+  });
+}
+
+const nameOf = (runs: WhatIfRuns, side: Side): string =>
+  side === "left" ? "The lesson's run" : questionOf(runs);
+
+/** Says what a slide leaves out of one run. `count`: the number of its marks. */
+function remarksOn(parts: readonly Part[], slide: number, count: number): string[] {
+  const [part, last] = [parts[slide]!, parts[slide - 1]];
+  const skipped = part.begin - (last?.end ?? 0);
+  return [
+    ...(skipped > 0 ? [`after ${plural(skipped, "step")} not drawn`] : []),
+    ...(last === undefined || skipped > 0 ? [] : [skipped === 0 ? "continued" : "it has ended"]),
+    ...(part.end < count ? ["more on the next slide"] : []),
+  ];
+}
+
+/** The two panels of each slide. */
+function* diagramsOf(runs: WhatIfRuns, scripts: Scripts): Work<Panel[][]> {
+  const marks = onBoth((side) => tell(runs[side].history, scripts[side]).marks);
+  const moments = onBoth((side) => new Moments(runs[side].history));
+  const most = Math.max(marks.left.length, marks.right.length);
+  const isEarlier = ({ events }: Mark) => timeOrder(events[0]!, scripts.first) <= 0;
+  const begin = most <= marksMax ? 0 : Math.max(0, marks.right.filter(isEarlier).length - marksBefore);
+  const count = Math.min(slidesMax, Math.max(1, Math.ceil((most - begin) / marksMax)));
+  const parts = onBoth((side) => partsOf(marks[side].length, begin, count));
+  const opening = begin === 0 ? scripts.right.from! : marks.right[begin]!.events[0]!;
+  const slides: Panel[][] = [];
+  for (let slide = 0; slide < count; slide++) {
+    yield 1;
+    const panels: Both<Panel & { figure: Diagram }> = onBoth((side) => {
+      const [part, all, isChanged] = [parts[side][slide]!, marks[side], side === "right"];
+      const history = moments[side].until(part.end < all.length ? all[part.end - 1]!.events[0] : undefined);
+      const from = part.begin === begin ? opening : all[part.begin]!.events[0]!;
+      const split = part.begin === begin ? scripts.first : null;
+      const other = () => panels[isChanged ? "left" : "right"].figure;
+      const figure = new MarkedDiagram(
+        history,
+        { ...scripts[side], whole: history, from },
+        { isChanged, split, other },
+      );
+      const remarks = remarksOn(parts[side], slide, all.length);
+      if (scripts.undrawn > 0) remarks.push(`without ${plural(scripts.undrawn, "node")}`);
+      const heading = `${nameOf(runs, side)}${remarks.length === 0 ? "" : `: ${remarks.join(", ")}`}`;
+      return { heading, figure, isChanged };
+    });
+    slides.push([panels.left, panels.right]);
+  }
+  return slides;
+}
+
+/** A lesson's own figures, such as Raft's logs, at the end of both runs. They have none of the author's words. */
+function figuresOf(runs: WhatIfRuns): Panel[][] {
+  const { scenario } = runs;
+  const { diagram: _, ...figures } = scenario.picture ?? {};
+  return Object.entries(figures).map(([name, options]) =>
+    sides.map((side) => {
+      const { history } = runs[side];
+      const { start } = new Run(scenario, history);
+      const shot = { scenario, history, whole: history, start, look: [], labelled: () => undefined };
+      const { figure } = panelsOf({ [name]: options }, undefined, shot)[0]!;
+      return { heading: `${nameOf(runs, side)}: at its end`, figure, isChanged: side === "right" };
+    }),
+  );
+}
+
+function questionOf({ whatIfs, right }: WhatIfRuns): string {
+  const met = whatIfs.filter((whatIf) => hitBy(right.history, whatIf) !== undefined);
+  return `What if ${listed(met.map(describeWhatIf))}`;
+}
+
+/** `recorded`: the run that the slides show. Throws an error with a sentence when there is no such what-if. */
+export function* whatIfDeck(source: Source, recorded: History, whatIfs: readonly WhatIf[]): Work<WhatIfDeck> {
+  const runs = yield* playingWhatIfs(source, recorded, whatIfs);
+  const scripts = yield* scriptsOf(runs);
+  yield 1;
+  const outcome = outcomeOf(runs);
+  const { headline: caption, text } = outcome;
+  const slides = [...(yield* diagramsOf(runs, scripts)), ...figuresOf(runs)].map((panels): Slide => ({
+    kind: "what-if",
+    caption,
+    text,
+    events: [],
+    at: null,
+    panels: () => panels,
+  }));
+  // The name of a lesson waits for its answer.
+  const title = runs.scenario.summary ?? runs.scenario.name;
+  const deck = { title, notes: null, choices: [], right: null, slides, problems: [] };
+  return { runs, outcome, deck, file: () => whatIfFile(runs) };
+}

@@ -1,0 +1,134 @@
+/** Simulates a lesson with its what-ifs and without them. A window loads this file only when it needs them. */
+import type { Source } from "../../../contract/source.ts";
+import { codeFilesOf } from "../../../scenario/code-files.ts";
+import { parseScenario } from "../../../scenario/parse.ts";
+import { takesRarePaths } from "../../../scenario/rare-paths.ts";
+import type { Scenario } from "../../../scenario/schema.ts";
+import type { WhatIf } from "../../../scenario/schema/what-if.ts";
+import { scenarioToYaml } from "../../../scenario/write.ts";
+import { virtualMsMax } from "../../../simulation/simulate.ts";
+import { Simulation } from "../../../simulation/simulation.ts";
+import type { SimulationResult } from "../../../simulation/types.ts";
+import { listed } from "../../../text/listed.ts";
+import type { Work } from "../../../trace/causes/work.ts";
+import type { Both } from "../../../trace/compare/comparison.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { History } from "../../../trace/history.ts";
+import { describeWhatIf, hitBy, sendNamed } from "./aims.ts";
+
+export interface Played extends Pick<SimulationResult, "record" | "verdict"> {
+  readonly history: History;
+}
+
+/** The original run is on the left. */
+export interface WhatIfRuns extends Both<Played> {
+  /** The scenario of the changed run. */
+  readonly scenario: Scenario;
+  readonly seed: number;
+  readonly whatIfs: readonly WhatIf[];
+  /** The number of events with which both runs begin. They are the same objects in both. */
+  readonly shared: number;
+}
+
+/** A few milliseconds of work. */
+const happeningsAtOnce = 20;
+/** A window holds all events of both runs. */
+const eventsMax = 100_000;
+/** A run goes on for at least this long after a what-if, so that its first effects are seen. */
+const afterMs = 100;
+
+function* playing(scenario: Scenario, seed: number): Work<SimulationResult> {
+  const buggify = takesRarePaths(scenario);
+  const simulation = new Simulation({ scenario, seed, version: "", buggify, hasher: null });
+  const goesOn = () => simulation.virtualMs < virtualMsMax && simulation.events < eventsMax;
+  do yield 0;
+  while (goesOn() && simulation.advance(virtualMsMax, happeningsAtOnce));
+  return simulation.result();
+}
+
+/** The moment of a what-if's last effect, as far as the original run tells. */
+function effectOf(whatIf: WhatIf, history: History): number {
+  if ("crash" in whatIf) return history.first + whatIf.crash.at;
+  if ("drop" in whatIf) return history.first;
+  const send = sendNamed(history, whatIf.delay);
+  return ((send && history.receives(send.message!)[0]?.at) ?? history.last) + whatIf.delay.by;
+}
+
+function* sharedBy(left: readonly RecordedEvent[], right: readonly RecordedEvent[]): Work<number> {
+  const most = Math.min(left.length, right.length);
+  for (let index = 0; index < most; index++) {
+    if (index % 200 === 0) yield 0;
+    if (JSON.stringify(left[index]) !== JSON.stringify(right[index])) return index;
+  }
+  return most;
+}
+
+/** Enough to know a run again. A recording also has verdicts, which are not a part of its run. */
+const arrivalsOf = (events: readonly RecordedEvent[]): string =>
+  events.map(({ node, type, name }) => (type === "receive" ? `${node} ${name};` : "")).join("");
+
+/** `recorded`: the run that the slides show. Throws an error with a sentence when there is no such what-if. */
+export function* playingWhatIfs(
+  { text, file, seed }: Source,
+  recorded: History,
+  whatIfs: readonly WhatIf[],
+): Work<WhatIfRuns> {
+  const lesson = parseScenario(text, file);
+  if (codeFilesOf(lesson).length > 0)
+    throw new Error("This lesson names code in other files, which the slides cannot run.");
+  // Both runs get the same end, so that the longer wait alone makes no difference.
+  const lack = Math.max(...whatIfs.map((each) => effectOf(each, recorded))) + afterMs - recorded.last;
+  const original = { ...lesson, end: lesson.end + Math.max(0, Math.ceil(lack)) };
+  const scenario = { ...original, whatIf: [...(lesson.whatIf ?? []), ...whatIfs] };
+  const left = yield* playing(original, seed);
+  if (!arrivalsOf(left.record.events).startsWith(arrivalsOf(recorded.all)))
+    throw new Error(
+      "This recording was made by another version or with other options: play its lesson again.",
+    );
+  const right = yield* playing(scenario, seed);
+  const shared = yield* sharedBy(left.record.events, right.record.events);
+  const history = History.of([...left.record.events.slice(0, shared), ...right.record.events.slice(shared)]);
+  // An earlier one may come to nothing because of a later one.
+  if (hitBy(history, whatIfs.at(-1)!) === undefined)
+    throw new Error(`This run has no moment at which ${describeWhatIf(whatIfs.at(-1)!)}.`);
+  return {
+    scenario,
+    seed,
+    whatIfs,
+    shared,
+    left: { ...left, history: History.of(left.record.events) },
+    right: { ...right, history },
+  };
+}
+
+/** The changed run as a file. It has no slides and no expectations, because those speak of the original run. */
+export function whatIfFile({ scenario, seed, whatIfs }: WhatIfRuns): string {
+  const { name, cluster, network, byHand, exact, load, storm, planned, calm, end, whatIf } = scenario;
+  return scenarioToYaml({
+    name,
+    cluster,
+    network,
+    byHand,
+    exact,
+    load,
+    storm,
+    planned,
+    calm,
+    end,
+    whatIf,
+    about: `What if ${listed(whatIfs.map(describeWhatIf))}? Simulate it with --seed ${seed}.`,
+    rarePaths: takesRarePaths(scenario),
+    steps: scenario.steps.map(({ at, after, when, within, do: actions, repeat, background, show }) => ({
+      at,
+      after,
+      when,
+      within,
+      repeat,
+      background,
+      show,
+      do: actions,
+    })),
+    label: {},
+    expect: [],
+  });
+}

@@ -1,0 +1,149 @@
+/**
+ * The scripts of the two diagrams of a what-if. They keep the author's choice of events where the runs agree, and add
+ * all that only one of them has.
+ *
+ * The author's words stay only on events that both runs begin with: of any later one, nobody knows that they still
+ * hold. Notes and tones go even there, because they tend to speak of what follows.
+ */
+import { withoutAbsent } from "../../../fields.ts";
+import type { NodeId } from "../../../ids.ts";
+import { formatDuration } from "../../../scenario/phrases.ts";
+import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
+import type { WhatIf } from "../../../scenario/schema/what-if.ts";
+import type { Work } from "../../../trace/causes/work.ts";
+import { type Both, compareRuns, type Side } from "../../../trace/compare/comparison.ts";
+import { labLane, type RecordedEvent } from "../../../trace/event.ts";
+import { type History, timeOrder } from "../../../trace/history.ts";
+import { fieldOf } from "../../../trace/typed.ts";
+import { choose } from "../../story/choose.ts";
+import { withOtherEnds } from "../../story/chosen.ts";
+import { stepOf } from "../../story/steps.ts";
+import type { Story } from "../../story/types.ts";
+import { scriptOf } from "../diagram/figure.ts";
+import type { Script } from "../diagram/script.ts";
+import { tell } from "../diagram/story.ts";
+import { Run } from "../shot.ts";
+import { hitBy } from "./aims.ts";
+import type { WhatIfRuns } from "./runs.ts";
+
+/** Half a slide has room for this many. */
+const lanesMax = 6;
+
+export const onBoth = <Value>(make: (side: Side) => Value): Both<Value> => ({
+  left: make("left"),
+  right: make("right"),
+});
+
+/** Without claims about the order of events, which another run may not have, and without what needs a whole slide. */
+function authorsScript({ scenario }: WhatIfRuns, history: History): Script {
+  const run = new Run(scenario, history);
+  const { keys, lanes, from, hide, also, only, say, roles, colours, clocks } =
+    scenario.picture?.diagram ?? {};
+  const labelled = (name: string) => run.labelled(name);
+  const shot = { scenario, history, whole: history, start: run.start, look: [], labelled };
+  return scriptOf(withoutAbsent({ keys, lanes, from, hide, also, only, say, roles, colours, clocks }), shot);
+}
+
+function wordsFor(whatIf: WhatIf): Said {
+  if ("crash" in whatIf) return { text: "crashes" };
+  const text = "drop" in whatIf ? "lost" : `${formatDuration(whatIf.delay.by)} late`;
+  return { text, on: "message", tone: "bad" };
+}
+
+export interface Scripts extends Both<Script> {
+  /** The earliest event of the changed run that a what-if has hit. */
+  readonly first: RecordedEvent;
+  /** The number of nodes that take part and have no lane. */
+  readonly undrawn: number;
+}
+
+export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
+  const histories = onBoth((side) => runs[side].history);
+  const { differences } = yield* compareRuns(histories, true);
+  const lastShared = histories.left.all[runs.shared - 1]!.id;
+  const hits = runs.whatIfs
+    .flatMap((whatIf) => [hitBy(histories.right, whatIf) ?? []].flat().map((event) => ({ whatIf, event })))
+    .sort((a, b) => timeOrder(a.event, b.event));
+  const first = hits[0]!.event;
+  const authors = onBoth((side) => authorsScript(runs, histories[side]));
+  const hitEvents = hits.map(({ event }) => event);
+  const keys = [...new Set([...authors.left.keys!, ...hitEvents.flatMap(({ key }) => key ?? [])])];
+  const opening = first.node === labLane ? first : stepOf(histories.right, first)[0]!;
+  const { start } = new Run(runs.scenario, histories.left);
+  const from = [authors.left.from!, start].find((event) => timeOrder(event, opening) <= 0) ?? opening;
+  const isBefore = (event: RecordedEvent) =>
+    [...withOtherEnds(histories.left, event), event].every(({ id }) => id <= lastShared);
+  const words = [...authors.left.said!].flatMap(([id, { text, on }]): [number, Said][] =>
+    text !== undefined && isBefore(histories.left.event(id)!) ? [[id, { text, on }]] : [],
+  );
+  yield 0;
+  const scripts = onBoth((side): Script => {
+    const [history, script] = [histories[side], authors[side]];
+    const differing = new Set(
+      differences.flatMap((row) => row[side] ?? []).filter(({ id }) => id > lastShared),
+    );
+    const aimed = side === "right" ? hitEvents : hitEvents.filter(({ id }) => id <= lastShared);
+    const isNew = (event: RecordedEvent) =>
+      [event, ...withOtherEnds(history, event)].some((end) => differing.has(end) || aimed.includes(end));
+    const unsaid = [...script.said!.keys()].flatMap((id) => history.event(id) ?? []);
+    const sends = aimed.filter(({ node }) => node !== labLane);
+    return {
+      ...script,
+      keys,
+      from,
+      lanes: undefined,
+      hidden: script.hidden!.filter((event) => !isNew(event)),
+      also: [...script.also!, ...unsaid.filter(({ node }) => node !== labLane), ...sends],
+      only: script.only && [...script.only, ...choose(history, { keys }).events.filter(isNew)],
+      accented: sends,
+      said: new Map([
+        ...words,
+        ...(side === "right" ? hits.map(({ whatIf, event }) => [event.id, wordsFor(whatIf)] as const) : []),
+      ]),
+    };
+  });
+  yield 0;
+  const aimedNodes = hitEvents.flatMap((event) =>
+    [fieldOf(event, "node") ?? event.node, event.peer ?? []].flat(),
+  );
+  const stories = onBoth((side) => tell(histories[side], scripts[side]));
+  const { lanes, undrawn } = lanesOf(stories, authors.left, aimedNodes as NodeId[]);
+  const common = Object.values(stories).flatMap((story) =>
+    drawnIn(story).filter(({ id }) => id <= lastShared),
+  );
+  return {
+    ...onBoth((side) => ({ ...withDrawn(scripts[side], common, histories[side]), lanes })),
+    first,
+    undrawn,
+  };
+}
+
+/** An event for each mark, and the ends of the arrows. */
+const drawnIn = ({ marks, arrows }: Story): RecordedEvent[] => [
+  ...marks.flatMap(({ events }) => events.find(({ type }) => type !== "send") ?? []),
+  ...arrows.map(({ to }) => to.events[0]!),
+];
+
+/** An early event may be drawn as the cause of a later one. The other run must have it too, or the two would not line up. */
+function withDrawn(script: Script, events: readonly RecordedEvent[], history: History): Script {
+  const ends = new Set(events.flatMap((event) => withOtherEnds(history, event)));
+  return {
+    ...script,
+    also: [...script.also!, ...events],
+    hidden: script.hidden!.filter((event) => !ends.has(event)),
+  };
+}
+
+/** The same lanes in both runs: the author's, and those on which anything is drawn. */
+function lanesOf({ left, right }: Both<Story>, { lanes }: Script, aimed: readonly NodeId[]) {
+  const own = lanes?.flatMap(({ nodes }) => nodes) ?? [];
+  const order = [...new Set([...own, ...left.order, ...right.order])];
+  const busy = [...right.marks, ...left.marks].map(({ node }) => node);
+  const idle = lanes === undefined && order.length <= lanesMax ? order : own;
+  const wanted = [...new Set([...aimed, ...busy, ...idle])];
+  const drawn = order.filter((node) => wanted.slice(0, lanesMax).includes(node));
+  return {
+    lanes: drawn.map((node) => ({ name: node, nodes: [node] })),
+    undrawn: wanted.length - drawn.length,
+  };
+}

@@ -1,0 +1,28 @@
+/** What-ifs: single faults that leave a simulated run exactly as it was up to their moment. */
+import { z } from "zod";
+import { duration } from "../../text/duration.ts";
+import { nodeId, oneOf } from "./terms.ts";
+
+const oneMessage = z.strictObject({
+  message: z.string().min(1).max(100).describe("The kind of message, as on the timeline."),
+  from: nodeId,
+  to: nodeId,
+  nth: z.number().int().min(1).describe("Counts such messages from the first start of the nodes, from 1."),
+});
+export type OneMessage = z.infer<typeof oneMessage>;
+
+export const whatIfSchemas = {
+  drop: oneMessage.describe("The message is lost when it would arrive."),
+  delay: oneMessage
+    .extend({ by: duration })
+    .describe("The message arrives later, and others may overtake it."),
+  crash: z
+    .strictObject({ node: nodeId, at: duration.describe("Counts from the first start of the nodes.") })
+    .describe("The node is killed, as soon as it has no flush under way."),
+};
+export const whatIfSchema = oneOf(whatIfSchemas);
+export type WhatIf = z.infer<typeof whatIfSchema>;
+
+/** Null for a crash. */
+export const messageIn = (whatIf: WhatIf): OneMessage | null =>
+  "drop" in whatIf ? whatIf.drop : "delay" in whatIf ? whatIf.delay : null;

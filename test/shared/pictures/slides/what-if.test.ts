@@ -1,0 +1,170 @@
+/** "What if?" on every simulated lesson: what stays, what is hit, and what is said. */
+import { describe, expect, it } from "vitest";
+import { drawSlide, slideSize } from "../../../../shared/pictures/slides/draw-slide.ts";
+import { handleAt } from "../../../../shared/pictures/slides/handles.ts";
+import { canHit, crashAfter, hitBy, nameOfSend } from "../../../../shared/pictures/slides/what-if/aims.ts";
+import { whatIfDeck } from "../../../../shared/pictures/slides/what-if/deck.ts";
+import { whatIfFile } from "../../../../shared/pictures/slides/what-if/runs.ts";
+import { causesAreDrawn } from "../../../../shared/pictures/slides/rules/causes.ts";
+import type { Deck, Lesson, Panel } from "../../../../shared/pictures/slides/types.ts";
+import { Run } from "../../../../shared/pictures/slides/shot.ts";
+import type { NodeId } from "../../../../shared/ids.ts";
+import { createRandom } from "../../../../shared/random.ts";
+import { parseScenario } from "../../../../shared/scenario/parse.ts";
+import { takesRarePaths } from "../../../../shared/scenario/rare-paths.ts";
+import type { Scenario } from "../../../../shared/scenario/schema.ts";
+import type { WhatIf } from "../../../../shared/scenario/schema/what-if.ts";
+import { simulate } from "../../../../shared/simulation/simulate.ts";
+import { finish } from "../../../../shared/trace/causes/work.ts";
+import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import { History } from "../../../../shared/trace/history.ts";
+import { demonstrations, textOf } from "../../../assets/scenarios.ts";
+import { lessonOf, measure, wordsOn } from "./decks.ts";
+
+const eventsOf = (scenario: Scenario) =>
+  simulate({ scenario, seed: 1, version: "", buggify: takesRarePaths(scenario), hasher: null }).record.events;
+const textsOf = (events: readonly RecordedEvent[]) => JSON.stringify(events);
+const lostByHand = ({ all }: History) => all.filter(({ detail }) => detail?.["reason"] === "hand");
+const sourceOf = (text: string) =>
+  ({ format: 1, kind: "scenario", file: "lesson.yaml", text, seed: 1, holds: true }) as const;
+
+/** What the rule about causes finds in the changed run. */
+function brokenCauses({ slides }: Deck, history: History): string[] {
+  const origin = { shot: { history } } as NonNullable<Panel["origin"]>;
+  const changed = slides.map((slide) => ({ ...slide, panels: () => [{ ...slide.panels()[1]!, origin }] }));
+  const findings = causesAreDrawn({} as Lesson, changed).map(({ message }) => message);
+  // The heading says when there are too many nodes for their lanes.
+  return /without \d+ node/.test(slides[0]!.panels()[1]!.heading!) ? [] : findings;
+}
+
+describe.each(demonstrations.filter((file) => /^proof:/m.test(textOf(file))))("%s", (file) => {
+  it("stays the same up to a what-if, which hits nothing else, and can be drawn and saved", () => {
+    const scenario = parseScenario(textOf(file), file);
+    const events = eventsOf(scenario);
+    const history = History.of(events);
+    const random = createRandom(scenario.lesson!);
+    const pick = <Item>(items: readonly Item[]) => items[Math.floor(random() * items.length)]!;
+    const told = events.slice(new Run(scenario, history).start.id - 1);
+    const sends = told.filter((event) => event.type === "send" && canHit(history, event));
+    const changedBy = (whatIf: WhatIf) =>
+      History.of(eventsOf({ ...scenario, end: scenario.end + 10, whatIf: [whatIf] }));
+    const whatIfs: WhatIf[] = [];
+
+    const isSameUpTo = (changed: History, id: number) =>
+      textsOf(changed.all.slice(0, id - 1)) === textsOf(events.slice(0, id - 1));
+
+    for (const send of sends.length === 0 ? [] : [pick(sends)]) {
+      const [named, message] = [nameOfSend(history, send), send.message!];
+      const [drop, delay] = [{ drop: named }, { delay: { ...named, by: 5 } }];
+      const [dropped, delayed] = [changedBy(drop), changedBy(delay)];
+      // The loss is recorded where the message would have arrived.
+      const loss = dropped.lost(message)!;
+      expect(loss.id).toBeGreaterThan(send.id);
+      expect([isSameUpTo(dropped, loss.id), isSameUpTo(delayed, loss.id)]).toEqual([true, true]);
+      expect([hitBy(dropped, drop), hitBy(delayed, delay)]).toEqual([send, send]);
+      expect(dropped.receives(message)).toEqual([]);
+      expect(delayed.receives(message)[0]?.at ?? Infinity).toBeGreaterThan(loss.at + 4.999);
+      if (lostByHand(history).length === 0)
+        expect([lostByHand(dropped), lostByHand(delayed)]).toEqual([[loss], []]);
+      whatIfs.push(drop, delay);
+    }
+
+    const { node, at } = pick(told.filter((event) => crashAfter(history, event.node, event.at) !== null));
+    const crash = crashAfter(history, node, at)!;
+    const crashed = changedBy(crash);
+    const kill = hitBy(crashed, crash)!;
+    expect(kill.detail).toMatchObject({ node });
+    expect(isSameUpTo(crashed, kill.id)).toBe(true);
+    // A step is recorded after its flush, so another node's may follow the crash.
+    const upToCrash = ({ all }: History) =>
+      all
+        .filter((event) => event.at <= at)
+        .map((event) => JSON.stringify({ ...event, id: 0 }))
+        .sort();
+    expect(upToCrash(crashed)).toEqual(upToCrash(history));
+
+    const { runs, deck } = finish(whatIfDeck(sourceOf(textOf(file)), history, [pick([...whatIfs, crash])]));
+    expect(deck.slides.flatMap((_, slide) => wordsOn(deck, slide))).toContain("first difference");
+    expect(brokenCauses(deck, runs.right.history)).toEqual([]);
+    expect(textsOf(eventsOf(parseScenario(whatIfFile(runs), "what-if.yaml")))).toBe(
+      textsOf(runs.right.history.all),
+    );
+  });
+});
+
+const [A, B, coordinator] = ["A", "B", "Coordinator"] as [NodeId, NodeId, NodeId];
+
+const commit = `
+name: Commit
+cluster: { kind: two-phase-commit, nodes: [Coordinator, A, B], settings: { options: { timeout: 1000 } } }
+rarePaths: false
+answer: They commit.
+steps:
+  - { do: { act: { node: Coordinator, action: begin } }, caption: It begins. }
+  - { when: { event: { node: Coordinator, name: output } }, after: 50ms, do: { note: All is well. } }
+end: 50ms
+label:
+  begin: { node: Coordinator, name: action }
+  decision: { node: Coordinator, name: output }
+picture:
+  diagram:
+    hide: [{ name: timer }, { name: DECISION }]
+    say: { begin: { text: here we go, note: and it will work }, decision: all said yes }
+proof: { look: [decision] }
+`;
+const vote = { message: "VOTE", from: B, to: coordinator, nth: 1 };
+
+function whatIf(text: string, ...whatIfs: WhatIf[]) {
+  const { source, history } = lessonOf(text);
+  return finish(whatIfDeck(source, history, whatIfs));
+}
+
+it("tells another outcome, draws what the author hides if it is new, and drops the words that may not hold", () => {
+  const { deck, outcome } = whatIf(commit, { drop: vote });
+  expect(outcome).toMatchObject({
+    kind: "other",
+    text: expect.stringContaining("Coordinator, A and B output abort instead of commit"),
+  });
+  const words = wordsOn(deck, 0);
+  expect(words).toEqual(expect.arrayContaining(["lost", "here we go", expect.stringContaining("timeout")]));
+  expect(words).not.toContain("all said yes");
+  expect(words).not.toContain("and it will work");
+});
+
+it("tells the same outcome, and stacks what-ifs", () => {
+  const late = { delay: { ...vote, by: 100 } };
+  expect(whatIf(commit, late).outcome.headline).toBe("The same outcome: the nodes' outputs do not change.");
+  expect(whatIf(commit, late, { drop: { ...vote, from: A } }).outcome.kind).toBe("other");
+});
+
+it("says for what a script waits in vain, without the author's note", () => {
+  const { history, scenario } = lessonOf(commit);
+  const begun = new Run(scenario, history).labelled("begin")!;
+  const { outcome } = whatIf(commit, crashAfter(history, coordinator, begun.at)!);
+  expect(outcome).toMatchObject({
+    kind: "stuck",
+    text: expect.stringMatching(/^Step 2 waits in vain for this: Coordinator output\./),
+  });
+});
+
+it("refuses a message that the run does not have, a recording of another run, and an unknown node", () => {
+  expect(() => whatIf(commit, { drop: { ...vote, nth: 9 } })).toThrow(
+    "no moment at which VOTE from B to Coordinator",
+  );
+  const other = lessonOf(textOf("01-happens-before.yaml")).history;
+  expect(() => finish(whatIfDeck(sourceOf(commit), other, [{ drop: vote }]))).toThrow("another version");
+  expect(() => parseScenario(`${commit}whatIf: [{ crash: { node: Z, at: 1s } }]`, "x.yaml")).toThrow('"Z"');
+});
+
+it("finds the message or the node under a click, and draws both runs alike up to the difference", () => {
+  const { deck } = whatIf(commit, { drop: vote });
+  const { handles = [] } = drawSlide(deck, 0, { ...slideSize, measure }, { nodes: [A, B] });
+  const [first, second] = [false, true].map((isChanged) =>
+    handles.find((handle) => handle.isChanged === isChanged && "messages" in handle.aim)!,
+  );
+  expect(second!.points[0]![0]).toBe(first!.points[0]![0]);
+  const [[x1, y1], [x2, y2]] = first!.points as [[number, number], [number, number]];
+  expect(handleAt(handles, [(x1 + x2) / 2 + 2, (y1 + y2) / 2], 10)).toBe(first);
+  expect(handles.map(({ aim }) => aim)).toContainEqual({ node: A, after: null });
+  expect(handleAt(handles, [0, 0], 10)).toBeUndefined();
+});
