@@ -1,13 +1,22 @@
 /** The links of the site. They stand behind the `#` of its address, so no host sees them. */
 import type { ScenarioInfo } from "../../shared/contract/studio.ts";
+import type { WhatIf } from "../../shared/scenario/schema/what-if.ts";
 import { kindPlaces, kinds } from "../base/kind-views.ts";
 import { type PlaceName, placesWith } from "../base/places.ts";
 import type { Path } from "../slides/store.ts";
+import { whatIfsIn, whatIfsText } from "./what-if-link.ts";
 
 export type Link =
   | { readonly kind: "place"; readonly place: PlaceName }
   /** `slide` counts from 0 here, and from 1 in the address. */
-  | { readonly kind: "lesson"; readonly lesson: string; readonly slide: number; readonly path: Path | null }
+  | {
+      readonly kind: "lesson";
+      readonly lesson: string;
+      readonly slide: number;
+      readonly path: Path | null;
+      /** Null when this part of the link is damaged. */
+      readonly whatIfs?: readonly WhatIf[] | null;
+    }
   /** See sketch-link.ts. */
   | { readonly kind: "sketch"; readonly packed: string }
   /** In a kind's place: the name of an example, or the name of a file whose text is packed like that of a sketch. */
@@ -41,13 +50,13 @@ export function fragmentOf(link: Link, scenarios: Scenarios): string {
   if (link.kind === "code")
     return `#${link.place}=${encodeURIComponent(link.name)}${link.packed === null ? "" : `&code=${link.packed}`}`;
   if (link.kind === "recording") return `#recording=${link.session}`;
-  const { lesson, slide, path } = link;
+  const { lesson, slide, path, whatIfs } = link;
   // The name of a lesson's file may give its answer away.
   const fields = new URLSearchParams({ lesson: shortName(lesson, scenarios) });
   if (slide > 0) fields.set("slide", String(slide + 1));
   if (path !== null) fields.set("path", path.lessons.map((id) => shortName(id, scenarios)).join("."));
   if (path?.title != null) fields.set("title", path.title);
-  return `#${fields}`;
+  return `#${fields}${whatIfs == null ? "" : `&whatif=${whatIfsText(whatIfs)}`}`;
 }
 
 const titleLengthMax = 100;
@@ -58,7 +67,13 @@ function lessonIn(fields: URLSearchParams, scenarios: Scenarios): Link | null {
   const lessons = (fields.get("path") ?? "").split(".").flatMap((name) => lessonNamed(name, scenarios) ?? []);
   const title = fields.get("title")?.slice(0, titleLengthMax) ?? null;
   const slide = Math.max(0, Math.trunc(Number(fields.get("slide"))) - 1) || 0;
-  return { kind: "lesson", lesson, slide, path: lessons.includes(lesson) ? { title, lessons } : null };
+  return {
+    kind: "lesson",
+    lesson,
+    slide,
+    path: lessons.includes(lesson) ? { title, lessons } : null,
+    ...(fields.has("whatif") && { whatIfs: whatIfsIn(fields.get("whatif")!) }),
+  };
 }
 
 function codeIn(fields: URLSearchParams, place: PlaceName): Link | null {

@@ -10,6 +10,7 @@ import { setSketchText, sketchText } from "../sketch/store.ts";
 import { backToSlides } from "../slides/moves.ts";
 import { closeDeck, playLessons } from "../slides/open.ts";
 import { showSlide, useSlides } from "../slides/store.ts";
+import { tryWhatIfs } from "../slides/what-if/trying.ts";
 import { home, type Link } from "./link.ts";
 import type { Recordings } from "./recordings.ts";
 import { packSketch, unpackSketch } from "./sketch-link.ts";
@@ -17,13 +18,19 @@ import { packSketch, unpackSketch } from "./sketch-link.ts";
 /** The lesson in sight, on its slides or in the lab, if a link can bring back the same run. */
 function shownLesson(): Link | null {
   const { place, mode, slides, lab } = labStore.getState();
-  const { lesson, slide, path, own, recorded } = useSlides.getState();
+  const { lesson, slide, path, own, recorded, whatIfs } = useSlides.getState();
   if (lesson === null || own !== null || !scenarios.some(({ id }) => id === lesson)) return null;
   if (slides !== "shown" && (place !== "lab" || mode.kind === "live")) return null;
   const seed = recorded?.source.seed ?? (slides === "shown" ? usualSeed : lab?.studio.run?.seed);
   if (seed !== usualSeed) return null;
   // The last slide of a lesson that is being opened has no number yet.
-  return { kind: "lesson", lesson, slide: slide < Number.MAX_SAFE_INTEGER ? slide : 0, path };
+  return {
+    kind: "lesson",
+    lesson,
+    slide: slide < Number.MAX_SAFE_INTEGER ? slide : 0,
+    path,
+    ...(whatIfs.length > 0 && { whatIfs }),
+  };
 }
 
 /** Packing a sketch takes a moment, so `packed` is empty here. */
@@ -62,12 +69,23 @@ async function showCode({ place, name, packed }: Link & { kind: "code" }): Promi
   labStore.getState().openPlace(place);
 }
 
-async function showLesson({ lesson, slide, path }: Link & { kind: "lesson" }): Promise<void> {
+async function showLesson({ lesson, slide, path, whatIfs }: Link & { kind: "lesson" }): Promise<void> {
+  if (whatIfs === null)
+    showToast({
+      level: "error",
+      text: "The “What if?” of this link was cut short or changed, so only its lesson is shown. Ask for the whole link.",
+    });
   const now = shown();
   if (now.kind !== "lesson" || now.lesson !== lesson)
-    return playLessons(path?.lessons ?? [lesson], { lesson, slide, title: path?.title ?? undefined });
+    return playLessons(path?.lessons ?? [lesson], {
+      lesson,
+      slide,
+      title: path?.title ?? undefined,
+      whatIfs: whatIfs ?? [],
+    });
   useSlides.setState({ path });
   showSlide(slide);
+  tryWhatIfs(whatIfs ?? []);
   if (useSlides.getState().recorded !== null) backToSlides();
 }
 

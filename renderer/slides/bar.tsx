@@ -1,5 +1,5 @@
 /** The quiet bar above a deck. */
-import { ArrowLeft, BookOpenText, Ellipsis, FileCode, Microscope, Presentation } from "lucide-react";
+import { ArrowLeft, BookOpenText, Ellipsis, FileCode, Microscope, Presentation, Split } from "lucide-react";
 import type { ReactNode } from "react";
 import { commandItem, runCommand } from "../base/commands.ts";
 import { themes } from "../base/prefs.ts";
@@ -12,6 +12,7 @@ import { codeOfLesson } from "./code.ts";
 import { closeDeck } from "./open.ts";
 import { canExplain, isExplorable, useSlides } from "./store.ts";
 import { describePath } from "./describe.ts";
+import { isOfScenario } from "./what-if/trying.ts";
 
 function menu(): readonly MenuEntry[] {
   const state = labStore.getState();
@@ -47,6 +48,18 @@ export function Bar({ tools }: { readonly tools: ReactNode }) {
         </Tooltip>
       )}
       <span className={styles["path"]}>{describePath(state)}</span>
+      {isOfScenario(state) && !state.isAtEnd && (
+        <Tooltip text="Drop or delay a message, or crash a node" keys="W">
+          <Button
+            variant="quiet"
+            icon={Split}
+            data-part="what-if"
+            onClick={() => runCommand("slide.what-if")}
+          >
+            <span className={styles["label"]}>What if?</span>
+          </Button>
+        </Tooltip>
+      )}
       {canExplain(state) && (
         <Tooltip text="The explanation, and what was checked in this run" keys="I">
           <Button
@@ -64,7 +77,7 @@ export function Bar({ tools }: { readonly tools: ReactNode }) {
           <span className={styles["label"]}>Read and edit the code</span>
         </Button>
       )}
-      {isExplorable(state) && (
+      {isExplorable(state) && state.tried === null && (
         <Tooltip text="This moment on the timeline, with every detail" keys="X">
           <Button variant="quiet" icon={Microscope} onClick={() => runCommand("slide.explore")}>
             <span className={styles["label"]}>Explore in the lab</span>

@@ -15,6 +15,8 @@ import {
 import { closeDeck } from "./open.ts";
 import { fillScreen, presentWithNotes, usePresenting } from "./present.ts";
 import { canExplain, deckIn, hasWrittenSlides, isExplorable, showSlide, useSlides } from "./store.ts";
+import { askAtButton } from "./what-if/asking.tsx";
+import { backToLesson, isOfScenario, saveWhatIf, whyNoWhatIf } from "./what-if/trying.ts";
 
 const slides = useSlides.getState;
 const hasDeck = () => deckIn(slides()) !== null;
@@ -23,6 +25,7 @@ const hasDeck = () => deckIn(slides()) !== null;
 function escapeOf({ lecture, isPage }: LabStore): (() => void) | null {
   if (lecture === "blank") return () => labStore.setState({ lecture: "on" });
   if (slides().selected !== null) return () => select(null);
+  if (slides().whatIfs.length > 0) return backToLesson;
   if (lecture === "on") return () => labStore.setState({ lecture: "off" });
   if (slides().isExplained && canExplain(slides())) return () => useSlides.setState({ isExplained: false });
   return isPage ? null : closeDeck;
@@ -72,6 +75,21 @@ export const slideCommands: readonly WindowCommand[] = [
     }),
   ),
   onSlides({
+    id: "slide.what-if",
+    title: "What if?",
+    keys: ["W"],
+    keywords: "drop delay message crash node",
+    enabled: () => isOfScenario(slides()) && !slides().isAtEnd,
+    refusal: () => (isOfScenario(slides()) ? whyNoWhatIf(slides()) : null),
+    run: askAtButton,
+  }),
+  onSlides({
+    id: "slide.what-if.save",
+    title: "Save the what-if as a scenario",
+    enabled: () => slides().tried !== null,
+    run: saveWhatIf,
+  }),
+  onSlides({
     id: "slide.explain",
     title: "Show or hide the explanation",
     keys: ["I"],
@@ -85,7 +103,7 @@ export const slideCommands: readonly WindowCommand[] = [
     title: "Explore in the lab",
     keys: ["X"],
     keywords: "timeline inspector detail",
-    enabled: () => isExplorable(slides()),
+    enabled: () => isExplorable(slides()) && slides().tried === null,
     run: () => explore(),
   }),
   onSlides({

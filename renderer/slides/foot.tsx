@@ -1,13 +1,14 @@
 /** The row below a slide: the events that it speaks of, and the buttons of the clicker. */
-import { ChevronLeft, ChevronRight } from "lucide-react";
+import { ChevronLeft, ChevronRight, Download, Undo2 } from "lucide-react";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
-import { commandItem } from "../base/commands.ts";
+import { commandItem, runCommand } from "../base/commands.ts";
 import { labStore } from "../base/store.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { viewShown } from "../scenarios/steps.ts";
 import styles from "./bars.module.css";
 import { canGo, explore, go, neighbourLesson, showEvent } from "./moves.ts";
 import { deckIn, playedOf, useSlides } from "./store.ts";
+import { backToLesson, canAsk } from "./what-if/trying.ts";
 
 function EventLinks() {
   const state = useSlides();
@@ -24,7 +25,7 @@ function EventLinks() {
     const hint = isChoice
       ? "Choose an answer, then go on."
       : canClick
-        ? "Click an event to see its cone."
+        ? `Click an event to see its cone${canAsk(state) ? ", or a message or node to ask “What if?”" : "."}`
         : "";
     return <p className={styles["hint"]}>{hint}</p>;
   }
@@ -54,8 +55,45 @@ function ViewLink() {
   return <Button onClick={() => void explore()}>{label}</Button>;
 }
 
+function WhatIfFoot({ slide, count }: { readonly slide: number; readonly count: number }) {
+  return (
+    <footer className={styles["foot"]}>
+      <p className={styles["hint"]}>Click in the lower run to add another what-if.</p>
+      <Button icon={Download} onClick={() => runCommand("slide.what-if.save")}>
+        <span className={styles["label"]}>Save as a scenario</span>
+      </Button>
+      <nav className={styles["clicker"]} aria-label="Clicker">
+        {count > 1 && (
+          <>
+            <IconButton
+              icon={ChevronLeft}
+              label="Previous slide"
+              keys="ArrowLeft"
+              variant="plain"
+              onClick={() => go(-1)}
+            />
+            <span>{`${slide + 1} of ${count}`}</span>
+            <IconButton
+              icon={ChevronRight}
+              label="Next slide"
+              keys="ArrowRight"
+              variant="plain"
+              onClick={() => go(1)}
+            />
+          </>
+        )}
+        <Button variant="primary" icon={Undo2} aria-keyshortcuts="Escape" onClick={backToLesson}>
+          Back to the lesson
+        </Button>
+      </nav>
+    </footer>
+  );
+}
+
 export function Foot() {
   const state = useSlides();
+  if (state.tried !== null)
+    return <WhatIfFoot slide={state.triedSlide} count={state.tried.deck.slides.length} />;
   const count = deckIn(state)?.slides.length;
   const isLast = state.slide + 1 === count && neighbourLesson(state, 1) !== undefined;
   return (

@@ -7,6 +7,7 @@ import { showBeside, showStep } from "../scenarios/steps.ts";
 import { startRun } from "../scenarios/studio.ts";
 import { playLesson } from "./open.ts";
 import { deckIn, isExplorable, showSlide, type Slides, useSlides } from "./store.ts";
+import { backToLesson } from "./what-if/trying.ts";
 
 /** The id of the next or previous lesson of the path. */
 export function neighbourLesson({ path, lesson }: Slides, direction: 1 | -1): string | undefined {
@@ -15,6 +16,7 @@ export function neighbourLesson({ path, lesson }: Slides, direction: 1 | -1): st
 
 export function canGo(state: Slides, direction: 1 | -1): boolean {
   if (deckIn(state) === null) return false;
+  if (state.whatIfs.length > 0) return true;
   if (direction === 1) return !state.isAtEnd;
   return state.isAtEnd || state.slide > 0 || neighbourLesson(state, -1) !== undefined;
 }
@@ -24,6 +26,7 @@ export function go(direction: 1 | -1): void {
   if (labStore.getState().lecture === "blank") return labStore.setState({ lecture: "on" });
   const state = useSlides.getState();
   if (!canGo(state, direction)) return;
+  if (state.whatIfs.length > 0) return goInWhatIf(state, direction);
   const slide = state.isAtEnd ? state.slide : state.slide + direction;
   const lesson = neighbourLesson(state, direction);
   if (deckIn(state)!.slides[slide] !== undefined) showSlide(slide);
@@ -31,8 +34,14 @@ export function go(direction: 1 | -1): void {
   else useSlides.setState({ isAtEnd: true, selected: null });
 }
 
+/** Both ends of a what-if lead back to the lesson's slide, so that a clicker alone gets there. */
+function goInWhatIf({ tried, triedSlide }: Slides, direction: 1 | -1): void {
+  if (tried?.deck.slides[triedSlide + direction] === undefined) backToLesson();
+  else useSlides.setState({ triedSlide: triedSlide + direction, selected: null });
+}
+
 export function canChoose(state: Slides, choice: number): boolean {
-  const deck = deckIn(state);
+  const deck = state.tried === null ? deckIn(state) : null;
   return !state.isAtEnd && deck?.slides[state.slide]?.kind === "question" && choice < deck.choices.length;
 }
 

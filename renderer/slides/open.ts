@@ -1,6 +1,7 @@
 /** The ways into the player and out of it. A recording with slides needs none of them: see recording.ts. */
 import type { Deck } from "../../shared/pictures/slides/types.ts";
 import type { History } from "../../shared/trace/history.ts";
+import type { WhatIf } from "../../shared/scenario/schema/what-if.ts";
 import { labStore } from "../base/store.ts";
 import { startRun, useStudio } from "../scenarios/studio.ts";
 import { forgetRecording } from "./recording.ts";
@@ -41,14 +42,17 @@ export interface PlayedLessons extends Opening {
   readonly title?: string | undefined;
   /** The id of the lesson to begin with, unless it is the first one. */
   readonly lesson?: string | undefined;
+  /** They are tried as soon as the lesson is open. */
+  readonly whatIfs?: readonly WhatIf[] | undefined;
 }
 
 /** Plays a lesson. With several ids, the clicker goes from each one to the next. */
 export async function playLessons(ids: readonly string[], options: PlayedLessons = {}): Promise<void> {
-  const { lesson = ids[0], title = null, slide, present } = options;
+  const { lesson = ids[0], title = null, slide, present, whatIfs = [] } = options;
   if (lesson === undefined) return;
   useSlides.setState({ path: ids.length > 1 ? { title, lessons: ids } : null });
   const played = playLesson(lesson, slide);
+  useSlides.setState({ whatIfs });
   show(present);
   await played;
 }

@@ -14,7 +14,7 @@ import styles from "./player.module.css";
 import { Presenter } from "./presenter.tsx";
 import { Remote } from "./remote.tsx";
 import { Stage } from "./stage.tsx";
-import { canExplain, deckIn, isAnswered, playedOf, type Slides, useSlides } from "./store.ts";
+import { canExplain, deckIn, isAnswered, onStage, playedOf, type Slides, useSlides } from "./store.ts";
 import { Warnings } from "./warnings.tsx";
 import { describeSlide } from "./describe.ts";
 
@@ -22,10 +22,11 @@ function spoken(state: Slides): string {
   const played = playedOf(state);
   if (played === null) return "";
   if (state.isAtEnd) return "This is the end.";
-  const { deck, history } = played;
+  const { history } = played;
   const event = history?.event(state.selected ?? 0);
   if (event !== undefined) return sentenceOf(event, history!);
-  return describeSlide(deck, state.slide, state.chosen);
+  const { deck, slide } = onStage(state)!;
+  return describeSlide(deck, slide, state.chosen);
 }
 
 function Problems() {

@@ -10,7 +10,7 @@ import { go, neighbourLesson } from "./moves.ts";
 import { usePresenting } from "./present.ts";
 import styles from "./presenter.module.css";
 import { SlideView } from "./slide-view.tsx";
-import { deckIn, useSlides } from "./store.ts";
+import { deckIn, onStage, useSlides } from "./store.ts";
 import { describePath } from "./describe.ts";
 
 function Clock() {
@@ -65,7 +65,7 @@ function Desk() {
         {deck === null || isAtEnd ? (
           <p>{isAtEnd ? "The end" : "Opening the slides…"}</p>
         ) : (
-          <SlideView deck={deck} slide={slide} chosen={chosen} selected={selected} />
+          <SlideView {...onStage(state)!} chosen={chosen} selected={selected} />
         )}
       </section>
       <section className={styles["next"]} aria-label="Next">

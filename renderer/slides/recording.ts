@@ -85,7 +85,13 @@ function follow({ mode, lab }: LabStore): void {
     if (state.own !== null) return { recorded: null };
     const isAwaited = lesson !== null && lesson === state.lesson && state.recorded === null;
     const path = state.path?.lessons.includes(lesson ?? "") === true ? state.path : null;
-    return { ...atStart, ...(isAwaited && { slide: state.slide }), recorded: null, lesson, path };
+    return {
+      ...atStart,
+      ...(isAwaited && { slide: state.slide, whatIfs: state.whatIfs }),
+      recorded: null,
+      lesson,
+      path,
+    };
   });
   opening.abort();
   opening = new AbortController();

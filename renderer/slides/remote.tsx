@@ -1,10 +1,12 @@
 /** The buttons over a presented slide. They appear when the pointer moves, and when they have the focus. */
-import { ChevronLeft, ChevronRight, EyeOff, Maximize, NotebookText, X } from "lucide-react";
+import { ChevronLeft, ChevronRight, EyeOff, Maximize, NotebookText, Split, X } from "lucide-react";
 import { useEffect, useState } from "react";
 import { runCommand } from "../base/commands.ts";
 import { IconButton } from "../base/ui/button.tsx";
 import styles from "./player.module.css";
 import { usePresenting } from "./present.ts";
+import { useSlides } from "./store.ts";
+import { isOfScenario } from "./what-if/trying.ts";
 
 const restMs = 2_500;
 
@@ -32,6 +34,7 @@ const runs = (id: string) => () => void runCommand(id);
 
 export function Remote() {
   const { isFullScreen, notes } = usePresenting();
+  const hasWhatIf = useSlides((state) => isOfScenario(state) && !state.isAtEnd);
   return (
     <nav className={styles["remote"]} aria-label="Clicker" data-awake={usePointerMoves()}>
       <IconButton
@@ -41,6 +44,15 @@ export function Remote() {
         onClick={runs("slide.previous")}
       />
       <IconButton icon={ChevronRight} label="Next slide" keys="ArrowRight" onClick={runs("slide.next")} />
+      {hasWhatIf && (
+        <IconButton
+          icon={Split}
+          label="What if?"
+          keys="W"
+          data-part="what-if"
+          onClick={runs("slide.what-if")}
+        />
+      )}
       <IconButton icon={EyeOff} label="Blank the screen" keys="B" onClick={runs("lecture.blank")} />
       {notes === null && (
         <IconButton icon={NotebookText} label="Present with notes" keys="N" onClick={runs("slide.notes")} />

@@ -1,7 +1,9 @@
 /** One slide, scaled to its room. */
-import { type MouseEvent, useEffect, useMemo } from "react";
+import { type MouseEvent, useEffect, useMemo, useState } from "react";
+import type { NodeId } from "../../shared/ids.ts";
 import { drawSlide, sizeFor } from "../../shared/pictures/slides/draw-slide.ts";
-import type { Deck } from "../../shared/pictures/slides/types.ts";
+import { handleAt } from "../../shared/pictures/slides/handles.ts";
+import type { Deck, Handle } from "../../shared/pictures/slides/types.ts";
 import type { Box, Shape, Target } from "../../shared/pictures/story/picture/shapes.ts";
 import { useSize } from "../base/ui/use-size.ts";
 import { Shapes } from "../timeline/story/shapes.tsx";
@@ -14,8 +16,12 @@ interface SlideProps {
   readonly slide: number;
   readonly chosen: number | null;
   readonly selected: number | null;
-  /** Gets the ids of the events that can be clicked, from left to right. */
-  readonly onDrawn?: (events: readonly number[]) => void;
+  /** Gets the ids of the events that can be clicked, from left to right, and the handles. */
+  readonly onDrawn?: (events: readonly number[], handles: readonly Handle[]) => void;
+  /** The nodes whose names are handles. */
+  readonly nodes?: readonly NodeId[];
+  /** Gets a click on a handle, with its place in the window. */
+  readonly onHandle?: (x: number, y: number, handle: Handle) => void;
 }
 
 /** Each event that has a cone lies under a circle that catches the pointer. */
@@ -28,11 +34,14 @@ function eventsIn(shapes: readonly Shape[]): number[] {
   return [...new Set(signs.sort((a, b) => a.x - b.x).map(({ id }) => id))];
 }
 
-function selectClicked({ target }: MouseEvent): void {
+function eventUnder({ target }: MouseEvent): number | null {
   const named = (target as Element).closest("[data-target]")?.getAttribute("data-target");
   const clicked = named == null ? null : (JSON.parse(named) as Target);
-  select(clicked?.kind === "event" ? clicked.id : null);
+  return clicked?.kind === "event" ? clicked.id : null;
 }
+
+/** How far from a handle a click may be, in pixels of the slide. A finger is less exact. */
+const reach = () => (matchMedia("(pointer: coarse)").matches ? 28 : 14);
 
 const scaled = ({ left, top, right, bottom }: Box, scale: number) => ({
   left: left * scale,
@@ -41,7 +50,7 @@ const scaled = ({ left, top, right, bottom }: Box, scale: number) => ({
   height: (bottom - top) * scale,
 });
 
-export function SlideView({ deck, slide, chosen, selected, onDrawn }: SlideProps) {
+export function SlideView({ deck, slide, chosen, selected, onDrawn, nodes, onHandle }: SlideProps) {
   const [element, room] = useSize<HTMLDivElement>();
   const measure = useMeasure();
   const hasRoom = room !== null && room.width > 0 && room.height > 0;
@@ -50,11 +59,34 @@ export function SlideView({ deck, slide, chosen, selected, onDrawn }: SlideProps
     () =>
       measure === null || width === 0
         ? null
-        : drawSlide(deck, slide, { width, height, measure }, { chosen, selected }),
-    [deck, slide, width, height, measure, chosen, selected],
+        : drawSlide(deck, slide, { width, height, measure }, { chosen, selected, nodes }),
+    [deck, slide, width, height, measure, chosen, selected, nodes],
   );
-  useEffect(() => onDrawn?.(eventsIn(drawn?.layers.flat() ?? [])), [drawn, onDrawn]);
+  const events = useMemo(() => eventsIn(drawn?.layers.flat() ?? []), [drawn]);
+  // The second run of "Change one thing" is another scenario, which has no what-if.
+  const handles = useMemo(
+    () =>
+      (drawn?.handles ?? []).filter(
+        ({ isChanged }) => isChanged !== true || deck.slides[slide]!.kind === "what-if",
+      ),
+    [drawn, deck, slide],
+  );
+  const [pointed, setPointed] = useState<Handle>();
+  useEffect(() => onDrawn?.(events, handles), [events, handles, onDrawn]);
   const scale = hasRoom ? Math.min(room.width / width, room.height / height) : 0;
+  /** An event's cone goes first. While one is drawn, a click elsewhere removes it. */
+  const handleUnder = (mouse: MouseEvent): Handle | undefined => {
+    if (onHandle === undefined || selected !== null || events.includes(eventUnder(mouse) ?? 0))
+      return undefined;
+    const { left, top } = mouse.currentTarget.getBoundingClientRect();
+    return handleAt(handles, [(mouse.clientX - left) / scale, (mouse.clientY - top) / scale], reach());
+  };
+  const click = (mouse: MouseEvent) => {
+    const handle = handleUnder(mouse);
+    if (handle === undefined) select(eventUnder(mouse));
+    else onHandle!(mouse.clientX, mouse.clientY, handle);
+  };
+  const isPointed = pointed !== undefined && handles.includes(pointed);
   return (
     <div ref={element} className={styles["room"]} data-idle={drawn !== null}>
       {drawn !== null && (
@@ -66,8 +98,16 @@ export function SlideView({ deck, slide, chosen, selected, onDrawn }: SlideProps
           data-top={drawn.top}
           data-missing={JSON.stringify(drawn.missing)}
         >
-          <svg viewBox={`0 0 ${width} ${height}`} aria-hidden onClick={selectClicked}>
+          <svg
+            viewBox={`0 0 ${width} ${height}`}
+            aria-hidden
+            data-pointed={isPointed}
+            onClick={click}
+            onMouseMove={(mouse) => setPointed(handleUnder(mouse))}
+            onMouseLeave={() => setPointed(undefined)}
+          >
             <Shapes layers={drawn.layers} />
+            {isPointed && <polyline className={styles["pointed"]} points={pointed.points.join(" ")} />}
           </svg>
           {drawn.choices.length > 0 && (
             <fieldset aria-label="Your prediction">

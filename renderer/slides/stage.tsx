@@ -1,10 +1,13 @@
 /** What the audience sees: the slide, or the end. A swipe turns it. */
 import { type TouchEvent, useRef } from "react";
+import type { Handle } from "../../shared/pictures/slides/types.ts";
 import { Ending } from "./ending.tsx";
 import { go } from "./moves.ts";
 import styles from "./player.module.css";
 import { SlideView } from "./slide-view.tsx";
-import { deckIn, useSlides } from "./store.ts";
+import { deckIn, onStage, useSlides } from "./store.ts";
+import { ask, WhatIfMenu } from "./what-if/asking.tsx";
+import { canAsk, useWhatIfRuns } from "./what-if/trying.ts";
 
 const swipePx = 48;
 
@@ -26,14 +29,19 @@ function useSwipe() {
   };
 }
 
-const keepDrawn = (drawn: readonly number[]) => useSlides.setState({ drawn });
+const keepDrawn = (drawn: readonly number[], handles: readonly Handle[]) =>
+  useSlides.setState({ drawn, handles });
 
 export function Stage() {
   const state = useSlides();
-  const { slide, chosen, selected, isAtEnd } = state;
+  const { slide, chosen, selected, isAtEnd, whatIfs, tried } = state;
+  useWhatIfRuns();
   const deck = deckIn(state);
   const shown = deck?.slides[slide];
-  const isSimulated = !isAtEnd && shown?.kind === "change" && shown.panels().length === 0;
+  const isSimulated =
+    whatIfs.length > 0
+      ? tried?.runs.whatIfs !== whatIfs
+      : !isAtEnd && shown?.kind === "change" && shown.panels().length === 0;
   const waiting = deck === null ? "Opening the slides…" : isSimulated ? "Simulating the changed run…" : null;
   return (
     <div
@@ -45,8 +53,15 @@ export function Stage() {
     >
       {deck !== null && isAtEnd && <Ending deck={deck} />}
       {deck !== null && !isAtEnd && (
-        <SlideView deck={deck} slide={slide} chosen={chosen} selected={selected} onDrawn={keepDrawn} />
+        <SlideView
+          {...onStage(state)!}
+          chosen={chosen}
+          selected={selected}
+          onDrawn={keepDrawn}
+          {...(canAsk(state) && { nodes: state.recorded!.history!.lanes, onHandle: ask })}
+        />
       )}
+      <WhatIfMenu />
       {waiting !== null && <output className={styles["waiting"]}>{waiting}</output>}
     </div>
   );

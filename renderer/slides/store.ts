@@ -1,7 +1,9 @@
 /** The deck that is played, and what the person has done in it. The lab's store says whether it is in sight. */
 import { create } from "zustand";
 import type { Source } from "../../shared/contract/source.ts";
-import type { Deck } from "../../shared/pictures/slides/types.ts";
+import type { Deck, Handle } from "../../shared/pictures/slides/types.ts";
+import type { WhatIfDeck } from "../../shared/pictures/slides/what-if/deck.ts";
+import type { WhatIf } from "../../shared/scenario/schema/what-if.ts";
 import type { History } from "../../shared/trace/history.ts";
 
 /** Lessons that the clicker goes through, one after the other. */
@@ -17,8 +19,19 @@ export interface Played {
   readonly history?: History | undefined;
 }
 
+/** "What if?" on the present slide. */
+interface Trying {
+  /** Those that are wanted. They may still be simulated. */
+  readonly whatIfs: readonly WhatIf[];
+  /** Its slides are shown in place of the lesson's. */
+  readonly tried: WhatIfDeck | null;
+  readonly triedSlide: number;
+  /** The open menu, with its place in the window and what was clicked there. */
+  readonly asking: { readonly x: number; readonly y: number; readonly handle: Handle | null } | null;
+}
+
 /** Where somebody is in a deck. */
-interface Progress {
+interface Progress extends Trying {
   /** Counts from 0. */
   readonly slide: number;
   /** True behind the last slide. */
@@ -41,9 +54,13 @@ export interface Slides extends Progress {
   readonly path: Path | null;
   /** The ids of the events that the slide draws, from left to right. */
   readonly drawn: readonly number[];
+  readonly handles: readonly Handle[];
 }
 
+export const withoutWhatIf: Trying = { whatIfs: [], tried: null, triedSlide: 0, asking: null };
+
 export const atStart: Progress = {
+  ...withoutWhatIf,
   slide: 0,
   isAtEnd: false,
   chosen: null,
@@ -58,12 +75,20 @@ export const useSlides = create<Slides>()(() => ({
   lesson: null,
   path: null,
   drawn: [],
+  handles: [],
 }));
 
 export const playedOf = ({ own, recorded }: Slides): Played | null => own ?? recorded;
 
 /** Null while a deck is being opened. */
 export const deckIn = (state: Slides): Deck | null => playedOf(state)?.deck ?? null;
+
+/** The slide that the audience sees. Null while a deck is being opened. */
+export function onStage(state: Slides): { readonly deck: Deck; readonly slide: number } | null {
+  if (state.tried !== null) return { deck: state.tried.deck, slide: state.triedSlide };
+  const deck = deckIn(state);
+  return deck && { deck, slide: state.slide };
+}
 
 /** Whether the lab can show the events of the deck. */
 export const isExplorable = ({ own, recorded }: Slides): boolean => own === null && recorded !== null;
@@ -80,7 +105,12 @@ export const within = ({ slides }: Deck, slide: number): number =>
 export function showSlide(slide: number): void {
   useSlides.setState((state) => {
     const deck = deckIn(state);
-    return { slide: deck === null ? slide : within(deck, slide), isAtEnd: false, selected: null };
+    return {
+      ...withoutWhatIf,
+      slide: deck === null ? slide : within(deck, slide),
+      isAtEnd: false,
+      selected: null,
+    };
   });
 }
 
@@ -94,5 +124,6 @@ export function isAnswered(state: Slides): boolean {
 
 /** Whether there is an explanation or a verdict, and it may be shown. */
 export const canExplain = (state: Slides): boolean =>
+  state.tried === null &&
   isAnswered(state) &&
   (deckIn(state)?.notes != null || (state.own === null && state.recorded?.source.kind === "scenario"));

@@ -1,6 +1,7 @@
 import { Check, ChevronRight, type LucideIcon } from "lucide-react";
 import { ContextMenu as Context, DropdownMenu as Dropdown } from "radix-ui";
 import type { ReactElement } from "react";
+import { createPortal } from "react-dom";
 import { isSupported, type Needing } from "../features.ts";
 import type { KeyText } from "../keys.ts";
 import { keepFocus } from "../pointer-focus.ts";
@@ -139,6 +140,40 @@ export function Menu(props: { readonly entries: LazyEntries; readonly children: 
       <Dropdown.Portal>
         <Dropdown.Content
           onCloseAutoFocus={keepFocus}
+          className={styles["menu"]}
+          sideOffset={5}
+          align="start"
+          collisionPadding={8}
+        >
+          <Entries parts={Dropdown} entries={props.entries} />
+        </Dropdown.Content>
+      </Dropdown.Portal>
+    </Dropdown.Root>
+  );
+}
+
+/** A menu that is open at a place of the window for as long as it is mounted. */
+export function MenuAt(props: {
+  readonly x: number;
+  readonly y: number;
+  readonly label: string;
+  readonly entries: LazyEntries;
+  readonly onClose: () => void;
+}) {
+  // An element around it may be the frame of fixed positions, so the place is marked in the body.
+  const place = createPortal(
+    <Dropdown.Trigger asChild>
+      <span aria-hidden style={{ position: "fixed", left: props.x, top: props.y }} />
+    </Dropdown.Trigger>,
+    document.body,
+  );
+  return (
+    <Dropdown.Root modal={false} open onOpenChange={props.onClose}>
+      {place}
+      <Dropdown.Portal>
+        <Dropdown.Content
+          aria-label={props.label}
+          aria-labelledby={undefined}
           className={styles["menu"]}
           sideOffset={5}
           align="start"

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { fragmentOf, home, type Link, linkIn } from "../../../renderer/site/link.ts";
+import type { NodeId } from "../../../shared/ids.ts";
 import { packSketch, unpackSketch } from "../../../renderer/site/sketch-link.ts";
 
 const scenarios = [
@@ -28,6 +29,23 @@ describe("a link", () => {
 
   it("may name a lesson by its file, as older links do", () => {
     expect(read("#lesson=12-quorum")).toMatchObject({ lesson: "12-quorum" });
+  });
+
+  it("keeps what-ifs, and notices wherever they are cut short", () => {
+    const [from, to] = ["node-1", "B.2"] as [NodeId, NodeId];
+    const message = { message: "VOTE", from, to, nth: 12 };
+    const whatIfs = [
+      { drop: message },
+      { delay: { ...message, by: 1_500 } },
+      { crash: { node: to, at: 82.543 } },
+    ];
+    const link: Link = { kind: "lesson", lesson: "12-quorum", slide: 2, path: null, whatIfs };
+    const fragment = fragmentOf(link, scenarios);
+    expect(read(fragment)).toEqual(link);
+    for (let end = fragment.indexOf("whatif") + 6; end < fragment.length; end++)
+      expect(read(fragment.slice(0, end))).toEqual({ ...link, whatIfs: null });
+    for (const text of ["drop:VOTE:A:B:0,end", "crash:A:soon,end", "eat:A,end"])
+      expect(read(`#lesson=12&whatif=${text}`)).toMatchObject({ whatIfs: null });
   });
 
   it("may name a lesson by its number, and begins at the first slide when its slide makes no sense", () => {

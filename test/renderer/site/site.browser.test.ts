@@ -85,6 +85,44 @@ it("loads the recordings of real servers only for their lessons, and judges them
   await told(page, "A run on real processes");
 });
 
+it("asks what if by click and key, keeps it in a link and a file, and says where there is none", async () => {
+  const { page } = await visits.open(`${visits.site.hosted}#lesson=35&slide=3`);
+  const item = (name: string | RegExp) => page.getByRole("menuitem", { name }).first();
+  await slideIn(page, 2).locator("text", { hasText: /^A$/ }).first().click({ force: true });
+  await item("Crash it at the start").click();
+  await slideIn(page, "what-if").getByText("What if A crashes").waitFor();
+  await page.keyboard.press("Escape");
+  await slideIn(page, 2).waitFor();
+
+  await page.keyboard.press("l");
+  await page.keyboard.press("w");
+  await item(/^VOTE from B/).press("ArrowRight");
+  await item("Drop it").press("Enter");
+  const outcome = () => slideIn(page, "what-if").getByText("output abort instead of commit").waitFor();
+  await outcome();
+  await expect.poll(() => fragmentOf(page)).toMatch(/&slide=3&whatif=drop:VOTE:B:Coordinator:1,end$/);
+  const link = await fragmentOf(page);
+  await page.reload();
+  await outcome();
+  const [download] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: "Save as a scenario" }).click(),
+  ]);
+  expect(readFileSync(await download.path(), "utf8")).toContain(
+    "drop: { message: VOTE, from: B, to: Coordinator, nth: 1 }",
+  );
+
+  await follow(page, link.slice(0, -5));
+  await told(page, "The “What if?” of this link was cut short");
+  await slideIn(page, 2).waitFor();
+  await follow(page, link.replace(":1,", ":99,"));
+  await told(page, "This run has no moment at which VOTE from B to Coordinator is lost.");
+  await play(page, recordedLessons[0]!.replace(".yaml", ""));
+  await told(page, /This is a recording of etcd/);
+  await page.getByRole("button", { name: "What if?" }).click();
+  await told(page, "Real servers never do the same twice");
+});
+
 it("from the disk, the address follows lesson and slide, and Back and a reload return to them", async () => {
   const { page } = await visits.open(visits.site.onDisk);
   await expect.poll(() => fragmentOf(page)).toBe("#lessons");

@@ -1,0 +1,128 @@
+/** The entries of the menu "What if?": for the place of a click, or for the whole slide. */
+import type { MessageId, NodeId, TimeMs } from "../../../shared/ids.ts";
+import type { Handle } from "../../../shared/pictures/slides/types.ts";
+import {
+  canHit,
+  crashAfter,
+  describeMessage,
+  nameOfSend,
+  sendsAround,
+} from "../../../shared/pictures/slides/what-if/aims.ts";
+import { formatDuration } from "../../../shared/scenario/phrases.ts";
+import type { WhatIf } from "../../../shared/scenario/schema/what-if.ts";
+import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import { type History, timeOrder } from "../../../shared/trace/history.ts";
+import type { MenuEntry, MenuItem } from "../../base/ui/menu.tsx";
+import type { Slides } from "../store.ts";
+import { tryWhatIfs, whatIfsMax } from "./trying.ts";
+
+/** Longer than a round trip, than most timeouts of algorithms, and than that of a request. */
+const delaysMs = [100, 1_500, 6_000];
+
+/** The run that a further what-if changes, and the what-ifs that it has already. */
+interface Basis {
+  readonly history: History;
+  readonly whatIfs: readonly WhatIf[];
+}
+
+function basisOf({ recorded, tried }: Slides, isChanged: boolean): Basis {
+  if (tried === null) return { history: recorded!.history!, whatIfs: [] };
+  const { left, right, whatIfs } = tried.runs;
+  return isChanged ? { history: right.history, whatIfs } : { history: left.history, whatIfs: [] };
+}
+
+/** `whatIf`: or the reason why it is not possible. */
+function itemOf({ whatIfs }: Basis, label: string, whatIf: WhatIf | string): MenuItem {
+  const isFull = whatIfs.length >= whatIfsMax;
+  return typeof whatIf === "string" || isFull
+    ? {
+        label,
+        problem: isFull ? `A run takes at most ${whatIfsMax} what-ifs.` : (whatIf as string),
+        run() {},
+      }
+    : { label, run: () => tryWhatIfs([...whatIfs, whatIf]) };
+}
+
+function ofMessage(basis: Basis, send: RecordedEvent) {
+  const named = nameOfSend(basis.history, send);
+  const item = (label: string, whatIf: WhatIf) =>
+    itemOf(basis, label, canHit(basis.history, send) ? whatIf : "This message never arrives anyway.");
+  return {
+    label: `${describeMessage(named)}${named.nth === 1 ? "" : `, number ${named.nth}`}`,
+    entries: [
+      item("Drop it", { drop: named }),
+      ...delaysMs.map((by) => item(`Delay it by ${formatDuration(by)}`, { delay: { ...named, by } })),
+    ],
+  };
+}
+
+const crashItem = (basis: Basis, label: string, node: NodeId, moment: TimeMs): MenuItem =>
+  itemOf(basis, label, crashAfter(basis.history, node, moment) ?? `${node} is down then.`);
+
+const momentOf = ({ recorded }: Slides, slide: number): TimeMs =>
+  recorded!.deck.slides[slide]!.at ?? recorded!.history!.last;
+
+/** At the moment of this slide, or at that of an earlier one. */
+function ofNode(state: Slides, basis: Basis, node: NodeId) {
+  const now = momentOf(state, state.slide);
+  const earlier = Array.from({ length: state.slide }, (_, slide) => ({
+    slide,
+    at: momentOf(state, slide),
+  })).filter(({ at }, slide, all) => at < now && all.findIndex((other) => other.at === at) === slide);
+  return {
+    label: node,
+    entries: [
+      ...earlier.map(({ slide, at }) =>
+        crashItem(
+          basis,
+          slide === 0 ? "Crash it at the start" : `Crash it after slide ${slide + 1}`,
+          node,
+          at,
+        ),
+      ),
+      crashItem(
+        basis,
+        state.tried === null ? "Crash it now" : `Crash it after slide ${state.slide + 1}`,
+        node,
+        now,
+      ),
+    ],
+  };
+}
+
+const sendsOf = ({ history }: Basis, messages: readonly MessageId[]): RecordedEvent[] =>
+  [...new Set(messages)]
+    .flatMap((message) => history.send(message) ?? [])
+    .filter(({ peer }) => peer !== undefined)
+    .sort(timeOrder);
+
+export function entriesAt(state: Slides, { aim, isChanged = false }: Handle): MenuEntry[] {
+  const basis = basisOf(state, isChanged);
+  if ("node" in aim && aim.after !== null)
+    return [{ heading: "What if?" }, crashItem(basis, `Crash ${aim.node} here`, aim.node, aim.after)];
+  const subjects =
+    "node" in aim
+      ? [ofNode(state, basis, aim.node)]
+      : sendsOf(basis, aim.messages).map((send) => ofMessage(basis, send));
+  return subjects.length === 1
+    ? [{ heading: subjects[0]!.label }, ...subjects[0]!.entries]
+    : [{ heading: "What if?" }, ...subjects];
+}
+
+/** The nodes, and the messages that the slide draws. Without any, those around its moment. */
+export function entriesOfSlide(state: Slides): MenuEntry[] {
+  const isTried = state.tried !== null;
+  const basis = basisOf(state, isTried);
+  const messages = state.handles.flatMap(({ aim, isChanged = false }) =>
+    "messages" in aim && isChanged === isTried ? aim.messages : [],
+  );
+  const drawn = sendsOf(basis, messages).filter((send) => canHit(basis.history, send));
+  const sends =
+    drawn.length > 0 ? drawn : sendsAround(basis.history, momentOf(state, 0), momentOf(state, state.slide));
+  return [
+    { heading: "Crash a node" },
+    ...basis.history.lanes.map((node) => ofNode(state, basis, node)),
+    ...(sends.length === 0 ? [] : [{ heading: "Drop or delay a message" }]),
+    ...sends.map((send) => ofMessage(basis, send)),
+  ];
+}

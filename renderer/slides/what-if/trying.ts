@@ -1,0 +1,69 @@
+/** Tries what-ifs on the lesson that is played, and takes them back. */
+import { useEffect } from "react";
+import type { WhatIf } from "../../../shared/scenario/schema/what-if.ts";
+import { epochMs } from "../../../shared/simulation/virtual-time.ts";
+import { messageOf } from "../../../shared/text/phrases.ts";
+import { saveText } from "../../base/host/save.ts";
+import { inSlices } from "../../base/slices.ts";
+import { showToast } from "../../base/toasts.ts";
+import { isExplorable, type Slides, useSlides, withoutWhatIf } from "../store.ts";
+
+/** The heading of the changed run names them all. */
+export const whatIfsMax = 4;
+
+/** Whether the slides are those of a scenario's run. */
+export const isOfScenario = (state: Slides): boolean =>
+  isExplorable(state) && state.recorded!.source.kind === "scenario" && state.recorded!.history !== undefined;
+
+/** Null for a simulated run. */
+export function whyNoWhatIf({ recorded }: Slides): string | null {
+  const server = recorded?.source.recorded?.server;
+  if (server !== undefined)
+    return `This is a recording of ${server}. Real servers never do the same twice, so it has no “What if?”.`;
+  return recorded?.history === undefined || recorded.history.first === epochMs
+    ? null
+    : "This run was on real processes, which never do the same twice. Simulate the lesson to ask “What if?”.";
+}
+
+export const canAsk = (state: Slides): boolean => isOfScenario(state) && whyNoWhatIf(state) === null;
+
+export function tryWhatIfs(whatIfs: readonly WhatIf[]): void {
+  useSlides.setState({ whatIfs, selected: null });
+}
+
+export function backToLesson(): void {
+  useSlides.setState({ ...withoutWhatIf, selected: null });
+}
+
+async function simulate(whatIfs: readonly WhatIf[], signal: AbortSignal): Promise<void> {
+  const state = useSlides.getState();
+  const refusal = whyNoWhatIf(state);
+  if (refusal !== null) throw new Error(refusal);
+  const { whatIfDeck } = await import("../../../shared/pictures/slides/what-if/deck.ts");
+  const { source, history } = state.recorded!;
+  const tried = await inSlices(whatIfDeck(source, history!, whatIfs), signal, () => undefined);
+  if (tried !== null) useSlides.setState({ tried, triedSlide: 0 });
+}
+
+/** Simulates the what-ifs that are wanted. Those of a link wait here for their lesson. */
+export function useWhatIfRuns(): void {
+  const source = useSlides((state) => (isOfScenario(state) ? state.recorded!.source : null));
+  const whatIfs = useSlides((state) => state.whatIfs);
+  useEffect(() => {
+    if (source === null || whatIfs.length === 0 || useSlides.getState().tried?.runs.whatIfs === whatIfs)
+      return;
+    const ending = new AbortController();
+    simulate(whatIfs, ending.signal).catch((error: unknown) => {
+      if (ending.signal.aborted) return;
+      showToast({ level: "error", text: `This “What if?” cannot be shown. ${messageOf(error)}` });
+      useSlides.setState(({ tried }) => ({ whatIfs: tried?.runs.whatIfs ?? [] }));
+    });
+    return () => ending.abort();
+  }, [source, whatIfs]);
+}
+
+export function saveWhatIf(): void {
+  const { tried, recorded } = useSlides.getState();
+  const name = recorded!.source.file.replace(/^.*[/\\]|\.\w+$/g, "");
+  saveText(tried!.file(), `${name}-what-if.yaml`);
+}
