@@ -4,7 +4,7 @@ lesson: 1
 summary: Is “earlier” the same as “happened before”?
 setting: >
   Three nodes work side by side. A node knows only its own events, and what messages tell it.
-predict: C does e. Later, B sends a message to C. Did e happen before that send?
+predict: C does e, and sends nothing. Later, B sends a message to C. Did e happen before that send?
 choices: ["Yes, e was earlier", "No, the send happened before e", Neither happened before the other]
 right: Neither happened before the other
 answer: No chain of messages leads from e to B's send, or back. So the two are concurrent.

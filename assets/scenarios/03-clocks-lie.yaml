@@ -6,7 +6,7 @@ summary: Can timestamps put a chat in order?
 setting: >
   Two nodes chat, and no link is slow. Each stamps its messages with its own wall clock. The clock of B is five
   seconds behind.
-predict: You sort a question and its reply by their timestamps. Which comes first?
+predict: A asks, and B replies at once. Sorted by their timestamps, which message comes first?
 choices: [The reply, The question, They have the same stamp]
 right: The reply
 answer: The reply has the earlier stamp, because the clock of B is behind.
@@ -57,7 +57,7 @@ changes:
   - instead: The clock of B is behind
     what: The clock of B is ahead
     set: { steps.1.do.1.clock.offset: 5s }
-    answer: Now the order is right, but only because the clock that is ahead stamps the reply.
+    answer: Now the order is right, but by luck. The clocks differ as much as before.
     proof:
       look: [question, reply]
       picture:

@@ -21,7 +21,8 @@ steps:
     look: [a]
   - after: 20ms
     do: { local: { node: B, text: x } }
-  - do: { local: { node: B, text: b } }
+  - after: 20ms
+    do: { local: { node: B, text: b } }
     caption: B does x, and then b. So b has L = 2.
     look: [b]
 label:
@@ -48,10 +49,10 @@ why:
     look: [a, b]
     picture: { diagram: { clocks: vector, concurrent: [a, b] } }
 changes:
-  - instead: "The nodes never speak: Lamport clocks give L(a) < L(b), but no order"
+  - instead: "The nodes never speak: L(a) < L(b), but a and b are concurrent"
     what: "A sends a message to B: L(a) < L(b), and a happened before b"
     set:
-      steps.1.do: [{ local: { node: A, text: a } }, { tell: { node: A, to: B, text: m } }]
+      steps.2.do: [{ local: { node: B, text: x } }, { tell: { node: A, to: B, text: m } }]
     answer: L(a) < L(b) in both runs. Only in the second did a happen before b.
     label:
       b: { node: B, name: event, text: b }

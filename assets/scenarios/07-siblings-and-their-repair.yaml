@@ -4,9 +4,9 @@ aliases: [Siblings and their repair]
 lesson: 7
 summary: Both sides of a cut write the same key.
 setting: >
-  Two replicas keep a shopping cart, and one copy is enough for a write. A
-  version replaces only those versions that its writer had seen.
-predict: During a network cut, A writes milk and B writes bread. What does a read of both return afterwards?
+  Two replicas keep a shopping cart, and one copy is enough for a write. A read asks both.
+  A version replaces only those versions that its writer had seen.
+predict: During a network cut, A writes milk and B writes bread. What does a read return afterwards?
 choices: [Milk and bread, Only the later write, An error]
 right: Milk and bread
 answer: The read returns both values, because neither write has seen the other.

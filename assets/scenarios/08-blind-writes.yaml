@@ -5,7 +5,7 @@ summary: Two clients write through one server, and neither has read.
 setting: >
   Each version of a key has a vector with one counter for each server, and replaces those with a lower vector. Here
   A is the only server. It counts all its events, also those that are not drawn.
-predict: Ann and Bob write through the same server. Neither has read the key. What is left?
+predict: Ann writes, and then Bob. Neither has read the key. What is left?
 choices: [Both values as siblings, Only Ann's value, Only Bob's value]
 right: Only Bob's value
 answer: Bob's bread replaces Ann's milk, although Bob has never seen the milk.
@@ -49,8 +49,8 @@ proof:
   picture:
     diagram:
       say:
-        bread: { text: Bob writes bread, note: "version {dot} is higher" }
-        read: { note: milk is lost, tone: bad }
+        bread: { text: Bob writes bread, note: "higher version {dot}" }
+        read: { note: milk is lost unread, tone: bad }
 why:
   - caption: The counter says in which order the writes reached A. It cannot say what Bob had read.
     look: [milk, bread]
@@ -58,7 +58,7 @@ changes:
   - instead: "One counter for each server: the higher version replaces the lower"
     what: "Dotted version vectors: a write replaces only what its client had read"
     set: { cluster.replication.conflicts: null }
-    answer: A version also says what its client had read. Bob had read nothing, so both stay.
+    answer: Now each version says what its client had read. Bob had read nothing, so both stay.
     before:
       look: [read]
       picture: { diagram: { say: { read: { tone: bad } } } }

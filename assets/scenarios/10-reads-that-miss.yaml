@@ -3,8 +3,8 @@ name: R + W ≤ N
 lesson: 10
 summary: One copy is enough for a write, and one for a read.
 setting: >
-  Three replicas hold v0. One is enough for a write (W = 1), and one for a read (R = 1). The link from A to C is slow.
-predict: A write at A is acknowledged. After that, a client reads at C. What does it get?
+  Three replicas hold v0. One is enough for a write (W = 1), and one for a read (R = 1). Copies from A to C are slow.
+predict: A write at A is acknowledged. Right after that, a client reads at C. What does it get?
 choices: [The new value, It waits for the copy, The old value]
 right: The old value
 answer: The read misses a write that was acknowledged, because the copy for C is still under way.
@@ -59,6 +59,8 @@ proof:
   look: [write, read]
   until: copy at C
 why:
+  - caption: R + W ≤ N, so a read and a write need not meet. The write waited only for A, the read only for C.
+    look: [write, read]
   - caption: The replicas agree in the end. A later read gets v1.
     look: [copy at C, second read]
     until: second read
@@ -72,8 +74,10 @@ changes:
       picture: { diagram: { say: { write: "write v1: ok", read: { tone: bad } } } }
     proof:
       look: [read]
-      until: read
+      until: copy at C
       picture:
-        { diagram: { hide: [{ name: REPLICATE_ACK }], say: { write: "write v1: ok", read: { tone: good } } } }
+        diagram:
+          hide: [{ name: REPLICATE_ACK }]
+          say: { write: "write v1: ok", read: { tone: good } }
     expect:
       - operations: { as: first, values: [v1], count: 1 }

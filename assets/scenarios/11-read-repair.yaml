@@ -4,6 +4,7 @@ lesson: 11
 summary: One replica has missed a write.
 setting: >
   Three replicas hold v0. One copy is enough for a write, and a read waits for all three answers.
+  Nobody notices when a message is lost.
 predict: A takes v1, and the copy for C is lost. Then a client reads at B. Who sends v1 to C?
 choices: ["A, which took the write", "B, which took the read", The client]
 right: B, which took the read

@@ -4,8 +4,8 @@ aliases: [A quorum is not linearizable]
 lesson: 12
 summary: Two readers ask a majority, one after the other.
 setting: >
-  Three replicas hold v0. A write needs two copies. A read takes the first two answers; the third is not drawn.
-  Client 1 writes v1 at A, but the copies for B and C are slow.
+  Three replicas hold v0. A write needs two copies. A read takes the first two answers (the third is not drawn),
+  and stores nothing. Client 1 writes v1 at A, but the copies for B and C are slow.
 predict: Client 2 reads v1. After that, client 3 reads. What can it get?
 choices: [Only v1, v0 or v1, It waits for the write]
 right: v0 or v1
@@ -81,14 +81,14 @@ proof:
         second answered: { text: "2 of 3: B and C", tone: bad }
 why:
   - caption: Client 3 heard from a majority too. But neither B nor C has stored v1.
-    look: [second answered, slow copy]
+    look: [second answered]
   - caption: R + W > N covers only writes that were acknowledged. This one is still under way.
     look: [write]
 changes:
   - instead: A read only reads
     what: A read writes its value back first
     set: { cluster.replication.readRepair: blocking }
-    answer: B stores v1 before it answers. So the second read must meet v1.
+    answer: B stores v1 before it answers. Now a majority has v1, so the second read must meet it.
     before:
       look: [second answered]
       picture: { diagram: { clients: false } }

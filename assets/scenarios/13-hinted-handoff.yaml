@@ -72,14 +72,14 @@ proof:
   look: [kept, handed over]
   picture: *ok
 why:
-  - caption: D is not an owner, so its hint does not count as a copy. The “ok” needed A and B.
+  - caption: In this strict quorum only owners count, so “ok” needed A and B. A sloppy quorum would count D too.
     look: [kept, acknowledged]
     picture: *ok
 changes:
   - instead: Hinted handoff
     what: No hints
     set: { cluster.replication.hints: false }
-    answer: Without a hint, C comes back without the write.
+    answer: Without a hint, nobody hands C the write when it is back.
     before:
       look: [handed over]
       picture:
@@ -87,7 +87,7 @@ changes:
     proof:
       look: [back]
       picture:
-        diagram: { lanes: [A, C, D], hide: *answers, say: { back: { text: restarted without v1, tone: bad } } }
+        diagram: { lanes: [A, C, D], hide: *answers, say: { back: { text: "restarted, gets nothing", tone: bad } } }
     expect:
       - order: [write, back]
       - state: { node: C, key: k, values: [] }

@@ -6,7 +6,7 @@ summary: One replica misses a delete.
 setting: >
   Two replicas hold a photo. This store forgets a deleted key at once. A read asks both, and repairs a replica
   that lacks the newest version.
-predict: B never hears of the delete. What happens at the next read of both?
+predict: B never hears of the delete. What happens at the next read?
 choices: [B deletes the photo too, The photo is back on both, The two keep differing]
 right: The photo is back on both
 answer: The photo returns, because A has kept no trace of the delete.
@@ -57,13 +57,16 @@ changes:
   - instead: A delete leaves nothing
     what: A delete leaves a tombstone
     set: { cluster.replication.tombstones: true }
-    answer: The tombstone is newer than the photo, so the read repairs B.
+    answer: A tombstone is a version that says “deleted”. It is newer than the photo, so the read repairs B.
     before:
       look: [read]
       picture: { diagram: { say: { deleted: delete, read: { tone: bad } } } }
+    label:
+      repaired: { node: B, name: stored, key: k, nth: 2 }
     proof:
-      look: [read]
-      picture: { diagram: { say: { deleted: delete, read: { tone: good } } } }
+      look: [repaired]
+      picture: { diagram: { say: { deleted: delete } } }
     expect:
+      - order: [read, repaired]
       - operations: { as: read, values: [], count: 1 }
       - state: { node: B, key: k, values: [] }

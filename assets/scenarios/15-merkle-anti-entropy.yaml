@@ -88,7 +88,7 @@ changes:
         - put: { node: A, key: "cart:ada", value: milk, w: 1 }
         - put: { node: A, key: key-17, value: milk, w: 1 }
         - put: { node: A, key: key-500, value: milk, w: 1 }
-    answer: Three keys take 80 hashes. The work grows with the number of differences.
+    answer: Finding three stale keys takes 80 hashes. The work grows with the number of differences.
     proof: { look: [ended], until: ended }
     expect:
       - exchange: { node: A, with: B, outcome: repaired, keys: { count: 3 }, hashes: { count: 84 } }

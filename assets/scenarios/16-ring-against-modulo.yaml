@@ -2,11 +2,13 @@
 name: Ring against modulo
 lesson: 16
 summary: A fifth node joins four, and some keys must move.
-setting: Four nodes share 30 keys. The hash of a name gives each node and each key a place on a ring.
+setting: >
+  Four nodes share 30 keys. The hash of a name gives each node and each key one place on a ring. The next node
+  clockwise keeps the key.
 predict: A fifth node joins. Which keys move to another node?
 choices: [Most of the keys, Some keys of every node, Some keys of one node]
 right: Some keys of one node
-answer: E joins, and takes 5 keys from C only. All other keys stay where they are.
+answer: E joins, and takes 5 keys, all from C. All other keys stay where they are.
 about: >
   A key belongs to the next node clockwise. So a new node cuts one arc in two, and takes only the keys of the part that
   ends at it. If keys were placed by their hash modulo the number of nodes, about four fifths would move, most of them
