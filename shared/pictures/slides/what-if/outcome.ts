@@ -64,15 +64,21 @@ const outputsOf = ({ history }: Played): Results =>
       String(fieldOf(event, "text") ?? fieldOf(event, "id") ?? JSON.stringify(fieldOf(event, "value"))),
   );
 
-/** An algorithm without outputs shows its result in the last labels of its nodes. */
+const hasClients = ({ record }: Played): boolean =>
+  record.calls.some(({ call }) => call.request.kind === "data");
+
+/** A run without clients and outputs, such as an election, shows its result in the last labels or roles of its nodes. */
 function labelsOf({ history }: Played): Results {
   const last = history.lanes.flatMap(
-    (node) => history.lane(node).findLast(({ type, name }) => type === "local" && name === "label") ?? [],
+    (node) =>
+      history
+        .lane(node)
+        .findLast(({ type, name }) => type === "local" && ["label", "raft-role"].includes(name)) ?? [],
   );
   return resultsOf(
     last,
     ({ node }) => `${node}\nends as`,
-    (event) => `“${fieldOf(event, "text")}”`,
+    (event) => `“${fieldOf(event, "text") ?? fieldOf(event, "role")}”`,
   );
 }
 
@@ -138,7 +144,7 @@ export function outcomeOf({ left, right }: Both<Played>): Outcome {
   const isStuck = broken !== null && reachedEnd !== true;
   const answers = differences(answersOf(left), answersOf(right), isStuck).map(capitalised);
   const hasOutputs = outputsOf(left).size + outputsOf(right).size > 0;
-  const resultsIn = hasOutputs || isStuck ? outputsOf : labelsOf;
+  const resultsIn = hasOutputs || hasClients(left) || isStuck ? outputsOf : labelsOf;
   const outputs = differences(resultsIn(left), resultsIn(right), isStuck);
   if (isStuck) {
     return {
@@ -158,8 +164,8 @@ export function outcomeOf({ left, right }: Both<Played>): Outcome {
       text: answers.length + outputs.length === 0 ? null : inRoom([...outputs, ...answers]),
     };
   const same = [
-    ...(left.record.calls.some(({ call }) => call.request.kind === "data") ? ["the clients' answers"] : []),
-    ...(resultsIn(left).size > 0 ? [`the nodes' ${hasOutputs ? "outputs" : "last labels"}`] : []),
+    ...(hasClients(left) ? ["the clients' answers"] : []),
+    ...(resultsIn(left).size > 0 ? [`the nodes' ${hasOutputs ? "outputs" : "last roles"}`] : []),
   ];
   const lateMs = right.history.last - left.history.last;
   const remarks = [

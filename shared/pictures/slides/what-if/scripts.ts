@@ -37,11 +37,10 @@ export const onBoth = <Value>(make: (side: Side) => Value): Both<Value> => ({
 /** Without claims about the order of events, which another run may not have, and without what needs a whole slide. */
 function authorsScript({ scenario }: WhatIfRuns, history: History): Script {
   const run = new Run(scenario, history);
-  const { keys, lanes, from, hide, also, only, say, roles, colours, clocks } =
-    scenario.picture?.diagram ?? {};
+  const { keys, lanes, from, hide, also, only, say, colours, clocks } = scenario.picture?.diagram ?? {};
   const labelled = (name: string) => run.labelled(name);
   const shot = { scenario, history, whole: history, start: run.start, look: [], labelled };
-  return scriptOf(withoutAbsent({ keys, lanes, from, hide, also, only, say, roles, colours, clocks }), shot);
+  return scriptOf(withoutAbsent({ keys, lanes, from, hide, also, only, say, colours, clocks }), shot);
 }
 
 function wordsFor(whatIf: WhatIf): Said {

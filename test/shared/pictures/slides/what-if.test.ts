@@ -137,6 +137,13 @@ it("tells the same outcome, and stacks what-ifs", () => {
   expect(whatIf(commit, late, { drop: { ...vote, from: A } }).outcome.kind).toBe("other");
 });
 
+it("compares the last roles in an election, and draws them", () => {
+  const drop = { message: "VOTE", from: B, to: A, nth: 1 };
+  const { deck, outcome } = whatIf(textOf("48-raft-election.yaml"), { drop });
+  expect(outcome.headline).toBe("The same outcome: the nodes' last roles do not change.");
+  expect(wordsOn(deck, 0).join()).toContain("leader");
+});
+
 it("says for what a script waits in vain, without the author's note", () => {
   const { history, scenario } = lessonOf(commit);
   const begun = new Run(scenario, history).labelled("begin")!;
