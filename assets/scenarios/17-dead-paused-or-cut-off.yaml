@@ -4,7 +4,7 @@ lesson: 17
 summary: What can a failure detector know?
 setting: >
   A pings B again and again. Three things happen to B, one after the other: it is killed, paused, and cut off.
-predict: Which of the three can A tell apart?
+predict: While B is silent, which of the three can A tell apart?
 choices: [All three, Only the kill from the others, None of them]
 right: None of them
 answer: All three look the same to A, because each time its ping gets no answer before the timeout.
@@ -86,7 +86,7 @@ why:
     look: [dead again, dead for the third time]
 changes:
   - instead: "A long pause: no answer before the timeout"
-    what: "A short pause: it ends before the timeout"
+    what: "A short pause: it ends before the timeout (time is not to scale)"
     set: { steps.4.when.event.status: suspect }
     answer: After a short pause, B answers in time. A judges only by the length of the silence.
     label:

@@ -4,9 +4,9 @@ aliases: [Crash amnesia]
 lesson: 18
 summary: A node hands out unique numbers, and crashes.
 setting: >
-  A hands out numbers that nobody must get twice: its own name and a counter. The counter is in its memory only.
+  A must never hand out the same number twice. A number is the name of A and a counter, which is in memory only.
 predict: A has given out A:1, A:2 and A:3 when it is killed. Which number is next after its restart?
-choices: ["A:4", "A:1", None until it has asked the others]
+choices: ["A:4", "A:1", None until it has asked other nodes]
 right: "A:1"
 answer: A gives out A:1 a second time, because the counter was lost in the crash.
 about: >

@@ -4,8 +4,8 @@ aliases: [A retry is not harmless]
 lesson: 19
 summary: A write times out, and its client tries again.
 setting: >
-  Two replicas keep an order. A write replaces the value that its node has, and needs both replicas. Ann writes
-  “tea”, but the acknowledgement is lost.
+  Two replicas keep a café order. A write replaces the value that its node has, and needs both replicas. Ann writes
+  “tea”, but an acknowledgement is lost.
 predict: Bob changes the order to coffee. Then Ann retries her write. What is the order now?
 choices: ["Coffee, because it is the newer wish", Both as siblings, Tea again]
 right: Tea again

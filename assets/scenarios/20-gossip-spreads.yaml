@@ -4,7 +4,7 @@ lesson: 20
 summary: News travels through 24 nodes, and nobody tells everybody.
 setting: >
   24 nodes gossip. In every round, each tells its news to two others that it picks at random. A message takes one
-  round. Nobody tells a node about itself.
+  round.
 predict: A newcomer greets three nodes. After how many rounds do all 24 know of it?
 choices: ["A few: at most 10", About 24, More than 50, Some never hear of it]
 right: "A few: at most 10"
@@ -14,6 +14,7 @@ about: >
   the number of nodes that know nearly triples in each round. Near the end, most messages reach a node that knows
   already, and the curve flattens to an S. The number of rounds grows with the logarithm of the number of nodes. It
   depends on chance: most runs take 4 to 6 rounds. No single message matters, so lost messages only cost time.
+  (A node that picks the newcomer sends nothing, because nobody tells a node about itself.)
 cluster:
   nodes: 24
   preset: lan
@@ -38,13 +39,13 @@ steps:
   - after: 400ms
     do: { note: A round is over. }
     repeat: { times: 5, every: 400ms }
-    caption: Each of the three tells two others. Two of them pick the same node.
+    caption: In round 2, the nodes that know pass the news on. Each picks two others at random.
     until: round 2
     picture: &all { spread: { repeats: true } }
     slides:
-      - { caption: "In round 3, each of the eight tells two others. Most of those know already.", until: round 3, picture: *all }
-      - { caption: "In round 4, the number of nodes that know doubles.", until: round 4 }
-      - { caption: Rounds 5 and 6 reach the last two nodes., look: [last hears], until: last hears }
+      - { caption: "In round 3, the new listeners tell it too. A message to a node that knows already is old news.", until: round 3, picture: *all }
+      - { caption: "In round 4, all that know tell it again. Only the messages that bring news are drawn.", until: round 4 }
+      - { caption: In the end the last node hears it., look: [last hears], until: last hears }
   - after: 5s
     do: { note: About 20 rounds are over. }
 label:
@@ -54,7 +55,7 @@ label:
   round 2: { node: lab, name: note, nth: 2 }
   round 3: { node: lab, name: note, nth: 3 }
   round 4: { node: lab, name: note, nth: 4 }
-  round 6: { node: lab, name: note, nth: 6 }
+  the end: { node: lab, name: note, nth: 7 }
 expect:
   - spread: { about: newcomer, status: alive, rounds: 10, s-curve: true }
 picture:
@@ -66,15 +67,15 @@ why:
   - caption: At first the tellers multiply. So the rounds grow only with the logarithm of the cluster size.
     look: [third hears]
     until: round 4
-  - caption: The last few take long, because most messages reach a node that knows already.
+  - caption: Near the end the news spreads more slowly, because most messages reach a node that knows already.
     look: [last hears]
-    until: round 6
+    until: the end
     picture: *all
 changes:
   - instead: No message is lost
-    what: From round 3 on, half are lost
+    what: From round 3 on, about half are lost
     set: { steps.3.do: { link: { loss: 0.5 } } }
-    answer: Lost messages only cost some rounds. Every node still hears the news from somebody.
+    answer: Lost messages can only cost time. Every node still hears the news from somebody.
     before: { until: last hears, picture: { spread: { rounds: 12 } } }
     proof:
       look: [last hears]

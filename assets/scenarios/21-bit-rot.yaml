@@ -2,7 +2,8 @@
 name: Bit rot
 lesson: 21
 summary: A stored value changes on a disk, all by itself.
-setting: Three nodes have the value “milk” on their disks. While C is off, one bit of its copy flips.
+setting: >
+  Three nodes have the value “milk” on their disks, with a checksum. While C is off, one bit of its copy flips.
 predict: C starts again. A moment later, a client reads from C alone. What does it get?
 choices: [The right value, The damaged value, Nothing]
 right: The right value
@@ -32,7 +33,7 @@ steps:
     look: [discards]
     until: discards
     slides:
-      - caption: C tells the others that it needs its data again. The first copy comes from A.
+      - caption: C asks for its data again, and another replica sends a good copy.
         look: [refilled]
         until: refilled
   - when: { settled: true }

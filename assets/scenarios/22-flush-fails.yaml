@@ -62,7 +62,7 @@ proof:
           note: a second flush could succeed and write nothing
           tone: bad
 why:
-  - caption: When a flush fails, the operating system may drop the data. A second flush has nothing to write.
+  - caption: When a flush fails, the operating system may drop the data. Then a second flush has nothing to write.
     look: [stops]
     picture: *cause
   - caption: The write is safe without C, because A and B have it on their disks.

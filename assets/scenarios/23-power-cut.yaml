@@ -4,8 +4,8 @@ lesson: 23
 summary: Three copies of a write are in one room, and the room goes dark.
 setting: >
   Three nodes stand in one room. To be fast, they hand each write to the operating system, and acknowledge it at once.
-predict: All three acknowledge a write, and then the power fails. How many copies are left?
-choices: [All three, At least one, None]
+predict: All three acknowledge a write, and at once the power fails. How many copies are left?
+choices: [All three, One or two, None]
 right: None
 answer: The acknowledged write is gone, because all three copies were only in memory.
 about: >

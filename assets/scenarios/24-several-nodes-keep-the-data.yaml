@@ -43,7 +43,7 @@ steps:
         look: [C is answered]
         until: C is answered
         picture: { logs: { say: { C is answered: { text: no vote, tone: bad } } } }
-      - caption: C tries once more, in vain. Then the timer of B runs out, and C votes for B.
+      - caption: Each try of C fails, and raises the term. At last the timer of B runs out, and C votes for B.
         look: [B is answered]
         until: elected
         picture: { logs: { say: { B is answered: vote } } }

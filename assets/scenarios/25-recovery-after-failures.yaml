@@ -77,6 +77,7 @@ proof:
   picture:
     logs:
       say:
+        B is back: { text: its log has dropped, note: most of what A missed }
         snapshot: snapshot
         rest: entries
         read: { tone: good }

@@ -3,8 +3,8 @@ name: One partition
 lesson: 26
 summary: The last hotel room, under three kinds of consistency.
 setting: >
-  A hotel keeps its last room on three nodes. The key is eventual: one copy is enough for an answer. The network cuts
-  C off.
+  A hotel keeps its last room on three nodes. Consistency is eventual: one copy is enough for an answer. The network
+  cuts C off.
 predict: Ann books the room at A. Then Bob books it at C. Who is told “ok”?
 choices: [Only Ann, Both, Neither]
 right: Both
@@ -79,7 +79,7 @@ why:
     until: afterwards
 changes:
   - instead: "Eventual: one copy is enough for an answer"
-    what: "Causal: a client is never shown less than it wrote"
+    what: "Causal: a read never misses what its client wrote or saw, or what led to that"
     set: { steps.3.do.put.consistency: causal, steps.4.do.get.consistency: causal }
     answer: C lacks Ann's booking, so it refuses her read. Bob is still accepted.
     before: &before

@@ -9,7 +9,7 @@ setting: >
 predict: The change is acknowledged. Then another client asks A. What does it get?
 choices: [The new password, The old password, An error]
 right: The old password
-answer: A returns the old password, because A does not know of the new leader.
+answer: A returns the old password, because it answers from its own copy, which the change has not reached.
 about: >
   Nothing tells a leader that it was replaced. For a while there are two leaders, in different terms. That is harmless
   for writes, because A cannot commit without a majority. But a read that asks nobody is not protected, and the
@@ -35,7 +35,7 @@ steps:
     look: [elected]
   - when: { leader: B }
     do: { put: { node: B, key: password, value: new, as: change } }
-    caption: A client changes the password at B. Two of three logs have it, so the client is told “ok”.
+    caption: A client changes the password at B. Two of three logs have it, so B says “ok”. C applies it later.
     look: [changed]
   - after: 200ms
     do: { get: { node: A, key: password, as: read } }

@@ -4,8 +4,8 @@ aliases: [A vote that was not durable]
 lesson: 28
 summary: Two elections, a power cut, and one free seat.
 setting: >
-  Three Raft nodes do not wait for their disks, and A cannot reach C. B elects A, where Ann books the last seat. Then B
-  has a power cut.
+  Three Raft nodes do not wait for their disks, and A cannot reach C. B votes for A, and Ann books the last seat at A.
+  Then B has a power cut.
 predict: Bob asks C for the same seat, but only if it is still free. Does he get it?
 choices: ["Yes", "No: Ann's booking is committed", "No: C cannot be elected"]
 right: "Yes"
@@ -47,7 +47,7 @@ steps:
     picture: { logs: { say: { power cut: { text: power cut, tone: bad } } } }
   - when: { settled: true }
     do: { campaign: { node: C } }
-    caption: B starts again, without Ann's entry. C asks B for a vote, also in term 3.
+    caption: B starts again, without its vote and Ann's entry. C asks B for a vote, also in term 3.
     look: [C asks]
     until: C asks
     picture: { logs: { say: { C asks: "vote for me?" } } }

@@ -37,7 +37,7 @@ steps:
   - do:
       - rule: { do: drop, message: APPEND, from: S5, name: S5 reaches nobody }
       - campaign: { node: S5 }
-    caption: S3 and S4 elect S5. Like every new leader, S5 adds a no-op, but no copy arrives.
+    caption: S3 and S4 elect S5, and S1 steps down. Like every new leader, S5 adds a no-op. Its copies are lost.
     look: [rival]
     picture: { logs: { votes: true } }
   - when: { event: { node: S5, type: receive, name: VOTE_REPLY, nth: 4 } }
@@ -111,7 +111,7 @@ proof:
       say:
         elected: { text: its last entry was newer, note: than those of S3 and S4 }
 why:
-  - caption: Voters compare the terms of the last entries. That of S5 beats those of S3 and S4.
+  - caption: Voters first compare the terms of the last entries. That of S5 beats those of S3 and S4.
     look: [S3 answers]
     until: S3 answers
     picture:

@@ -30,7 +30,7 @@ steps:
     until: write
   - when: { event: { type: receive, name: PRE_VOTE_REPLY, peer: B, detail: { granted: false } } }
     do: { note: B refuses its pre-vote. }
-    caption: C and D hear no leader, and ask for pre-votes. B still hears A, and refuses both.
+    caption: C and D hear no leader. Whoever asks B for a pre-vote is refused, because B still hears A.
     look: [refusal, second refusal]
     until: second refusal
     picture:
@@ -46,14 +46,14 @@ steps:
         look: [steps down]
         until: steps down
         picture: { links: { say: { D times out: hears no leader, steps down: { text: steps down, tone: bad } } } }
-      - caption: The election timer of B runs out, and B is elected.
+      - caption: Now B hears no leader either, and a new one is elected.
         look: [elected]
         until: elected
         picture: { links: { votes: true } }
-      - caption: C passes the write to B, and the client is told “ok”.
-        look: [passed on]
+      - caption: The new leader commits the write, and the client is told “ok”.
+        look: [answered]
         until: answered
-        picture: { links: { say: { passed on: the write } } }
+        picture: { links: { say: { answered: { text: "write: ok", tone: good } } } }
   - when: { idle: true }
     do: { note: The client has its answer. }
 label:
@@ -66,7 +66,6 @@ label:
   D times out: { node: D, name: raft-role, detail: { role: pre-candidate }, after: the cut }
   steps down: { node: A, name: raft-role, detail: { role: follower }, after: the cut }
   elected: { name: raft-role, detail: { role: leader }, after: the cut }
-  passed on: { node: C, type: send, name: PROPOSE, after: elected }
   answered: { node: C, name: reply, op: put }
 expect:
   - leader: { is: [B, C, D] }
@@ -89,7 +88,7 @@ why:
     look: [steps down]
     until: steps down
     picture: { links: { say: { D times out: hears no leader, steps down: { text: steps down, note: no more heartbeats, tone: bad } } } }
-  - caption: B hears no leader any more, so it takes part in an election. And it reaches a majority.
+  - caption: Without heartbeats, B is free to take part in an election. B, C and D are a majority.
     look: [elected]
     until: elected
     picture: { links: { votes: true } }

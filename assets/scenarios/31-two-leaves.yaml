@@ -101,7 +101,7 @@ changes:
   - instead: "With pre-vote: to the end of the run"
     what: "Without pre-vote: to the end of the run"
     set: { cluster.replication.raft.preVote: false }
-    answer: No leader lasts. D cannot hear A, and E cannot hear B, so one of them always raises the term.
+    answer: No leader lasts. Whoever leads, D or E has no link to it, and raises the term.
     label:
       replaced: { name: raft-role, detail: { role: leader }, after: the cut }
     before: { until: last write }
