@@ -4,7 +4,7 @@ aliases: [A consistent cut]
 lesson: 33
 summary: A snapshot of a cluster that keeps working.
 setting: >
-  A tells everybody to save their state for a snapshot, but its messages do not reach C. B saves its state, and then
+  B has asked the leader A for a snapshot. A tells B to save its state, but cannot reach C. B saves, and then
   pays C. Every message says whether its sender has saved.
 predict: Can the snapshot show a payment that C has received, but B has not sent?
 choices:
@@ -70,13 +70,12 @@ proof:
       cut: [A cuts, B cuts, C cuts]
       say: { C cuts: { text: saves first, note: because of the mark } }
 why:
-  - caption: If C saved after the payment, the snapshot would hold money that nobody has sent.
+  - caption: If C saved after the payment, the snapshot would have the money both at B and at C.
     look: [C is paid]
     picture:
-      {
-        diagram:
-          { cut: [A cuts, B cuts, C is paid], say: { C cuts: "", B pays: { text: payment, on: message } } },
-      }
+      diagram:
+        cut: [A cuts, B cuts, C is paid]
+        say: { C cuts: "", C is paid: if C took it before saving, B pays: { text: payment, on: message } }
 changes:
   - instead: "B pays after it has saved: the payment makes C save first, so neither end is inside"
     what: "B pays before the snapshot: both ends are inside"
@@ -86,7 +85,7 @@ changes:
       steps.5.when.event: { node: C, name: snapshot-cut }
     label:
       C hears: { node: C, type: receive, after: C cuts }
-    answer: Both cuts are consistent. The snapshot has both ends of the payment, or neither.
+    answer: Both cuts are consistent. Neither has a payment that is received but not sent.
     before:
       look: [C is paid]
       picture:

@@ -7,8 +7,8 @@ setting: >
   Three nodes form a register that holds v0. A read asks a majority and returns the value with the highest timestamp.
   Client 1 writes v1 at A, but its copies are slow.
 predict: Client 2 reads v1. After that, client 3 reads. Do the timestamps keep client 3 from reading v0?
-choices: ["Yes, it reads v1", "No, it reads v0", It waits for the write]
-right: No, it reads v0
+choices: ["Yes, it must read v1", "No, it can read v0", It waits for the write]
+right: No, it can read v0
 answer: Client 3 reads v0. The highest timestamp in its majority is the old one.
 about: >
   This is the register of Attiya, Bar-Noy and Dolev (1995), without the second round of its reads. Only A has v1 so

@@ -60,6 +60,8 @@ label:
   back: { node: Coordinator, name: start, nth: 2 }
   A again: { node: A, name: timer, after: back }
   B again: { node: B, name: timer, after: back }
+  A is told: { node: A, type: receive, name: DECISION }
+  B is told: { node: B, type: receive, name: DECISION }
   A ends: { node: A, name: output }
   B ends: { node: B, name: output }
   end: { node: lab, name: note, nth: 2 }
@@ -97,9 +99,9 @@ why:
     look: [A ends, B ends]
     until: end
     picture:
-      diagram: &recovery
+      diagram:
         from: crash
-        hide:
+        hide: &earlier
           - { name: label, text: idle }
           - { name: label, text: collecting }
           - { node: A, name: timer, nth: 1 }
@@ -107,7 +109,12 @@ why:
           - { node: A, type: send, name: ASK, nth: 1 }
           - { node: B, type: send, name: ASK, nth: 1 }
           - { node: Coordinator, name: DECISION, nth: 3 }
-        say: { A again: timeout, B again: timeout, back: restarts }
+        say:
+          A again: timeout
+          B again: timeout
+          back: restarts
+          A is told: &told { text: DECISION, on: message }
+          B is told: *told
 changes:
   - instead: "Both votes arrive: the decision is commit"
     what: "The vote of B is lost: the coordinator times out and aborts"
@@ -119,7 +126,7 @@ changes:
       until: no answer
       picture:
         diagram:
-          say: { A waits: &unsure "timeout: cannot tell which", B waits: *unsure }
+          say: { A waits: &unsure "timeout: which run?", B waits: *unsure }
     proof:
       look: [A waits, B waits]
       until: no answer
@@ -142,7 +149,11 @@ changes:
     before:
       look: [A ends, B ends]
       until: end
-      picture: { diagram: *recovery }
+      picture:
+        diagram: &recovery
+          from: crash
+          hide: *earlier
+          say: { A again: timeout, B again: timeout, back: restarts }
     proof:
       look: [A ends, B ends]
       until: end

@@ -6,10 +6,10 @@ summary: Paxos, with two proposers one after the other.
 setting: >
   Three nodes must choose one value. A proposer asks a majority to promise for its ballot, and then to accept a
   value. It is one of that majority itself, without an arrow. A and C cannot reach each other, but both reach B.
-predict: A and B accept milk. C does not know that, and proposes eggs with a higher ballot. Which value does C choose?
-choices: ["Eggs, which has the higher ballot", "Milk, which came first", "None, because B refuses"]
-right: Milk, which came first
-answer: C chooses milk. A proposer must adopt the accepted value that a promise reports.
+predict: A and B accept milk. C does not know that, and wants eggs, with a higher ballot. Which value does C choose?
+choices: ["Eggs, which has the higher ballot", "Milk, which B has accepted", "None, because B refuses"]
+right: Milk, which B has accepted
+answer: C chooses milk. A proposer must adopt the reported value with the highest ballot.
 about: >
   This is Paxos for one value, from Lamport's "The Part-Time Parliament" (1998) and "Paxos Made Simple" (2001). A value
   is chosen as soon as a majority has accepted it in one ballot, even if nobody knows that yet. An acceptor that
@@ -132,7 +132,7 @@ why:
   - caption: Any two majorities share a node. Here it is B, so C cannot miss the chosen value.
     look: [B reports]
     picture: { diagram: { say: { A chooses: *ofA, C chooses: *ofC } } }
-  - caption: C cannot tell whether a reported value was chosen. It may have been, so C gives up eggs.
+  - caption: A reported value may have been chosen already. So C gives up eggs.
     look: [C adopts]
     picture: { diagram: { say: { C adopts: { text: "accept {ballot}", note: "{value}, not eggs" } } } }
 changes:

@@ -47,7 +47,7 @@ steps:
       - caption: C retries with ballot 6. B promises 6, and refuses ballot 4.
         look: [promises 6, refuses 4]
         until: refuses 4
-        picture: { diagram: { say: { refuses 1: "", refuses 3: "", refuses 4: refused } } }
+        picture: { diagram: { say: { refuses 1: "", refuses 3: "", refuses 4: { text: refused, tone: bad } } } }
 label:
   A prepares: { node: A, name: timer }
   C prepares: { node: C, name: timer }
@@ -118,7 +118,7 @@ picture:
       accept 1: &accept { text: "accept {ballot}", on: message }
       accept 3: *accept
       accept 4: *accept
-      refuses 1: &refused { text: refused, note: "has promised {promised}", tone: bad }
+      refuses 1: &refused { text: refused, note: "promised {promised}", tone: bad }
       refuses 3: *refused
       refuses 4: { text: refused, note: and so on, tone: bad }
 proof:
@@ -127,10 +127,10 @@ proof:
   picture:
     diagram:
       say:
-        promises 1: promises {promised}
+        promises 1: promised {promised}
         promises 3: ""
         promises 4: ""
-        C again: { text: "retries with {ballot}", note: nothing is chosen }
+        refuses 4: { text: refused again, note: nothing is chosen, tone: bad }
 why:
   - caption: A's new ballot undoes the work of C, just as C's ballot undid the work of A.
     look: [promises 4, refuses 3]
@@ -166,9 +166,10 @@ changes:
           say:
             accepted: *unnamed
             refuses 1: *silent
-            reject 1: *answer
+            reject 1: { text: "", on: message, tone: bad }
+            accept 3: *unnamed
             refuses 3: ""
-            A pauses: pauses
+            A pauses: is refused, and pauses
             C chooses: { text: "{text} is chosen", tone: good }
     expect:
       - order: [refuses 1, A pauses, C chooses, A again]

@@ -40,13 +40,13 @@ steps:
   - when: { event: { node: B, type: receive, name: MARKER } }
     after: 100ms
     do: { end-rule: to A }
-    caption: The marker arrives. B saves its $80, and sends a marker back.
+    caption: The marker arrives, and then the $30. In between, B saves its $80 and sends a marker back.
     look: [B saves]
-    until: B saves
-    picture: { diagram: { say: { $20: *unnamed, $30: *unnamed } } }
+    until: B is paid
+    picture: { diagram: { say: { $20: *unnamed } } }
   - when: { event: { node: A, type: receive, name: MARKER } }
     do: { note: The snapshot is complete. }
-    caption: The $30 reaches B. The $20 reaches A, which records it.
+    caption: The $20 reaches A, which records it.
     look: [A records]
     until: A records
     slides:
@@ -95,7 +95,7 @@ proof:
         $20: &amount { text: "${amount}", on: message }
         $30: *amount
         A records: { text: "{text}", note: before B's marker }
-        complete: total $200
+        complete: { text: total, note: $200 }
 why:
   - caption: The $20 left B before B saved, and reached A after A saved. It is in neither saved balance.
     look: [$20]

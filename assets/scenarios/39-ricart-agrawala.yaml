@@ -4,7 +4,7 @@ lesson: 39
 summary: Mutual exclusion by Ricart and Agrawala.
 setting: >
   Only one node may be inside the critical section. A node asks all others with a Lamport timestamp, and enters when
-  all have said OK. If two want to enter, the lower timestamp wins, and then the lower name. Both clocks start at 0.
+  all have said OK. If two want to enter, the lower timestamp wins, or in a tie the lower name. Clocks start at 0.
 predict: B asks first. A asks a little later, before B's request has arrived. Who enters first?
 choices: [A, B, Both at once, Neither]
 right: A

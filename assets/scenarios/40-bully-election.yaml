@@ -35,7 +35,7 @@ steps:
   - when: { event: { node: N1, type: receive, name: LEADER } }
     within: 5s
     do: { note: The election is over. }
-    caption: N3 does not answer. N2 times out, and tells N1 that it leads.
+    caption: N3 does not answer. N2 times out, becomes the leader, and tells N1.
     look: [N2 wins]
     until: over
   - after: 100ms
@@ -93,9 +93,10 @@ changes:
       steps.1.do:
         [{ rule: { do: delay, message: ELECT, by: 10ms } }, { rule: { do: drop, from: N2, to: N1 } }]
       steps.4: { after: 5s, do: { note: Both lead. } }
-    answer: With lost messages, there are two leaders.
+    answer: With lost messages, there can be two leaders.
     label:
       N1 wins: { node: N1, name: timer, after: N1 asks }
+      claim: { node: N2, type: receive, name: LEADER, peer: N1, after: N1 asks }
       announcement: { node: N2, type: send, name: LEADER, peer: N1, after: N1 asks }
     before:
       look: [N2 answers, N2 wins]
@@ -108,9 +109,10 @@ changes:
       picture:
         diagram:
           say:
-            N2 answers: { text: ALIVE is lost, on: message, tone: bad }
+            N2 answers: { text: ALIVE, on: message, tone: bad }
             N1 wins: nobody answers
-            announcement: { text: lost, on: message }
+            claim: ignores it
+            announcement: { text: LEADER, on: message }
             N2 wins: N3 is silent
     expect:
       - order: [N2 answers, N1 wins, N2 wins, over]

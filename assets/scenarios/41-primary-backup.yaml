@@ -78,7 +78,7 @@ why:
   - caption: While B is its backup, A confirms only what B has. So a crash of A loses no confirmed write.
     look: [stored, confirmed]
     picture: { diagram: { say: { stored: first B has it, takeover: takes over } } }
-  - caption: A running primary sends heartbeats, and each arrives within a known time. So silence proves a crash.
+  - caption: A running primary sends heartbeats. If each arrives within a known time, silence proves a crash.
     look: [takeover]
     picture:
       diagram:
@@ -98,7 +98,7 @@ changes:
       steps.3.do: [{ rule: { do: delay, from: A, by: 3s } }, { act: { node: A, action: write, value: eggs } }]
       steps.4.when: { event: { node: B, type: receive, name: COPY } }
       steps.3.until: null
-    answer: Without a bound on delays, there are two primaries.
+    answer: Without a bound on delays, there can be two primaries.
     label:
       alone: { node: A, name: timer, detail: { timer: silence } }
       slow copy: { node: A, type: send, name: COPY, nth: 2 }

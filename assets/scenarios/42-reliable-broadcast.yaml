@@ -4,7 +4,7 @@ lesson: 42
 summary: Reliable broadcast, and a crash between two sends.
 setting: >
   A broadcast is one message to each node, sent one after the other. A node that gets it for the first time delivers it
-  to its application, and relays it to all but the node that it came from. No message between running nodes is lost.
+  to its application, and relays it to all but the node that it came from. The links lose no message.
 predict: A broadcasts hello. It sends to B, and crashes before it sends to C. Do B and C deliver hello?
 choices: [Neither, Only B, Both]
 right: Both

@@ -82,10 +82,10 @@ changes:
     expect:
       - order: [A attacks, third, B attacks]
       - at-end: both or neither
-  - instead: "The third message is the last: it is lost, and A attacks alone"
-    what: "B must confirm the third message: it is lost, and nobody attacks"
+  - instead: "The third message is the last: A attacks alone"
+    what: "B must confirm the third message: B never gets it, and nobody attacks"
     set: { cluster.settings.options: { messages: 4 }, steps.3.when.event: { type: lost } }
-    answer: A fourth message only moves the risk. Now B would attack alone if the fourth were lost.
+    answer: With a fourth message, this loss does no harm. But now the fourth is the last, and B has the risk.
     label:
       A confirms: { node: A, type: receive, name: ATTACK }
     before:

@@ -4,7 +4,7 @@ aliases: [One traitor needs four nodes]
 lesson: 44
 summary: Three Byzantine generals, and one of them lies.
 setting: >
-  A general gives an order to A and B. Any one of the three may be a traitor, so A and B tell each other what they
+  A general gives an unsigned order to A and B. Any one of the three may be a traitor, so A and B tell each other what they
   heard, and follow the majority. A tie means retreat. Loyal nodes must all do the same, and obey a loyal general.
 predict: The general orders an attack. B is the traitor, and tells A that the order was retreat. Can A tell who lies?
 choices: ["Yes, it is B", "Yes, if it asks again", "No"]
@@ -112,7 +112,7 @@ changes:
             A tells C: *unnamed
             C reports: *unnamed
             report to C: { text: "", on: message, tone: bad }
-            report: { text: "“I heard {order}”", tone: bad }
+            report: { text: "“{order}”", tone: bad }
             betrayal: ""
             C attacks: the general and A outvote B
     expect:
