@@ -6,7 +6,7 @@ summary: A client reads from an etcd node that is cut off.
 setting: >
   A leads three etcd nodes, and clients ask for serializable reads. A client writes “old” at A. Then A is cut off,
   and a client writes “new” at B.
-predict: The write is acknowledged. Then a client reads at A. What does it get?
+predict: Both writes are acknowledged. Then a client reads at A. What does it get?
 choices: [The new value, The old value, No answer]
 right: The old value
 answer: A returns the old value, because a serializable read asks no other node.
@@ -33,7 +33,7 @@ steps:
     within: 30s
     do: { call: { node: B, client: at B, request: { kind: lead } } }
     repeat: { times: 10, every: 250ms, until: ok }
-    caption: B and C hear nothing from A, and hold elections. In the last one, C votes for B.
+    caption: B and C hear nothing from A, so they elect a new leader. In the end, C votes for B.
     look: [elected]
   - do: { put: { node: B, client: at B, key: k, value: new, as: during } }
     repeat: { times: 10, every: 250ms, until: ok }
@@ -106,7 +106,7 @@ changes:
       look: [answered]
       picture:
         diagram:
-          from: write new
+          from: elected
           say:
             wrote new: &acknowledged "write “new”: ok"
             answered: { text: "read: “{value}”, stale", tone: bad }
@@ -117,7 +117,7 @@ changes:
       until: answered
       picture:
         diagram:
-          from: write new
+          from: elected
           say:
             wrote new: *acknowledged
             stepped down: steps down

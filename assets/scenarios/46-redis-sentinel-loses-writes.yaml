@@ -5,7 +5,7 @@ lesson: 46
 summary: The master of Redis is cut off, together with one of its clients.
 setting: >
   A is the master, and B and C are its replicas. A sentinel runs beside each. A client adds x to a set. Then A is cut
-  off, and one client adds y at B, and another z at A.
+  off, and one client adds y at B. Another client adds z at A.
 predict: Both y and z are acknowledged. What is in the set after the network heals?
 choices: ["x, y and z", Only x and y, Only x and z]
 right: Only x and y
@@ -21,7 +21,7 @@ cluster:
 steps:
   - do: { call: { node: A, client: at A, request: { kind: add, value: x }, as: before } }
     caption: A client adds x at the master A, which copies it to its replicas.
-    look: [added x]
+    look: [add x]
   - when: { event: { type: receive, name: SADD, nth: 2 } }
     do: { isolate: A }
     caption: The network cuts A off.
@@ -57,7 +57,6 @@ steps:
         picture: { diagram: { say: { answered: { text: "read: {value}", note: "served by {servedBy}" } } } }
 label:
   add x: { node: A, name: request, detail: { value: x } }
-  added x: { node: A, name: reply, after: add x }
   copy to B: { node: A, type: send, name: SADD, peer: B }
   copy to C: { node: A, type: send, name: SADD, peer: C }
   the cut: { action: isolate }
@@ -84,11 +83,11 @@ expect:
   - order: [added z, asked, answered]
 picture:
   diagram:
-    only: [added x, promoted, added y, added z, answered]
+    only: [add x, promoted, added y, added z, answered]
     # The orders of the sentinels. One that goes to the server beside its sentinel is not recorded.
     also: [{ name: SLAVEOF, type: send, peer: A }, { name: SLAVEOF, type: send, peer: B }]
     say:
-      added x: add x
+      add x: add x
       copy to B: &unnamed { text: "", on: message }
       copy to C: *unnamed
       the cut: A is cut off
@@ -103,7 +102,7 @@ proof:
   look: [added z, answered]
   until: answered
 why:
-  - caption: A master acknowledges a write at once, and copies it afterwards. So A acknowledges z although it is alone.
+  - caption: A master acknowledges a write without waiting for a replica. So A acknowledges z although it is alone.
     look: [added z]
   - caption: A new replica replaces its data with that of its master. Nothing merges the data of two masters.
     look: [resync]
@@ -112,21 +111,25 @@ changes:
   - instead: "Without WAIT: the master acknowledges at once"
     what: "With WAIT 1: a replica must confirm the write"
     set: { cluster.settings.wait: 1 }
-    answer: z is still gone, but A has never acknowledged it.
+    answer: z is still gone, but WAIT has told its client that no replica confirmed it.
     before:
       look: [added z, answered]
       picture:
         diagram:
-          from: add y
-          say: { added z: { text: "add z: ok", tone: good }, answered: { text: "read: {value}", tone: bad } }
+          from: promoted
+          say:
+            promoted: promoted
+            added z: { text: "add z: ok", tone: good }
+            answered: { text: "read: {value}", tone: bad }
     proof:
       look: [added z, answered]
       until: answered
       picture:
         diagram:
-          from: add y
+          from: promoted
           say:
-            added z: "add z: times out"
+            promoted: promoted
+            added z: "add z: not confirmed"
             answered: { text: "read: {value}", tone: good }
     expect:
       - event: { node: B, name: role, detail: { role: master } }

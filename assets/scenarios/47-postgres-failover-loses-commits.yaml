@@ -9,7 +9,7 @@ setting: >
 predict: All three commits are acknowledged. Which rows does B have after the network heals?
 choices: ["x, y and z", Only x and z, Only x and y]
 right: Only x and z
-answer: The committed y is lost. A acknowledged y before B had a copy, and B was promoted without y.
+answer: B has only x and z. A acknowledged y before B had a copy, and B was promoted without y.
 about: >
   By default, PostgreSQL acknowledges a commit as soon as the primary has stored it, and sends its log to the standby
   afterwards. A standby that is promoted keeps what it has received, and begins a history of its own. Commits that had
@@ -21,7 +21,7 @@ cluster:
 steps:
   - do: { call: { node: A, client: at A, request: { kind: add, value: x }, as: before } }
     caption: A client commits x at A, which sends its log to B.
-    look: [added x]
+    look: [add x]
   - when: { event: { node: A, type: receive, name: STATUS } }
     do: { isolate: A }
     caption: The network cuts A off.
@@ -41,7 +41,6 @@ steps:
     picture: { diagram: { say: { answered: "read: {value}" } } }
 label:
   add x: { node: A, name: request, detail: { value: x } }
-  added x: { node: A, name: reply, after: add x }
   copy of x: { node: A, type: send, name: WAL, after: add x }
   the cut: { action: isolate }
   add y: { node: A, name: request, detail: { value: y } }
@@ -63,9 +62,9 @@ expect:
   - order: [added y, asked, answered]
 picture:
   diagram:
-    only: [added x, added y, promoted, added z, answered]
+    only: [add x, added y, promoted, added z, answered]
     say:
-      added x: commit x
+      add x: commit x
       copy of x: { text: x, on: message }
       the cut: A is cut off
       copy of y: { text: y waits at the cut, on: message }
@@ -85,7 +84,7 @@ why:
     look: [added y]
     picture: *late
   - caption: A promoted standby has stopped following its primary. So B ignores y when it arrives.
-    look: [promoted]
+    look: [promoted, arrival of y]
     picture: *late
 changes:
   - instead: "Asynchronous standby: A acknowledges at once"

@@ -104,15 +104,15 @@ proof:
   until: C is told
   picture: { diagram: { states: &short [role, { field: vote, as: voted for }], say: { B wins: majority } } }
 why:
-  - caption: Each node votes once in a term, and any two majorities share a node. So a term has at most one leader.
+  - caption: A node has only one vote in a term, and any two majorities share a node. So a term has at most one leader.
     look: [B stands, A is asked, C is asked]
   - caption: B cannot wait for all votes. If it did, one crashed node would stop every election.
     look: [vote of C]
 changes:
   - instead: Only B's timer runs out
-    what: C's timer runs out at the same time
+    what: C's timer runs out too
     set: { steps.4.do: [{ campaign: { node: B } }, { campaign: { node: C } }] }
-    answer: B and C vote for themselves. A has only one vote in term 2, and B asks first, so only B wins.
+    answer: B and C vote for themselves. B's request reaches A first, and gets A's only vote in term 2. So B wins.
     label:
       C stands: { node: C, name: raft-role, detail: { role: candidate } }
       A refuses: { node: A, type: send, name: VOTE_REPLY, peer: C }

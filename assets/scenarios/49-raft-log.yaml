@@ -4,7 +4,7 @@ lesson: 49
 summary: A write goes through Raft, one message at a time.
 setting: >
   Each node has a log of numbered entries. It applies an entry only when it knows that the entry is committed, which
-  means final. B is the leader, and all logs end with the empty entry 3.
+  means final. B is the leader, and all logs end with the empty entry 3. B counts who has its last entry.
 predict: A client asks B to write x = tea. When does B answer that it is done?
 choices: [When B has stored it, When one follower has confirmed it, When both followers have confirmed it]
 right: When one follower has confirmed it
@@ -37,7 +37,7 @@ steps:
     look: [request]
     until: request
     slides:
-      - caption: The entry reaches A. A stores it behind entry 3, and confirms. The dashes mean that it is not committed yet.
+      - caption: The entry reaches A, which stores it and confirms. Its box is dashed until A knows that it is committed.
         look: [A stores]
         until: A stores
       - caption: The entry reaches C, which stores it and confirms too. B does not know of either copy yet.
@@ -99,14 +99,14 @@ proof:
   until: C commits
   picture: { diagram: { states: [log] } }
 why:
-  - caption: A and B are a majority. Any later leader needs a vote from one of them, and they refuse a log without entry 4.
+  - caption: A and B are a majority, so any later leader needs a vote from one of them. Neither votes for a node without entry 4.
     look: [request, A stores]
     until: A has it
   - caption: Followers cannot see who else has an entry. So they apply it only when the leader says so.
     look: [A commits, C commits]
 changes:
   - instead: The entry reaches the followers
-    what: The entry is lost on its way to them
+    what: Every message with the entry is lost
     set:
       {
         steps.3.do:

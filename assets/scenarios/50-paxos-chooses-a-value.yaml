@@ -64,7 +64,7 @@ steps:
       - caption: “Accept” reaches B, which accepts milk. Now a majority has accepted it.
         look: [B accepts]
         until: B accepts
-        picture: *second
+        picture: &crossing { diagram: { from: promise of B, say: { C answers: { text: "", on: message } } } }
       - caption: “Accept” reaches C, which accepts milk too.
         look: [C accepts]
         until: C accepts
@@ -107,6 +107,7 @@ label:
   prepare to C: { type: send, name: PREPARE, peer: C }
   B answers: { node: B, type: send, name: PROMISE }
   C answers: { node: C, type: send, name: PROMISE }
+  accept to A: { type: send, name: ACCEPT, peer: A }
   accept to B: { type: send, name: ACCEPT, peer: B }
   accept to C: { type: send, name: ACCEPT, peer: C }
   B confirms: { node: B, type: send, name: ACCEPTED }
@@ -151,12 +152,18 @@ proof:
     diagram:
       from: promise of B
       states: [accepted]
-      say: { B accepts: milk is chosen here, A learns: learns, B learns: learns, C learns: learns }
+      say:
+        accept to A: *silent
+        A accepts: ""
+        B accepts: milk is chosen here
+        A learns: learns
+        B learns: learns
+        C learns: learns
 why:
   - caption: Any later ballot needs the promise of A or B. Either would report milk, so that ballot must propose milk too.
     look: [A accepts, B accepts]
     until: B accepts
-    picture: *second
+    picture: *crossing
   - caption: Promises fix no value. Nobody has accepted milk yet, so a higher ballot could still choose another value.
     look: [A promises, B promises]
     until: promise of B

@@ -91,7 +91,7 @@ proof:
   until: B is told
   picture: { diagram: { say: { decision: settled } } }
 why:
-  - caption: Here both have voted yes, and nothing is settled. If B's vote were lost, the coordinator would abort.
+  - caption: Here both have voted yes, and nothing is settled. If B's vote were lost, the coordinator would time out and abort.
     look: [B prepares]
     until: vote of A
   - caption: From here on, a crash cannot change the outcome. The coordinator would find it on its disk.
