@@ -27,7 +27,9 @@ export function lanesOf(read: readonly Numbered[], problems: Problems): Readonly
     const { line } = statement;
     for (const word of lanesIn(statement)) {
       if (words.has(word) || words.size === lanesMax) continue;
-      const intended = isDeclaration(statement) ? undefined : likelyIntended(word, words, read);
+      const intended = isDeclaration(statement)
+        ? undefined
+        : (likelyIntended(word, words, read) ?? withColon(word, read));
       if (intended !== undefined)
         problems.add(line, `"${word}" gets a lane of its own. Did you mean "${intended}"?`, "warning");
       words.add(word);
@@ -60,4 +62,13 @@ function likelyIntended(
     (name) => (name.length > 3 && suggestion(plain, [name]) !== "") || settingSynonyms[name]?.includes(plain),
   );
   return setting && `${setting}:`;
+}
+
+/** "Carol: hi" for the "Carol hi" of "Bob -> Carol hi", unless another line shows that it is the name of a lane. */
+function withColon(word: string, read: readonly Numbered[]): string | undefined {
+  const endsLine = (each: Numbered) => each.kind === "message" && each.text === "" && each.to.at(-1) === word;
+  if (!word.includes(" ") || !read.every((each) => endsLine(each) || !lanesIn(each).includes(word)))
+    return undefined;
+  const lane = read.flatMap(lanesIn).find((other) => word.startsWith(`${other} `)) ?? word.split(" ")[0]!;
+  return `${lane}:${word.slice(lane.length)}`;
 }

@@ -135,6 +135,18 @@ describe("names", () => {
 const lines = (count: number, line: (index: number) => string) =>
   Array.from({ length: count }, (_, index) => line(index)).join("\n");
 
+describe("a receiver with a space in its name", () => {
+  it("keeps its lane, also where a colon may be missing", () => {
+    expect(sketchOf("Bob->Carol hi").lanes.map(({ name }) => name)).toEqual(["Bob", "Carol hi"]);
+  });
+
+  it.each([
+    "P -> Web server: m",
+    "P -> Web server\nWeb server -> P",
+    "lanes: P, Web server\nP -> Web server",
+  ])("gets no hint in %j", (text) => expect(problems(text)).toEqual([]));
+});
+
 describe("a mistake", () => {
   it.each([
     [
@@ -162,6 +174,11 @@ describe("a mistake", () => {
     ["clocks: matrix", '1 error: Clocks can be "none", "lamport" or "vector".'],
     ["title: a\ntitle: b", '2 error: A sketch can have one "title:", and it is in line 1.'],
     ["P: a\np: b", '2 warning: "p" gets a lane of its own. Did you mean "P"?'],
+    ["Bob->Carol hi", '1 warning: "Carol hi" gets a lane of its own. Did you mean "Carol: hi"?'],
+    [
+      "Web server: a\nBob -> Web server get it",
+      '2 warning: "Web server get it" gets a lane of its own. Did you mean "Web server: get it"?',
+    ],
     ["P: a\ncaption: The end", "2 warning: No event follows this caption."],
     ["P: a\ncut: b", '2 error: No event is called "b".'],
     ["P -> Q: m\ncut: m", '2 error: "m" is a message. Write "send m" or "receive m".'],
