@@ -182,7 +182,9 @@ export function hindranceOf(inquiry: Inquiry, send: RecordedEvent, needed: Recor
   if (send.message === undefined || send.peer === undefined) return [];
   const [arrival] = history.receives(send.message);
   if (arrival !== undefined && timeOrder(arrival, needed) <= 0) return [];
-  const lost = arrival === undefined ? history.lost(send.message) : undefined;
+  const loss = arrival === undefined ? history.lost(send.message) : undefined;
+  // On a slow link a message can be lost after it was needed. Until then it was only late.
+  const lost = loss !== undefined && timeOrder(loss, needed) <= 0 ? loss : undefined;
   const fate = lost === undefined ? "late" : (detailOf(lost, "lost").reason ?? "");
   const passage = { sender: send.node, receiver: send.peer, from: send, to: lost ?? needed, fate };
   const obstacle = obstacleOn(history, passage);
@@ -192,9 +194,19 @@ export function hindranceOf(inquiry: Inquiry, send: RecordedEvent, needed: Recor
     lost === undefined
       ? { kind: "unarrived", send: send.id, before: needed.id }
       : { kind: "dropped", send: send.id, reason: obstacle === undefined ? fate : lossBy(obstacle.fault) };
+  const missing = () =>
+    loss === lost
+      ? { ...inquiry.tell(lost ?? send), events: [send.id, ...(lost === undefined ? [] : [lost.id])] }
+      : say(
+          claiming(
+            `${send.node} sent ${send.name} to ${send.peer}, and it had not arrived when it was needed.`,
+            effect,
+          ),
+          send,
+        );
   const outcome =
     arrival === undefined
-      ? { ...inquiry.tell(lost ?? send), events: [send.id, ...(lost === undefined ? [] : [lost.id])] }
+      ? missing()
       : say(
           claiming(
             `${send.name} from ${send.node} to ${send.peer} took ${duration(arrival.at - send.at)}, and arrived ${duration(arrival.at - needed.at)} too late.`,

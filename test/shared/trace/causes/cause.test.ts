@@ -7,8 +7,8 @@ import { recorded, TraceBuilder } from "../events.ts";
 type Act = (trace: TraceBuilder) => unknown;
 const write = { op: "put", key: asKey("k"), request: "r" as RequestId } as const;
 
-/** The first sentence about a write at A that needed B, and timed out. */
-function headline(before: Act, meanwhile: Act | null, afterwards: Act = () => {}): string {
+/** Why a write at A that needed B timed out. */
+function explained(before: Act, meanwhile: Act | null, afterwards: Act = () => {}) {
   const trace = new TraceBuilder();
   before(trace);
   trace.local("A", "request", { ...write, detail: { coordinator: "A", replicas: ["A", "B"], value: "v" } });
@@ -20,8 +20,10 @@ function headline(before: Act, meanwhile: Act | null, afterwards: Act = () => {}
   });
   afterwards(trace);
   const { history, causality } = recorded(trace.events);
-  return questionsAbout(new Inquiry(history, causality), reply)[0]!.explain().answer.split(". ")[0]!;
+  return questionsAbout(new Inquiry(history, causality), reply)[0]!.explain();
 }
+
+const headline = (...acts: Parameters<typeof explained>): string => explained(...acts).answer.split(". ")[0]!;
 
 const nothing: Act = () => {};
 const lost = (reason: string) => (trace: TraceBuilder) => trace.lost("copy", reason);
@@ -64,8 +66,23 @@ it.each<[string, Act, Act | null, Act?]>([
   ["The disk of B was slow by 3 s", lab("disk", { node: "B", slow: 3_000 }), arrives],
   ["The message from A to B was lost", nothing, lost("unreachable")],
   ["The message from A to B took too long", nothing, nothing, arrives],
+  [
+    "The link from A to B was too slow",
+    link({ latency: 900 }),
+    nothing,
+    both(cut(["A"], ["B"]), lost("blocked")),
+  ],
+  ["B was killed", lab("kill", { node: "B" }), nothing, lost("unreachable")],
   ["B did not answer", nothing, arrives],
   ["A believed that B was dead", doubts, null],
 ])("a failed request is headed “%s”", (expected, before, meanwhile, afterwards) => {
   expect(headline(before, meanwhile, afterwards)).toBe(expected);
+});
+
+it("a loss after the failure is not among its reasons", () => {
+  const { answer, sentences } = explained(nothing, nothing, both(cut(["A"], ["B"]), lost("blocked")));
+  expect(answer).toMatch(/^The message from A to B did not arrive\./);
+  expect(sentences.slice(1, -1).map(({ words }) => words)).toEqual([
+    expect.stringMatching(/^A sent \w+ to B, and it had not arrived when it was needed\.$/),
+  ]);
 });
