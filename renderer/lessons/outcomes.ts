@@ -187,6 +187,7 @@ export function describeReunion(
   const kept = values.filter((value) => read.answer?.values.some((each) => each.value === value));
   return joined(
     describeAnswer(read),
+    writes.every(({ answer }) => answer !== null) && "Both writes had succeeded, with W = 1.",
     kept.length === values.length && "Neither client knew of the other's value, so both are kept.",
     discarded.length > 0 && `The last write wins here, so ${quoted(discarded)} was thrown away.`,
     describeRepairs(history, read, kept, owners, since),

@@ -83,7 +83,7 @@ describe("the card that cuts the network", () => {
       [
         "Cut the network: node-1, node-2 and node-5 on one side, node-3 and node-4 on the other.",
         "Write on both sides: Both clients were told that their value is stored. No chain of arrows leads from one write to the other.",
-        "Heal and read: node-1 answered “noon” and “six”. Neither client knew of the other's value, so both are kept. Hinted handoff brought “noon” to node-3 and node-4, and “six” to node-1. A hint is a copy that waits for an owner out of reach.",
+        "Heal and read: node-1 answered “noon” and “six”. Both writes had succeeded, with W = 1. Neither client knew of the other's value, so both are kept. Hinted handoff brought “noon” to node-3 and node-4, and “six” to node-1. A hint is a copy that waits for an owner out of reach.",
       ]
     `);
   });
@@ -91,21 +91,21 @@ describe("the card that cuts the network", () => {
   it("names the read in a cluster without hints", async () => {
     const { rest } = await opened("cut", { replication: { hints: false, antiEntropyInterval: 0 } });
     expect((await rest()).at(-1)).toMatchInlineSnapshot(
-      `"Heal and read: node-1 answered “noon” and “six”. Neither client knew of the other's value, so both are kept. The read brought “noon” to node-3 and node-4, and “six” to node-1."`,
+      `"Heal and read: node-1 answered “noon” and “six”. Both writes had succeeded, with W = 1. Neither client knew of the other's value, so both are kept. The read brought “noon” to node-3 and node-4, and “six” to node-1."`,
     );
   });
 
   it("says that nothing repaired the copies", async () => {
     const replication = { hints: false, readRepair: "off", antiEntropyInterval: 0 } as const;
     expect((await (await opened("cut", { replication })).rest()).at(-1)).toMatchInlineSnapshot(
-      `"Heal and read: node-1 answered “noon” and “six”. Neither client knew of the other's value, so both are kept. node-3 and node-4 still lacked “noon”. node-1 still lacked “six”."`,
+      `"Heal and read: node-1 answered “noon” and “six”. Both writes had succeeded, with W = 1. Neither client knew of the other's value, so both are kept. node-3 and node-4 still lacked “noon”. node-1 still lacked “six”."`,
     );
   });
 
   it("says which value was thrown away when the last write wins", async () => {
     const { rest } = await opened("cut", { replication: { conflicts: { "": "last-write-wins" } } });
     expect((await rest()).at(-1)).toMatchInlineSnapshot(
-      `"Heal and read: node-1 answered “six”. The last write wins here, so “noon” was thrown away. The read brought “six” to node-1."`,
+      `"Heal and read: node-1 answered “six”. Both writes had succeeded, with W = 1. The last write wins here, so “noon” was thrown away. The read brought “six” to node-1."`,
     );
   });
 
