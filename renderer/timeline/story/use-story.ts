@@ -160,6 +160,7 @@ export function useStory(
       const beliefs = pointed.show?.panel === "members";
       const all = choose(history, {
         keys,
+        showsMajorities: true,
         traces: tracesOf(state, trace),
         until: untilOf(state),
         around,

@@ -114,7 +114,7 @@ export const keysOf = (events: readonly RecordedEvent[]): Key[] => [
 function eventsToDraw(source: StorySource, wanted: readonly RecordedEvent[]) {
   const { history, part = {} } = source;
   const ofNodes = wanted.filter(({ node }) => node !== labLane);
-  const usual = choose(history, { keys: keysOf(ofNodes), isWhole: true });
+  const usual = choose(history, { keys: keysOf(ofNodes), isWhole: true, showsMajorities: true });
   const shown = new Set(usual.events);
   const own = ofNodes.filter((event) => shown.has(event));
   const isPicked = part.events !== undefined || (part.filter ?? "") !== "";

@@ -21,6 +21,8 @@ export interface Subject {
   readonly also?: readonly number[];
   /** Whether suspicions are drawn. Without a key they are, unless an application has something to tell. */
   readonly beliefs?: boolean;
+  /** Draws all answers that make a majority of Raft, and not only the last. On a slide, its author chooses them. */
+  readonly showsMajorities?: boolean;
   /** Leaves out the rounds that an algorithm only repeats, and the like of programs. */
   readonly thinsRepeats?: boolean;
   /** Chooses from the whole session, and not only a few screens around one moment. */

@@ -10,6 +10,7 @@ import { isWritten } from "../../../trace/imported.ts";
 import { beginsStrong, requestOf } from "../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../trace/subjects.ts";
 import { detailOf } from "../../../trace/typed.ts";
+import { awaitedMessages, winningVotes } from "./majorities.ts";
 
 const ofApplication: ReadonlySet<string> = new Set([
   "event",
@@ -58,7 +59,7 @@ export const isTold = (event: RecordedEvent): boolean =>
 
 export function storeContext(
   history: History,
-  { keys, beliefs, take }: Search,
+  { keys, beliefs, take, showsMajorities }: Search,
   told: readonly RecordedEvent[],
 ): RecordedEvent[] {
   const { plot, elections, doubts } = listsIn(history);
@@ -69,9 +70,15 @@ export function storeContext(
   const hasBeliefs = beliefs === true || (keys.length === 0 && plot().length === 0);
   const isAboutRaft =
     keys.length === 0 || told.some((event) => event.op === "consensus" || beginsStrong(event));
+  const [strong, elected] = [told.filter(beginsStrong), isAboutRaft ? take(elections()) : []];
+  const majorities =
+    showsMajorities !== true
+      ? []
+      : [...winningVotes(history, elected), ...strong.flatMap((event) => awaitedMessages(history, event))];
   return [
-    ...told.filter(beginsStrong).flatMap((event) => eventsOfRequest(history, requestOf(event)!)),
-    ...(isAboutRaft ? take(elections()) : []),
+    ...strong.flatMap((event) => eventsOfRequest(history, requestOf(event)!)),
+    ...elected,
+    ...majorities,
     ...(hasBeliefs ? take(doubts()).filter(({ at }) => at >= brokenFrom) : []),
   ];
 }
