@@ -27,6 +27,7 @@ function sourceOf(scenario: Scenario): ScenarioSource {
   const { ownDefaults = [] } = formatOf(cluster);
   return given({
     name,
+    aliases: scenario.aliases,
     lesson,
     summary,
     about,
@@ -60,7 +61,7 @@ function sourceOf(scenario: Scenario): ScenarioSource {
     proof,
     why,
     changes: changes?.map((change) => ({ ...change, expect: change.expect.map(expectationSource) })),
-  }) as unknown as ScenarioSource;
+  } satisfies Record<keyof Scenario, unknown>) as unknown as ScenarioSource;
 }
 
 function clusterSource(cluster: Scenario["cluster"]): Fields {

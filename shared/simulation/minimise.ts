@@ -262,7 +262,7 @@ function withoutNode(scenario: Scenario, node: NodeId): Scenario | null {
   if (nodes.length === 0) return null;
   const mentions = (value: unknown): boolean =>
     value === node || (typeof value === "object" && value !== null && Object.values(value).some(mentions));
-  if (mentions(scenario.expect) || mentions(scenario.label) || mentions(scenario.steps)) return null;
+  if (mentions([scenario.expect, scenario.label, scenario.steps, scenario.whatIf])) return null;
   const { n } = scenario.cluster;
   if (n !== undefined && n > nodes.length) return null;
   const { faults, operations } = scenario.planned ?? { faults: [], operations: [] };

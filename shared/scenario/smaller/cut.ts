@@ -1,6 +1,7 @@
 /** A cut of a scenario on real processes: some of the faults that one seed has drawn, and a stretch of its load. */
 import type { TimeMs } from "../../ids.ts";
 import { planOf } from "../plan.ts";
+import { playedPart } from "../played-part.ts";
 import type { Plan, Scenario } from "../schema.ts";
 import { type WholeFault, wholeFaultsOf } from "./faults.ts";
 
@@ -34,17 +35,14 @@ export class Cuttable {
 
   /** The cut as a scenario with a plan instead of a storm. It is no longer a lesson. */
   scenarioOf(cut: Cut): Scenario {
-    const { name, cluster, network, load, calm, steps, end, label, expect } = this.#scenario;
+    const { name, load, label, expect } = this.#scenario;
+    const { storm: _storm, planned: _planned, ...played } = playedPart(this.#scenario);
     const planned = this.#planOf(cut);
     return {
+      ...played,
       name,
-      cluster,
-      ...(network && { network }),
       ...(load && { load: { ...load, for: cut.to - cut.from } }),
-      ...(calm !== undefined && { calm }),
       ...(planned.faults.length + planned.operations.length > 0 && { planned }),
-      steps,
-      end,
       label,
       expect,
     };

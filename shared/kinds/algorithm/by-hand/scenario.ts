@@ -52,6 +52,11 @@ export function choicesIn(scenario: Scenario): HandChoices<NamedStep> {
   const { name, cluster, byHand, exact, steps } = scenario;
   if (!isByHand(scenario))
     throw new LabError("bad_input", `"${name}" is not a scenario by hand: it lacks the line "byHand: true".`);
+  if (scenario.whatIf !== undefined)
+    throw new LabError(
+      "bad_input",
+      `"${name}" has "whatIf", which steps by hand cannot keep: use lightcone simulate.`,
+    );
   if (steps.length > handStepsMax)
     throw new LabError("bad_input", `"${name}" has more than ${handStepsMax} steps: use lightcone simulate.`);
   const variant = variantSchema.parse({ ...cluster.settings, nodes: cluster.nodes });

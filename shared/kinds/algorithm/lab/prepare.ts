@@ -3,12 +3,12 @@ import { infoOf } from "../info.ts";
 import { shippedAlgorithm } from "../shipped.ts";
 import type { AlgorithmInfo, AlgorithmSource, LoadedAlgorithm } from "../types.ts";
 import type { Code } from "../../../contract/algorithm.ts";
-import { withoutAbsent } from "../../../fields.ts";
 import { asSaved } from "../by-hand/scenario.ts";
 import { isByHand } from "../scenario/by-hand.ts";
 import { defaultScenario, type Variant } from "../scenario/default.ts";
 import { algorithmProblems } from "../scenario/problems.ts";
 import { parseScenario } from "../../../scenario/parse.ts";
+import { playedPart } from "../../../scenario/played-part.ts";
 import { takesRarePaths } from "../../../scenario/rare-paths.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 import { scenarioToYaml } from "../../../scenario/write.ts";
@@ -64,10 +64,10 @@ export function scenarioOf(job: Job, variant?: Variant, given?: string): Written
   if (given === undefined) return defaultOf(job, variant);
   const { kind, info } = job;
   const parsed = parseScenario(given, "scenario");
-  const { name, cluster, network, byHand, exact, load, storm, planned, calm, steps, end } = parsed;
   const judged: Scenario = {
-    ...withoutAbsent({ name, network, byHand, exact, load, storm, planned, calm, steps, end }),
-    cluster: { ...cluster, kind },
+    ...playedPart(parsed),
+    name: parsed.name,
+    cluster: { ...parsed.cluster, kind },
     ...(!takesRarePaths(parsed) && { rarePaths: false }),
     label: parsed.label,
     expect: [

@@ -17,6 +17,8 @@ export function* codeProblems(
   for (const [name, input] of Object.entries(scenario.load?.actions ?? {}))
     yield* names.inFields(input, ["nodes"], ["load", "actions", name]);
   yield* handProblems(scenario);
+  if (scenario.search !== undefined && scenario.whatIf !== undefined)
+    yield { path: ["whatIf"], message: 'a search chooses its own faults: leave out "whatIf" or "search"' };
 }
 
 function* handProblems(scenario: Scenario): Generator<Problem> {

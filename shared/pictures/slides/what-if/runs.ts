@@ -2,6 +2,7 @@
 import type { Source } from "../../../contract/source.ts";
 import { codeFilesOf } from "../../../scenario/code-files.ts";
 import { parseScenario } from "../../../scenario/parse.ts";
+import { playedPart } from "../../../scenario/played-part.ts";
 import { takesRarePaths } from "../../../scenario/rare-paths.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
@@ -103,19 +104,9 @@ export function* playingWhatIfs(
 
 /** The changed run as a file. It has no slides and no expectations, because those speak of the original run. */
 export function whatIfFile({ scenario, seed, whatIfs }: WhatIfRuns): string {
-  const { name, cluster, network, byHand, exact, load, storm, planned, calm, end, whatIf } = scenario;
   return scenarioToYaml({
-    name,
-    cluster,
-    network,
-    byHand,
-    exact,
-    load,
-    storm,
-    planned,
-    calm,
-    end,
-    whatIf,
+    ...playedPart(scenario),
+    name: scenario.name,
     about: `What if ${listed(whatIfs.map(describeWhatIf))}? Simulate it with --seed ${seed}.`,
     rarePaths: takesRarePaths(scenario),
     steps: scenario.steps.map(({ at, after, when, within, do: actions, repeat, background, show }) => ({

@@ -93,3 +93,23 @@ it("does not take a line that the top of the file prints for state that outlives
   const code = codeOf(`${counter()}console.log("hello");`);
   expect(result("algorithm.simulate", { code, seed: 1 }).printed).toEqual([{ line: 13, text: "hello" }]);
 });
+
+const withCrash = `name: A crash
+cluster: { kind: ricart-agrawala, nodes: [A, B] }
+whatIf: [{ crash: { node: B, at: 500ms } }]
+end: 1s
+`;
+
+it("keeps the what-ifs of a scenario", () => {
+  const run = result("algorithm.simulate", { code: "ricart-agrawala", seed: 1, scenario: withCrash });
+  expect(run.scenario).toContain("whatIf:");
+  expect(run.events.map(({ name }) => name)).toContain("kill");
+});
+
+it.each([
+  ["by hand", "byHand: true"],
+  ["in a search", "search: { maxDelay: null }"],
+])("refuses what-ifs %s", (_, line) => {
+  const params = { code: "ricart-agrawala", file: "a.yaml", scenario: withCrash + line };
+  expect(result("algorithm.steps", params)).toEqual({ problem: expect.stringContaining('"whatIf"') });
+});
