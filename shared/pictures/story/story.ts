@@ -130,7 +130,7 @@ export function storyOf(history: History, chosen: Chosen, reword: Reword = (mean
             : placeOf(columns, at)),
     ),
     roles: (style.roles?.(history, chosen, { key, nodes, marks, values }, placeOnLane) ?? []).map((role) =>
-      untilGap(role, faults),
+      untilGap(untilCrash(role, faults), faults),
     ),
     faults,
     breaches: (chosen.violations ?? []).flatMap((violation) => violation.breachOf(markOf)),
@@ -138,6 +138,16 @@ export function storyOf(history: History, chosen: Chosen, reword: Reword = (mean
     hasEarlier: chosen.hasEarlier || history.wholeFrom !== null,
     hasLater: chosen.hasLater,
   };
+}
+
+/** Several nodes may crash at one time, each in a column of its own. A role ends at the crash of its own node. */
+function untilCrash(role: Story["roles"][number], faults: readonly Fault[]): Story["roles"][number] {
+  const { node, from, to } = role;
+  const crash = faults.find(
+    (fault) =>
+      fault.kind === "down" && fault.node === node && fault.from > from && to !== null && fault.from < to,
+  );
+  return crash === undefined ? role : { ...role, to: crash.from };
 }
 
 /** `edges`: the places at which faults begin and end. A node is down until the mark of its start. */

@@ -28,6 +28,8 @@ export interface Script {
   readonly look?: readonly RecordedEvent[];
   /** Sends whose messages have the accent colour, while nothing else becomes faint. */
   readonly accented?: readonly RecordedEvent[];
+  /** Whether a message that has no words, and belongs to no request, gets its name. */
+  readonly namesMessages?: boolean;
   /** Whether the end of a message stands out with it, also when its words stand along the message. */
   readonly stressesEnds?: boolean;
   /** By the id of an event of a node, or of a fault. */

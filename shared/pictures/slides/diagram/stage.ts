@@ -17,7 +17,10 @@ const endsOf = (part: Arrow | Stub): readonly RecordedEvent[] => {
 };
 
 /** The story with the script's words on its messages and faults, and with its clients. */
-export function staged(story: Story, { said, clients, hasRoles, hasTombstones }: Script): Story {
+export function staged(
+  story: Story,
+  { said, clients, hasRoles, hasTombstones, namesMessages }: Script,
+): Story {
   const along = (part: Arrow | Stub) =>
     endsOf(part)
       .map(({ id }) => said?.get(id))
@@ -26,10 +29,19 @@ export function staged(story: Story, { said, clients, hasRoles, hasTombstones }:
     const text = along(part);
     return text === undefined ? part : { ...part, label: text || null, isNamed: true };
   };
+  const named = (arrow: Arrow): Arrow => {
+    const { type, name, op } = arrow.to.events[0]!;
+    const isBare =
+      type === "receive" &&
+      !["put", "get", "delete"].includes(op ?? "") &&
+      arrow.label === null &&
+      arrow.value === null;
+    return namesMessages === true && isBare ? { ...arrow, label: name, isNamed: true } : arrow;
+  };
   const bars = clients === undefined ? [] : withInstantBars(story);
   return {
     ...story,
-    arrows: story.arrows.map(reworded),
+    arrows: story.arrows.map(named).map(reworded),
     stubs: story.stubs.map(reworded),
     faults: story.faults.map((fault) => ({
       ...fault,

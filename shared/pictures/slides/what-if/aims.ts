@@ -24,14 +24,16 @@ export function nameOfSend(history: History, send: RecordedEvent): OneMessage {
 export const canHit = (history: History, send: RecordedEvent): boolean =>
   send.peer !== undefined && history.receives(send.message!).length > 0;
 
-/** The crash of a node right behind everything that happens at this moment. Null when it is down then. */
-export function crashAfter(history: History, node: NodeId, moment: TimeMs): WhatIf | null {
-  const last = history.lab.findLast(
+export const isUpAt = (history: History, node: NodeId, moment: TimeMs): boolean =>
+  history.lab.findLast(
     (act) =>
       act.at <= moment && ["node-started", "exited"].includes(act.name) && fieldOf(act, "node") === node,
-  );
+  )?.name === "node-started";
+
+/** The crash of a node right behind everything that happens at this moment. Null when it is down then. */
+export function crashAfter(history: History, node: NodeId, moment: TimeMs): WhatIf | null {
   const at = (Math.round((moment - history.first) * 1_000) + 1) / 1_000;
-  return last?.name === "node-started" ? { crash: { node, at } } : null;
+  return isUpAt(history, node, moment) ? { crash: { node, at } } : null;
 }
 
 /** The send or the lab's kill by which a what-if shows in its run. Undefined when it has hit nothing. */

@@ -133,8 +133,8 @@ export function* whatIfDeck(source: Source, recorded: History, whatIfs: readonly
     at: null,
     panels: () => panels,
   }));
-  // The name of a lesson waits for its answer.
-  const title = runs.scenario.summary ?? runs.scenario.name;
+  // The name of a lesson waits for its answer. Its summary need not be true of the changed run.
+  const title = `In the lesson: ${runs.scenario.summary ?? runs.scenario.name}`;
   const deck = { title, notes: null, choices: [], right: null, slides, problems: [] };
   return { runs, outcome, deck, file: () => whatIfFile(runs) };
 }

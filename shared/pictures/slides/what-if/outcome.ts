@@ -1,19 +1,20 @@
 /** Says what a what-if has changed for the clients, and in what the nodes give out. */
+import type { NodeId } from "../../../ids.ts";
 import { formatDuration } from "../../../scenario/phrases.ts";
 import type { CallRecord } from "../../../scenario/run.types.ts";
 import { listed } from "../../../text/listed.ts";
 import { capitalised, plural } from "../../../text/phrases.ts";
-import type { Both } from "../../../trace/compare/comparison.ts";
 import { isRecord } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { fieldOf } from "../../../trace/typed.ts";
 import { shortened } from "../../story/labels.ts";
-import type { Played } from "./runs.ts";
+import { isUpAt } from "./aims.ts";
+import type { Played, WhatIfRuns } from "./runs.ts";
 
 export interface Outcome {
   readonly kind: "same" | "other" | "stuck";
   readonly headline: string;
-  /** The first differences, or why the script cannot go on. */
+  /** The first differences, and why the lesson stops if it does. */
   readonly text: string | null;
 }
 
@@ -24,11 +25,12 @@ const valueMax = 24;
 const valuesMax = 3;
 /** Two lines below the headline. */
 const lettersMax = 195;
+const headlineMax = 80;
 
 function answerOf({ call: { request }, answer }: CallRecord): string {
   if (answer === null) return "no answer";
   if (!answer.ok) return `the error “${answer.code.replaceAll("_", " ")}”`;
-  if (answer.result !== undefined) return shortened(JSON.stringify(answer.result), valueMax);
+  if (answer.result !== undefined) return JSON.stringify(answer.result);
   if (request.kind !== "data" || request.op !== "get") return "ok";
   return answer.values.length === 0 ? "no value" : answer.values.toSorted().join(" and ");
 }
@@ -67,19 +69,42 @@ const outputsOf = ({ history }: Played): Results =>
 const hasClients = ({ record }: Played): boolean =>
   record.calls.some(({ call }) => call.request.kind === "data");
 
+const crashed = "a crashed node";
+
+/** A node's last label or role. What it had before a crash does not count. */
+function endOf({ history }: Played, node: NodeId): string | undefined {
+  if (!isUpAt(history, node, history.last)) return crashed;
+  const last = history
+    .lane(node)
+    .findLast(({ type, name }) => type === "local" && ["start", "label", "raft-role"].includes(name));
+  const text = last && (fieldOf(last, "text") ?? fieldOf(last, "role"));
+  return text ? `“${text}”` : undefined;
+}
+
 /** A run without clients and outputs, such as an election, shows its result in the last labels or roles of its nodes. */
-function labelsOf({ history }: Played): Results {
-  const last = history.lanes.flatMap(
-    (node) =>
-      history
-        .lane(node)
-        .findLast(({ type, name }) => type === "local" && ["label", "raft-role"].includes(name)) ?? [],
+const labelsOf = (played: Played, nodes: readonly NodeId[]): Results =>
+  new Map(
+    nodes.flatMap((node) => {
+      const end = endOf(played, node);
+      return end === undefined ? [] : [[`${node}\nends as`, [end]]];
+    }),
   );
-  return resultsOf(
-    last,
-    ({ node }) => `${node}\nends as`,
-    (event) => `“${fieldOf(event, "text") ?? fieldOf(event, "role")}”`,
+
+const hasOutput = ({ history }: Played, node: NodeId) => history.lane(node).some(isOutput);
+
+/** "In the end, A is down, and B and C are “prepared”." Null when there is nothing to say of any node. */
+function endingOf({ left, right, scenario }: WhatIfRuns): string | null {
+  const stateOf = (node: NodeId) => {
+    const end = endOf(right, node);
+    if (end !== undefined) return end === crashed ? "down" : end;
+    return hasOutput(left, node) && !hasOutput(right, node) ? "still without a result" : null;
+  };
+  const parts = [...Map.groupBy(scenario.cluster.nodes, stateOf)].flatMap(([state, nodes]) =>
+    state === null ? [] : `${listed(nodes)} ${nodes.length === 1 ? "is" : "are"} ${state}`,
   );
+  const last = parts.pop();
+  if (last === undefined) return null;
+  return `In the end, ${[...parts, parts.length > 0 ? `and ${last}` : last].join(", ")}.`;
 }
 
 function shown(values: readonly string[]): string {
@@ -111,20 +136,30 @@ function differences(left: Results, right: Results, skipsAbsent: boolean): strin
   });
 }
 
-/** The properties of an algorithm that the lesson names, and that this run breaks. */
-const brokenIn = ({ verdict }: Played): string[] =>
+/** The properties of an algorithm that the lesson names, and that this run breaks, or else keeps. */
+const propertiesIn = ({ verdict }: Played, isBroken: boolean): string[] =>
   verdict.results.flatMap(({ detail }) =>
-    isRecord(detail) && detail["isBroken"] === true && typeof detail["property"] === "string"
+    isRecord(detail) && detail["isBroken"] === isBroken && typeof detail["property"] === "string"
       ? `“${detail["property"]}”`
       : [],
   );
 
+/** Null when both runs break the same properties. */
+function changedProperties({ left, right }: WhatIfRuns): string | null {
+  const before = propertiesIn(left, true);
+  const breaks = propertiesIn(right, true).filter((name) => !before.includes(name));
+  const keeps = propertiesIn(right, false).filter((name) => before.includes(name));
+  const [names, state] = breaks.length > 0 ? [breaks, "broken"] : [keeps, "not broken in this run"];
+  return names.length === 0 ? null : `${listed(names)} ${names.length === 1 ? "is" : "are"} ${state}`;
+}
+
 /** As many as have room, and the number of the others. */
-function inRoom(sentences: readonly string[]): string {
+function inRoom(sentences: readonly string[], letters = lettersMax): string {
+  if (sentences.length === 0) return "";
   const fitting = sentences.filter(
-    (_, index) => sentences.slice(0, index + 1).join(" ").length < lettersMax - 25,
+    (_, index) => sentences.slice(0, index + 1).join(" ").length < letters - 25,
   );
-  const told = fitting.length > 0 ? fitting : [shortened(sentences[0]!, lettersMax - 25)];
+  const told = fitting.length > 0 ? fitting : [shortened(sentences[0]!, letters - 25)];
   const more = sentences.length - told.length;
   return [...told, ...(more > 0 ? [`${plural(more, "more difference")}.`] : [])].join(" ");
 }
@@ -139,28 +174,39 @@ const whyStuck = (broken: string): string =>
     )
     .replace(": restart it first", "");
 
-export function outcomeOf({ left, right }: Both<Played>): Outcome {
+/** What the nodes have done comes first, and the step at which the lesson stops last. */
+function stuckOutcome(runs: WhatIfRuns, found: readonly string[], broken: string): Outcome {
+  const ending = endingOf(runs);
+  const told = ending === null ? found : [ending, ...found];
+  const isShort = told.length > 0 && told[0]!.length <= headlineMax;
+  const rest = isShort ? told.slice(1) : told;
+  const why = shortened(`The lesson stops here. ${whyStuck(broken)}`, rest.length > 0 ? 95 : lettersMax);
+  return {
+    kind: "stuck",
+    headline: isShort
+      ? told[0]!
+      : told.length > 0
+        ? "The run takes another course."
+        : "No node is down, and no result differs so far.",
+    text: `${inRoom(rest, lettersMax - why.length)} ${why}`.trim(),
+  };
+}
+
+export function outcomeOf(runs: WhatIfRuns): Outcome {
+  const { left, right, scenario } = runs;
   const { broken, reachedEnd } = right.verdict;
   const isStuck = broken !== null && reachedEnd !== true;
   const answers = differences(answersOf(left), answersOf(right), isStuck).map(capitalised);
   const hasOutputs = outputsOf(left).size + outputsOf(right).size > 0;
-  const resultsIn = hasOutputs || hasClients(left) || isStuck ? outputsOf : labelsOf;
+  const resultsIn = (played: Played) =>
+    hasOutputs || hasClients(left) || isStuck ? outputsOf(played) : labelsOf(played, scenario.cluster.nodes);
   const outputs = differences(resultsIn(left), resultsIn(right), isStuck);
-  if (isStuck) {
-    return {
-      kind: "stuck",
-      headline: "The script cannot go on.",
-      text: inRoom([whyStuck(broken), ...outputs, ...answers]),
-    };
-  }
-  const breaks = brokenIn(right).filter((name) => !brokenIn(left).includes(name));
-  if (breaks.length + answers.length + outputs.length > 0)
+  if (isStuck) return stuckOutcome(runs, [...outputs, ...answers], broken);
+  const properties = changedProperties(runs);
+  if (properties !== null || answers.length + outputs.length > 0)
     return {
       kind: "other",
-      headline:
-        breaks.length > 0
-          ? `Another outcome: ${listed(breaks)} ${breaks.length === 1 ? "is" : "are"} broken.`
-          : "Another outcome.",
+      headline: properties === null ? "Another outcome." : `Another outcome: ${properties}.`,
       text: answers.length + outputs.length === 0 ? null : inRoom([...outputs, ...answers]),
     };
   const same = [
@@ -168,18 +214,12 @@ export function outcomeOf({ left, right }: Both<Played>): Outcome {
     ...(resultsIn(left).size > 0 ? [`the nodes' ${hasOutputs ? "outputs" : "last roles"}`] : []),
   ];
   const lateMs = right.history.last - left.history.last;
-  const remarks = [
-    ...(lateMs >= 100 ? [`The run takes ${formatDuration(Math.round(lateMs / 100) * 100)} longer.`] : []),
-    ...(left.verdict.verdict === "holds" && right.verdict.verdict !== "holds"
-      ? ["Not all that the lesson expects of its run still holds."]
-      : []),
-  ];
   return {
     kind: "same",
     headline:
       same.length > 0
         ? `The same outcome: ${listed(same)} do not change.`
         : "This lesson has no answers or outputs to compare.",
-    text: remarks.join(" ") || null,
+    text: lateMs >= 100 ? `The run takes ${formatDuration(Math.round(lateMs / 100) * 100)} longer.` : null,
   };
 }

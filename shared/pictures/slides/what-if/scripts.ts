@@ -95,6 +95,7 @@ export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
       also: [...script.also!, ...unsaid.filter(({ node }) => node !== labLane), ...sends],
       only: script.only && [...script.only, ...choose(history, { keys }).events.filter(isNew)],
       accented: sends,
+      namesMessages: true,
       said: new Map([
         ...words,
         ...(side === "right" ? hits.map(({ whatIf, event }) => [event.id, wordsFor(whatIf)] as const) : []),

@@ -141,16 +141,33 @@ it("compares the last roles in an election, and draws them", () => {
   const drop = { message: "VOTE", from: B, to: A, nth: 1 };
   const { deck, outcome } = whatIf(textOf("48-raft-election.yaml"), { drop });
   expect(outcome.headline).toBe("The same outcome: the nodes' last roles do not change.");
+  expect(outcome.text).toBeNull();
   expect(wordsOn(deck, 0).join()).toContain("leader");
+  expect(wordsOn(deck, 0)).toEqual(expect.arrayContaining(["VOTE", "APPEND"]));
+  expect(deck.title).toMatch(/^In the lesson: Raft elects/);
 });
 
-it("says for what a script waits in vain, without the author's note", () => {
+it("does not count a dead leader as a leader", () => {
+  const text = textOf("48-raft-election.yaml");
+  const { history } = lessonOf(text);
+  const { outcome } = whatIf(text, crashAfter(history, B, history.last - 50)!);
+  expect(outcome).toMatchObject({ kind: "other", text: "B ends as a crashed node instead of “leader”." });
+});
+
+it("ends a leader's strip at a sign", () => {
+  const drop = { message: "PRE_VOTE", from: "C" as NodeId, to: B, nth: 1 };
+  const { deck, runs } = whatIf(textOf("25-recovery-after-failures.yaml"), { drop });
+  expect(brokenCauses(deck, runs.right.history)).toEqual([]);
+});
+
+it("says first what becomes of the nodes, and then for what a script waits in vain, without the author's note", () => {
   const { history, scenario } = lessonOf(commit);
   const begun = new Run(scenario, history).labelled("begin")!;
   const { outcome } = whatIf(commit, crashAfter(history, coordinator, begun.at)!);
   expect(outcome).toMatchObject({
     kind: "stuck",
-    text: expect.stringMatching(/^Step 2 waits in vain for this: Coordinator output\./),
+    headline: "In the end, Coordinator is down, and A and B are “prepared”.",
+    text: "The lesson stops here. Step 2 waits in vain for this: Coordinator output.",
   });
 });
 
