@@ -106,7 +106,7 @@ proof:
   until: last overwritten
   picture:
     logs:
-      indexes: [3, 4]
+      indexes: [4]
       votes: true
       say:
         elected: { text: its last entry was newer, note: than those of S3 and S4 }

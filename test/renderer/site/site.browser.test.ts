@@ -166,7 +166,7 @@ it("plays in a sandboxed frame of another origin, which has neither storage nor 
     await frame.evaluate("document.fonts.load('1em \"Inter Variable\"').then((all) => all.length)"),
   ).toBe(1);
   await frame.getByRole("button", { name: "Next" }).click();
-  expect(await copiedLink(page, frame)).toBe(`${address}&slide=2`);
+  expect(await copiedLink(page, frame)).toBe(`${visits.site.hosted}#lesson=12&slide=2`);
   expect(problems.splice(0)).toEqual([expect.stringContaining("Clipboard API has been blocked")]);
 });
 

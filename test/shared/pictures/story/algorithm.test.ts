@@ -137,10 +137,12 @@ proof:
   look: [in]
   picture:
     diagram:
-      hide: [{ name: timer }]
+      hide: [{ name: timer }, { name: label, text: wanting }]
       say: { ask: { text: "stamp {at}", on: message }, in: "has {oks} OK" }
 `);
   const words = wordsOn(deck, indexOf(deck, "answer"));
-  expect(words).toEqual(expect.arrayContaining(["want", "wanting", "inside", "stamp 1", "has 1 OK"]));
-  expect(words).not.toContain("timer: leave");
+  expect(words).toEqual(expect.arrayContaining(["want", "inside", "stamp 1", "has 1 OK"]));
+  expect(words).not.toContain("wanting");
+  // The timer ends the band "inside", and a cause cannot be hidden.
+  expect(words).toContain("timer: leave");
 });

@@ -145,8 +145,13 @@ describe("the picture of a write and a read in a partition", () => {
   });
 
   it("has the old value of a lane before the write that replaces it", () => {
-    const { at } = textsIn(shapes).find(({ text }) => text === "write milk")!;
+    const { id } = story.bars[1]!.asked.lead;
+    const mark = shapes
+      .filter((shape) => shape.kind === "circle")
+      .find(({ target }) => target?.kind === "event" && target.id === id)!;
+    const at = mark.centre;
     const lane = textsIn(shapes).filter((each) => each.text === "bread" && Math.abs(each.at[1] - at[1]) < 40);
+    expect(lane).not.toEqual([]);
     expect(lane.filter((each) => each.at[0] > at[0] + 40)).toEqual([]);
   });
 
