@@ -44,7 +44,7 @@ describe.each(entries)("$name", ({ name, declarations }) => {
   if (name === "lightcone") return;
 
   it("has each of these names in the manual", () => {
-    const page = textOfFile(name === "lightcone/test" ? "docs/testing.md" : "docs/library.md");
+    const page = textOfFile(name === "lightcone/test" ? "docs/own-workloads.md" : "docs/library.md");
     expect(names.filter((each) => !new RegExp(`\`(new )?${each}\\b`).test(page))).toEqual([]);
   });
 });

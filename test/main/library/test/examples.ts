@@ -1,4 +1,4 @@
-/** Runs the tests that docs/testing.md shows. */
+/** Runs the tests that docs/own-workloads.md shows. */
 import { cpSync, existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
@@ -6,7 +6,9 @@ import { codeBlocks, textOfFile } from "../../../docs/guides/guide.ts";
 import { type Project, type Runner, runners } from "./project.ts";
 
 export const examplesOfTesting = (): string[] =>
-  codeBlocks(textOfFile("docs/testing.md")).flatMap(({ language, text }) => (language === "ts" ? text : []));
+  codeBlocks(textOfFile("docs/own-workloads.md"))
+    .map(({ text }) => text)
+    .filter((text) => text.includes('from "lightcone/test"'));
 
 /** Gives the project an application in front of etcd, and the workload of `lightcone new workload`. */
 export function withBooking(project: Project): Project {

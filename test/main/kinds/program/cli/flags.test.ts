@@ -83,9 +83,9 @@ it.each<[string, object]>([
 ])("takes %s", (line, wanted) => expect(scenarioOf(line)).toMatchObject(wanted));
 
 it("takes each line of the manual", () => {
-  const lines = ["docs/maelstrom.md", "docs/grading.md"]
-    .flatMap((page) => shellLines(textOfFile(page)))
-    .filter((line) => line.startsWith("lightcone maelstrom test "));
+  const lines = shellLines(textOfFile("docs/maelstrom.md")).filter((line) =>
+    line.startsWith("lightcone maelstrom test "),
+  );
   expect(lines.length).toBeGreaterThan(15);
   for (const line of lines) scenarioOf(line.replace("lightcone maelstrom test ", ""));
 });
