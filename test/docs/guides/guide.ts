@@ -14,7 +14,8 @@ export interface CodeBlock {
 }
 
 export function codeBlocks(guide: string): CodeBlock[] {
-  return [...guide.matchAll(/^```(\w+)(?: file=(\S+))?\n([^]*?)^```$/gm)].map(([, language, file, text]) => ({
+  const blocks = guide.matchAll(/^```(\w+)(?: file=(\S+))?.*\n([^]*?)^```$/gm);
+  return [...blocks].map(([, language, file, text]) => ({
     language: language!,
     file: file ?? null,
     text: text!,
