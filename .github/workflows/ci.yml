@@ -1,5 +1,5 @@
 # What a change must pass, on every system. Each push also makes the packages and starts them (docs/releasing.md).
-# The site is published only on request (docs/site.md).
+# The site is published only on request (docs/lessons.md).
 name: CI
 
 on:

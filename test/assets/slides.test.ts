@@ -1,4 +1,9 @@
-/** The lessons as decks: each has the whole beat, and its answer shows the events that its expectations judge. */
+/**
+ * The lessons as decks: each has the whole beat, and its answer shows the events that its expectations judge.
+ *
+ * After a change of a lesson, run this file with `UPDATE=1` to write its small picture anew. A new lesson also needs a
+ * chapter in renderer/catalogue/course.ts.
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";

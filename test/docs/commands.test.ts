@@ -100,7 +100,9 @@ describe("what is pasted", () => {
   });
 
   it("from the page on sketches makes a session and exports it", () => {
-    const lines = shellLines(textOfFile("docs/sketch.md"));
+    const page = textOfFile("docs/sketch.md");
+    writeFileSync(join(folder, "crossing.sketch"), /^```sketch\n([^]*?)^```/m.exec(page)![1]!);
+    const lines = shellLines(page);
     expect(lines.length).toBeGreaterThan(1);
     for (const line of lines) run(line);
   });

@@ -6,7 +6,7 @@ const page = readFileSync(join(import.meta.dirname, "..", "..", "docs", "algorit
 
 /** The blocks in this language. */
 export const exampleBlocks = (language: string): string[] =>
-  [...page.matchAll(new RegExp(`^\`\`\`${language}\n([^]*?)^\`\`\``, "gm"))].map(([, code]) => code!);
+  [...page.matchAll(new RegExp(`^\`\`\`${language}(?: .*)?\n([^]*?)^\`\`\``, "gm"))].map(([, code]) => code!);
 
 export const exampleBlock = (language: string): string => exampleBlocks(language)[0]!;
 

@@ -17,7 +17,7 @@ export type Instruction =
   | { readonly kind: "run"; readonly line: string; readonly prints: string | null };
 
 const blocks =
-  /(?:(Save this as|Add this to|Change) `(.+?)`:\n\n)?^```(\w+)\n([^]*?)^```\n(?:\n```text\n([^]*?)^```)?/gm;
+  /(?:(Save this as|Add this to|Change) `(.+?)`:\n\n)?^```(\w+).*\n([^]*?)^```\n(?:\n```text\n([^]*?)^```)?/gm;
 
 function patched(text: string, diff: string): string {
   const side = (sign: string): string =>

@@ -10,7 +10,6 @@ import { follow, instructionsOf } from "../../docs/tutorial.ts";
 import { cliEntry } from "../../entries.ts";
 import { twoWays } from "../../main/hunt/sometimes.ts";
 import { lostValueFile } from "../../renderer/kinds/program/lost-value.ts";
-import { brokenLockSession } from "../../renderer/kinds/algorithm/states/broken-lock.ts";
 import {
   click,
   forgetfulAcceptor,
@@ -313,7 +312,7 @@ const algorithm: Scene = {
 };
 
 const algorithmInLab: Scene = {
-  pictures: ["algorithm-lab", "algorithm-broken"],
+  pictures: ["algorithm-lab"],
   flags: ["--kind=two-phase-commit", "--pace=real"],
   size: [1240, 720],
   async play({ page, take }) {
@@ -322,9 +321,6 @@ const algorithmInLab: Scene = {
     await button(page, "Begin").click();
     await sees(page, /timer: ask ×[3-9]/);
     await take("algorithm-lab");
-    await dropFile(page, "session.lightcone", brokenLockSession());
-    await labelOf(page, "“one inside” is broken").waitFor();
-    await take("algorithm-broken", part(page, "timeline"), part(page, "inspector").locator("header").first());
   },
 };
 

@@ -1,4 +1,4 @@
-/** `lightcone explore`, as docs/explore.md describes it. */
+/** `lightcone explore`, as docs/algorithms.md describes it. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync } from "node:fs";
@@ -8,11 +8,11 @@ import { cliEntry } from "../../entries.ts";
 import { eventually } from "../../eventually.ts";
 import { algorithmFolder, exampleWith } from "./algorithm-folder.ts";
 
-const page = readFileSync(join(import.meta.dirname, "../../../docs/explore.md"), "utf8");
+const page = readFileSync(join(import.meta.dirname, "../../../docs/algorithms.md"), "utf8");
 
 it("prints what the manual shows, and counts the same on one core", () => {
   const { lightcone, read } = algorithmFolder();
-  const [, command, printed] = /```sh\nlightcone (.*)\n```\n\n```text\n([^]*?)```/.exec(page)!;
+  const [, command, printed] = /```sh.*\nlightcone (explore .*)\n```\n\n```text\n([^]*?)```/.exec(page)!;
   const { status, stdout } = lightcone(`${command} --junit held.xml`);
   expect(stdout).toContain(printed);
   expect(status).toBe(0);

@@ -1,4 +1,4 @@
-/** `lightcone explore`: every order of an algorithm's steps within bounds. docs/explore.md is the manual. */
+/** `lightcone explore`: every order of an algorithm's steps within bounds. docs/algorithms.md is the manual. */
 import { basename, extname, join } from "node:path";
 import { Command } from "commander";
 import { handSeed } from "../../../../shared/contract/by-hand.ts";
