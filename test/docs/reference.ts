@@ -19,14 +19,11 @@ const jsonOf = (schema: z.ZodType): Json => z.toJSONSchema(schema, { io: "input"
 const code = (text: unknown): string => `\`${String(text)}\``;
 const codes = (names: readonly string[]): string => names.map(code).join(", ");
 
-const table = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
-  [head, head.map(() => "---"), ...rows].map((row) => `| ${row.join(" | ")} |`).join("\n");
-
 const typeNames: Readonly<Record<string, string>> = {
   string: "text",
-  integer: "whole number",
+  integer: "integer",
   number: "number",
-  boolean: "`true` or `false`",
+  boolean: "boolean",
   null: "`null`",
 };
 const durationNote = "a duration like 250ms, 5s or 2m";
@@ -34,18 +31,22 @@ const durationNote = "a duration like 250ms, 5s or 2m";
 /** Maps with more fields are explained elsewhere. */
 const fieldsMax = 6;
 
+/** Long lists of names have pages of their own. */
+function namesOf(names: readonly unknown[]): string {
+  if (names.includes("strict-serializable")) return "[consistency models](histories.md#consistency-models)";
+  if (names.includes("lin-kv") && !names.includes("register")) return "[workload](workloads.md)";
+  return names.length > 12 ? "text" : names.map(code).join(", ");
+}
+
 function typeOf(json: Json): string {
   const { anyOf, type, items, prefixItems, properties = {} } = json;
   const choices = anyOf?.map(typeOf) ?? (Array.isArray(type) ? type.map((one) => typeNames[one]) : undefined);
   if (choices?.join() === "text,number") return "duration";
   if (choices !== undefined) return choices.join(" or ");
   if (json.const !== undefined) return code(json.const);
-  if (json.enum !== undefined) return json.enum.length > 12 ? "text" : json.enum.map(code).join(", ");
+  if (json.enum !== undefined) return namesOf(json.enum);
   if (prefixItems !== undefined) return `pair of ${typeOf(prefixItems[0] as Json)}s`;
-  if (type === "array")
-    return `list of ${typeOf(items as Json)
-      .replace(/^text$/, "texts")
-      .replace(/number$/, "numbers")}`;
+  if (type === "array") return `list of ${typeOf(items as Json).replace(/^(text|number|integer)$/, "$1s")}`;
   if (type !== "object") return typeNames[String(type)] ?? "any value";
   const names = Object.keys(properties);
   return names.length === 0 || names.length > fieldsMax ? "map" : code(`{ ${names.join(", ")} }`);
@@ -59,188 +60,222 @@ function defaultOf(schema: z.ZodType): string {
   const { success, data } = schema.safeParse(undefined);
   if (!success) return "required";
   if (data === undefined || (typeof data === "object" && !Array.isArray(data))) return "";
-  return code(Array.isArray(data) ? `[${data.join(", ")}]` : data);
+  return `default ${code(Array.isArray(data) ? `[${data.join(", ")}]` : data)}`;
 }
 
-const fieldRow = (name: string, schema: z.ZodType): string[] => [
-  code(name),
-  typeOf(jsonOf(schema)),
-  defaultOf(schema),
-  descriptionOf(schema),
-];
-const fieldHead = ["field", "value", "default", "meaning"];
+type Shape = Readonly<Record<string, z.ZodType>>;
 
-const fieldTable = (shape: Readonly<Record<string, z.ZodType>>, without: readonly string[] = []): string =>
-  table(
-    fieldHead,
-    Object.entries(shape).flatMap(([name, schema]) =>
-      without.includes(name) ? [] : [fieldRow(name, schema)],
+const sentence = (...pieces: readonly string[]): string => pieces.filter((piece) => piece !== "").join(" ");
+const bullets = (lines: readonly string[], indent = ""): string =>
+  lines.map((line) => `${indent}- ${line}`).join("\n");
+
+/** Such as "(duration, required)". Text is the usual type, and is not named. */
+function traitsOf(schema: z.ZodType): string {
+  const type = typeOf(jsonOf(schema));
+  const traits = [type === "text" ? "" : type, defaultOf(schema)].filter((trait) => trait !== "");
+  return traits.length === 0 ? "" : `(${traits.join(", ")})`;
+}
+
+/** Fields of which the same is to be said share a line. */
+function fieldLines(shape: Shape, without: readonly string[] = []): string[] {
+  const names = Object.keys(shape).filter((name) => !without.includes(name));
+  const groups = Map.groupBy(names, (name) => sentence(traitsOf(shape[name]!), descriptionOf(shape[name]!)));
+  return [...groups].map(([said, group]) => sentence(codes(group), said));
+}
+
+const fieldList = (shape: Shape, without: readonly string[] = []): string =>
+  bullets(fieldLines(shape, without));
+
+/** The parts under what they need. Those that need nothing come first. */
+function byNeeds(all: readonly Part[], listOf: (group: readonly Part[]) => string): string {
+  const groups = [...Map.groupBy(all, ({ needs }) => needs.map(code).join(" and "))];
+  return groups
+    .toSorted(([one], [other]) => Number(one !== "") - Number(other !== ""))
+    .map(([needs, group]) => (needs === "" ? listOf(group) : `**With ${needs}:**\n\n${listOf(group)}`))
+    .join("\n\n");
+}
+
+/** A required field is written for every kind of node. */
+const withoutNeedsIfRequired = (part: Part): Part =>
+  defaultOf(part.schema) === "required" ? { ...part, needs: [] } : part;
+
+/** Only a map needs its example: the type says how any other value is written. */
+const optionList = (options: readonly Part[]): string =>
+  byNeeds(options.map(withoutNeedsIfRequired), (group) =>
+    bullets(
+      group.map(({ name, schema, example }) =>
+        sentence(code(example.includes("{") ? example : name), traitsOf(schema), descriptionOf(schema)),
+      ),
     ),
   );
 
-const optionTable = (options: readonly Part[]): string =>
-  table(
-    [...fieldHead, "needs", "example"],
-    options.map(({ name, schema, needs, example }) => [
-      ...fieldRow(name, schema),
-      codes(needs),
-      code(example),
-    ]),
-  );
+const shapeOf = (schema: z.ZodType): Shape => (schema instanceof z.ZodObject ? (schema.shape as Shape) : {});
 
+const { node, client, as } = shapeOf(parts.actions.find(({ name }) => name === "put")!.schema);
+const requestShape: Shape = { node: node!, client: client!, as: as! };
 const optionNames = parts.requestOptions.map(({ name }) => name);
 const rangeNames = ["count", "at-least", "at-most"];
+const linkShape = shapeOf(scenarioSchema.shape.network.unwrap());
 
-function fieldsOf({ name, schema }: Part): string[] {
-  if (!(schema instanceof z.ZodObject)) return [`Value: ${typeOf(jsonOf(schema))}.`];
-  const shape = schema.shape as Record<string, z.ZodType>;
+/** Fields that several parts share, with the sentence that stands for them in this part. */
+function sharedFields({ name, schema }: Part): { fields: readonly string[]; said: string }[] {
+  const shape = shapeOf(schema);
+  const hasAll = (other: Shape) =>
+    Object.entries(other).every(
+      ([field, type]) => field in shape && descriptionOf(shape[field]!) === descriptionOf(type),
+    );
   const hasOptions = ["put", "get", "delete", "get-all"].includes(name);
   const options = optionNames.filter((option) => hasOptions && option in shape);
-  const isListed = Object.keys(shape).some((field) => !rangeNames.includes(field));
   return [
-    ...(isListed ? [fieldTable(shape, [...options, ...rangeNames])] : []),
-    ...(hasOptions ? [`It also takes the [options](#options-of-requests) ${codes(options)}.`] : []),
-    ...("count" in shape ? ["It takes a [range](#expectations)."] : []),
+    ...(hasAll(requestShape) ? [{ fields: Object.keys(requestShape), said: "Takes the fields of a request." }] : []),
+    ...(hasOptions ? [{ fields: options, said: `[Options](#options-of-requests): ${codes(options)}.` }] : []),
+    ...(hasAll(linkShape) ? [{ fields: Object.keys(linkShape), said: "Takes the fields of `network`." }] : []),
+    ...("count" in shape ? [{ fields: rangeNames, said: "Takes a range." }] : []),
   ];
 }
 
-function entryOf(part: Part): string {
-  const { name, schema, needs, example } = part;
-  const needed = needs.length === 0 ? "" : ` Needs ${codes(needs)}.`;
-  return [
-    `### ${name}`,
-    descriptionOf(schema) + needed,
-    `\`\`\`yaml\n${example}\n\`\`\``,
-    ...fieldsOf(part),
-  ].join("\n\n");
-}
-
-/** The names, grouped by what they need. */
-const overviewOf = (entries: readonly Part[]): string =>
-  table(
-    ["needs", "names"],
-    [...Map.groupBy(entries, ({ needs }) => codes(needs) || "nothing")].map(([needs, group]) => [
-      needs,
-      codes(group.map(({ name }) => name)),
-    ]),
+const ownFieldLines = (part: Part): string[] =>
+  fieldLines(
+    shapeOf(part.schema),
+    sharedFields(part).flatMap(({ fields }) => fields),
   );
 
-const featureRows = Object.entries(featureNames).map(([feature, name]) => [
-  code(feature),
-  name,
-  codes(kinds.filter(({ features }) => features.includes(feature as Feature)).map((kind) => kind.name)),
-]);
+/** The type of a part without fields, where its example does not show all that it takes. */
+function valueOf({ schema }: Part): string {
+  const type = typeOf(jsonOf(schema));
+  return !(schema instanceof z.ZodObject) && /,| or |boolean/.test(type) ? `(${type})` : "";
+}
 
-const ownSettings = kinds.flatMap(({ name, settings }) =>
-  settings instanceof z.ZodObject ? [`The \`settings\` of the ${name}:`, fieldTable(settings.shape)] : [],
+function entryOf(part: Part, index: number, group: readonly Part[]): string {
+  const lines = ownFieldLines(part);
+  const twin = group.slice(0, index).find((other) => ownFieldLines(other).join() === lines.join());
+  const isRepeated = twin !== undefined && lines.length > 1;
+  const head = sentence(
+    `- **${code(part.example)}**`,
+    valueOf(part),
+    descriptionOf(part.schema),
+    ...sharedFields(part).map(({ said }) => said),
+    isRepeated ? `Fields as for ${code(twin.name)}.` : "",
+  );
+  return isRepeated || lines.length === 0 ? head : `${head}\n${bullets(lines, "  ")}`;
+}
+
+const entryList = (entries: readonly Part[]): string =>
+  byNeeds(entries, (group) => group.map(entryOf).join("\n"));
+
+const meaningList = (all: readonly Part[], label: (part: Part) => string): string =>
+  byNeeds(all, (group) => bullets(group.map((part) => `${code(label(part))} ${descriptionOf(part.schema)}`)));
+
+/** All algorithms have the same features and settings. */
+const kindName = ({ name, features }: (typeof kinds)[number]): string =>
+  features.includes("algorithm") ? "algorithms" : code(name);
+
+const featureLines = Object.entries(featureNames).map(([feature, name]) => {
+  const having = kinds.filter(({ features }) => features.includes(feature as Feature)).map(kindName);
+  return `${code(feature)} (${name}): ${[...new Set(having)].join(", ") || "real servers"}`;
+});
+
+const ownSettings = new Set(
+  kinds.flatMap((kind) =>
+    kind.settings instanceof z.ZodObject
+      ? [`The \`settings\` of ${kindName(kind)}:\n\n${fieldList(kind.settings.shape)}`]
+      : [],
+  ),
+);
+
+const whatIfs = Object.entries(whatIfSchemas).map(
+  ([name, schema]) => `- **${code(name)}** ${descriptionOf(schema)}\n${bullets(fieldLines(schema.shape), "  ")}`,
 );
 
 const { byHand, exact, search, steps, storm, network } = scenarioSchema.shape;
 
 export const reference = `# Scenario reference
 
-Every setting, action, condition, fault and expectation of a scenario file. [Scenarios](scenarios.md#writing-one) explains how they fit together, and [Writing a lesson](writing-lessons.md) has the fields of slides.
+Every setting, action, condition, fault and expectation of a [scenario](scenarios.md). [Writing a lesson](writing-lessons.md) has the fields of slides.
 
 <!-- Made from the schema by: UPDATE=1 npm test -- test/docs/reference.test.ts -->
 
-[Features](#features) · [Cluster](#cluster) · [Network](#network) · [Steps](#steps) · [What-ifs](#what-ifs) · [Conditions](#conditions) · [Actions](#actions) · [Options of requests](#options-of-requests) · [Load](#load) · [Storm](#storm) · [Expectations](#expectations)
-
-A duration is written as \`250ms\`, \`5s\` or \`2m\`, or as a number of milliseconds. The examples use the nodes \`A\` to \`D\` and the labels \`a\` and \`b\`.
+A field is an optional text unless its brackets say otherwise. A duration is written as \`250ms\`, \`5s\` or \`2m\`, or as a number of milliseconds. The examples use the nodes \`A\` to \`D\` and the labels \`a\` and \`b\`.
 
 ## Features
 
-Many parts need a feature that not every kind of node has. A file that uses such a part with another kind is refused, with its line.
+The parts under "With …" need a feature that only some kinds of node have. With another kind, the file is refused. [Real servers](scenarios.md#real-servers) also take requests for keys, \`check\`, \`wipe\` and the faults of the leader.
 
-${table(["feature", "meaning", "kinds"], featureRows)}
+${bullets(featureLines)}
 
 ## Cluster
 
-${optionTable(parts.clusterSettings)}
+${optionList(parts.clusterSettings)}
 
-[Configuration](configuration.md) lists the fields of \`membership\`, \`replication\` and \`storage\`. [Storage](storage.md#the-logs-place-and-size) has the settings of the log, and [Plug-ins](plug-ins.md) those of the clock store.
+[Configuration](configuration.md) has the fields of \`membership\`, \`replication\` and \`storage\`.
 
-${ownSettings.join("\n\n")}
+${[...ownSettings].join("\n\n")}
 
 ## Network
 
 ${descriptionOf(network)}
 
-${fieldTable(network.unwrap().shape)}
+${fieldList(linkShape)}
 
 ## Steps
 
-${fieldTable(steps.unwrap().element.shape, ["do", "when", "caption", "look", "until", "picture"])}
-
 \`do\` is one [action](#actions), or a list of them that run in order.
 
-A scenario [by hand](algorithms.md#step-by-hand) has more fields at its top. Its steps are 10 ms apart, unless they have an \`after\`.
+${fieldList(steps.unwrap().element.shape, ["do", "when", "caption", "look", "until", "picture"])}
 
-${fieldTable({ byHand, exact })}
+The scenario of [an algorithm](algorithms.md) has more fields at its top. Steps by hand are 10 ms apart, unless they have an \`after\`.
 
-The default scenario of an algorithm has the field for [its searches](search.md).
-
-${fieldTable({ search })}
+${fieldList({ byHand, exact, search })}
 
 ## What-ifs
 
-\`whatIf\` at the top of a scenario is a list of single faults, as [a lesson's slides](lessons.md#what-if) save them. Each leaves the run as it was up to its moment, and does nothing if that never comes. Such a scenario can only be simulated.
+\`whatIf\` at the top of a scenario is a list of single faults, as [a lesson's slides](lessons.md) save them. Each leaves the run as it was up to its moment, and does nothing if that never comes. Such a scenario can only be simulated.
 
-${Object.entries(whatIfSchemas)
-  .map(([name, schema]) => `${code(name)}: ${descriptionOf(schema)}\n\n${fieldTable(schema.shape)}`)
-  .join("\n\n")}
+${whatIfs.join("\n")}
 
 ## Conditions
 
 With \`when\`, a step begins as soon as its condition is true. Events count from the beginning of the previous step, and are matched as in the expectation \`event\`.
 
-${table(
-  ["condition", "meaning", "needs", "example"],
-  parts.conditions.map(({ name, schema, needs, example }) => [
-    code(name),
-    descriptionOf(schema),
-    codes(needs),
-    code(`when: { ${example} }`),
-  ]),
-)}
+${meaningList(parts.conditions, ({ example }) => example)}
 
 ## Actions
 
-A request that a node refuses does not end the run: name it with \`as\`, and check it with the expectation \`operations\`. A fault that is not possible in a step ends the run as "unknown".
+A fault that is not possible ends the run as "unknown". A request that a node refuses does not: check it with the expectation \`operations\`. The fields of a request are:
 
-${overviewOf(parts.actions)}
+${fieldList(requestShape)}
 
-${parts.actions.map(entryOf).join("\n\n")}
+The actions:
+
+${entryList(parts.actions)}
 
 ## Options of requests
 
-${optionTable(parts.requestOptions)}
+${optionList(parts.requestOptions)}
 
 ## Load
 
 Clients that write and read at random times, beside the steps.
 
-${optionTable(parts.loadOptions)}
+${optionList(parts.loadOptions)}
 
-The operations in \`mix\`:
+### Mix
 
-${optionTable(parts.mix)}
+${optionList(parts.mix)}
 
 ## Storm
 
 ${descriptionOf(storm)}
 
-${fieldTable(storm.unwrap().shape)}
+${fieldList(storm.unwrap().shape)}
 
-${table(
-  ["fault", "meaning", "needs"],
-  parts.faults.map(({ name, schema, needs }) => [code(name), descriptionOf(schema), codes(needs)]),
-)}
+### Faults
+
+${meaningList(parts.faults, ({ name }) => name)}
 
 ## Expectations
 
-Each expectation holds, is violated, or is unknown. Those that count take a range: \`count\` for an exact number, or \`at-least\`, \`at-most\` or both. Without a range, they expect at least one. Those about the replicas of the store, such as \`no-lost-writes\` and \`converged\`, judge only eventual and causal keys.
+Each expectation holds, is violated, or is unknown. A range is \`count\` for an exact number, or \`at-least\`, \`at-most\` or both; by default, at least one. Expectations about the store's replicas, such as \`converged\`, judge only eventual and causal keys.
 
-${overviewOf(parts.expectations)}
-
-${parts.expectations.map(entryOf).join("\n\n")}
+${entryList(parts.expectations)}
 `;

@@ -9,7 +9,7 @@ import { Reader } from "./manual.ts";
 import { run } from "./programs.ts";
 import { type Slurm, startSlurm } from "./slurm.ts";
 
-const page = "docs/hunts-at-scale.md";
+const page = "docs/hunts.md";
 const shards = 8;
 const seeds = 1_600;
 
@@ -126,7 +126,7 @@ describe("on Slurm", () => {
 
   it("an array with a requeued task finds what one process finds", async () => {
     const reader = readerWithScenario();
-    const commands = /### Submit the array\n\n```sh\n([^]*?)```/.exec(readFileSync(page, "utf8"))![1]!;
+    const commands = /### Submit the array\n\n```sh.*\n([^]*?)```/.exec(readFileSync(page, "utf8"))![1]!;
     const said = await reader.run(commands.replace("1..10000", `1..${seeds}`));
     const task = `${/Job (\d+) hunts/.exec(said)![1]}_2`;
     await untilFinding(reader.path("hunt/shard-2-of-8"));

@@ -1,7 +1,8 @@
 /**
  * Checks logs by key, as in Maelstrom's workload kafka. An offset holds one message, and a message has one offset. No
  * acknowledged message is lost, no failed one appears, polls neither skip a message nor go back, and a committed offset
- * is one that somebody committed.
+ * is one that somebody committed. A listed offset that is only old gets a note, because nodes may each keep their own
+ * commits.
  *
  * Source: Kingsbury 2022, Jepsen's analysis of Redpanda 21.10.1, §2.
  */

@@ -1,4 +1,4 @@
-# A hunt on eight runners (docs/hunts-at-scale.md). Copy it to .github/workflows, in a repository that has Lightcone
+# A hunt on eight runners (docs/hunts.md). Copy it to .github/workflows, in a repository that has Lightcone
 # among the dependencies in its package.json.
 name: Hunt
 

@@ -1,4 +1,4 @@
-# A hunt as an Indexed Job. docs/hunts-at-scale.md says how to start it, and how to merge and fetch its result.
+# A hunt as an Indexed Job. docs/hunts.md says how to start it, and how to merge and fetch its result.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: lightcone-hunts

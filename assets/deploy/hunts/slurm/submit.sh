@@ -1,5 +1,5 @@
 #!/bin/sh
-# Submits a hunt as a job array, and a job that merges it when all tasks have ended (docs/hunts-at-scale.md).
+# Submits a hunt as a job array, and a job that merges it when all tasks have ended (docs/hunts.md).
 set -eu
 if [ $# -lt 3 ]; then
   echo "Usage: sh submit.sh SCENARIO SEEDS FOLDER [flags of sbatch for the array, like --array=1-64]" >&2
