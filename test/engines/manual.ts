@@ -11,7 +11,7 @@ import { textOfFile } from "../docs/guides/guide.ts";
 import { cliEntry } from "../entries.ts";
 import { sandbox } from "./sandbox.ts";
 
-const blocks = /(?:(Save this as|Add this to) `(.+?)`:\n\n)?^```(\w+)\n([^]*?)^```$/gm;
+const blocks = /(?:(Save this as|Add this to) `(.+?)`:\n\n)?^```(\w+).*\n([^]*?)^```$/gm;
 
 /** A block that runs until the reader presses Ctrl+C. */
 export interface Terminal {
