@@ -6,6 +6,8 @@
  * what their shortened steps need. A failure that needs all that another one needs is taken for a detour to the same bug.
  *
  * Both are guesses. Two bugs may show in the same way, and one bug in several ways.
+ *
+ * A comparison of minimised runs would be closer to the cause, but needs hundreds of runs for each failure.
  */
 import { dialectOf } from "../../shared/kinds/dialects.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";

@@ -3,6 +3,10 @@
  *
  * A node that stays must fail no request, neither of its own clients nor of other nodes' clients. So each step takes
  * away only what the steps after it no longer need. Each wait has a limit, so that an orchestrator need not kill it.
+ *
+ * A stop that stays is not announced in membership. The node half-closes the connections on which its peers send. They
+ * then know which messages never left, and it still answers the others. Peers of earlier releases understand that too,
+ * so it needs no new message.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { tellNotice } from "../terminal/notices.ts";

@@ -1,4 +1,8 @@
-/** The player of decks. It has the whole window. */
+/**
+ * The player of decks. It has the whole window.
+ *
+ * A deck covers the places, and the lab's commands are off below it, so that a clicker cannot act on a cluster.
+ */
 import { TriangleAlert } from "lucide-react";
 import { type ReactNode, useEffect, useRef } from "react";
 import { sentenceOf } from "../../shared/trace/sentences.ts";

@@ -4,6 +4,9 @@
  *
  * Each call from outside gets a fresh budget. It is steps and not time, so a function that never returns fails at the
  * same point on every machine.
+ *
+ * Hidden state is refused in three ways. Values at the top are frozen. A variable can be assigned only during the call
+ * that made it. What is left, such as an array in a closure, shows when the first seed is run twice.
  */
 import { printedText } from "./print.ts";
 import { type Advice, beaconSlots } from "./types.ts";

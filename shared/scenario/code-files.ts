@@ -1,5 +1,5 @@
 /**
- * The files of code that a scenario mentions. They run only after the user has agreed (docs/design/plug-ins.md), so
+ * The files of code that a scenario mentions. They run only after the user has agreed (docs/modules.md), so
  * every field that names such a file must be listed here.
  */
 import { isCodeFile } from "../text/code-file.ts";

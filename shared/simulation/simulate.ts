@@ -1,4 +1,11 @@
-/** Simulates a scenario from beginning to end. ./simulation does the same in steps, for callers that may cancel. */
+/**
+ * Simulates a scenario from beginning to end. ./simulation does the same in steps, for callers that may cancel.
+ *
+ * A finished run dies young. The collector of young objects copies all that an old object refers to, even a dead one.
+ * So nothing that outlives a run may refer to it: no WeakMap of a module, and no getter of an object literal. For the
+ * same reason, a hunt turns off V8's pretenuring. `node --trace-gc` shows a mistake as a heap that grows by megabytes
+ * with each seed.
+ */
 import { Simulation } from "./simulation.ts";
 import type { SimulationOptions, SimulationResult } from "./types.ts";
 

@@ -5,6 +5,10 @@
  * A daemon has neither the group nor the parent. On Linux it is still found by a mark that it has inherited: a variable,
  * or an open file, because some servers overwrite their variables with the title of the process.
  * Windows has no groups and cannot pause a process; there `taskkill` ends the program with its descendants.
+ *
+ * A kill stops all processes first, and looks again until it finds no new one. So no fork escapes, and no process sees
+ * the end of another. The end is reported when all are gone, so a restart finds their ports and locks free. Pid files
+ * stay, as after a real crash.
  */
 import { spawnSync } from "node:child_process";
 import { readlinkSync } from "node:fs";

@@ -10,6 +10,8 @@
  *
  * The size makes a truncated file easy to recognise: a segment has all its bytes before it gets its name. Magic, format
  * and CRC keep their places in all future formats, so that "newer" can always be told from "damaged".
+ *
+ * A segment begins filled with zeros, so an fsync does not have to make a length durable.
  */
 import { crc32 } from "node:zlib";
 import type { Position } from "../../../shared/node/tables/types.ts";

@@ -3,6 +3,10 @@
  *
  * Only their SHA-256 digests are kept. Digests have one length, so `timingSafeEqual` can compare them, and the time of
  * a search says nothing about any token.
+ *
+ * Tokens are random, so one digest is enough. Passwords would need a slow hash, and a table of users would need a
+ * quorum just when an operator must get in. A bad tokens file keeps the previous tokens. Otherwise one typing mistake
+ * in a shared file would lock all clients out of all nodes.
  */
 import { hash, timingSafeEqual } from "node:crypto";
 import { messageOf, plural } from "../../../shared/text/phrases.ts";

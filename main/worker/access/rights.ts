@@ -3,6 +3,8 @@
  *
  * `write` and `operate` each include `read`, because their answers show what is stored: a put returns the siblings of
  * its key, and a comparison or a reducer can find out any value. Neither includes the other.
+ *
+ * Method and path decide, because a node must refuse a stranger before it reads a body.
  */
 export const rights = ["read", "write", "operate"] as const;
 

@@ -3,6 +3,9 @@
  * holds it at a time, because each message of a lab replaces all links or rules, and would undo those of another.
  *
  * When the lease ends in any other way, the node ends the faults itself. So it accepts only faults that it can take back.
+ *
+ * A pause stops the core, not the process. The lease's timer and `/livez` go on: otherwise the pause could not end, and
+ * an orchestrator would kill the node. `/readyz` waits like any request, so load balancers avoid the node.
  */
 import { isDeepStrictEqual } from "node:util";
 import { diskRefusal } from "../../../shared/contract/needs.ts";

@@ -1,6 +1,8 @@
 /**
  * The stream of events to one lab. Only a little waits in the socket; the rest waits in the node's recent events. When
  * the next event is gone from there, the lab is told the gap and goes on with the node's present state.
+ *
+ * It does not get the oldest events that are left, because a lab that is too slow would lose those again.
  */
 import type { WebSocket } from "ws";
 import type { FromNode } from "./protocol.ts";

@@ -7,6 +7,9 @@
  * 3. The lab says "listen". From then on each seq of the node's life arrives once and in order, in "events" or in a "gap".
  *
  * Both sides ignore fields and kinds of message that they do not know, so these may be added without a new number.
+ *
+ * Silence is counted in beats, not in time. A process that was stopped for a minute finds its timer due before it reads
+ * its socket. By the clock, it would blame the other side.
  */
 import { z } from "zod";
 import { linkCountsSchema, linkSettingsSchema, nodeIdSchema, paces } from "../../../shared/contract/state.ts";

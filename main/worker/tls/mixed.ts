@@ -1,6 +1,8 @@
 /**
  * What happens when only one side of a connection uses TLS. The connection is always refused, but in a form that the
  * other side can read: TLS itself would only close it.
+ *
+ * There is no mixed mode for turning TLS on, because a node that accepts plain text protects nothing while it does.
  */
 import type { Server } from "node:http";
 import type { Socket } from "node:net";

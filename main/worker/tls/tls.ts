@@ -5,6 +5,9 @@
  * treat it like any other. Clients need no certificate. Peers check each other's against the CAs and against the name
  * that the other advertises, and then still prove the secret (../peers/handshake). A certificate is checked when a
  * connection opens, so a renewal closes none.
+ *
+ * A peer's certificate is judged after the handshake, so the refusal can travel as a frame, and the node with the wrong
+ * certificate can print the reason.
  */
 import { isIP, type Socket } from "node:net";
 import type { Duplex } from "node:stream";

@@ -3,6 +3,9 @@
  * outputs (../../node/types.ts).
  *
  * A step is all or nothing. If its handler throws, nothing is saved or sent, and the node crashes with one sentence.
+ *
+ * Each step records the whole state. A difference would be smaller, but a reader would need every event since the
+ * start. So state and disk together are limited to 65,536 characters.
  */
 import { emptyClock, type VectorClock } from "../../clock/vector-clock.ts";
 import type { RequestId, TimeMs } from "../../ids.ts";

@@ -1,4 +1,8 @@
-/** Copies the values that an algorithm hands over. `JSON.stringify` would silently change or empty some of them. */
+/**
+ * Copies the values that an algorithm hands over. `JSON.stringify` would silently change or empty some of them.
+ *
+ * It empties a `Set` and turns `NaN` into null. The simulator would keep both, so the two worlds would disagree.
+ */
 import { isFields } from "../../text/json.ts";
 import type { Json } from "../../trace/event.ts";
 import type { Fields } from "./types.ts";

@@ -1,6 +1,8 @@
 /**
  * The time of an algorithm's node in slow motion. Its timers and `now()` run slower by one factor, so they keep their
  * proportion to messages that travel longer.
+ *
+ * The anchor gives a restarted node the same `now()` as the others.
  */
 import type { TimeMs } from "../../ids.ts";
 

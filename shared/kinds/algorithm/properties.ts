@@ -3,6 +3,9 @@
  *
  * Real processes have no common instant. So the states are taken from the recording, in an order that respects causes.
  * Each prefix of such an order is a consistent cut: a global state that the run may have had (Chandy and Lamport 1985).
+ *
+ * Outputs exist only in the recording. They stand for what the outside world has seen. A property such as "one value is
+ * chosen" must still know a decision that a crash has erased.
  */
 import { labLane, type Json, type RecordedEvent } from "../../trace/event.ts";
 import type { ObservedNode } from "./define.ts";

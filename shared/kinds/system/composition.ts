@@ -1,6 +1,9 @@
 /**
  * The parts of a cluster: the nodes of the system file itself, and those of each system that it includes. A part is
  * planned, started and asked as if it were the whole cluster, so an included file needs no change.
+ *
+ * The lab holds every port of an included system. A client library may learn an address from the server, so the
+ * placeholders of the application do not show which ports it dials.
  */
 import type { LoadedSystem, System, SystemSettings } from "./schema.ts";
 import { settingsOf } from "./settings.ts";

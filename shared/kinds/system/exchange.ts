@@ -1,6 +1,9 @@
 /**
  * Tells what a request and the beginning of its answer are about, for the loss of answers. A loss may begin in the
  * middle of a connection, so this reads single chunks and keeps no state, unlike the decoders.
+ *
+ * `after` has words and not a regular expression, because a scenario needs no agreement, and must not be able to stall
+ * the proxies.
  */
 import { readable } from "./decoders/text.ts";
 import type { DecoderName } from "./schema.ts";

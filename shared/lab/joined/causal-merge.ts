@@ -12,6 +12,10 @@
  *
  * A receipt waits for its send only while that can still come. The sender's answer to a fence settles this without a
  * clock: the fence was sent after the receipt had arrived, so the send is older than the answer.
+ *
+ * A send that comes after its receipt was recorded is left out, as a gap. This happens when a node returns after more
+ * than 2 seconds. To wait longer would stall every lane for one lost node, and to record the send late would break the
+ * order that all readers rely on.
  */
 import type { MessageId, TimeMs } from "../../ids.ts";
 import type { TraceEvent } from "../../trace/event.ts";

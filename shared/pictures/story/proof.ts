@@ -1,4 +1,8 @@
-/** The picture of a proof. It is drawn like a slide: as a whole, and in the largest type in which all its words have room. */
+/**
+ * The picture of a proof. It is drawn like a slide: as a whole, and in the largest type in which all its words have room.
+ *
+ * Marking its steps in the whole run is not enough, because thousands of other events lie between them.
+ */
 import { styleOf } from "../../kinds/stories.ts";
 import { duration } from "../../text/time.ts";
 import type { History } from "../../trace/history.ts";

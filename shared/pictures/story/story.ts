@@ -4,6 +4,9 @@
  * Guarantees: each arrow is a recorded message, and each band is what its node reported to hold. If one mark leads to
  * another along lanes and arrows, its events happened before those of the other. The clocks count exactly these ways,
  * so no two marks have the same clock.
+ *
+ * So a reader can check the clocks against the arrows. They miss an order that only messages left out give, and the
+ * comparison of two marks says so.
  */
 import { lacksMessages } from "../../trace/highlights.ts";
 import type { Key, NodeId, TimeMs } from "../../ids.ts";

@@ -1,6 +1,6 @@
 /**
  * The backend for programs that speak Maelstrom's protocol on stdin and stdout. It is its own starter: the network, the
- * services and the clients all live in the lab's process (docs/design/programs.md).
+ * services and the clients all live in the lab's process (docs/design/kinds.md).
  */
 import { isList, isMap, Numeral, type Value } from "../../../../shared/checks/value.ts";
 import type { DataAnswer } from "../../../../shared/contract/contract.ts";

@@ -1,6 +1,10 @@
 /**
  * The clients of a cluster of programs, as the nodes see them: a name, requests with a `msg_id` from 1, and replies
  * that are matched by `in_reply_to`. It records each request when it is delivered, and how it has ended.
+ *
+ * A client gives up when its node ends. The outcome is unknown, as after a time-out. A request to a node that does not
+ * run fails at once, and definitely. A late reply is only counted, because correct programs send them after a
+ * partition.
  */
 import { isList } from "../../../../shared/checks/value.ts";
 import { asRequestId, type NodeId, type RequestId } from "../../../../shared/ids.ts";

@@ -1,6 +1,6 @@
 /**
  * The backend for real, unmodified servers, which a system file describes. It is its own starter: the proxies, the
- * clients and the recording all live in the lab's process (docs/design/systems.md).
+ * clients and the recording all live in the lab's process (docs/design/kinds.md).
  */
 import type { DataAnswer } from "../../../../shared/contract/contract.ts";
 import { LabError } from "../../../../shared/contract/errors.ts";

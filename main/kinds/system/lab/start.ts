@@ -1,6 +1,13 @@
 /**
  * The start of one life of a node: its set-up if its folder is new, its processes in their order, and the
  * `ready` of the system file and of the driver. Each wait has the limit "ready-within", or ends with the start of the node for which it waits.
+ *
+ * Ports are chosen just before the first command, among those that are free. The lab cannot hold one until its server
+ * binds it, because a set-up command may need it too. So another program can take it meanwhile.
+ *
+ * A TCP port that is taken is chosen again, but only in a node's first life. The node then begins anew in an empty
+ * folder, and has three tries. The other nodes do not notice, because its advertised ports stay. The start fails
+ * instead, and says why, if the node has data to lose, or if another node's commands or files have the old number.
  */
 import { basename } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";

@@ -1,4 +1,8 @@
-/** The left side of the place: files, and the code. */
+/**
+ * The left side of the place: files, and the code.
+ *
+ * A file on the disk is read-only here, because two editors of one file would overwrite each other.
+ */
 import { ChevronDown, FileCode, FolderOpen } from "lucide-react";
 import { useLayoutEffect, useRef } from "react";
 import { algorithmPlace, openAlgorithm, slots } from "../door.ts";

@@ -1,4 +1,12 @@
-/** From the choices of a run by hand to its scenario, and back. */
+/**
+ * From the choices of a run by hand to its scenario, and back.
+ *
+ * A step names a message by type, sender and receiver. An id would change with each edit of the code. With names, the
+ * same steps can be played with another text or without an assumption.
+ *
+ * Flushes take no time by hand. Otherwise the next choices could be listed while a node's messages still wait for its
+ * disk.
+ */
 import type { AlgorithmInfo } from "../types.ts";
 import { type HandChoices, handStepsMax, type NamedStep } from "../../../contract/by-hand.ts";
 import { LabError } from "../../../contract/errors.ts";

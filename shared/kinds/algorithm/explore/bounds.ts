@@ -1,4 +1,9 @@
-/** The bounds of an exploration. They make the number of states finite, and its result speaks only of runs within them. */
+/**
+ * The bounds of an exploration. They make the number of states finite, and its result speaks only of runs within them.
+ *
+ * Timeouts and crashes grow by themselves. Raft does nothing without a timeout, and Paxos has a million states with
+ * none. Wider bounds are given up by a count of states and not by time, so the result is the same on each machine.
+ */
 import { z } from "zod";
 import { withoutAbsent } from "../../../fields.ts";
 

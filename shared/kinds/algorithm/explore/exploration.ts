@@ -4,6 +4,9 @@
  *
  * A depth is finished before the next begins. So the states of each depth, the verdict and the length of a
  * counterexample are the same with any number of threads.
+ *
+ * A visited state is 64 bits, and 64 more for its parent, as in TLC. Only the frontier holds whole states, as numbers
+ * of their parts. A counterexample is found again by following the fingerprints from the first state.
  */
 import { moreDetail } from "../search/model.ts";
 import type { Detail, NeedsDetail } from "../search/reactions.ts";

@@ -4,6 +4,11 @@
  * A file does not say what is alike. So all names are first taken to be, and every handler's result is checked: on the
  * renamed state and input, the handler must give the renamed result. By induction over the steps, each renamed run is
  * then a run too. A renaming that fails once is refuted, and the exploration begins again without it.
+ *
+ * A declaration would need the same check, because a wrong one would give a wrong proof. The check of symmetry is
+ * strict. Ballots from `all.indexOf(id)`, a comparison of names, or a sorted list of names make nodes different. So
+ * does the order of `send(peers, …)`, if a crash between two sends can show it. Rotations of a ring are not used, and
+ * at most 120 renamings are.
  */
 import type { Json } from "../../../trace/event.ts";
 import type { Model } from "../search/model.ts";

@@ -1,4 +1,9 @@
-/** What every job of the place Algorithm begins with: its algorithm, and the scenario for it. */
+/**
+ * What every job of the place Algorithm begins with: its algorithm, and the scenario for it.
+ *
+ * A lesson's scenario is judged by the properties of the code. A lesson may expect a property to break, and "holds"
+ * would then mislead somebody who has tried to mend it.
+ */
 import { infoOf } from "../info.ts";
 import { shippedAlgorithm } from "../shipped.ts";
 import type { AlgorithmInfo, AlgorithmSource, LoadedAlgorithm } from "../types.ts";

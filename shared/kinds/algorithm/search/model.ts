@@ -4,6 +4,11 @@
  * It offers only steps that keep the algorithm's assumptions. It is hundreds of times faster than the simulator, because
  * it records nothing and remembers what each handler did (./reactions.ts). It is not the judge: what a search finds is
  * written as a scenario by hand, and counts only if the simulator breaks the property too (./replay.ts).
+ *
+ * States have as little detail as the file needs. Most files use `random()` only for the length of a timer. Such a
+ * handler is tried with three answers, or more if it draws several numbers, and its timer stands for all lengths. If
+ * anything else differs, the search begins again with the real numbers of one seed. A fixed answer would be simpler,
+ * but it would make two nonces equal. Time enters only with `maxDelay` or `now()`.
  */
 import { type Clock, dueUsOf, leastUs, readyUs, wallOf } from "./clock.ts";
 import { type Detail, type Input, type Local, NeedsDetail, type Reaction, Reactions } from "./reactions.ts";

@@ -1,6 +1,10 @@
 /**
  * What a hunt of an algorithm does beside its storms. Every seed has its storm, so a seed gives the run that it always
  * gave. Some seeds also have a search, and a few a long one: short searches try many swarms, and long ones get deep.
+ *
+ * A search belongs to one seed. Guidance across seeds would make the result depend on the order in which workers
+ * finish. The multiples are those of primes, so that 2, 4, 8 or 10 shards get equal shares. What handlers did is
+ * remembered between searches, but effort is counted in steps, so that changes only the time.
  */
 import type { RunVerdict } from "../../../scenario/run.types.ts";
 import type { Scenario } from "../../../scenario/schema.ts";

@@ -1,4 +1,8 @@
-/** The ways in which a walk chooses its steps. Each finds bugs that the others miss, and none knows a protocol. */
+/**
+ * The ways in which a walk chooses its steps. Each finds bugs that the others miss, and none knows a protocol.
+ *
+ * Their rates were chosen on the bugs in test/published/tuning. Those in test/published/held-out only measure them.
+ */
 import type { Input } from "./reactions.ts";
 import type { Walk } from "./walk.ts";
 

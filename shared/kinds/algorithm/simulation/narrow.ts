@@ -3,6 +3,8 @@
  * rules for just the messages that the failure needs.
  *
  * A rule does only what the run has done already, so the result stays within the algorithm's assumptions.
+ *
+ * Delays stay faults of links, because a rule for each late message would be a longer story.
  */
 import type { MessageRule } from "../../../faults/network.ts";
 import type { Trials } from "../../../scenario/dialect.ts";

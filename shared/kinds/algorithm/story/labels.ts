@@ -1,4 +1,9 @@
-/** The labels of an algorithm's nodes, as the values that their lanes show. */
+/**
+ * The labels of an algorithm's nodes, as the values that their lanes show.
+ *
+ * A label is drawn as a value. So bands, colours, slides and exports need no second model. A label gets its colour when
+ * it first appears, because a recording does not have the code that could list all labels.
+ */
 import type { NodeId } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
 import type { Chosen } from "../../../pictures/story/chosen.ts";

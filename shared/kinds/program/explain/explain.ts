@@ -3,7 +3,11 @@
  * only programs show: their bodies, their calls to services, requests without an answer, crashes and storms.
  *
  * A verdict comes from the clients' operations alone, and no explanation changes it. The method and its limits are in
- * docs/design/explanations.md.
+ * docs/design/lab.md.
+ *
+ * A counter's field counts as a delta only if its numbers add up to exactly the wrong answer. Registers, transactions
+ * and logs repeat their values under many keys, so a body counts only when it has key and value together. Nothing is
+ * concluded from a body that lacks them.
  */
 import type { Verdict } from "../../../checks/types.ts";
 import { explainAnomaly } from "../../../trace/explain/anomalies.ts";

@@ -5,6 +5,8 @@
  * more messages are unread than all requests explain, or when more wait than the lab can keep.
  *
  * Calls of services count only while they wait. A node that polls a service without a pause harms nobody else.
+ *
+ * A fixed rate would fail correct programs: 25 nodes that flood the total topology send 29,000 messages a second.
  */
 import type { TimeMs } from "../../../ids.ts";
 import { listed } from "../../../text/listed.ts";

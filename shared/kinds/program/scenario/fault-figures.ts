@@ -1,4 +1,10 @@
-/** The faults of a run of programs by the kinds of `--nemesis`. Each kind that was asked for must test something. */
+/**
+ * The faults of a run of programs by the kinds of `--nemesis`. Each kind that was asked for must test something.
+ *
+ * A cut must stop a message; a pause or a kill must only happen. A cut is nothing but its dropped messages. A kill also
+ * takes the node's memory, and a pause its timers. Nodes that never send to each other pass, because no longer run
+ * could test them more.
+ */
 import { countsIn } from "../counts.ts";
 import { plural } from "../../../text/phrases.ts";
 import type { Subject } from "../../../scenario/expectations/subject.ts";

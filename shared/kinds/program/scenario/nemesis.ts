@@ -6,6 +6,9 @@
  * shrink in proportion. A fault that is still in force at the end is repaired with everything else (../../../scenario/run/planned.ts).
  *
  * Source: Kingsbury, Jepsen, `jepsen.nemesis.combined`, for the alternation and the shapes of partitions.
+ *
+ * Waits of the nemesis vary only by half of their mean. A wait near 0 would make a fault that meets no message. For the
+ * same reason, the first partition is a true split and never a ring, and a one-way cut takes all links of a node.
  */
 import { restart } from "../../../faults/process.ts";
 import type { NodeId, TimeMs } from "../../../ids.ts";

@@ -1,4 +1,13 @@
-/** The losses of answers that are in force, and which answer each of them takes. */
+/**
+ * The losses of answers that are in force, and which answer each of them takes.
+ *
+ * The lab decides when the answer comes. The server has then done its work, and the answer says what that was:
+ * PostgreSQL's names a COMMIT, and tells whether a transaction is still open. Losing all bytes from the start would
+ * stop the handshake, and no request would arrive.
+ *
+ * A reset is the default: it needs no time-out in the caller. A silent connection is reset when the fault is ended, so
+ * that a caller without a time-out recovers.
+ */
 import type { AnswerLoss } from "../../../../../shared/faults/answers.ts";
 import { type Exchange, matcherOf } from "../../../../../shared/kinds/system/exchange.ts";
 import type { Links, Party } from "./links.ts";

@@ -4,6 +4,7 @@
  *
  * Busy servers make more transfers than a recording can take. Then the last transfer of each name, link and port stands
  * for the others of its batch. So every arrow is still a real transfer, with its own times.
+ * But it may hide an earlier one, so the event `limited` marks where merging begins and ends.
  */
 import type { Decoded, Decoder } from "../../../../../shared/kinds/system/types.ts";
 import { now } from "../../../../time.ts";

@@ -1,4 +1,13 @@
-/** The network of real servers: holds the advertised ports, and puts the lab's links between the nodes. */
+/**
+ * The network of real servers: holds the advertised ports, and puts the lab's links between the nodes.
+ *
+ * A client reaches its own node through a door only where answers can be lost: in a system with `include`, and in any
+ * other from the first loss on. A door accepts a connection that the server would refuse, which turns a definite
+ * failure into an unknown one. The driver's `role` and `ready` never use that door.
+ *
+ * A reset follows the bytes, not who dialled. etcd sends Raft messages in the response to a request of their receiver,
+ * and a user cannot know that.
+ */
 import { LabError } from "../../../../../shared/contract/errors.ts";
 import type { LinkCounts, Traffic } from "../../../../../shared/contract/state.ts";
 import type { AnswerLoss } from "../../../../../shared/faults/answers.ts";

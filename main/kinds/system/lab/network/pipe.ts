@@ -3,6 +3,10 @@
  * latency, for their turn on a slow link, or for a receiver that reads slowly. The sender's close waits behind them.
  *
  * Guarantee: the receiver gets the sender's bytes in order and without a gap. They are lost only with the connection.
+ *
+ * After a cut that discarded bytes, a Redis replica would lack data and report a healthy link. The connections of a
+ * slow link take turns of 20 ms. In one queue, a snapshot would stop the heartbeats of another connection, which a real
+ * link does not do.
  */
 import type { Socket } from "node:net";
 import { now } from "../../../../time.ts";

@@ -1,6 +1,8 @@
 /**
  * `reducer` and `query` for users' modules. They check a call's arguments against a list of plain types, so that a module
  * needs no library of schemas.
+ *
+ * With zod's schemas, zod's API would become a part of ours.
  */
 import {
   type CallContext,

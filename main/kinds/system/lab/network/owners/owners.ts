@@ -4,6 +4,10 @@
  *
  * The table and the processes are not read at the same instant. A node's socket that closes in between would seem to be
  * an outsider's, and would escape the cuts. So a socket is an outsider's only if it is still open at a second reading.
+ *
+ * The owner of the socket names the sender. A port for each pair would need no look-up, but servers pass addresses on,
+ * and etcd refuses different ones. Source addresses need a setting that most servers lack. Headers are hidden by TLS.
+ * Network namespaces exist only on Linux, and are often forbidden.
  */
 import { setTimeout as wait } from "node:timers/promises";
 import { messageOf } from "../../../../../../shared/text/phrases.ts";
