@@ -1,4 +1,4 @@
-# What a change must pass, on every system. Each push also makes the packages and starts them (docs/releasing.md).
+# What a change must pass, on every system. Each push also makes the packages and starts them (CONTRIBUTING.md).
 # The site is published only on request (docs/lessons.md).
 name: CI
 

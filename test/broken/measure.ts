@@ -1,5 +1,5 @@
 /**
- * Measures how many seeds hunts need for broken cores: the figures of docs/broken-cores.md. Every violation counts here,
+ * Measures how many seeds hunts need for broken cores. Every violation counts here,
  * because every violation ends a user's hunt.
  */
 import { availableParallelism } from "node:os";

@@ -12,7 +12,7 @@ import { replicationDefaults, settingsSchema } from "../../shared/kinds/store/re
 import { parseDuration } from "../../shared/text/duration.ts";
 import { codeBlocks, shellLines, textOfFile } from "./guides/guide.ts";
 
-const page = textOfFile("docs/configuration.md") + textOfFile("docs/conflicts.md");
+const page = textOfFile("docs/configuration.md") + textOfFile("docs/http-api.md");
 
 const section = (heading: string) => page.split(/^(?=#+ )/m).find((part) => part.startsWith(heading))!;
 

@@ -12,7 +12,7 @@ const root = join(import.meta.dirname, "..", "..");
 
 /** Lines of code that call curl at one of a cluster's ports. */
 const examplesIn = (text: string) =>
-  [...text.matchAll(/^```\w*\n(.*?)^```/gms)]
+  [...text.matchAll(/^```[^\n]*\n(.*?)^```/gms)]
     .flatMap(([, code]) => code!.split("\n"))
     // Those with TLS need a node with TLS (tls.test.ts).
     .filter((line) => /^curl .*localhost:808\d/.test(line) && !line.includes("https://"));

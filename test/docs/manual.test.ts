@@ -1,6 +1,6 @@
 /** The manual as a whole: its index, links, pictures and the paths that it names. */
 import { existsSync, globSync, readdirSync } from "node:fs";
-import { join, posix } from "node:path";
+import { join, posix, relative, resolve } from "node:path";
 import { Marked, type Token } from "marked";
 import { describe, expect, it } from "vitest";
 import { scenes } from "../look/manual/scenes.ts";
@@ -73,8 +73,10 @@ it("each picture is on a page, and each screenshot is one that `npm run look` ta
   expect(filesLike("docs/pictures/*.png").sort()).toEqual(taken.sort());
 });
 
-it("the page on folders has each folder of the source's three parts", () => {
-  const named = valuesIn("docs/design/folders.md", "codespan", "text");
+it("each folder of the source's three parts is described", () => {
+  const named = ["ARCHITECTURE.md", "docs/design/lab.md"].flatMap((page) =>
+    valuesIn(page, "codespan", "text"),
+  );
   const folders = ["shared", "main", "renderer"].flatMap((top) =>
     readdirSync(join(root, top), { withFileTypes: true })
       .filter((entry) => entry.isDirectory())
@@ -85,4 +87,47 @@ it("the page on folders has each folder of the source's three parts", () => {
 
 it("ARCHITECTURE.md fits on one page", () => {
   expect(textOfFile("ARCHITECTURE.md").match(/\S*\w\S*/g)!.length).toBeLessThanOrEqual(600);
+});
+
+it("the manual stays within 48 pages and 64,000 words", () => {
+  const manual = filesLike("*.md", "docs/**/*.md");
+  expect(manual.length).toBeLessThanOrEqual(48);
+  expect(manual.flatMap((page) => textOfFile(page).match(/\S+/g) ?? []).length).toBeLessThanOrEqual(64_000);
+});
+
+/** The pages that a text names: as a path, or as the parts that `installedPath` joins. */
+const pagesNamedIn = (text: string): string[] => [
+  ...(text.match(/\bdocs\/[\w/-]+\.md(?:#[\w-]+)?/g) ?? []),
+  ...[...text.matchAll(/installedPath\(\s*("docs"[^)]*\.md")/g)].map(([, parts]) =>
+    (JSON.parse(`[${parts}]`) as string[]).join("/"),
+  ),
+];
+
+it("each page that the source or an asset names exists", () => {
+  const named = globSync("{shared,main,renderer,assets}/**/*", { cwd: root, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => relative(root, resolve(root, entry.parentPath, entry.name)))
+    .flatMap((file) => pagesNamedIn(textOfFile(file)).map((page) => ({ file, page })));
+  // Only `installedPath` names this one.
+  expect(named.map(({ page }) => page)).toContain("docs/tutorials/first-application.md");
+  expect(named.filter(({ page }) => !exists(page))).toEqual([]);
+});
+
+it("the addresses that released versions have printed still exist", () => {
+  const printed = [
+    "algorithms",
+    "containers",
+    "histories",
+    "hunts-at-scale",
+    "install",
+    "kubernetes",
+    "maelstrom",
+    "modules",
+    "own-workloads",
+    "recovery",
+    "sketch",
+    "system-files",
+    "tutorials/first-application",
+  ];
+  expect(printed.filter((name) => !exists(`docs/${name}.md`))).toEqual([]);
 });

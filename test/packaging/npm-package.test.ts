@@ -283,7 +283,7 @@ describe.skipIf(skipped(oldNode === undefined, "this machine has no Node older t
   },
 );
 
-const exampleOfDocs = codeBlocks(textOfFile("docs/client.md"))[0]!.text;
+const exampleOfDocs = codeBlocks(textOfFile("docs/library.md"))[0]!.text;
 
 const program = `
 import { connect, LabError } from "lightcone";

@@ -139,7 +139,7 @@ describe("a packed application", () => {
       expect.arrayContaining([
         "README.md",
         "docs/desktop.md",
-        "docs/design/interface.md",
+        "docs/design/kinds.md",
         "docs/pictures/window.png",
       ]),
     );

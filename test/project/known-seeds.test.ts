@@ -39,7 +39,7 @@ const seeds = [1, 2, 3, 4];
 const folder = join(import.meta.dirname, "known-seeds");
 const read = (path: string) => JSON.parse(readFileSync(path, "utf8")) as Record<string, string>;
 const version = read(join(import.meta.dirname, "..", "..", "package.json"))["version"]!;
-const advice = "see “When the version must change” in docs/releasing.md";
+const advice = "see “When the version must change” in CONTRIBUTING.md";
 
 function hashes(rest = ""): Record<string, string> {
   const entries = Object.entries(scenarios).flatMap(([name, text]) => {

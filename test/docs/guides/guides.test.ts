@@ -6,7 +6,7 @@ import { codeBlocks, guideText, namedFiles, quotations, textOfFile } from "./gui
 
 const root = join(import.meta.dirname, "../../..");
 
-describe.each(["migration.md", "stores.md", "recovery.md", "design/interface.md"])("%s", (name) => {
+describe.each(["recovery.md", "design/kinds.md"])("%s", (name) => {
   const guide = guideText(name);
 
   it("names files that there are", () => {
@@ -22,8 +22,8 @@ describe.each(["migration.md", "stores.md", "recovery.md", "design/interface.md"
   });
 });
 
-it("plug-ins.md shows the store that the tests run", () => {
-  const { file, text } = codeBlocks(guideText("plug-ins.md"))[0]!;
+it("modules.md shows the store that the tests run", () => {
+  const { file, text } = codeBlocks(guideText("modules.md")).find((block) => block.file !== null)!;
   expect(text).toBe(textOfFile(file!));
 });
 

@@ -1,4 +1,4 @@
-/** The kind of node in docs/design/interface.md needs nothing but its line in the list of kinds. */
+/** The kind of node in docs/design/kinds.md needs nothing but its line in the list of kinds. */
 import { expect, it, onTestFinished } from "vitest";
 import { loadSystem } from "../../../main/kinds/system/lab/load.ts";
 import { kinds } from "../../../shared/kinds/cores.ts";
@@ -12,7 +12,7 @@ import { systemFeatures } from "../../../shared/kinds/system/lab/settings.ts";
 import { codeBlocks, guideText } from "./guide.ts";
 import { naive } from "./naive-kind.ts";
 
-const page = guideText("design/interface.md");
+const page = guideText("design/kinds.md");
 const scenario = codeBlocks(page).find(({ language }) => language === "yaml")!.text;
 
 const verdictOf = (text: string): string =>

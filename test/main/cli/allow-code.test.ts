@@ -8,7 +8,7 @@ import { cliEntry } from "../../entries.ts";
 import { temporaryDir } from "../lab/temporary.ts";
 import { storeWith } from "../plug-ins/stores.ts";
 
-const example = codeBlocks(guideText("plug-ins.md")).find(({ language }) => language === "yaml")!.text;
+const example = codeBlocks(guideText("modules.md")).findLast(({ language }) => language === "yaml")!.text;
 
 function setUp(text: string) {
   const cwd = realpathSync(temporaryDir());

@@ -1,4 +1,4 @@
-/** What docs/migration.md quotes is what the code says. */
+/** A start that cannot read its rows or files says why, and what to do. */
 import { crc32 } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { checkHead } from "../../../main/storage/log/segment-files.ts";
@@ -8,7 +8,6 @@ import { bank } from "../../../shared/kinds/store/tables/modules/bank.ts";
 import { Schema } from "../../../shared/node/tables/schema.ts";
 import type { Mutation, SchemaVersions } from "../../../shared/node/tables/types.ts";
 import { asNodeId } from "../../../shared/ids.ts";
-import { guideText, quotations } from "./guide.ts";
 
 const account: Mutation = { module: "bank", table: "accounts", key: "alice", row: 5 };
 
@@ -36,11 +35,10 @@ function sentenceOfNewerFile(): string {
   throw new Error("it was not refused");
 }
 
-describe("the guide to migrations", () => {
+describe("a start", () => {
   const toThree: Migration = { to: 3, about: "nothing", migrate: (mutation) => [mutation] };
 
-  it("quotes what a start refuses, word for word", () => {
-    const quoted = quotations(guideText("migration.md"));
+  it("refuses rows that are newer, older, unknown or unreadable, and a newer file", () => {
     const said = [
       sentenceOf(bank, { bank: 3 }),
       sentenceOf({ ...bank, version: 3, migrations: [toThree] }, { bank: 1 }),
@@ -48,6 +46,12 @@ describe("the guide to migrations", () => {
       sentenceOf(bank, { bank: 1 }, { ...account, row: "five" }),
       sentenceOfNewerFile(),
     ];
-    expect(quoted).toEqual(said);
+    expect(said).toEqual([
+      "The rows of module bank are of version 3, and this node reads versions up to 2: start it with the Lightcone that wrote them, or a newer one.",
+      "The rows of module bank are of version 1, and this node reads versions 2 to 3: start it once with one that reads 1 and writes 2 or later, let it make a snapshot, then start this one.",
+      'There are rows of a module "stock" (version 1), which this node does not have: start it with that module (--module FILE).',
+      'The row of bank.accounts under "alice" cannot be brought to version 2 (TypeError: a balance of version 1 is a number): restore an older copy of the data, or report the row.',
+      "data/node-1/log/00000001.log has format 2 and this Lightcone reads up to 1; use the newer Lightcone, or another --data-dir.",
+    ]);
   });
 });
