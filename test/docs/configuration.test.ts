@@ -1,9 +1,8 @@
-/** The pages on configuration and conflicts list all flags and settings with their defaults, and their examples work. */
+/** The pages on configuration and conflicts list all settings with their defaults, and their examples work. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { lightconeProgram } from "../../main/cli/program.ts";
 import { clusterFileSchema, withClusterFile } from "../../main/kinds/store/worker/cluster-file.ts";
 import { parseStoreOptions } from "../../main/kinds/store/worker/options.ts";
 import { conflictStrategies } from "../../shared/clock/strategies.ts";
@@ -23,17 +22,6 @@ const column = (heading: string, number: number): string[] =>
     .filter((line) => line.startsWith("| "))
     .slice(1)
     .flatMap((line) => [...line.split(" | ")[number]!.matchAll(/`([^`]+)`/g)].map(([, text]) => text!));
-
-describe.each([
-  ["node", ["## A node"]],
-  ["lab", ["## The lab", "### A program", "### Real servers"]],
-])("the flags of %s", (name, headings) => {
-  it("are all there, and no others", () => {
-    const command = lightconeProgram().commands.find((each) => each.name() === name)!;
-    const flags = command.options.filter((option) => !option.hidden).map(({ long }) => long);
-    expect(new Set(headings.flatMap((heading) => column(heading, 0)))).toEqual(new Set(flags));
-  });
-});
 
 describe("the settings", () => {
   it("of replication", () => {

@@ -40,7 +40,7 @@ export class Reader {
   readonly #page: string;
   readonly #sections: readonly string[];
 
-  /** `page` is a path such as docs/kubernetes.md. */
+  /** `page` is a path such as docs/containers.md. */
   constructor(page: string) {
     this.#page = page;
     this.#sections = textOfFile(page).split(/^#{2,} (?:\d+\. )?/m);

@@ -1,4 +1,4 @@
-# A cluster of the store. docs/kubernetes.md has the procedures, and makes the Secret "lightcone".
+# A cluster of the store. docs/containers.md has the procedures, and makes the Secret "lightcone".
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: lightcone

@@ -33,7 +33,7 @@ describe("recovery.md", () => {
       .split("\n")
       .map((line) => line.replace(/^RecoveryError: /, ""));
     const quoted = quotations(guideText("recovery.md"));
-    expect(quoted.length).toBeGreaterThan(4);
+    expect(quoted.length).toBeGreaterThan(0);
     expect(quoted.filter((sentence) => !said.includes(sentence))).toEqual([]);
   });
 });

@@ -1,7 +1,7 @@
 /**
  * Kubernetes for the tests: the real control plane, and a stand-in for the kubelet, DNS and the provisioner of volumes.
  *
- * A real kubelet changes kernel settings of the whole machine, so none is started. docs/kubernetes.md says what the
+ * A real kubelet changes kernel settings of the whole machine, so none is started. docs/containers.md says what the
  * stand-in does not prove.
  */
 import { existsSync, mkdtempSync, readFileSync } from "node:fs";

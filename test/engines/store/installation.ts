@@ -1,4 +1,4 @@
-/** The store on Kubernetes, installed by docs/kubernetes.md. */
+/** The store on Kubernetes, installed by docs/containers.md. */
 import { onTestFinished, vi } from "vitest";
 import type { Kubernetes } from "../kubernetes/kubernetes.ts";
 import type { RunningPod } from "../kubernetes/running-pod.ts";
@@ -24,7 +24,7 @@ export class Installation implements Service {
   readonly credentials: Credentials;
 
   static async install(kubernetes: Kubernetes, { hasTls = false } = {}): Promise<Installation> {
-    const reader = new Reader("docs/kubernetes.md");
+    const reader = new Reader("docs/containers.md");
     const tls = hasTls ? ["Add TLS"] : [];
     await reader.follow("Copy the manifests", "Make the secrets", ...tls, "Start three nodes");
     const ca = hasTls ? reader.read("secrets/ca.crt") : undefined;

@@ -1,4 +1,4 @@
-/** The variant of docs/kubernetes.md with TLS: who gets in, renewals, and the lab. */
+/** The variant of docs/containers.md with TLS: who gets in, renewals, and the lab. */
 import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { connect } from "node:tls";
@@ -65,7 +65,7 @@ it("the lab joins through forwarded ports, and may cause no faults", async () =>
   const forwards = store.reader.begin("Watch it with the lab", 0);
   onTestFinished(() => forwards.interrupt());
   await eventually(() => expect(forwards.printed().match(/Forwarding/g)).toHaveLength(3));
-  const terminal = store.reader.begin("Watch it with the lab", 2);
+  const terminal = store.reader.begin("Watch it with the lab", 1);
   onTestFinished(() => terminal.interrupt());
   const lab = await labShowing(three, () => terminal.printed());
   await lab.call("data.put", { node: "lightcone-2", key: "eventual:lab", value: "eventual:lab" });

@@ -1,4 +1,4 @@
-/** The procedures of docs/kubernetes.md, one after the other on one cluster, while clients read and write. */
+/** The procedures of docs/containers.md, one after the other on one cluster, while clients read and write. */
 import { cpSync, readdirSync } from "node:fs";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { eventually } from "../../eventually.ts";

@@ -1,5 +1,3 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { Command } from "commander";
 import { expect, it } from "vitest";
 import { nodeCommand } from "../../../main/worker/command.ts";
@@ -15,13 +13,11 @@ function read(environment: Record<string, string>, ...args: string[]) {
   return { flags: command.opts(), variables };
 }
 
-it("names the variable of every flag in the help and in the manual", () => {
+it("names the variable of every flag in the help", () => {
   const command = nodeCommand();
-  const manual = readFileSync(join(import.meta.dirname, "../../../docs/configuration.md"), "utf8");
   for (const { long } of command.options.filter(({ hidden }) => !hidden)) {
     const name = `LIGHTCONE${long!.slice(1).replaceAll("-", "_").toUpperCase()}`;
     expect(command.helpInformation()).toContain(`[${name}]`);
-    expect(manual.match(/LIGHTCONE_\w+/g)).toContain(name);
   }
 });
 

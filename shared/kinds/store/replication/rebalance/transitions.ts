@@ -3,7 +3,7 @@
  *
  * Every record that a node raises is checked against this table, so a new rule cannot add a transition unnoticed.
  * Records that are heard from others are not checked, because the steps in between may have been missed. The manual
- * repeats the table (docs/ring-phases.md), and a test compares the two.
+ * repeats the table (docs/clusters.md), and a test compares the two.
  */
 import type { NodeId } from "../../../../ids.ts";
 import type { ReplicationEffects } from "../effects.ts";

@@ -8,9 +8,11 @@ import {
 } from "../../../../../../shared/kinds/store/replication/rebalance/transitions.ts";
 
 it("the manual lists each change of phase in the table, and no other", () => {
-  const page = readFileSync(join(import.meta.dirname, "../../../../../../docs/ring-phases.md"), "utf8");
-  const listed = [...page.matchAll(/^\| `(\w+)` \| `(\w+)` \| \**([^*|]+)\** \|$/gm)].flatMap(
-    ([, from, to, reasons]) => reasons!.split(", ").map((reason) => `${from} to ${to}: ${reason}`),
+  const page = readFileSync(join(import.meta.dirname, "../../../../../../docs/clusters.md"), "utf8");
+  const listed = [...page.matchAll(/^\| `(\w+)` \| (.+) \|$/gm)].flatMap(([, from, targets]) =>
+    [...targets!.matchAll(/`(\w+)` \((.+?)\)/g)].flatMap(([, to, reasons]) =>
+      reasons!.split(", ").map((reason) => `${from} to ${to}: ${reason}`),
+    ),
   );
   const allowed = Object.entries(transitions).flatMap(([reason, edges]) =>
     Object.entries(edges).flatMap(([from, to]) => (from === to ? [] : `${from} to ${to}: ${reason}`)),
