@@ -26,6 +26,7 @@ files:
       - "{README,ARCHITECTURE,CONTRIBUTING}.md"
       - docs/**
       - assets/algorithms/{*,new/*}.ts
+      - assets/algorithms/published/*
       - assets/icons/icon.png
       - assets/programs/*
       - assets/scenario.schema.json

@@ -10,7 +10,7 @@ import type { ScenarioText } from "../scenario/kind-files.ts";
 import { withAlgorithm } from "../scenario/locate-code.ts";
 import type { NamedScenario } from "./kind-playing.ts";
 import { type CodeFlags, readAgreedScenario } from "./allow-code.ts";
-import { scenarioPath } from "./scenario-path.ts";
+import { publishedBugPath, scenarioPath } from "./scenario-path.ts";
 import { parsed } from "./typed-values.ts";
 
 export const scenarioOrAlgorithm =
@@ -39,7 +39,8 @@ export async function scenarioFromArgument(
   flags: ScenarioFlags,
   world: World = "simulated",
 ): Promise<NamedScenario> {
-  if (namesAlgorithm(typed)) return scenarioOfAlgorithm(typed, flags.settings ?? {});
+  const algorithm = namesAlgorithm(typed) ? typed : publishedBugPath(typed);
+  if (algorithm !== null) return scenarioOfAlgorithm(algorithm, flags.settings ?? {});
   if (otherCode.test(typed))
     throw new LabError(
       "bad_input",

@@ -1,6 +1,7 @@
-/** Finds the scenarios that come with Lightcone by their names. */
-import { existsSync, readdirSync } from "node:fs";
+/** Finds the scenarios and the published bugs that come with Lightcone by their names. */
+import { existsSync, readdirSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
+import { installedPath } from "../files/installation.ts";
 
 export const shippedScenarios = join(import.meta.dirname, "..", "..", "assets", "scenarios");
 
@@ -12,4 +13,11 @@ export function scenarioPath(typed: string): string {
     [each, each.replace(/^\d+-/u, "")].includes(name),
   );
   return file === undefined ? typed : join(shippedScenarios, file);
+}
+
+/** The algorithm file of a published bug, such as `raft-figure-8`; null for any other argument. A user's file comes first. */
+export function publishedBugPath(typed: string): string | null {
+  if (!/^[\w-]+$/u.test(typed) || statSync(typed, { throwIfNoEntry: false })?.isFile() === true) return null;
+  const path = installedPath("assets", "algorithms", "published", `${typed}.js`);
+  return existsSync(path) ? path : null;
 }

@@ -102,6 +102,12 @@ describe("the package of npm", () => {
       expect(readFileSync(join(installed, "assets", "algorithms", file), "utf8")).toContain("export default");
   });
 
+  it("runs the published bug of the README by its name, in any folder", () => {
+    const words = [...command, "simulate", "raft-figure-8", "--seed", "1"];
+    const { stdout } = spawnSync(process.execPath, words, { cwd: temporaryDir(), encoding: "utf8" });
+    expect(stdout).toMatch(/ on A, B, C[^]*verdict: /);
+  });
+
   it("holds the schema that its scenarios point to", () => {
     const folder = join(installed, "assets", "scenarios");
     const [, schema] = /\$schema=(\S+)/.exec(readFileSync(join(folder, "01-happens-before.yaml"), "utf8"))!;

@@ -138,8 +138,8 @@ describe("a packed application", () => {
     expect(archived().filter(isOfManual)).toEqual(
       expect.arrayContaining([
         "README.md",
-        "docs/desktop.md",
         "docs/design/kinds.md",
+        "docs/install.md",
         "docs/pictures/window.png",
       ]),
     );

@@ -3,7 +3,7 @@
  * of the same name, where there is one, shows that the bug can be reached.
  *
  * The search is tuned on those in `tuning`. Those in `held-out` only measure it: a change of the search must not be
- * chosen by them.
+ * chosen by them. Those that users can hunt by name lie in assets/algorithms/published, and count as `tuning`.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -17,10 +17,14 @@ import { parseScenario } from "../../shared/scenario/parse.ts";
 
 export const corrected: Variant = { options: { bug: false } };
 
-export const publishedIn = (half: "tuning" | "held-out") =>
-  readdirSync(join(import.meta.dirname, half))
-    .filter((file) => file.endsWith(".js"))
-    .map((file) => ({ file, half, path: join(import.meta.dirname, half, file) }));
+const folders = { tuning: ["tuning", "../../assets/algorithms/published"], "held-out": ["held-out"] };
+
+export const publishedIn = (half: keyof typeof folders) =>
+  folders[half].flatMap((folder) =>
+    readdirSync(join(import.meta.dirname, folder))
+      .filter((file) => file.endsWith(".js"))
+      .map((file) => ({ file, half, path: join(import.meta.dirname, folder, file) })),
+  );
 
 export const allPublished = () => [...publishedIn("tuning"), ...publishedIn("held-out")];
 

@@ -16,12 +16,13 @@ import {
   openByHand,
   takeDiskAway,
 } from "../../renderer/kinds/algorithm/place/by-hand.ts";
-import { command, enlarge, fillWrite, goTo, openView } from "../../renderer/shell/ways.ts";
+import { command, enlarge, goTo, openView } from "../../renderer/shell/ways.ts";
 import { goOnTo, nextSlide, slideIn } from "../../renderer/slides/ways.ts";
 import { labelOf, pictureOf, writeOnBothSides } from "../../renderer/timeline/story/by-hand.ts";
 import { dropFile } from "../../renderer/transfer/ways.ts";
 import { firstApplication } from "./first-application.ts";
 import { joined } from "./joined.ts";
+import { tryHunt, tryLesson, tryServer } from "./readme.ts";
 import { systemProof } from "./system-proof.ts";
 
 interface Stage {
@@ -49,7 +50,7 @@ const drop = (page: Page, name: string, text: string): Promise<void> =>
 const firstBlockOf = (page: string): string => codeBlocks(guideText(page))[0]!.text;
 
 const partition: Scene = {
-  pictures: ["window", "timeline", "ring", "controls", "conflicts"],
+  pictures: ["window", "timeline", "ring", "conflicts"],
   flags: ["--pace=slow"],
   size: [1280, 820],
   async play({ page, lab, take }) {
@@ -68,9 +69,6 @@ const partition: Scene = {
     await take("window");
     await take("timeline", part(page, "timeline"));
     await take("ring", part(page, "cluster"), part(page, "ring"));
-    const form = await fillWrite(page, "cart", "butter");
-    await take("controls", page.getByRole("region", { name: "Lab controls" }), form);
-    await page.keyboard.press("Escape");
     await openView(page, "keys");
     await enlarge(page, "keys");
     await page.setViewportSize({ width: 1280, height: 570 });
@@ -78,20 +76,8 @@ const partition: Scene = {
   },
 };
 
-/** The page that the desktop window shows at a first start. A browser cannot show that window's frame and menus. */
-const desktop: Scene = {
-  pictures: ["desktop"],
-  flags: [],
-  size: [1280, 720],
-  async play({ page, take }) {
-    await sees(page, "A real cluster of 5 nodes");
-    await button(page, "Write a value and follow it").click({ trial: true });
-    await take("desktop");
-  },
-};
-
 const merkle: Scene = {
-  pictures: ["merkle", "cluster-snapshots", "export"],
+  pictures: ["merkle", "cluster-snapshots"],
   flags: ["--nodes=3"],
   size: [1200, 620],
   async play({ page, take }) {
@@ -99,9 +85,6 @@ const merkle: Scene = {
     await sees(page, "1 of 40 keys differs.");
     await enlarge(page, "merkle");
     await take("merkle", part(page, "merkle"));
-    await page.keyboard.press("Escape");
-    await button(page, "Export").click();
-    await take("export", page.getByRole("menu"));
     await page.keyboard.press("Escape");
     await command(page, "Cluster snapshots");
     await button(page, "Take a snapshot").click();
@@ -280,7 +263,7 @@ const mergedHunt: Scene = {
 };
 
 const files: Scene = {
-  pictures: ["import", "sketch", "sessions", "comparing"],
+  pictures: ["import", "sketch", "comparing"],
   size: [1100, 640],
   async play({ page, take }) {
     await drop(page, "checkout.json", textOfFile("test/samples/call-timed-out.otlp.json"));
@@ -291,7 +274,6 @@ const files: Scene = {
     await page.keyboard.insertText(firstBlockOf("sketch.md"));
     await take("sketch", part(page, "sketch"));
     await goTo(page, "Recordings");
-    await take("sessions", part(page, "recordings"));
     await button(page, /last write wins/i).click();
     await page.getByRole("region", { name: "The left run" }).waitFor();
     await take("comparing", page.getByRole("main", { name: "Comparison" }));
@@ -409,7 +391,6 @@ const report: Scene = {
 
 export const scenes: readonly Scene[] = [
   partition,
-  desktop,
   merkle,
   raft,
   register,
@@ -431,4 +412,7 @@ export const scenes: readonly Scene[] = [
   firstApplication,
   report,
   joined,
+  tryLesson,
+  tryHunt,
+  tryServer,
 ];

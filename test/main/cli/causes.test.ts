@@ -1,6 +1,6 @@
 /** `why`, `compare`, `sql` and the filter of `events`, with the examples of the manual. */
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
@@ -8,9 +8,6 @@ import { cliEntry } from "../../entries.ts";
 import { shellLines, textOfFile, wordsOf } from "../../docs/guides/guide.ts";
 
 const cwd = mkdtempSync(join(tmpdir(), "lightcone-causes-"));
-cpSync(join(import.meta.dirname, "../../../assets/scenarios"), join(cwd, "assets/scenarios"), {
-  recursive: true,
-});
 afterAll(() => rmSync(cwd, { recursive: true, force: true, maxRetries: 5 }));
 
 function run(line: string): [number | null, string] {
@@ -18,10 +15,11 @@ function run(line: string): [number | null, string] {
   const { status, stdout, stderr } = spawnSync(process.execPath, words, { cwd, encoding: "utf8" });
   return [status, stdout + stderr];
 }
+const [onCauses, onComparing] = textOfFile("docs/causes.md").split("## Comparing two runs");
 const ends = (status: number, output: RegExp) => [status, expect.stringMatching(output)];
 
 it("the examples on causes do what the page says, and mistakes get one sentence", () => {
-  expect(shellLines(textOfFile("docs/causes.md")).map(run)).toEqual([
+  expect(shellLines(onCauses!).map(run)).toEqual([
     ends(0, /verdict: holds/),
     ends(0, /^ +\d+ +[\d.]+ s {2}stale read .*\nAdd the number/),
     ends(0, /no replica in common[^]*too late[^]*Faults in force: rule: hold/),
@@ -35,11 +33,11 @@ it("the examples on causes do what the page says, and mistakes get one sentence"
 });
 
 it("the examples on comparing do what the page says", () => {
-  expect(shellLines(textOfFile("docs/comparing.md")).map(run)).toEqual([
-    ends(1, /clock: restored \| lost/),
+  expect(shellLines(onComparing!).map(run)).toEqual([
     ends(0, /seed: 1/),
     ends(0, /seed: 2/),
     ends(1, /Step 3 .*\n {2}answers, changed.*\n {2}< .*k is “new”\.\n {2}> .*there is no k\.\n$/),
+    ends(1, /clock: restored \| lost/),
   ]);
   expect(run("lightcone compare one one --json")).toEqual(ends(0, /"differences":\[\]/));
 });

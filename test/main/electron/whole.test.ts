@@ -140,7 +140,7 @@ desktopSuite(
         "SQLite for Node",
       ])
         await manual.getByRole("heading", { name, exact: true }).waitFor();
-      await manual.getByRole("navigation").getByRole("link", { name: "The desktop application" }).click();
+      await manual.getByRole("navigation").getByRole("link", { name: "Installing", exact: true }).click();
       await manual.getByRole("heading", { name: "The desktop application" }).waitFor();
       window.close();
     });

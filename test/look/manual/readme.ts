@@ -1,0 +1,57 @@
+/** The README's three things to try. Each picture is the page that its command leaves. Redis must be installed. */
+import { spawnSync } from "node:child_process";
+import { globSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import type { Page } from "playwright-core";
+import { shellLines, textOfFile, wordsOf } from "../../docs/guides/guide.ts";
+import { cliEntry } from "../../entries.ts";
+import { goOnTo, slideIn } from "../../renderer/slides/ways.ts";
+import { pictureOf } from "../../renderer/timeline/story/by-hand.ts";
+import type { Scene } from "./scenes.ts";
+
+/** Runs the README's line with this command, and opens the page that matches `pattern`. */
+async function openPageOf(page: Page, command: string, pattern: string): Promise<void> {
+  const line = shellLines(textOfFile("README.md")).find((each) => each.startsWith(`lightcone ${command} `))!;
+  const cwd = mkdtempSync(join(tmpdir(), "lightcone-look-"));
+  try {
+    const { stderr } = spawnSync(process.execPath, [cliEntry, ...wordsOf(line).slice(1)], { cwd });
+    const [file] = globSync(pattern, { cwd });
+    if (file === undefined) throw new Error(`"${line}" has left no ${pattern}. ${stderr.toString()}`);
+    await page.goto(pathToFileURL(join(cwd, file)).href);
+  } finally {
+    rmSync(cwd, { recursive: true });
+  }
+}
+
+export const tryLesson: Scene = {
+  pictures: ["try-lesson"],
+  size: [1024, 640],
+  async play({ page, take }) {
+    await openPageOf(page, "export", "lesson.html");
+    await slideIn(page, 0).waitFor();
+    await goOnTo(page, "answer");
+    await take("try-lesson", slideIn(page));
+  },
+};
+
+export const tryHunt: Scene = {
+  pictures: ["try-hunt"],
+  size: [1440, 800],
+  async play({ page, take }) {
+    await openPageOf(page, "hunt", "hunt-*/seed-*/violation.html");
+    await pictureOf(page).waitFor();
+    await take("try-hunt");
+  },
+};
+
+export const tryServer: Scene = {
+  pictures: ["try-server"],
+  size: [1240, 700],
+  async play({ page, take }) {
+    await openPageOf(page, "run", "**/violation.html");
+    await pictureOf(page).waitFor();
+    await take("try-server");
+  },
+};
