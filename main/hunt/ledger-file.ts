@@ -152,6 +152,7 @@ export interface LedgerContents {
   readonly minimised: Map<number, MinimisedFailure>;
 }
 
+/** It covers both texts and no path, so shards from several machines merge. */
 export const scenarioHash = (text: string, source?: HuntOrigin["source"]): string =>
   createHash("sha256")
     .update(text)

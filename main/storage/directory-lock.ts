@@ -5,6 +5,9 @@
  * A file with a process id in it cannot do this: it stays behind after SIGKILL, and by then another process may have
  * the id. The lock is therefore an exclusive transaction on an empty database, which the operating system releases when
  * the process ends, however it ends.
+ *
+ * Some network file systems do not show a lock to other machines. There, only the rule that one node id has one process
+ * helps (../worker/peers/namesake.ts).
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";

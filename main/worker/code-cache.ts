@@ -7,7 +7,8 @@
  * V8 runs cached bytecode unchecked, and compares only the length of the source. So the file begins with a checksum of
  * both, and is used only if no other user can have written it.
  *
- * The file is named after the source, not after its path: an AppImage has another path at each start.
+ * The file is named after the source, not after its path: an AppImage has another path at each start. It lies beside
+ * Node's own cache, and `NODE_DISABLE_COMPILE_CACHE=1` switches both off.
  */
 import {
   closeSync,

@@ -4,6 +4,9 @@
  * Of the live session, the page holds the newest part. When somebody looks at an older one, the events around it are
  * read, and shown instead. The cursor is then always set, so that the panels show that time too. Without a cursor, the
  * present is shown. A long recorded session is opened at its beginning.
+ *
+ * Events in the page are objects: a part is bounded, so columns would save little, and every view reads events. The
+ * lab's process reads the file, because a Web Worker would copy each event once more.
  */
 import { create } from "zustand";
 import type { SessionInfo } from "../../../shared/contract/state.ts";

@@ -4,6 +4,8 @@
  * The file runs in a thread of its own (./thread), so that an endless loop, an exception in a timer or `process.exit`
  * there ends in a sentence, and not in a node that hangs or vanishes. The user's store gets valid arguments, one call at
  * a time, and no call after `close`.
+ *
+ * A process would outlive a node that is killed, and would not stop when the node is paused.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
