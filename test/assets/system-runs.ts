@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { ShippedSystem } from "../../shared/kinds/system/kind.ts";
+import { pasted } from "../docs/paste.ts";
 import { cliEntry } from "../entries.ts";
 
 /** `shows`: what the verdict says. The scenario's name with "-cured" is its cure. */
@@ -15,6 +16,7 @@ export const lessons: readonly { system: ShippedSystem; name: string; shows: str
 
 /** `said` has all that the command has printed. */
 export function lightcone(...words: string[]): Promise<{ code: number | null; said: string }> {
+  pasted(`lightcone ${words.join(" ")}`);
   const folder = mkdtempSync(join(tmpdir(), "lightcone-servers-"));
   return new Promise((resolve) => {
     const args = [cliEntry, ...words, "--out", join(folder, "out")];

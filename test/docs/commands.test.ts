@@ -1,130 +1,142 @@
-/**
- * The commands of the documentation, as a reader pastes them: each is understood, and those that come to an end by
- * themselves are run, in a folder where what the pages speak of has happened.
- */
-import { type ChildProcess, execFileSync, spawn } from "node:child_process";
-import { once } from "node:events";
-import { cpSync, globSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+/** Every command of the manual is run: here, or by the test that its block names (shell-blocks.ts). */
+import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { lightconeProgram } from "../../main/cli/program.ts";
-import { defaultDataDir } from "../../main/lab/data-dir.ts";
+import manifest from "../../package.json" with { type: "json" };
+import { followText, itFollows, lacksShell, readerOf, serving } from "./follow-page.ts";
 import { shellLines, textOfFile, wordsOf } from "./guides/guide.ts";
-import { eventually, freePort } from "../main/worker/cluster.ts";
+import { hiddenCommands, looseCommands, scriptOf } from "./loose-commands.ts";
+import { itRunsItsBlocks } from "./runs-its-blocks.ts";
+import { commandsLeftToTests, isScriptOfCi, marksOf, pagesOfManual, shellBlocks } from "./shell-blocks.ts";
 
-const root = join(import.meta.dirname, "..", "..");
-const pages = [
-  "README.md",
-  "CONTRIBUTING.md",
-  "assets/scenarios/README.md",
-  ...globSync("docs/**/*.md", { cwd: root }),
+const pages = pagesOfManual();
+
+/** The only commands that no test runs as they stand. */
+const notRun = [
+  // It would rebuild the checkout under the running tests.
+  "npm install -g .",
+  // It downloads. The workflow of each push runs it.
+  "npx install-electron",
+  // They need Docker's engine. test/engines builds the Dockerfile with buildah, and starts the services with podman.
+  "docker build -t lightcone .",
+  "docker compose up --build --wait",
+  "docker compose logs lab",
+  // The part that the benches of programs have in common.
+  "lightcone maelstrom test --seed 1",
 ];
 
-/** In blocks, and in the text between backquotes. */
-const commandsIn = (page: string) => {
+/** What is wrong with the `by=` of a page's blocks. */
+const falseClaims = (text: string): string[] =>
+  shellBlocks(text).flatMap((block) => {
+    const { by } = marksOf(block);
+    const absent = by.filter((path) => !existsSync(join(import.meta.dirname, "../..", path)));
+    if (by.length === 0 || absent.length > 0) return absent.map((path) => `${path} does not exist`);
+    const tests = by.filter((path) => !isScriptOfCi(path));
+    if (tests.length === 0) return commandsLeftToTests(block).map((command) => `no script has ${command}`);
+    return tests
+      .filter(
+        (path) => !/\.(?:test|engine)\.ts$/.test(path) || !/^itRunsItsBlocks\(\);$/m.test(textOfFile(path)),
+      )
+      .map((path) => `${path} is no test that calls itRunsItsBlocks`);
+  });
+
+/** Rejects unless the command exists and takes these words. Nothing runs. */
+async function parse(line: string): Promise<void> {
+  const program = lightconeProgram();
+  const words = wordsOf(line).slice(1);
+  if (words[0]!.startsWith("-")) return;
+  const command = program.commands.find((each) => each.name() === words[0]);
+  if (command === undefined) throw new Error(`There is no such command: ${line}`);
+  if (words.length === 1 || words.includes("--help")) return;
+  for (const each of [command, ...command.commands]) {
+    each.action(() => undefined).configureOutput({ outputError: () => undefined, writeErr: () => undefined });
+    each.exitOverride(({ message }) => {
+      throw new Error(`${line}\n${message}`);
+    });
+  }
+  await program.parseAsync(words, { from: "user" });
+}
+
+describe.each(pages)("%s", (page) => {
   const text = textOfFile(page);
-  const quoted = [...text.replaceAll(/^```[^]*?^```$/gm, "").matchAll(/`([^`\n]+)`/g)].map(
-    ([, code]) => code!,
+
+  it("leaves blocks only to tests that run them", () => expect(falseClaims(text)).toEqual([]));
+
+  it("has no command to paste outside of its sh blocks", () =>
+    expect(hiddenCommands(text).filter((line) => !notRun.includes(line))).toEqual([]));
+
+  it("names commands and scripts that exist, with words that they take", async () => {
+    const lines = [...shellLines(text), ...looseCommands(text)];
+    for (const line of lines.filter((each) => each.startsWith("lightcone "))) await parse(line);
+    expect(Object.keys(manifest.scripts)).toEqual(
+      expect.arrayContaining(lines.flatMap((line) => scriptOf(line) ?? [])),
+    );
+  });
+});
+
+itFollows(
+  pages.filter((page) =>
+    shellBlocks(textOfFile(page))
+      .map(marksOf)
+      .some(({ by, isLong }) => by.length === 0 && !isLong),
+  ),
+  { withLong: false },
+);
+
+it.skipIf(lacksShell()).concurrent("npm start opens a lab with five nodes", async (context) => {
+  const reader = await readerOf("README.md", context);
+  reader.env["npm_config_update_notifier"] = "false";
+  const lab = await serving(reader.open('cd "$PACKAGE"\nnpm start -- --no-open --port 4747'));
+  expect(lab.printed()).toContain("5 nodes");
+});
+
+const block = (words: string, ...lines: string[]) => ["```" + words, ...lines, "```\n\n"].join("\n");
+
+describe("a wrong page", () => {
+  it.skipIf(lacksShell()).concurrent.for([
+    ["a file that it has not made", block("sh", "lightcone check history.jsonl"), "ended with 2"],
+    ["a failure before the last line", block("sh", "false", "true"), "ended with 1"],
+    ["a failure before the expected one", block("sh exit=1", "false", "false"), "ended with 1:"],
+    ["another exit code", block("sh exit=1", "true"), "ended with 0, not with 1"],
+    ["another output", block("sh", "echo holds") + block("text", "violated"), "The page shows"],
+    ["a server that ends", block("sh serves", "lightcone node --node-id=a"), "--data-dir"],
+    [
+      "a request that is refused",
+      block("sh serves", "lightcone node --node-id=a --data-dir=a") +
+        block("sh", "curl localhost:8081/api/v2"),
+      "404",
+    ],
+    ["an unknown word", block("sh slow", "true"), '"slow" has no meaning'],
+  ])("fails for %s", async ([, text, error], context) => {
+    await expect(followText(await readerOf("wrong.md", context), text!)).rejects.toThrow(error);
+  });
+
+  it.each([
+    ["test/docs/none.test.ts", "test/docs/none.test.ts does not exist"],
+    ["test/docs/manual.test.ts", "test/docs/manual.test.ts is no test that calls itRunsItsBlocks"],
+    [".ci/run", "no script has lightcone tidy"],
+  ])("cannot leave a block to %s", (path, claim) =>
+    expect(falseClaims(block(`sh by=${path}`, "lightcone tidy"))).toEqual([claim]),
   );
-  return [...shellLines(text), ...quoted].filter((line) => /^lightcone [a-z]/.test(line));
-};
 
-describe.each(pages.filter((page) => commandsIn(page).length > 0))("%s", (page) => {
-  it("names commands that there are, with words that they take", async () => {
-    for (const line of commandsIn(page)) {
-      const program = lightconeProgram();
-      const words = wordsOf(line).slice(1);
-      const command = program.commands.find((each) => each.name() === words[0]);
-      expect(command, line).toBeDefined();
-      if (words.length === 1 || words[1] === "--help") continue;
-      let isUnderstood = false;
-      for (const each of [command!, ...command!.commands]) each.action(() => void (isUnderstood = true));
-      await program.parseAsync(words, { from: "user" });
-      expect(isUnderstood, line).toBe(true);
-    }
+  it("cannot hide a command in another block or in running text", () => {
+    const text = [
+      block("text", "lightcone tidy", "lightcone why RUN", "again: lightcone run it.yaml"),
+      block("console", "$ curl -X PUT localhost:8081/livez"),
+      "Run `lightcone hunt storm-kv`, `lightcone cluster status`, `lightcone lab --resume` or `kubectl drain`.",
+    ];
+    expect(hiddenCommands(text.join(""))).toEqual([
+      "lightcone tidy",
+      "curl -X PUT localhost:8081/livez",
+      "lightcone hunt storm-kv",
+    ]);
+  });
+
+  it("cannot have a synopsis with a wrong command or flag", async () => {
+    await expect(parse("lightcone explain RUN")).rejects.toThrow("no such command");
+    await expect(parse("lightcone why RUN --verdicts")).rejects.toThrow("unknown option");
   });
 });
 
-describe("what is pasted", () => {
-  const folder = mkdtempSync(join(tmpdir(), "lightcone-docs-"));
-  const nodes: ChildProcess[] = [];
-  const ports = new Map<string, number>();
-  const env = { ...process.env, XDG_DATA_HOME: folder, LOCALAPPDATA: folder, APPDATA: folder, HOME: folder };
-  const command = [process.execPath, join(root, "dist", "main", "cli.js")] as const;
-  /** Other tests may have the ports of the pages. */
-  const here = (line: string) =>
-    line.replaceAll(/(?<=localhost:|--port=)808\d/g, (port) => String(ports.get(port)));
-  /** Throws where it does not end with 0. */
-  const run = (line: string) => {
-    const [program, ...words] = wordsOf(here(line));
-    const [file, ...before] = program === "lightcone" ? command : [program!];
-    return execFileSync(file, [...before, ...words], { cwd: folder, env, encoding: "utf8", stdio: "pipe" });
-  };
-
-  beforeAll(async () => {
-    for (const port of ["8081", "8082", "8083"]) ports.set(port, await freePort());
-    symlinkSync(join(root, "assets"), join(folder, "assets"), "junction");
-  });
-  afterAll(async () => {
-    const ends = nodes.filter((node) => node.exitCode === null).map((node) => once(node, "exit"));
-    for (const node of nodes) node.kill();
-    await Promise.all(ends);
-    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
-  });
-
-  it("from the README starts a cluster that keeps a value", async () => {
-    const lines = shellLines(textOfFile("README.md"));
-    for (const line of lines.filter((each) => each.startsWith("lightcone node "))) {
-      const node = spawn(command[0], [command[1], ...wordsOf(here(line)).slice(1)], { cwd: folder, env });
-      nodes.push(node);
-      let said = "";
-      node.stdout.setEncoding("utf8").on("data", (text: string) => (said += text));
-      await eventually("the node to serve", () => said.includes(" serves "));
-    }
-    expect(nodes).toHaveLength(3);
-    const [put, get] = lines.filter((line) => line.startsWith("curl "));
-    await eventually("the write", () => run(put!).includes('"quorum_achieved":true'));
-    expect(run(get!)).toContain("John Doe");
-  });
-
-  it("from the guide to recovery looks into a node that was stopped, and copies it", async () => {
-    const [first] = nodes;
-    const ended = once(first!, "exit");
-    first!.kill("SIGINT");
-    await ended;
-    const lines = shellLines(textOfFile("docs/recovery.md"));
-    const readers = lines.filter((line) => /^lightcone (?!node )/.test(line) && !line.includes("set-aside"));
-    expect(readers.length).toBeGreaterThan(6);
-    for (const line of readers) run(line);
-  });
-
-  it("from the page on sketches makes a session and exports it", () => {
-    const page = textOfFile("docs/sketch.md");
-    writeFileSync(join(folder, "crossing.sketch"), /^```sketch\n([^]*?)^```/m.exec(page)![1]!);
-    const lines = shellLines(page);
-    expect(lines.length).toBeGreaterThan(1);
-    for (const line of lines) run(line);
-  });
-
-  it("from the pages on scenarios, sessions and histories reads what a run has left", () => {
-    const [simulate] = shellLines(textOfFile("docs/scenarios.md"));
-    run(`${simulate!} --out run`);
-    const recording = join(folder, "run", "session.lightcone");
-    cpSync(recording, join(folder, "FILE"));
-    const dataDir = defaultDataDir({ platform: process.platform, home: folder, env });
-    cpSync(recording, join(dataDir, "sessions", "lesson.lightcone"));
-    mkdirSync(join(dataDir, "nodes"));
-    writeFileSync(
-      join(folder, "history.jsonl"),
-      /^```jsonl .*\n([^]*?)^```/m.exec(textOfFile("docs/histories.md"))![1]!,
-    );
-    cpSync(join(root, "test/main/cli/histories/maelstrom/txn-rw-register.edn"), join(folder, "history.edn"));
-    const lines = ["docs/sessions.md", "docs/histories.md", "docs/data-folder.md"].flatMap(commandsIn);
-    const readers = [...new Set(lines)].filter((line) =>
-      /^lightcone (sessions|events|check .|tidy)/.test(line),
-    );
-    expect(readers.length).toBeGreaterThan(6);
-    for (const line of readers) run(line);
-  });
-});
+itRunsItsBlocks();

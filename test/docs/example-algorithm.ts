@@ -1,12 +1,11 @@
 /** The examples of docs/algorithms.md, exactly as they stand there. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { codeBlocks, guideText } from "./guides/guide.ts";
 
-const page = readFileSync(join(import.meta.dirname, "..", "..", "docs", "algorithms.md"), "utf8");
+const blocks = codeBlocks(guideText("algorithms.md"));
 
 /** The blocks in this language. */
 export const exampleBlocks = (language: string): string[] =>
-  [...page.matchAll(new RegExp(`^\`\`\`${language}(?: .*)?\n([^]*?)^\`\`\``, "gm"))].map(([, code]) => code!);
+  blocks.filter((block) => block.language === language).map(({ text }) => text);
 
 export const exampleBlock = (language: string): string => exampleBlocks(language)[0]!;
 

@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { isServerMissing } from "../installed.ts";
 import { followAll } from "./follow-all.ts";
+import { itRunsItsBlocks } from "./runs-its-blocks.ts";
 
 it.skipIf(isServerMissing("postgres"))(
   "the first application sells a seat twice, charges twice, is mended, and passes its own test",
@@ -10,3 +11,5 @@ it.skipIf(isServerMissing("postgres"))(
     expect(followAll("first-application.md").statuses).toEqual([0, 1, 1, 0, 0, 0]);
   },
 );
+
+itRunsItsBlocks();

@@ -3,9 +3,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { studentFolder } from "../main/kinds/program/cli/student.ts";
-import { textOfFile } from "./guides/guide.ts";
-
-const steps = /Save this as `(.+)`:\n\n```\w+\n([^]*?)^```|^(lightcone .*)/gm;
+import { codeBlocks, commandLines, guideText } from "./guides/guide.ts";
+import { itRunsItsBlocks } from "./runs-its-blocks.ts";
 
 it(
   "the example holds, and a workload of one's own finds a seat that is sold twice",
@@ -13,9 +12,9 @@ it(
   () => {
     const { cwd, shell, read } = studentFolder();
     const ends = [];
-    for (const [, file, text = "", line] of textOfFile("docs/own-workloads.md").matchAll(steps)) {
-      if (file !== undefined) writeFileSync(join(cwd, file), text);
-      else ends.push(shell(line!));
+    for (const { language, edit, text } of codeBlocks(guideText("own-workloads.md"))) {
+      if (edit !== null) writeFileSync(join(cwd, edit.file), text);
+      if (language === "sh") ends.push(...commandLines(text).map(shell));
     }
     const printed = ends.map(({ stdout, stderr }) => stdout + stderr);
     expect(
@@ -28,3 +27,5 @@ it(
     expect(shell("lightcone run seats/race.yaml").stderr).toMatch(/mine\.ts[^]*--allow-code/);
   },
 );
+
+itRunsItsBlocks();

@@ -1,30 +1,50 @@
-/** The commands of docs/recovery.md that need a stopped node. */
-import { execFileSync } from "node:child_process";
+/** The commands of docs/recovery.md that need a stopped node or a damaged disk. */
+import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { cliEntry } from "../entries.ts";
 import { freePort, TestCluster } from "../main/worker/cluster.ts";
-import { guideText, shellLines, wordsOf } from "./guides/guide.ts";
+import { guideText, sectionOf, shellLines } from "./guides/guide.ts";
+import { itRunsItsBlocks } from "./runs-its-blocks.ts";
+import { paste } from "./paste.ts";
 
 const cluster = new TestCluster();
 afterAll(() => cluster.end());
 
-const section = guideText("recovery.md")
-  .split(/^(?=#+ )/m)
-  .find((part) => part.startsWith("## Back up and restore one node"))!;
+const linesOf = (heading: string) => shellLines(sectionOf(guideText("recovery.md"), heading));
+const flags = ["--n=1", "--r=1", "--w=1"];
+const startOn = async (folder: string) =>
+  cluster.spawn("node-1", await freePort(), { flags }, join(cluster.root, "data", folder)).ready();
 
 it("backs up a stopped node, and the restored one has its data", async () => {
-  const flags = ["--n=1", "--r=1", "--w=1"];
-  const startOn = async (folder: string) =>
-    cluster.spawn("node-1", await freePort(), { flags }, join(cluster.root, "data", folder)).ready();
   const original = await startOn("node-1");
   expect((await original.put("greeting", "hello")).status).toBe(200);
   await original.signal("SIGKILL");
 
-  for (const line of shellLines(section))
-    execFileSync(process.execPath, [cliEntry, ...wordsOf(line).slice(1)], { cwd: cluster.root });
+  for (const line of linesOf("Back up and restore one node"))
+    expect(paste(line, cluster.root), line).toMatchObject({ status: 0 });
 
   const restored = await startOn("node-1-restored");
   await restored.untilReady();
   expect((await restored.get("greeting")).body).toMatchObject({ values: [{ value: "hello" }] });
 });
+
+it("reads a write after the damage from the log that a start has set aside", async () => {
+  const node = await cluster.start("damaged", { flags: [...flags, "--log=file"] });
+  for (const value of ["before", "the flipped one", "after the damage"])
+    await node.put(value.slice(0, 3), value);
+  await node.signal("SIGKILL");
+  const [segment] = globSync(join(node.dataDir, "log", "*.log"));
+  const bytes = readFileSync(segment!);
+  bytes.write("T", bytes.indexOf("the flipped one"));
+  writeFileSync(segment!, bytes);
+  await cluster.restart(node, { flags: [...flags, "--log=file", "--recovery=truncate"] });
+
+  const [aside] = globSync("set-aside/*-log", { cwd: node.dataDir });
+  const [line] = linesOf("Get data back");
+  const { status, stdout } = paste(line!, node.dataDir, {
+    "data/node-1/set-aside/2026-03-02T09-00-00Z-log": aside!,
+  });
+  expect([status, stdout]).toEqual([0, expect.stringContaining("after the damage")]);
+});
+
+itRunsItsBlocks();

@@ -4,18 +4,17 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { isMissing } from "../installed.ts";
 import { studentFolder } from "../main/kinds/program/cli/student.ts";
-import { textOfFile } from "./guides/guide.ts";
-
-const steps = /^(?:Save this as|Add this to) `(.+)`:\n\n```\w+\n([^]*?)^```|^(lightcone run .*)/gm;
+import { codeBlocks, guideText } from "./guides/guide.ts";
+import { itRunsItsBlocks } from "./runs-its-blocks.ts";
 
 it.skipIf(isMissing("serf"))("Serf runs in the lab as the manual says", { timeout: 300_000 }, () => {
   const { cwd, shell, read } = studentFolder();
   mkdirSync(join(cwd, "serf"));
   let runs = 0;
-  for (const [, file, text = "", line] of textOfFile("docs/system-files.md").matchAll(steps)) {
-    if (file !== undefined) appendFileSync(join(cwd, file), text);
-    if (line === undefined) continue;
-    const { status, stdout, stderr } = shell(`${line} --out run-${++runs}`);
+  for (const { edit, text } of codeBlocks(guideText("system-files.md"))) {
+    if (edit !== null) appendFileSync(join(cwd, edit.file), text);
+    if (!text.startsWith("lightcone run ")) continue;
+    const { status, stdout, stderr } = shell(`${text.trim()} --out run-${++runs}`);
     expect(status, stdout + stderr).toBe(0);
   }
   expect(runs).toBe(2);
@@ -26,3 +25,5 @@ it.skipIf(isMissing("serf"))("Serf runs in the lab as the manual says", { timeou
   const reads = history.filter(({ f, type }) => f === "read" && type === "ok").map(({ value }) => value);
   expect(reads).toEqual([[], [1], [1]]);
 });
+
+itRunsItsBlocks();

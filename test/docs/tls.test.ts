@@ -1,46 +1,33 @@
 /** The commands about TLS in docs/security.md, run by a shell as a reader pastes them. */
-import { execFile } from "node:child_process";
 import { X509Certificate } from "node:crypto";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { promisify } from "node:util";
-import { afterAll, expect, it } from "vitest";
-import { cliEntry } from "../entries.ts";
-import { eventually, freePort, TestCluster } from "../main/worker/cluster.ts";
-import { skipped } from "../skipped.ts";
-import { codeBlocks, guideText, wordsOf } from "./guides/guide.ts";
+import { expect, it } from "vitest";
+import { eventually } from "../main/worker/cluster.ts";
+import { lacksShell, readerOf, serving } from "./follow-page.ts";
+import { itRunsItsBlocks } from "./runs-its-blocks.ts";
 
-const cluster = new TestCluster();
-afterAll(() => cluster.end());
-
-const section = guideText("security.md")
-  .split(/^(?=#+ )/m)
-  .find((part) => part.startsWith("### Make certificates"))!;
-const [makeCa, makeCertificate, start, call] = codeBlocks(section).map(({ text }) => text);
-
-it.skipIf(skipped(process.platform === "win32", "the commands are for a POSIX shell"))(
+it.skipIf(lacksShell())(
   "makes certificates with which two nodes join and clients call them, and renews one",
-  async () => {
-    const port = await freePort();
-    const run = async (script: string) => {
-      const lines = `lightcone() { "${process.execPath}" "${cliEntry}" "$@"; }\n${script.replaceAll("8081", `${port}`)}`;
-      return (await promisify(execFile)("sh", ["-ec", lines], { cwd: cluster.root })).stdout;
-    };
-    const flagsOf = (id: string) =>
-      wordsOf(start!.replaceAll("node-1", id))
-        .filter((word) => word.startsWith("--tls-"))
-        .map((flag) => flag.replace("=", `=${cluster.root}/`));
-    await run(makeCa! + makeCertificate! + makeCertificate!.replaceAll("node-1", "node-2"));
-    const first = await cluster.spawn("node-1", port, { flags: flagsOf("node-1") }).ready();
-    await cluster.start("node-2", { flags: [...flagsOf("node-2"), `--seed-node=localhost:${port}`] });
-    await eventually("node-2 to join", () => first.said.includes("node-2"));
-    expect(await run(call!)).toMatch(/"node_id":"node-1".*There are no cluster snapshots/s);
-    expect(first.said).not.toMatch(/certificate|refused/);
+  async (context) => {
+    const reader = await readerOf("docs/security.md", context);
+    const [makeCa, makeCertificate, start, call] = reader
+      .blocksOf("Make certificates")
+      .map(({ text }) => text);
+    await reader.run(makeCa! + makeCertificate!);
+    await reader.run(makeCertificate!, { "node-1": "node-2" });
+    const first = await serving(reader.open(start!));
+    const second = start!.replaceAll("node-1", "node-2").replace("8081", "8082 --seed-node=localhost:8081");
+    await serving(reader.open(second));
+    await eventually("node-2 to join", () => first.printed().includes("node-2"));
+    expect(await reader.run(call!)).toMatch(/"node_id":"node-1".*There are no cluster snapshots/s);
+    expect(first.printed()).not.toMatch(/certificate|refused/);
 
-    await run(makeCertificate!);
-    await eventually("the renewal", () => first.said.includes("The TLS files were read again"));
-    const served = await run("openssl s_client -connect 127.0.0.1:8081 < /dev/null");
-    const made = readFileSync(join(cluster.root, "node-1.crt"));
-    expect(new X509Certificate(served).fingerprint).toBe(new X509Certificate(made).fingerprint);
+    await reader.run(makeCertificate!);
+    await eventually("the renewal", () => first.printed().includes("The TLS files were read again"));
+    const served = await reader.run("openssl s_client -connect 127.0.0.1:8081 2> /dev/null");
+    expect(new X509Certificate(served).fingerprint).toBe(
+      new X509Certificate(reader.read("node-1.crt")).fingerprint,
+    );
   },
 );
+
+itRunsItsBlocks();

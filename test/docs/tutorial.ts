@@ -3,11 +3,10 @@
  * "Save this as `FILE`:", "Add this to `FILE`:" or, before a diff, "Change `FILE`:". A shell block is run, and a text
  * block right after it is what it prints.
  */
-import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { cliEntry } from "../entries.ts";
-import { textOfFile, wordsOf } from "./guides/guide.ts";
+import { codeBlocks, commandLines, guideText, wordsOf } from "./guides/guide.ts";
+import { paste, pasted } from "./paste.ts";
 
 export type Instruction =
   | { readonly kind: "save"; readonly file: string; readonly text: string }
@@ -15,9 +14,6 @@ export type Instruction =
   | { readonly kind: "change"; readonly file: string; readonly diff: string }
   /** In `prints`, "…" stands for any text. It is null when the page shows no output. */
   | { readonly kind: "run"; readonly line: string; readonly prints: string | null };
-
-const blocks =
-  /(?:(Save this as|Add this to|Change) `(.+?)`:\n\n)?^```(\w+).*\n([^]*?)^```\n(?:\n```text\n([^]*?)^```)?/gm;
 
 function patched(text: string, diff: string): string {
   const side = (sign: string): string =>
@@ -32,14 +28,12 @@ function patched(text: string, diff: string): string {
 
 export function instructionsOf(name: string): Instruction[] {
   const files = new Map<string, string>();
-  const page = textOfFile(`docs/tutorials/${name}`);
-  return [...page.matchAll(blocks)].flatMap(([, verb, file, language, code = "", prints]): Instruction[] => {
-    if (language === "sh")
-      return code
-        .trim()
-        .split("\n")
-        .map((line) => ({ kind: "run", line, prints: prints ?? null }));
-    if (file === undefined) throw new Error(`${name} does not say what to do with this block:\n${code}`);
+  const blocks = codeBlocks(guideText(`tutorials/${name}`));
+  return blocks.flatMap(({ language, text: code, edit, prints }, index): Instruction[] => {
+    if (language === "sh") return commandLines(code).map((line) => ({ kind: "run", line, prints }));
+    if (blocks[index - 1]?.language === "sh" && blocks[index - 1]!.prints !== null) return [];
+    if (edit === null) throw new Error(`${name} does not say what to do with this block:\n${code}`);
+    const { verb, file } = edit;
     if (verb === "Change" && !files.has(file)) return [{ kind: "change", file, diff: code }];
     const before = verb === "Save this as" ? "" : files.get(file)!;
     const text = verb === "Change" ? patched(before, code) : before + code;
@@ -65,15 +59,17 @@ export function follow(instruction: Instruction, folder: string): Printed {
     );
     return quiet;
   }
-  const [program, ...words] = wordsOf(instruction.line);
-  if (program === "cat") return { ...quiet, stdout: readFileSync(join(folder, words[0]!), "utf8") };
+  const [program, file] = wordsOf(instruction.line);
+  // Windows has no cat.
+  if (program === "cat") {
+    pasted(instruction.line);
+    return { ...quiet, stdout: readFileSync(join(folder, file!), "utf8") };
+  }
   if (instruction.line === "npm install --save-dev git+ADDRESS") {
-    // The package under test stands in for that of the repository.
+    // The package under test stands in for that of the repository, which .ci/install installs.
     mkdirSync(join(folder, "node_modules"));
     symlinkSync(join(import.meta.dirname, "..", ".."), join(folder, "node_modules", "lightcone"), "junction");
     return quiet;
   }
-  if (program === "node") return spawnSync(process.execPath, words, { cwd: folder, encoding: "utf8" });
-  if (program !== "lightcone") throw new Error(`A tutorial cannot run ${program}.`);
-  return spawnSync(process.execPath, [cliEntry, ...words], { cwd: folder, encoding: "utf8" });
+  return paste(instruction.line, folder);
 }

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { skipped } from "../skipped.ts";
 import { followAll } from "./follow-all.ts";
+import { itRunsItsBlocks } from "./runs-its-blocks.ts";
 
 it.skipIf(
   skipped(process.platform === "win32", "the tutorial on programs, whose file starts by its #! line"),
@@ -18,3 +19,5 @@ it("the first system reads an old value, is cured, and is caught talking past th
   expect(statuses).toEqual([0, 0, 0, 0, 2]);
   expect(readFileSync(join(folder, "stale", "violation.html"), "utf8")).toContain("<html");
 });
+
+itRunsItsBlocks();

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { extractText } from "unpdf";
 import { expect, it } from "vitest";
 import { followAll } from "./follow-all.ts";
+import { itRunsItsBlocks } from "./runs-its-blocks.ts";
 
 it("the first lesson holds, and its handout has the question, the answer and the change", async () => {
   const { folder, statuses } = followAll("first-lesson.md");
@@ -22,3 +23,5 @@ it("the first hunt finds the stale read, explains it, and finds none with strict
 it("the first algorithm holds, fails with a crash, is broken by its lease, and holds with a bound on delays", () => {
   expect(followAll("first-algorithm.md").statuses).toEqual([0, 0, 0, 1, 1, 0]);
 });
+
+itRunsItsBlocks();

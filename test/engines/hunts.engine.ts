@@ -5,9 +5,11 @@ import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { parse } from "yaml";
 import { ledgerOf, seedsDone, twoWays } from "../main/hunt/sometimes.ts";
 import { Kubernetes } from "./kubernetes/kubernetes.ts";
-import { Reader } from "./manual.ts";
+import { readerInSandbox } from "./manual.ts";
 import { run } from "./programs.ts";
 import { type Slurm, startSlurm } from "./slurm.ts";
+import type { Reader } from "../docs/reader.ts";
+import { itRunsItsBlocks } from "../docs/runs-its-blocks.ts";
 
 const page = "docs/hunts.md";
 const shards = 8;
@@ -26,7 +28,7 @@ const patiently = <Result>(check: () => Result | Promise<Result>) =>
   vi.waitFor(check, { timeout: 300_000, interval: 100 });
 
 function readerWithScenario(): Reader {
-  const reader = new Reader(page);
+  const reader = readerInSandbox(page);
   writeFileSync(reader.path("scenario.yaml"), twoWays);
   return reader;
 }
@@ -126,8 +128,8 @@ describe("on Slurm", () => {
 
   it("an array with a requeued task finds what one process finds", async () => {
     const reader = readerWithScenario();
-    const commands = /### Submit the array\n\n```sh.*\n([^]*?)```/.exec(readFileSync(page, "utf8"))![1]!;
-    const said = await reader.run(commands.replace("1..10000", `1..${seeds}`));
+    const [commands] = reader.blocksOf("Submit the array");
+    const said = await reader.run(commands!.text, { "1..10000": `1..${seeds}` });
     const task = `${/Job (\d+) hunts/.exec(said)![1]}_2`;
     await untilFinding(reader.path("hunt/shard-2-of-8"));
     await run("scontrol", ["requeue", task]);
@@ -144,7 +146,7 @@ describe("on Slurm", () => {
   });
 
   it("a task of an array with steps keeps its shard when it is submitted again alone", async () => {
-    const reader = new Reader(page);
+    const reader = readerInSandbox(page);
     const submit = async (tasks: string) => {
       await reader.run(
         `sh "$PACKAGE/assets/deploy/hunts/slurm/submit.sh" storm-ids 1..3 hunt --array=${tasks}`,
@@ -219,3 +221,5 @@ describe("the workflow for GitHub Actions", () => {
     expect(existsSync(reader.path("artifacts/merged/scenario.yaml"))).toBe(true);
   });
 });
+
+itRunsItsBlocks();

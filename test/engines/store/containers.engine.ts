@@ -3,11 +3,12 @@ import { beforeAll, expect, it, onTestFinished } from "vitest";
 import { eventually } from "../../eventually.ts";
 import { Compose } from "../compose.ts";
 import { isHealthy } from "../containers.ts";
-import { Reader } from "../manual.ts";
+import { readerInSandbox } from "../manual.ts";
 import { run } from "../programs.ts";
 import { labShowing } from "./joined-lab.ts";
+import { itRunsItsBlocks } from "../../docs/runs-its-blocks.ts";
 
-const reader = new Reader("docs/containers.md");
+const reader = readerInSandbox("docs/containers.md");
 const three = ["node-1", "node-2", "node-3"];
 
 beforeAll(() => reader.follow("Secrets"));
@@ -64,3 +65,5 @@ it("the image runs a hunt", async () => {
   await reader.follow("A hunt");
   expect(reader.read("hunt/ledger.jsonl")).not.toBe("");
 });
+
+itRunsItsBlocks();

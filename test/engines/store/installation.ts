@@ -2,9 +2,10 @@
 import { onTestFinished, vi } from "vitest";
 import type { Kubernetes } from "../kubernetes/kubernetes.ts";
 import type { RunningPod } from "../kubernetes/running-pod.ts";
-import { Reader } from "../manual.ts";
+import { readerInSandbox } from "../manual.ts";
 import { ask, type Credentials } from "./caller.ts";
 import { Clients, type Service, type Verdict } from "./clients.ts";
+import type { Reader } from "../../docs/reader.ts";
 
 export interface Topology {
   readonly epoch: number;
@@ -24,7 +25,7 @@ export class Installation implements Service {
   readonly credentials: Credentials;
 
   static async install(kubernetes: Kubernetes, { hasTls = false } = {}): Promise<Installation> {
-    const reader = new Reader("docs/containers.md");
+    const reader = readerInSandbox("docs/containers.md");
     const tls = hasTls ? ["Add TLS"] : [];
     await reader.follow("Copy the manifests", "Make the secrets", ...tls, "Start three nodes");
     const ca = hasTls ? reader.read("secrets/ca.crt") : undefined;

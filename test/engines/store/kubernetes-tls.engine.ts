@@ -10,6 +10,7 @@ import { ask, type Credentials, serviceName } from "./caller.ts";
 import { missingOf } from "./clients.ts";
 import { Installation } from "./installation.ts";
 import { labShowing } from "./joined-lab.ts";
+import { itRunsItsBlocks } from "../../docs/runs-its-blocks.ts";
 
 const three = ["lightcone-0", "lightcone-1", "lightcone-2"];
 
@@ -88,3 +89,5 @@ it("the pods log JSON, and no secret", async () => {
   for (const file of ["cluster/secret", "cluster/operator-token", "app-token", "viewer-token"])
     expect(logs).not.toContain(store.reader.read(`secrets/${file}`));
 });
+
+itRunsItsBlocks();

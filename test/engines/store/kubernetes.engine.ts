@@ -5,6 +5,7 @@ import { eventually } from "../../eventually.ts";
 import { Kubernetes } from "../kubernetes/kubernetes.ts";
 import { missingOf } from "./clients.ts";
 import { Installation } from "./installation.ts";
+import { itRunsItsBlocks } from "../../docs/runs-its-blocks.ts";
 
 const three = ["lightcone-0", "lightcone-1", "lightcone-2"];
 const nothingWrong = { refused: [], lost: [] };
@@ -148,3 +149,5 @@ it("a pod with the volume of another pod says whose it is", async () => {
   await store.reader.run(`cp -a "${other}/." "${volume}"`);
   await expectRefusal(/lightcone-0/);
 });
+
+itRunsItsBlocks();

@@ -1,10 +1,8 @@
 /** A user's folder with the manual's algorithm in `mutex.ts`, and nothing else. */
-import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { exampleAlgorithm } from "../../docs/example-algorithm.ts";
-import { wordsOf } from "../../docs/guides/guide.ts";
-import { cliEntry } from "../../entries.ts";
+import { paste } from "../../docs/paste.ts";
 import { temporaryDir } from "../lab/temporary.ts";
 
 export function algorithmFolder() {
@@ -16,8 +14,7 @@ export function algorithmFolder() {
     write,
     read: (file: string) => readFileSync(join(cwd, file), "utf8"),
     /** `line` is as a user types it after `lightcone`. */
-    lightcone: (line: string) =>
-      spawnSync(process.execPath, [cliEntry, ...wordsOf(line)], { cwd, encoding: "utf8" }),
+    lightcone: (line: string) => paste(`lightcone ${line}`, cwd),
   };
 }
 

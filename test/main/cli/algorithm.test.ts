@@ -1,6 +1,7 @@
 /** `simulate`, `hunt` and `new` on an algorithm's file, as the manual describes them. */
 import { expect, it } from "vitest";
 import { exampleAlgorithm, exampleBlock } from "../../docs/example-algorithm.ts";
+import { itRunsItsBlocks } from "../../docs/runs-its-blocks.ts";
 import { algorithmFolder, exampleWith } from "./algorithm-folder.ts";
 
 it("hunts the manual's example as written, and repeats the failure after the file has changed", () => {
@@ -37,3 +38,5 @@ it("never overwrites a file with a new one", () => {
   });
   expect(read("mutex.ts")).toBe(exampleAlgorithm);
 });
+
+itRunsItsBlocks();

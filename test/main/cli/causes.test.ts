@@ -1,18 +1,17 @@
 /** `why`, `compare`, `sql` and the filter of `events`, with the examples of the manual. */
-import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { cliEntry } from "../../entries.ts";
-import { shellLines, textOfFile, wordsOf } from "../../docs/guides/guide.ts";
+import { shellLines, textOfFile } from "../../docs/guides/guide.ts";
+import { paste } from "../../docs/paste.ts";
+import { itRunsItsBlocks } from "../../docs/runs-its-blocks.ts";
 
 const cwd = mkdtempSync(join(tmpdir(), "lightcone-causes-"));
 afterAll(() => rmSync(cwd, { recursive: true, force: true, maxRetries: 5 }));
 
 function run(line: string): [number | null, string] {
-  const words = [cliEntry, ...wordsOf(line).slice(1)];
-  const { status, stdout, stderr } = spawnSync(process.execPath, words, { cwd, encoding: "utf8" });
+  const { status, stdout, stderr } = paste(line, cwd);
   return [status, stdout + stderr];
 }
 const [onCauses, onComparing] = textOfFile("docs/causes.md").split("## Comparing two runs");
@@ -41,3 +40,5 @@ it("the examples on comparing do what the page says", () => {
   ]);
   expect(run("lightcone compare one one --json")).toEqual(ends(0, /"differences":\[\]/));
 });
+
+itRunsItsBlocks();

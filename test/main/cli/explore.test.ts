@@ -1,18 +1,19 @@
 /** `lightcone explore`, as docs/algorithms.md describes it. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { codeBlocks, guideText, sectionOf } from "../../docs/guides/guide.ts";
+import { itRunsItsBlocks } from "../../docs/runs-its-blocks.ts";
 import { cliEntry } from "../../entries.ts";
 import { eventually } from "../../eventually.ts";
 import { algorithmFolder, exampleWith } from "./algorithm-folder.ts";
 
-const page = readFileSync(join(import.meta.dirname, "../../../docs/algorithms.md"), "utf8");
-
 it("prints what the manual shows, and counts the same on one core", () => {
   const { lightcone, read } = algorithmFolder();
-  const [, command, printed] = /```sh.*\nlightcone (explore .*)\n```\n\n```text\n([^]*?)```/.exec(page)!;
+  const { text, prints: printed } = codeBlocks(sectionOf(guideText("algorithms.md"), "Explore"))[0]!;
+  const command = text.replace("lightcone ", "").trim();
   const { status, stdout } = lightcone(`${command} --junit held.xml`);
   expect(stdout).toContain(printed);
   expect(status).toBe(0);
@@ -70,3 +71,5 @@ it("refuses a scenario", () => {
     stderr: expect.stringContaining("storm-kv is not an algorithm"),
   });
 });
+
+itRunsItsBlocks();

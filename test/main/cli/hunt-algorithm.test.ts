@@ -5,6 +5,7 @@ import { describe, expect, it } from "vitest";
 import type { FailureGroup } from "../../../main/hunt/groups.ts";
 import type { FoundFailure } from "../../../main/hunt/ledger-file.ts";
 import { exampleAlgorithm, exampleBlocks } from "../../docs/example-algorithm.ts";
+import { itRunsItsBlocks } from "../../docs/runs-its-blocks.ts";
 import { publishedIn } from "../../published/published.ts";
 import { algorithmFolder } from "./algorithm-folder.ts";
 
@@ -129,3 +130,5 @@ describe("a bug that only searches find", () => {
     expect(read("hunt-seed-13/seed-13/scenario.yaml")).toBe(saved);
   });
 });
+
+itRunsItsBlocks();

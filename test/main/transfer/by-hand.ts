@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { expect } from "vitest";
 import type { Pace } from "../../../shared/contract/state.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
+import { pasted } from "../../docs/paste.ts";
 import { cliEntry } from "../../entries.ts";
 import { eventually, RunningLab } from "../lab/running-lab.ts";
 
@@ -93,7 +94,7 @@ export async function expectRepeatable({ play, read }: ByHand, pace: Pace, isQui
     new Promise<{ code: unknown; output: string }>((resolve) => {
       execFile(
         process.execPath,
-        [cliEntry, ...words.split(" ")],
+        [cliEntry, ...pasted(`lightcone ${words}`).split(" ").slice(1)],
         { cwd: lab.dataDir },
         (error, stdout, stderr) => resolve({ code: error?.code ?? 0, output: stdout + stderr }),
       );

@@ -5,6 +5,7 @@ import { SessionFile } from "../../../main/sessions/file.ts";
 import { scenarioOf } from "../../../main/transfer/scenario.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import { RunningLab } from "../lab/running-lab.ts";
+import { itRunsItsBlocks } from "../../docs/runs-its-blocks.ts";
 import { expectRepeatable, twoConcurrentWrites } from "./by-hand.ts";
 import { report } from "./recordings.ts";
 
@@ -71,3 +72,5 @@ it("the run of a scenario is not saved as another one", async () => {
   const run = join(import.meta.dirname, "../hunt/old/hunt/seed-1/session.lightcone");
   await expect(saved(run)).rejects.toThrow("This session is a run of a scenario");
 });
+
+itRunsItsBlocks();

@@ -1,9 +1,7 @@
 /** A student's folder, and the command `lightcone` in it. */
-import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { wordsOf } from "../../../../docs/guides/guide.ts";
-import { cliEntry } from "../../../../entries.ts";
+import { paste } from "../../../../docs/paste.ts";
 import { temporaryDir } from "../../../lab/temporary.ts";
 
 /** `--bin` for a file of test/programs, on any system. */
@@ -14,11 +12,7 @@ export function studentFolder() {
   const cwd = temporaryDir();
   const read = (file: string) => readFileSync(join(cwd, file), "utf8");
   /** `line` is as a user types it. */
-  const shell = (line: string) => {
-    const [program = "", ...words] = wordsOf(line);
-    const [file = "", ...before] = program === "lightcone" ? [process.execPath, cliEntry] : [program];
-    return spawnSync(file, [...before, ...words], { cwd, encoding: "utf8", maxBuffer: 2 ** 28 });
-  };
+  const shell = (line: string) => paste(line, cwd);
   return {
     cwd,
     read,

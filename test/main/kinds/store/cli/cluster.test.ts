@@ -3,6 +3,9 @@ import { execFile } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { guideText, sectionOf, shellLines } from "../../../../docs/guides/guide.ts";
+import { paste } from "../../../../docs/paste.ts";
+import { itRunsItsBlocks } from "../../../../docs/runs-its-blocks.ts";
 import { cliEntry } from "../../../../entries.ts";
 import { bearer, tokenOf, writeTokens } from "../../../worker/access/tokens.ts";
 import { metricOf } from "../../../worker/balanced-load.ts";
@@ -101,8 +104,9 @@ it("names a dead node, and evicts it", async () => {
     healthy: false,
     problems: [expect.stringMatching(/^node-2 is dead/)],
   });
-  expect(await lightcone(one, "evict", "node-2")).toMatchObject({
-    code: 0,
+  const [line] = shellLines(sectionOf(guideText("clusters.md"), "A machine that will not come back"));
+  expect(paste(line!, cluster.root, { "8081": `${one.port}` })).toMatchObject({
+    status: 0,
     stdout: expect.stringMatching(/^node-2 is evicted/),
   });
   expect(await one.ring()).toEqual(["node-1", "node-3"]);
@@ -127,3 +131,5 @@ it("evicts no stopped node for a token without the right to operate, and says so
   });
   expect(await belief()).toBe("dead");
 });
+
+itRunsItsBlocks();

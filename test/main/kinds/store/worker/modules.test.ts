@@ -4,7 +4,9 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { codeBlocks, quotations, shellLines, wordsOf } from "../../../../docs/guides/guide.ts";
+import { codeBlocks, quotations, shellLines } from "../../../../docs/guides/guide.ts";
+import { paste } from "../../../../docs/paste.ts";
+import { itRunsItsBlocks } from "../../../../docs/runs-its-blocks.ts";
 import { cliEntry } from "../../../../entries.ts";
 import { manual, stock, stock2 } from "../../../../shared/kinds/store/tables/user/modules.ts";
 import { eventually, freePort, patient, TestCluster, type TestNode } from "../../../worker/cluster.ts";
@@ -118,7 +120,7 @@ it("a cluster upgrades a module, also on nodes that missed calls or were left be
   );
   moduleFlag(stock2);
   for (const line of shellLines(manual).filter((each) => /^lightcone (snapshot|restore)/.test(each)))
-    expect(lightcone(...wordsOf(line.replace("data/node-1", behind.id)).slice(1)).status, line).toBe(0);
+    expect(paste(line, cluster.root, { "data/node-1": behind.id }).status, line).toBe(0);
   const back = await cluster.restart(behind, { flags: third });
   await eventually("it to have the rows again", async () => (await left(back, "strong")) === 2);
   expect(await left(back, "eventual")).toBe(own);
@@ -144,20 +146,20 @@ it("the manual's scenario holds in the simulator, in a hunt and on real nodes, a
     join(cluster.root, "stock.yaml"),
     codeBlocks(manual).find(({ language }) => language === "yaml")!.text,
   );
-  const commands = shellLines(manual)
-    .filter((line) => line.includes("stock.yaml"))
-    .map((line) => wordsOf(line).slice(1));
+  const commands = shellLines(manual).filter((line) => line.includes("stock.yaml"));
   expect(commands).toHaveLength(3);
   expect(lightcone("simulate", "stock.yaml")).toMatchObject({
     status: 2,
     stderr: expect.stringContaining("--allow-code"),
   });
-  for (const words of commands) expect(lightcone(...words), words[0]).toMatchObject({ status: 0 });
+  for (const line of commands) expect(paste(line, cluster.root), line).toMatchObject({ status: 0 });
 
   moduleFlag(stock.replace("count = 1", "count"));
   const bug = expect.stringContaining("stock.js:16: TypeError");
-  expect(lightcone(...commands[0]!)).toMatchObject({ status: 1, stdout: bug });
+  expect(paste(commands[0]!, cluster.root)).toMatchObject({ status: 1, stdout: bug });
   moduleFlag(stock.replace("count = 1", "count = Date.now()"));
   const refused = expect.stringMatching(/^\S+stock\.js:13: Date reads the real clock.*\n$/);
-  expect(lightcone(...commands[2]!)).toMatchObject({ status: 2, stderr: refused });
+  expect(paste(commands[2]!, cluster.root)).toMatchObject({ status: 2, stderr: refused });
 });
+
+itRunsItsBlocks();
