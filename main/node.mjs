@@ -46,8 +46,15 @@ function runUnder(node) {
   const child = spawn(node, [script, ...args], { stdio: ["inherit", "inherit", "inherit", "ipc"] });
   // On Windows, the terminal signals every process itself, and a signal from here would end the child at once.
   const passOn = (signal) => process.platform === "win32" || child.kill(signal);
-  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, passOn);
-  child.on("exit", (code) => {
+  const passed = ["SIGINT", "SIGTERM", "SIGHUP"];
+  for (const signal of passed) process.on(signal, passOn);
+  child.on("error", ({ message }) =>
+    endWith(`Node 24 cannot be run (${message}): install it, and start again.`),
+  );
+  child.on("exit", (code, signal) => {
+    // The shell reports a crash only of the process that it has started itself.
+    if (signal !== null && !passed.includes(signal))
+      console.error(`Lightcone was ended by the signal ${signal}.`);
     process.exitCode = code ?? 1;
   });
 }

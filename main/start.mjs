@@ -18,11 +18,16 @@ if (Number.parseInt(process.versions.node, 10) < 16) {
   process.exit(2);
 }
 
+const isNode = process.argv[2] === "node";
+// A node gives this signal its meaning when it has been loaded.
+if (isNode) process.on("SIGHUP", () => undefined);
+
 process.once("beforeExit", failUnfinished);
 void start().then(() => process.off("beforeExit", failUnfinished));
 
 /** A command whose work can never finish must not look successful. Node uses this code for it too. */
 function failUnfinished() {
+  console.error("Lightcone failed: the command waits for something that can no longer happen.");
   process.exitCode = 13;
 }
 
@@ -55,9 +60,14 @@ function standWhereAsked() {
 /**
  * Ends this process when node.mjs, which started it, is killed, because nobody else would do it. This does not use a
  * signal: on Windows a signal ends the process at once, without the cleanup for SIGTERM.
+ *
+ * A node is killed too. It would take SIGTERM for a request to leave its cluster.
  */
 function endWithLauncher() {
   if (process.channel === undefined) return;
-  process.on("disconnect", () => process.emit("SIGTERM", "SIGTERM") || process.exit(143));
+  process.on("disconnect", () => {
+    if (isNode) process.kill(process.pid, "SIGKILL");
+    else if (!process.emit("SIGTERM", "SIGTERM")) process.exit(143);
+  });
   process.channel.unref();
 }

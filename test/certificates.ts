@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { setDefaultCACertificates } from "node:tls";
 
 export interface Wishes {
-  /** Host names and addresses; localhost and 127.0.0.1 when absent. */
+  /** Host names and addresses, or entries like DNS:a.test; localhost and 127.0.0.1 when absent. */
   readonly names?: readonly string[];
   /** Begin and end, in milliseconds from now; from an hour ago, for 90 days, when absent. */
   readonly fromMs?: number;
@@ -17,6 +17,8 @@ export interface Wishes {
   readonly extensions?: readonly string[];
   readonly subject?: string;
   readonly isRsa?: boolean;
+  /** Of an elliptic key; P-256 when absent. */
+  readonly curve?: string;
 }
 
 /** Paths of PEM files. */
@@ -29,7 +31,7 @@ export interface Issued {
 }
 
 const hourMs = 3_600_000;
-const ellipticKey = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256"];
+const ellipticKey = (curve = "P-256") => ["-newkey", "ec", "-pkeyopt", `ec_paramgen_curve:${curve}`];
 
 /** Only `openssl ca` can choose the dates in every version. */
 const configuration = `[ca]
@@ -51,7 +53,7 @@ export class TestAuthority {
   readonly #folder: string;
 
   /** Makes the folder `name` in `parent`. With `signer`, this is an intermediate CA. */
-  constructor(parent: string, name = "ca", signer?: TestAuthority) {
+  constructor(parent: string, name = "ca", signer?: TestAuthority, days = 365) {
     this.#folder = join(parent, name);
     mkdirSync(this.#folder, { recursive: true });
     this.ca = join(this.#folder, "ca.crt");
@@ -62,12 +64,12 @@ export class TestAuthority {
     this.#openssl(
       "req",
       "-x509",
-      ...ellipticKey,
+      ...ellipticKey(),
       "-nodes",
       "-subj",
       `/CN=${name}`,
       "-days",
-      "365",
+      String(days),
       ...signed,
       ...files,
     );
@@ -87,13 +89,13 @@ export class TestAuthority {
     const { fromMs = -hourMs, untilMs = 90 * 24 * hourMs } = wishes;
     const [cert, key] = [join(this.#folder, `${name}.crt`), join(this.#folder, `${name}.key`)];
     const extensions = [
-      `subjectAltName=critical,${names.map((each) => `${isIP(each) ? "IP" : "DNS"}:${each}`).join()}`,
+      `subjectAltName=critical,${names.map(entryOf).join()}`,
       ...(usages === null ? [] : [`extendedKeyUsage=${usages}`]),
       ...(wishes.extensions ?? []),
     ];
     writeFileSync(join(this.#folder, "extensions"), extensions.join("\n"));
     const period = ["-startdate", dateIn(fromMs), "-enddate", dateIn(untilMs)];
-    const kind = wishes.isRsa ? ["-newkey", "rsa:2048"] : ellipticKey;
+    const kind = wishes.isRsa ? ["-newkey", "rsa:2048"] : ellipticKey(wishes.curve);
     this.#openssl("req", ...kind, "-nodes", "-subj", subject, "-keyout", key, "-out", "request");
     this.#openssl(
       ..."ca -batch -notext -config ca.cnf -cert ca.crt -keyfile ca.key -in request -extfile extensions".split(
@@ -119,5 +121,7 @@ export class TestAuthority {
 /** Makes `fetch` and `WebSocket` of this test file trust only the CAs at these paths. */
 export const trust = (...cas: string[]): void =>
   setDefaultCACertificates(cas.map((path) => readFileSync(path, "utf8")));
+
+const entryOf = (name: string) => (name.startsWith("DNS:") ? name : `${isIP(name) ? "IP" : "DNS"}:${name}`);
 
 const dateIn = (ms: number) => new Date(Date.now() + ms).toISOString().replaceAll(/[-:T]|\.\d+/g, "");

@@ -5,7 +5,8 @@ import { testLabFlag } from "./test-lab/messages.ts";
 import { serveTest } from "./test-lab/serve.ts";
 
 export async function runCommandLine(): Promise<void> {
-  for (const stream of [process.stdout, process.stderr]) stream.on("error", cannotWrite);
+  for (const stream of [process.stdout, process.stderr])
+    stream.on("error", (error) => cannotWrite(stream, error));
   try {
     if (process.argv[2] === testLabFlag && process.connected) await serveTest(process.argv[3]);
     else await lightconeProgram().parseAsync(process.argv, { from: "node" });
@@ -16,8 +17,9 @@ export async function runCommandLine(): Promise<void> {
 }
 
 /** A reader may stop early (`| head`): the work goes on, and its exit code still counts. */
-function cannotWrite(error: NodeJS.ErrnoException): void {
+function cannotWrite(stream: NodeJS.WriteStream, error: NodeJS.ErrnoException): void {
   if (error.code === "EPIPE") return;
-  tell(`The output cannot be written (${error.message}).`);
+  // A complaint about standard error would fail in turn, without end. A node outlives its terminal.
+  if (stream !== process.stderr) tell(`The output cannot be written (${error.message}).`);
   process.exitCode = 2;
 }

@@ -6,7 +6,7 @@ import { Command } from "commander";
 import packageJson from "../../package.json" with { type: "json" };
 import { loadSqlite } from "../storage/sqlite-binary.ts";
 import { tellMistake, tellError } from "../terminal/print.ts";
-import { chooseLogFormat, nodeCommand } from "../worker/command.ts";
+import { nodeCommand, prepareProcess } from "../worker/command.ts";
 import { callCommand } from "./call.ts";
 import { checkCommand } from "./check.ts";
 import { checkStoreCommand } from "./check-store.ts";
@@ -58,7 +58,7 @@ export function lightconeProgram(): Command {
     .description("Runs real clusters on this machine, breaks them, and shows what caused what.")
     .version(packageJson.version)
     .hook("preSubcommand", (program, command) => {
-      if (command.name() === "node") chooseLogFormat(program.args);
+      if (command.name() === "node") prepareProcess(program.args);
       refuseUnreadable(command, program.args);
       if (command.name() === "lab") refuseWhatNpmKept(command);
     })

@@ -6,6 +6,14 @@
  */
 import { statSync } from "node:fs";
 
+const notAFile = "not a file";
+
+/** For each watch: reports its files at once, and returns whether it could. */
+const reporters = new Set<() => boolean>();
+
+/** Makes every watch call `changed` now, as SIGHUP asks. Returns how many did. */
+export const reportWatchedFiles = (): number => [...reporters].filter((report) => report()).length;
+
 /**
  * Calls `changed` once for each change, as soon as two looks in a row find the same: a file may be half written, or wait
  * for the next one. A file that disappears has changed too. Call this before the files are first read, so that no change
@@ -22,14 +30,25 @@ export function watchFiles(paths: readonly string[], changed: () => void, lookEv
     reported = seen;
     changed();
   }, lookEveryMs).unref();
-  return () => clearInterval(timer);
+  const report = () => {
+    // Opening a pipe again would wait for a writer, perhaps for ever.
+    if (paths.map(stateOf).includes(notAFile)) return false;
+    reported = seen = look();
+    changed();
+    return true;
+  };
+  reporters.add(report);
+  return () => {
+    clearInterval(timer);
+    reporters.delete(report);
+  };
 }
 
 function stateOf(path: string): string {
   try {
     const stats = statSync(path);
     // A pipe can be read only once.
-    return stats.isFile() ? `${stats.ino} ${stats.size} ${stats.mtimeMs} ${stats.ctimeMs}` : "not a file";
+    return stats.isFile() ? `${stats.ino} ${stats.size} ${stats.mtimeMs} ${stats.ctimeMs}` : notAFile;
   } catch (error) {
     return String((error as NodeJS.ErrnoException).code);
   }

@@ -1,4 +1,4 @@
 /** Entry of the build that has the whole node in one file (see ./main). */
 import "./interpreted-schemas.ts";
 
-export { chooseLogFormat, nodeCommand } from "./command.ts";
+export { nodeCommand, prepareProcess } from "./command.ts";

@@ -5,9 +5,10 @@ import { tellNotice } from "../terminal/notices.ts";
 import { tell, tellMistake } from "../terminal/print.ts";
 import { addFlagsOfKinds, defaultKind, setupOf } from "../kinds/workers.ts";
 import { append, appendListed, OptionsError, readSecret, type TypedFlags } from "./options.ts";
+import { describeCrash } from "./prepare-process.ts";
 import { Variables } from "./variables.ts";
 
-export { chooseLogFormat } from "./log-format.ts";
+export { prepareProcess } from "./prepare-process.ts";
 
 interface Flags extends TypedFlags {
   readonly kind: string;
@@ -130,8 +131,8 @@ async function run(command: Command, variables: Variables): Promise<number> {
     const { runNode } = await import("./run.ts");
     return await runNode(setup, (message) => variables.named(message));
   } catch (error) {
-    if (!(error instanceof OptionsError)) throw error;
-    tell(variables.named(error.message));
-    return 2;
+    const isMistake = error instanceof OptionsError;
+    tell(isMistake ? variables.named(error.message) : describeCrash(error));
+    return isMistake ? 2 : 1;
   }
 }

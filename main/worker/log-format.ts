@@ -5,7 +5,7 @@
  */
 import { parseArgs } from "node:util";
 import { matchName } from "../../shared/text/names.ts";
-import { printAsJson, tell } from "../terminal/print.ts";
+import { printAsJson } from "../terminal/print.ts";
 import { tellNotice } from "../terminal/notices.ts";
 import { valueOfVariable } from "./variables.ts";
 
@@ -17,15 +17,8 @@ export function chooseLogFormat(args: readonly string[]): void {
   if (matchName(String(valueOf("log-format")), ["json"]) === undefined) return;
   const node = valueOf("node-id");
   printAsJson({ node: typeof node === "string" ? node : null });
-  // Node would print these two by itself, as text.
+  // Node would print its warnings by itself, as text.
   process
     .removeAllListeners("warning")
     .on("warning", ({ name, message }) => tellNotice(`${name}: ${message}`));
-  process.on("uncaughtException", (error: unknown) => {
-    tell(describeCrash(error));
-    process.exit(1);
-  });
 }
-
-export const describeCrash = (error: unknown): string =>
-  `The node failed: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;

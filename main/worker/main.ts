@@ -15,10 +15,10 @@ const saveAfterMs = 1_500 + Math.random() * 1_000;
 // A node goes on when nobody reads its notices any more.
 process.stderr.on("error", () => undefined);
 enableCompileCache();
-const { chooseLogFormat, nodeCommand } = import.meta.filename.endsWith(".ts")
+const { nodeCommand, prepareProcess } = import.meta.filename.endsWith(".ts")
   ? await loadSources()
   : loadBuilt();
-chooseLogFormat(process.argv.slice(2));
+prepareProcess(process.argv.slice(2));
 // Set explicitly: in a process of Electron's, commander would parse the arguments as those of a packaged application.
 await nodeCommand().name("lightcone node").parseAsync(process.argv, { from: "node" });
 

@@ -11,7 +11,7 @@
  * - An algorithm's handler has a mistake: the same. If the node was told to crash, it ends itself by SIGKILL.
  * - The options are wrong, or a file that they name: it exits with 2.
  *
- * A decommission (./decommission) does not end it. SIGKILL needs no preparation at all.
+ * A decommission (./decommission) does not end it, nor does SIGHUP (./prepare-process). SIGKILL needs no preparation at all.
  */
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { SchemaError } from "../../shared/node/tables/schema.ts";
@@ -27,10 +27,10 @@ import type { LabToNode } from "./control.ts";
 import { attach, handleControl, reportLinks } from "./control-handler.ts";
 import { ControlLine } from "./control-line.ts";
 import { onInterrupts } from "./interrupts.ts";
-import { describeCrash } from "./log-format.ts";
 import { NamesakeError } from "./peers/namesake.ts";
 import { type StartedNode, startNode } from "./node.ts";
 import { type NodeOptions, OptionsError } from "./options.ts";
+import { describeCrash } from "./prepare-process.ts";
 import { ListenError } from "./http/server.ts";
 import {
   drainAndLeave,
@@ -95,7 +95,8 @@ class NodeProcess {
       });
     }
     const line = this.#line;
-    const heartbeat = setInterval(() => line?.send({ kind: "starting" }), startingIntervalMs);
+    // It must not keep a start alive that can never finish.
+    const heartbeat = setInterval(() => line?.send({ kind: "starting" }), startingIntervalMs).unref();
     const running = await startNode(this.#setup, {
       leave: () => this.#ask("leave"),
       decommission: () => void this.#decommission(this.#running!).catch(this.#fail),

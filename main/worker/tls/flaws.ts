@@ -6,8 +6,8 @@
 import type { X509Certificate } from "node:crypto";
 import { duplexPair } from "node:stream";
 import type { TLSSocket } from "node:tls";
-import { certificateFault, namesIn, type TlsFailure } from "../../http/certificates.ts";
-import { nodeTls, type TlsFiles } from "./files.ts";
+import { adviceOnName, certificateFault, namesIn, type TlsFailure } from "../../http/certificates.ts";
+import { nodeTls, type TlsFiles, unusable } from "./files.ts";
 import { secureServer } from "./secure-server.ts";
 
 export interface Flaw {
@@ -18,12 +18,15 @@ export interface Flaw {
 
 export const timeText = (ms: number): string => new Date(ms).toISOString().replace(/\.\d+/, "");
 
-/** `host` is the one that the node advertises. */
+/** `host` is the one that the node advertises. Rejects with TextError if nobody could connect with these files. */
 export async function flawsOf(files: TlsFiles, host: string, nowMs: number): Promise<Flaw[]> {
+  const failure = await failureOfHandshake(files);
+  if (failure?.code?.startsWith("ERR_SSL")) throw unusable(files.paths.cert, failure);
   const ofDates = flawOfDates(files, nowMs);
   const ofName = flawOfName(files.certificate, host);
   // OpenSSL reports only one error, and wrong dates would hide the others. The public CAs are for clients to judge.
-  const ofChain = ofDates === null && files.options.ca !== undefined ? await flawOfChain(files) : null;
+  const isJudged = failure !== null && ofDates === null && files.options.ca !== undefined;
+  const ofChain = isJudged ? flawOfChain(failure, files.certificate) : null;
   return [ofDates, ofChain, ofName].filter((flaw) => flaw !== null);
 }
 
@@ -45,13 +48,19 @@ export function flawOfName(certificate: X509Certificate, host: string): Flaw | n
   const error = nodeTls().checkServerIdentity(host, certificate.toLegacyObject());
   if (error === undefined) return null;
   const names = namesIn(certificate.subjectAltName);
-  const words = `is for ${names}, but the node advertises ${host}: add that name to it, or change --advertise`;
+  const advice = adviceOnName(certificate.subjectAltName, host);
+  const words = `is for ${names}, but the node advertises ${host}: ${advice}, or change --advertise`;
   return { kind: "name", words };
 }
 
-async function flawOfChain(files: TlsFiles): Promise<Flaw | null> {
-  const [near, far] = duplexPair();
+function flawOfChain(failure: TlsFailure, certificate: X509Certificate): Flaw {
+  const fault = certificateFault(failure, "this node", certificate);
+  return { kind: "chain", words: fault ?? `does not work (${failure.code}): make a new one` };
+}
+
+async function failureOfHandshake(files: TlsFiles): Promise<TlsFailure | null> {
   const server = secureServer(files);
+  const [near, far] = duplexPair();
   const dialer = nodeTls().connect({
     socket: near,
     secureContext: files.context,
@@ -67,9 +76,7 @@ async function flawOfChain(files: TlsFiles): Promise<Flaw | null> {
   });
   dialer.destroy();
   far.destroy();
-  if (failure === null) return null;
-  const words = certificateFault(failure, "this node") ?? `does not work (${failure.code}): make a new one`;
-  return { kind: "chain", words };
+  return failure;
 }
 
 /** Why the certificate that the other end has shown was not accepted; null when it was. */

@@ -35,12 +35,9 @@ export class Renewal {
   /** Rejects with OptionsError for files that cannot work. Flaws that may pass, or only hinder peers, are notices. */
   static async start(paths: TlsPaths, host: string, notice: Notice): Promise<Renewal> {
     const renewal = new Renewal(paths, host, notice);
-    const flaws = await flawsOf(renewal.files, host, Date.now());
+    const flaws = await flawsOf(renewal.files, host, Date.now()).catch((error) => renewal.#refuse(error));
     const expired = flaws.find(({ kind }) => kind === "expired");
-    if (expired !== undefined) {
-      renewal.close();
-      throw new OptionsError(renewal.#sentence(expired));
-    }
+    if (expired !== undefined) renewal.#refuse(new TextError(renewal.#sentence(expired)));
     for (const flaw of flaws) notice(renewal.#sentence(flaw));
     renewal.#warn(Date.now());
     renewal.#review = setInterval(() => renewal.#reviewed(Date.now()), reviewEveryMs).unref();
@@ -56,14 +53,18 @@ export class Renewal {
     try {
       this.files = readTlsFiles(paths);
     } catch (error) {
-      this.#endWatch();
-      throw error instanceof TextError ? new OptionsError(error.message) : error;
+      this.#refuse(error);
     }
   }
 
   close(): void {
     this.#endWatch();
     clearInterval(this.#review);
+  }
+
+  #refuse(error: unknown): never {
+    this.close();
+    throw error instanceof TextError ? new OptionsError(error.message) : error;
   }
 
   #sentence({ words }: Flaw): string {
@@ -90,7 +91,8 @@ export class Renewal {
     const known = (await flawsOf(this.files, this.#host, nowMs)).map(({ kind }) => kind);
     const worse = known.includes("expired") ? undefined : flaws.find(({ kind }) => !known.includes(kind));
     if (worse !== undefined) {
-      const moments = [files.validity.fromMs, files.validityOfCa?.fromMs ?? 0, this.files.validity.untilMs];
+      const chain = [files.validity, files.validityOfIntermediate, files.validityOfCa];
+      const moments = [...chain.map((validity) => validity?.fromMs ?? 0), this.files.validity.untilMs];
       this.#refused = { files, againAtMs: Math.min(...moments.filter((ms) => ms >= nowMs)) };
       return this.#sentence(worse);
     }
@@ -118,6 +120,7 @@ export class Renewal {
     const { cert, ca } = this.#paths;
     const watched = [
       [`The certificate ${cert}`, this.files.validity],
+      [`An intermediate CA in ${cert}`, this.files.validityOfIntermediate],
       [`The CA in ${ca}`, this.files.validityOfCa],
     ] as const;
     for (const [name, validity] of watched) {

@@ -9,6 +9,7 @@
  * A peer's certificate is judged after the handshake, so the refusal can travel as a frame, and the node with the wrong
  * certificate can print the reason.
  */
+import type { X509Certificate } from "node:crypto";
 import { isIP, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { Server, TLSSocket } from "node:tls";
@@ -28,6 +29,10 @@ import { secureServer } from "./secure-server.ts";
 /** From the first moment of a connection. Node's own limit begins anew whenever bytes arrive. */
 const handshakeMs = 10_000;
 
+/** The two ends of a TCP connection, by which a secure socket is matched with the plain one that it wraps. */
+const endsOf = ({ localAddress, localPort, remoteAddress, remotePort }: Socket): string =>
+  `${localAddress} ${localPort} ${remoteAddress} ${remotePort}`;
+
 /** Resolves with undefined for a node without TLS. Rejects with OptionsError. */
 export async function openTls(options: NodeOptions, notice: Notice): Promise<Tls | undefined> {
   const { tlsCert: cert, tlsKey: key, tlsCa: ca } = options;
@@ -41,8 +46,8 @@ export class Tls {
   readonly #renewal: Renewal;
   readonly #notice: Notice;
   readonly #repeats = new Repeats();
-  /** What follows the handshake of each accepted connection. */
-  readonly #pending = new WeakMap<Socket, (secured: Socket) => void>();
+  /** What follows the handshake of each accepted connection, by its ends. */
+  readonly #pending = new Map<string, (secured: Socket) => void>();
   #serving: { readonly files: TlsFiles; readonly server: Server } | undefined;
   #failedHandshakes = 0;
 
@@ -61,7 +66,7 @@ export class Tls {
     socket.once("data", (first: Buffer) => {
       socket.off("end", close);
       if (!beginsTls(first)) return this.#refusePlain(socket, first);
-      this.#pending.set(socket, (secured) => {
+      this.#afterHandshake(socket, (secured) => {
         clearTimeout(timer);
         secured.allowHalfOpen = true;
         ready(secured);
@@ -83,9 +88,9 @@ export class Tls {
   }
 
   /** The reason to give for this error of a dialled connection; null when it is not about TLS. */
-  reasonOf(error: TlsFailure): string | null {
+  reasonOf(error: TlsFailure, certificate?: X509Certificate): string | null {
     if (isPlainAnswer(error)) return onlyOneHasTls(this.#node);
-    const fault = certificateFault(error, this.#node);
+    const fault = certificateFault(error, this.#node, certificate);
     return fault === null ? null : `its certificate ${fault}`;
   }
 
@@ -95,15 +100,15 @@ export class Tls {
     if (certificate === undefined) return "it has shown no certificate";
     const failure = failureOfDialer(socket as TLSSocket);
     if (failure !== null)
-      return this.reasonOf(failure) ?? `its certificate is not accepted (${failure.code})`;
+      return this.reasonOf(failure, certificate) ?? `its certificate is not accepted (${failure.code})`;
     const flaw =
       address === undefined ? null : flawOfName(certificate, parseAddress(address)?.host ?? address);
     return flaw === null ? null : `its certificate ${flaw.words}`;
   }
 
   metrics(): Metric[] {
-    const { validity: node, validityOfCa: ca } = this.#renewal.files;
-    const ends = Object.entries({ node, ca }).flatMap(([certificate, validity]) =>
+    const { validity: node, validityOfIntermediate: intermediate, validityOfCa: ca } = this.#renewal.files;
+    const ends = Object.entries({ node, intermediate, ca }).flatMap(([certificate, validity]) =>
       validity === null ? [] : [{ labels: { certificate }, value: validity.untilMs / 1_000 }],
     );
     return [
@@ -124,10 +129,12 @@ export class Tls {
     const { files } = this.#renewal;
     if (this.#serving?.files === files) return this.#serving.server;
     const server = secureServer(files);
-    // Node does not say in public which connection a secure socket wraps.
-    server.on("secureConnection", (secured: TLSSocket & { _parent: Socket }) => {
+    server.on("secureConnection", (secured) => {
       secured.on("error", () => secured.destroy());
-      this.#pending.get(secured["_parent"])?.(secured);
+      const next = this.#pending.get(endsOf(secured));
+      // A connection that was reset meanwhile has no far end any more.
+      if (next === undefined || secured.remotePort === undefined) secured.destroy();
+      else next(secured);
     });
     server.on("tlsClientError", (_, secured) => {
       this.#failedHandshakes += 1;
@@ -135,6 +142,15 @@ export class Tls {
     });
     this.#serving = { files, server };
     return server;
+  }
+
+  #afterHandshake(socket: Socket, next: (secured: Socket) => void): void {
+    const ends = endsOf(socket);
+    this.#pending.set(ends, next);
+    socket.once("close", () => {
+      // A new connection may have the same ends by now.
+      if (this.#pending.get(ends) === next) this.#pending.delete(ends);
+    });
   }
 
   #refusePlain(socket: Socket, first: Buffer): void {

@@ -1,18 +1,23 @@
 /** Which TLS files a node takes, at its start and later. With real files; ./tls.long.test.ts renews in a cluster. */
 import { execFileSync } from "node:child_process";
+import { X509Certificate } from "node:crypto";
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, afterEach, beforeEach, expect, it, vi } from "vitest";
+import { Server } from "node:tls";
+import { afterAll, afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { OptionsError } from "../../../../main/worker/options.ts";
 import type { TlsPaths } from "../../../../main/worker/tls/files.ts";
 import { Renewal } from "../../../../main/worker/tls/renewal.ts";
+import { Tls } from "../../../../main/worker/tls/tls.ts";
+import { asNodeId } from "../../../../shared/ids.ts";
 import { TestAuthority } from "../../../certificates.ts";
 import { eventually } from "../cluster.ts";
 
 const root = mkdtempSync(join(tmpdir(), "lightcone-tls-"));
 const authority = new TestAuthority(root);
 const foreign = new TestAuthority(root, "foreign");
+const issuer = new TestAuthority(root, "issuer", authority);
 const [good, other] = [authority.issue("good"), authority.issue("other")];
 const minuteMs = 60_000;
 const dayMs = 86_400_000;
@@ -27,13 +32,15 @@ afterAll(() => rmSync(root, { recursive: true }));
 const start = (paths: TlsPaths) => Renewal.start(paths, "127.0.0.1", (sentence) => notices.push(sentence));
 const textOf = (path: string) => readFileSync(path, "utf8");
 let files = 0;
-function fileWith(text: string): string {
+function fileWith(text: string | Buffer): string {
   const path = join(root, `file-${++files}`);
   writeFileSync(path, text);
   return path;
 }
-const keyAs = (...args: string[]) =>
-  fileWith(execFileSync("openssl", [...args, "-in", good.key], { stdio: "pipe" }).toString());
+const madeBy = (...args: string[]) => fileWith(execFileSync("openssl", args, { stdio: "pipe" }));
+const keyAs = (...args: string[]) => madeBy(...args, "-in", good.key);
+const pkcs12 = () => madeBy("pkcs12", "-export", "-in", good.cert, "-inkey", good.key, "-passout", "pass:");
+const pkcs7 = (form: string) => madeBy("crl2pkcs7", "-nocrl", "-certfile", good.ca, "-outform", form);
 
 it.each<[string, () => Partial<TlsPaths>]>([
   ["cannot be read: there is no such file", () => ({ key: join(root, "absent") })],
@@ -47,6 +54,20 @@ it.each<[string, () => Partial<TlsPaths>]>([
   ["holds no certificate", () => ({ ca: fileWith("") })],
   ["Certificate 2 in --tls-ca", () => ({ ca: fileWith(authority.pem + foreign.pem.slice(0, 200)) })],
   ["is in the wrong order", () => ({ cert: fileWith(authority.pem + textOf(good.cert)) })],
+  [
+    "is in DER, not in PEM: convert it with openssl x509",
+    () => ({ cert: madeBy("x509", "-in", good.cert, "-outform", "der") }),
+  ],
+  ["is in DER, not in PEM: convert it with openssl pkey", () => ({ key: keyAs("pkey", "-outform", "der") })],
+  ["is in PKCS #12, not in PEM: convert it with openssl pkcs12 -nokeys", () => ({ cert: pkcs12() })],
+  ["is in PKCS #12, not in PEM: convert it with openssl pkcs12 -nocerts", () => ({ key: pkcs12() })],
+  ["openssl pkcs7 -inform der -print_certs", () => ({ ca: pkcs7("der") })],
+  ["openssl pkcs7 -print_certs", () => ({ ca: pkcs7("pem") })],
+  ["is only a request", () => ({ cert: madeBy("req", "-new", "-subj", "/CN=a", "-key", good.key) })],
+  ["decode it with base64 -d", () => ({ key: fileWith(btoa(textOf(good.key))) })],
+  ["cannot be used for TLS", () => authority.issue("k1", { curve: "secp256k1" })],
+  ["on the curve secp256k1", () => ({ ca: authority.issue("k2", { curve: "secp256k1" }).cert })],
+  ["cannot be used for TLS", () => ({ ...authority.issue("small", { curve: "P-224" }), ca: undefined })],
   ["and this machine's clock says", () => authority.issue("expired", { untilMs: -10 * minuteMs })],
 ])("does not start: %s", async (words, change) => {
   const error = await start({ ...good, ...change() }).catch((error: unknown) => error);
@@ -61,6 +82,18 @@ it.each<[string, () => Partial<TlsPaths>]>([
   ["is signed by a CA that this node does not know", () => ({ ca: foreign.ca })],
   ["needs the usages server auth and client auth", () => authority.issue("s", { usages: "serverAuth" })],
   ["needs the usages server auth and client auth", () => authority.issue("c", { usages: "clientAuth" })],
+  [
+    "is for DNS:127.0.0.1, but the node advertises 127.0.0.1: list the address as IP:127.0.0.1",
+    () => authority.issue("dns", { names: ["DNS:127.0.0.1"] }),
+  ],
+  [
+    "any intermediate CA after the node's certificate in --tls-cert",
+    () => ({ ...issuer.issue("bare"), ca: authority.ca }),
+  ],
+  [
+    "its key usage must include digitalSignature",
+    () => authority.issue("u", { isRsa: true, extensions: ["keyUsage=keyEncipherment"] }),
+  ],
   ["renew it before then", () => authority.issue("old", { fromMs: -80 * dayMs, untilMs: 10 * dayMs })],
 ])("starts, and says once: %s", async (words, change) => {
   await start({ ...good, ...change() });
@@ -69,7 +102,6 @@ it.each<[string, () => Partial<TlsPaths>]>([
 });
 
 it("takes a Secret of cert-manager as it is, with the root or the intermediate CA as ca.crt", async () => {
-  const issuer = new TestAuthority(root, "issuer", authority);
   const extensions = [
     "keyUsage=critical,digitalSignature,keyEncipherment",
     "basicConstraints=critical,CA:FALSE",
@@ -79,6 +111,32 @@ it("takes a Secret of cert-manager as it is, with the root or the intermediate C
   const cert = fileWith(textOf(issued.cert) + issuer.pem);
   for (const ca of [authority.ca, issuer.ca])
     expect((await start({ cert, key, ca })).files.validityOfCa).not.toBeNull();
+  expect(notices).toEqual([]);
+});
+
+it("warns of the end of an intermediate CA, and has it in its metric", async () => {
+  const brief = new TestAuthority(root, "brief", authority, 6);
+  const { cert, key } = brief.issue("leaf");
+  const unneeded = new TestAuthority(root, "unneeded", authority, 1);
+  const chain = fileWith(textOf(cert) + brief.pem + unneeded.pem);
+  const renewal = await start({ cert: chain, key, ca: authority.ca });
+  const [expiry] = new Tls(asNodeId("a"), renewal, () => undefined).metrics();
+  const untilMs = new X509Certificate(brief.pem).validToDate.getTime();
+  expect(JSON.stringify(expiry)).toContain(`{"certificate":"intermediate"},"value":${untilMs / 1_000}`);
+  expect(notices).toEqual([]);
+  vi.useRealTimers().useFakeTimers({
+    toFake: ["setInterval", "clearInterval", "Date"],
+    now: untilMs - dayMs / 2,
+  });
+  await start({ cert: chain, key, ca: authority.ca });
+  expect(notices).toEqual([expect.stringContaining(`An intermediate CA in ${chain} expires at`)]);
+});
+
+it("needs a root under a Node whose server takes no finished context", async () => {
+  const keys = vi.spyOn(Server.prototype, "getTicketKeys").mockReturnValue(Buffer.alloc(48));
+  onTestFinished(() => keys.mockRestore());
+  await expect(start(issuer.issue("alone"))).rejects.toThrow("add its root to --tls-ca");
+  await start(good);
   expect(notices).toEqual([]);
 });
 
@@ -115,6 +173,7 @@ it("keeps the old files when the new ones are worse", async () => {
   const { replace, subject } = await inUse();
   expect(await replace(authority.issue("expired", { untilMs: -minuteMs }))).toContain("expired at");
   expect(await replace(authority.issue("misnamed", { names: ["a.test"] }))).toContain("is for a.test");
+  expect(await replace(authority.issue("curve", { curve: "P-224" }))).toContain("cannot be used for TLS");
   expect(await replace({ cert: fileWith("") })).toContain("holds no certificate");
   expect(subject()).toBe("CN=good");
 });

@@ -1,0 +1,33 @@
+/**
+ * What holds for a node's process from its first moment, before its flags are parsed: it never fails without a
+ * sentence, and SIGHUP does not end it.
+ */
+import { reportWatchedFiles } from "../files/watch.ts";
+import { tellNotice } from "../terminal/notices.ts";
+import { tell } from "../terminal/print.ts";
+import { chooseLogFormat } from "./log-format.ts";
+
+/** `args` are the words of the command line. */
+export function prepareProcess(args: readonly string[]): void {
+  chooseLogFormat(args);
+  // Rejections that nobody handles arrive here too.
+  process.on("uncaughtException", (error: unknown) => endWith(describeCrash(error)));
+  // A node ends by `process.exit`. Its event loop runs empty only if its start waits for a promise that nothing settles.
+  process.prependListener("beforeExit", () =>
+    endWith("The node failed: its start waits for something that can no longer happen."),
+  );
+  process.on("SIGHUP", () => {
+    if (reportWatchedFiles() > 0) return;
+    tellNotice("SIGHUP changes nothing: the node has no TLS files or tokens file that it can read again.", {
+      level: "info",
+    });
+  });
+}
+
+export const describeCrash = (error: unknown): string =>
+  `The node failed: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`;
+
+function endWith(sentence: string): never {
+  tell(sentence);
+  process.exit(1);
+}

@@ -1,0 +1,91 @@
+/** Real nodes: what SIGHUP and the end of the launcher do, and that no start fails without a sentence. */
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { createWriteStream } from "node:fs";
+import { join } from "node:path";
+import { afterAll, describe, expect, it, onTestFinished } from "vitest";
+import { TestAuthority, trust } from "../../certificates.ts";
+import { oldNode } from "../../old-node.ts";
+import { skipped } from "../../skipped.ts";
+import { tokenOf, writeTokens } from "./access/tokens.ts";
+import { eventually, freePort, TestCluster } from "./cluster.ts";
+
+const cluster = new TestCluster();
+const authority = new TestAuthority(cluster.root);
+const { flags: tlsFlags } = authority.issue("node");
+afterAll(() => cluster.end());
+
+it.concurrent.each([
+  ["a throw", 'throw new Error("thrown")', /^The node failed: Error: thrown/],
+  ["a late throw", 'setImmediate(() => { throw new Error("late") })', /^The node failed: Error: late/],
+  ["a rejection", 'Promise.reject(new Error("rejected"))', /^The node failed: Error: rejected/],
+  ["a wait without end", "", /^The node failed: its start waits for something/],
+])("a start ends with a sentence after %s", async (name, trouble, sentence) => {
+  // The handshake of the node with itself never begins.
+  const code = `import tls from "node:tls"; tls.connect = () => { ${trouble}; return new tls.TLSSocket(); };`;
+  const env = { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(code)}` };
+  const node = cluster.spawn(name.replaceAll(" ", "-"), await freePort(), { flags: tlsFlags, env });
+  expect((await node.exit).code).toBe(1);
+  expect(node.stderr).toMatch(sentence);
+});
+
+describe.skipIf(skipped(process.platform === "win32", "Windows has no such signals"))("SIGHUP", () => {
+  it("makes a node read its TLS files and tokens again", async () => {
+    trust(authority.ca);
+    const tokens = writeTokens(join(cluster.root, "tokens"), { app: "read" });
+    const node = await cluster.start("renewed", { flags: [...tlsFlags, tokens] });
+    node.process.kill("SIGHUP");
+    await eventually("the notices", () =>
+      /tokens file.*read again.*TLS files were read again/s.test(node.said),
+    );
+    expect((await node.request("GET", "/livez")).status).toBe(200);
+  });
+
+  it("does not make it wait for a pipe that it has read", async () => {
+    const pipe = join(cluster.root, "pipe");
+    execFileSync("mkfifo", [pipe]);
+    createWriteStream(pipe).end(`app read ${tokenOf("app")}\n`);
+    const node = await cluster.start("piped", { flags: [`--tokens-file=${pipe}`] });
+    node.process.kill("SIGHUP");
+    await eventually("the notice", () => node.said.includes("SIGHUP changes nothing"));
+    expect((await node.request("GET", "/livez")).status).toBe(200);
+  });
+});
+
+async function launched(id: string) {
+  const start = join(import.meta.dirname, "..", "..", "..", "main", "start.mjs");
+  const flags = [`--node-id=${id}`, `--port=${await freePort()}`, `--data-dir=${join(cluster.root, id)}`];
+  // A node that is asked to end says so at once.
+  const launcher = spawn(oldNode!, [start, "node", ...flags, "--on-terminate=stay"]);
+  const ended = once(launcher, "close");
+  onTestFinished(() => void launcher.kill("SIGKILL"));
+  let output = "";
+  for (const stream of [launcher.stdout, launcher.stderr])
+    stream.on("data", (chunk) => (output += String(chunk)));
+  const pid = Number(await eventually("the node", () => /pid (\d+)/.exec(output)?.[1]));
+  return { launcher, pid, ended, output: () => output };
+}
+
+const hasNoLauncher = process.platform === "win32" || oldNode === undefined;
+
+describe.skipIf(skipped(hasNoLauncher, "it needs signals, and a Node older than 24"))(
+  "behind a launcher",
+  () => {
+    it("a node goes on after SIGHUP, and does not take SIGKILL for SIGTERM", async () => {
+      const { launcher, ended, output } = await launched("killed");
+      launcher.kill("SIGHUP");
+      await eventually("the notice", () => output().includes("SIGHUP changes nothing"));
+      launcher.kill("SIGKILL");
+      // The pipes close only when the node has ended too.
+      await ended;
+      expect(output()).not.toContain("is stopping");
+    });
+
+    it("the signal that has ended a node is named", async () => {
+      const { pid, ended, output } = await launched("crashed");
+      process.kill(pid, "SIGKILL");
+      expect(await ended).toEqual([1, null]);
+      expect(output()).toContain("Lightcone was ended by the signal SIGKILL.");
+    });
+  },
+);
