@@ -25,7 +25,7 @@ it("backs up a stopped node, and the restored one has its data", async () => {
 
   const restored = await startOn("node-1-restored");
   await restored.untilReady();
-  expect((await restored.get("greeting")).body).toMatchObject({ values: [{ value: "hello" }] });
+  expect((await restored.get("greeting")).body).toMatchObject({ values: ["hello"] });
 });
 
 it("reads a write after the damage from the log that a start has set aside", async () => {

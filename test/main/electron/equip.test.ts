@@ -147,7 +147,7 @@ it("has a manual in which every link leads somewhere", () => {
   const html = manualPage(join(import.meta.dirname, "..", "..", ".."));
   const all = (pattern: RegExp) => [...html.matchAll(pattern)].map(([, found]) => found);
   const ids = new Set(all(/ id="([^"]+)"/g));
-  expect(ids).toContain("docs-desktop");
+  expect(ids).toContain("docs-install");
   expect(all(/href="#([^"]+)"/g).filter((id) => !ids.has(id))).toEqual([]);
 });
 
