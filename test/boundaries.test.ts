@@ -176,7 +176,7 @@ const allowed: Record<string, readonly string[]> = {
   "shared/formats/html-page": ["shared/trace", "shared/contract"],
   "main/time.ts": [],
   "main/files": ["shared"],
-  "main/terminal": ["shared"],
+  "main/terminal": ["shared", "main/files/secrets.ts"],
   "main/http": ["main/files"],
   "main/plug-ins": ["shared/node", "main/files"],
   "main/storage": ["shared/node", "shared/trace", "shared/contract", "main/files", "main/plug-ins"],

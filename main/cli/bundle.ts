@@ -1,4 +1,6 @@
 /** Entry of the build that has the whole `lightcone` command in one file (see ./main). */
+import { noteSecrets } from "../files/secrets.ts";
+import { ownVariables } from "../terminal/environment.ts";
 import { tell, tellError } from "../terminal/print.ts";
 import { lightconeProgram } from "./program.ts";
 import { testLabFlag } from "./test-lab/messages.ts";
@@ -7,6 +9,7 @@ import { serveTest } from "./test-lab/serve.ts";
 export async function runCommandLine(): Promise<void> {
   for (const stream of [process.stdout, process.stderr])
     stream.on("error", (error) => cannotWrite(stream, error));
+  noteSecrets(process.argv.slice(2), ownVariables(process.env));
   try {
     if (process.argv[2] === testLabFlag && process.connected) await serveTest(process.argv[3]);
     else await lightconeProgram().parseAsync(process.argv, { from: "node" });

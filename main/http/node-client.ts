@@ -6,6 +6,7 @@ import type { Agent, ClientRequest, IncomingHttpHeaders, IncomingMessage } from 
 import type { Socket } from "node:net";
 import type { WebSocket } from "ws";
 import { parseJson } from "../../shared/text/json.ts";
+import { holdsSecret } from "../files/secrets.ts";
 import { readAuthority } from "./addressed.ts";
 import { certificateFault, isPlainAnswer, type TlsFailure, tlsRules } from "./certificates.ts";
 import type { Credentials } from "./credentials.ts";
@@ -74,6 +75,7 @@ export class NodeClient {
 
   /** `written`: HOST:PORT, http://… or https://…. The first means https if there is a CA. Throws CallError. */
   constructor(written: string, credentials: Credentials = {}) {
+    if (holdsSecret(written)) throw notAnAddress(written);
     const [, scheme, rest] = /^(?:(https?):\/\/)?([^/?#]*)(?:\/(?!\/).*)?$/i.exec(written.trim()) ?? [];
     const authority = readAuthority(rest ?? "");
     this.isTls = scheme === undefined ? credentials.ca !== undefined : scheme.toLowerCase() === "https";
@@ -218,10 +220,11 @@ export class NodeClient {
 }
 
 function notAnAddress(written: string): CallError {
-  // What stands before an @ or after a ? may be a secret.
-  const message = /[@?#]/.test(written)
-    ? "An address holds no token or password: give a token with --token-file or LIGHTCONE_TOKEN."
-    : `"${written}" is not an address: write it like localhost:8081 or https://node-1:8081.`;
+  // The window shows this too, and nothing hides there what was typed after a ?.
+  const message =
+    holdsSecret(written) || /[?#]/.test(written)
+      ? "An address holds no token or password: give a token with --token-file or LIGHTCONE_TOKEN."
+      : `"${written}" is not an address: write it like localhost:8081 or https://node-1:8081.`;
   return new CallError("address", message);
 }
 

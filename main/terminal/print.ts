@@ -1,10 +1,11 @@
 /**
  * Prints everything that the program writes to a terminal. Control characters are escaped, so that no text can steer
  * the terminal or look like a line that the program did not write. Each argument is one line; a line end inside of it
- * is shown, not printed.
+ * is shown, not printed. Secrets are hidden in all that goes to standard error (../files/secrets).
  */
 import { jsonOf, lineOf } from "../../shared/text/escape.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
+import { withoutSecrets } from "../files/secrets.ts";
 
 const written = (lines: readonly string[]) => lines.map((line) => `${lineOf(line)}\n`).join("");
 
@@ -44,18 +45,19 @@ export function printJson(value: unknown, indent?: number): void {
 
 /** Prints a complaint about the command line. The value of an unknown flag is left out, because it may be a secret. */
 export const tellMistake = (text: string): void =>
-  tell(text.trimEnd().replace(/(unknown option '--[^=']*)=.*'/s, "$1'"));
+  tell(text.trimEnd().replace(/(unknown option '(?:--?\w[\w-]*(?==)|-\w(?![a-z-]*'))).*'/s, "$1'"));
 
 /** Prints errors and progress on standard error. In a message of several lines, all but the first are indented. */
 export function tell(message: string, fields?: LineFields): void {
-  if (isPrintingJson()) return void process.stderr.write(jsonLine("error", message, fields));
-  const [first = "", ...others] = message.split("\n");
+  const shown = withoutSecrets(message);
+  if (isPrintingJson()) return void process.stderr.write(jsonLine("error", shown, fields));
+  const [first = "", ...others] = shown.split("\n");
   process.stderr.write(written([first, ...others.map((line) => (line === "" ? "" : `  ${line.trim()}`))]));
 }
 
 /** Prints lines on standard error, each as it is. */
 export function tellLines(lines: readonly string[]): void {
-  process.stderr.write(written(lines));
+  process.stderr.write(written(lines.map(withoutSecrets)));
 }
 
 /** Prints the message of any thrown value. */
@@ -69,7 +71,7 @@ export class StatusLine {
   #isShown = false;
 
   show(text: string): void {
-    const line = lineOf(text);
+    const line = lineOf(withoutSecrets(text));
     if (!this.isTerminal) {
       process.stderr.write(`${line}\n`);
       return;

@@ -4,6 +4,7 @@
  * The format is chosen before the flags are parsed, because a mistake in them must be printed in it too.
  */
 import { parseArgs } from "node:util";
+import { isNodeId } from "../../shared/ids.ts";
 import { matchName } from "../../shared/text/names.ts";
 import { printAsJson } from "../terminal/print.ts";
 import { tellNotice } from "../terminal/notices.ts";
@@ -16,7 +17,7 @@ export function chooseLogFormat(args: readonly string[]): void {
   const valueOf = (name: keyof typeof options) => values[name] ?? valueOfVariable(`--${name}`, process.env);
   if (matchName(String(valueOf("log-format")), ["json"]) === undefined) return;
   const node = valueOf("node-id");
-  printAsJson({ node: typeof node === "string" ? node : null });
+  printAsJson({ node: typeof node === "string" && isNodeId(node) ? node : null });
   // Node would print its warnings by itself, as text.
   process
     .removeAllListeners("warning")

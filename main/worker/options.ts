@@ -27,6 +27,7 @@ import { matchName, suggestion } from "../../shared/text/names.ts";
 import { typedJson } from "../files/json.ts";
 import { userPath } from "../files/path.ts";
 import { readSecretText } from "../files/secret-text.ts";
+import { holdsSecret } from "../files/secrets.ts";
 import { readText, TextError, typedText } from "../files/text.ts";
 import { isLoopback, parseAddress } from "./peers/address.ts";
 
@@ -158,7 +159,12 @@ export const nodeOptions = z
     nodeId: z.string({ error: "Say who this node is: --node-id=node-1." }).refine(isNodeId, {
       error: "--node-id must be 1 to 63 letters, digits, dots, dashes or underscores.",
     }),
-    host: text("--host", 253).default("127.0.0.1"),
+    host: text("--host", 253)
+      .refine((host) => !holdsSecret(host), {
+        error: "--host must be like 0.0.0.0, without a token or password.",
+        abort: true,
+      })
+      .default("127.0.0.1"),
     port: wholeNumber("--port", 0, 65_535),
     /** host:port at which others reach this node; host and port when absent. */
     advertise: address("--advertise", "10.0.0.5:8081").optional(),

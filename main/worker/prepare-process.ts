@@ -1,14 +1,17 @@
 /**
  * What holds for a node's process from its first moment, before its flags are parsed: it never fails without a
- * sentence, and SIGHUP does not end it.
+ * sentence, it prints no secret, and SIGHUP does not end it.
  */
+import { noteSecrets } from "../files/secrets.ts";
 import { reportWatchedFiles } from "../files/watch.ts";
+import { ownVariables } from "../terminal/environment.ts";
 import { tellNotice } from "../terminal/notices.ts";
 import { tell } from "../terminal/print.ts";
 import { chooseLogFormat } from "./log-format.ts";
 
 /** `args` are the words of the command line. */
 export function prepareProcess(args: readonly string[]): void {
+  noteSecrets(args, ownVariables(process.env));
   chooseLogFormat(args);
   // Rejections that nobody handles arrive here too.
   process.on("uncaughtException", (error: unknown) => endWith(describeCrash(error)));

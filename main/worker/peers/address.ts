@@ -7,7 +7,7 @@ export interface Address {
 
 /** Returns null when the text is not an address. */
 export function parseAddress(text: string): Address | null {
-  const match = /^(?:\[([0-9a-fA-F:.]+)\]|([^\s:/\]]+)):(\d{1,5})$/.exec(text);
+  const match = /^(?:\[([0-9a-fA-F:.]+)\]|([^\s:/@\]]+)):(\d{1,5})$/.exec(text);
   const port = Number(match?.[3]);
   if (match === null || port < 1 || port > 65_535) return null;
   return { host: match[1] ?? match[2]!, port };

@@ -6,6 +6,9 @@ const base64 = "1C5kct8pkOvGpx6ieYM3bVCczzUSxyRgnerT3xP948";
 
 it.each([
   ["hexadecimal", "0f".repeat(32)],
+  ["a passphrase", "correct-horse-battery-staple"],
+  ["a short password", "hunter2"],
+  ["a password with slashes", "/pass/word"],
   ["Base64", `a${base64}=`],
   ["Base64 that begins with a slash", `/${base64}=`],
   ["Base64 that begins with a slash, without padding", `/${base64}Q`],
@@ -17,9 +20,11 @@ it.each([
   );
 });
 
-it.each(["/var/run/secrets/lightcone/cluster/secret", "/home/Ada/2026/lightcone/cluster/secret.txt"])(
-  "names the missing file %s",
-  (path) => {
-    expect(() => readSecretText("--secret-file", path)).toThrow(`${path} cannot be read`);
-  },
-);
+it.each([
+  "/var/run/secrets/lightcone/cluster/secret",
+  "/home/Ada/2026/lightcone/cluster/secret.txt",
+  "./secret",
+  "ca.crt",
+])("names the missing file %s", (path) => {
+  expect(() => readSecretText("--secret-file", path)).toThrow(`${path} cannot be read`);
+});

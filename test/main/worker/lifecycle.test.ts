@@ -135,8 +135,14 @@ describe("a node refuses to start, with one clear sentence,", () => {
     [["--log=tape"], /--log must be one of sqlite, file, memory/],
     [["--sync=later"], /--sync must be one of commit, group, off/],
     [["--disk-fault=slow"], /--disk-fault must be JSON like/],
-    [["--secret-file=/nonexistent"], /The secret file \/nonexistent cannot be read: there is no such file/],
-    [["--tokens-file=/nonexistent"], /The tokens file \/nonexistent cannot be read: there is no such file/],
+    [
+      ["--secret-file=./nonexistent"],
+      /The secret file \.\/nonexistent cannot be read: there is no such file/,
+    ],
+    [
+      ["--tokens-file=./nonexistent"],
+      /The tokens file \.\/nonexistent cannot be read: there is no such file/,
+    ],
     [["--host=0.0.0.0"], /needs a secret of its own/],
     [["--virtual-nodes=0"], /--virtual-nodes must be/],
   ])("when told %j", async (flags, sentence) => {

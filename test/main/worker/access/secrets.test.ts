@@ -104,6 +104,17 @@ it.concurrent.each<[string, string[], Record<string, string>?]>([
   ["complaint about a secret as a path", ["node"], { LIGHTCONE_SECRET_FILE: secret }],
   ["complaint about tokens as a path", ["node"], { LIGHTCONE_TOKENS_FILE: `a read ${tokenOf("a")}` }],
   ["complaint about a key as tokens", ["node", `--tokens-file=${issued.key}`]],
+  ["complaint about a short flag", ["node", `-s${secret}`]],
+  ["complaint about a password in a seed", ["node", `--seed-node=https://me:${secret}@127.0.0.1:1`]],
+  [
+    "complaint about a password in JSON",
+    ["node", "--log-format=json"],
+    { LIGHTCONE_NODE_ID: `me:${secret}@` },
+  ],
+  ["complaint about a secret as a port", ["node", `--port=${secret}`, `--secret-file=${secretFile}`]],
+  ["complaint about a key as a word", ["node", key]],
+  ["complaint about tokens as a cluster file", ["node", `--cluster-file=${tokensFile}`]],
+  ["complaint about a lab's address", ["call", `http://127.0.0.1:1/#token=${secret}`]],
   ["complaint about a token as a path", ["cluster", "status", `--token-file=${tokenOf("admin")}`]],
 ])("the %s has none", async (what, args, variables) => {
   const node = {
