@@ -30,7 +30,7 @@ export const tryLesson: Scene = {
   size: [1024, 640],
   async play({ page, take }) {
     await openPageOf(page, "export", "lesson.html");
-    await slideIn(page, 0).waitFor();
+    await slideIn(page, "question").waitFor();
     await goOnTo(page, "answer");
     await take("try-lesson", slideIn(page));
   },
