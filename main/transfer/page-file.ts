@@ -15,17 +15,21 @@ import {
 } from "../../shared/formats/html-page/blocks.ts";
 import { toColumns } from "../../shared/formats/html-page/columns.ts";
 import type { WholeSession } from "../../shared/formats/import/session.ts";
+import { hasSlides } from "../../shared/scenario/has-slides.ts";
 import { isOnlyReal } from "../../shared/scenario/only-real.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
 import { parseScenario, ScenarioError } from "../../shared/scenario/parse.ts";
 import { block, headOf, tailOf } from "./page-frame.ts";
 import { viewerIn } from "./viewer.ts";
 
-/** Only a session with a source needs the code of decks, and only a lesson with simulated changes needs the simulator. */
+/** The changes of a lesson and its "What if?" are simulated in the page. */
+const simulating = ["../shared/pictures/slides/changes.ts", "../shared/pictures/slides/what-if/deck.ts"];
+
+/** Only a session with a source needs the code of decks, and only a lesson that can be simulated needs the simulator. */
 function lazyModulesFor(source: Source | null, scenario: Scenario | null): string[] {
   if (source === null) return [];
-  const isSimulated = scenario?.changes !== undefined && !isOnlyReal(scenario.cluster);
-  return ["slides/decks.ts", ...(isSimulated ? ["../shared/pictures/slides/changes.ts"] : [])];
+  const isSimulated = scenario !== null && hasSlides(scenario) && !isOnlyReal(scenario.cluster);
+  return ["slides/decks.ts", ...(isSimulated ? simulating : [])];
 }
 
 function scenarioOf(source: Source | null): Scenario | null {

@@ -117,6 +117,16 @@ it("a sketch plays too, and only a lesson with changes carries the simulator", a
   for (const name of ["press", "place"]) expect(modulesOf("lesson.html")).not.toContain(name);
 });
 
+it('a lesson answers "What if?" without a lab', async () => {
+  const page = await open("lesson.html");
+  await slideIn(page, "question").waitFor();
+  await goOnTo(page, "step");
+  await page.getByRole("button", { name: "What if?" }).click();
+  await page.getByRole("menuitem", { name: "A", exact: true }).click();
+  await page.getByRole("menuitem", { name: "Crash it at the start" }).press("Enter");
+  await page.locator("[data-slide]").getByText("What if A crashes").waitFor();
+});
+
 it("the page of a scenario without slides opens in the lab", async () => {
   const page = await open("plain.html");
   await page.locator('[data-part="timeline"]').waitFor();
