@@ -55,6 +55,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with: { node-version: "${{ matrix.node }}" }
+      - run: sudo .ci/tools
       - run: .ci/install
 
   site:
