@@ -46,11 +46,9 @@ asarUnpack:
   - assets/algorithms/**
   - assets/programs/**
   - assets/systems/**
-  # `validate` and `new` print the paths of these pages.
-  - docs/recovery.md
-  - docs/algorithms.md
-  - docs/maelstrom.md
-  - docs/system-files.md
+  # Commands print the paths of pages, which link to the others.
+  - "{README,ARCHITECTURE,CONTRIBUTING}.md"
+  - docs/**
   - assets/scenario.schema.json
   - assets/system.schema.json
 
@@ -119,6 +117,9 @@ mac:
     - { target: dmg, arch: [x64, arm64] }
   category: public.app-category.developer-tools
   minimumSystemVersion: "13.0"
+  extendInfo:
+    # Without this, macOS 15 may block a join to another machine, and not ask.
+    NSLocalNetworkUsageDescription: Lightcone connects to the nodes of a cluster that you join.
   icon: assets/icons/icon.png
   files:
     - filter: ["dist/main/better-sqlite3/prebuilds/darwin-${arch}.node"]

@@ -43,6 +43,9 @@ export class CallError extends Error {
   }
 }
 
+const localNetworkAdvice =
+  "On macOS, allow Lightcone or your terminal under System Settings → Privacy & Security → Local Network.";
+
 export interface NodeRequest {
   /** GET when absent. */
   readonly method?: string;
@@ -193,7 +196,9 @@ export class NodeClient {
       return new CallError("tls", `The node at ${this.address} does not use TLS: ${advice}.`);
     }
     const message = `No node answers at ${this.url}: check that it runs, or ask another node.`;
-    return new CallError("unreachable", message);
+    // This is how macOS refuses a program that lacks the permission.
+    const mayBeDenied = process.platform === "darwin" && error.code === "EHOSTUNREACH";
+    return new CallError("unreachable", mayBeDenied ? `${message} ${localNetworkAdvice}` : message);
   }
 
   #denial(answer: NodeAnswer): CallError | null {

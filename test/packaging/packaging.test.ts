@@ -105,6 +105,10 @@ describe("the package configuration", () => {
     expect(config.portable?.unpackDirName).toBe(true);
   });
 
+  it("lets macOS ask for the local network", () => {
+    expect(config.mac?.extendInfo).toHaveProperty("NSLocalNetworkUsageDescription");
+  });
+
   it("gives the application the id that its window has", () => {
     expect(config.appId).toBe(appId);
   });
@@ -191,7 +195,21 @@ describe("a packed application", () => {
     ).toBe(false);
   });
 
+  it("lays the whole manual there too, so that the paths which commands print can be opened", () => {
+    const manual = [
+      ...globSync("*.md", { cwd: root }),
+      ...filesUnder(join(root, "docs")).map((file) => `docs/${file}`),
+    ];
+    expect(filesUnder(unpacked).filter(isOfManual)).toEqual(manual.toSorted());
+  });
+
   describe.runIf(process.platform === "linux")("its command", () => {
+    it.each(["application", "workload", "system"])("prints a page that exists for a new %s", (kind) => {
+      const { stdout } = runPacked("new", kind, join(open, kind));
+      const [, page = ""] = /^The (?:manual|tutorial) is (.*)$/m.exec(stdout) ?? [];
+      expect(readFileSync(page, "utf8")).toMatch(/^# /);
+    });
+
     it("understands what the command of npm's package does", () => {
       const scenario = join(root, "assets", "scenarios", "02-reply-before-question.yaml");
       const { stdout } = runPacked("simulate", scenario, "--json", "--out", join(open, "run"));

@@ -3,10 +3,10 @@ import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type RequestListener } from "node:http";
 import { createServer as createSecureServer } from "node:https";
-import type { AddressInfo } from "node:net";
+import { type AddressInfo, Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, expect, it, onTestFinished } from "vitest";
+import { afterAll, expect, it, onTestFinished, vi } from "vitest";
 import { readCredentials } from "../../../main/http/credentials.ts";
 import { NodeClient } from "../../../main/http/node-client.ts";
 import { type Issued, TestAuthority } from "../../certificates.ts";
@@ -43,6 +43,23 @@ it.each([
   ["http://localhost:8081", /has no TLS/],
 ])("refuses the address %s", (written, sentence) => {
   expect(() => new NodeClient(written, credentials)).toThrow(sentence);
+});
+
+it.each([
+  ["darwin", "EHOSTUNREACH", true],
+  ["darwin", "ECONNREFUSED", false],
+  ["linux", "EHOSTUNREACH", false],
+] as const)("on %s, %s names the permission for the local network: %s", async (platform, code, isNamed) => {
+  onTestFinished(() => void vi.restoreAllMocks());
+  vi.spyOn(process, "platform", "get").mockReturnValue(platform);
+  vi.spyOn(Socket.prototype, "connect").mockImplementation(function (this: Socket) {
+    Object.assign(this, { connecting: true });
+    setImmediate(() => this.destroy(Object.assign(new Error(code), { code })));
+    return this;
+  });
+  const said = await new NodeClient("127.0.0.1:8081", {}).request({ path: "/" }).catch(String);
+  expect(said).toContain("No node answers");
+  expect((said as string).includes("Local Network")).toBe(isNamed);
 });
 
 it("sends the token over TLS", async () => {
