@@ -26,6 +26,12 @@ export function assertInstalled(...paths: readonly string[]): void {
   if (problem !== null) throw new LabError("refused", problem);
 }
 
+/** How to get a larger heap. A desktop package ignores NODE_OPTIONS, and Electron's heap cannot pass 4 GB anyway. */
+export function largerHeap(megabytes: number | "MEGABYTES"): string {
+  const variable = `NODE_OPTIONS=--max-old-space-size=${megabytes}`;
+  return process.versions["electron"] === undefined ? variable : `${variable}, which needs the npm package`;
+}
+
 /**
  * The program that runs as Node. Under Electron on macOS it is the application's helper, as for Electron's own `fork`:
  * the system shows an icon in the Dock for each process of the application itself. Where Electron runs as Node,

@@ -32,6 +32,7 @@ import { listed } from "../../shared/text/listed.ts";
 import { LookAlikes } from "../../shared/text/look-alikes.ts";
 import { messageOf, plural } from "../../shared/text/phrases.ts";
 import { workloads } from "../../shared/workloads/all.ts";
+import { largerHeap } from "../files/installation.ts";
 import { shellWord } from "../files/path.ts";
 import { isSqlite, textOf } from "../files/text.ts";
 import { SessionFile } from "../sessions/file.ts";
@@ -290,7 +291,7 @@ function refuseTooLarge(name: string, size: number, memory: number): void {
   if (needed <= Math.min(memory, room)) return;
   const megabytes = Math.ceil(needed / 2 ** 20);
   const more = `allow it with --memory ${megabytes}M`;
-  const node = `NODE_OPTIONS=--max-old-space-size=${megabytes}`;
+  const node = largerHeap(megabytes);
   throw new Error(
     `${name} holds ${Math.ceil(size / 2 ** 20)} MB or more, and checking that takes about ${megabytes} MB of memory: ${more}${needed > room ? `, and let Node use that much with ${node}` : ""}.`,
   );

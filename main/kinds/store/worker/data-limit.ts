@@ -8,6 +8,7 @@
 import type { KeyState } from "../../../../shared/clock/dotted.ts";
 import type { MemoryLevel } from "../../../../shared/kinds/store/replication/memory.ts";
 import type { Mutation } from "../../../../shared/node/tables/types.ts";
+import { largerHeap } from "../../../files/installation.ts";
 import { mebibyte, sizeText } from "../../../worker/limits/heap.ts";
 
 /** What the program takes without any data. */
@@ -76,8 +77,7 @@ export class DataLimit {
 
   #report(stage: Stage): void {
     this.#reported = stage;
-    const advice =
-      " Delete data, or restart the node with a larger heap (NODE_OPTIONS=--max-old-space-size=MEGABYTES).";
+    const advice = ` Delete data, or restart the node with a larger heap (${largerHeap("MEGABYTES")}).`;
     const numbers = `The data takes ${sizeText(this.#bytes)}, and its limit is ${sizeText(this.bytesMax)}.`;
     this.#notice(`${stage.meaning}. ${numbers}${stage.from > 0 ? advice : ""}`);
   }
