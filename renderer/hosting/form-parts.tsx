@@ -55,8 +55,13 @@ export function PathField(props: {
     const path = file && pathOf?.(file);
     if (path !== undefined) props.onValue(props.textOf?.(path) ?? path);
   };
+  // After a double click, nobody knows the folder where the lab was started.
+  const paths =
+    pathOf === undefined
+      ? "Paths count from the folder where the lab was started."
+      : "Choose the file, or type its whole path.";
   return (
-    <Field label={props.label} hint={props.hint}>
+    <Field label={props.label} hint={`${props.hint} ${paths}`}>
       {(control) => (
         <div className={styles["command"]}>
           <Input

@@ -4,7 +4,9 @@
  */
 import { accessSync, constants, existsSync, readdirSync, statSync } from "node:fs";
 import { basename, delimiter, extname, isAbsolute, join } from "node:path";
+import { listed } from "../../../shared/text/listed.ts";
 import { readAtMost } from "../../files/text.ts";
+import { withoutAppImage } from "./app-image.ts";
 
 const interpreters: Readonly<Record<string, string>> = {
   ".py": "python3",
@@ -48,13 +50,38 @@ export const isScriptName = (name: string): boolean => Object.hasOwn(interpreter
 export function isFile(path: string): boolean {
   try {
     return statSync(path).isFile();
+  } catch (error) {
+    // Windows refuses `stat` on the aliases of programs from its Store, such as python.exe, but starts them.
+    const mayBeAlias = process.platform === "win32" && (error as NodeJS.ErrnoException).code === "EACCES";
+    return mayBeAlias && hasAccess(path, constants.F_OK);
+  }
+}
+
+function hasAccess(path: string, mode: number): boolean {
+  try {
+    accessSync(path, mode);
+    return true;
   } catch {
     return false;
   }
 }
 
+/** The PATH of an ordinary user on Debian lacks some of these, and that of a desktop app on macOS the others. */
+export const usualFolders: readonly string[] = [
+  "/usr/local/bin",
+  "/usr/local/sbin",
+  "/usr/sbin",
+  "/opt/homebrew/bin",
+  "/opt/homebrew/sbin",
+];
+
 /** Relative folders of the PATH do not count, because a program starts in another folder. */
-export const pathFolders = (): string[] => (process.env["PATH"] ?? "").split(delimiter).filter(isAbsolute);
+export const pathFolders = (): string[] =>
+  (withoutAppImage(process.env)["PATH"] ?? "").split(delimiter).filter(isAbsolute);
+
+/** The last sentence about a program that was not found. */
+export const whereLooked = (folders: readonly string[] = pathFolders()): string =>
+  folders.length === 0 ? "The PATH is empty." : `The lab has looked in ${listed([...new Set(folders)])}.`;
 
 /** The files of this name in these folders, whether they may run or not. */
 export function filesNamed(name: string, folders: readonly string[]): string[] {
@@ -67,9 +94,11 @@ export const isOnPath = (name: string): boolean => filesNamed(name, pathFolders(
 
 /** A sentence that says what to do; null when nothing is known to be wrong. A test may pass another machine. */
 export function problemOfProgram(path: string, machine: Machine = thisMachine()): string | null {
-  if (statSync(path).isDirectory())
-    return `${path} is a folder: name the program in it, after building it if its language needs that.`;
-  if (!isFile(path)) return `${path} is not a regular file: name the file of the program.`;
+  if (!isFile(path)) {
+    return statSync(path).isDirectory()
+      ? `${path} is a folder: name the program in it, after building it if its language needs that.`
+      : `${path} is not a regular file: name the file of the program.`;
+  }
   let head: Buffer;
   try {
     head = readAtMost(path, headBytes);
@@ -83,7 +112,7 @@ export function problemOfProgram(path: string, machine: Machine = thisMachine())
       ? problemOfScript(path, head, machine.platform)
       : problemOfBinary(path, head, system, machine);
   if (problem !== null || mayRun(path)) return problem;
-  const other = system === null ? `, or give a command such as ${exampleFor(path)}` : "";
+  const other = system === null ? `, or give a command such as ${exampleFor(path, machine.platform)}` : "";
   return `${path} is not executable: run chmod +x on it${other}.`;
 }
 
@@ -114,7 +143,7 @@ function problemOfBinary(
 function problemOfScript(path: string, head: Buffer, platform: string): string | null {
   const [first = ""] = head.toString("utf8").split("\n");
   const ending = extname(path);
-  const command = `give a command such as ${exampleFor(path)}`;
+  const command = `give a command such as ${exampleFor(path, platform)}`;
   if (first.startsWith("MZq")) return null;
   if (platform === "win32") return `Windows cannot start ${path} by itself: ${command}.`;
   if (first.startsWith("\uFEFF#!"))
@@ -131,32 +160,31 @@ function problemOfScript(path: string, head: Buffer, platform: string): string |
     return `${path} has Windows line ends, which spoil its #! line: save it with LF line ends, or ${command}.`;
   const missing = missingInterpreter(first);
   if (missing === null) return null;
-  return `${path} begins with "${first}", but this machine has no ${missing}: install it, change that line, or ${command}.`;
+  const begins = `${path} begins with "${first}", but`;
+  const advice = `install it, change that line, or ${command}.`;
+  return missing.isName
+    ? `${begins} there is no ${missing.program} on the PATH: ${advice} ${whereLooked()}`
+    : `${begins} this machine has no ${missing.program}: ${advice}`;
 }
 
-function missingInterpreter(shebang: string): string | null {
+/** `isName` says that it was looked up on the PATH. */
+function missingInterpreter(shebang: string): { program: string; isName: boolean } | null {
   const [interpreter = "", ...words] = shebang.slice(2).trim().split(/\s+/);
-  if (!mayRun(interpreter)) return interpreter || "such interpreter";
+  if (!mayRun(interpreter)) return { program: interpreter || "such interpreter", isName: false };
   const name = words[0] === "-S" ? words[1] : words[0];
   if (basename(interpreter) !== "env" || name === undefined || /^-|=/.test(name)) return null;
-  return isOnPath(name) || mayRun(name) ? null : name;
+  return isOnPath(name) || mayRun(name) ? null : { program: name, isName: !name.includes("/") };
 }
 
-function exampleFor(path: string): string {
-  const name = basename(path);
-  const interpreter = interpreters[extname(path)];
-  if (interpreter === undefined) return '"python3 node.py"';
+function exampleFor(path: string, platform: string): string {
+  const name = isScriptName(path) ? basename(path) : "node.py";
+  const usual = interpreters[extname(name)]!;
+  // On Windows, python3 often only leads to the Store.
+  const interpreter = usual === "python3" && platform === "win32" ? "python" : usual;
   return `"${interpreter} ${name.includes(" ") ? `'${name}'` : name}"`;
 }
 
-export function mayRun(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK);
-    return isFile(path);
-  } catch {
-    return false;
-  }
-}
+export const mayRun = (path: string): boolean => hasAccess(path, constants.X_OK) && isFile(path);
 
 function thisMachine(): Machine {
   const folder = "/proc/sys/fs/binfmt_misc";

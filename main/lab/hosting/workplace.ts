@@ -26,6 +26,7 @@ import { lineOf } from "../../../shared/text/escape.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
 import { withoutOwnVariables } from "../../terminal/environment.ts";
 import { Guard } from "../processes/guard.ts";
+import { withoutAppImage } from "./app-image.ts";
 import { processTable } from "./process-table.ts";
 import { markVariable, ProcessTree } from "./process-tree.ts";
 import { deleteSharedMemory, existingOf, sharedMemoryOf } from "./shared-memory.ts";
@@ -95,6 +96,8 @@ export class Workplace {
       const { cwd = join(folder, "work"), env = {}, account = null, isBrief = false } = surroundings ?? {};
       if (surroundings === undefined) mkdirSync(cwd, { recursive: true, mode: 0o700 });
       const mark = `${this.#token}-${(this.#started += 1)}`;
+      // The application's own binary needs the libraries of its image.
+      const inherited = "ELECTRON_RUN_AS_NODE" in env ? process.env : withoutAppImage(process.env);
       const pipes = process.platform === "linux" && !isBrief ? openPipes(folder, mark, account) : null;
       try {
         const sinceMs = Date.now();
@@ -103,7 +106,7 @@ export class Workplace {
           stdio: pipes?.ends ?? "pipe",
           detached: process.platform !== "win32",
           windowsHide: true,
-          env: { ...withoutOwnVariables(process.env), ...env, [markVariable]: mark },
+          env: { ...withoutOwnVariables(inherited), ...env, [markVariable]: mark },
           ...account,
         });
         if (child.pid === undefined) return once(child, "error").then(([error]) => cannotStart(error));

@@ -76,7 +76,7 @@ export function useProgramForms({ lab, kind }: Chosen): Record<string, KindForm>
       <>
         <PathField
           label="Command"
-          hint="A file, or a command such as python3 node.py. Paths count from the folder where the lab was started. It runs with all your rights."
+          hint="A file, or a command such as node echo.js. It runs with all your rights."
           textOf={(path) => commandText([path])}
           {...field("command")}
         />

@@ -114,7 +114,7 @@ export function useSystemForms({ lab, kind: chosen, setNodes }: Chosen): Record<
         {isFile && (
           <PathField
             label="System file"
-            hint="Paths count from the folder where the lab was started. “lightcone new system NAME” writes an example."
+            hint="“lightcone new system NAME” writes an example."
             value={path}
             onValue={setPath}
           />

@@ -14,7 +14,7 @@ export const decimal = (low: number, high: number, wanted: string): ((text: stri
 export const nodesMax = 32;
 
 export const binOption = (): Option =>
-  new Option("--bin <program>", "your program: a file, or a command in quotes such as 'python3 node.py'");
+  new Option("--bin <program>", "your program: a file, or a command in quotes such as 'node echo.js'");
 
 export const workloadOption = (): Option =>
   new Option("-w, --workload <name>", "what the clients ask of the nodes")

@@ -7,7 +7,13 @@ import { extname, isAbsolute, resolve } from "node:path";
 import { LabError } from "../../../../shared/contract/errors.ts";
 import { lineOf } from "../../../../shared/text/escape.ts";
 import { userPath } from "../../../files/path.ts";
-import { isFile, isOnPath, isScriptName, problemOfProgram } from "../../../lab/hosting/executable.ts";
+import {
+  isFile,
+  isOnPath,
+  isScriptName,
+  problemOfProgram,
+  whereLooked,
+} from "../../../lab/hosting/executable.ts";
 
 /**
  * `bin` is a path, which may have spaces, or a command such as `python3 node.py`. Relative paths begin at `folder`.
@@ -27,7 +33,7 @@ export function commandOf(bin: string, args: readonly string[] = [], folder = pr
 export function resolveCommand(command: readonly string[], folder: string): string[] {
   const [name = "", ...args] = command;
   if (name === "")
-    throw refusal("The program has no name: give its file, or a command such as python3 node.py.");
+    throw refusal("The program has no name: give its file, or a command such as node echo.js.");
   if (command.some((word) => word.includes("\0")))
     throw refusal("The command has a NUL character: remove it.");
   const path = pathOf(name, folder);
@@ -51,7 +57,7 @@ const refusal = (sentence: string) => new LabError("bad_input", lineOf(sentence)
 const notFound = (name: string, path: string, folder: string): string =>
   hasFolder(name) || extname(name) !== ""
     ? `There is no file ${path}: build the program first, or check its path.`
-    : `There is no program "${name}" in ${folder} or on the PATH: install it, or give its whole path.`;
+    : `There is no program "${name}" in ${folder} or on the PATH: install it, or give its whole path. ${whereLooked()}`;
 
 /** A plain word that happens to name a folder stays as it is, like the module in `python3 -m node`. */
 function resolveArgument(arg: string, folder: string): string {
@@ -75,7 +81,7 @@ function exists(path: string): boolean {
   try {
     return statSync(path, { throwIfNoEntry: false }) !== undefined;
   } catch {
-    // The name is too long, or leads through a file.
-    return false;
+    // The name is too long, leads through a file, or is an alias of Windows.
+    return isFile(path);
   }
 }

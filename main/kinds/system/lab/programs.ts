@@ -12,16 +12,14 @@ import type { PortTable } from "../../../../shared/kinds/system/types.ts";
 import { lineOf } from "../../../../shared/text/escape.ts";
 import { listed } from "../../../../shared/text/listed.ts";
 import { userPath } from "../../../files/path.ts";
-import { filesNamed, mayRun, pathFolders, problemOfProgram } from "../../../lab/hosting/executable.ts";
-
-/** The PATH of an ordinary user on Debian lacks some of these, and that of a desktop app on macOS the others. */
-const usualFolders = [
-  "/usr/local/bin",
-  "/usr/local/sbin",
-  "/usr/sbin",
-  "/opt/homebrew/bin",
-  "/opt/homebrew/sbin",
-];
+import {
+  filesNamed,
+  mayRun,
+  pathFolders,
+  problemOfProgram,
+  usualFolders,
+  whereLooked,
+} from "../../../lab/hosting/executable.ts";
 
 export interface MissingProgram {
   readonly name: string;
@@ -38,9 +36,10 @@ export function findProgram(name: string, { system, path }: LoadedSystem): strin
   let file: string | undefined = pathOf(name);
   if (!/[/\\]/.test(name)) {
     const own = (program?.folders ?? []).flatMap((pattern) => foldersMatching(pathOf(pattern)));
-    const files = filesNamed(name, [...pathFolders(), ...own, here, ...usualFolders]);
+    const folders = [...pathFolders(), ...own, here, ...usualFolders];
+    const files = filesNamed(name, folders);
     file = files.find(mayRun) ?? files[0];
-    if (file === undefined) return missing(notInstalled(system, name, program?.install ?? {}));
+    if (file === undefined) return missing(notInstalled(system, name, program?.install ?? {}, folders));
   }
   if (!existsSync(file))
     return missing(
@@ -93,12 +92,17 @@ const foldersMatching = (pattern: string): string[] =>
     ? globSync(pattern.replaceAll("\\", "/")).toSorted((a, b) => b.localeCompare(a, "en", { numeric: true }))
     : [pattern];
 
-function notInstalled(system: System, name: string, install: System["programs"][string]["install"]): string {
+function notInstalled(
+  system: System,
+  name: string,
+  install: System["programs"][string]["install"],
+  searched: readonly string[],
+): string {
   const start = `${system.name} needs ${programNamed([name])} not installed`;
   const own =
     process.platform === "darwin" ? "macos" : existsSync("/etc/debian_version") ? "debian" : "other";
   const command = install[own] ?? install.other;
   if (command !== undefined) return `${start}: run \`${command}\`.`;
   if (install.debian !== undefined) return `${start}. On Debian, the command is \`${install.debian}\`.`;
-  return `${start}, or not on the PATH. Name another folder in the system file, under "programs" and "folders".`;
+  return `${start}, or not on the PATH. Name another folder in the system file, under "programs" and "folders". ${whereLooked(searched)}`;
 }

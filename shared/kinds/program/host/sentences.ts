@@ -125,11 +125,16 @@ export interface Ending {
   readonly log: readonly string[];
 }
 
+/** The exit code of cmd for an unknown command, and of the python.exe that only leads to the Store. */
+const notInstalledOnWindows = 9009;
+
 export function endedByItself(node: string, { code, signal, before, hasLeftProcesses, log }: Ending): string {
   const how = signal === null ? `ended with exit code ${code}` : `was ended by ${signal}`;
   const ended = `${node} ${how}${before === null ? "" : ` before it answered ${before}`}.${fromLog(log)}`;
   if (signal === "SIGKILL")
     return `${ended} The lab did not do that: check whether the machine ran out of memory.`;
+  if (code === notInstalledOnWindows)
+    return `${ended} On Windows, this code means that a program is not installed. For Python, install it, and write python in place of python3.`;
   if (log.some((line) => /\/dev\/std/.test(line) && /ENXIO|no such device/i.test(line)))
     return `${ended} Use the language's own stdin and stdout: without mkfifo, the files in /dev cannot be opened.`;
   if (code === 0 && hasLeftProcesses)

@@ -24,7 +24,7 @@ export function* programProblems(scenario: Scenario): Generator<Problem> {
   if (programSettingsOf(cluster).command[0] === "")
     yield {
       path: ["cluster", "settings", "command"],
-      message: `"command" begins with an empty text: name the program first, as in [python3, ./node.py]`,
+      message: `"command" begins with an empty text: name the program first, as in [node, ./echo.js]`,
     };
   yield* stormProblems(scenario);
   yield* clientProblems(scenario);

@@ -64,7 +64,7 @@ describe.skipIf(process.platform === "win32")("a typed program", () => {
     ["crlf.py", "has Windows line ends"],
     ["bom.py", "has a byte order mark"],
     ["far.py", "this machine has no /opt/homebrew/bin/pithon"],
-    ["env.py", "this machine has no pithon"],
+    ["env.py", "there is no pithon on the PATH"],
     ["x.jar", '"java -jar x.jar"'],
     ["\u001B[2J.py", "\\u001b[2J.py"],
   ])("%j is refused", (bin, sentence) => {
@@ -85,6 +85,15 @@ describe.skipIf(process.platform === "win32")("a typed program", () => {
     expect(() => commandOf("x.js", [], folderWith({ "x.js": script }, 0o644))).toThrow(
       'is not executable: run chmod +x on it, or give a command such as "node x.js".',
     );
+  });
+
+  it.each([
+    ["x.py", "win32", '"python x.py"'],
+    ["x", "win32", '"python node.py"'],
+    ["x.py", "darwin", '"python3 x.py"'],
+  ])("%s on %s is advised to be run as %s", (name, platform, example) => {
+    const path = join(folderWith({ [name]: "import sys\n" }), name);
+    expect(problemOfProgram(path, { platform, arch: "x64", hasEmulator: false })).toContain(example);
   });
 
   it.each([

@@ -44,6 +44,11 @@ describe.skipIf(process.platform === "win32")("a program", () => {
     );
   });
 
+  it("is named with the folders that were searched, when nothing installs it", () => {
+    const { folder, loaded } = systemWith({});
+    expect(missingPrograms(loaded)[0]!.sentence).toMatch(new RegExp(`The lab has looked in /.*${folder}, `));
+  });
+
   it("is named when it is not executable", () => {
     expect(missingPrograms(systemWith({}, ["mine"], 0o644).loaded)).toMatchObject([
       { name: "mine", sentence: expect.stringContaining("is not executable: run chmod +x") },

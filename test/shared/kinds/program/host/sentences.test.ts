@@ -45,6 +45,11 @@ it.each([
   expect(endedByItself("n0", ending)).toContain(sentence);
 });
 
+it("the exit code of Windows for a program that is not installed is explained", () => {
+  const ending = { code: 9009, signal: null, before: "init", hasLeftProcesses: false };
+  expect(endedByItself("n0", { ...ending, log: ["Python was not found"] })).toContain("is not installed");
+});
+
 it("a long log keeps its beginning and its end, and says how much is missing", () => {
   const log = new KeptLog(100);
   for (let line = 1_000; line < 2_000; line++) log.add(String(line));
