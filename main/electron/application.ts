@@ -6,6 +6,7 @@ import { defaultDataDir } from "../lab/data-dir.ts";
 import { openLab } from "../lab/lab.ts";
 import { studio } from "../studio/studio.ts";
 import { runDesktop } from "./desktop.ts";
+import { takeLoginPath } from "./login-path.ts";
 
 export function openApplication(): Promise<void> {
   const { version } = packageJson;
@@ -20,6 +21,7 @@ export function openApplication(): Promise<void> {
     preload: join(root, "dist", "preload", "preload.cjs"),
     icon: join(root, "assets", "icons", "icon.png"),
     defaultDataDir: defaultDataDir(),
+    takeLoginPath,
     openLab: (flags) =>
       openLab({
         ...flags,

@@ -3,6 +3,7 @@
  * simulate x.yaml` is the only way there; the other packages install a command of that name.
  */
 import { spawn } from "node:child_process";
+import { constants } from "node:os";
 
 const questions = ["--help", "-h", "--version", "-V"];
 
@@ -14,13 +15,16 @@ export function commandIn(args: readonly string[]): readonly string[] | null {
   return questions.includes(first) || /^[a-z][a-z-]*$/.test(first) ? commandArgs : null;
 }
 
-/** Runs the command like `lightcone`, in the same terminal. Resolves with its exit code. */
+/**
+ * Runs the command like `lightcone`, in the same terminal. Resolves with its exit code. After a signal that is 128 plus
+ * the signal's number, as in a shell, because 1 means that a check was violated.
+ */
 export async function runCommand(entry: string, commandArgs: readonly string[]): Promise<number> {
   const env = { ...process.env, ELECTRON_RUN_AS_NODE: "1" };
   const child = spawn(process.execPath, [entry, ...commandArgs], { stdio: "inherit", env });
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => child.kill(signal));
   return new Promise((resolve, reject) => {
     child.once("error", reject);
-    child.once("exit", (code) => resolve(code ?? 1));
+    child.once("exit", (code, signal) => resolve(code ?? 128 + constants.signals[signal!]));
   });
 }

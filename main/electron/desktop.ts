@@ -7,6 +7,7 @@
 import { accessSync, constants, mkdirSync } from "node:fs";
 import { release } from "node:os";
 import { join } from "node:path";
+import { isatty } from "node:tty";
 import { app, type BrowserWindow, protocol, session, shell } from "electron";
 import type { LabState } from "../../shared/contract/contract.ts";
 import { LabError } from "../../shared/contract/errors.ts";
@@ -44,6 +45,8 @@ export interface Desktop extends WindowFiles {
   readonly version: string;
   readonly rendererDir: string;
   readonly defaultDataDir: string;
+  /** Resolves to a text for the log, when the PATH is that of the user's terminal. */
+  takeLoginPath(): Promise<string>;
   /** Returns a lab that has no cluster yet. */
   openLab(flags: DesktopFlags): DesktopLab;
 }
@@ -61,12 +64,40 @@ export async function runDesktop(desktop: Desktop): Promise<void> {
     );
     prepareElectron();
     const opened = new OpenedFiles(args);
+    const path = hasUsersPath(flags) ? Promise.resolve() : desktop.takeLoginPath().then(log);
     await app.whenReady();
     const lab = await labOrOffer(desktop, flags, opened);
-    if (lab !== null) await showLab(lab, desktop, flags, opened);
+    if (lab !== null) await showLab(waitingForPath(path, lab, flags), desktop, flags, opened);
   } catch (error) {
     await refuseStart(error, args.includes(terminalFlag));
   }
+}
+
+/** Windows gives each program the user's PATH. That of a terminal may have been chosen on purpose, as by a venv. */
+const hasUsersPath = (flags: DesktopFlags) =>
+  process.platform === "win32" || flags.isFromTerminal || isatty(2);
+
+/** The commands that may look for the user's programs. */
+const needsPath = /^(kind|system|scenario|hunt)\.|^cluster\.(new|resume)$/;
+
+/** Only what needs the PATH waits for it. The window, recordings and the usual first cluster do not. */
+function waitingForPath(path: Promise<void>, lab: DesktopLab, { kind, resume }: DesktopFlags): DesktopLab {
+  let isClosed = false;
+  return {
+    on: (name, listener) => lab.on(name, listener),
+    close() {
+      isClosed = true;
+      return lab.close();
+    },
+    async begin() {
+      if (kind !== undefined || resume !== undefined) await path;
+      if (!isClosed) await lab.begin();
+    },
+    async dispatch(name, params) {
+      if (needsPath.test(name)) await path;
+      return lab.dispatch(name, params);
+    },
+  };
 }
 
 function useDataDir(dataDir: string): void {

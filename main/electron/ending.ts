@@ -4,6 +4,7 @@ import { app, type BrowserWindow } from "electron";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { reportFailure } from "./failure.ts";
 import { log, logAndTell } from "./log.ts";
+import { startAfterwards } from "./start-afterwards.ts";
 
 export interface Ending {
   /** True from the moment at which nothing can stop the end any more. */
@@ -62,15 +63,13 @@ async function reportCrash(cause: unknown, window: BrowserWindow): Promise<void>
 
 /** Starts the application on the same data directory, with these files, as soon as this process has ended. */
 export function startAgain(files: readonly string[]): void {
+  const args = [
+    ...(app.isPackaged ? [] : [app.getAppPath()]),
+    `--data-dir=${dirname(app.getPath("userData"))}`,
+    ...files.map((path) => `--open=${path}`),
+  ];
   // An AppImage and the portable file remove their unpacked program when it ends.
-  const { APPIMAGE, PORTABLE_EXECUTABLE_FILE } = process.env;
-  const packageFile = app.isPackaged ? (APPIMAGE ?? PORTABLE_EXECUTABLE_FILE) : undefined;
-  app.relaunch({
-    execPath: packageFile ?? process.execPath,
-    args: [
-      ...(app.isPackaged ? [] : [app.getAppPath()]),
-      `--data-dir=${dirname(app.getPath("userData"))}`,
-      ...files.map((path) => `--open=${path}`),
-    ],
-  });
+  const { APPIMAGE, PORTABLE_EXECUTABLE_FILE }: NodeJS.ProcessEnv = app.isPackaged ? process.env : {};
+  if (APPIMAGE === undefined) app.relaunch({ execPath: PORTABLE_EXECUTABLE_FILE ?? process.execPath, args });
+  else startAfterwards(APPIMAGE, args, (error) => log(`Lightcone cannot start again: ${error.message}`));
 }

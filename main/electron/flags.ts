@@ -65,6 +65,23 @@ const flagsSchema = storageSettingsSchema
       .default([]),
   });
 
+/** Flags that `lightcone lab` handles itself, or turns into others. */
+const flagsOfCommand = [
+  "system",
+  "bin",
+  "workload",
+  "node-count",
+  "topology",
+  "latency",
+  "latency-dist",
+  "rate",
+  "allow-code",
+  "host",
+  "port",
+  "listen",
+  "no-open",
+];
+
 export function readFlags(args: string[], defaultDataDir: string): DesktopFlags {
   const options = Object.fromEntries(
     Object.keys(flagsSchema.shape).map((name) => [
@@ -74,6 +91,12 @@ export function readFlags(args: string[], defaultDataDir: string): DesktopFlags 
   );
   // Not strict, because Chromium's own switches are among the arguments.
   const { values } = parseArgs({ args, options, strict: false, allowPositionals: true });
+  const lacking = flagsOfCommand.find((name) => name in values);
+  if (lacking !== undefined)
+    throw new LabError(
+      "bad_input",
+      `The application has no --${lacking}: give it to the command "lightcone lab". Here, --kind and --settings choose the nodes, as in --kind etcd.`,
+    );
   const parsed = flagsSchema.safeParse(values);
   if (!parsed.success) {
     const where = parsed.error.issues[0]?.path.join(".") ?? "flag";

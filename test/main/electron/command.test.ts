@@ -1,5 +1,5 @@
-import { expect, it } from "vitest";
-import { commandIn } from "../../../main/electron/command.ts";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { commandIn, runCommand } from "../../../main/electron/command.ts";
 
 it.each([
   ["simulate x.yaml --seed 7", true],
@@ -16,4 +16,14 @@ it.each([
 ])("%s: a command is %s", (line, isCommand) => {
   const words = line.split(" ").filter((word) => word !== "");
   expect(commandIn(words)).toEqual(isCommand ? words.filter((word) => word !== "--no-sandbox") : null);
+});
+
+it.skipIf(process.platform === "win32").each([
+  ["process.exit(1)", 1],
+  ["process.kill(process.pid, 'SIGKILL')", 137],
+])("a command that does %s ends with %d", async (code, wanted) => {
+  // It would pass on the signals of the test's process for ever.
+  const listening = vi.spyOn(process, "on").mockReturnThis();
+  onTestFinished(() => listening.mockRestore());
+  expect(await runCommand("-e", [code])).toBe(wanted);
 });

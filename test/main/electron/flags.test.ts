@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { labCommand } from "../../../main/cli/lab.ts";
 import { readFlags } from "../../../main/electron/flags.ts";
 
 it("the desktop application takes a kind of node with its settings, and adds none of the store's", () => {
@@ -20,4 +21,20 @@ it("--join is repeated, and refuses the flags of a cluster that the lab starts",
     "--load is for a cluster that the lab starts",
   );
   expect(() => readFlags(["--token-file=t"], "data")).toThrow("add --join");
+});
+
+it("names --kind to somebody who gives --system", () => {
+  expect(() => readFlags(["--system", "etcd"], "data")).toThrow(/has no --system: .* --kind etcd/);
+});
+
+it("drops no flag of lightcone lab without a word", () => {
+  const plain = JSON.stringify(readFlags([], "data"));
+  const dropped = labCommand("0.0.0").options.filter(({ long }) => {
+    try {
+      return JSON.stringify(readFlags([`${long}=7`], "data")) === plain;
+    } catch {
+      return false;
+    }
+  });
+  expect(dropped.map(({ long }) => long)).toEqual([]);
 });

@@ -54,6 +54,8 @@ export interface OpenOptions {
   readonly before?: () => void;
   /** Called when the lab is opened. */
   readonly onOpenLab?: () => void;
+  /** The question to the login shell. */
+  readonly takeLoginPath?: () => Promise<string>;
   /** The start of the first cluster. */
   readonly begin?: () => Promise<void>;
 }
@@ -94,6 +96,7 @@ export async function startDesktop(
     preload,
     icon: "icon.png",
     defaultDataDir: dataDir,
+    takeLoginPath: options.takeLoginPath ?? (async () => "The PATH stays."),
     openLab() {
       options.onOpenLab?.();
       return {

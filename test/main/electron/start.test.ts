@@ -7,6 +7,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTes
 import { connect } from "../../../main/client/main.ts";
 import { log, logBytesMax, logPath } from "../../../main/electron/log.ts";
 import { filesIn } from "../../../main/electron/opened-files.ts";
+import { startAfterwards } from "../../../main/electron/start-afterwards.ts";
 import { serveLab } from "../../../main/web/serve.ts";
 import type { OpenedNews } from "../../../shared/contract/bridge.ts";
 import { LabError } from "../../../shared/contract/errors.ts";
@@ -19,6 +20,7 @@ import * as electron from "./double/electron.ts";
 import { openDesktop, type OpenOptions, startDesktop, type StartedDesktop } from "./open-desktop.ts";
 
 vi.mock("electron", () => import("./double/electron.ts"));
+vi.mock("../../../main/electron/start-afterwards.ts");
 
 let browser: Browser;
 beforeAll(async () => void (browser = await launchBrowser()));
@@ -132,6 +134,42 @@ describe("the start", () => {
   });
 });
 
+describe.skipIf(process.platform === "win32")("the PATH of the login shell", () => {
+  it("is awaited by a new cluster, but not by the window and its first cluster", async () => {
+    const { promise, resolve: answer } = Promise.withResolvers<string>();
+    const { dataDir, beginnings, started } = await open({ takeLoginPath: () => promise });
+    await started;
+    const program = await connect({ dataDir });
+    onTestFinished(() => program.close());
+    const made = Promise.allSettled([program.call("cluster.new", {})]);
+    await program.call("data.put", { key: "k" } as never);
+    expect([beginnings(), lab.calls.some(({ name }) => name === "cluster.new")]).toEqual([1, false]);
+    answer("The lab looks in /here.");
+    await made;
+    expect(lab.calls).toContainEqual(expect.objectContaining({ name: "cluster.new" }));
+    expect(logged()).toContain("The lab looks in /here.");
+  });
+
+  it.each([
+    ["starts then", false],
+    ["never starts if the application has quit meanwhile", true],
+  ])("is awaited by a cluster that a flag names, which %s", async (_, quits) => {
+    const { promise, resolve: answer } = Promise.withResolvers<string>();
+    const { beginnings, started } = await open({ args: ["--kind=etcd"], takeLoginPath: () => promise });
+    expect(beginnings()).toBe(0);
+    if (quits) app.quit();
+    answer("");
+    await started;
+    expect(beginnings()).toBe(quits ? 0 : 1);
+  });
+
+  it("does not replace that of a terminal", async () => {
+    const takeLoginPath = vi.fn(async () => "");
+    await start({ args: ["--from-terminal", "a.lightcone"], takeLoginPath });
+    expect(takeLoginPath).not.toHaveBeenCalled();
+  });
+});
+
 describe("files to open", () => {
   it.each([
     [
@@ -178,6 +216,17 @@ describe("files to open", () => {
     doubleClick("a.lightcone");
     const args = ["app", `--data-dir=${dataDir}`, `--open=${fileNamed("a.lightcone")}`];
     expect(app.relaunches).toMatchObject([{ args }]);
+  });
+
+  it("start an AppImage again without Electron's relaunch", async () => {
+    const { dataDir } = await start({ before: () => (app.isPackaged = true) });
+    vi.stubEnv("APPIMAGE", "/home/ann/Lightcone.AppImage");
+    onTestFinished(() => void vi.unstubAllEnvs());
+    electron.currentWindow().close();
+    doubleClick("a.lightcone");
+    const args = [`--data-dir=${dataDir}`, `--open=${fileNamed("a.lightcone")}`];
+    expect(startAfterwards).toHaveBeenCalledWith("/home/ann/Lightcone.AppImage", args, expect.anything());
+    expect(app.relaunches).toEqual([]);
   });
 });
 

@@ -10,6 +10,7 @@ import {
   readFileSync,
   renameSync,
   rmSync,
+  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
@@ -21,6 +22,7 @@ import { connect } from "../../../main/client/main.ts";
 import { eventually } from "../../eventually.ts";
 import { launchBrowser } from "../../browser.ts";
 import { asElectronShowsIt, pack, root } from "../../packaging/pack.ts";
+import { temporaryDir } from "../lab/temporary.ts";
 import { type Application, clusterFlagsIn, desktopSuite } from "./desktop-suite.ts";
 import * as electron from "./double/electron.ts";
 import { choose } from "./double/menu.ts";
@@ -111,6 +113,34 @@ async function start(placeIn: (scratch: string) => Place | Promise<Place>): Prom
     },
   };
 }
+
+it.runIf(process.platform === "linux")(
+  "started by its icon, it runs a program whose interpreter only the profile knows",
+  async () => {
+    const home = temporaryDir();
+    mkdirSync(join(home, "tools"));
+    symlinkSync(process.execPath, join(home, "tools", "own-node"));
+    writeFileSync(join(home, ".profile"), 'echo Welcome; export PATH="$HOME/tools:$PATH"');
+    const program = join(home, "echo.js");
+    const starter = readFileSync(join(root, "assets", "programs", "node.js"), "utf8");
+    writeFileSync(program, starter.replace("env node", "env own-node"), { mode: 0o755 });
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const application = await start(() => {
+      for (const [name, value] of Object.entries({ HOME: home, SHELL: "/bin/sh", PATH: "/nowhere" }))
+        vi.stubEnv(name, value);
+      return checkout();
+    });
+    onTestFinished(() => application.clean());
+    const lab = await eventually(() => connect({ dataDir: application.dataDir }));
+    onTestFinished(() => lab.close());
+    await lab.call("cluster.new", {
+      kind: "program",
+      nodes: 1,
+      settings: { command: [program], workload: "echo" },
+    });
+    expect((await lab.call("lab.state")).nodes).toMatchObject([{ id: "n0", status: "running" }]);
+  },
+);
 
 desktopSuite("the built desktop host, from a checkout", () => start(checkout));
 desktopSuite(

@@ -6,14 +6,15 @@ import { afterEach, expect, it, vi } from "vitest";
 import { resolveCommand } from "../../../../main/kinds/program/lab/command.ts";
 import { temporaryDir } from "../temporary.ts";
 
+function refusing(call: (path: string, more: never) => unknown) {
+  return (path: string, more: never): unknown => {
+    if (path.endsWith(".exe")) throw Object.assign(new Error("permission denied"), { code: "EACCES" });
+    return call(path, more);
+  };
+}
+
 vi.mock("node:fs", async (original) => {
   const fs = await original<typeof Fs>();
-  const refusing =
-    (call: (path: string, more: never) => unknown) =>
-    (path: string, more: never): unknown => {
-      if (path.endsWith(".exe")) throw Object.assign(new Error("permission denied"), { code: "EACCES" });
-      return call(path, more);
-    };
   return { ...fs, statSync: refusing(fs.statSync), openSync: refusing(fs.openSync) };
 });
 
