@@ -162,6 +162,7 @@ async function playToAnswer(page: Page, lesson: string): Promise<void> {
   await drop(page, "lesson.yaml", lesson);
   await slideIn(page, 0).waitFor();
   await goOnTo(page, "answer");
+  await page.getByText("Playing lesson.yaml").first().waitFor({ state: "hidden" });
 }
 
 const writingLessons: Scene = {
