@@ -11,6 +11,7 @@ import { faults } from "./faults.ts";
 import { huntAlgorithm, huntBesideRelease, huntPublished } from "./hunt.ts";
 import { fourHours, liveMinute, liveTenMinutes } from "./feeding.ts";
 import { importGrowth } from "./import.ts";
+import { joinedLab } from "./joined-lab.ts";
 import { fullFlush, logAppend, logAppendGroup, logAppendSync, logReplay, logValidate } from "./log.ts";
 import { busy, calm, detectKill, formFive } from "./membership.ts";
 import { merkle, merkleUpdate } from "./merkle.ts";
@@ -104,6 +105,7 @@ const longBenches: Record<string, () => Promise<void>> = {
   "open-10-million": tenMillion,
   "live-5000-10min": liveTenMinutes,
   "four-hours": fourHours,
+  "joined-lab-hour": joinedLab,
 };
 
 setup();
