@@ -1,10 +1,15 @@
 /**
- * A cluster of the release in ./old is upgraded node by node, on its data directories, while clients write eventual and
+ * A cluster of each release in ./old is upgraded node by node, on its data directories, while clients write eventual and
  * strong keys. In every mix of versions each node takes both kinds of writes, and no acknowledged write is lost.
  */
-import { afterAll, expect, it } from "vitest";
+import { execFile } from "node:child_process";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { afterEach, beforeEach, expect, it, onTestFinished } from "vitest";
+import { cliEntry } from "../../entries.ts";
+import { BalancedLoad } from "./balanced-load.ts";
 import { freePort, patient, TestCluster, type TestNode } from "./cluster.ts";
-import { release, unpackRelease } from "./old/release.ts";
+import { previousRelease, release, unpackRelease } from "./old/release.ts";
 import { UpgradeClient } from "./upgrade-client.ts";
 
 const names = ["node-1", "node-2", "node-3"];
@@ -19,11 +24,20 @@ const steps = [
   ["node-3", "SIGTERM"],
 ] as const;
 
-const cluster = new TestCluster();
-const clients: UpgradeClient[] = [];
-afterAll(async () => {
-  await Promise.all([...clients.map((client) => client.end()), cluster.end()]);
-});
+let cluster: TestCluster;
+beforeEach(() => void (cluster = new TestCluster()));
+afterEach(() => cluster.end());
+
+const lightcone = (...args: string[]) => promisify(execFile)(process.execPath, [cliEntry, ...args]);
+
+/** The first step of the manual, with the present commands. Each must end with 0. */
+async function backUp({ address }: TestNode): Promise<void> {
+  const backup = join(cluster.root, "backup");
+  await lightcone("cluster", "status", "--wait=1m", `--url=${address}`);
+  await lightcone("cluster-snapshot", "take", `--url=${address}`);
+  await lightcone("cluster-snapshot", "collect", "1", `--out=${backup}`, `--url=${address}`);
+  await lightcone("cluster-snapshot", "verify", backup);
+}
 
 it(`a cluster of ${release} is upgraded node by node, and loses no acknowledged write`, async () => {
   const ports = await Promise.all(names.map(() => freePort()));
@@ -34,12 +48,15 @@ it(`a cluster of ${release} is upgraded node by node, and loses no acknowledged 
   await Promise.all(running().map((node) => node.ready()));
   await cluster.allAlive(running());
 
+  const clients: UpgradeClient[] = [];
+  onTestFinished(async () => void (await Promise.all(clients.map((client) => client.end()))));
   for (const consistency of ["eventual", "strong"] as const) {
     for (const number of [1, 2])
       clients.push(new UpgradeClient(`${consistency}-${number}`, nodes, consistency));
   }
   const allTakeWrites = () => Promise.all(clients.map((client) => client.hasWrittenThrough(running(), 4)));
   await allTakeWrites();
+  await backUp(running()[0]!);
 
   for (const [name, signal] of steps) {
     const node = nodes.get(name)!;
@@ -49,6 +66,7 @@ it(`a cluster of ${release} is upgraded node by node, and loses no acknowledged 
     nodes.delete(name);
     await allTakeWrites();
     nodes.set(name, await cluster.restart(node, { flags }));
+    await nodes.get(name)!.untilReady();
     await cluster.allAlive(running());
     await allTakeWrites();
   }
@@ -57,4 +75,28 @@ it(`a cluster of ${release} is upgraded node by node, and loses no acknowledged 
   for (const node of running()) {
     for (const client of clients) await client.expectNothingLost(node);
   }
+});
+
+it(`a cluster of ${previousRelease} is upgraded by the steps of the manual, and no write fails`, async () => {
+  const flags = ["--on-terminate=stay", "--shutdown-delay=1s", patient];
+  const nodes = await cluster.startMany(3, { flags, entry: unpackRelease(cluster.root, previousRelease) });
+  const load = new BalancedLoad(100);
+  onTestFinished(() => load.end());
+  for (const node of nodes) load.add(node);
+  await load.moreWrites(30);
+
+  await backUp(nodes[0]!);
+  await Promise.all(nodes.map((node) => node.untilReady()));
+  for (const [index, old] of nodes.entries()) {
+    expect((await old.signal("SIGTERM")).code, old.stderr).toBe(0);
+    const node = await cluster.restart(old, { flags });
+    nodes[index] = node;
+    load.add(node);
+    await node.untilReady();
+  }
+  await load.moreWrites(30);
+  await load.end();
+
+  expect(load.failures).toEqual([]);
+  for (const node of nodes) expect(await load.missingAt(node), node.id).toEqual([]);
 });

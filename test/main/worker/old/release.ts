@@ -1,19 +1,23 @@
 /**
- * The node program and the hunt worker of the release 139d98c, for the upgrade test and for benches. They are kept
- * here as they were built, so that neither needs the history of the repository. `pack.ts` says how the archive is made.
+ * The node programs of earlier releases, for upgrade tests and for benches. They are kept here as they were built, so
+ * that neither needs the history of the repository. `pack.ts` says how an archive is made.
  */
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { unzipSync } from "fflate";
 
+/** Version 0.1.0. Its archive also has the worker of hunts. */
 export const release = "139d98c";
-export const archive = join(import.meta.dirname, `node-${release}.zip`);
+/** Version 0.4.0. */
+export const previousRelease = "7ee12689";
+
+export const archiveOf = (commit: string): string => join(import.meta.dirname, `node-${commit}.zip`);
 
 /** Unpacks the program into a new folder below `parent`, and returns its entry. */
-export function unpackRelease(parent: string): string {
-  const folder = join(parent, release);
+export function unpackRelease(parent: string, commit = release): string {
+  const folder = join(parent, commit);
   mkdirSync(folder);
-  for (const [name, bytes] of Object.entries(unzipSync(readFileSync(archive)))) {
+  for (const [name, bytes] of Object.entries(unzipSync(readFileSync(archiveOf(commit))))) {
     writeFileSync(join(folder, name), bytes);
   }
   writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
