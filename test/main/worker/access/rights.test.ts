@@ -5,6 +5,9 @@ import { connect } from "node:net";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
+import type { FromLab } from "../../../../main/worker/labs/protocol.ts";
+import { restingLink } from "../../../../shared/contract/state.ts";
+import type { SubscriberMessage } from "../../../../shared/kinds/store/tables/subscription-messages.ts";
 import { textOfFile } from "../../../docs/guides/guide.ts";
 import { eventually, TestCluster, type TestNode } from "../cluster.ts";
 import { sendRaw } from "../raw.ts";
@@ -243,5 +246,122 @@ describe("a new tokens file", () => {
     writeTokens(file, usual);
     await says("was read again and has 3 tokens.");
     expect(await metrics()).toContain("\nlightcone_tokens_file_valid 1\n");
+  });
+});
+
+/** One message of each kind. The type checker asks for those that a protocol gains. */
+type OfEachKind<Message extends { kind: string }> = { [Each in Message as Each["kind"]]: Omit<Each, "kind"> };
+const messagesOf = (kinds: Record<string, object>) =>
+  Object.entries(kinds).map(([kind, fields]) => JSON.stringify({ kind, ...fields }));
+
+describe("a token that may only read", () => {
+  let store: TestNode;
+  const ask = (name: string, route: string, body?: unknown) =>
+    store.request(...(route.split(" ") as [string, string]), body, bearer(name));
+  const read = async (path: string) => (await ask("read", `GET ${path}`)).body;
+
+  /** What the node holds. Its clock and its counts are left out, because a read is an event too. */
+  async function holdings() {
+    const { snapshots, faults } = await read("/api/v1/storage");
+    const paths = ["keys", "hints", "raft", "topology", "decommission", "cluster-snapshots"];
+    const tables = ["counter/counters", "strong-counter/counters", "strong/keys"];
+    return {
+      snapshots,
+      faults,
+      views: await Promise.all(paths.map((path) => read(`/api/v1/${path}`))),
+      rows: await Promise.all(tables.map(async (table) => (await read(`/api/v1/tables/${table}`))["rows"])),
+    };
+  }
+
+  beforeAll(async () => {
+    const flag = writeTokens(join(cluster.root, "other-tokens"), usual);
+    const flags = [flag, "--n=1", "--r=1", "--w=1", "--allow-faults", "--cluster=other"];
+    store = await cluster.start("read-only", { flags, env });
+    await store.untilReady();
+  });
+
+  it("founds the Raft groups with a strong read, as the manual says", async () => {
+    expect(await read("/api/v1/raft")).toMatchObject({ founded: false });
+    await read("/api/v1/data/k?consistency=strong");
+    expect(await read("/api/v1/raft")).toMatchObject({ founded: true });
+  });
+
+  it("changes nothing else through any route, with requests that are well formed", async () => {
+    const bodies: Record<string, unknown> = {
+      "PUT /api/v1/data/{key}": { value: "changed" },
+      "POST /api/v1/transaction": { success: [{ put: "k", value: "changed" }] },
+      "POST /api/v1/call/{module}/{reducer}": { name: "visits" },
+      "POST /api/v1/query/{module}/{query}": { name: "visits" },
+      "POST /api/v1/act": { kind: "broadcast", text: "hello", order: "causal" },
+      "POST /api/v1/raft/voters": { nodes: ["read-only"] },
+      "POST /api/v1/raft/recover": { accept_data_loss: true },
+    };
+    for (const query of ["", "?consistency=strong"]) {
+      expect((await ask("write", `PUT /api/v1/data/k${query}`, { value: "v" })).status).toBe(200);
+      expect((await ask("write", `POST /api/v1/call/counter/add${query}`, { name: "visits" })).status).toBe(
+        200,
+      );
+    }
+    const snapshot = String((await ask("operate", "POST /api/v1/cluster-snapshots")).body["id"]);
+    const before = await holdings();
+
+    const names = { key: "k", module: "counter", reducer: "add", query: "value", table: "counters" };
+    const routes = await routesOf(store);
+    for (const route of routes) {
+      const filled = route.replaceAll(/\{(\w+)\}/g, (_, name: keyof typeof names) => names[name]);
+      const mayRead = /^(GET|HEAD|OPTIONS) /.test(route) || manual.get(route) === "read";
+      const queries = route.includes("cluster-snapshots")
+        ? [`?id=${snapshot}&node=read-only`]
+        : ["", ...(route.includes("{") ? ["?consistency=strong"] : [])];
+      for (const query of queries) {
+        const status = route.startsWith("HEAD")
+          ? Number(statusesIn(await sendRaw(store, head(filled + query, "read")))[0])
+          : (await ask("read", filled + query, bodies[route])).status;
+        // 426: the path is a WebSocket.
+        expect(mayRead ? [200, 204, 426] : [403], filled + query).toContain(status);
+      }
+    }
+    expect(await holdings()).toEqual(before);
+  });
+
+  it("changes nothing through any message on any WebSocket", async () => {
+    const faults = messagesOf({
+      links: { links: { other: { ...restingLink, blocked: true } } },
+      rules: { rules: [{ id: 1, rule: { do: "drop" }, seen: {} }] },
+      travel: { travel: { to: {}, otherwise: 500 } },
+      timers: { pace: "slow" },
+      wall: { offset: 60_000, driftPpm: 0 },
+      disk: { fault: { kind: "slow", ms: 1 } },
+      freeze: {},
+    } satisfies Omit<OfEachKind<FromLab>, "thaw" | "ping" | "listen" | "fence">);
+    const watching = messagesOf({ thaw: {}, ping: { at: 0 }, listen: { after: 0 }, fence: { number: 1 } });
+    const subscribing = messagesOf({
+      subscribe: { id: "a", module: "counter", after: 0 },
+      unsubscribe: { id: "a" },
+    } satisfies OfEachKind<SubscriberMessage>);
+    const before = await holdings();
+
+    const answers: Record<string, string[]> = {};
+    for (const route of (await routesOf(store)).filter((each) => /^GET [^{]*$/.test(each))) {
+      if ((await ask("read", route)).status !== 426) continue;
+      const path = route.split(" ")[1]!;
+      const query = path === "/lab" ? "?protocol=1" : "";
+      const feed = new WebSocket(`ws://${store.address}${path}${query}`, { headers: bearer("read") });
+      const kinds = (answers[path] = [] as string[]);
+      feed.on("message", (data: Buffer) =>
+        kinds.push((JSON.parse(data.toString()) as { kind: string }).kind),
+      );
+      await once(feed, "open");
+      for (const message of [...faults, ...watching, ...subscribing]) feed.send(message);
+      // The pong shows that the node has read the messages. A fault would end with the connection.
+      feed.ping();
+      await once(feed, "pong");
+      expect(await holdings(), path).toEqual(before);
+      feed.terminate();
+    }
+    expect(Object.keys(answers).toSorted()).toEqual(["/api/v1/subscribe", "/lab", "/ws"]);
+    expect(answers["/lab"]!.filter((kind) => kind === "refused")).toHaveLength(faults.length);
+    expect(answers["/api/v1/subscribe"]).toEqual(expect.arrayContaining(["subscribed", "unsubscribed"]));
+    expect(store.said).not.toContain("has a fault");
   });
 });
