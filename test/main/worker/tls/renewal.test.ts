@@ -1,4 +1,4 @@
-/** Which TLS files a node takes, at its start and later. With real files; ./tls.long.test.ts renews in a cluster. */
+/** Which TLS files a node takes, at its start and later. ../access/rotation.long.test.ts renews in a cluster. */
 import { execFileSync } from "node:child_process";
 import { X509Certificate } from "node:crypto";
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
