@@ -8,11 +8,28 @@ import { errorOfText, readPem } from "./pem.ts";
 export const tlsRules = { minVersion: "TLSv1.2", allowPartialTrustChain: true } as const;
 
 /** All certificates of a file, at least one. Throws TextError: TLS itself would skip a damaged one silently. */
-export const readCertificates = (flag: string, path: string): X509Certificate[] =>
-  certificatesIn(readPem(flag, path, "certificate"), `${flag} ${path}`);
+export function readCertificates(flag: string, path: string): X509Certificate[] {
+  const name = `${flag} ${path}`;
+  const certificates = certificatesIn(readPem(flag, path, "certificate"), name);
+  const place = certificates.findIndex((each) => !isUsable(each));
+  if (place >= 0) throw unusable(certificates[place]!, `Certificate ${place + 1} in ${name}`);
+  return certificates;
+}
 
-/** The same for a text. `name` says where it comes from. */
-export function certificatesIn(pem: string, name: string): X509Certificate[] {
+/** The CAs of `--tls-ca`. Throws TextError. */
+export const readAuthorities = (path: string): X509Certificate[] =>
+  authoritiesIn(readPem("--tls-ca", path, "certificate"), `--tls-ca ${path}`);
+
+/** A bundle may have CAs for other purposes, so those that TLS cannot use are left out. At least one must remain. */
+export function authoritiesIn(pem: string, name: string): X509Certificate[] {
+  const certificates = certificatesIn(pem, name);
+  const usable = certificates.filter(isUsable);
+  if (usable.length === 0) throw unusable(certificates[0]!, `Certificate 1 in ${name}`);
+  return usable;
+}
+
+/** `name` says where the text comes from. */
+function certificatesIn(pem: string, name: string): X509Certificate[] {
   const blocks = pem
     .split(/(?=-----BEGIN )/)
     .filter((block) => block.startsWith("-----BEGIN CERTIFICATE-----"));
@@ -30,19 +47,28 @@ export function certificatesIn(pem: string, name: string): X509Certificate[] {
 /** Node 24 ends with a segmentation fault when it describes a certificate whose curve has no name from NIST. */
 const nistCurves = ["secp224r1", "prime256v1", "secp384r1", "secp521r1"];
 
+const curveOf = ({ publicKey }: X509Certificate): string | undefined =>
+  publicKey.asymmetricKeyDetails?.namedCurve;
+
+function isUsable(certificate: X509Certificate): boolean {
+  const curve = curveOf(certificate);
+  return curve === undefined || nistCurves.includes(curve);
+}
+
+const unusable = (certificate: X509Certificate, name: string): TextError =>
+  new TextError(
+    `${name} cannot be used for TLS (its key is on the curve ${curveOf(certificate)!}): make a new one, with a key of P-256 or RSA 2048.`,
+  );
+
 function certificateOf(block: string, name: string): X509Certificate {
-  let certificate: X509Certificate;
-  let curve: string | undefined;
   try {
-    certificate = new X509Certificate(block.replaceAll(/^[ \t]+/gm, ""));
-    curve = certificate.publicKey.asymmetricKeyDetails?.namedCurve;
+    const certificate = new X509Certificate(block.replaceAll(/^[ \t]+/gm, ""));
+    // The key is parsed only when it is asked for.
+    curveOf(certificate);
+    return certificate;
   } catch {
     throw new TextError(`${name} is damaged or cut short: copy the file again.`);
   }
-  if (curve === undefined || nistCurves.includes(curve)) return certificate;
-  throw new TextError(
-    `${name} cannot be used for TLS (its key is on the curve ${curve}): make a new one, with a key of P-256 or RSA 2048.`,
-  );
 }
 
 export const pemOf = (certificates: readonly X509Certificate[]): string => certificates.join("");

@@ -2,7 +2,7 @@
 import type { Command } from "commander";
 import { readSecretText } from "../files/secret-text.ts";
 import { TextError } from "../files/text.ts";
-import { pemOf, readCertificates } from "./certificates.ts";
+import { pemOf, readAuthorities } from "./certificates.ts";
 
 export interface Credentials {
   readonly token?: string | undefined;
@@ -26,7 +26,7 @@ export function readCredentials(
   { tokenFile, tlsCa }: CredentialFlags,
   environment: NodeJS.ProcessEnv = process.env,
 ): Credentials {
-  const ca = tlsCa === undefined ? undefined : pemOf(readCertificates("--tls-ca", tlsCa));
+  const ca = tlsCa === undefined ? undefined : pemOf(readAuthorities(tlsCa));
   if (tokenFile === undefined) {
     const written = environment["LIGHTCONE_TOKEN"]?.trim() ?? "";
     return { ca, token: written === "" ? undefined : checkedToken(written, "LIGHTCONE_TOKEN") };

@@ -10,7 +10,7 @@ import { storageDefaults, storageSettingsSchema } from "../../../shared/contract
 import { differenceOf, type Introduction } from "../../../shared/lab/joined/members.ts";
 import type { KindSettings } from "../../../shared/kinds/labs.ts";
 import { TextError } from "../../files/text.ts";
-import { certificatesIn, pemOf } from "../../http/certificates.ts";
+import { authoritiesIn, pemOf } from "../../http/certificates.ts";
 import { checkedToken } from "../../http/credentials.ts";
 import { CallError, NodeClient } from "../../http/node-client.ts";
 import type { Hello } from "../../worker/labs/protocol.ts";
@@ -56,7 +56,7 @@ export function clientsOf({ addresses, token, ca }: CommandParams<"cluster.join"
   try {
     const credentials = {
       token: token === undefined ? undefined : checkedToken(token, "The token"),
-      ca: ca === undefined ? undefined : pemOf(certificatesIn(ca, "The text of the CA")),
+      ca: ca === undefined ? undefined : pemOf(authoritiesIn(ca, "The text of the CA")),
     };
     const clients = addresses.map((address) => new NodeClient(address, credentials));
     return [...new Map(clients.map((client) => [client.url, client])).values()];

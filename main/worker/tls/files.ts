@@ -3,7 +3,7 @@ import { constants, createPrivateKey, type KeyObject, type X509Certificate } fro
 import type { SecureContext, SecureContextOptions } from "node:tls";
 import { messageOf } from "../../../shared/text/phrases.ts";
 import { TextError } from "../../files/text.ts";
-import { pemOf, readCertificates, tlsRules } from "../../http/certificates.ts";
+import { pemOf, readAuthorities, readCertificates, tlsRules } from "../../http/certificates.ts";
 import { errorOfText, readPem } from "../../http/pem.ts";
 
 /** Not imported: a node without TLS must not spend its start on it. */
@@ -38,7 +38,7 @@ export interface TlsFiles {
 export function readTlsFiles(paths: TlsPaths): TlsFiles {
   const chain = readCertificates("--tls-cert", paths.cert);
   const key = readKey(paths.key);
-  const authorities = paths.ca === undefined ? undefined : readCertificates("--tls-ca", paths.ca);
+  const authorities = paths.ca === undefined ? undefined : readAuthorities(paths.ca);
   const certificate = chain[0]!;
   if (!certificate.checkPrivateKey(key)) {
     throw new TextError(

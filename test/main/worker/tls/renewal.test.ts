@@ -101,6 +101,13 @@ it.each<[string, () => Partial<TlsPaths>]>([
   expect(notices).toEqual([expect.stringContaining(words)]);
 });
 
+it("starts with a bundle of CAs in which another one has a curve that TLS cannot use", async () => {
+  const unusable = authority.issue("k3", { curve: "secp256k1" }).cert;
+  await start({ ...good, ca: fileWith(textOf(unusable) + textOf(good.ca)) });
+  vi.advanceTimersByTime(minuteMs);
+  expect(notices).toEqual([]);
+});
+
 it("takes a Secret of cert-manager as it is, with the root or the intermediate CA as ca.crt", async () => {
   const extensions = [
     "keyUsage=critical,digitalSignature,keyEncipherment",
