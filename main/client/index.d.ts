@@ -345,7 +345,9 @@ export declare class LabError extends Error {
   readonly code: LabErrorCode;
   /** For data commands: true when the operation certainly had no effect. */
   readonly definite: boolean;
-  constructor(code: LabErrorCode, message: string, definite?: boolean);
+  /** Says more than the code, for some failures. */
+  readonly reason?: LabErrorReason | undefined;
+  constructor(code: LabErrorCode, message: string, definite?: boolean, reason?: LabErrorReason);
 }
 
 export type LabErrorCode =
@@ -365,6 +367,13 @@ export type LabErrorCode =
   | "unreachable"
   | "unsupported_format"
   | "wrong_state";
+
+/**
+ * Tells failures of one code apart. Programs rely on the code of each failure, so a new distinction goes here.
+ *
+ * "unsupported_format", with "bad_input": a file of an import is of a kind that is not read. The message names the kind.
+ */
+export type LabErrorReason = "unsupported_format";
 
 /** How to find the lab: by the address that it printed, or by its data directory. */
 export interface Place {

@@ -64,6 +64,7 @@ interface JobResult {
 interface JobFailure {
   readonly error: string;
   readonly code?: LabError["code"];
+  readonly reason?: LabError["reason"];
 }
 
 export type TransferNews = JobResult | JobFailure | { readonly progress: TransferProgress };
@@ -157,7 +158,9 @@ export class Transfer {
       child.on("error", reject);
       child.once("close", (_, signal) => {
         if (last !== null)
-          return "error" in last ? reject(new LabError(last.code ?? "bad_input", last.error)) : resolve(last);
+          return "error" in last
+            ? reject(new LabError(last.code ?? "bad_input", last.error, true, last.reason))
+            : resolve(last);
         if (this.#hasEnded || endingSignals.includes(signal))
           return reject(new LabError("wrong_state", `The ${work} was cancelled.`));
         reject(

@@ -4,7 +4,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { getHeapStatistics } from "node:v8";
 import { createContext, runInContext } from "node:vm";
 import { noAnnotations } from "../../shared/contract/annotations.ts";
-import { LabError } from "../../shared/contract/errors.ts";
+import { LabError, unsupportedFormat } from "../../shared/contract/errors.ts";
 import type { LogSyntax } from "../../shared/contract/transfer.ts";
 import { isPage } from "../../shared/formats/import/page.ts";
 import { type InputFile, namesOf, Problems } from "../../shared/formats/import/problems.ts";
@@ -81,7 +81,7 @@ export async function readImport(wish: ImportWish): Promise<(string | WholeSessi
       ),
     ];
   } catch (error) {
-    if (!(error instanceof LabError) || error.code === "unsupported_format") throw error;
+    if (!(error instanceof LabError) || error.reason === "unsupported_format") throw error;
     throw new LabError(error.code, withCut(cut, error.message));
   }
 }
@@ -125,8 +125,7 @@ async function readProtobuf(path: string, bytesMax: number, cuts: Problems): Pro
     }
   } catch (error) {
     if (packing === null) throw error;
-    throw new LabError(
-      "unsupported_format",
+    throw unsupportedFormat(
       `${name} cannot be read: it is packed with ${packing}, and damaged or cut short.`,
     );
   }

@@ -1,7 +1,7 @@
 /** Reads the text files of an import, as far as they fit into the memory. */
 import { statSync } from "node:fs";
 import { basename } from "node:path";
-import { LabError } from "../../shared/contract/errors.ts";
+import { unsupportedFormat } from "../../shared/contract/errors.ts";
 import type { InputFile, Problems } from "../../shared/formats/import/problems.ts";
 import { tooLarge } from "../../shared/formats/import/room.ts";
 import { bytesText } from "../../shared/text/size.ts";
@@ -70,6 +70,6 @@ async function* piecesOf(path: string, name: string): AsyncGenerator<string> {
   } catch (error) {
     if (!(error instanceof TextError)) throw error;
     const is = binaryKind(await headOf(path));
-    throw new LabError("unsupported_format", is === null ? error.message : `${name} ${is}.`);
+    throw unsupportedFormat(is === null ? error.message : `${name} ${is}.`);
   }
 }

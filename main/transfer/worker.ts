@@ -72,8 +72,8 @@ process.once("message", (job: TransferJob) => {
   void work(job)
     .catch((error: Error) => ({
       error: error.message,
-      ...(error instanceof LabError &&
-        (job.kind === "check" || error.code === "unsupported_format") && { code: error.code }),
+      ...(error instanceof LabError && { reason: error.reason }),
+      ...(error instanceof LabError && job.kind === "check" && { code: error.code }),
     }))
     .then(send)
     .finally(() => process.exit());

@@ -45,7 +45,7 @@ async function importSessions(files: readonly File[], syntax: LogSyntax): Promis
     const sessions = await sendImport(files, syntax);
     if (sessions !== null) showImported(sessions);
   } catch (error) {
-    const isNamed = error instanceof LabError && error.code === "unsupported_format";
+    const isNamed = error instanceof LabError && error.reason === "unsupported_format";
     // The site does not read logs.
     if (isSite || isNamed || (syntax.pattern === undefined && files.some(({ name }) => notLog.test(name))))
       showToast({ level: "error", text: messageOf(error) });

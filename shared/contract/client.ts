@@ -19,7 +19,7 @@ import type {
   LabEventName,
   LabEvents,
 } from "./contract.ts";
-import { LabError, type LabErrorCode, labErrorCodes } from "./errors.ts";
+import { LabError, type LabErrorCode, labErrorCodes, type SentError } from "./errors.ts";
 
 /** Moves frames and knows whether it is connected. No transport knows any command. */
 export interface FrameChannel {
@@ -153,7 +153,7 @@ function isHostFrame(frame: unknown): frame is HostFrame {
 }
 
 /** Makes a LabError from an error frame. An unknown code becomes "internal", and the sentence is kept. */
-function rebuildError(error: { code: string; message: string; definite: boolean }): LabError {
-  const known = (labErrorCodes as readonly string[]).includes(error.code);
-  return new LabError(known ? (error.code as LabErrorCode) : "internal", error.message, error.definite);
+function rebuildError({ code, message, definite, reason }: SentError): LabError {
+  const known = (labErrorCodes as readonly string[]).includes(code);
+  return new LabError(known ? (code as LabErrorCode) : "internal", message, definite, reason);
 }

@@ -11,6 +11,7 @@ import type { Feature } from "../node/features.ts";
 import { consistency, requestToken } from "../scenario/schema/terms.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import { type AlgorithmResults, algorithmSchemas, sourceSchema } from "./algorithm.ts";
+import type { SentError } from "./errors.ts";
 import { type AnnotationResults, annotationSchemas } from "./annotations.ts";
 import type { Source } from "./source.ts";
 import { allowCodeSchema, type StudioResults, studioSchemas, type StudioState } from "./studio.ts";
@@ -465,7 +466,7 @@ export interface LabConnection {
 export type ClientFrame = { readonly id: number; readonly command: CommandName; readonly params: unknown };
 export type HostFrame =
   | { readonly id: number; readonly result: unknown }
-  | { readonly id: number; readonly error: { code: string; message: string; definite: boolean } }
+  | { readonly id: number; readonly error: SentError }
   | { readonly event: LabEventName; readonly payload: unknown };
 
 /** For each command that cannot work, the sentence with which the lab refuses it. */

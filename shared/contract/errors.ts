@@ -7,7 +7,7 @@ export const labErrorCodes = [
   "wrong_state",
   "bad_session_file",
   "newer_version",
-  /** A file of an import is of a kind that is not read. The message names the kind. */
+  /** Only 0.4.0 answers with this code; it is a `reason` now. It stays so that programs which name it compile. */
   "unsupported_format",
   "port_in_use",
   "node_failed",
@@ -25,16 +25,37 @@ export const labErrorCodes = [
 export type LabErrorCode = (typeof labErrorCodes)[number];
 
 /**
+ * Tells failures of one code apart. Programs rely on the code of each failure, so a new distinction goes here.
+ *
+ * "unsupported_format", with "bad_input": a file of an import is of a kind that is not read. The message names the kind.
+ */
+export type LabErrorReason = "unsupported_format";
+
+/**
  * An expected failure. `message` is one sentence that says what is wrong and what to do. Every transport passes it on.
  */
 export class LabError extends Error {
   readonly code: LabErrorCode;
   /** For data commands: true when the operation certainly had no effect. */
   readonly definite: boolean;
-  constructor(code: LabErrorCode, message: string, definite = true) {
+  /** Says more than the code, for some failures. */
+  readonly reason?: LabErrorReason | undefined;
+  constructor(code: LabErrorCode, message: string, definite = true, reason?: LabErrorReason) {
     super(message);
     this.name = "LabError";
     this.code = code;
     this.definite = definite;
+    this.reason = reason;
   }
 }
+
+/** A LabError as a transport carries it. A newer lab may send a code that is not known here. */
+export interface SentError {
+  readonly code: string;
+  readonly message: string;
+  readonly definite: boolean;
+  readonly reason?: LabErrorReason;
+}
+
+export const unsupportedFormat = (message: string): LabError =>
+  new LabError("bad_input", message, true, "unsupported_format");

@@ -13,7 +13,7 @@ import {
   type LabEventName,
   type LabEvents,
 } from "./contract.ts";
-import { LabError } from "./errors.ts";
+import { LabError, type SentError } from "./errors.ts";
 
 /** The part of a lab that is needed to serve windows. */
 export interface LabService {
@@ -66,12 +66,11 @@ function isCommandName(name: unknown): name is CommandName {
   return typeof name === "string" && Object.hasOwn(commandSchemas, name);
 }
 
-function describeError(
-  error: unknown,
-  command: unknown,
-): { code: string; message: string; definite: boolean } {
-  if (error instanceof LabError)
-    return { code: error.code, message: error.message, definite: error.definite };
+function describeError(error: unknown, command: unknown): SentError {
+  if (error instanceof LabError) {
+    const { code, message, definite, reason } = error;
+    return { code, message, definite, ...(reason !== undefined && { reason }) };
+  }
   return {
     code: "internal",
     message: `The lab failed at "${String(command)}": ${messageOf(error)}`,

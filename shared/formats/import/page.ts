@@ -1,6 +1,6 @@
 /** Reads the session out of a page that Lightcone exported, in this version or an earlier one. */
 import { parseAnnotations } from "../../contract/annotations.ts";
-import { LabError } from "../../contract/errors.ts";
+import { LabError, unsupportedFormat } from "../../contract/errors.ts";
 import { parseSource } from "../../contract/source.ts";
 import { aboutSchema, blockTypes, type PageAbout, pageEventsMax, pageVersion } from "../html-page/blocks.ts";
 import { type Columns, fromColumns } from "../html-page/columns.ts";
@@ -43,8 +43,7 @@ export function readPage(file: InputFile, unpack: Unpack, room = new MemoryBudge
 
   const [first] = blocksOf(blockTypes.about);
   if (first === undefined)
-    throw new LabError(
-      "unsupported_format",
+    throw unsupportedFormat(
       `${file.name} is not a page that Lightcone exported: if it shows a trace or a log, download that as a file of its own.`,
     );
   const version = first.read((json) => (json as PageAbout).version) ?? pageVersion;

@@ -1,5 +1,5 @@
 /** Reads the files of an import. Their content tells their format. Several files are parts of the same run. */
-import { LabError } from "../../contract/errors.ts";
+import { LabError, unsupportedFormat } from "../../contract/errors.ts";
 import { isRecord } from "../../trace/detail.ts";
 import { isOrdered, ownDrafts } from "./events.ts";
 import { type Execution, executionOf } from "./execution.ts";
@@ -49,10 +49,7 @@ export function readExecutions(given: readonly InputFile[], options: ReadOptions
   const { pattern, room = new MemoryBudget() } = options;
   const binary = files.find(({ bytes }) => bytes !== undefined);
   if (pattern !== undefined && binary !== undefined)
-    throw new LabError(
-      "unsupported_format",
-      `${binary.name} is OTLP in protobuf: import it without a pattern.`,
-    );
+    throw unsupportedFormat(`${binary.name} is OTLP in protobuf: import it without a pattern.`);
   const recognised = pattern === undefined ? files.map(recognise) : [];
   const format = pattern === undefined ? commonFormat(recognised, room) : formatOfPattern(pattern);
   const streams = recognised.flatMap((file) => file.streams);
@@ -80,7 +77,7 @@ export function readExecutions(given: readonly InputFile[], options: ReadOptions
   const cut = notes.find((note) => note.includes(tooLarge));
   if (cut !== undefined) throw new LabError("bad_input", `No event was imported. ${cut}`);
   if (notes.length === 1 && notes[0]!.includes(otherSignals))
-    throw new LabError("unsupported_format", `${first.name} ${onlyMetricsOrLogs}.`);
+    throw unsupportedFormat(`${first.name} ${onlyMetricsOrLogs}.`);
   if (recognised[0]?.kind === "unknown") refuseJson(first);
   throw new LabError(
     "bad_input",
@@ -108,11 +105,10 @@ function commonFormat(files: readonly Recognised[], room: MemoryBudget): Format 
   for (const other of files)
     // A Collector may write a file for each signal, and people import all that it wrote.
     if (other.kind === "foreign" && !(first?.kind === "trace" && other.is === onlyMetricsOrLogs))
-      throw new LabError("unsupported_format", `${other.file.name} ${other.is}.`);
+      throw unsupportedFormat(`${other.file.name} ${other.is}.`);
   const odd = known.find(({ kind }) => kind !== first!.kind);
   if (odd !== undefined)
-    throw new LabError(
-      "unsupported_format",
+    throw unsupportedFormat(
       `${odd.file.name} has another format than ${first!.file.name}, ${formatNames[odd.kind]} and not ${formatNames[first!.kind]}: import them one by one.`,
     );
   const hasPlain = files.some(({ kind }) => kind === "plain");

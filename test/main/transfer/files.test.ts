@@ -151,7 +151,8 @@ describe("a file that is not a text", () => {
     ],
   ])("%s (%#)", (is, bytes) =>
     expect(read(bytes)).rejects.toMatchObject({
-      code: "unsupported_format",
+      code: "bad_input",
+      reason: "unsupported_format",
       message: expect.stringContaining(`in ${is}`),
     }),
   );

@@ -78,6 +78,12 @@ export function contractSuite(name: string, open: (lab: TestLab) => Promise<Tran
       expect(await slow).toEqual({ name: "slow" });
     });
 
+    it("passes on the reason of a failure that has one", async () => {
+      const picture = await failure(connection.call("transfer.wait", { transfer: "1" }));
+      expect(picture).toMatchObject({ code: "bad_input", reason: "unsupported_format" });
+      expect((await failure(connection.call("node.kill", { node: "node-9" }))).reason).toBeUndefined();
+    });
+
     it("rebuilds an expected failure with its code, sentence and definiteness", async () => {
       const unknown = await failure(connection.call("node.kill", { node: "node-9" }));
       expect(unknown).toBeInstanceOf(LabError);

@@ -1,6 +1,6 @@
 /** A lab without a cluster: answers each command in one known way, and emits what a test tells it to. */
 import type { CommandName, LabEventName, LabEvents } from "../../../shared/contract/contract.ts";
-import { LabError } from "../../../shared/contract/errors.ts";
+import { LabError, unsupportedFormat } from "../../../shared/contract/errors.ts";
 import type { LabService } from "../../../shared/contract/server.ts";
 
 export interface TestLab extends LabService {
@@ -27,6 +27,9 @@ export function testLab(): TestLab {
     },
     "data.get": () => {
       throw new LabError("timed_out", "Too few replicas answered.", false);
+    },
+    "transfer.wait": () => {
+      throw unsupportedFormat("a.png is a picture.");
     },
     undo: () => {
       throw new TypeError("a mistake of ours");
