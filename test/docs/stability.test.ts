@@ -20,11 +20,11 @@ it("docs/stability.md has the present number of each format", () => {
     snapshots: snapshotFormatVersion,
     "events of a [session](sessions.md)": traceVersion,
     "source of a session": sourceSchema.shape.format.value,
-    "[exported page](export.md)": pageVersion,
+    "[exported page](import.md#the-web-page)": pageVersion,
     "[recording of a lesson](writing-lessons.md#a-lesson-of-real-servers)": recordingFormat,
     "protocol between nodes": protocolVersion,
     "protocol between a node and a lab that joins it": labProtocol,
-    "ledger of a [merged hunt](hunts-at-scale.md#merge)": mergedFormat,
+    "ledger of a [merged hunt](hunts.md#merge)": mergedFormat,
     "`cluster.json` of a lab": clusterFormatMax,
   });
 });
