@@ -1298,7 +1298,7 @@ export interface TraceEvent {
   readonly seq: number;
   readonly at: TimeMs;
   readonly type: EventType;
-  readonly op: EventOperation;
+  readonly op: Operation;
   /** What happened, in the field's own word: a message kind in capitals (REPLICATE), else a lower-case verb or noun. */
   readonly name: string;
   /** The stamp the node gave this event. Null for events no node can stamp: the network's and the lab's. */
@@ -1320,7 +1320,7 @@ export type TimeMs = number;
 
 export type EventType = "local" | "lost" | "receive" | "send";
 
-export type EventOperation = "consensus" | "delete" | "get" | "internal" | "lab" | "membership" | "put";
+export type Operation = "consensus" | "delete" | "get" | "internal" | "lab" | "membership" | "put";
 
 /** Counter per node, each a positive integer. A missing node counts as 0. */
 export type VectorClock = Readonly<Record<string, number>>;
@@ -1408,7 +1408,7 @@ export interface CounterExample {
    * before it returned, with any answer. If they would be more than twenty, only those at the contradiction are here, and
    * `why` says so.
    */
-  readonly operations: readonly Operation[];
+  readonly operations: readonly HistoryOperation[];
   /** Sentences that explain step by step why no order exists. */
   readonly why: readonly string[];
   /** The events that prove it, the earliest first. */
@@ -1422,7 +1422,7 @@ export interface CounterExample {
   /** For linearizability: how many other operations the object has. They do not help, whichever took effect. */
   readonly leftOut?: number;
   /** For linearizability: operations that were recorded as failed, and whose effect would explain the answers. */
-  readonly failures?: readonly Operation[];
+  readonly failures?: readonly HistoryOperation[];
   /** For transactions whose answers leave the order of the writes open: the first few orders, and how many there are. */
   readonly cases?: { readonly first: readonly CycleCase[]; readonly count: number };
   /** Marks a proof that has more operations than are given. */
@@ -1431,7 +1431,7 @@ export interface CounterExample {
   readonly isCutShort?: true;
 }
 
-export interface Operation {
+export interface HistoryOperation {
   /** Position among the operations of the history, in the order of invocation, from 0. */
   readonly id: number;
   /**
@@ -1615,7 +1615,7 @@ export interface Order {
   /** Every operation that the times allow next, the guilty one first, with why it cannot be next. */
   readonly blocked: readonly Objection[];
   /** Operations that the proof does not need, but without which the order would blame a right answer or show a false state. */
-  readonly others?: readonly Operation[];
+  readonly others?: readonly HistoryOperation[];
 }
 
 /** A cycle that follows if the writes have a certain order. */

@@ -24,6 +24,14 @@ const jsonSource = join(root, "shared", "trace", "event.ts");
 /** A field of one line that only Lightcone itself uses. */
 const internalField = /^ *\/\*\* @internal .*\n.*\n/gm;
 
+/** The client has exported `Operation` for what an event belongs to since 0.1.0. The sources use that name otherwise. */
+const namesInClient: Readonly<Record<string, string>> = {
+  EventOperation: "Operation",
+  Operation: "HistoryOperation",
+};
+const withNamesOfClient = (text: string): string =>
+  text.replace(/\/\*\*[^]*?\*\/|\b\w*Operation\b/g, (word) => namesInClient[word] ?? word);
+
 export interface Declared {
   readonly text: string;
   /** What the entry's source exports, types included. */
@@ -73,7 +81,8 @@ class Declarations {
     // A project that targets an older version of the language does not know `await using`.
     if (texts.some((text) => text.includes("AsyncDisposable")))
       texts.unshift('/// <reference lib="esnext.disposable" />\n');
-    return { text: formatted(texts.join("\n")), names: this.#names };
+    const text = texts.join("\n");
+    return { text: formatted(this.#exportsAllTypes ? withNamesOfClient(text) : text), names: this.#names };
   }
 
   /** With all that it names, unless it is a name of the language's own. */
