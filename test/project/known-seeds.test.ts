@@ -3,14 +3,13 @@
  *
  * Each version has a file with the hashes of the traces. The scenarios are written here, and never change.
  */
-import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { nativeHasher } from "../../main/scenario/native-hasher.ts";
 import { parseScenario } from "../../shared/scenario/parse.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";
-import { skipped } from "../skipped.ts";
+import { hasNoHistory, rewrittenFiles } from "./history.ts";
 
 const scenarios = {
   eventual: `
@@ -66,19 +65,7 @@ it("known seeds give the traces of 0.4.0 where no check asks for final reads", (
   );
 });
 
-const git = (...words: string[]) => spawnSync("git", words, { cwd: folder, encoding: "utf8" });
-
-it.skipIf(skipped(git("rev-parse", "HEAD").status !== 0, "there is no git history to compare hashes with"))(
-  "the hashes of a version are those that were first committed for it",
-  () => {
-    const files = readdirSync(folder);
-    expect(files).toContain(`${version}.json`);
-    for (const file of files) {
-      const added = git("log", "--diff-filter=A", "--format=%H", "--", file).stdout.trim().split("\n");
-      const first = added.at(-1)!;
-      if (first === "") continue;
-      const committed: unknown = JSON.parse(git("show", `${first}:./${file}`).stdout);
-      expect(read(join(folder, file)), `${file} was rewritten: ${advice}`).toEqual(committed);
-    }
-  },
-);
+it.skipIf(hasNoHistory())("the hashes of a version are those that were first committed for it", () => {
+  expect(readdirSync(folder)).toContain(`${version}.json`);
+  expect(rewrittenFiles(folder), `These files were rewritten: ${advice}`).toEqual([]);
+});

@@ -7,7 +7,7 @@ import { temporaryDir } from "../lab/temporary.ts";
 
 async function importFile(name: string, bytes: Buffer): Promise<void> {
   const transfers = createTransfers(new Sessions(temporaryDir(), "0.0.0"), transferWorkerEntry, "0.0.0");
-  onTestFinished(() => transfers.close());
+  onTestFinished(async () => void (await transfers.close()));
   const { handlers } = transfers;
   const begun = await handlers["transfer.begin"]({});
   await handlers["transfer.write"]({ ...begun, file: 0, name, piece: bytes.toString("base64") });

@@ -9,12 +9,17 @@ export interface Entry {
   readonly declarations: string;
 }
 
-export const entries: readonly Entry[] = Object.entries(manifest.exports).flatMap(([path, files]) =>
-  typeof files === "string"
-    ? []
-    : {
-        name: `lightcone${path.slice(1)}`,
-        source: path === "." ? "main/client/main.ts" : `main/library/${path.slice(2)}.ts`,
-        declarations: files.types,
-      },
-);
+export type Exports = Readonly<Record<string, string | { readonly types: string }>>;
+
+export const entriesOf = (exports: Exports): Entry[] =>
+  Object.entries(exports).flatMap(([path, files]) =>
+    typeof files === "string"
+      ? []
+      : {
+          name: `lightcone${path.slice(1)}`,
+          source: path === "." ? "main/client/main.ts" : `main/library/${path.slice(2)}.ts`,
+          declarations: files.types,
+        },
+  );
+
+export const entries: readonly Entry[] = entriesOf(manifest.exports);

@@ -1,0 +1,88 @@
+/** Reads the commands of a release from commander, and their exit codes from real runs. */
+import { spawnSync } from "node:child_process";
+import { existsSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { type Argument, Command, type Option } from "commander";
+import { defaultDataDir } from "../../../../main/lab/data-dir.ts";
+import { oneOf, type Shape, type SurfaceBuilder } from "../surface.ts";
+
+export async function programOf(root: string): Promise<Command> {
+  const file = join(root, "main", "cli", "program.ts");
+  if (existsSync(file))
+    return ((await import(pathToFileURL(file).href)) as { lightconeProgram(): Command }).lightconeProgram();
+  // The first release makes its program where it parses the arguments.
+  const { promise, resolve } = Promise.withResolvers<Command>();
+  Command.prototype.parseAsync = function (this: Command) {
+    resolve(this);
+    return promise;
+  };
+  await import(pathToFileURL(join(root, "main", "cli", "main.ts")).href);
+  return promise;
+}
+
+export function readCommand(builder: SurfaceBuilder, name: string, command: Command): string {
+  return builder.add(name, () => {
+    const shape: Shape = {};
+    const add = (field: string, isRequired: boolean, type: string, from: Option | Argument) => {
+      shape[isRequired ? field : `${field}?`] = type;
+      // The first releases show the number of this machine's cores.
+      if (from.defaultValue !== undefined && field !== "--jobs")
+        shape[`${field} =`] = defaultOf(from.defaultValue);
+    };
+    for (const [at, argument] of command.registeredArguments.entries())
+      add(`argument ${at + 1}`, argument.required, valuesOf(argument), argument);
+    for (const option of command.options.filter(({ hidden }) => !hidden)) {
+      const type = option.required
+        ? valuesOf(option)
+        : option.optional
+          ? `nothing | ${valuesOf(option)}`
+          : "nothing";
+      for (const flag of [option.short, option.long].filter((each) => each !== undefined))
+        add(flag, option.mandatory && option.defaultValue === undefined, type, option);
+    }
+    for (const each of command.commands) {
+      const type = readCommand(builder, `${name} ${each.name()}`, each);
+      for (const word of [each.name(), ...each.aliases()]) shape[`command ${word}?`] = type;
+    }
+    return shape;
+  });
+}
+
+const valuesOf = ({ argChoices, variadic }: Option | Argument): string =>
+  (argChoices === undefined ? "string" : oneOf(argChoices)) + (variadic ? " | several" : "");
+
+/** As it is typed, so that 3 and "3" are the same default, and the same on every machine. */
+function defaultOf(value: unknown): string {
+  if (value === defaultDataDir()) return "the user's data folder";
+  return typeof value === "string" ? value : JSON.stringify(value);
+}
+
+const historyThatReads = (value: string): string =>
+  [
+    { type: "invoke", f: "write", value: "a" },
+    { type: "ok", f: "write", value: "a" },
+    { type: "invoke", f: "read", value: null },
+    { type: "ok", f: "read", value },
+  ]
+    .map((entry, index) => `${JSON.stringify({ process: 0, key: "k", time: index, index, ...entry })}\n`)
+    .join("");
+
+/** One run for each of the codes 0, 1 and 2. `folder` is for scratch files. */
+export function readExitCodes(root: string, folder: string): Shape {
+  // Since the command is one bundle, its entry runs only after a build.
+  const bundle = join(root, "main", "cli", "bundle.ts");
+  const entry = existsSync(bundle) ? join(folder, "lightcone.mjs") : join(root, "main", "cli", "main.ts");
+  const start = `import { runCommandLine } from "${pathToFileURL(bundle).href}";\nawait runCommandLine();\n`;
+  writeFileSync(join(folder, "lightcone.mjs"), start);
+  writeFileSync(join(folder, "valid.jsonl"), historyThatReads("a"));
+  writeFileSync(join(folder, "invalid.jsonl"), historyThatReads("b"));
+  const lines = ["valid.jsonl", "invalid.jsonl", "missing.jsonl", "valid.jsonl --no-such-flag"];
+  return Object.fromEntries(
+    lines.map((line) => {
+      const words = ["check", "--model", "register", ...line.split(" ")];
+      const { status } = spawnSync(process.execPath, [entry, ...words], { cwd: folder, timeout: 120_000 });
+      return [`of check ${line}`, String(status)];
+    }),
+  );
+}
