@@ -14,7 +14,7 @@ const pages = pagesOfManual();
 
 /** The only commands that no test runs as they stand. */
 const notRun = [
-  // It would rebuild the checkout under the running tests.
+  // .ci/install runs it with a prefix of its own.
   "npm install -g .",
   // It downloads. The workflow of each push runs it.
   "npx install-electron",
@@ -55,7 +55,8 @@ async function parse(line: string): Promise<void> {
       throw new Error(`${line}\n${message}`);
     });
   }
-  await program.parseAsync(words, { from: "user" });
+  // The program itself would prepare this process for a node, with handlers that end it.
+  await command.parseAsync(words.slice(1), { from: "user" });
 }
 
 describe.each(pages)("%s", (page) => {
