@@ -1,17 +1,18 @@
 /** Tells the author of a lesson where its slides break a rule. Warnings change neither the exit code nor the output. */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { Source } from "../../shared/contract/source.ts";
 import { hasSlides } from "../../shared/scenario/has-slides.ts";
 import { parseScenario } from "../../shared/scenario/parse.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import type { History } from "../../shared/trace/history.ts";
+import { readText } from "../files/text.ts";
 import { shippedScenarios } from "./scenario-path.ts";
 
 /** Tests hold the rules for these. */
 function isShipped({ file, text }: Source): boolean {
   const path = join(shippedScenarios, basename(file));
-  return existsSync(path) && readFileSync(path, "utf8") === text;
+  return existsSync(path) && readText(path, { bytesMax: 2 ** 24 }) === text;
 }
 
 /** Empty unless the source is somebody's own lesson, whose run went as it expects. */
