@@ -89,7 +89,8 @@ changes:
     proof:
       look: [held, C shows the second]
       picture:
-        diagram: { say: { held: held back, C shows the second: { text: post 2, note: then comment, tone: good } } }
+        diagram:
+          { say: { held: held back, C shows the second: { text: post 2, note: then comment, tone: good } } }
     expect:
       - order: [held, C shows the first, C shows the second, C shows the comment]
       - delivery-violations: { of: causal, count: 0 }

@@ -83,11 +83,13 @@ changes:
     before:
       look: [handed over]
       picture:
-        diagram: { lanes: [A, C, D], hide: &answers [{ name: REPLICATE_ACK }, { name: HINTS_ACK }, { name: reply }] }
+        diagram:
+          { lanes: [A, C, D], hide: &answers [{ name: REPLICATE_ACK }, { name: HINTS_ACK }, { name: reply }] }
     proof:
       look: [back]
       picture:
-        diagram: { lanes: [A, C, D], hide: *answers, say: { back: { text: "restarted, gets nothing", tone: bad } } }
+        diagram:
+          { lanes: [A, C, D], hide: *answers, say: { back: { text: "restarted, gets nothing", tone: bad } } }
     expect:
       - order: [write, back]
       - state: { node: C, key: k, values: [] }

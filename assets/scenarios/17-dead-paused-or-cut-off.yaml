@@ -99,7 +99,19 @@ changes:
     proof:
       look: [cleared]
       until: cleared
-      picture: { diagram: { from: paused, say: { second ping: { text: "", on: message }, first answer: { text: answers, on: message }, cleared: { text: “B is alive”, tone: good } } } }
+      picture:
+        {
+          diagram:
+            {
+              from: paused,
+              say:
+                {
+                  second ping: { text: "", on: message },
+                  first answer: { text: answers, on: message },
+                  cleared: { text: “B is alive”, tone: good },
+                },
+            },
+        }
     expect:
       - order: [paused, cleared, cut off]
       - event: { node: A, name: member, about: B, status: dead, count: 2 }

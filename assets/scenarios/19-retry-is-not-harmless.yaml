@@ -91,7 +91,13 @@ changes:
           diagram:
             {
               clients: false,
-              say: { first try: write tea, change: write coffee, lookup: { text: "token known?", on: message }, retry: { text: already done, tone: good } },
+              say:
+                {
+                  first try: write tea,
+                  change: write coffee,
+                  lookup: { text: "token known?", on: message },
+                  retry: { text: already done, tone: good },
+                },
             },
         }
     expect:

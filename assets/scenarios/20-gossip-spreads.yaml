@@ -43,8 +43,15 @@ steps:
     until: round 2
     picture: &all { spread: { repeats: true } }
     slides:
-      - { caption: "In round 3, the new listeners tell it too. A message to a node that knows already is old news.", until: round 3, picture: *all }
-      - { caption: "In round 4, all that know tell it again. Only the messages that bring news are drawn.", until: round 4 }
+      - {
+          caption: "In round 3, the new listeners tell it too. A message to a node that knows already is old news.",
+          until: round 3,
+          picture: *all,
+        }
+      - {
+          caption: "In round 4, all that know tell it again. Only the messages that bring news are drawn.",
+          until: round 4,
+        }
       - { caption: In the end the last node hears it., look: [last hears], until: last hears }
   - after: 5s
     do: { note: About 20 rounds are over. }

@@ -74,11 +74,18 @@ changes:
     answer: The checksum alone prevents a wrong value, but it does not bring milk back.
     before:
       look: [answered]
-      picture: { disks: { say: { rots: { tone: bad }, discards: { text: wrong checksum }, refilled: { text: "" } } } }
+      picture:
+        {
+          disks: { say: { rots: { tone: bad }, discards: { text: wrong checksum }, refilled: { text: "" } } },
+        }
     proof:
       look: [answered]
       until: answered
-      picture: { disks: { say: { rots: { tone: bad }, discards: { text: wrong checksum }, answered: { tone: bad } } } }
+      picture:
+        {
+          disks:
+            { say: { rots: { tone: bad }, discards: { text: wrong checksum }, answered: { tone: bad } } },
+        }
     expect:
       - order: [rots, discards, answered]
       - operations: { as: read, outcome: ok, values: [], count: 1 }

@@ -102,7 +102,13 @@ changes:
       until: read
       picture:
         logs:
-          say: { acknowledged: { tone: good }, C is answered: "no vote in term {term}", caught up: "", read: { tone: good } }
+          say:
+            {
+              acknowledged: { tone: good },
+              C is answered: "no vote in term {term}",
+              caught up: "",
+              read: { tone: good },
+            }
     proof:
       look: [read]
       picture:

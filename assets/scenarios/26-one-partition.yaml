@@ -104,7 +104,12 @@ changes:
         diagram:
           only: [Ann is answered, Ann checks]
           roles: false
-          say: { told: { text: committed, on: message }, Bob is answered: "Bob: refused", Ann checks: "read: refused" }
+          say:
+            {
+              told: { text: committed, on: message },
+              Bob is answered: "Bob: refused",
+              Ann checks: "read: refused",
+            }
     expect:
       - operations: { as: Ann checks, outcome: fail, count: 1 }
       - operations: { as: Bob books, outcome: fail, count: 1 }

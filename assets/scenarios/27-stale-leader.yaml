@@ -87,7 +87,18 @@ changes:
       heartbeat: { node: A, type: send, name: HEARTBEAT, peer: B, detail: { purpose: read } }
     proof:
       look: [answered]
-      picture: { diagram: { say: { told: { text: "", on: message }, heartbeat: { text: "", on: message }, answered: { tone: good } } } }
+      picture:
+        {
+          diagram:
+            {
+              say:
+                {
+                  told: { text: "", on: message },
+                  heartbeat: { text: "", on: message },
+                  answered: { tone: good },
+                },
+            },
+        }
     expect:
       - operations: { as: change, outcome: ok, count: 1 }
       - operations: { as: read, error: quorum_not_met, count: 1 }

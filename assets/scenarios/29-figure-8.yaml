@@ -138,11 +138,21 @@ changes:
       look: [S3 answers]
       until: elected
       picture:
-        logs: { indexes: [4, 5], votes: true, say: { S3 answers: { text: S3 votes for S5, tone: bad, on: mark } } }
+        logs:
+          {
+            indexes: [4, 5],
+            votes: true,
+            say: { S3 answers: { text: S3 votes for S5, tone: bad, on: mark } },
+          }
     proof:
       look: [S3 answers]
       picture:
-        logs: { indexes: [4, 5], votes: true, say: { S3 answers: { text: "S1, S2 and S3 refuse S5", tone: good, on: mark } } }
+        logs:
+          {
+            indexes: [4, 5],
+            votes: true,
+            say: { S3 answers: { text: "S1, S2 and S3 refuse S5", tone: good, on: mark } },
+          }
     expect:
       - event: { node: S1, name: raft-apply, detail: { index: 4 }, count: 1 }
       - event: { node: S3, type: send, name: VOTE_REPLY, peer: S5, detail: { term: 4, granted: false } }

@@ -45,7 +45,8 @@ steps:
       - caption: A steps down, and sends no more heartbeats.
         look: [steps down]
         until: steps down
-        picture: { links: { say: { D times out: hears no leader, steps down: { text: steps down, tone: bad } } } }
+        picture:
+          { links: { say: { D times out: hears no leader, steps down: { text: steps down, tone: bad } } } }
       - caption: Now B hears no leader either, and a new one is elected.
         look: [elected]
         until: elected
@@ -87,7 +88,17 @@ why:
   - caption: This rule is check-quorum. A leader that no majority answers gives up, and falls silent.
     look: [steps down]
     until: steps down
-    picture: { links: { say: { D times out: hears no leader, steps down: { text: steps down, note: no more heartbeats, tone: bad } } } }
+    picture:
+      {
+        links:
+          {
+            say:
+              {
+                D times out: hears no leader,
+                steps down: { text: steps down, note: no more heartbeats, tone: bad },
+              },
+          },
+      }
   - caption: Without heartbeats, B is free to take part in an election. B, C and D are a majority.
     look: [elected]
     until: elected

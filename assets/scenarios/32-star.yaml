@@ -35,7 +35,8 @@ steps:
     caption: B, C and D hear no leader, and ask for pre-votes. The hub still hears A, and refuses them.
     look: [refusal, second refusal, third refusal]
     until: third refusal
-    picture: { links: { say: { heartbeat: heartbeats, refusal: "no", second refusal: "no", third refusal: "no" } } }
+    picture:
+      { links: { say: { heartbeat: heartbeats, refusal: "no", second refusal: "no", third refusal: "no" } } }
     slides:
       - caption: A steps down, and sends no more heartbeats.
         look: [steps down]

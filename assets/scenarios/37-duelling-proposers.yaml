@@ -47,7 +47,8 @@ steps:
       - caption: C retries with ballot 6. B promises 6, and refuses ballot 4.
         look: [promises 6, refuses 4]
         until: refuses 4
-        picture: { diagram: { say: { refuses 1: "", refuses 3: "", refuses 4: { text: refused, tone: bad } } } }
+        picture:
+          { diagram: { say: { refuses 1: "", refuses 3: "", refuses 4: { text: refused, tone: bad } } } }
 label:
   A prepares: { node: A, name: timer }
   C prepares: { node: C, name: timer }

@@ -127,9 +127,13 @@ function sharedFields({ name, schema }: Part): { fields: readonly string[]; said
   const hasOptions = ["put", "get", "delete", "get-all"].includes(name);
   const options = optionNames.filter((option) => hasOptions && option in shape);
   return [
-    ...(hasAll(requestShape) ? [{ fields: Object.keys(requestShape), said: "Takes the fields of a request." }] : []),
+    ...(hasAll(requestShape)
+      ? [{ fields: Object.keys(requestShape), said: "Takes the fields of a request." }]
+      : []),
     ...(hasOptions ? [{ fields: options, said: `[Options](#options-of-requests): ${codes(options)}.` }] : []),
-    ...(hasAll(linkShape) ? [{ fields: Object.keys(linkShape), said: "Takes the fields of `network`." }] : []),
+    ...(hasAll(linkShape)
+      ? [{ fields: Object.keys(linkShape), said: "Takes the fields of `network`." }]
+      : []),
     ...("count" in shape ? [{ fields: rangeNames, said: "Takes a range." }] : []),
   ];
 }
@@ -184,7 +188,8 @@ const ownSettings = new Set(
 );
 
 const whatIfs = Object.entries(whatIfSchemas).map(
-  ([name, schema]) => `- **${code(name)}** ${descriptionOf(schema)}\n${bullets(fieldLines(schema.shape), "  ")}`,
+  ([name, schema]) =>
+    `- **${code(name)}** ${descriptionOf(schema)}\n${bullets(fieldLines(schema.shape), "  ")}`,
 );
 
 const { byHand, exact, search, steps, storm, network } = scenarioSchema.shape;
