@@ -109,7 +109,7 @@ const optionList = (options: readonly Part[]): string =>
     ),
   );
 
-const shapeOf = (schema: z.ZodType): Shape => (schema instanceof z.ZodObject ? (schema.shape as Shape) : {});
+const shapeOf = (schema: z.ZodType): Shape => (schema instanceof z.ZodObject ? schema.shape : {});
 
 const { node, client, as } = shapeOf(parts.actions.find(({ name }) => name === "put")!.schema);
 const requestShape: Shape = { node: node!, client: client!, as: as! };

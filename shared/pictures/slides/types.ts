@@ -63,7 +63,7 @@ export interface Panel {
   /** True when it shows the run with one thing changed. The session does not have its events. */
   readonly isChanged: boolean;
   /** In a lesson: what the figure shows, and how it is made of that. */
-  readonly origin?: { readonly shot: Shot; figureOf(shot: Shot): Figure };
+  readonly origin?: { readonly shot: Shot; readonly figureOf: (shot: Shot) => Figure };
 }
 
 export interface Slide {
