@@ -26,8 +26,8 @@ const formsInValues = [
   tokenOfLine,
   // A user and a password, in a URL and before host:port.
   /(?<=:\/\/)\S+@|^(?!.*:\/\/)\S+@(?=[\w.[\]:-]+:\d{2,5}\b)/g,
-  // In a query, a header, JSON, or the parameters of `lightcone call`.
-  /(?:(?:secret|token|password|api.?key)\\?["']?\s*[=:]\s*\\?["']?|bearer\s+)[^\s"'&]+/gi,
+  // In a query, a header, JSON, or the parameters of `lightcone call`. But auth-token:8081 is a host and a port.
+  /(?:(?:secret|token|password|api.?key)(?!:\d{1,5}(?:[/,]|$))\\?["']?\s*[=:]\s*\\?["']?|bearer\s+)[^\s"'&]+/gi,
 ];
 const longWord = /(?<![\w+/.-])[\w+/-]{32,}=*(?![\w+/.:=-])/g;
 

@@ -17,6 +17,7 @@ import type { PortNumbers } from "../../../../shared/kinds/system/types.ts";
 import { isSystemFile } from "../../../../shared/text/code-file.ts";
 import { plural } from "../../../../shared/text/phrases.ts";
 import { nodeProgram } from "../../../files/installation.ts";
+import { withoutSecrets } from "../../../files/secrets.ts";
 import { readText, TextError } from "../../../files/text.ts";
 import { driverOf, loadSystem } from "../lab/load.ts";
 import { missingPrograms } from "../lab/programs.ts";
@@ -49,8 +50,9 @@ export async function validateSystem(path: string, isJson: boolean): Promise<num
     return 0;
   } catch (error) {
     if (!(error instanceof LabError || error instanceof TextError)) throw error;
-    if (isJson) printJson({ kind: "system", path, verdict: "damaged", error: error.message });
-    else print(error.message);
+    const mistake = withoutSecrets(error.message);
+    if (isJson) printJson({ kind: "system", path, verdict: "damaged", error: mistake });
+    else print(mistake);
     return 1;
   }
 }
