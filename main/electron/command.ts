@@ -6,6 +6,7 @@ import { spawn } from "node:child_process";
 import { constants } from "node:os";
 
 const questions = ["--help", "-h", "--version", "-V"];
+const passedOn: readonly NodeJS.Signals[] = ["SIGINT", "SIGTERM", "SIGHUP"];
 
 /** The arguments of a command; null when a window is meant, which has its own flags and files to open. */
 export function commandIn(args: readonly string[]): readonly string[] | null {
@@ -22,9 +23,14 @@ export function commandIn(args: readonly string[]): readonly string[] | null {
 export async function runCommand(entry: string, commandArgs: readonly string[]): Promise<number> {
   const env = { ...process.env, ELECTRON_RUN_AS_NODE: "1" };
   const child = spawn(process.execPath, [entry, ...commandArgs], { stdio: "inherit", env });
-  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => child.kill(signal));
+  for (const signal of passedOn) process.on(signal, () => child.kill(signal));
   return new Promise((resolve, reject) => {
     child.once("error", reject);
-    child.once("exit", (code, signal) => resolve(code ?? 128 + constants.signals[signal!]));
+    child.once("exit", (code, signal) => {
+      // The shell reports a crash only of the process that it has started itself.
+      if (signal !== null && !passedOn.includes(signal))
+        console.error(`Lightcone was ended by the signal ${signal}.`);
+      resolve(code ?? 128 + constants.signals[signal!]);
+    });
   });
 }

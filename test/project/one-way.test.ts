@@ -24,7 +24,10 @@ const ways: readonly Way[] = [
     what: "writes to the terminal",
     pattern: /\b(stdout|stderr)\.write\(|\bconsole\.\w+\(/,
     instead: "main/terminal",
-    except: { "main/terminal/": "the place for it" },
+    except: {
+      "main/terminal/": "the place for it",
+      "main/electron/command.ts": "it shares no module with the other programs",
+    },
   },
   {
     what: "reads a file as UTF-8 without looking",

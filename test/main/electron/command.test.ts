@@ -19,11 +19,14 @@ it.each([
 });
 
 it.skipIf(process.platform === "win32").each([
-  ["process.exit(1)", 1],
-  ["process.kill(process.pid, 'SIGKILL')", 137],
-])("a command that does %s ends with %d", async (code, wanted) => {
+  ["process.exit(1)", 1, []],
+  ["process.kill(process.pid, 'SIGTERM')", 143, []],
+  ["process.kill(process.pid, 'SIGKILL')", 137, ["Lightcone was ended by the signal SIGKILL."]],
+])("a command that does %s ends with %d", async (code, wanted, sentences) => {
   // It would pass on the signals of the test's process for ever.
   const listening = vi.spyOn(process, "on").mockReturnThis();
-  onTestFinished(() => listening.mockRestore());
+  const telling = vi.spyOn(console, "error").mockReturnValue();
+  onTestFinished(() => [listening, telling].forEach((spy) => spy.mockRestore()));
   expect(await runCommand("-e", [code])).toBe(wanted);
+  expect(telling.mock.calls.flat()).toEqual(sentences);
 });
