@@ -373,9 +373,15 @@ function runDesktop(flags: LabFlags): Promise<number> {
     `--data-dir=${flags.dataDir}`,
     ...(flags.join === undefined ? startingFlags(flags) : joiningFlags(flags)),
   ]);
-  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const)
-    process.on(signal, () => quitElectron(child));
-  return new Promise((resolve) => child.once("exit", (code) => resolve(code ?? 1)));
+  const ending: readonly NodeJS.Signals[] = ["SIGINT", "SIGTERM", "SIGHUP"];
+  for (const signal of ending) process.on(signal, () => quitElectron(child));
+  return new Promise((resolve) =>
+    child.once("exit", (code, signal) => {
+      if (signal !== null && !ending.includes(signal))
+        tell(`The window was ended by the signal ${signal}. With --host browser, the lab needs no window.`);
+      resolve(code ?? 1);
+    }),
+  );
 }
 
 const joiningFlags = ({ join: addresses = [], tokenFile, tlsCa }: LabFlags): string[] => [
