@@ -18,6 +18,8 @@ const fileBytesMax = 2 ** 16;
 const secretName = /secret|token|passw|passphrase|tls.(key|cert|ca)/i;
 /** These names are public, and may well be random. */
 const publicName = /(node.id|cluster)$/i;
+/** Results are often named by a commit of git. */
+const outputOfCommit = /^--out(put)?=([\w./-]*[_/-])?[\da-f]{40}$/;
 
 const privateKey = /(?<=PRIVATE KEY-----\s{0,16})[\w+/=][\w+/=\s]{30,}/g;
 const tokenOfLine = /(?<=[\s,](?:read|write|operate)[ \t]{1,64})[\w.~+/-]{32,}=*/gi;
@@ -88,7 +90,7 @@ export function isPath(value: string): boolean {
 
 function secretsOf(name: string, value: string): string[] {
   if (!isPath(value)) {
-    if (publicName.test(name)) return [];
+    if (publicName.test(name) || outputOfCommit.test(`${name}=${value}`)) return [];
     return secretName.test(name) && isDistinct(value) ? [value] : secretsByForm(value);
   }
   if (/(secret|token).file$/i.test(name)) return [contentsOf(value)].filter(isDistinct);
@@ -108,10 +110,13 @@ const secretsByForm = (text: string) => [
   ...matchesOf(text, [longWord]).filter(isRandom),
 ];
 
+/** A name such as WIN-SERVER-2022-NODE-01. */
+const hostInCapitals = /^[A-Z\d]+(-[A-Z\d]+)+$/;
+
 /** Hexadecimal, or Base64, which has more capitals than names and paths have. */
 const isRandom = (word: string) =>
   /^\w*[\da-f]{32}$/i.test(word) ||
-  (/\d/.test(word) && word.replaceAll(/[^A-Z]/g, "").length * 6 >= word.length);
+  (/\d/.test(word) && !hostInCapitals.test(word) && word.replaceAll(/[^A-Z]/g, "").length * 6 >= word.length);
 
 /** Empty unless it is a small text. A pipe or a descriptor can be read only once. */
 function contentsOf(written: string): string {

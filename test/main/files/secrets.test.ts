@@ -35,6 +35,8 @@ it("hides the cluster's secret wherever it was typed", async () => {
 
 it.each([
   [`--node-id=${hex}`],
+  [`--out=${hex.slice(0, 40)}`],
+  ["--host=WIN-SERVER-2022-PRODUCTION-NODE-01"],
   [`--peer=${hex}=localhost:8082`],
   ["--seed-node=lightcone-0.lightcone-production-eu-west-1.svc:8081"],
   ["--seed-node=auth-token:8081,secret:8082"],
