@@ -161,7 +161,11 @@ export class Clients {
     const number = (session.lastId += 1);
     const { promise, resolve } = Promise.withResolvers<Exchange>();
     const op = session.isSetUp ? "internal" : onlyReads(type, fields) ? "get" : "put";
-    const timer = setTimeout(() => this.#giveUp(session, number), timeoutMs);
+    const expire = () => {
+      if (session.requests.has(number)) this.#giveUp(session, number);
+    };
+    // When the lab was busy, its timers fire before it reads a reply that is there already.
+    const timer = setTimeout(() => setImmediate(expire), timeoutMs);
     const request: Request = { id: asRequestId(`${name}.${number}`), op, timer, resolve, isDelivered: false };
     session.requests.set(number, request);
     const body = JSON.stringify({ type, ...fields, msg_id: number });

@@ -1,6 +1,10 @@
 /** Programs that break the protocol. Each gets a sentence, and the lab goes on. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { setImmediate } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { eventually } from "../../../../eventually.ts";
+import { temporaryDir } from "../../../lab/temporary.ts";
 import { flawsOf, ProgramCluster } from "./cluster.ts";
 
 describe("a bad line is counted, recorded once and told once, and the node goes on", () => {
@@ -76,6 +80,19 @@ const reply = (client: string, fields: string) =>
 const initOk = reply("c1001", '"type":"init_ok"');
 const started = `read line; echo ${initOk}; read line`;
 
+it.skipIf(process.platform === "win32")("a reply that waits for a busy lab is not a timeout", async () => {
+  const asked = join(temporaryDir(), "asked");
+  const script = `read line; touch ${asked}; sleep 0.3; echo ${initOk}; sleep 60`;
+  const initMs = 3_000;
+  const starting = ProgramCluster.start({ command: ["sh", "-c", script] }, { isRun: true, initMs });
+  await eventually(() => expect(existsSync(asked)).toBe(true));
+  // After this phase of the event loop, the timers come before the pipes.
+  await setImmediate();
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, initMs);
+  await using cluster = await starting;
+  expect(cluster.backend.counts!.misbehaviours).toEqual([]);
+});
+
 describe
   .skipIf(process.platform === "win32")
   .concurrent("a node that cannot start fails with a sentence", () => {
@@ -93,7 +110,7 @@ describe
         "A node must keep reading stdin until it is killed.",
       ],
       ["goes to the background", "sleep 60 & exit 0", "ended", "Run the node in the foreground."],
-      ["never reads", "sleep 60", "no-init", "n0 did not answer init within 1.5 s. Read stdin line by line"],
+      ["never reads", "sleep 60", "no-init", "n0 did not answer init within 4 s. Read stdin line by line"],
       [
         "prints no newline",
         `printf ${initOk}; sleep 60`,
@@ -135,7 +152,7 @@ describe
       const settings = { command: ["sh", "-c", script], workload: "broadcast" as const };
       await using cluster = await ProgramCluster.start(settings, {
         isRun: true,
-        ...(kind === "no-init" && { initMs: 1_500 }),
+        ...(kind === "no-init" && { initMs: 4_000 }),
       });
       expect(cluster.state("n0")).toMatchObject({
         status: "failed",
