@@ -9,7 +9,7 @@ it("finds a lesson by a word of its explanation, and plays it", async () => {
   await real.goTo("Lessons");
   const place = real.panel("lessons");
   await place
-    .getByRole("button", { name: /^12 A quorum/ })
+    .getByRole("button", { name: /^12 Are quorum reads/ })
     .locator("svg rect")
     .first()
     .waitFor();
