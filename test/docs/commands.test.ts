@@ -38,7 +38,7 @@ const falseClaims = (text: string): string[] =>
       .filter(
         (path) => !/\.(?:test|engine)\.ts$/.test(path) || !/^itRunsItsBlocks\(\);$/m.test(textOfFile(path)),
       )
-      .map((path) => `${path} is no test that calls itRunsItsBlocks`);
+      .map((path) => `${path} is not a test that calls itRunsItsBlocks`);
   });
 
 /** Rejects unless the command exists and takes these words. Nothing runs. */
@@ -115,7 +115,7 @@ describe("a wrong page", () => {
 
   it.each([
     ["test/docs/none.test.ts", "test/docs/none.test.ts does not exist"],
-    ["test/docs/manual.test.ts", "test/docs/manual.test.ts is no test that calls itRunsItsBlocks"],
+    ["test/docs/manual.test.ts", "test/docs/manual.test.ts is not a test that calls itRunsItsBlocks"],
     [".ci/run", "no script has lightcone tidy"],
   ])("cannot leave a block to %s", (path, claim) =>
     expect(falseClaims(block(`sh by=${path}`, "lightcone tidy"))).toEqual([claim]),
