@@ -56,7 +56,7 @@ export function TreeFigure(props: {
                 )}
                 {room.margin === 0 && level.kind === "ranges" && layout.rows[depth]!.xs[0]! > 5 * room.em && (
                   <text className={styles["range"]} y={layout.rows[depth]!.y}>
-                    parts of the ring
+                    ring ranges
                   </text>
                 )}
                 <Marks level={level} row={layout.rows[depth]!} room={room} isPast={scene.isPast} />
