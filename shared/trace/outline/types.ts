@@ -1,0 +1,58 @@
+/** The outline of a session: its requests, its faults, and what followed from them. It is plain JSON. */
+import type { TimeMs } from "../../ids.ts";
+import type { Subject } from "../subject.ts";
+
+export type RowKind =
+  | "request"
+  /** Many requests in one row: those of a load, or the lab's own writes for a demonstration. */
+  | "load"
+  | "demonstration"
+  /** A fault or its end: a kill, a restart, a cut, a heal, a wiped disk, a crash. */
+  | "fault"
+  /** A node was added or removed. */
+  | "membership"
+  | "conflict"
+  | "stale read"
+  /** An acknowledged write that no node holds any more, and that no later write has replaced knowingly. */
+  | "loss"
+  | "leader"
+  | "repair"
+  /** A broken property, a failed check, or a program that broke its protocol. */
+  | "violation"
+  | "note";
+
+/** A request is "pending" until it is answered, or until its answer can no longer come. */
+export type RequestStatus = "pending" | "ok" | "failed";
+
+export interface OutlineRow {
+  /** It stays the same while the session grows, and in its recording. */
+  readonly id: string;
+  readonly kind: RowKind;
+  readonly at: TimeMs;
+  /** Whole, with no value cut: "write seat:12A = sold, W 1", "Disk of node-1 wiped". */
+  readonly title: string;
+  /** A few words for the end of the row: "ok", "no quorum", "35 failed", or what a read returned. */
+  readonly outcome?: string;
+  /** Only of a request. */
+  readonly status?: RequestStatus;
+  /** What the views show when the row is chosen. Its span holds the row's causes and its effects. */
+  readonly subject: Subject;
+  /** Ids of the events that the row stands for. The first is the one to explain. */
+  readonly events: readonly number[];
+  /** What a row of many holds, in the order of time. */
+  readonly rows?: readonly OutlineRow[];
+}
+
+export interface OutlineCounts {
+  readonly requests: number;
+  readonly failed: number;
+  readonly losses: number;
+  readonly faults: number;
+}
+
+export interface Outline {
+  /** In the order of time. */
+  readonly rows: readonly OutlineRow[];
+  /** With all that is folded into other rows. */
+  readonly counts: OutlineCounts;
+}

@@ -1,0 +1,21 @@
+/** Counts what the checks find in improvised sessions: `node main/node.mjs test/shared/improvised/main.ts 1-50 labels`. */
+import { checkNames, loadCheck } from "./checks.ts";
+import { improvise } from "./session.ts";
+
+const [range = "1-24", ...names] = process.argv.slice(2);
+const [first = 1, last = first] = range.split("-").map(Number);
+const checks = await Promise.all((names.length > 0 ? names : checkNames).map(loadCheck));
+const findings: { seed: number; text: string }[] = [];
+for (let seed = first; seed <= last; seed++) {
+  const session = await improvise(seed);
+  for (const check of checks) for (const text of await check(session)) findings.push({ seed, text });
+}
+
+const countSeeds = (some: typeof findings) => new Set(some.map(({ seed }) => seed)).size;
+for (const [rule, found] of Map.groupBy(findings, ({ text }) => text.split(":")[0])) {
+  console.log(`${rule}: ${found.length} in ${countSeeds(found)} sessions`);
+  for (const [seed, [example]] of [...Map.groupBy(found, (each) => each.seed)].slice(0, 8))
+    console.log(`  seed ${seed}: ${example!.text}`);
+}
+console.log(`${last - first + 1 - countSeeds(findings)} passed, ${countSeeds(findings)} failed`);
+process.exitCode = findings.length === 0 ? 0 : 1;
