@@ -8,7 +8,7 @@ import type { LevelProps } from "../event-diagram.tsx";
 import { useTokens } from "../paint/use-tokens.ts";
 import type { Scene } from "./scene.ts";
 import { measureIn } from "./shapes.tsx";
-import { StoryStage } from "./story-diagram.tsx";
+import { StoryStage } from "./story-stage.tsx";
 
 const stay = (): void => undefined;
 

@@ -1,24 +1,7 @@
 /** The story level of the timeline. */
-import {
-  type RefObject,
-  useCallback,
-  useEffect,
-  useImperativeHandle,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-  useState,
-} from "react";
-import { styleOf } from "../../../shared/kinds/stories.ts";
-import { walkSentence } from "../../../shared/trace/causes/walk.ts";
+import { useCallback, useEffect, useMemo, useState } from "react";
 import { growing, latest, momentOf, type View } from "../../../shared/pictures/story/picture/view.ts";
-import { summaryOf } from "../../../shared/pictures/story/summary.ts";
-import type { Story } from "../../../shared/pictures/story/types.ts";
 import { firstSight } from "../../../shared/trace/highlights.ts";
-import { sentenceOf } from "../../../shared/trace/sentences.ts";
-import { describeTime } from "../../../shared/trace/times.ts";
-import { useFeature } from "../../base/features.ts";
-import { shownKind } from "../../base/kind-views.ts";
 import { useByHand } from "../../base/pointed.ts";
 import { useAnnotations } from "../../base/session/annotations.ts";
 import {
@@ -28,24 +11,15 @@ import {
   useGuessedCones,
   useImportVersion,
 } from "../../base/session/imported.ts";
-import { isGoingOn, labStore, selectedId, useLab } from "../../base/store.ts";
-import { Aloud } from "../../base/ui/aloud.tsx";
+import { isGoingOn, labStore, useLab } from "../../base/store.ts";
 import { useSize } from "../../base/ui/use-size.ts";
 import type { LevelProps } from "../event-diagram.tsx";
 import { useTokens } from "../paint/use-tokens.ts";
-import { handleOf, type Stage } from "./controls.ts";
-import { attachGestures } from "./gestures.ts";
-import { importTypeSizeOf, type Scene, sceneOf, spanOf, typeSizeOf } from "./scene.ts";
-import { measureIn, Shapes } from "./shapes.tsx";
-import { noStory, useShownStory } from "./shown-story.ts";
-import styles from "./story.module.css";
+import { importTypeSizeOf, sceneOf, typeSizeOf } from "./scene.ts";
+import { measureIn } from "./shapes.tsx";
+import { useShownStory } from "./shown-story.ts";
+import { StoryStage } from "./story-stage.tsx";
 import { useStory } from "./use-story.ts";
-
-interface Hover {
-  readonly event: number;
-  readonly x: number;
-  readonly y: number;
-}
 
 /** The view of an imported session until somebody moves it. Any other session opens at its end. */
 function useOpening(): View {
@@ -157,146 +131,4 @@ export function StoryDiagram(level: LevelProps) {
   ]);
 
   return <StoryStage {...level} {...{ element, box, scene, story, about, setView }} />;
-}
-
-interface StageProps extends LevelProps {
-  readonly element: RefObject<HTMLDivElement | null>;
-  readonly box: { readonly width: number; readonly height: number } | null;
-  /** Null until the element has a size. */
-  readonly scene: Scene | null;
-  readonly story: Story;
-  readonly about: string;
-  readonly setView: Stage["setView"];
-}
-
-/** Shows a scene, and answers the pointer and the keys. */
-export function StoryStage({
-  element,
-  box,
-  scene,
-  story,
-  about,
-  setView,
-  waitsFor,
-  edits,
-  onContextMenu,
-  ref,
-}: StageProps) {
-  const [selected, until] = [useLab(selectedId), useLab((state) => state.cursor)];
-  const isByHand = useByHand(({ choosing }) => choosing !== null);
-  const [hover, setHover] = useState<Hover | null>(null);
-  const shown = useRef<Scene | null>(null);
-  const menu = useRef(onContextMenu);
-  useLayoutEffect(() => {
-    [shown.current, menu.current] = [scene, onContextMenu];
-  });
-  useLayoutEffect(
-    () => useShownStory.setState({ story, about, span: scene && spanOf(scene) }),
-    [story, about, scene],
-  );
-  useEffect(() => () => useShownStory.setState(noStory), []);
-
-  const stage = useMemo(
-    (): Stage => ({ scene: () => shown.current, setView, focus: () => element.current?.focus() }),
-    [element, setView],
-  );
-  useImperativeHandle(ref, () => handleOf(stage), [stage]);
-  useEffect(
-    () =>
-      attachGestures(element.current!, stage, {
-        edits,
-        onContextMenu: (target) => menu.current(target),
-        onHover: (event, x, y) =>
-          setHover((before) => (event === null ? null : before?.event === event ? before : { event, x, y })),
-      }),
-    [element, stage, edits],
-  );
-
-  return (
-    <div className={styles["story"]} data-idle={box !== null} data-until={until}>
-      <div
-        ref={element}
-        className={styles["picture"]}
-        role="application"
-        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
-        tabIndex={0}
-        aria-roledescription="space-time diagram"
-        aria-label={`Timeline of ${story.nodes.length} nodes. ${summaryOf(story)} Arrow keys go along a lane and between lanes, brackets along causes.`}
-      >
-        <svg aria-hidden="true">{scene !== null && <Shapes layers={scene.picture.layers} />}</svg>
-      </div>
-      {(story.look.isStepwise ? story.marks : story.columns).length === 0 && !isByHand && (
-        <Empty waitsFor={waitsFor} />
-      )}
-      {hover !== null && box !== null && (
-        <Tip hover={hover} isLeft={hover.x > box.width / 2} isAbove={hover.y > box.height / 2} />
-      )}
-      <Spoken selected={selected} />
-    </div>
-  );
-}
-
-function Empty({ waitsFor }: { readonly waitsFor: string | null }) {
-  const isLive = useLab((state) => isGoingOn(state) && state.cursor === null);
-  const isUnfolding = useLab((state) => state.unfolding);
-  const own = useLab((state) => shownKind(state).timeline?.invitation(state.lab));
-  const hasKeys = useFeature("keys");
-  const coming =
-    own ??
-    (hasKeys
-      ? "A write will appear here, with the messages that carry it."
-      : "The messages of the nodes will appear here.");
-  const { look, hasBackground } = useLab(({ history }) => styleOf(history));
-  if (isUnfolding) return null;
-  return (
-    <p className={styles["empty"]}>
-      <b>
-        {waitsFor ??
-          (isLive
-            ? "Each node has a lane. Time runs to the right."
-            : `No ${look.isStepwise ? "steps" : "requests"} or faults up to here.`)}
-      </b>
-      {waitsFor === null &&
-        (isLive ? coming : hasBackground && "The level “everything” shows what the nodes did meanwhile.")}
-    </p>
-  );
-}
-
-function Tip({
-  hover,
-  isLeft,
-  isAbove,
-}: {
-  readonly hover: Hover;
-  readonly isLeft: boolean;
-  readonly isAbove: boolean;
-}) {
-  const history = useLab((state) => state.history);
-  const event = history.event(hover.event);
-  if (event === undefined) return null;
-  const translate = `${isLeft ? "calc(-100% - 1em)" : "1em"} ${isAbove ? "calc(-100% - 1em)" : "1em"}`;
-  return (
-    <p role="tooltip" className={styles["tip"]} style={{ left: hover.x, top: hover.y, translate }}>
-      {sentenceOf(event, history)} <span>{describeTime(history, event)}</span>
-    </p>
-  );
-}
-
-function Spoken({ selected }: { readonly selected: number | null }) {
-  const history = useLab((state) => state.history);
-  const causality = useLab((state) => state.causality);
-  const [sentence, setSentence] = useState("");
-  // The causal order may take a moment to calculate, so the picture is shown first.
-  useEffect(() => {
-    const timer = setTimeout(() => {
-      const event = history.event(selected ?? 0);
-      setSentence(event === undefined ? "" : walkSentence(event, history, causality));
-    });
-    return () => clearTimeout(timer);
-  }, [history, causality, selected]);
-  return (
-    <div className={styles["spoken"]} aria-live="polite">
-      <Aloud>{sentence}</Aloud>
-    </div>
-  );
 }
