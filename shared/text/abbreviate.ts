@@ -44,6 +44,18 @@ export function abbreviate(name: string, others: readonly string[], most: number
   return keptOf(letters, kept).join("");
 }
 
+/**
+ * The short form of each of these texts. Different texts get different forms, which keep a part where they differ.
+ * A form has more than `most` letters only if fewer would not tell it from another.
+ */
+export function abbreviateAll(texts: Iterable<string>, most: number): Map<string, string> {
+  const forms = new Map([...new Set(texts)].map((text) => [text, abbreviate(text, [], most)]));
+  for (let room = most; new Set(forms.values()).size < forms.size; room++)
+    for (const alike of Map.groupBy(forms.keys(), (text) => forms.get(text)).values())
+      if (alike.length > 1) for (const text of alike) forms.set(text, abbreviate(text, alike, room));
+  return forms;
+}
+
 /** The width of a name in Latin letters. Those of East Asian scripts are twice as wide. */
 export const lettersWide = (name: string): number =>
   Array.from(name).length +

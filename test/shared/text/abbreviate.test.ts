@@ -1,0 +1,17 @@
+import { expect, test } from "vitest";
+import { abbreviateAll } from "../../../shared/text/abbreviate.ts";
+
+const short = (texts: readonly string[], most: number): string[] => [...abbreviateAll(texts, most).values()];
+
+test("a text that is like no other loses its end", () => {
+  expect(short(["milk", "strawberries", "milk"], 7)).toEqual(["milk", "strawb…"]);
+});
+
+test("texts that begin alike keep the part that differs", () => {
+  expect(short(["seat:12A", "seat:12B"], 7)).toEqual(["sea…12A", "sea…12B"]);
+});
+
+test("different texts stay different, however little room there is", () => {
+  const texts = Array.from({ length: 64 }, (_, n) => n.toString(2).replaceAll(/./g, "aaaaaa$&"));
+  expect(new Set(short([...texts, "aaaa…", "aaaaaa"], 5)).size).toBe(66);
+});
