@@ -4,7 +4,8 @@ import { fieldOf } from "../../trace/typed.ts";
 import type { StoryStyle } from "./style.ts";
 import type { Bar, Fault, Mark, Story, Value } from "./types.ts";
 import { heldAt, type Values } from "./values.ts";
-import { quorumLabel, readValues } from "./labels.ts";
+import { readValues } from "./labels.ts";
+import { quorumLabel } from "./quorum.ts";
 
 /** `endOf`: the end of the node's process after a mark, or the gap in its lane; undefined when there is neither. */
 export function barsOf(

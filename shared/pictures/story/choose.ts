@@ -15,7 +15,7 @@ import { eventsOfKey } from "../../trace/subjects.ts";
 import { isRestated } from "../../trace/present.ts";
 import { tracesOf } from "../../trace/traces.ts";
 import { detailOf } from "../../trace/typed.ts";
-import { type Chosen, type Plot, type Subject, type Take, withOtherEnds } from "./chosen.ts";
+import { type Chosen, type Plot, type Scope, type Take, withOtherEnds } from "./chosen.ts";
 import { isForeign } from "./steps.ts";
 
 /** So many events of each kind are chosen on either side of the moment: a few screens. */
@@ -47,14 +47,14 @@ class Bounds {
   }
 }
 
-export function choose(history: History, subject: Subject): Chosen {
+export function choose(history: History, scope: Scope): Chosen {
   const style = styleOf(history);
-  const keys = style.followsKeys ? subject.keys : [];
-  const { traces = [], until = null, around = null, also = [], isWhole = false } = subject;
+  const keys = style.followsKeys ? scope.keys : [];
+  const { traces = [], until = null, around = null, also = [], isWhole = false } = scope;
   const bounds = new Bounds(until ?? Number.POSITIVE_INFINITY, around ?? Number.POSITIVE_INFINITY);
   const take: Take = (list, most = eventsMax) => (isWhole ? list : bounds.take(list, most, ({ at }) => at));
   const pointedAt = also.slice(0, askedMax).flatMap((id) => history.event(id) ?? []);
-  const search = { ...subject, take, pointedAt, moment: Math.min(until ?? Infinity, around ?? Infinity) };
+  const search = { ...scope, take, pointedAt, moment: Math.min(until ?? Infinity, around ?? Infinity) };
   const plot: Plot =
     traces.length === 0
       ? style.plot(history, search)

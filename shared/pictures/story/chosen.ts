@@ -4,13 +4,18 @@ import type { Band } from "../../trace/bands.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import type { History } from "../../trace/history.ts";
 import type { Proof } from "../../trace/proof.ts";
+import type { TimeSpan } from "../../trace/subject.ts";
 import type { Trace } from "../../trace/traces.ts";
 import type { ValueTone } from "./tones.ts";
 import type { Breach, Mark } from "./types.ts";
 
-export interface Subject {
+export interface Scope {
   /** The keys whose requests are drawn. The lanes show the values of the first one. */
   readonly keys: readonly Key[];
+  /** Whether the strong keys of these names are meant, or the eventual ones. Without it, the requests of both are drawn. */
+  readonly isStrong?: boolean;
+  /** The story has all of this time, however much has happened in it. */
+  readonly span?: TimeSpan | null;
   /** Of an imported session, only these traces are drawn. Without any, all of it is. */
   readonly traces?: readonly Trace[];
   /** Nothing after this moment is drawn. Null means the end of the session. */
@@ -81,8 +86,8 @@ export interface Chosen {
 /** Takes so many events of a list on either side of the moment that is looked at: by default, a few screens. */
 export type Take = (list: readonly RecordedEvent[], most?: number) => readonly RecordedEvent[];
 
-/** A subject, as a kind of node is asked about it. */
-export interface Search extends Subject {
+/** A scope, as a kind of node is asked about it. */
+export interface Search extends Scope {
   readonly take: Take;
   /** The moment that is looked at. */
   readonly moment: TimeMs;

@@ -55,14 +55,6 @@ export function outcomeLabel(reply: RecordedEvent, most?: number): string {
   return values.length === 0 ? "nothing" : values.length > 3 ? `${values.length} values` : listed(values);
 }
 
-export function quorumLabel(request: RecordedEvent, reply: RecordedEvent): string | null {
-  const { replicas: owners = [] } = detailOf(request, "request");
-  const { answered = [] } = detailOf(reply, "reply");
-  return owners.length === 0 || answered.length === 0
-    ? null
-    : `${answered.length} of ${owners.length} copies`;
-}
-
 /** The words for an event that is not a request; null when it needs none. */
 export function eventLabel(event: RecordedEvent, most?: number): string | null {
   const { name, detail } = typed(event);

@@ -2,7 +2,7 @@
 import type { Key, NodeId } from "../../../ids.ts";
 import { isForeign } from "../../../pictures/story/steps.ts";
 import type { Arrow, Bar, Mark, Story } from "../../../pictures/story/types.ts";
-import { quorumLabel } from "../../../pictures/story/labels.ts";
+import { quorumLabel } from "../../../pictures/story/quorum.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { hiddenEnd } from "../../../trace/gaps.ts";
 import type { History } from "../../../trace/history.ts";

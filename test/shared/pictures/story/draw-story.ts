@@ -1,7 +1,7 @@
 /** The story of a simulated run, and its picture. */
 import { asKey } from "../../../../shared/ids.ts";
 import { choose } from "../../../../shared/pictures/story/choose.ts";
-import type { Subject } from "../../../../shared/pictures/story/chosen.ts";
+import type { Scope } from "../../../../shared/pictures/story/chosen.ts";
 import { pictureOf } from "../../../../shared/pictures/story/picture/picture.ts";
 import type { Font, Shape } from "../../../../shared/pictures/story/picture/shapes.ts";
 import { type Focus, plotOf } from "../../../../shared/pictures/story/picture/sheet.ts";
@@ -13,7 +13,7 @@ import type { History } from "../../../../shared/trace/history.ts";
 export const storyOfKeys = (
   history: History,
   keys: readonly string[],
-  more: Omit<Subject, "keys"> = {},
+  more: Omit<Scope, "keys"> = {},
 ): Story => storyOf(history, choose(history, { keys: keys.map(asKey), ...more }));
 
 export const measure = (text: string, { size }: Font) => text.length * size * 0.56;

@@ -1,0 +1,17 @@
+/** The scope of the story that the timeline tells about a subject. */
+import type { History } from "../../trace/history.ts";
+import { isRequest } from "../../trace/requests.ts";
+import type { Subject } from "../../trace/subject.ts";
+import { eventsOfRequest } from "../../trace/subjects.ts";
+import type { Scope } from "./chosen.ts";
+
+export function scopeOf(history: History, { key, isStrong, request, span }: Subject): Scope {
+  const followed = key ?? (request && eventsOfRequest(history, request).find(isRequest)?.key);
+  return {
+    keys: followed == null ? [] : [followed],
+    isStrong,
+    span,
+    showsMajorities: true,
+    thinsRepeats: true,
+  };
+}

@@ -1,0 +1,83 @@
+/** The stories and pictures of the rows of a session's outline, as the window draws them when a row is chosen. */
+import { type Given, type Scene, sceneOf } from "../../../renderer/timeline/story/scene.ts";
+import { noAnnotations } from "../../../shared/contract/annotations.ts";
+import { drawFrom } from "../../../shared/draw.ts";
+import { oncePer } from "../../../shared/memoise.ts";
+import { choose } from "../../../shared/pictures/story/choose.ts";
+import { latest, momentOf, type View } from "../../../shared/pictures/story/picture/view.ts";
+import { scopeOf } from "../../../shared/pictures/story/scope.ts";
+import { storyOf } from "../../../shared/pictures/story/story.ts";
+import { labLane } from "../../../shared/trace/event.ts";
+import { History } from "../../../shared/trace/history.ts";
+import type { OutlineRow } from "../../../shared/trace/outline/types.ts";
+import { measure } from "../pictures/story/draw-story.ts";
+import type { Session } from "./session.ts";
+
+export interface RowPicture extends Scene {
+  readonly row: OutlineRow;
+  /** What the scene was made of. With another view, it gives what scrolling shows. */
+  readonly given: Given;
+}
+
+export const historyOf = oncePer(({ events }: Pick<Session, "events">): History => {
+  const history = new History();
+  history.append(events);
+  return history;
+});
+
+export function pictureOfRow(history: History, row: OutlineRow): RowPicture {
+  const { span } = row.subject;
+  const view: View = span === null ? latest : { kind: "span", ...span };
+  const chosen = choose(history, {
+    ...scopeOf(history, row.subject),
+    until: span?.to ?? null,
+    around: momentOf(view),
+    also: row.events.filter((id) => history.event(id)?.node !== labLane),
+  });
+  const given: Given = {
+    story: storyOf(history, { ...chosen, countsHeld: "ended" }),
+    view,
+    size: { width: 1050, height: 330, em: 13 },
+    measure,
+    annotations: noAnnotations,
+    selected: [],
+    marked: new Set(row.events),
+    hasCones: false,
+    isComplete: false,
+    cursor: null,
+  };
+  return { ...sceneOf(given), row, given };
+}
+
+function rowsOf({ all }: History): OutlineRow[] {
+  return all
+    .filter(({ name }) => name === "request")
+    .slice(0, 20)
+    .map(({ id, at, key, request, op, detail }) => ({
+      id: String(id),
+      kind: "request",
+      at,
+      title: `${op} ${key}`,
+      events: [id],
+      subject: {
+        key: key!,
+        isStrong: detail?.["consistency"] === "strong",
+        request: request!,
+        span: { from: at, to: all.findLast((event) => event.request === request)!.at },
+      },
+    }));
+}
+
+/** Of the rows that are folded into one, so many that failed are drawn, and so many others. */
+const sampleSize = 2;
+
+export const picturesOf = oncePer((session: Pick<Session, "seed" | "events">): readonly RowPicture[] => {
+  const [history, draw] = [historyOf(session), drawFrom(session.seed)];
+  const sampleOf = ({ rows = [] }: OutlineRow): OutlineRow[] =>
+    [...Map.groupBy(rows, ({ status }) => status === "failed").values()].flatMap((alike) =>
+      draw.shuffled(alike).slice(0, sampleSize),
+    );
+  return rowsOf(history)
+    .flatMap((row) => [row, ...sampleOf(row)])
+    .map((row) => pictureOfRow(history, row));
+});
