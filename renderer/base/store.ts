@@ -9,12 +9,14 @@ import type {
   LabState,
 } from "../../shared/contract/contract.ts";
 import type { SessionInfo } from "../../shared/contract/state.ts";
-import type { TimeMs } from "../../shared/ids.ts";
+import { asKey, type TimeMs } from "../../shared/ids.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { Causality } from "../../shared/trace/causality.ts";
 import { isSimulatedLab } from "../../shared/trace/cluster.ts";
 import { carriesDataIn } from "../../shared/trace/data-messages.ts";
 import { History, type Opening } from "../../shared/trace/history.ts";
+import { subjectOfKey } from "../../shared/trace/latest-request.ts";
+import type { Subject } from "../../shared/trace/subject.ts";
 import type { Files } from "./host/files.ts";
 import { isKindPlace, type PlaceName } from "./places.ts";
 import { firstPrefs, type Prefs, type Theme } from "./prefs.ts";
@@ -27,6 +29,11 @@ export type Selection =
   | { readonly kind: "node"; readonly node: string }
   | { readonly kind: "key"; readonly key: string }
   | { readonly kind: "link"; readonly from: string; readonly to: string };
+
+export interface ChosenSubject extends Subject {
+  /** The id of its row in the outline, if it was chosen there. */
+  readonly row: string | null;
+}
 
 /** "live" shows what the lab does now, "recorded" a session from a file. */
 type Mode = { readonly kind: "live" } | { readonly kind: "recorded"; readonly session: SessionInfo };
@@ -96,6 +103,10 @@ export interface LabStore extends Prefs {
   readonly following: boolean;
   /** The moment from which the timeline counts clocks; null for the first request of a client. */
   readonly clocksFrom: TimeMs | null;
+  /** The end of the session when the timeline stopped following it. */
+  readonly stoppedAt: TimeMs;
+  /** Null while the views follow the latest request. Views read it through ./subject.ts. */
+  readonly subject: ChosenSubject | null;
   readonly selection: Selection | null;
   /** A second chosen event, from which the distance to the selected one is measured. */
   readonly anchor: number | null;
@@ -111,7 +122,7 @@ export interface LabStore extends Prefs {
   readonly place: PlaceName;
   /** What has the room of the others as well: the open view, the timeline or the inspector. */
   readonly enlarged: "view" | "timeline" | "inspector" | null;
-  /** True while the inspector shows the answer to a "why", or the events that call for one. */
+  /** True while the inspector shows the answer to a "why". */
   readonly isAsking: boolean;
   readonly overlay: Overlay;
   /**
@@ -205,6 +216,24 @@ const timelinePlace = ({ place, session }: LabStore): PlaceName =>
 export const isSimulated = ({ isSite, mode, history }: LabStore): boolean =>
   (isSite && mode.kind === "live") || isSimulatedLab(history);
 
+/** Leaves the span of the chosen subject, with its marks and its explanation. Its key stays. */
+function withoutSpan({ subject }: LabStore): Partial<LabStore> {
+  if (subject?.span == null) return {};
+  const kept = subject.key === null ? null : { ...subject, request: null, span: null, row: null };
+  return { subject: kept, marked: new Set(), isAsking: false };
+}
+
+/** A selected key is the subject. */
+function withKey({ subject, history }: LabStore, key: string): Partial<LabStore> {
+  if (subject?.key === key) return {};
+  return { subject: { ...subjectOfKey(history, asKey(key)), row: null }, marked: new Set() };
+}
+
+const stopped = ({ following, history, stoppedAt }: LabStore): Partial<LabStore> => ({
+  following: false,
+  stoppedAt: following ? history.last : stoppedAt,
+});
+
 /** The window's state. Components read it with {@link useLab}. */
 export const labStore = createStore<LabStore>()((set, get) => ({
   ...firstPrefs,
@@ -224,6 +253,8 @@ export const labStore = createStore<LabStore>()((set, get) => ({
   cursor: null,
   unfolding: false,
   following: true,
+  stoppedAt: 0,
+  subject: null,
   selection: null,
   anchor: null,
   search: "",
@@ -251,10 +282,13 @@ export const labStore = createStore<LabStore>()((set, get) => ({
     set({
       selection,
       ...(selection === null && { anchor: null }),
+      ...(selection?.kind === "key" && withKey(get(), selection.key)),
       // An explanation stays while somebody follows it from event to event.
       ...(selection !== null && selection.kind !== "event" && { isAsking: false }),
     }),
   setCursor(wanted) {
+    const span = get().subject?.span;
+    if (span && (wanted === null || wanted < span.from || wanted > span.to)) set(withoutSpan);
     // The cursor moves when its part arrives. Showing another moment first would only delay that.
     if (wanted !== null && get().lookAt(wanted, wanted) && get().cursor !== null) return;
     const { history } = get();
@@ -266,12 +300,13 @@ export const labStore = createStore<LabStore>()((set, get) => ({
     set({ cursor, following: cursor === null });
   },
   // Following the present removes the cursor.
-  follow: (following) => set(following ? { following, cursor: null } : { following }),
+  follow: (following) => set(following ? { ...withoutSpan(get()), following, cursor: null } : stopped),
   setSearch: (search) => set({ search }),
   mark: (events) => set({ marked: new Set(events) }),
-  showSpan: (from, to) => set({ frame: { span: { from, to } }, following: false }),
+  showSpan: (from, to) => set({ frame: { span: { from, to } }, ...stopped(get()) }),
   showPresent: () =>
     set({
+      ...withoutSpan(get()),
       frame: { span: null },
       following: true,
       cursor: null,

@@ -8,7 +8,7 @@ import { copiesAt } from "../../shared/trace/key-copies.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { eventsOfKey, holdingsOf } from "../../shared/trace/subjects.ts";
 import type { KeyCopies } from "../../shared/trace/versions.ts";
-import { useFollowedKey } from "../base/followed-key.ts";
+import { useSubject } from "../base/subject.ts";
 import { usePointed } from "../base/pointed.ts";
 import { scheduleInWindow } from "../base/schedule.ts";
 import { useLab } from "../base/store.ts";
@@ -18,7 +18,7 @@ import { useOwnersOf } from "../base/use-owners.ts";
 /** The keys that a lesson is about, unless another one is followed. */
 export function useShownKeys(): readonly string[] {
   const pointed = usePointed(({ keys }) => keys);
-  const followed = useFollowedKey();
+  const followed = useSubject().key;
   return useMemo(
     () => (followed === null || pointed.includes(followed) ? pointed : [followed]),
     [pointed, followed],

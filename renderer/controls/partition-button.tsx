@@ -7,7 +7,7 @@ import { act, actionOf, needsOf, perform } from "../actions/act.ts";
 import { selectedNode } from "../actions/fault-commands.ts";
 import { useNodeColours } from "../base/colours.ts";
 import { isSupported, useFeature } from "../base/features.ts";
-import { useFollowedKey } from "../base/followed-key.ts";
+import { useSubject } from "../base/subject.ts";
 import { shortName } from "../base/nodes.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";
@@ -104,7 +104,7 @@ const ofOneNode = {
 };
 
 function OtherKinds({ nodes, close }: { readonly nodes: readonly string[]; readonly close: () => void }) {
-  const key = useFollowedKey();
+  const key = useSubject().key;
   const side = sideBetween(nodes, useOwners(useSteadyModel(500), key));
   const hasRing = useFeature("ring");
   const closing = (cut: () => Promise<void>) => () => {

@@ -1,10 +1,10 @@
 /** Opens the forms Write and Read, and sends their requests. */
 import type { DataOperation } from "../../shared/node/types.ts";
 import type { WindowCommand } from "../base/commands.ts";
-import { followKey } from "../base/followed-key.ts";
+import { followRequest } from "../base/subject.ts";
 import { refusalOf } from "../base/joined.ts";
 import { strokeOwner } from "../base/keys.ts";
-import { labStore, select } from "../base/store.ts";
+import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { type Operation, summary } from "./answers.ts";
 import { ask, useData } from "./operations.ts";
@@ -26,8 +26,7 @@ export const closeRequest = (): void => useData.setState({ open: null });
 export async function sendRequest(...request: Parameters<typeof ask>): Promise<void> {
   const [, , key] = request;
   closeRequest();
-  select(null);
-  followKey(key);
+  followRequest(key);
   const operation = await ask(...request);
   if (operation !== null) report(operation);
 }

@@ -6,6 +6,7 @@ import { modelAt } from "../../shared/trace/model.ts";
 import { mayWrite } from "../base/joined.ts";
 import { pointTo } from "../base/pointed.ts";
 import { labStore } from "../base/store.ts";
+import { chooseKey } from "../base/subject.ts";
 import { guide } from "./guide.ts";
 import { type Lesson, lessonAfter, type Seen, type LessonStep } from "./lessons.ts";
 
@@ -54,6 +55,7 @@ function unused(name: string): string {
 
 /** Opens a card, or closes the open one with null. The timeline then shows the present again. */
 export function choose(lesson: Lesson | null): void {
+  chooseKey(null);
   labStore.getState().showPresent();
   // The lab does not know all keys of a joined cluster, so it takes one that is surely not in use.
   const prefix = labStore.getState().lab?.joined === undefined ? "" : "lightcone-card/";
@@ -84,6 +86,7 @@ export async function perform(step: LessonStep): Promise<void> {
   useProgress.setState({ busy: true, error: null });
   // If a recording was opened meanwhile, this returns to the lesson.
   pointTo(aloneOf(key));
+  labStore.setState({ subject: null });
   try {
     // The window opens while the nodes start.
     await guide.patiently(({ lab }) => lab?.nodes.every(({ status }) => status !== "starting") === true);

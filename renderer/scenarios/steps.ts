@@ -24,7 +24,7 @@ export function showStep({ event, next, show }: RecordedStep): void {
   const last = next === undefined ? history.last : neighbourMoment(history, next.at, -1, true);
   const end = Math.max(event.at, last ?? event.at);
   useReplay.setState({ playing: false });
-  labStore.setState({ unfolding: true });
+  labStore.setState({ unfolding: true, subject: null });
   mark([]);
   select({ kind: "event", id: event.id });
   // The step before stays in view, because its events are often the causes.

@@ -146,6 +146,7 @@ export class OpenSessions implements Readings {
       cursor: null,
       unfolding: false,
       following: true,
+      subject: null,
       selection: null,
       anchor: null,
       marked: new Set(),

@@ -13,7 +13,7 @@ import { isRequest } from "../../../shared/trace/requests.ts";
 import { eventsOfKey, holdingsOf } from "../../../shared/trace/subjects.ts";
 import { type Trace, traceAround } from "../../../shared/trace/traces.ts";
 import { isLocal } from "../../../shared/trace/typed.ts";
-import { useFollowedKey } from "../../base/followed-key.ts";
+import { useSubject } from "../../base/subject.ts";
 import { useFollowedTrace } from "../../base/session/imported.ts";
 import { useByHand, usePointed } from "../../base/pointed.ts";
 import { isGoingOn, labStore, type LabStore, useLab } from "../../base/store.ts";
@@ -138,7 +138,7 @@ export function useStory(
   around: TimeMs | null,
   matches: ReadonlySet<number>,
 ): Pick<Built, "story" | "about"> {
-  const followed = useFollowedKey();
+  const followed = useSubject().key;
   const trace = useFollowedTrace();
   const pointed = usePointed();
   const hidesOwn = useByHand(({ choosing }) => choosing === "most");

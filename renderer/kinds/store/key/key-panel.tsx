@@ -6,7 +6,7 @@ import type { SessionModel } from "../../../../shared/trace/model.ts";
 import { isStrongIn } from "../../../../shared/kinds/store/trace/owners.ts";
 import type { KeyCopies } from "../../../../shared/trace/versions.ts";
 import { useFeature } from "../../../base/features.ts";
-import { useFollowedKey } from "../../../base/followed-key.ts";
+import { useSubject } from "../../../base/subject.ts";
 import { selectEvent, useLab } from "../../../base/store.ts";
 import { EmptyState } from "../../../base/ui/empty-state.tsx";
 import { agoText } from "../../../base/format.ts";
@@ -28,7 +28,7 @@ export function KeyPanel() {
   const chosen = useChosenKey();
   const newest = useNewestKey(model);
   // Without conflicts to look for, it shows the same key as the timeline.
-  const [followed, hasDots] = [useFollowedKey(), useFeature("dots")];
+  const [followed, hasDots] = [useSubject().key, useFeature("dots")];
   const key = (hasDots ? chosen : followed) ?? newest;
   const mayWrite = useLab(({ mode, lecture }) => mode.kind === "live" && lecture === "off");
   if (key === null)

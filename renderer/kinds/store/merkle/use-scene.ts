@@ -2,10 +2,9 @@
 import { useEffect, useState } from "react";
 import { type Focus, focusAt, type Wishes } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
 import { isSamePair, type Pair } from "../../../../shared/kinds/store/trace/divergence/placement.ts";
-import type { Key } from "../../../../shared/ids.ts";
 import { type MerkleExchange, exchangeOf } from "../../../../shared/kinds/store/trace/exchange.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
-import { useFollowedKey } from "../../../base/followed-key.ts";
+import { useSubject } from "../../../base/subject.ts";
 import { useLab } from "../../../base/store.ts";
 import { useSteadyModel } from "../../../base/use-steady-model.ts";
 import { descentOf, type Scene, sceneOf } from "./scene.ts";
@@ -44,7 +43,7 @@ export function useScene(choice: Choice): Shown {
   const cursor = useLab((state) => state.cursor);
   const isLive = useLab((state) => state.mode.kind === "live");
   const isLesson = useLab((state) => state.unfolding);
-  const followed = useFollowedKey() as Key | null;
+  const followed = useSubject().key;
   const [before, setBefore] = useState<Wishes["before"]>(null);
   const chosen = choice.exchange === null ? null : exchangeOf(history, choice.exchange, cursor);
   const focus = focusAt(history, model, cursor, { followed, pair: choice.pair, exchange: chosen, before });

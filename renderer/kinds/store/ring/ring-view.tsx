@@ -19,7 +19,7 @@ import { RingFolds } from "./ring-folds.tsx";
 import styles from "./ring.module.css";
 import { sceneOf } from "./scene.ts";
 import type { RingSubject } from "./subject.ts";
-import { useSubject } from "./use-subject.ts";
+import { useRingSubject } from "./use-subject.ts";
 import { captionOf, headlineOf, middleOf } from "./captions.ts";
 
 export function RingView({ isLarge = false }: { readonly isLarge?: boolean }) {
@@ -47,7 +47,7 @@ interface RingProps {
 }
 
 function SmallRing({ model, cluster }: RingProps) {
-  const { subject } = useSubject(model, cluster, null);
+  const { subject } = useRingSubject(model, cluster, null);
   const { topic, active, ring } = subject;
   // Without a key or a node to follow, hundreds of places are only stripes.
   if (topic.kind !== "nodes" || active !== null || ring.virtualNodes === 1)
@@ -87,7 +87,7 @@ function LargeRing({ model, cluster }: RingProps) {
   const [pointed, setPointed] = useState<string | null>(null);
   const places = chosenPlaces ?? (isTaught ? 1 : cluster.virtualNodes);
   const preview = wanted !== null && isPossible(wanted, model) ? wanted : null;
-  const { subject, followed, seen } = useSubject(model, cluster, {
+  const { subject, followed, seen } = useRingSubject(model, cluster, {
     places,
     key: key || null,
     preview,

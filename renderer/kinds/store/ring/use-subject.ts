@@ -7,7 +7,7 @@ import { ringKeyOf } from "../../../../shared/kinds/store/strong/charter.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
 import type { Replication } from "../../../../shared/kinds/store/trace/fold.ts";
 import { groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
-import { useFollowedKey } from "../../../base/followed-key.ts";
+import { useSubject } from "../../../base/subject.ts";
 import { isHalted, shownNodes } from "../../../base/nodes.ts";
 import { usePointed } from "../../../base/pointed.ts";
 import { useLab } from "../../../base/store.ts";
@@ -36,7 +36,7 @@ interface Shown {
 }
 
 /** `asked` is null in the small view. */
-export function useSubject(model: SessionModel, cluster: Replication, asked: Asked | null): Shown {
+export function useRingSubject(model: SessionModel, cluster: Replication, asked: Asked | null): Shown {
   const nodes = shownNodes(model);
   const present = Ring.of(
     nodes.map(({ node }) => node),
@@ -71,7 +71,7 @@ export function useSubject(model: SessionModel, cluster: Replication, asked: Ask
 }
 
 function useWalk(model: SessionModel, cluster: Replication, ring: Ring, typed: string | null) {
-  const followedKey = useFollowedKey();
+  const followedKey = useSubject().key;
   const key = typed ?? followedKey;
   const [versions] = useCopies(model, followedKey !== null && key === followedKey ? [followedKey] : []);
   if (key === null) return { followed: null, isStrong: false };

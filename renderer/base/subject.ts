@@ -1,0 +1,58 @@
+/**
+ * The subject that all views show. It is the key of the selected event, or else what the user has chosen, or else the
+ * key of the latest request. A choice stays until the user makes another one, or sends a request.
+ */
+import { useShallow } from "zustand/react/shallow";
+import { asKey } from "../../shared/ids.ts";
+import {
+  hasBusyClients,
+  latestRequest,
+  subjectOfEvent,
+  subjectOfKey,
+} from "../../shared/trace/latest-request.ts";
+import { noSubject, type Subject } from "../../shared/trace/subject.ts";
+import { usePointed } from "./pointed.ts";
+import { type ChosenSubject, labStore, type LabStore, selectedEvent, useLab } from "./store.ts";
+
+/** `taught`: the keys that a lesson is about. Requests of other keys are then not followed. */
+export function subjectOf(state: LabStore, taught = usePointed.getState().keys): Subject {
+  const { history, subject, cursor, following, stoppedAt } = state;
+  const event = selectedEvent(state);
+  const selected = event === undefined ? noSubject : subjectOfEvent(history, event);
+  if (selected.key !== null) return { ...selected, span: subject?.span ?? null };
+  if (subject !== null) return subject;
+  const request = latestRequest(history, cursor ?? (following ? history.last : stoppedAt));
+  const latest = request === undefined ? noSubject : subjectOfEvent(history, request);
+  const isTaught = taught.length === 0 || taught.some((key) => key === latest.key);
+  return isTaught ? latest : subjectOfKey(history, asKey(taught[0]!));
+}
+
+export function useSubject(): Subject {
+  const taught = usePointed(({ keys }) => keys);
+  return useLab(useShallow((state) => subjectOf(state, taught)));
+}
+
+const nothingSelected = () => ({ selection: null, anchor: null, marked: new Set<number>(), isAsking: false });
+
+/** Shows another key at the same moment. Null follows the latest request again. */
+export function chooseKey(key: string | null, isStrong?: boolean): void {
+  const named = key === null ? null : subjectOfKey(labStore.getState().history, asKey(key));
+  const subject = named && { ...named, isStrong: isStrong ?? named.isStrong, row: null };
+  labStore.setState({ ...nothingSelected(), subject });
+}
+
+/** Shows the span of a subject, and the cluster as it was at its end. */
+export function chooseSubject(subject: ChosenSubject, marked: readonly number[]): void {
+  const { setCursor, showSpan } = labStore.getState();
+  labStore.setState({ ...nothingSelected(), subject, marked: new Set(marked), search: "", unfolding: false });
+  if (subject.span === null) return;
+  setCursor(subject.span.to);
+  showSpan(subject.span.from, subject.span.to);
+}
+
+/** Follows a request that the user sends. Among the requests of busy clients, its key must be held to be seen. */
+export function followRequest(key: string): void {
+  const { history, showPresent } = labStore.getState();
+  chooseKey(hasBusyClients(history) ? key : null);
+  showPresent();
+}

@@ -1,0 +1,66 @@
+/** The request that the views follow while nobody has chosen a subject, and the subject that an event belongs to. */
+import type { Key, TimeMs } from "../ids.ts";
+import { memoise } from "../memoise.ts";
+import { listOf } from "./event-list.ts";
+import type { RecordedEvent } from "./event.ts";
+import { type History, lowerBound } from "./history.ts";
+import { beginsStrong, isRequest, requestOf } from "./requests.ts";
+import { noSubject, type Subject } from "./subject.ts";
+import { eventsOfKey, eventsOfRequest } from "./subjects.ts";
+import { detailOf } from "./typed.ts";
+
+const arrives = ({ name, type, key }: RecordedEvent): boolean =>
+  name === "request" && type === "local" && key !== undefined;
+
+const allRequests = memoise((history: History) => listOf(history, arrives));
+const ownRequests = memoise((history: History) =>
+  listOf(history, (event) => arrives(event) && detailOf(event, "request").load !== true),
+);
+
+/** Nobody can follow this many requests within `holdMs`. */
+const busyCount = 12;
+/** While the cluster is busy, the followed request stays for this long. */
+const holdMs = 8_000;
+
+const countUntil = (requests: readonly RecordedEvent[], at: TimeMs): number =>
+  lowerBound(requests, (event) => event.at <= at);
+
+function isBusy(requests: readonly RecordedEvent[], at: TimeMs): boolean {
+  const end = countUntil(requests, at);
+  const [earlier, latest] = [requests[end - busyCount], requests[end - 1]!];
+  return earlier !== undefined && latest.at - earlier.at < holdMs && at - latest.at <= holdMs / 4;
+}
+
+/** True while clients other than the load send more requests than anybody can follow. */
+export const hasBusyClients = (history: History): boolean => isBusy(ownRequests(history)(), history.last);
+
+/** The load counts only until somebody else has sent a request. */
+export function latestRequest(history: History, at: TimeMs): RecordedEvent | undefined {
+  const own = ownRequests(history)();
+  const requests = countUntil(own, at) > 0 ? own : allRequests(history)();
+  const latest = requests[countUntil(requests, at) - 1];
+  if (latest === undefined || !isBusy(requests, at)) return latest;
+  return requests[countUntil(requests, latest.at - (latest.at % holdMs)) - 1] ?? requests[0];
+}
+
+/** The keys of all requests, the latest first. Those that only the load has used come last. */
+export function usedKeys(history: History): Subject[] {
+  const requests = [...allRequests(history)(), ...ownRequests(history)()].toReversed();
+  const byKey = Map.groupBy(requests, (event) => `${beginsStrong(event)} ${event.key}`);
+  return [...byKey.values()].map(([latest]) => ({ ...subjectOfEvent(history, latest!), request: null }));
+}
+
+/** The key and the request of an event, as far as it has them. */
+export function subjectOfEvent(history: History, event: RecordedEvent): Subject {
+  const request = requestOf(event) ?? null;
+  const arrival = request === null ? undefined : eventsOfRequest(history, request).find(isRequest);
+  const isStrong = event.op === "consensus" || beginsStrong(arrival ?? event);
+  return { key: event.key ?? arrival?.key ?? null, isStrong, request, span: null };
+}
+
+/** A key that is only named is strong if its latest write was, or without a write its latest read. */
+export function subjectOfKey(history: History, key: Key): Subject {
+  const events = eventsOfKey(history, key);
+  const latest = events.findLast((event) => arrives(event) && event.op !== "get") ?? events.findLast(arrives);
+  return { ...noSubject, key, isStrong: latest !== undefined && beginsStrong(latest) };
+}
