@@ -9,6 +9,7 @@ import { scopeOf } from "../../../shared/pictures/story/scope.ts";
 import { storyOf } from "../../../shared/pictures/story/story.ts";
 import { labLane } from "../../../shared/trace/event.ts";
 import { History } from "../../../shared/trace/history.ts";
+import { outlineOf } from "../../../shared/trace/outline/outline.ts";
 import type { OutlineRow } from "../../../shared/trace/outline/types.ts";
 import { measure } from "../pictures/story/draw-story.ts";
 import type { Session } from "./session.ts";
@@ -49,25 +50,6 @@ export function pictureOfRow(history: History, row: OutlineRow): RowPicture {
   return { ...sceneOf(given), row, given };
 }
 
-function rowsOf({ all }: History): OutlineRow[] {
-  return all
-    .filter(({ name }) => name === "request")
-    .slice(0, 20)
-    .map(({ id, at, key, request, op, detail }) => ({
-      id: String(id),
-      kind: "request",
-      at,
-      title: `${op} ${key}`,
-      events: [id],
-      subject: {
-        key: key!,
-        isStrong: detail?.["consistency"] === "strong",
-        request: request!,
-        span: { from: at, to: all.findLast((event) => event.request === request)!.at },
-      },
-    }));
-}
-
 /** Of the rows that are folded into one, so many that failed are drawn, and so many others. */
 const sampleSize = 2;
 
@@ -77,7 +59,7 @@ export const picturesOf = oncePer((session: Pick<Session, "seed" | "events">): r
     [...Map.groupBy(rows, ({ status }) => status === "failed").values()].flatMap((alike) =>
       draw.shuffled(alike).slice(0, sampleSize),
     );
-  return rowsOf(history)
-    .flatMap((row) => [row, ...sampleOf(row)])
+  return outlineOf(history)
+    .rows.flatMap((row) => [row, ...sampleOf(row)])
     .map((row) => pictureOfRow(history, row));
 });
