@@ -9,6 +9,7 @@ import { refusalOf } from "../../shared/lab/answers.ts";
 import type { DataRequest } from "../../shared/lab/types.ts";
 import { parseJson } from "../../shared/text/json.ts";
 import { CallError, type NodeClient } from "../http/node-client.ts";
+import { answerMsFor } from "../../shared/lab/pacer.ts";
 
 export interface HttpTarget {
   readonly id: string;
@@ -24,10 +25,9 @@ export interface HttpRequest {
   readonly headers?: Readonly<Record<string, string>>;
   /** Marks it in the recording as a request of the background load. */
   readonly isLoad?: boolean | undefined;
+  /** How long to wait for the answer. */
+  readonly answerMs?: number;
 }
-
-/** Longer than a coordinator waits for its replicas, and than a strong request in slow motion (8 s), so that its own answer arrives. */
-const answerMs = 10_000;
 
 /** The body of an answer that refuses a request. */
 export const errorSchema = z.object({
@@ -55,15 +55,21 @@ export async function httpRequest(
     ...(request.isLoad === true && { "X-Lightcone-Load": "1" }),
     ...request.headers,
   };
-  const { method, path } = request;
+  const { method, path, answerMs = answerMsFor() } = request;
   const answer = await target.client
     .request({ method, path, headers, body, timeoutMs: answerMs, agent: agent ?? false })
-    .catch((error: unknown) => Promise.reject(error instanceof CallError ? failureOf(target, error) : error));
+    .catch((error: unknown) =>
+      Promise.reject(error instanceof CallError ? failureOf(target, error, answerMs) : error),
+    );
   const ms = performance.now() - started;
   return { body: parseJson(answer.body.toString("utf8")), headers: answer.headers, ms };
 }
 
-function failureOf({ id, client }: HttpTarget, { kind, message, definite }: CallError): LabError {
+function failureOf(
+  { id, client }: HttpTarget,
+  { kind, message, definite }: CallError,
+  answerMs: number,
+): LabError {
   switch (kind) {
     case "timed_out":
       return new LabError("timed_out", `${id} did not answer within ${answerMs / 1000} s.`, definite);

@@ -7,6 +7,7 @@ import type { KindInfo } from "../contract/state.ts";
 import { withoutAbsent } from "../fields.ts";
 import type { NodeKind } from "../node/types.ts";
 import type { LabKind } from "./types.ts";
+import { definedTimers } from "./pacer.ts";
 
 export type NewCluster = CommandParams<"cluster.new">;
 
@@ -45,7 +46,7 @@ export const plainLab = (traitsOf: (kind: string) => Traits): KindLab<NamedSetti
   nodesFor: numberedNodes,
   labKindOf({ kind, settings }) {
     const { features, requests } = traitsOf(kind);
-    return { ...shownAs({ kind, features, settings }), requests, timers: null };
+    return { ...shownAs({ kind, features, settings }), requests, timers: definedTimers };
   },
   infoOf: ({ name, about, features, settings }) => ({ name, about, features, settings: fieldsOf(settings) }),
 });

@@ -6,11 +6,12 @@
  * that arrows lean and people can follow a write from node to node. The nodes, their messages and their answers are
  * real.
  *
- * Slow motion is not a fault: links stay without faults, and faults act on top of it. Failure detection gets periods
- * that fit. They are changed while no message is slower than they allow, so that a change of pace makes no node suspect
- * another.
+ * Slow motion is not a fault: links stay without faults, and faults act on top of it. Failure detection and requests
+ * get time-outs that fit. They are changed while no message is slower than they allow, so that a change of pace makes
+ * no node suspect another, and fails no request.
  */
 import type { Pace } from "../contract/state.ts";
+import type { SlowLinks } from "../node/define-node.ts";
 import type { Travel } from "./network/link.ts";
 
 /** Gives a node other periods and time-outs. Its kind defines the other fields. */
@@ -39,6 +40,23 @@ const lanesMax = 5;
 const laterMs = 40;
 /** The longest travel time of a message in slow motion, with some reserve. */
 export const travelMsMax = 800;
+/** In slow motion, each time-out is at least this time for each round trip that it waits for. */
+export const roundTripMsMax = 2 * travelMsMax;
+
+/**
+ * How long the lab waits for an answer: longer than the node does, so that its own error arrives. A node allows a
+ * request five round trips at most, and ten if it is a strong one that must found the Raft groups first.
+ */
+export const answerMsFor = (consistency?: string): number =>
+  (consistency === "strong" ? 10 : 5) * roundTripMsMax + 2_000;
+
+const allowingFor = (roundTrip: number): SlowLinks => ({ kind: "retime", roundTrip });
+/** For a kind that `defineNode` has made. */
+export const definedTimers: PaceTimers = {
+  real: allowingFor(0),
+  slow: allowingFor(roundTripMsMax),
+  settleMs: 0,
+};
 
 /**
  * Messages to nodes that are farther apart on the timeline take longer, but not in proportion. So no two arrows from

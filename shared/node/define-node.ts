@@ -39,12 +39,20 @@ export interface NodeTypes {
   readonly row: Row;
 }
 
+/** The command with which the lab begins and ends slow motion. */
+export interface SlowLinks {
+  readonly kind: "retime";
+  readonly roundTrip: TimeMs;
+}
+
 export interface Node<Types extends NodeTypes> {
   readonly id: NodeId;
   /** All other members. */
   readonly peers: readonly NodeId[];
   readonly settings: Types["settings"];
   readonly memory: Types["memory"];
+  /** How long a message and its answer travel at most in slow motion; 0 at real speed. Time-outs must allow for it. */
+  readonly roundTrip: TimeMs;
   /** The rows that were saved in this life and in earlier ones. */
   readonly disk: ReadonlyMap<string, Types["row"]>;
   save(key: string, row: Types["row"]): void;
@@ -106,6 +114,7 @@ class DefinedNode<Types extends NodeTypes>
   readonly disk = new Map<string, Types["row"]>();
   readonly failure = null;
   phase: NodeCore["phase"] = "starting";
+  roundTrip: TimeMs = 0;
   readonly #definition: NodeDefinition<Types>;
   readonly #out: Outbox<Types["message"]>;
   readonly #destinations = new Map<NodeId, Destination>();
@@ -214,6 +223,9 @@ class DefinedNode<Types extends NodeTypes>
       case "request":
         if (isKeyRequest(input.request)) this.#traceRequest(input.id, input.request);
         return definition.onRequest(this, input.id, input.request);
+      case "command":
+        if (input.command.kind === "retime") this.roundTrip = (input.command as SlowLinks).roundTrip;
+        return;
       case "stranger":
         return this.trace("stranger", internal, { from: input.from, reason: input.reason });
       case "leave":

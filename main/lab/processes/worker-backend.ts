@@ -25,9 +25,10 @@ import {
   readBody,
 } from "../http.ts";
 import { ChildProcesses } from "./child-processes.ts";
+import { roundTripMsMax } from "../../../shared/lab/pacer.ts";
 
 /** Long enough for slow motion, and shorter than the lab waits, so that a node reports its own time-out first. */
-const requestTimeoutMs = 8_000;
+const requestTimeoutMs = 5 * roundTripMsMax;
 const loadConnections = { keepAlive: true, maxSockets: inFlightMax };
 
 const resultSchema = z.object({ result: z.unknown(), request_id: z.string() });

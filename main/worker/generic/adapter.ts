@@ -23,6 +23,7 @@ import { genericApi } from "./routes.ts";
 import { rowsTable } from "../../../shared/node/define-node.ts";
 import { heldDetail, recoveredEvent } from "../../../shared/node/recovered-event.ts";
 import { now } from "../../time.ts";
+import { definedTimers } from "../../../shared/lab/pacer.ts";
 
 /** Throws OptionsError. */
 export function kindTyped(name: string): NodeKind {
@@ -80,9 +81,10 @@ export function genericSetup(kind: NodeKind, flags: TypedFlags): GenericSetup {
           const detail = { lines, ms: Math.round(recoveryMs), ...heldDetail(parts.core) };
           parts.host.emit(recoveredEvent(detail, now()));
         },
+        retime: (message) => parts.host.command(message),
         labView: () => ({
           settings: { kind: kind.name, settings },
-          timers: null,
+          timers: definedTimers,
           members: () => peers.map(({ node, address }) => ({ node, address, status: null })),
           presentDetail: () => heldDetail(parts.core),
           restated: () => [],

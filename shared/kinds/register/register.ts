@@ -66,6 +66,10 @@ interface Types {
 /** Begins the name of the timer that repeats a round. The time-out of a request has only its id as its name. */
 const resend = "resend ";
 
+/** On slow links, a request gets time for its two rounds, and for repeating one. */
+const timeoutOf = ({ settings, roundTrip }: Node<Types>): number =>
+  Math.max(settings.requestTimeout, 3 * roundTrip);
+
 export const register = defineNode<Types>({
   name: "register",
   about: "The ABD register: linearizable puts and gets through majorities, without a leader.",
@@ -89,7 +93,7 @@ export const register = defineNode<Types>({
       version,
     };
     node.memory.set(id, operation);
-    node.setTimer(id, node.settings.requestTimeout);
+    node.setTimer(id, timeoutOf(node));
     sendRound(node, operation);
     countAnswer(node, operation, node.id);
   },
@@ -127,7 +131,7 @@ export const register = defineNode<Types>({
 function sendRound(node: Node<Types>, { about, round, answered, version }: Operation): void {
   const message: Message = round === "read" ? { kind: "READ", about } : { kind: "WRITE", about, version };
   for (const peer of node.peers) if (!answered.has(peer)) node.send(peer, message);
-  node.setTimer(resend + about.request, Math.ceil(node.settings.requestTimeout / 3));
+  node.setTimer(resend + about.request, Math.ceil(timeoutOf(node) / 3));
 }
 
 /** Ends the round when a majority has answered. */

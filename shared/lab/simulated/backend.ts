@@ -8,9 +8,7 @@ import { faultFamilies } from "../../faults/row.ts";
 import type { DataRequest, LabBackend, LabKind } from "../types.ts";
 import type { SimulatedParts } from "./faults.ts";
 import { keyProblem, valueProblem } from "../../node/key-problems.ts";
-
-/** Longer than a strong request in slow motion may take, so that its own answer arrives. */
-const answerUs = 10_000_000;
+import { answerMsFor } from "../pacer.ts";
 
 interface Answered<Result> {
   readonly result: Result;
@@ -40,13 +38,18 @@ export class SimulatedBackend implements LabBackend {
   }
 
   /** `isHarmless`: the request changes nothing, whether it is answered or not. */
-  protected ask<Result>(node: string, request: Tagged, isHarmless: boolean): Promise<Answered<Result>> {
+  protected ask<Result>(
+    node: string,
+    request: Tagged,
+    isHarmless: boolean,
+    answerMs = answerMsFor(),
+  ): Promise<Answered<Result>> {
     const { world, supervisor, waits } = this.parts;
     const begunUs = world.time.us;
     return waits.until((resolve, reject) =>
       world.clients.visit<Outcome<Result>>(supervisor.get(node).id, {
         send: (host, caller) => host.request(request, caller),
-        timeoutUs: answerUs,
+        timeoutUs: answerMs * 1_000,
         answered(outcome) {
           if (outcome.ok) resolve({ result: outcome.result, ms: (world.time.us - begunUs) / 1_000 });
           else reject(refusalOf(outcome.error));

@@ -18,6 +18,7 @@ import { WorkerBackend } from "../../../lab/processes/worker-backend.ts";
 import { dataAnswerOf, storeDataRequest } from "./data.ts";
 import { storeFlags } from "./flags.ts";
 import { storeAnswerOf, storeHttpOf, viewOf } from "./scenario-calls.ts";
+import { answerMsFor } from "../../../../shared/lab/pacer.ts";
 
 const comparisonSchema = z.object({ exchange: z.string().nullable().optional() });
 const rangesSchema = z.object({ ranges: z.array(z.object({ range: z.string(), keys: z.number() })) });
@@ -64,7 +65,8 @@ export class StoreBackend extends WorkerBackend implements StoreOperator {
   }
 
   override async data(node: string, request: DataRequest): Promise<DataAnswer> {
-    return dataAnswerOf(node, await this.send(node, storeDataRequest(request)));
+    const answerMs = answerMsFor(request.consistency);
+    return dataAnswerOf(node, await this.send(node, { ...storeDataRequest(request), answerMs }));
   }
 
   override view(node: string): Promise<object> {

@@ -10,7 +10,7 @@ import { membershipSchema, membershipWith } from "../membership/settings.ts";
 import { problemOf } from "../replication/quorum.ts";
 import { settingsSchema } from "../replication/settings.ts";
 import type { Quorum } from "../replication/types.ts";
-import { type PaceTimers, travelMsMax } from "../../../lab/pacer.ts";
+import { type PaceTimers, roundTripMsMax } from "../../../lab/pacer.ts";
 import type { StoreCommand } from "../replica/types.ts";
 
 const whole = z.number().int().min(0);
@@ -62,7 +62,7 @@ const slow = {
   kind: "retime",
   membership: slowMembership,
   rarity: 4,
-  roundTrip: 2 * travelMsMax,
+  roundTrip: roundTripMsMax,
 } satisfies StoreCommand;
 
 export function storeTimers(settings: StoreSettings): PaceTimers {

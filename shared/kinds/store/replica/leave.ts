@@ -26,6 +26,8 @@ const roundTime: TimeMs = 1_000;
 const stallTime: TimeMs = 10_000;
 /** Time for work on which no data depends: requests under way, handing over a leadership, telling the last node. */
 const closingTime: TimeMs = 2_000;
+/** Added on slow links: those of a forwarded request. */
+const closingRoundTrips = 4;
 
 export interface LeaveEnd {
   readonly outcome: "left" | "failed" | "stopped";
@@ -37,7 +39,6 @@ export interface LeaveEnd {
 
 export interface LeaveOptions {
   readonly node: NodeId;
-  readonly requestTimeout: TimeMs;
   readonly parts: Parts;
   readonly strong: StrongStore;
   readonly fx: ReplicationEffects;
@@ -123,7 +124,10 @@ export class Leave {
       if (this.#hasStalled) this.#finish();
       return;
     }
-    this.#closeAt = Math.min(this.#closeAt, fx.now + closingTime);
+    this.#closeAt = Math.min(
+      this.#closeAt,
+      fx.now + closingTime + closingRoundTrips * (parts.config.roundTrip ?? 0),
+    );
     const isDone = parts.rebalancer.isOut && parts.coordinator.isIdle && parts.hints.isDone && strong.mayStop;
     if (isDone || fx.now >= this.#closeAt) this.#finish();
   }
@@ -170,11 +174,12 @@ export class Leave {
 
   /** While all awaited nodes are reachable, a lost message gets the time to be sent again twice. */
   get #hasStalled(): boolean {
-    const { parts, requestTimeout } = this.#options;
+    const { parts } = this.#options;
     const stalled = this.#stalledRounds * roundTime;
     if (stalled < stallTime) return false;
     return (
-      stalled > 3 * requestTimeout || this.#awaited.some((node) => !parts.topology.reachable.includes(node))
+      stalled > 3 * parts.config.requestTimeout ||
+      this.#awaited.some((node) => !parts.topology.reachable.includes(node))
     );
   }
 

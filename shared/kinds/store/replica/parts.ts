@@ -34,7 +34,12 @@ import { problemOfSettings, replicationDefaults } from "../replication/settings.
 import { Actor } from "../replication/actor.ts";
 import type { ClusterView, ReplicationConfig } from "../replication/types.ts";
 
+/** The most that a coordinator needs: a causal read asks, asks again for a write that was under way, and repairs. */
+const roundTripsOfRequest = 3;
+
 export class Parts {
+  /** All parts of replication share this object. */
+  readonly config: ReplicationConfig;
   readonly membership: Membership;
   readonly topology: Topology;
   readonly view: ClusterView;
@@ -52,12 +57,15 @@ export class Parts {
   readonly purge: TombstonePurge;
   readonly formerMembers: FormerMembers;
   readonly antiEntropy: AntiEntropy;
+  readonly #configuredTimeout: TimeMs;
   readonly #byKind = new Map<string, ReplicationPart>();
 
   /** Throws a RangeError when the configuration is not valid. */
   constructor(config: ReplicaConfig, restored: Restored, out: StoreOutbox, now: TimeMs) {
     const { stamps } = out;
     const replication = replicationOf(config);
+    this.config = replication;
+    this.#configuredTimeout = replication.requestTimeout;
     const { node, address, seeds, life } = config;
     const { conflicts, tombstones } = replication;
     this.store = new KeyStore(restored.keys, {
@@ -151,6 +159,12 @@ export class Parts {
     for (const part of receivers) for (const kind of part.kinds) this.#byKind.set(kind, part);
   }
 
+  /** Links take this long for a message and its answer from now on; 0 at real speed. */
+  allowFor(roundTrip: TimeMs): void {
+    const requestTimeout = Math.max(this.#configuredTimeout, roundTripsOfRequest * roundTrip);
+    Object.assign(this.config, { requestTimeout, roundTrip });
+  }
+
   /** The part of replication that handles messages of this kind. */
   for(kind: string): ReplicationPart | undefined {
     return this.#byKind.get(kind);
@@ -184,7 +198,7 @@ export class Parts {
 }
 
 function replicationOf(config: ReplicaConfig): ReplicationConfig {
-  const replication = { ...replicationDefaults, ...config.replication };
+  const replication = { ...replicationDefaults, ...config.replication, roundTrip: 0 };
   const problem =
     problemOf(replication, Infinity) ?? problemOfSettings(replication, replication.requestTimeout);
   if (problem !== null) throw new RangeError(problem);

@@ -384,7 +384,6 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
         this.#readiness.leave();
         this.#leave ??= new Leave({
           node: this.#config.node,
-          requestTimeout: this.#config.replication.requestTimeout,
           parts: this.#parts,
           strong: this.#strong.store,
           fx: this.#replicationEffects,
@@ -432,6 +431,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
       case "retime":
         membership.retime(command.membership);
         antiEntropy.rarity = command.rarity;
+        this.#parts.allowFor(command.roundTrip ?? 0);
         this.#strong.store.allowFor(command.roundTrip ?? 0);
         break;
       case "drain":

@@ -102,8 +102,8 @@ export type StoreCommand =
    */
   | { readonly kind: "compare"; readonly exchange: string; readonly peer: NodeId | null }
   /**
-   * From now on, membership uses other intervals, replicas are compared less often by this factor, and Raft allows for
-   * links with this round trip.
+   * From now on, membership uses other intervals, replicas are compared less often by this factor, and all time-outs
+   * allow for links with this round trip.
    */
   | {
       readonly kind: "retime";

@@ -81,7 +81,7 @@ export class Coordinator implements ReplicationPart {
     this.#writes = new WritePath(options);
     this.#reads = new ReadPath(options);
     this.#forwarder = new Forwarder(options.config, options.view);
-    this.#early = new EarlyRequests(options.view, options.config.requestTimeout);
+    this.#early = new EarlyRequests(options.view, options.config);
   }
 
   /** A lower bound of the next time-out. */

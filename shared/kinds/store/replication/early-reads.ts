@@ -10,6 +10,7 @@
 import type { TimeMs } from "../../../ids.ts";
 import { none } from "../../../lists.ts";
 import type { Pending } from "./pending.ts";
+import type { ReplicationConfig } from "./types.ts";
 
 const askAgainAfter: TimeMs = 50;
 
@@ -19,13 +20,13 @@ export interface EarlyRead extends Pending {
 }
 
 export class EarlyReads<Read extends EarlyRead> {
-  readonly #requestTimeout: TimeMs;
+  readonly #config: ReplicationConfig;
   readonly #reads = new Set<Read>();
   /** A lower bound of the next `askAt`; Infinity when no read waits. */
   #deadline: TimeMs = Infinity;
 
-  constructor(requestTimeout: TimeMs) {
-    this.#requestTimeout = requestTimeout;
+  constructor(config: ReplicationConfig) {
+    this.#config = config;
   }
 
   get deadline(): TimeMs {
@@ -64,7 +65,7 @@ export class EarlyReads<Read extends EarlyRead> {
   }
 
   #waitEndsAt({ deadline, request }: Read): TimeMs {
-    const longest = this.#requestTimeout;
+    const longest = this.#config.requestTimeout;
     return deadline - longest + Math.min(request.waitFor ?? longest, longest);
   }
 }

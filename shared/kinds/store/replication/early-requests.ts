@@ -8,16 +8,16 @@
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import { none } from "../../../lists.ts";
 import type { OperationStart } from "./pending.ts";
-import type { ClusterView } from "./types.ts";
+import type { ClusterView, ReplicationConfig } from "./types.ts";
 
 export class EarlyRequests {
   readonly #view: ClusterView;
-  readonly #requestTimeout: TimeMs;
+  readonly #config: ReplicationConfig;
   #waiting: OperationStart[] = [];
 
-  constructor(view: ClusterView, requestTimeout: TimeMs) {
+  constructor(view: ClusterView, config: ReplicationConfig) {
     this.#view = view;
-    this.#requestTimeout = requestTimeout;
+    this.#config = config;
   }
 
   get isEmpty(): boolean {
@@ -26,7 +26,7 @@ export class EarlyRequests {
 
   get deadline(): TimeMs {
     if (this.isEmpty) return Infinity;
-    return Math.min(...this.#waiting.map(({ since }) => since)) + this.#requestTimeout;
+    return Math.min(...this.#waiting.map(({ since }) => since)) + this.#config.requestTimeout;
   }
 
   /** The nodes that this request must wait for. Empty when it can begin, or when waiting would not help. */
@@ -56,6 +56,6 @@ export class EarlyRequests {
   }
 
   isOver({ since }: OperationStart, now: TimeMs): boolean {
-    return now >= since + this.#requestTimeout;
+    return now >= since + this.#config.requestTimeout;
   }
 }

@@ -16,10 +16,9 @@ import type { ReplicationEffects } from "./effects.ts";
 import { refusal } from "./quorum.ts";
 import type { ClientRequest, ClusterView, OperationOutcome, ReplicationConfig } from "./types.ts";
 
-/**
- * The forwarding node waits longer than the coordinator by this factor, so that the coordinator's own error can arrive.
- */
-const timeoutFactor = 1.25;
+/** The forwarding node waits longer than the coordinator, so that the coordinator's own error can arrive. */
+const timeoutOf = ({ requestTimeout, roundTrip = 0 }: ReplicationConfig): TimeMs =>
+  requestTimeout + Math.max(requestTimeout / 4, roundTrip);
 
 /** Errors with which an owner says that it has not carried out the request and will not. */
 const notCarriedOut: ReadonlySet<string> = new Set(["leaving", "unavailable"]);
@@ -79,7 +78,7 @@ export class Forwarder {
     epoch: number,
     since: TimeMs,
   ): void {
-    const deadline = since + timeoutFactor * this.#config.requestTimeout;
+    const deadline = since + timeoutOf(this.#config);
     const tried: NodeId[] = [];
     const forward: Forward = {
       request,
@@ -161,7 +160,7 @@ export class Forwarder {
       this.#finish(fx, forward, this.#failure(forward, "unavailable", message));
       return;
     }
-    const waited = timeoutFactor * this.#config.requestTimeout;
+    const waited = timeoutOf(this.#config);
     const effect = this.#isDefinite(forward)
       ? "it certainly did not happen; try again"
       : "it may have happened; read the key before you try again";

@@ -54,7 +54,7 @@ export class ReadPath {
 
   constructor(options: CoordinatorOptions) {
     this.#options = options;
-    this.#early = new EarlyReads(options.config.requestTimeout);
+    this.#early = new EarlyReads(options.config);
   }
 
   get deadline(): TimeMs {

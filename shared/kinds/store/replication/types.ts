@@ -207,8 +207,10 @@ export interface OperationLogItem {
 }
 
 export interface ReplicationConfig extends Quorum, ReplicationSettings {
-  /** How long a coordinator waits for its replicas. */
+  /** How long a coordinator waits for its replicas. It changes with `roundTrip`, so no part keeps a copy. */
   readonly requestTimeout: TimeMs;
+  /** How long a message and its answer travel at most in slow motion; absent or 0 at real speed. */
+  readonly roundTrip?: TimeMs;
 }
 
 /** The nodes that keep a key. */

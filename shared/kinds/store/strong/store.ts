@@ -53,8 +53,10 @@ export interface StoreOptions {
 const placementInterval: TimeMs = 200;
 /** The leaders of rival groups keep introducing themselves. After this long without that, the rival is gone. */
 const rivalLifetime: TimeMs = 5_000;
-/** On slow links, a request gets time for a bootstrap or an election, and then for its own way. */
+/** On slow links, a request gets time for an election, and then for its own way. */
 const roundTripsOfRequest = 5;
+/** Added until this node has the log: the groups are founded, the leader admits the node, and sends it a snapshot. */
+const roundTripsOfJoining = 5;
 
 export class StrongStore {
   groups: readonly Group[] = [];
@@ -244,7 +246,9 @@ export class StrongStore {
   }
 
   get #timeLimit(): TimeMs {
-    return this.#fx.now + Math.max(this.#options.requestTimeout, roundTripsOfRequest * this.#roundTrip);
+    const isJoining = this.charter === null || this.groups.some(({ raft }) => raft.log.commit === 0);
+    const roundTrips = roundTripsOfRequest + (isJoining ? roundTripsOfJoining : 0);
+    return this.#fx.now + Math.max(this.#options.requestTimeout, roundTrips * this.#roundTrip);
   }
 
   #route(ticket: Ticket): void {

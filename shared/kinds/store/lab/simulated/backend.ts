@@ -21,6 +21,7 @@ import type { DataRequest, LabKind } from "../../../../lab/types.ts";
 import type { StoreSettings } from "../settings.ts";
 import type { GroupStatus, RaftOrder, StoreOperator } from "../types.ts";
 import { replicaOf } from "../../simulation/adapter.ts";
+import { answerMsFor } from "../../../../lab/pacer.ts";
 
 export const simulatedStore: SimulatedKind<StoreSettings> = {
   owns: ({ kind = "store" }) => kind === "store",
@@ -60,7 +61,12 @@ class SimulatedStoreBackend extends SimulatedBackend implements StoreOperator {
 
   override async data(node: string, asked: DataRequest): Promise<DataAnswer> {
     const request = { kind: "data", ...this.#requestOf(asked) };
-    const { result, ms } = await this.ask<OperationResult>(node, request, request.op === "get");
+    const { result, ms } = await this.ask<OperationResult>(
+      node,
+      request,
+      request.op === "get",
+      answerMsFor(asked.consistency),
+    );
     const { key, state, coordinator, replicas, successful, failed, session, repeated, raft } = result;
     const values = liveVersions(state).map(({ value, dot }) => ({ value: value!, dot: formatDot(dot) }));
     return {
