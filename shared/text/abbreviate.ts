@@ -12,10 +12,13 @@ const branchPoints = (letters: readonly string[], others: readonly string[]): nu
     .sort((a, b) => a - b);
 
 /** The letters at these places, with an ellipsis for each run that is left out. */
-const keptOf = (letters: readonly string[], kept: ReadonlySet<number>): string[] =>
-  letters.flatMap((letter, place) =>
-    kept.has(place) ? letter : place === 0 || kept.has(place - 1) ? "…" : [],
+const keptOf = (letters: readonly string[], kept: ReadonlySet<number>): string =>
+  letters.reduce(
+    (text, letter, place) => text + (kept.has(place) ? letter : kept.has(place - 1) ? "…" : ""),
+    "",
   );
+
+const isInWord = (letter = ""): boolean => /[\p{L}\p{N}_-]/u.test(letter);
 
 /** At most `most` letters of the name: its beginning, and the places where it differs from the others. */
 export function abbreviate(name: string, others: readonly string[], most: number): string {
@@ -25,35 +28,72 @@ export function abbreviate(name: string, others: readonly string[], most: number
   // The most similar name matters most.
   const places = [...new Set([0, ...branchPoints(letters, others).toReversed()])];
   const kept = new Set<number>();
+  const isLeftOut = (place: number): boolean => place >= 0 && place < letters.length && !kept.has(place);
+  let length = 1;
   const keep = (place: number): boolean => {
-    if (place < 0 || place >= letters.length || kept.has(place)) return false;
-    if (keptOf(letters, kept.add(place)).length <= room) return true;
-    return !kept.delete(place);
+    // The letter replaces an ellipsis, and needs one on each side where something is still left out.
+    const longer = length + Number(isLeftOut(place - 1)) + Number(isLeftOut(place + 1));
+    if (!isLeftOut(place) || longer > room) return false;
+    length = longer;
+    kept.add(place);
+    return true;
   };
-  // Each piece grows to the right, and one that has reached the end grows to the left.
+  // The beginning grows to the right. Each other piece grows to the end of its word, and then to the left.
   const pieces = places.filter(keep).map((place) => ({ from: place, to: place }));
   for (let hasGrown = true; hasGrown;) {
     hasGrown = false;
     for (const piece of pieces) {
-      if (keep(piece.to + 1)) piece.to += 1;
-      else if (piece.to === letters.length - 1 && keep(piece.from - 1)) piece.from -= 1;
+      if ((piece.from === 0 || isInWord(letters[piece.to + 1])) && keep(piece.to + 1)) piece.to += 1;
+      else if (keep(piece.from - 1)) piece.from -= 1;
       else continue;
       hasGrown = true;
     }
   }
-  return keptOf(letters, kept).join("");
+  return keptOf(letters, kept);
 }
 
 /**
- * The short form of each of these texts. Different texts get different forms, which keep a part where they differ.
+ * The short forms of a growing set of texts. Different texts get different forms, which keep a part where they differ.
  * A form has more than `most` letters only if fewer would not tell it from another.
  */
+export class Abbreviations {
+  readonly #most: number;
+  readonly #forms = new Map<string, string>();
+  /** By each form that was ever given, the text that had it first. */
+  readonly #owners = new Map<string, string>();
+
+  constructor(most: number) {
+    this.#most = most;
+  }
+
+  /** Adds the text if it is new. That changes the form of an earlier text that would look the same. */
+  of(text: string): string {
+    return this.#forms.get(text) ?? this.#name(text, []);
+  }
+
+  #name(text: string, alike: string[]): string {
+    this.#forms.delete(text);
+    for (let room = this.#most; ;) {
+      const form = abbreviate(text, alike, room);
+      const owner = this.#owners.get(form);
+      if (owner !== undefined && owner !== form && this.#forms.get(owner) === form)
+        this.#name(owner, [...alike, text]);
+      if (owner === undefined || form === text) {
+        this.#owners.set(form, text);
+        this.#forms.set(text, form);
+        return form;
+      }
+      if (alike.includes(owner)) room += 1;
+      else alike.push(owner);
+    }
+  }
+}
+
+/** The short form of each of these texts. See `Abbreviations`. */
 export function abbreviateAll(texts: Iterable<string>, most: number): Map<string, string> {
-  const forms = new Map([...new Set(texts)].map((text) => [text, abbreviate(text, [], most)]));
-  for (let room = most; new Set(forms.values()).size < forms.size; room++)
-    for (const alike of Map.groupBy(forms.keys(), (text) => forms.get(text)).values())
-      if (alike.length > 1) for (const text of alike) forms.set(text, abbreviate(text, alike, room));
-  return forms;
+  const [all, forms] = [[...texts], new Abbreviations(most)];
+  for (const text of all) forms.of(text);
+  return new Map(all.map((text) => [text, forms.of(text)]));
 }
 
 /** The width of a name in Latin letters. Those of East Asian scripts are twice as wide. */

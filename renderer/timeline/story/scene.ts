@@ -1,6 +1,6 @@
 /** Puts together what the story level shows: the story, the lanes as the reader has arranged them, and the selection. */
 import type { Annotations } from "../../../shared/contract/annotations.ts";
-import type { NodeId, TimeMs } from "../../../shared/ids.ts";
+import type { NodeId, RequestId, TimeMs } from "../../../shared/ids.ts";
 import { timeAt } from "../../../shared/pictures/story/axis.ts";
 import { type Picture, pictureOf } from "../../../shared/pictures/story/picture/picture.ts";
 import type { Lane } from "../../../shared/pictures/story/picture/rows.ts";
@@ -32,6 +32,8 @@ export interface Given {
   /** Ids of the selected events, and of those that are marked. */
   readonly selected: readonly number[];
   readonly marked: ReadonlySet<number>;
+  /** The request of the subject. */
+  readonly request?: RequestId | null;
   readonly hasCones: boolean;
   readonly guessedCones?: Focus["guessedCones"];
   readonly next?: Focus["next"];
@@ -87,7 +89,7 @@ export function lanesOf(story: Story, order: readonly NodeId[], lanes: Annotatio
   }));
 }
 
-function focusOf({ story, selected: ids, marked, hasCones, guessedCones, next }: Given): Focus {
+function focusOf({ story, selected: ids, marked, request, hasCones, guessedCones, next }: Given): Focus {
   const selected = [...new Set(ids.flatMap((id) => story.markOf.get(id) ?? []))];
   const latest = selected.length === 1 ? selected[0] : story.marks.findLast(({ lead }) => isRequest(lead));
   return {
@@ -95,7 +97,7 @@ function focusOf({ story, selected: ids, marked, hasCones, guessedCones, next }:
     marked: new Set(
       marked.size === 0 ? [] : story.marks.filter(({ events }) => events.some(({ id }) => marked.has(id))),
     ),
-    request: latest?.request ?? null,
+    request: (selected.length === 1 ? null : request) ?? latest?.request ?? null,
     // A light cone would cover the picture of a broken property.
     hasCones:
       hasCones || (selected.length === 1 && !story.breaches.some(({ marks }) => marks[0] === selected[0])),

@@ -8,6 +8,7 @@ import type { SessionPart } from "../../contract/transfer.ts";
 import type { Key, TimeMs } from "../../ids.ts";
 import { choose } from "../story/choose.ts";
 import { type Chosen, withOtherEnds } from "../story/chosen.ts";
+import { type Shortener, shortenerOf } from "../story/labels.ts";
 import type { NodeStep } from "../story/marks.ts";
 import { storyOf } from "../story/story.ts";
 import type { Meaning, Story } from "../story/types.ts";
@@ -29,7 +30,7 @@ export interface StoryWish {
   /** The story ends early if it is about more events than this. A mark stands for about two. */
   readonly eventsMax: number;
   /** Changes the words of a mark. */
-  readonly relabel?: (meaning: Meaning, step: NodeStep) => Meaning;
+  readonly relabel?: (meaning: Meaning, step: NodeStep, shorten: Shortener) => Meaning;
   /** The key whose values the lanes show, if the part has it. Otherwise that is its first key. */
   readonly followed?: Key | null;
   /** Gives each value a colour of its own, and not only the newest ones. */
@@ -93,7 +94,7 @@ export function storyOfPart(source: StorySource, wish: StoryWish): PartStory {
   const drawn = new Set<number>();
   const story = storyOf(history, chosen, (meaning, step) => {
     for (const { id } of step.chosen) drawn.add(id);
-    return relabel?.(meaning, step) ?? meaning;
+    return relabel?.(meaning, step, shortenerOf(history)) ?? meaning;
   });
   const missing = missingOf(story, wanted).filter((event) => !isOutside(event));
   const beyond = events.length - kept.length;

@@ -38,7 +38,7 @@ export function barsOf(
     }
     const { mark, reply } = answer;
     if (mark === asked) return [];
-    const [read, ...others] = readValues(reply) ?? [];
+    const [read, ...others] = readValues(reply, values.shorten) ?? [];
     const isRead = (value: Value) => value.text === read && others.length === 0;
     return [
       {
@@ -46,7 +46,7 @@ export function barsOf(
         to: mark.x,
         answered: mark,
         outcome: fieldOf(reply, "ok") === true ? "ok" : "failed",
-        text: `${label}: ${style.outcome(reply)}`,
+        text: `${label}: ${style.outcome(reply, values.shorten)}`,
         quorum: quorumLabel(asked.lead, reply),
         value: asked.value ?? heldAt(values, reply).find(isRead) ?? known.findLast(isRead) ?? null,
       },

@@ -1,7 +1,11 @@
 /** The words of a story. They are those of the user: "write milk", "read: v0", "timed out". */
+import { oncePer } from "../../memoise.ts";
+import { Abbreviations } from "../../text/abbreviate.ts";
 import { listed } from "../../text/listed.ts";
 import { text } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
+import { Following, type History } from "../../trace/history.ts";
+import { isRequest } from "../../trace/requests.ts";
 import { detailOf, fieldOf, typed } from "../../trace/typed.ts";
 
 const valueMax = 18;
@@ -16,18 +20,53 @@ export const shortened = (label: string, most: number): string => {
 export const inLines = (sentence: string, most: number): string[] =>
   sentence.match(new RegExp(String.raw`\S.{0,${most - 1}}(?=\s|$)|\S{${most}}`, "gu")) ?? [];
 
-/**
- * Null is a value that the session does not have, because its request was not recorded. `most`, here and below, is for
- * a picture that has room for more letters than the window.
- */
-export const valueLabel = (value: string | null, most = valueMax): string =>
-  value === null ? "a value" : value.trim() === "" ? "“”" : shortened(value, most);
+export type Shortener = (whole: string) => string;
+
+/** Quotes show white space that could not be seen otherwise. */
+const visible = (whole: string): string =>
+  /^ | $| {2}|[\t\n\r]/.test(whole) ? JSON.stringify(whole) : whole;
+
+/** Shortens the keys and values of a session so that no two look the same. */
+export const shortenerOf = oncePer((history: History): Shortener => {
+  let forms = new Abbreviations(valueMax);
+  const add = (event: RecordedEvent): void => {
+    if (!isRequest(event)) return;
+    for (const whole of [event.key, text(fieldOf(event, "value"))])
+      if (whole != null && whole.length > valueMax) forms.of(visible(whole));
+  };
+  const following = new Following(history, {
+    again: () => (forms = new Abbreviations(valueMax)),
+    earlier: (events) => events.forEach(add),
+    later: add,
+  });
+  return (whole) => {
+    if (whole.length <= valueMax) return visible(whole);
+    following.catchUp();
+    return forms.of(visible(whole));
+  };
+});
+
+/** How keys and values are made to fit: they are cut after so many letters, or go through a shortener. */
+type Fit = number | Shortener;
+
+const lettersOf = (most: Fit | undefined): number => (typeof most === "number" ? most : labelMax);
+
+const fitted = (whole: string, most: Fit = valueMax): string =>
+  typeof most === "number" ? shortened(whole, most) : most(whole);
+
+/** Null is a value that the session does not have, because its request was not recorded. */
+export const valueLabel = (value: string | null, most?: Fit): string =>
+  value === null
+    ? "a value"
+    : value.trim() === ""
+      ? `“${value.replaceAll(/\s/g, " ").slice(0, valueMax)}”`
+      : fitted(value, most);
 
 /** What a client asked for. `hasKey`: the story has several keys, so the words name this one. */
-export function requestLabel(event: RecordedEvent, hasKey: boolean, most?: number): string {
+export function requestLabel(event: RecordedEvent, hasKey: boolean, most?: Fit): string {
   const { name, op, key } = event;
-  if (name === "raft-request") return shortened(detailOf(event, name).text ?? "request", most ?? labelMax);
-  const about = hasKey ? ` ${shortened(key ?? "", most ?? valueMax)}` : "";
+  if (name === "raft-request") return shortened(detailOf(event, name).text ?? "request", lettersOf(most));
+  const about = hasKey ? ` ${fitted(key ?? "", most)}` : "";
   if (op !== "put") return `${op === "get" ? "read" : op}${about}`;
   const value = text(fieldOf(event, "value")) ?? fieldOf(event, "digest") ?? null;
   if (value === null) return `write${about}`;
@@ -37,7 +76,7 @@ export function requestLabel(event: RecordedEvent, hasKey: boolean, most?: numbe
 const errors: Readonly<Record<string, string>> = { timeout: "timed out", quorum_not_met: "no quorum" };
 
 /** The values that a reply brought to a reader. Null when it is not the successful reply to a read. */
-export function readValues(event: RecordedEvent, most?: number): readonly string[] | null {
+export function readValues(event: RecordedEvent, most?: Fit): readonly string[] | null {
   const { ok, digests, values = digests } = detailOf(event, "reply");
   return event.op === "get" && ok === true && values !== undefined
     ? values.map((value) => valueLabel(value, most))
@@ -45,7 +84,7 @@ export function readValues(event: RecordedEvent, most?: number): readonly string
 }
 
 /** What the client was told. */
-export function outcomeLabel(reply: RecordedEvent, most?: number): string {
+export function outcomeLabel(reply: RecordedEvent, most?: Fit): string {
   if (fieldOf(reply, "ok") !== true) {
     const error = fieldOf(reply, "error") ?? "failed";
     return errors[error] ?? error.replaceAll("_", " ");
@@ -56,9 +95,9 @@ export function outcomeLabel(reply: RecordedEvent, most?: number): string {
 }
 
 /** The words for an event that is not a request; null when it needs none. */
-export function eventLabel(event: RecordedEvent, most?: number): string | null {
+export function eventLabel(event: RecordedEvent, most?: Fit): string | null {
   const { name, detail } = typed(event);
-  const said = shortened(fieldOf(event, "text") ?? "", most ?? labelMax);
+  const said = shortened(fieldOf(event, "text") ?? "", lettersOf(most));
   switch (name) {
     case "start":
       return detail.clock === "lost" ? "restarted without its clock" : "restarted";

@@ -8,12 +8,21 @@ import type { NodeStep } from "./marks.ts";
 import { isForeign } from "./steps.ts";
 import type { MarkKind, Meaning } from "./types.ts";
 import type { Values } from "./values.ts";
-import { beliefLabel, eventLabel, nameLabel, outcomeLabel, requestLabel } from "./labels.ts";
+import {
+  beliefLabel,
+  eventLabel,
+  nameLabel,
+  outcomeLabel,
+  requestLabel,
+  type Shortener,
+  shortenerOf,
+} from "./labels.ts";
 import { writtenMeaning } from "./written.ts";
 
 const kinds: Readonly<Record<string, MarkKind>> = { start: "start", discarded: "discard" };
 
-const labelOf = (event: RecordedEvent): string | null => eventLabel(event) ?? beliefLabel(event);
+const labelOf = (event: RecordedEvent, shorten?: Shortener): string | null =>
+  eventLabel(event, shorten) ?? beliefLabel(event);
 
 export function plainMeaning(history: History, step: NodeStep, values: Values, chosen: Chosen): Meaning {
   const own = step.chosen.toSorted(programOrder);
@@ -33,7 +42,7 @@ export function plainMeaning(history: History, step: NodeStep, values: Values, c
     return {
       lead: asked,
       kind: asked.op === "get" ? "read" : "write",
-      label: requestMarkLabel(asked, step, chosen),
+      label: requestMarkLabel(asked, step, chosen, shortenerOf(history)),
       value,
       request,
     };
@@ -44,17 +53,27 @@ export function plainMeaning(history: History, step: NodeStep, values: Values, c
   return {
     lead: own.find(isReply) ?? said ?? stored ?? pointedAt ?? first,
     kind: kinds[said?.name ?? ""] ?? "step",
-    label: said !== undefined ? labelOf(said) : pointedAt?.op === "membership" ? nameLabel(pointedAt) : null,
+    label:
+      said !== undefined
+        ? labelOf(said, values.shorten)
+        : pointedAt?.op === "membership"
+          ? nameLabel(pointedAt)
+          : null,
     value: stored === undefined ? null : values.at(stored),
     request,
   };
 }
 
 /** A request that is answered in its own step has no bar, so its label tells the outcome, unless that is a plain ok. */
-function requestMarkLabel(request: RecordedEvent, { events }: NodeStep, { keys }: Chosen): string {
-  const text = requestLabel(request, keys.length > 1 || request.key !== keys[0]);
+function requestMarkLabel(
+  request: RecordedEvent,
+  { events }: NodeStep,
+  { keys }: Chosen,
+  shorten: Shortener,
+): string {
+  const text = requestLabel(request, keys.length > 1 || request.key !== keys[0], shorten);
   const reply = events.find((event) => isReply(event) && requestOf(event) === requestOf(request));
-  const outcome = reply === undefined ? "ok" : outcomeLabel(reply);
+  const outcome = reply === undefined ? "ok" : outcomeLabel(reply, shorten);
   return outcome === "ok" ? text : `${text}: ${outcome}`;
 }
 

@@ -22,6 +22,7 @@ import { barsOf } from "./bars.ts";
 import { nodesOf } from "./choose.ts";
 import type { Chosen } from "./chosen.ts";
 import { faultsOf, type Moment, type TimedFault } from "./faults.ts";
+import { shortenerOf } from "./labels.ts";
 import { untilGap, valueBands } from "./lanes.ts";
 import { sendOf, stepsOf } from "./marks.ts";
 import { arrowOf, stubsOf } from "./messages.ts";
@@ -41,6 +42,7 @@ export const valuesOf = (
   newFrom: RecordedEvent | null = null,
 ): Values => ({
   ...styleOf(history).copies(history, key, until, newFrom),
+  shorten: shortenerOf(history),
   isUnknown: ({ node, at }, since) => blindSpot(history, node, since?.event.at ?? -Infinity, at) !== null,
 });
 

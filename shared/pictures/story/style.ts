@@ -10,7 +10,7 @@ import type { History } from "../../trace/history.ts";
 import type { Proof } from "../../trace/proof.ts";
 import type { Chosen, Plot, Search } from "./chosen.ts";
 import type { OwnFaults } from "./faults.ts";
-import { nameLabel, outcomeLabel } from "./labels.ts";
+import { nameLabel, outcomeLabel, type Shortener } from "./labels.ts";
 import type { NodeStep } from "./marks.ts";
 import { plainMeaning, plainSlideLabel } from "./meaning.ts";
 import type { Lane } from "./picture/rows.ts";
@@ -65,7 +65,7 @@ export interface StoryStyle {
   /** The name of a request's client, where the events tell it. */
   readonly clientOf?: (request: RecordedEvent) => string;
   /** What the client was told. */
-  outcome(reply: RecordedEvent): string;
+  outcome(reply: RecordedEvent, shorten?: Shortener): string;
   /** True when a node may hand a request to another one, which then answers the client. */
   readonly answersAnywhere: boolean;
 

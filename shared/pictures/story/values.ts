@@ -8,7 +8,7 @@ import { detailOf, typed } from "../../trace/typed.ts";
 import { contentOf, copiesOf, versionOf } from "../../trace/versions.ts";
 import { tonesInTurn, valueTones } from "./tones.ts";
 import type { Value } from "./types.ts";
-import { valueLabel } from "./labels.ts";
+import { type Shortener, shortenerOf, valueLabel } from "./labels.ts";
 
 /** From this event on, a node held these versions. */
 export interface Change {
@@ -21,6 +21,8 @@ export interface Values {
   readonly changes: ReadonlyMap<NodeId, readonly Change[]>;
   /** The version that a client's request wrote. */
   readonly written: ReadonlyMap<RequestId, Value>;
+  /** What has shortened their texts. */
+  readonly shorten?: Shortener;
   /** True for a key that Raft keeps. */
   readonly isStrong?: boolean;
   /** Whether the node of an event may have changed its copy unrecorded since this earlier change, or since ever. */
@@ -65,7 +67,8 @@ export function storedValues(
     if (!values.has(dot)) {
       const write = contentOf(copies, dot);
       const { digest = null } = detailOf(history.event(copies.writes.get(dot)?.request ?? 0), "request");
-      const label = write?.op === "delete" ? "deleted" : valueLabel(write?.value ?? digest);
+      const label =
+        write?.op === "delete" ? "deleted" : valueLabel(write?.value ?? digest, shortenerOf(history));
       values.set(dot, {
         id: dot,
         text: label,

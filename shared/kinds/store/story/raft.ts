@@ -11,7 +11,7 @@ import { groupOfKey } from "../trace/raft/groups.ts";
 import { changesRole, roleSpans } from "../trace/raft/role-spans.ts";
 import { strongVersions } from "../trace/raft/versions.ts";
 import { eventsOfKey, inTime } from "../../../trace/subjects.ts";
-import { valueLabel } from "../../../pictures/story/labels.ts";
+import { shortenerOf, valueLabel } from "../../../pictures/story/labels.ts";
 import { tonesInTurn } from "../../../pictures/story/tones.ts";
 import type { RoleBand, Value } from "../../../pictures/story/types.ts";
 import type { Change, Values } from "../../../pictures/story/values.ts";
@@ -36,7 +36,7 @@ export function strongValues(
   const toneOf = tonesInTurn(coloured.map(({ request }) => request));
   for (const version of versions) {
     const tone = toneOf(version.request);
-    const label = version.value === null ? "deleted" : valueLabel(version.value);
+    const label = version.value === null ? "deleted" : valueLabel(version.value, shortenerOf(history));
     written.set(version.request, { id: String(version.index), text: label, tone });
   }
   const at = (event: RecordedEvent): Value | null => {

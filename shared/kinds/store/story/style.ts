@@ -19,7 +19,7 @@ function arrowOf(send: RecordedEvent, { from, to }: Ends, values: Values, key: s
     return { from, to, value: held.length === 1 ? held[0]! : null, label };
   }
   if (send.name === "FORWARD_REPLY" && send.op === "get" && send.key === key) {
-    const [read, ...others] = readValues(to.events.find(isReply) ?? send) ?? [];
+    const [read, ...others] = readValues(to.events.find(isReply) ?? send, values.shorten) ?? [];
     const value =
       heldAt(values, send).find(({ text: phrase }) => phrase === read && others.length === 0) ?? null;
     return { from, to, value, label: value?.text ?? null };

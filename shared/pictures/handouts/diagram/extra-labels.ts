@@ -2,13 +2,13 @@
 import { isRequest } from "../../../trace/requests.ts";
 import type { NodeStep } from "../../story/marks.ts";
 import type { Arrow, Meaning, Story } from "../../story/types.ts";
-import { eventLabel, messageLabel, requestLabel } from "../../story/labels.ts";
+import { eventLabel, messageLabel, requestLabel, type Shortener } from "../../story/labels.ts";
 
 /** A key, a value or a text is shortened to this many letters. A longer label seldom finds room. */
 const lettersMax = 40;
 
 /** The label of a mark is less shortened, and an election has one. */
-export function relabel(meaning: Meaning, { chosen }: NodeStep): Meaning {
+export function relabel(meaning: Meaning, { chosen }: NodeStep, shorten: Shortener): Meaning {
   const asksForVotes = chosen.some(
     ({ type, op, name }) => type === "send" && op === "consensus" && name === "VOTE",
   );
@@ -18,10 +18,14 @@ export function relabel(meaning: Meaning, { chosen }: NodeStep): Meaning {
   if (isRequest(lead) && label === lead.name)
     return { ...meaning, label: requestLabel(lead, true, lettersMax) };
   const describers = isRequest(lead)
-    ? [true, false].map((hasKey) => (most?: number) => requestLabel(lead, hasKey, most))
-    : [(most?: number) => eventLabel(lead, most) ?? ""];
-  const own = describers.find((text) => text().includes("…") && label?.startsWith(text()) === true);
-  return own === undefined ? meaning : { ...meaning, label: own(lettersMax) + label!.slice(own().length) };
+    ? [true, false].map((hasKey) => (most: number | Shortener) => requestLabel(lead, hasKey, most))
+    : [(most: number | Shortener) => eventLabel(lead, most) ?? ""];
+  const own = describers.find(
+    (text) => text(shorten).includes("…") && label?.startsWith(text(shorten)) === true,
+  );
+  return own === undefined
+    ? meaning
+    : { ...meaning, label: own(lettersMax) + label!.slice(own(shorten).length) };
 }
 
 const named = (arrow: Arrow): Arrow =>

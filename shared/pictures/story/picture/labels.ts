@@ -31,6 +31,8 @@ export interface Label {
   readonly target?: Target;
   /** The point that it speaks of. It never stands nearer to such a point of another label. */
   readonly about?: Point;
+  /** In the window, a label that finds none of its places stands elsewhere, with a leader line to this point. */
+  readonly anchor?: Point | undefined;
   /** The start of the arrow that it names. It keeps away from other arrows, so that it is not taken for theirs. */
   readonly along?: Point;
   /** True when it is left out rather than put on a line, or near an arrow other than that of `along`. */

@@ -25,6 +25,8 @@ export interface Picture {
   readonly rows: readonly Row[];
   /** The part right of the lanes' names. */
   readonly plot: Box;
+  /** The pixel of a place on the axis. */
+  readonly px: (x: number) => number;
   readonly ways: Readonly<Sheet["ways"]>;
   /** The words for which there was no room. */
   readonly missing: readonly string[];
@@ -84,6 +86,7 @@ export function pictureOf(story: Story, frame: Frame, focus: Focus): Picture {
     layers: [...sheet.inOrder, labels, names],
     rows: sheet.rows.rows,
     plot,
+    px: (x) => sheet.px(x),
     ways: sheet.ways,
     missing,
     crossings,
