@@ -316,6 +316,7 @@ const allowed: Record<string, readonly string[]> = {
     "renderer/timeline",
   ],
   "renderer/causes": ["shared", "renderer/base"],
+  "renderer/outline": ["shared", "renderer/base", "renderer/causes", "renderer/data"],
   "renderer/catalogue": [
     "shared",
     "renderer/base",

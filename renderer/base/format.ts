@@ -1,5 +1,5 @@
 export { stepText } from "../../shared/trace/sentences.ts";
-// `elapsed` is the one way in which the window writes a moment of a session: 12.504 s, 13:07.791.
+// `elapsed` writes a moment of a session exactly: 12.504 s, 13:07.791.
 export { duration, elapsed } from "../../shared/text/time.ts";
 export { bytesText } from "../../shared/text/size.ts";
 
@@ -23,6 +23,12 @@ export function agoText(ms: number): string {
 }
 
 const two = (value: number) => String(value).padStart(2, "0");
+
+/** "3:49": a moment of a session to the second, for lists. */
+export function minutesText(ms: number): string {
+  const seconds = Math.max(0, Math.floor(ms / 1000));
+  return `${Math.floor(seconds / 60)}:${two(seconds % 60)}`;
+}
 
 /** The time of day at an event, to the millisecond. */
 export function timeOfDay(at: number): string {

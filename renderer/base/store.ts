@@ -158,9 +158,11 @@ export interface LabStore extends Prefs {
   readonly setDetail: (detail: Prefs["detail"]) => void;
   readonly togglePanel: (panel: keyof Prefs["hidden"]) => void;
   readonly openPlace: (place: PlaceName) => void;
-  /** Opens a view below the timeline, or enlarged. "why" opens in the inspector. */
+  /** Opens a view below the timeline, or enlarged. */
   readonly openView: (view: ViewId, options?: { readonly isEnlarged?: boolean }) => void;
   readonly closeView: () => void;
+  /** Brings the inspector into sight, with or without the answer to a "why". */
+  readonly openInspector: (isAsking: boolean) => void;
   readonly closeWhy: () => void;
   readonly enlarge: (enlarged: LabStore["enlarged"]) => void;
   readonly keepSizes: (group: string, sizes: Readonly<Record<string, number>>) => void;
@@ -330,23 +332,21 @@ export const labStore = createStore<LabStore>()((set, get) => ({
       ...(place !== "lab" && get().mode.kind === "live" && { selection: null, anchor: null }),
     }),
   openView: (view, { isEnlarged = false } = {}) =>
-    set(({ hidden }) =>
-      view === "why"
-        ? {
-            place: timelinePlace(get()),
-            slides: "off",
-            isAsking: true,
-            enlarged: null,
-            hidden: { ...hidden, inspector: false },
-          }
-        : {
-            place: "lab",
-            slides: "off",
-            view,
-            enlarged: isEnlarged ? "view" : null,
-            hidden: { ...hidden, views: false },
-          },
-    ),
+    set(({ hidden }) => ({
+      place: "lab",
+      slides: "off",
+      view,
+      enlarged: isEnlarged ? "view" : null,
+      hidden: { ...hidden, views: false },
+    })),
+  openInspector: (isAsking) =>
+    set(({ hidden }) => ({
+      place: timelinePlace(get()),
+      slides: "off",
+      isAsking,
+      enlarged: null,
+      hidden: { ...hidden, inspector: false },
+    })),
   closeView: () => set(({ enlarged }) => ({ view: null, enlarged: enlarged === "view" ? null : enlarged })),
   closeWhy: () => set({ isAsking: false, marked: new Set() }),
   enlarge: (enlarged) => set({ enlarged }),

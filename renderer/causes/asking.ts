@@ -3,23 +3,20 @@ import { create } from "zustand";
 import { eventsIn, type Explanation, Inquiry } from "../../shared/trace/causes/explanation.ts";
 import { momentOf } from "../../shared/trace/causes/moment.ts";
 import { explainPath } from "../../shared/trace/causes/path.ts";
-import { questionsAbout } from "../../shared/trace/causes/questions.ts";
+import type { Question } from "../../shared/trace/causes/question.ts";
+import type { RecordedEvent } from "../../shared/trace/event.ts";
+import { timeOrder } from "../../shared/trace/history.ts";
+import { subjectOfEvent } from "../../shared/trace/latest-request.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { showEvents } from "../base/show-event.ts";
-import { labStore, type LabStore } from "../base/store.ts";
+import { labStore, type LabStore, selectedEvent } from "../base/store.ts";
+import { chooseSubject } from "../base/subject.ts";
 import { showToast } from "../base/toasts.ts";
-
-/** The way of the time cursor to the moment of a proof. */
-interface Trip {
-  readonly from: Pick<LabStore, "cursor" | "following" | "unfolding">;
-  readonly to: LabStore["cursor"];
-}
 
 export const useExplained = create<{
   readonly session: string | null;
   readonly explanation: Explanation | null;
-  readonly trip: Trip | null;
-}>()(() => ({ session: null, explanation: null, trip: null }));
+}>()(() => ({ session: null, explanation: null }));
 
 export function shownExplanation(): Explanation | null {
   const [{ session, explanation }, state] = [useExplained.getState(), labStore.getState()];
@@ -29,82 +26,56 @@ export function shownExplanation(): Explanation | null {
 export const inquiryOf = ({ history, causality }: LabStore = labStore.getState()): Inquiry =>
   new Inquiry(history, causality);
 
-/** Opens the panel, and changes nothing else. Null shows the list of what can be explained. */
-export function openExplanation(explanation: Explanation | null): void {
-  const { session, openView } = labStore.getState();
-  useExplained.setState((before) => ({
-    session,
-    explanation,
-    trip: before.session === session ? before.trip : null,
-  }));
-  openView("why");
+/** Opens the panel, and changes nothing else. */
+export function openExplanation(explanation: Explanation): void {
+  const { session, openInspector } = labStore.getState();
+  useExplained.setState({ session, explanation });
+  openInspector(true);
+}
+
+/** Opens the panel, and marks the proof in the subject that is shown. */
+export function showSteps(explanation: Explanation): void {
+  openExplanation(explanation);
+  showEvents(eventsIn(explanation.sentences));
 }
 
 /**
- * Opens the panel, marks the proof, and takes the cursor to its moment, so that all views show the cluster as it was
- * then. The selection ends, because its light cone would dim the evidence.
+ * Makes a proof the subject, so that all views show its key and the cluster as it was then. `about` is the event that
+ * is explained: by default, the last one of the proof that has a key. The selection ends, because its light cone would
+ * dim the evidence.
  */
-export function showExplanation(explanation: Explanation | null, { keepsSelection = false } = {}): void {
-  const { history, select } = labStore.getState();
-  const proof = eventsIn(explanation?.sentences ?? []);
-  openExplanation(explanation);
-  if (explanation !== null && !keepsSelection) {
-    select(null);
-    const moment = momentOf(history, proof);
-    if (moment !== null) travelTo(moment);
+export function showExplanation(explanation: Explanation, about?: RecordedEvent): void {
+  const { history, setCursor } = labStore.getState();
+  const proof = eventsIn(explanation.sentences);
+  const events = proof.flatMap((id) => history.event(id) ?? []).sort(timeOrder);
+  if (events.length > 0) {
+    const explained = about ?? events.findLast(({ key }) => key !== undefined) ?? events[0]!;
+    const span = { from: events[0]!.at, to: events.at(-1)!.at };
+    chooseSubject({ ...subjectOfEvent(history, explained), span, row: null }, proof);
+    setCursor(momentOf(history, proof));
   }
-  showEvents(proof);
+  showSteps(explanation);
 }
 
-function travelTo(moment: number): void {
-  const { cursor, following, unfolding, setCursor } = labStore.getState();
-  const { trip } = useExplained.getState();
-  // From one explanation to the next, the way back leads to before the first.
-  const from = trip?.to === cursor ? trip.from : { cursor, following, unfolding };
-  setCursor(moment);
-  useExplained.setState({ trip: { from, to: labStore.getState().cursor } });
-}
+export const askQuestion = ({ explain, event }: Question): void => showExplanation(explain(), event);
 
-/** Puts the cursor back where it was before the question, unless the person has moved it since. */
-export function travelBack(): void {
-  const [{ trip, session }, state] = [useExplained.getState(), labStore.getState()];
-  useExplained.setState({ trip: null });
-  if (trip === null || session !== state.session || trip.to !== state.cursor) return;
-  const { cursor, ...rest } = trip.from;
-  state.setCursor(cursor);
-  labStore.setState(rest);
-}
-
+// An explanation never stands beside the picture of a key that it does not speak of.
 labStore.subscribe((state, before) => {
-  if (before.isAsking && !state.isAsking) travelBack();
+  const explanation = state.selection === before.selection ? null : shownExplanation();
+  const key = explanation && selectedEvent(state)?.key;
+  if (key && !eventsIn(explanation.sentences).some((id) => state.history.event(id)?.key === key))
+    state.closeWhy();
 });
 
-const selectedOf = ({ history, selection }: LabStore) =>
-  selection?.kind === "event" ? history.event(selection.id) : undefined;
-
 export const causeCommands: readonly WindowCommand[] = [
-  {
-    id: "why",
-    title: "Why? Explain the selected event",
-    group: "Timeline",
-    keys: ["Y"],
-    keywords: "conflict stale read suspicion failed refused value origin",
-    run(state) {
-      const event = selectedOf(state);
-      const [question] = event === undefined ? [] : questionsAbout(inquiryOf(state), event);
-      if (event !== undefined && question === undefined)
-        showToast({ level: "info", text: "This event needs no explanation. Press [ to go to its cause." });
-      showExplanation(question?.explain() ?? null);
-    },
-  },
   {
     id: "path.from",
     title: "Measure or find a path from the selected event",
     group: "Timeline",
     keys: ["E"],
     keywords: "anchor causal begin ruler between",
-    enabled: (state) => selectedOf(state) !== undefined,
-    run: (state) => labStore.setState({ anchor: selectedOf(state)!.id }),
+    enabled: (state) => selectedEvent(state) !== undefined,
+    run: (state) => labStore.setState({ anchor: selectedEvent(state)!.id }),
   },
   {
     id: "path.to",
@@ -112,16 +83,13 @@ export const causeCommands: readonly WindowCommand[] = [
     group: "Timeline",
     keys: ["Shift+E"],
     keywords: "shortest concurrent happened before between",
-    enabled: (state) => selectedOf(state) !== undefined,
+    enabled: (state) => selectedEvent(state) !== undefined,
     run(state) {
       const from = state.history.event(state.anchor ?? 0);
       const order = state.causes === "data" ? state.dataCausality : null;
       if (from === undefined)
         showToast({ level: "info", text: "First select the event at which the path begins, and press E." });
-      else
-        showExplanation(explainPath(inquiryOf(state), from, selectedOf(state)!, order), {
-          keepsSelection: true,
-        });
+      else showSteps(explainPath(inquiryOf(state), from, selectedEvent(state)!, order));
     },
   },
 ];

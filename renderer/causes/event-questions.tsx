@@ -7,7 +7,7 @@ import { eventsOfRequest } from "../../shared/trace/subjects.ts";
 import { runCommand } from "../base/commands.ts";
 import { useLab } from "../base/store.ts";
 import { Link } from "../base/ui/event-parts.tsx";
-import { inquiryOf, showExplanation } from "./asking.ts";
+import { askQuestion, inquiryOf } from "./asking.ts";
 import styles from "./causes.module.css";
 
 /** What can be asked about the selected event. */
@@ -20,9 +20,9 @@ export function EventQuestions({ event }: { readonly event: RecordedEvent }) {
   if (event.node === labLane) return null;
   return (
     <div className={styles["questions"]}>
-      {questions.map(({ kind, explain }) => (
-        <Link key={kind} onClick={() => showExplanation(explain())}>
-          <CircleHelp aria-hidden /> {questionTitles[kind]}
+      {questions.map((question) => (
+        <Link key={question.kind} onClick={() => askQuestion(question)}>
+          <CircleHelp aria-hidden /> {questionTitles[question.kind]}
         </Link>
       ))}
       {anchor !== null && anchor !== event.id && (

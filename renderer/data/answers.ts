@@ -65,19 +65,6 @@ export function remedy(
   return `${needsMajority ? "No majority answered" : "Too few replicas answered"}: ${advice}.`;
 }
 
-const valueLengthMax = 40;
-const quoted = (value: string): string =>
-  `“${value.length > valueLengthMax ? `${value.slice(0, valueLengthMax)}…` : value}”`;
-
-/** A request and its answer in one line, for a message that stands alone. */
-export function summary(operation: Operation): string {
-  const { op, key, value, answer } = operation;
-  const found = answer?.shown ?? answer?.values.map((each) => each.value) ?? [];
-  const values = op === "get" ? found : value === null ? [] : [value];
-  const subject = values.length === 0 ? key : `${key} = ${listed(values.map(quoted))}`;
-  return `${subject}: ${headline(operation).replace(/^./, (first) => first.toLowerCase())}.`;
-}
-
 const done = { put: "Written", get: "Read", delete: "Deleted" } as const;
 
 export function headline(operation: Operation): string {

@@ -3,11 +3,13 @@ import type { DataOperation } from "../../shared/node/types.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { followRequest } from "../base/subject.ts";
 import { refusalOf } from "../base/joined.ts";
-import { strokeOwner } from "../base/keys.ts";
 import { labStore } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
-import { type Operation, summary } from "./answers.ts";
-import { ask, useData } from "./operations.ts";
+import type { Operation } from "./answers.ts";
+import { ask, requestEventOf, useData } from "./operations.ts";
+
+/** The events of a request may reach the window a little later than its answer. */
+const eventsLagMs = 600;
 
 export type FormName = "put" | "get";
 export const formOf = (op: DataOperation): FormName => (op === "get" ? "get" : "put");
@@ -28,31 +30,33 @@ export async function sendRequest(...request: Parameters<typeof ask>): Promise<v
   closeRequest();
   followRequest(key);
   const operation = await ask(...request);
-  if (operation !== null) report(operation);
+  if (operation !== null) setTimeout(() => reportRefusal(operation), eventsLagMs);
 }
 
-/** Whether the form can come back without interrupting: its button is in sight, and nothing is being typed or chosen. */
-function mayReturn(): boolean {
-  const { mode, place, lecture } = labStore.getState();
-  const isInSight = mode.kind === "live" && place === "lab" && lecture === "off";
-  return isInSight && ["window", "button"].includes(strokeOwner(document.activeElement));
+/** What can be done about an answer: a failed request can be changed and sent again, and siblings can be resolved. */
+export function followUpOf({
+  op,
+  node,
+  key,
+  value,
+  answer,
+  failure,
+}: Operation): { label: string; run: () => void } | null {
+  const run = () => {
+    openRequest(formOf(op), key);
+    useData.setState({ node, ...(value !== null && { value }) });
+  };
+  if (failure !== null) return { label: "Try again…", run };
+  return op === "get" && (answer?.shown ?? answer?.values ?? []).length > 1
+    ? { label: "Choose one…", run }
+    : null;
 }
 
-/** A failure brings the form back, because there W can be lowered. */
-function report(operation: Operation): void {
-  const { op, key, answer, failure } = operation;
-  const open = () => openRequest(formOf(op), key);
-  if (failure === null) {
-    const hasSiblings = op === "get" && (answer?.shown ?? answer?.values ?? []).length > 1;
-    const action = { label: "Choose one…", run: open };
-    showToast({ level: "info", text: summary(operation), ...(hasSiblings && { action }) });
-  } else if (mayReturn()) open();
-  else
-    showToast({
-      level: "error",
-      text: `${key}: ${failure.message}`,
-      action: { label: "What to do…", run: open },
-    });
+/** The outline tells of each request that a node has taken. Others, such as one with a bad quorum, need a message. */
+function reportRefusal(operation: Operation): void {
+  const { key, failure } = operation;
+  if (failure === null || requestEventOf(labStore.getState().history, operation) !== undefined) return;
+  showToast({ level: "error", text: `${key}: ${failure.message}`, action: followUpOf(operation)! });
 }
 
 const command = (form: FormName, id: string, title: string, keywords: string): WindowCommand => ({

@@ -1,6 +1,5 @@
 /** The first minute: an invitation, and three short cards that run on the live cluster. */
 import { ArrowRight, CircleAlert, X } from "lucide-react";
-import { latestKey } from "../../shared/pictures/story/requests.ts";
 import { useFeature } from "../base/features.ts";
 import { isSimulated, lacksCluster, useLab } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
@@ -13,14 +12,13 @@ import { WholeNames } from "../base/ui/whole-names.tsx";
 import styles from "./cards.module.css";
 import { JoinedCluster } from "./joined-cluster.tsx";
 import { type Lesson, lessonAfter, refusalOfLesson, supportedLessons } from "./lessons.ts";
-import { begin, choose, goOn, perform, useProgress } from "./progress.ts";
+import { begin, choose, closeList, goOn, perform, useProgress } from "./progress.ts";
 
 const howToSelect =
   "Click a mark on the timeline to see its past and its future. Shift+click a second one to compare the two.";
 
 function Invitation() {
   const count = useLab(({ lab }) => lab?.nodes.length ?? 0);
-  const hasMarks = useLab(({ history }) => latestKey(history, null) !== null);
   const [kind, nodes] = useLab(isSimulated)
     ? ["simulated", "Its nodes run inside this page, with a simulated network and simulated disks."]
     : ["real", "Each node is a process on this machine."];
@@ -34,7 +32,7 @@ function Invitation() {
       <header>
         <h2>{count === 0 ? withoutNodes : `A ${kind} cluster of ${plural(count, "node")}`}</h2>
         <p>
-          {nodes} {hasMarks ? howToSelect : invitation}
+          {nodes} {invitation}
         </p>
       </header>
       {first !== undefined && (
@@ -56,6 +54,7 @@ function Choosing() {
         <p>{howToSelect}</p>
       </header>
       <CardList />
+      <Button onClick={closeList}>Close the list</Button>
     </section>
   );
 }
@@ -129,7 +128,7 @@ export function Cards() {
   const isLive = useLab((state) => state.mode.kind === "live");
   const isSite = useLab((state) => state.isSite);
   const isJoined = useLab(({ lab }) => lab?.joined !== undefined);
-  const { lesson, wasOpened } = useProgress();
+  const { lesson, isListed } = useProgress();
   if (!isLive) {
     return isSite ? (
       <EmptyState title="These need the simulated cluster.">
@@ -148,5 +147,5 @@ export function Cards() {
         <CardList />
       </JoinedCluster>
     );
-  return wasOpened ? <Choosing /> : <Invitation />;
+  return isListed ? <Choosing /> : <Invitation />;
 }

@@ -18,8 +18,8 @@ interface Progress {
   readonly seen: readonly Seen[];
   readonly busy: boolean;
   readonly error: string | null;
-  /** Whether a card has been open. Until then the lab offers only the first one. */
-  readonly wasOpened: boolean;
+  /** Whether all cards are offered. The first screen offers only the first one. */
+  readonly isListed: boolean;
 }
 
 const nothing: Progress = {
@@ -29,7 +29,7 @@ const nothing: Progress = {
   seen: [],
   busy: false,
   error: null,
-  wasOpened: false,
+  isListed: false,
 };
 
 export const useProgress = create<Progress>()(() => nothing);
@@ -61,8 +61,15 @@ export function choose(lesson: Lesson | null): void {
   const prefix = labStore.getState().lab?.joined === undefined ? "" : "lightcone-card/";
   const key = lesson === null ? "" : unused(prefix + lesson.key);
   pointTo(lesson === null ? {} : aloneOf(key));
-  useProgress.setState({ ...nothing, lesson, key, steps: lesson?.start(key, guide) ?? [], wasOpened: true });
+  useProgress.setState({ ...nothing, lesson, key, steps: lesson?.start(key, guide) ?? [] });
 }
+
+export function listCards(): void {
+  choose(null);
+  useProgress.setState({ isListed: true });
+}
+
+export const closeList = (): void => useProgress.setState({ isListed: false });
 
 /** Opens a card and does its first step. */
 export function begin(lesson: Lesson): void {

@@ -1,60 +1,65 @@
 /** The whole session in one strip: its requests, its faults and failures, and the part that the timeline shows. */
 import { useMemo } from "react";
 import type { TimeMs } from "../../shared/ids.ts";
-import { requestsBetween } from "../../shared/pictures/story/requests.ts";
 import { isForeign } from "../../shared/pictures/story/steps.ts";
 import { bands } from "../../shared/trace/bands.ts";
 import { clusterIn } from "../../shared/trace/cluster.ts";
 import { countBetween, type Density } from "../../shared/trace/density.ts";
 import { failuresIn } from "../../shared/trace/highlights.ts";
 import type { History } from "../../shared/trace/history.ts";
+import type { OutlineRow } from "../../shared/trace/outline/types.ts";
+import type { TimeSpan } from "../../shared/trace/subject.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
+import { useOutline } from "../base/session/use-outline.ts";
 import { useLab } from "../base/store.ts";
 import { FailedSign } from "../base/ui/failed-sign.tsx";
 import { useDensity } from "../base/use-density.ts";
 import styles from "./transport.module.css";
 
-interface Span {
-  readonly from: TimeMs;
-  readonly to: TimeMs;
-}
-
 const columns = 120;
 /** The strip of a live session grows in steps of this length. */
-const strideMs = 1_000;
+const strideMs = 500;
 
-/** How much happened in a span: requests, or events where the session has no requests or the page holds only a part. */
-function amountIn(history: History, density: Density | null, from: TimeMs, to: TimeMs): number {
-  const hasRequests = !isForeign(history) && clusterIn(history).features.includes("keys");
-  if (density !== null)
-    return countBetween(
-      density,
-      history.lanes,
-      from,
-      to,
-      hasRequests ? ["put", "get", "delete"] : undefined,
-    ).reduce((sum, [, count]) => sum + count, 0);
-  if (hasRequests) return requestsBetween(history, from, to);
-  return history.lanes.reduce(
-    (sum, node) => sum + history.span(node, from, to).reduce((start, end) => end - start),
-    0,
-  );
+interface Column {
+  all: number;
+  failed: number;
 }
 
-function ticksOf(history: History, density: Density | null, length: number): string {
-  const step = length / columns;
-  const amounts = Array.from({ length: columns }, (_, index) =>
-    amountIn(history, density, history.first + index * step, history.first + (index + 1) * step),
-  );
-  const most = Math.max(3, ...amounts);
-  return amounts
-    .map((amount, index) =>
-      amount === 0 ? "" : `M${(100 * (index + 0.5)) / columns} 8v${-2 - 4 * Math.sqrt(amount / most)}`,
-    )
-    .join("");
+function countRequests(outline: readonly OutlineRow[], first: TimeMs, stepMs: number): Column[] {
+  const counts = Array.from({ length: columns }, () => ({ all: 0, failed: 0 }));
+  const count = ({ at, status, rows }: OutlineRow): void => {
+    const column = counts[Math.max(0, Math.min(columns - 1, Math.floor((at - first) / stepMs)))]!;
+    if (status !== undefined) column.all += 1;
+    if (status === "failed") column.failed += 1;
+    rows?.forEach(count);
+  };
+  outline.forEach(count);
+  return counts;
 }
 
-export function Overview({ inSight }: { readonly inSight: Span | null }) {
+/** For sessions whose nodes take no requests. `density` is given while the page holds only a part of the events. */
+function countEvents(history: History, density: Density | null, stepMs: number): Column[] {
+  return Array.from({ length: columns }, (_, index) => {
+    const from = history.first + index * stepMs;
+    const ofLanes =
+      density === null
+        ? history.lanes.map((node) =>
+            history.span(node, from, from + stepMs).reduce((start, end) => end - start),
+          )
+        : countBetween(density, history.lanes, from, from + stepMs).map(([, count]) => count);
+    return { all: ofLanes.reduce((sum, count) => sum + count, 0), failed: 0 };
+  });
+}
+
+/** A single request can be seen beside thousands. */
+function ticksOf(counts: readonly Column[], part: keyof Column): string {
+  const most = Math.max(3, ...counts.map(({ all }) => all));
+  const tick = (amount: number, index: number) =>
+    `M${(100 * (index + 0.5)) / columns} 8v${-2 - 4.5 * Math.sqrt(amount / most)}`;
+  return counts.map((column, index) => (column[part] === 0 ? "" : tick(column[part], index))).join("");
+}
+
+export function Overview({ inSight }: { readonly inSight: TimeSpan | null }) {
   const history = useLab((state) => state.history);
   const end = useLab((state) =>
     state.mode.kind === "live" ? Math.ceil(state.history.last / strideMs) * strideMs : state.history.last,
@@ -64,8 +69,15 @@ export function Overview({ inSight }: { readonly inSight: Span | null }) {
   const notes = useAnnotations((state) => state.notes);
   const density = useDensity();
   const length = Math.max(end - history.first, 1e-3);
-  // oxlint-disable-next-line react/exhaustive-deps
-  const ticks = useMemo(() => ticksOf(history, density, length), [history, density, length, isReading]);
+  const outline = useOutline();
+  const counts = useMemo(() => {
+    const hasRequests =
+      !isForeign(history) && (outline.counts.requests > 0 || clusterIn(history).features.includes("keys"));
+    return hasRequests
+      ? countRequests(outline.rows, history.first, length / columns)
+      : countEvents(history, density, length / columns);
+    // oxlint-disable-next-line react/exhaustive-deps
+  }, [history, outline, density, length, isReading]);
   const xOf = (at: TimeMs) => Math.min(100, Math.max(0, (100 * (at - history.first)) / length));
   const pathOf = (kinds: readonly string[], top: number) =>
     bands(history)
@@ -83,7 +95,8 @@ export function Overview({ inSight }: { readonly inSight: Span | null }) {
         <path className={styles["cuts"]} d={pathOf(["partition"], 0)} />
         <path className={styles["faults"]} d={pathOf(["down", "paused", "link"], 8.8)} />
         <path className={styles["gaps"]} d={pathOf(["gap"], 0.5)} />
-        <path className={styles["ticks"]} d={ticks} />
+        <path className={styles["ticks"]} d={ticksOf(counts, "all")} />
+        <path className={styles["failed"]} d={ticksOf(counts, "failed")} data-failed />
         <path className={styles["notes"]} d={notes.map(({ at }) => `M${xOf(at)} 0v4`).join("")} />
       </svg>
       {[...failed].map((x) => (

@@ -5,20 +5,20 @@ import { useHasTimes } from "../base/session/imported.ts";
 import { isGoingOn, isSimulated, labStore, useLab } from "../base/store.ts";
 import { Button, IconButton } from "../base/ui/button.tsx";
 import { Select } from "../base/ui/field.tsx";
-import { elapsed } from "../base/format.ts";
-
+import { elapsed, groupedCount, plural } from "../base/format.ts";
+import { useOutline } from "../base/session/use-outline.ts";
 import { speeds, step, useReplay } from "./replay.ts";
 import styles from "./transport.module.css";
 
 /**
  * The controls for the time cursor. They are the same for live and recorded sessions. While the present is shown, only
- * those that leave it are there. `overview` is drawn behind the slider; it is null where the timeline has its own.
+ * those that leave it are visible. The others keep their room, so that the strip does not shrink under the pointer.
+ * `overview` is drawn behind the slider; it is null where the timeline has its own.
  */
 export function Transport({ overview }: { readonly overview: ReactNode }) {
   const hasOverview = overview !== null;
   const empty = useLab((state) => state.history.size === 0);
   const isAtEnd = useLab((state) => state.cursor === null);
-  const following = useLab((state) => state.following);
   const isLive = useLab(isGoingOn);
   const { playing, speed, toggle, setSpeed } = useReplay();
   const hasTimes = useHasTimes();
@@ -29,7 +29,13 @@ export function Transport({ overview }: { readonly overview: ReactNode }) {
   const { follow, setCursor } = labStore.getState();
   return (
     <section className={styles["transport"]} aria-label="Time">
-      {!isPresent && (
+      {hasTimes && <Moment />}
+      <div className={styles["strip"]} data-plain={!hasOverview}>
+        {overview}
+        <Slider />
+      </div>
+      <div className={styles["buttons"]} data-present={isPresent}>
+        {isPresent && <RequestCount />}
         <IconButton
           icon={playing ? Pause : Play}
           label={playing ? "Pause the replay" : isAtEnd ? "Replay from the start" : "Play from here"}
@@ -37,59 +43,79 @@ export function Transport({ overview }: { readonly overview: ReactNode }) {
           disabled={empty}
           onClick={toggle}
         />
-      )}
-      {hasTimes && <Moment />}
-      <div className={styles["strip"]} data-plain={!hasOverview}>
-        {overview}
-        <Slider />
+        <IconButton
+          icon={SkipBack}
+          label="Jump to the start"
+          keys={isLive ? undefined : "Home"}
+          disabled={empty}
+          onClick={() => setCursor(labStore.getState().history.first)}
+        />
+        <IconButton icon={StepBack} label="One event back" disabled={empty} onClick={() => step(-1)} />
+        <IconButton
+          icon={StepForward}
+          label="One event forward"
+          disabled={empty || isAtEnd}
+          onClick={() => step(1)}
+        />
+        {hasSteps && (
+          <>
+            <IconButton
+              icon={ChevronsLeft}
+              label="Previous step"
+              keys="<"
+              onClick={() => runCommand("step.previous")}
+            />
+            <IconButton
+              icon={ChevronsRight}
+              label="Next step"
+              keys=">"
+              disabled={isAtEnd}
+              onClick={() => runCommand("step.next")}
+            />
+          </>
+        )}
+        <Select
+          aria-label="Replay speed"
+          value={speed}
+          onChange={(event) => setSpeed(Number(event.target.value))}
+          options={speeds.map((each) => [each, `${each}×`])}
+        />
       </div>
-      {!isPresent && (
-        <>
-          <IconButton
-            icon={SkipBack}
-            label="Jump to the start"
-            keys={isLive ? undefined : "Home"}
-            disabled={empty}
-            onClick={() => setCursor(labStore.getState().history.first)}
-          />
-          <IconButton icon={StepBack} label="One event back" disabled={empty} onClick={() => step(-1)} />
-          <IconButton
-            icon={StepForward}
-            label="One event forward"
-            disabled={empty || isAtEnd}
-            onClick={() => step(1)}
-          />
-          {hasSteps && (
-            <>
-              <IconButton
-                icon={ChevronsLeft}
-                label="Previous step"
-                keys="<"
-                onClick={() => runCommand("step.previous")}
-              />
-              <IconButton
-                icon={ChevronsRight}
-                label="Next step"
-                keys=">"
-                disabled={isAtEnd}
-                onClick={() => runCommand("step.next")}
-              />
-            </>
-          )}
-          <Select
-            aria-label="Replay speed"
-            value={speed}
-            onChange={(event) => setSpeed(Number(event.target.value))}
-            options={speeds.map((each) => [each, `${each}×`])}
-          />
-        </>
-      )}
-      {(isLive ? !isAtEnd || (hasOverview && !following) : true) && (
-        <Button variant="quiet" disabled={!isLive && isAtEnd} onClick={() => follow(true)}>
-          {isLive ? "Back to the present" : "Jump to the end"}
+      {!isLive && (
+        <Button variant="quiet" disabled={isAtEnd} onClick={() => follow(true)}>
+          Jump to the end
         </Button>
       )}
     </section>
+  );
+}
+
+/** The finer levels have a button of their own for a view that was only moved. */
+export function BackToPresent() {
+  const isPast = useLab(
+    (state) => isGoingOn(state) && (state.cursor !== null || (state.detail === "story" && !state.following)),
+  );
+  return (
+    isPast && (
+      <Button variant="primary" onClick={labStore.getState().showPresent}>
+        Back to the present
+      </Button>
+    )
+  );
+}
+
+function RequestCount() {
+  const { requests, failed } = useOutline().counts;
+  if (requests === 0) return null;
+  return (
+    <p className={styles["count"]}>
+      {plural(requests, "request")}
+      {failed > 0 && (
+        <>
+          , <b>{groupedCount(failed)} failed</b>
+        </>
+      )}
+    </p>
   );
 }
 

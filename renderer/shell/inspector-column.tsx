@@ -1,61 +1,114 @@
-/** The tall column beside the timeline. It explains the selection, below whatever the person is in the middle of. */
+/** The tall column beside the timeline. It has the outline, and below it the selection or whatever the user is in the middle of. */
 import { X } from "lucide-react";
+import type { ReactNode } from "react";
 import { useKind } from "../base/kind-views.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { isImported } from "../base/session/imported.ts";
+import { useOutline } from "../base/session/use-outline.ts";
+import { useProof } from "../base/shown-proof.ts";
+import { labStore, type LabStore, select, useLab } from "../base/store.ts";
 import { IconButton } from "../base/ui/button.tsx";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
 import { WhyPanel } from "../causes/why-panel.tsx";
 import { Inspector } from "../inspector/inspector.tsx";
 import { Cards } from "../lessons/cards.tsx";
 import { useProgress } from "../lessons/progress.ts";
+import { OutlinePanel } from "../outline/outline-panel.tsx";
 import { PlayedRun } from "../scenarios/played-run.tsx";
 import { hasWrittenSlides, isAnswered, useSlides } from "../slides/store.ts";
 import styles from "./inspector-column.module.css";
 
-export function InspectorColumn() {
-  const column = useScrollFocus<HTMLElement>();
+/** A run on real processes can be watched before it has a recording of its own. */
+function shownRun({ lab, mode }: LabStore) {
+  const last = lab?.studio.run ?? null;
+  const shown = mode.kind === "recorded" ? mode.session.id : "";
+  return last !== null && [last.session, last.watchable].includes(shown) ? last : null;
+}
+
+/** Decides which parts the column has. */
+function useParts() {
   const isLive = useLab((state) => state.mode.kind === "live");
   const isAsking = useLab((state) => state.isAsking);
   const hasSelection = useLab((state) => state.selection !== null);
-  const isInCard = useProgress((progress) => progress.lesson !== null);
-  // A run on real processes can be watched before it has a recording of its own.
-  const run = useLab(({ lab, mode }) => {
-    const last = lab?.studio.run ?? null;
-    const shown = mode.kind === "recorded" ? mode.session.id : "";
-    return last !== null && [last.session, last.watchable].includes(shown) ? last : null;
-  });
-  // Somebody who comes from a slide asks about its events, so the run stands below them.
-  const hasSlides = useSlides(hasWrittenSlides);
-  const isOut = useSlides(isAnswered);
-  // The cards are about keys. A kind with an overview introduces itself.
+  const hasChosenRow = useLab(({ subject }) => subject?.row != null);
+  const isJoined = useLab(({ lab }) => lab?.joined !== undefined);
+  const [isImport, isUnfolding, run] = [
+    useLab(isImported),
+    useLab((state) => state.unfolding),
+    useLab(shownRun),
+  ];
+  const { lesson, isListed } = useProgress();
+  const [hasSlides, isOut] = [useSlides(hasWrittenSlides), useSlides(isAnswered)];
   const { Overview, LiveOverview } = useKind();
-  const hasCards =
-    isLive && (Overview ?? LiveOverview) === undefined && (isInCard || (!hasSelection && !isAsking));
-  // An overview of the recording says more than the run does, so it comes first.
-  const isRunFirst = !hasSlides && Overview === undefined;
+  const hasOverview =
+    useProof().proved !== null ||
+    isImport ||
+    Overview !== undefined ||
+    (isLive && LiveOverview !== undefined);
+
+  const isInCard = isLive && lesson !== null;
+  // The outline would give away what a lesson has not shown yet.
+  const isHeldBack = isInCard || isUnfolding || (hasSlides && !isOut);
+  const hasOutline = useOutline().rows.length > 0 && !isHeldBack;
+  const isInRow = hasOutline && hasChosenRow;
+  const isFree = !hasSelection && !isAsking && !isInRow;
+  // The cards are about keys. A kind with an overview introduces itself.
+  const hasCards = isLive && !hasOverview && (isInCard || (isFree && (!hasOutline || isListed || isJoined)));
+  // Somebody who comes from a slide asks about its events, and an overview says more than the run does.
+  const isRunFirst = run !== null && !hasSlides && Overview === undefined;
+  return {
+    hasOutline,
+    isAsking,
+    hasCards,
+    hasSelection,
+    hasInspector: hasSelection || (isFree && !hasCards && !isRunFirst && (hasOverview || !hasOutline)),
+    run: isInRow || (hasSlides && !isOut) ? null : run,
+    isRunFirst,
+  };
+}
+
+function Details({ children }: { readonly children: ReactNode }) {
   return (
-    <aside ref={column} className={styles["column"]} aria-label="Inspector" data-part="inspector">
-      {isAsking && (
-        <section aria-label="Why" data-part="why">
-          <header className={styles["head"]}>
-            Why
-            <IconButton icon={X} label="Close the explanation" onClick={labStore.getState().closeWhy} />
-          </header>
-          <WhyPanel />
-        </section>
+    <div ref={useScrollFocus<HTMLDivElement>()} className={styles["details"]} data-part="details">
+      {children}
+    </div>
+  );
+}
+
+export function InspectorColumn() {
+  const { hasOutline, isAsking, hasCards, hasSelection, hasInspector, run, isRunFirst } = useParts();
+  const session = useLab((state) => state.session);
+  const hasDetails = isAsking || hasCards || hasInspector || run !== null;
+  return (
+    <aside className={styles["column"]} aria-label="Inspector" data-part="inspector">
+      {hasOutline && <OutlinePanel key={session} isBrief={hasDetails} />}
+      {hasDetails && (
+        <Details>
+          {isAsking && (
+            <section aria-label="Why" data-part="why">
+              <header className={styles["head"]}>
+                Why
+                <IconButton icon={X} label="Close the explanation" onClick={labStore.getState().closeWhy} />
+              </header>
+              <WhyPanel />
+            </section>
+          )}
+          {hasCards && (
+            <div data-part="cards">
+              <Cards />
+            </div>
+          )}
+          {run !== null && isRunFirst && <PlayedRun run={run} />}
+          {hasInspector && (
+            <div className={styles["selection"]}>
+              {hasSelection && hasOutline && (
+                <IconButton icon={X} label="Clear the selection" keys="Escape" onClick={() => select(null)} />
+              )}
+              <Inspector />
+            </div>
+          )}
+          {run !== null && !isRunFirst && <PlayedRun run={run} />}
+        </Details>
       )}
-      {hasCards && (
-        <div data-part="cards">
-          <Cards />
-        </div>
-      )}
-      {run !== null && isRunFirst && <PlayedRun run={run} />}
-      {(hasSelection || !(hasCards || isAsking || (run !== null && isRunFirst))) && (
-        <div>
-          <Inspector />
-        </div>
-      )}
-      {run !== null && (hasSlides ? isOut : !isRunFirst) && <PlayedRun run={run} />}
     </aside>
   );
 }

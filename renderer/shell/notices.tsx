@@ -1,4 +1,4 @@
-/** Announces conflicts, lost writes and the warnings about a program or a server in the top bar. Empty while there are none. */
+/** Announces conflicts and the warnings about a program or a server in the top bar. Empty while there are none. */
 import { GitFork } from "lucide-react";
 import { labStore } from "../base/store.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
@@ -7,14 +7,10 @@ import { WarningsNotice } from "../hosting/overview-parts.tsx";
 import styles from "./notices.module.css";
 
 export function Notices() {
-  const { conflicts, losses } = useSteadyModel(500);
-  const damage = [
-    ...(conflicts.size > 0 ? [plural(conflicts.size, "conflict")] : []),
-    ...(losses.size > 0 ? [plural(losses.size, "lost write")] : []),
-  ].join(", ");
+  const { conflicts } = useSteadyModel(500);
   return (
     <output>
-      {damage !== "" && (
+      {conflicts.size > 0 && (
         <button
           type="button"
           className={styles["notice"]}
@@ -22,7 +18,7 @@ export function Notices() {
           onClick={() => labStore.getState().openView("keys")}
         >
           <GitFork aria-hidden />
-          {damage}
+          {plural(conflicts.size, "conflict")}
         </button>
       )}
       <WarningsNotice className={styles["notice"]} />

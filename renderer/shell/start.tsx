@@ -16,6 +16,7 @@ import { startSessionLoop } from "../base/session/session-loop.ts";
 import { labStore } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { followBrowserHistory } from "../session/browser-history.ts";
+import { keepSubjectOverReloads } from "../session/reload.ts";
 
 const root = () => createRoot(document.querySelector("#lab")!);
 
@@ -36,6 +37,7 @@ export function startWindow(connection: LabConnection, files: Files | null): voi
   const { isPage, isSite } = labStore.getState();
   // These two follow their own addresses.
   if (!isPage && !isSite) followBrowserHistory();
+  keepSubjectOverReloads();
   root().render(
     <StrictMode>
       <Shell />

@@ -10,11 +10,12 @@ import { Panel } from "../base/ui/panel.tsx";
 import { Choice, WordChoice } from "../base/ui/toggle.tsx";
 import { TimelineMenu } from "../timeline/menus.tsx";
 import { useShownStory } from "../timeline/story/shown-story.ts";
+import { KeyChoice, useSpanText } from "../timeline/subject-title.tsx";
 import { Timeline } from "../timeline/timeline.tsx";
 import { axisTitles } from "./view-commands.ts";
 import styles from "./timeline-panel.module.css";
 import { Overview } from "../session/overview.tsx";
-import { Transport } from "../session/transport.tsx";
+import { BackToPresent, Transport } from "../session/transport.tsx";
 import { TraceSteps } from "../timeline/trace-steps.tsx";
 import { useShownProof } from "../base/shown-proof.ts";
 import { ProofHeadline } from "../hosting/proof-parts.tsx";
@@ -62,6 +63,7 @@ function Tools() {
   const offered = hasFinest ? details : details.slice(0, -1);
   return (
     <>
+      <BackToPresent />
       {detail !== "story" && only !== null && (
         <Button
           variant="quiet"
@@ -86,7 +88,8 @@ function Tools() {
 
 function About() {
   const about = useShownStory((shown) => shown.about);
-  return useLab(isImported) ? <TraceSteps /> : about;
+  const span = useSpanText();
+  return useLab(isImported) ? <TraceSteps /> : [span, about].filter(Boolean).join(" · ");
 }
 
 function StoryOverview() {
@@ -101,8 +104,15 @@ function Time() {
 export function TimelinePanel() {
   // A proof has no time cursor.
   const isProof = useShownProof() !== null;
+  const hasKeys = useFeature("keys");
   return (
-    <Panel name="timeline" title="Timeline" subtitle={<About />} toolbar={<Tools />}>
+    <Panel
+      name="timeline"
+      title="Timeline"
+      choice={hasKeys && !isProof && <KeyChoice />}
+      subtitle={<About />}
+      toolbar={<Tools />}
+    >
       <div className={styles["column"]}>
         <ProofHeadline />
         <div className={styles["canvas"]}>

@@ -68,7 +68,7 @@ function windowMenu(state: LabStore, contents: Contents): readonly MenuEntry[] {
     ...views
       .filter((view) => isOffered(view, contents))
       .map(({ id, title }) => ({ label: title, run: () => state.openView(id) })),
-    named("show.why", "Why"),
+    named("show.outline", "What happened"),
     "separator",
     {
       label: "Layout",

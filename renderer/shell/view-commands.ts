@@ -5,7 +5,8 @@ import { isKindPlace, placesWith } from "../base/places.ts";
 import { details, themes } from "../base/prefs.ts";
 import { type LabStore, showsMembership } from "../base/store.ts";
 import { kindViews } from "../kinds/index.ts";
-import { choose } from "../lessons/progress.ts";
+import { listCards } from "../lessons/progress.ts";
+import { outlineCommands } from "../outline/commands.ts";
 import { contentsOf } from "./contents.ts";
 import { sizeCommands } from "./sizes.ts";
 import { isOffered, openViewOf, usualViews, views } from "./views.ts";
@@ -45,7 +46,8 @@ function escapeOf(state: LabStore): (() => void) | null {
   if (state.enlarged !== null) return () => shrink(state);
   if (!state.hidden.views && openViewOf(state.view, contentsOf(state)) !== null) return state.closeView;
   if (state.selection !== null) return () => state.select(null);
-  return state.isAsking ? state.closeWhy : null;
+  if (state.isAsking) return state.closeWhy;
+  return state.subject?.span ? state.showPresent : null;
 }
 
 const showCommands: readonly WindowCommand[] = views
@@ -120,7 +122,7 @@ export const viewCommands: readonly WindowCommand[] = [
       if (state.hidden.inspector) state.togglePanel("inspector");
       state.openPlace("lab");
       state.closeWhy();
-      choose(null);
+      listCards();
     },
   },
   {
@@ -207,13 +209,7 @@ export const viewCommands: readonly WindowCommand[] = [
   },
   ...sizeCommands,
   ...showCommands,
-  {
-    id: "show.why",
-    title: "Show what can be explained",
-    group: "View",
-    keywords: "why conflicts stale reads failed requests suspicions",
-    run: (state) => state.openView("why"),
-  },
+  ...outlineCommands,
   ...places.map(({ name, title, keywords, needsInstall = false }): WindowCommand => ({
     id: `place.${name}`,
     title: `Go to ${title}`,

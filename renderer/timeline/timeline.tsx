@@ -39,7 +39,7 @@ function waitsForOf({ connected, loading }: LabStore): string | null {
   return loading === null ? null : "The session is being read…";
 }
 
-/** Another level of detail shows the selection, or else the time that the level before it showed. */
+/** Another level of detail shows the selection or the chosen span, or else the time that the level before it showed. */
 function useSamePlace(): void {
   useEffect(
     () =>
@@ -50,10 +50,14 @@ function useSamePlace(): void {
           document.activeElement?.closest("[data-timeline]") != null,
         ];
         requestAnimationFrame(() => {
-          const { selection, marked, following, mode } = labStore.getState();
+          const { selection, marked, subject, following, lab } = labStore.getState();
+          // The present of the story is its latest requests, and so is that of a finer level under load.
+          const keepsPresent =
+            following && now.mode.kind === "live" && (now.detail === "story" || lab?.load.running);
           if (selection?.kind === "event") handle.current?.showSelected(selection.id);
+          else if (subject?.span) handle.current?.showSpan(subject.span.from, subject.span.to);
           else if (marked.size > 0) handle.current?.showAll(marked);
-          else if (span != null && span.from < span.to && !(following && mode.kind === "live"))
+          else if (span != null && span.from < span.to && !keepsPresent)
             handle.current?.showSpan(span.from, span.to);
           if (hadFocus) handle.current?.focus();
         });

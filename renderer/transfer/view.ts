@@ -1,6 +1,7 @@
 /** What the window shows, in the form in which an exported page keeps it. */
 import type { PageView } from "../../shared/contract/transfer.ts";
 import { labStore, type LabStore, type Selection } from "../base/store.ts";
+import { chooseKey } from "../base/subject.ts";
 import { showToast } from "../base/toasts.ts";
 import { openExplanation, shownExplanation } from "../causes/asking.ts";
 import { shownTimeline } from "../timeline/shown.ts";
@@ -8,13 +9,22 @@ import { shownTimeline } from "../timeline/shown.ts";
 /** The time that is shown before and after a linked moment. */
 const aroundMs = 1_000;
 
-export function shownView({ selection, cursor, marked, search, axis, detail, history }: LabStore): PageView {
+export function shownView({
+  subject,
+  selection,
+  cursor,
+  marked,
+  search,
+  axis,
+  detail,
+  history,
+}: LabStore): PageView {
   const span = shownTimeline.current?.shownSpan() ?? null;
   const why = shownExplanation();
   return {
     ...(selection?.kind === "event" && { event: selection.id }),
     ...(selection?.kind === "node" && { node: selection.node }),
-    ...(selection?.kind === "key" && { key: selection.key }),
+    ...(subject?.key != null && { key: subject.key }),
     ...(cursor !== null && { at: cursor - history.first }),
     ...(span !== null && { from: span.from - history.first, to: span.to - history.first }),
     marked: [...marked],
@@ -38,6 +48,7 @@ export function showView(view: PageView): void {
   if (event !== undefined) selection = { kind: "event", id: event.id };
   else if (node !== undefined) selection = { kind: "node", node };
   else if (key !== undefined) selection = { kind: "key", key };
+  chooseKey(key ?? null);
   labStore.setState({
     selection,
     search,

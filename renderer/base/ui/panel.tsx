@@ -6,6 +6,8 @@ import { useScrollFocus } from "./use-scroll-focus.ts";
 export function Panel(props: {
   readonly name: string;
   readonly title: string;
+  /** A control that belongs to the title. */
+  readonly choice?: ReactNode;
   /** A few words behind the title. */
   readonly subtitle?: ReactNode;
   readonly toolbar?: ReactNode;
@@ -16,6 +18,7 @@ export function Panel(props: {
     <section className={styles["panel"]} aria-label={props.title} data-part={props.name}>
       <header className={styles["head"]}>
         <h2 className={styles["title"]}>{props.title}</h2>
+        {props.choice}
         <div className={styles["subtitle"]}>{props.subtitle}</div>
         <div className={styles["tools"]}>{props.toolbar}</div>
       </header>

@@ -33,7 +33,7 @@ const view: readonly Spot[] = [
   "place.*",
   "session.back-to-live",
   "-",
-  submenu("Show", ...viewIds.map((id) => `show.${id}`), "show.why"),
+  submenu("Show", ...viewIds.map((id) => `show.${id}`), "show.outline"),
   submenu(
     "Layout",
     named("panel.views", "Views below the timeline"),

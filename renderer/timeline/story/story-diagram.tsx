@@ -12,6 +12,7 @@ import {
   useImportVersion,
 } from "../../base/session/imported.ts";
 import { isGoingOn, labStore, useLab } from "../../base/store.ts";
+import { useSubject } from "../../base/subject.ts";
 import { useSize } from "../../base/ui/use-size.ts";
 import type { LevelProps } from "../event-diagram.tsx";
 import { useTokens } from "../paint/use-tokens.ts";
@@ -70,6 +71,7 @@ export function StoryDiagram(level: LevelProps) {
   const tokens = useTokens();
   const [view, setView] = useView();
   const { story, about } = useStory(momentOf(view), matches);
+  const { request } = useSubject();
   const annotations = useAnnotations();
   const selected = useLab(({ selection }) => (selection?.kind === "event" ? selection.id : null));
   const anchor = useLab((state) => state.anchor);
@@ -104,6 +106,7 @@ export function StoryDiagram(level: LevelProps) {
       annotations,
       selected: ids,
       marked: matches,
+      request,
       hasCones,
       guessedCones,
       next: isByHand ? next : undefined,
@@ -120,6 +123,7 @@ export function StoryDiagram(level: LevelProps) {
     anchor,
     selected,
     matches,
+    request,
     hasCones,
     cursor,
     isLecture,

@@ -4,7 +4,7 @@ import { asKey, type Key, type TimeMs } from "../../../shared/ids.ts";
 import { styleOf } from "../../../shared/kinds/stories.ts";
 import { choose } from "../../../shared/pictures/story/choose.ts";
 import type { Chosen } from "../../../shared/pictures/story/chosen.ts";
-import { recentKeys } from "../../../shared/pictures/story/requests.ts";
+import { scopeOf } from "../../../shared/pictures/story/scope.ts";
 import { storyOf } from "../../../shared/pictures/story/story.ts";
 import type { Story } from "../../../shared/pictures/story/types.ts";
 import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
@@ -53,18 +53,9 @@ function untilOf(state: LabStore): TimeMs | null {
   return askedOf(state).reduce((until, id) => Math.max(until, history.event(id)?.at ?? until), cursor);
 }
 
-function keysOf(
-  state: LabStore,
-  followed: string | null,
-  { keys, only }: Pointed,
-): { keys: Key[]; isThinned: boolean } {
-  const { history, cursor, anchor, selection } = state;
-  const recent = only === null ? recentKeys(history, cursor) : [];
-  const compared = [anchor, selection?.kind === "event" ? selection.id : null].map(
-    (id) => history.event(id ?? 0)?.key,
-  );
-  const all = [followed, ...compared, ...keys, ...(recent ?? [])].filter((key) => key != null);
-  return { keys: [...new Set(all)].map(asKey), isThinned: recent === null };
+/** Beside the subject's key, the story has those of a lesson, and that of an event that is being compared. */
+function otherKeys({ history, anchor }: LabStore, { keys }: Pointed): Key[] {
+  return [history.event(anchor ?? 0)?.key, ...keys].filter((key) => key !== undefined).map(asKey);
 }
 
 /** The followed trace, and that of an event with which the selected one is compared. */
@@ -83,9 +74,7 @@ function signatureOf(history: History, chosen: Chosen): string {
     return end !== undefined && end.at <= (until ?? Infinity);
   });
   const faults = bands.map((band) => `${band.event}-${band.to}${band.kind === "down" ? band.how : ""}`);
-  const acts = history.lab.findLast(
-    ({ name, at }) => (name === "disk" || name === "clock") && at <= (until ?? Infinity),
-  );
+  const acts = history.lab.findLast(({ at }) => at <= (until ?? Infinity));
   const known = keys.map((key) => eventsOfKey(history, key)[0]?.id);
   const others = [
     holdingsOf(history).length,
@@ -105,14 +94,9 @@ function isHurried({ marks }: Story, state: LabStore): boolean {
   );
 }
 
-function aboutOf(history: History, chosen: Chosen, isThinned: boolean, isHeld: boolean): string {
-  const [key] = chosen.keys;
+function aboutOf(history: History, chosen: Chosen, isHeld: boolean): string {
   const pace = isHeld ? [`a new picture every ${heldMs / 1000} s`] : [];
-  const ofKey =
-    key === undefined
-      ? []
-      : [`following the key ${key}`, ...(isThinned ? ["other keys are left out"] : []), ...pace];
-  return (styleOf(history).about?.(history, chosen, pace) ?? ofKey).join(" · ");
+  return (styleOf(history).about?.(history, chosen, pace) ?? pace).join(" · ");
 }
 
 /**
@@ -138,13 +122,13 @@ export function useStory(
   around: TimeMs | null,
   matches: ReadonlySet<number>,
 ): Pick<Built, "story" | "about"> {
-  const followed = useSubject().key;
+  const subject = useSubject();
   const trace = useFollowedTrace();
   const pointed = usePointed();
   const hidesOwn = useByHand(({ choosing }) => choosing === "most");
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const built = useRef<Built | null>(null);
-  useKeyPast(followed === null ? [] : [followed]);
+  useKeyPast(subject.key === null ? [] : [subject.key]);
   // The story depends on these. It reads them from the store when it is built.
   useLab(({ history }) => history);
   useLab((state) => `${askedOf(state).slice(0, 3).join()} ${state.marked.size} ${untilOf(state)}`);
@@ -153,32 +137,30 @@ export function useStory(
     () => (): Built => {
       const state = labStore.getState();
       const { history } = state;
-      const { keys, isThinned } = keysOf(state, followed, pointed);
+      const scope = scopeOf(history, subject);
       const also = [...askedOf(state), ...(matches.size <= 12 ? matches : [])].filter(
         (id) => history.event(id)?.node !== labLane,
       );
-      const beliefs = pointed.show?.panel === "members";
       const all = choose(history, {
-        keys,
-        showsMajorities: true,
+        ...scope,
+        keys: [...new Set([...scope.keys, ...otherKeys(state, pointed)])],
         traces: tracesOf(state, trace),
         until: untilOf(state),
         around,
         also,
-        beliefs,
-        thinsRepeats: true,
+        ...(pointed.show?.panel === "members" && { beliefs: true }),
       });
       // The cluster picture has the bytes that wait now. A second figure here would never be quite the same.
       const chosen: Chosen = { ...(hidesOwn ? withoutOwnSteps(history, all) : all), countsHeld: "ended" };
-      const signature = signatureOf(history, chosen);
+      const signature = `${JSON.stringify(scope)} ${signatureOf(history, chosen)}`;
       const before = built.current;
       const isSame = before?.history === history && before.signature === signature;
       const story = isSame ? before.story : storyOf(history, chosen);
       const hurried = isHurried(story, state);
-      const about = aboutOf(history, chosen, isThinned, hurried);
+      const about = aboutOf(history, chosen, hurried);
       return { history, signature, story, isHurried: hurried, about };
     },
-    [followed, trace, pointed, around, matches, hidesOwn],
+    [subject, trace, pointed, around, matches, hidesOwn],
   );
 
   useEffect(() => {

@@ -6,6 +6,7 @@ import { pathToFileURL } from "node:url";
 import { expect, it, onTestFinished } from "vitest";
 import { Axe } from "../shell/axe.ts";
 import { useRealWindow } from "../shell/real-window.ts";
+import { outlineRow } from "../shell/ways.ts";
 
 const real = useRealWindow();
 const { button, panel } = real;
@@ -64,34 +65,23 @@ it("explains a stale read and a refused write, finds paths, and walks the table"
   await page.keyboard.press("Shift+E");
   await explanation().getByText("node-2 → node-3").waitFor();
 
-  await explanation().getByText("More", { exact: true }).click();
-  await button("List what else can be explained").click();
-  await page.getByRole("button", { name: "put door failed" }).click();
+  await outlineRow(page, "write door").click();
+  await page.keyboard.press("y");
   await explanation().getByRole("button", { name: "The lab cut the network" }).waitFor();
 
   expect([...axe.found, ...real.complaints]).toEqual([]);
 });
 
-it("a why names the cause, shows its moment until it is closed, and opens again in an exported page", async () => {
+it("a why names the cause, shows its moment, and opens again in an exported page", async () => {
   const { page, running } = real;
   await running.call("partition.make", { kind: "isolate", node: "node-3" });
   await expect(running.call("data.put", { node: "node-3", key: "gate", value: "shut" })).rejects.toThrow(/./);
   await running.call("partition.heal", { all: true });
   await real.showDetail("messages");
-  await real.openView("why");
-  const ask = async () => {
-    await page.getByRole("button", { name: "put gate failed" }).click();
-    await explanation().getByText("node-3 was cut off.", { exact: true }).waitFor();
-    await explanation().getByText("The cluster is shown as it was at").waitFor();
-  };
+  await outlineRow(page, "write gate").click();
+  await page.getByRole("button", { name: /^All \d+ steps/ }).click();
+  await explanation().getByText("node-3 was cut off.", { exact: true }).waitFor();
   const moment = () => page.getByLabel("Moment shown").getAttribute("aria-valuetext");
-  await expect
-    .poll(async () => {
-      await button("Look again").click();
-      return page.getByRole("button", { name: "put gate failed" }).count();
-    })
-    .toBe(1);
-  await ask();
   expect(await moment()).not.toBe("now");
 
   await button("Export").click();
@@ -101,7 +91,7 @@ it("a why names the cause, shows its moment until it is closed, and opens again 
   const dir = mkdtempSync(join(tmpdir(), "lightcone-why-"));
   onTestFinished(() => rmSync(dir, { recursive: true, force: true }));
   await (await download).saveAs(join(dir, "why.html"));
-  await button("Close the explanation").click();
+  await button("Back to the present").click();
   await expect.poll(moment).toBe("now");
 
   await page.goto(pathToFileURL(join(dir, "why.html")).href);

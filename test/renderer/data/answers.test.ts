@@ -1,12 +1,5 @@
 import { describe, expect, it } from "vitest";
-import {
-  consequence,
-  contextText,
-  headline,
-  remedy,
-  replicaMarks,
-  summary,
-} from "../../../renderer/data/answers.ts";
+import { consequence, contextText, headline, remedy, replicaMarks } from "../../../renderer/data/answers.ts";
 import type { DataAnswer } from "../../../shared/contract/contract.ts";
 
 const answer: DataAnswer = {
@@ -46,14 +39,6 @@ describe("an answer in words", () => {
     expect(contextText(answer.context)).toBe("node-2 4, node-10 1");
     expect(contextText({})).toBe("nothing");
   });
-});
-
-it("a request and its answer make one line", () => {
-  expect(summary(operation)).toBe("a = “1”: written on 2 of 3 replicas in 3.4 ms.");
-  const values = [...answer.values, { value: "x".repeat(99), dot: "node-2:4" }];
-  expect(summary({ ...operation, op: "get", value: null, answer: { ...answer, values } })).toBe(
-    `a = “1” and “${"x".repeat(40)}…”: 2 siblings, read from 2 of 3 replicas in 3.4 ms.`,
-  );
 });
 
 describe("a failure in words", () => {

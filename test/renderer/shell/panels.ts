@@ -47,8 +47,8 @@ export async function throughTheWindow(
     await lookAt(`${view}, enlarged`);
     await real.page.keyboard.press("Escape");
   }
-  await real.openView("why");
-  await lookAt("why");
+  await real.openView("outline");
+  await lookAt("outline");
   for (const place of ["Lessons", "Sketch", "Recordings", "Hunts"] as const) {
     await real.goTo(place);
     await lookAt(place);

@@ -65,3 +65,10 @@ export async function fillWrite(page: Page, key: string, value: string): Promise
   await form.getByLabel("Value", { exact: true }).fill(value);
   return form;
 }
+
+/** The newest row of the outline that has this text. */
+export const outlineRow = (page: Page, text: string | RegExp): Locator =>
+  page.getByRole("treeitem").filter({ hasText: text }).last();
+
+/** The key in the timeline's title. */
+export const subjectButton = (page: Page): Locator => page.locator("[data-subject]");

@@ -3,7 +3,7 @@ import { describePair } from "../../../../shared/trace/causes/pair.ts";
 import { markFrom } from "../../../../shared/pictures/story/navigate.ts";
 import { shownClock } from "../../../../shared/pictures/story/numbering.ts";
 import { coneOf, relationOf } from "../../../../shared/pictures/story/order.ts";
-import { latestKey, recentKeys } from "../../../../shared/pictures/story/requests.ts";
+import { latestRequest } from "../../../../shared/trace/latest-request.ts";
 import { summaryOf } from "../../../../shared/pictures/story/summary.ts";
 import type { Story } from "../../../../shared/pictures/story/types.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
@@ -154,7 +154,7 @@ it("a node that lost its clock shows its own counter, and its lane has a gap", (
 
 it("a strong key shows the leader of its group, and the stale value that it still holds", () => {
   const { history } = played("27-stale-leader");
-  const story = storyOfKeys(history, [latestKey(history, null)!]);
+  const story = storyOfKeys(history, [latestRequest(history, history.last)!.key!]);
   expect(story.roles.filter(({ isLeader, to }) => isLeader && to === null).map(({ text }) => text)).toEqual([
     "leader, term 1",
     "leader, term 2",
@@ -187,12 +187,6 @@ it("in the log of another program each event is a mark, also with a key, and a r
 describe("under load on 16 nodes", () => {
   const history = new History();
   history.append(new Traffic(0, 5_000).next(200_000).map((event, index) => ({ ...event, id: index + 1 })));
-
-  it("one key is followed, and it stays for seconds", () => {
-    expect(recentKeys(history, null)).toBeNull();
-    expect(new Set([17_000, 19_000, 23_000].map((at) => latestKey(history, at))).size).toBe(1);
-    expect(latestKey(history, 25_000)).not.toBe(latestKey(history, 23_000));
-  });
 
   it("the picture has few labels", () => {
     const { shapes, plot } = drawn(storyOfKeys(history, ["key-1"]));

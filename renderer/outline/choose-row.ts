@@ -1,0 +1,18 @@
+/** What a click or a key does to a row of the outline. */
+import type { OutlineRow } from "../../shared/trace/outline/types.ts";
+import { labStore, selectedId } from "../base/store.ts";
+import { chooseSubject } from "../base/subject.ts";
+
+/** A request that is under way is watched as it goes on. */
+export function chooseRow({ id, subject, status, events }: OutlineRow): void {
+  if (status === "pending") labStore.getState().showPresent();
+  chooseSubject({ ...subject, ...(status === "pending" && { span: null }), row: id }, events);
+}
+
+/** Compares the row's event with the selected one, or else with that of the chosen row. They may be of different keys. */
+export function compareRow(row: OutlineRow, chosen: OutlineRow | undefined): void {
+  const state = labStore.getState();
+  const [anchor, id] = [state.anchor ?? selectedId(state) ?? chosen?.events[0], row.events[0]];
+  if (anchor === undefined || id === undefined) return chooseRow(row);
+  labStore.setState({ anchor, selection: { kind: "event", id }, marked: new Set() });
+}

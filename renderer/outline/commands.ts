@@ -1,0 +1,52 @@
+/** The commands that lead to the outline, and to the explanation of what is selected or chosen. */
+import { explainRow } from "../../shared/trace/causes/rows.ts";
+import { questionsAbout } from "../../shared/trace/causes/questions.ts";
+import type { WindowCommand } from "../base/commands.ts";
+import { beforeNextFrame } from "../base/next-frame.ts";
+import { currentOutline } from "../base/session/use-outline.ts";
+import { type LabStore, selectedEvent } from "../base/store.ts";
+import { showToast } from "../base/toasts.ts";
+import { askQuestion, inquiryOf, showSteps } from "../causes/asking.ts";
+import { findRow } from "./lines.ts";
+
+function showOutline({ openInspector, select }: LabStore): void {
+  if (currentOutline().rows.length === 0)
+    return showToast({
+      level: "info",
+      text: "Nothing has happened yet. Requests and faults will be listed in the inspector.",
+    });
+  openInspector(false);
+  select(null);
+  beforeNextFrame(() => document.querySelector<HTMLElement>('[role=treeitem][tabindex="0"]')?.focus());
+}
+
+function explain(state: LabStore): void {
+  const event = selectedEvent(state);
+  if (event !== undefined) {
+    const [question] = questionsAbout(inquiryOf(state), event);
+    if (question !== undefined) return askQuestion(question);
+    return showToast({ level: "info", text: "This event needs no explanation. Press [ to go to its cause." });
+  }
+  const row = findRow(currentOutline().rows, state.subject?.row ?? "");
+  const explanation = row && explainRow(inquiryOf(state), row);
+  return explanation ? showSteps(explanation) : showOutline(state);
+}
+
+export const outlineCommands: readonly WindowCommand[] = [
+  {
+    id: "show.outline",
+    title: "Show what happened",
+    group: "View",
+    keys: ["O"],
+    keywords: "outline why conflicts stale reads failed requests lost writes faults",
+    run: showOutline,
+  },
+  {
+    id: "why",
+    title: "Why? Explain the selected event",
+    group: "Timeline",
+    keys: ["Y"],
+    keywords: "conflict stale read suspicion failed refused value origin",
+    run: explain,
+  },
+];

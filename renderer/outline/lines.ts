@@ -1,0 +1,71 @@
+/** The lines of the outline's tree: the rows that pass the filter, and those inside the rows that are open. */
+import type { OutlineRow } from "../../shared/trace/outline/types.ts";
+
+export const filters = {
+  all: () => true,
+  failed: ({ status }) => status === "failed",
+  losses: ({ kind }) => kind === "loss",
+  faults: ({ kind }) => kind === "fault",
+} satisfies Record<string, (row: OutlineRow) => boolean>;
+
+export interface Unfolding {
+  readonly filter: keyof typeof filters;
+  /** By the id of a row of many. Until the user says otherwise, it is open under a filter, or around the chosen row. */
+  readonly opened: ReadonlyMap<string, boolean>;
+  /** By the id of an {@link EarlierLine}: how many pages its list shows. */
+  readonly pages: ReadonlyMap<string, number>;
+}
+
+interface Placed {
+  readonly id: string;
+  readonly parent: string | null;
+  /** From 1. */
+  readonly level: number;
+}
+
+export interface RowLine extends Placed {
+  readonly row: OutlineRow;
+  /** Undefined for a row that holds no others. */
+  readonly isOpen: boolean | undefined;
+}
+
+/** Stands for the earlier rows of a long list. */
+export interface EarlierLine extends Placed {
+  readonly earlier: number;
+}
+
+export type Line = RowLine | EarlierLine;
+
+export const pageRows = 200;
+
+const holds = (row: OutlineRow, fits: (row: OutlineRow) => boolean): boolean =>
+  fits(row) || (row.rows?.some((inner) => holds(inner, fits)) ?? false);
+
+export function findRow(rows: readonly OutlineRow[], id: string): OutlineRow | undefined {
+  const outer = rows.find((row) => holds(row, (each) => each.id === id));
+  return outer === undefined || outer.id === id ? outer : findRow(outer.rows!, id);
+}
+
+/** The chosen row stays, however many come after it. */
+export function linesOf(
+  all: readonly OutlineRow[],
+  { filter, opened, pages }: Unfolding,
+  chosen: string | null,
+): Line[] {
+  const hasChosen = (row: OutlineRow) => chosen !== null && holds(row, ({ id }) => id === chosen);
+  const list = (rows: readonly OutlineRow[], parent: string | null, level: number): Line[] => {
+    const id = `before ${parent}`;
+    const passing = rows.filter((row) => holds(row, filters[filter]));
+    const first = passing.length - (pages.get(id) ?? 1) * pageRows;
+    const shown = passing.filter((row, index) => index >= first || hasChosen(row));
+    const lines = shown.flatMap((row): Line[] => {
+      const inner = row.rows ?? [];
+      const isOpen =
+        inner.length === 0 ? undefined : (opened.get(row.id) ?? (filter !== "all" || inner.some(hasChosen)));
+      return [{ id: row.id, parent, level, row, isOpen }, ...(isOpen ? list(inner, row.id, level + 1) : [])];
+    });
+    const earlier = passing.length - shown.length;
+    return earlier === 0 ? lines : [{ id, parent, level, earlier }, ...lines];
+  };
+  return list(all, null, 1);
+}

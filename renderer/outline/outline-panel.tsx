@@ -1,0 +1,72 @@
+/** The panel "What happened": the outline of the session, under the counts that filter it. */
+import { useEffect, useState } from "react";
+import type { OutlineRow } from "../../shared/trace/outline/types.ts";
+import { groupedCount } from "../base/format.ts";
+import { useOutline } from "../base/session/use-outline.ts";
+import { Aloud } from "../base/ui/aloud.tsx";
+import { useData } from "../data/operations.ts";
+import type { Unfolding } from "./lines.ts";
+import { OutlineTree } from "./outline-tree.tsx";
+import styles from "./outline.module.css";
+
+const filtered = (filter: Unfolding["filter"]): Unfolding => ({
+  filter,
+  opened: new Map(),
+  pages: new Map(),
+});
+
+/** A row of many would be read again with each request. */
+function spoken(rows: readonly OutlineRow[]): string {
+  const latest = rows.findLast((row) => row.rows === undefined && row.status !== "pending");
+  return [latest?.title, latest?.outcome].filter(Boolean).join(": ");
+}
+
+/** `isBrief`: it shares the column, so no row is explained. */
+export function OutlinePanel({ isBrief }: { readonly isBrief: boolean }) {
+  const { rows, counts } = useOutline();
+  const [unfolding, setUnfolding] = useState(() => filtered("all"));
+  // No filter hides the answer to a request that the user sends.
+  useEffect(
+    () =>
+      useData.subscribe((now, before) => {
+        if (now.operations[0]?.number !== before.operations[0]?.number) setUnfolding(filtered("all"));
+      }),
+    [],
+  );
+  const labels = {
+    all: "All",
+    failed: `${groupedCount(counts.failed)} failed`,
+    losses: `${groupedCount(counts.losses)} lost`,
+    faults: "Faults",
+  };
+  const offered = (["failed", "losses", "faults"] as const).filter(
+    (name) => counts[name] > 0 || name === unfolding.filter,
+  );
+  return (
+    <section
+      className={styles["outline"]}
+      aria-label="What happened"
+      data-part="outline"
+      data-brief={isBrief}
+    >
+      <h2>What happened</h2>
+      <div className={styles["filters"]}>
+        {(["all", ...offered] as const).map((name) => (
+          <button
+            key={name}
+            type="button"
+            data-filter={name}
+            aria-pressed={name === unfolding.filter}
+            onClick={() => setUnfolding(filtered(name))}
+          >
+            {labels[name]}
+          </button>
+        ))}
+      </div>
+      <OutlineTree key={unfolding.filter} {...{ rows, unfolding, setUnfolding, isBrief }} />
+      <div aria-live="polite">
+        <Aloud>{spoken(rows)}</Aloud>
+      </div>
+    </section>
+  );
+}

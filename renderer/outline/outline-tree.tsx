@@ -1,0 +1,115 @@
+/** The rows of the outline as a tree. It is one stop of the Tab key, and the arrow keys choose its rows. */
+import { type KeyboardEvent, type MouseEvent, useMemo, useState } from "react";
+import type { OutlineRow } from "../../shared/trace/outline/types.ts";
+import { plural } from "../base/format.ts";
+import { useLab } from "../base/store.ts";
+import { chooseRow, compareRow } from "./choose-row.ts";
+import { findRow, type Line, linesOf, type Unfolding } from "./lines.ts";
+import styles from "./outline.module.css";
+import { RowDetails } from "./row-details.tsx";
+import { RowHead } from "./row-head.tsx";
+import { useScrolling } from "./use-scrolling.ts";
+
+interface Props {
+  readonly rows: readonly OutlineRow[];
+  readonly unfolding: Unfolding;
+  readonly setUnfolding: (unfolding: Unfolding) => void;
+  readonly isBrief: boolean;
+}
+
+/** The index of the line that a key leads to. */
+function goalOf(key: string, lines: readonly Line[], index: number): number | undefined {
+  const last = lines.length - 1;
+  return {
+    ArrowUp: Math.max(0, index - 1),
+    ArrowDown: Math.min(last, index + 1),
+    PageUp: Math.max(0, index - 10),
+    PageDown: Math.min(last, index + 10),
+    Home: 0,
+    End: last,
+    ArrowLeft: lines.findIndex(({ id }) => id === (lines[index]!.parent ?? lines[index]!.id)),
+    ArrowRight: lines[index + 1]?.parent === lines[index]!.id ? index + 1 : index,
+  }[key];
+}
+
+/** While the present is followed, the latest request explains itself without a click, until the next fault. */
+function useAnswered(rows: readonly OutlineRow[]): string | undefined {
+  const isFollowing = useLab(
+    ({ mode, subject, following }) => mode.kind === "live" && subject === null && following,
+  );
+  const latest = rows.findLast(({ kind }) => kind === "request" || kind === "fault");
+  return isFollowing && latest?.kind === "request" && latest.status !== "pending" ? latest.id : undefined;
+}
+
+export function OutlineTree({ rows, unfolding, setUnfolding, isBrief }: Props) {
+  const chosen = useLab(({ subject }) => subject?.row ?? null);
+  const lines = useMemo(() => linesOf(rows, unfolding, chosen), [rows, unfolding, chosen]);
+  const [focused, setFocused] = useState<string | null>(null);
+  const tree = useScrolling(chosen);
+  const stop = lines.find(({ id }) => id === (focused ?? chosen)) ?? lines.at(-1);
+  const answered = useAnswered(rows);
+  const { opened, pages } = unfolding;
+
+  const open = (id: string, isOpen: boolean) =>
+    setUnfolding({ ...unfolding, opened: new Map(opened).set(id, isOpen) });
+  const press = (line: Line, { shiftKey }: MouseEvent | KeyboardEvent) => {
+    if ("earlier" in line)
+      return setUnfolding({
+        ...unfolding,
+        pages: new Map(pages).set(line.id, (pages.get(line.id) ?? 1) + 1),
+      });
+    if (shiftKey) return compareRow(line.row, findRow(rows, chosen ?? ""));
+    if (line.isOpen !== undefined) open(line.id, !line.isOpen);
+    chooseRow(line.row);
+  };
+  const onKey = (event: KeyboardEvent, index: number) => {
+    const { key, target, currentTarget } = event;
+    if (target !== currentTarget || event.ctrlKey || event.metaKey || event.altKey) return;
+    const [line, goal] = [lines[index]!, goalOf(key, lines, index)];
+    const isOpen = "row" in line ? line.isOpen : undefined;
+    if (key === "Enter") press(line, event);
+    else if (goal === undefined) return;
+    else if (isOpen !== undefined && key === (isOpen ? "ArrowLeft" : "ArrowRight")) open(line.id, !isOpen);
+    else {
+      const next = lines[goal]!;
+      (tree.current!.children[goal] as HTMLElement).focus();
+      if ("row" in next && !event.shiftKey) chooseRow(next.row);
+    }
+    event.preventDefault();
+  };
+
+  return (
+    <div className={styles["scroller"]}>
+      <div ref={tree} role="tree" aria-label="Requests, faults and what followed">
+        {lines.map((line, index) => (
+          <div
+            key={line.id}
+            role="treeitem"
+            className={styles["line"]}
+            tabIndex={line === stop ? 0 : -1}
+            aria-level={line.level}
+            aria-selected={line.id === chosen}
+            {...("row" in line && {
+              "aria-expanded": line.isOpen,
+              "data-kind": line.row.kind,
+              "data-status": line.row.status,
+            })}
+            onFocus={() => setFocused(line.id)}
+            onClick={(event) =>
+              (event.target as Element).closest("button, [aria-selected=true] [data-details]") === null &&
+              press(line, event)
+            }
+            onKeyDown={(event) => onKey(event, index)}
+          >
+            {"row" in line ? (
+              <RowHead row={line.row} />
+            ) : (
+              <div className={styles["earlier"]}>{plural(line.earlier, "earlier row")}…</div>
+            )}
+            {"row" in line && line.id === (chosen ?? answered) && !isBrief && <RowDetails row={line.row} />}
+          </div>
+        ))}
+      </div>
+    </div>
+  );
+}

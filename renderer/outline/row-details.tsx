@@ -1,0 +1,39 @@
+/** The chosen row of the outline says why it happened, and offers what can be done about it. */
+import { useMemo } from "react";
+import { explainRow } from "../../shared/trace/causes/rows.ts";
+import type { OutlineRow } from "../../shared/trace/outline/types.ts";
+import { useLab } from "../base/store.ts";
+import { Button } from "../base/ui/button.tsx";
+import { WholeNames } from "../base/ui/whole-names.tsx";
+import { inquiryOf, showSteps } from "../causes/asking.ts";
+import { requestEventOf, useData } from "../data/operations.ts";
+import { followUpOf } from "../data/requests.ts";
+import styles from "./outline.module.css";
+
+export function RowDetails({ row }: { readonly row: OutlineRow }) {
+  const history = useLab((state) => state.history);
+  const isRead = useLab(({ loading }) => loading === null);
+  const isLive = useLab(({ mode }) => mode.kind === "live");
+  // oxlint-disable-next-line react/exhaustive-deps -- A long session is read in parts, each with a history of its own.
+  const explanation = useMemo(() => (isRead ? explainRow(inquiryOf(), row) : null), [row, history, isRead]);
+  const sent = useData(({ operations }) =>
+    operations.find(
+      (each) => each.key === row.subject.key && row.events.includes(requestEventOf(history, each) ?? 0),
+    ),
+  );
+  const followUp = isLive && row.kind === "request" && sent !== undefined ? followUpOf(sent) : null;
+  if (explanation === null && followUp === null) return null;
+  return (
+    <div className={styles["details"]} data-details>
+      {explanation !== null && (
+        <p>
+          <WholeNames text={explanation.answer} />
+        </p>
+      )}
+      {explanation !== null && explanation.sentences.length > 1 && (
+        <Button onClick={() => showSteps(explanation)}>All {explanation.sentences.length} steps</Button>
+      )}
+      {followUp !== null && <Button onClick={followUp.run}>{followUp.label}</Button>}
+    </div>
+  );
+}

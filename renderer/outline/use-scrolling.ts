@@ -1,0 +1,37 @@
+/** Keeps the chosen row of the outline in sight, or else the newest. It rests once the user has scrolled away from it. */
+import { type RefObject, useLayoutEffect, useRef } from "react";
+
+const slackPx = 4;
+
+/** Returns the ref of the tree, whose parent scrolls. */
+export function useScrolling(chosen: string | null): RefObject<HTMLDivElement | null> {
+  const tree = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const list = tree.current!;
+    const scroller = list.parentElement!;
+    /** How far the row is below or above what is in sight. Of a row that is too tall, the top counts. */
+    const distance = () => {
+      const row = chosen === null ? list.lastElementChild : list.querySelector("[aria-selected=true]");
+      const room = scroller.getBoundingClientRect();
+      const { top, bottom } = row?.getBoundingClientRect() ?? room;
+      return Math.min(top - room.top, Math.max(0, bottom - room.bottom));
+    };
+    let isFollowing = true;
+    let ownTop = scroller.scrollTop;
+    const onScroll = () => {
+      if (scroller.scrollTop !== ownTop) isFollowing = Math.abs(distance()) < slackPx;
+      ownTop = scroller.scrollTop;
+    };
+    const observer = new ResizeObserver(() => {
+      if (isFollowing) scroller.scrollTop += distance();
+      ownTop = scroller.scrollTop;
+    });
+    for (const element of [list, scroller]) observer.observe(element);
+    scroller.addEventListener("scroll", onScroll);
+    return () => {
+      observer.disconnect();
+      scroller.removeEventListener("scroll", onScroll);
+    };
+  }, [chosen]);
+  return tree;
+}

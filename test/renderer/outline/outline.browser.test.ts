@@ -1,0 +1,134 @@
+/** The outline and the subject, in the whole window over real nodes. */
+import { expect, it, onTestFinished } from "vitest";
+import { Axe } from "../shell/axe.ts";
+import { useRealWindow } from "../shell/real-window.ts";
+import { fillWrite, outlineRow, subjectButton } from "../shell/ways.ts";
+import { pictureOf } from "../timeline/story/by-hand.ts";
+
+const real = useRealWindow();
+const { button, panel } = real;
+const row = (text: string | RegExp) => outlineRow(real.page, text);
+const subject = () => subjectButton(real.page).innerText();
+const moment = () => real.page.getByLabel("Moment shown").getAttribute("aria-valuetext");
+const chosen = () => real.page.getByRole("treeitem", { selected: true }).innerText();
+const put = (key: string, value: string, w = 3) =>
+  real.running.call("data.put", { node: "node-1", key, value, w });
+
+async function startLoad() {
+  await real.running.call("load.set", { running: true, opsPerSecond: 20 });
+  onTestFinished(async () => void (await real.running.call("load.set", { running: false })));
+}
+
+async function untilLoadGoesOn() {
+  const count = async () => Number(/(\d+) requests?/.exec(await row("Load").innerText())![1]);
+  const before = await count();
+  await expect.poll(count).toBeGreaterThan(before + 20);
+}
+
+it("the welcome gives way to the outline, and the views follow the requests of another client", async () => {
+  await button("Write a value and follow it").waitFor();
+  expect(await panel("outline").count()).toBe(0);
+  await fillWrite(real.page, "cart", "bread");
+  await real.page.keyboard.press("Enter");
+  await row(/write cart = bread.* ok/).waitFor();
+  expect(await button("Write a value and follow it").count()).toBe(0);
+  await put("lamp", "on");
+  await expect.poll(subject).toBe("key lamp");
+});
+
+it("a chosen row stays the subject of all views under load, at another level, and after a reload", async () => {
+  await put("seat:12A", "free");
+  await put("door", "open");
+  await startLoad();
+  await row("write seat:12A").click();
+  await expect.poll(moment).not.toBe("now");
+  const then = await moment();
+  const expectSubject = async () => {
+    await expect.poll(subject).toBe("key seat:12A");
+    await expect.poll(chosen).toContain("write seat:12A");
+    for (const view of ["cluster", "ring", "merkle"])
+      await expect.poll(() => panel(view).textContent()).toContain("seat:12A");
+    expect(await moment()).toBe(then);
+  };
+  await untilLoadGoesOn();
+  await expectSubject();
+  await real.showDetail("messages");
+  await expectSubject();
+  await real.showDetail("story");
+  await real.page.reload();
+  await expectSubject();
+  await pictureOf(real.page).getByText("write free").first().waitFor();
+
+  await button("Back to the present").click();
+  await expect.poll(moment).toBe("now");
+  expect(await subject()).toBe("key seat:12A");
+  await subjectButton(real.page).click();
+  await real.page.getByRole("option", { name: "Follow the latest request" }).click();
+  await expect.poll(subject).toBe("key door");
+  expect(real.complaints).toEqual([]);
+});
+
+it("a timeline that has stopped keeps its key, and the strip keeps its width", async () => {
+  await put("first", "1");
+  await expect.poll(subject).toBe("key first");
+  await real.command("Stop following the present");
+  await put("second", "2");
+  await row("write second").waitFor();
+  expect(await subject()).toBe("key first");
+  const strip = real.page.getByLabel("Moment shown");
+  const live = await strip.boundingBox();
+  await strip.click();
+  await button("Play from here").waitFor();
+  expect(await strip.boundingBox()).toEqual(live);
+});
+
+it("the keyboard chooses rows and keys", async () => {
+  const { keyboard } = real.page;
+  await put("north", "1");
+  await put("south", "2");
+  await row("write south").waitFor();
+  await keyboard.press("o");
+  await real.page.locator("[role=treeitem]:focus").waitFor();
+  await row("write south").focus();
+  await keyboard.press("ArrowUp");
+  await expect.poll(subject).toBe("key north");
+  const axe = new Axe(real);
+  await axe.look("outline", '[data-part="inspector"]');
+  await keyboard.press("Escape");
+  await expect.poll(moment).toBe("now");
+  await subjectButton(real.page).press("Enter");
+  await real.page.getByPlaceholder("Find a key").fill("sou");
+  await axe.look("keys", "dialog");
+  await keyboard.press("Enter");
+  await expect.poll(subject).toBe("key south");
+  expect(axe.found).toEqual([]);
+});
+
+it("the failures of a load are counted, red in the strip, and explained beside their own key", async () => {
+  await real.running.call("partition.make", { kind: "isolate", node: "node-3" });
+  await startLoad();
+  await panel("outline")
+    .getByRole("button", { name: /\d+ failed/ })
+    .click();
+  await expect.poll(() => panel("timeline").locator("path[data-failed]").getAttribute("d")).not.toBe("");
+  const failure = panel("outline").locator("[data-status=failed]").first();
+  await failure.click();
+  await expect.poll(chosen).toContain("cut off");
+  const key = /[a-z]+:[a-z]+/.exec(await chosen())![0];
+  await real.page.getByRole("button", { name: /^All \d+ steps/ }).click();
+  await panel("why").getByRole("heading", { name: key }).waitFor();
+  expect(await subject()).toBe(`key ${key}`);
+});
+
+it("a lost write is listed without a read, and its picture has the wiped disk", async () => {
+  const { running } = real;
+  await running.call("partition.make", { kind: "isolate", node: "node-1" });
+  await put("seat:7C", "sold", 1);
+  await row(/write seat:7C.* ok/).waitFor();
+  await running.call("node.kill", { node: "node-1" });
+  await running.call("node.wipe", { node: "node-1" });
+  await panel("outline").locator("[data-kind=loss]", { hasText: "seat:7C" }).click();
+  await expect.poll(chosen).toContain("wiped");
+  await pictureOf(real.page).getByText("disk wiped").waitFor();
+  expect(real.complaints).toEqual([]);
+});
