@@ -1,75 +1,122 @@
-/** Names in one sentence what made a request fail: "node-4 was cut off." */
+/** Names what made a request fail: "node-4 was cut off." */
 import { listed } from "../../text/listed.ts";
+import { duration } from "../../text/time.ts";
 import { type Band, bands } from "../bands.ts";
 import { type Claimed, claiming } from "../claims/sentence.ts";
 import type { RecordedEvent } from "../event.ts";
-import { faultsOfNode } from "../faults.ts";
 import { hiddenEnd } from "../gaps.ts";
 import { type History, naturalOrder } from "../history.ts";
 import { smallerSide } from "../network.ts";
+import { actBehind, eventOf } from "./acts.ts";
 import type { Sentence } from "./explanation.ts";
 import { effectiveIn } from "./hindrance.ts";
 import { readerOf } from "../../kinds/readers.ts";
-import { detailOf, isLab, typed } from "../typed.ts";
+import { detailOf, fieldOf, isLab, typed } from "../typed.ts";
 
 /** With more causes than this, the sentence would be a list. The chain below it has them all. */
 const namedMax = 3;
+const nodesNamedMax = 4;
+
+/** The subject of a sentence, with its claims. */
+interface Told {
+  readonly event: RecordedEvent;
+  readonly claims: Claimed["claims"];
+  readonly hasSend: boolean;
+}
 
 /**
- * `obstacles`: the sentences on why answers were missing at `reply`. The faults among their events are the cause. Without
- * one, the cause is what became of the messages. It is one sentence or none, and rests on the claims of those it names.
+ * `obstacles`: the sentences on why answers were missing at `reply`. The faults among their events are the cause, and a
+ * second sentence has what they left behind. Without either, the cause is what became of the messages. A fault that was
+ * over at the time `since` is told as an earlier one. Each sentence rests on the claims of those that it names.
  */
 export function claimedCause(
   history: History,
   obstacles: readonly Sentence[],
   reply: RecordedEvent,
+  since = -Infinity,
 ): Claimed[] {
-  const told = obstacles.flatMap(({ events, claims = [] }) => {
-    const id = events.at(-1) ?? 0;
-    const event = history.event(id) ?? history.lasting.find((each) => each.id === id);
-    return event === undefined ? [] : { event, claims, hasSend: events.length > 1 };
+  const told = obstacles.flatMap(({ events, claims = [] }): Told[] => {
+    const event = eventOf(history, events.at(-1) ?? 0);
+    return event === undefined ? [] : [{ event, claims, hasSend: events.length > 1 }];
   });
-  const resting = (text: string | null, ...ids: readonly number[]): Claimed[] =>
-    text === null
-      ? []
-      : [claiming(text, ...told.flatMap(({ event, claims }) => (ids.includes(event.id) ? claims : [])))];
-  const events = told.map(({ event }) => event);
-  const faults = bands(history).filter((band) => events.some(({ id }) => id === band.event));
-  const made = [
-    ...processClauses(faults).flatMap(([text, ids]) => resting(text, ...ids)),
-    ...faults.flatMap((fault) => resting(partitionClause(fault, reply.node), fault.event)),
-    ...events.flatMap((event) =>
-      resting(linkClause(event, events) ?? actClause(history, event, reply), event.id),
-    ),
-  ];
-  const all =
-    made.length > 0
-      ? made
-      : told.flatMap(({ event, hasSend }) => resting(fateClause(history, event, hasSend), event.id));
-  const clauses = [...Map.groupBy(all, ({ text }) => text).values()]
-    .slice(0, namedMax)
-    .map(([first]) => first!);
-  if (clauses.length === 0) return [];
-  // The name of a node keeps its case.
-  const sentence = `${listed(clauses.map(({ text }) => text)).replace(/^the /, "The ")}.`;
-  return [claiming(sentence, ...clauses.flatMap(({ claims }) => claims))];
+  const cause = [faultClauses(history, told, reply.node, since), aftermathClauses(obstacles)].flatMap(joined);
+  if (cause.length > 0) return cause;
+  return joined(told.flatMap(({ event, hasSend }) => resting(told, fateClause(history, event, hasSend), event.id)));
 }
 
+const resting = (told: readonly Told[], text: string | null, ...ids: readonly number[]): Claimed[] =>
+  text === null ? [] : [claiming(text, ...ids.flatMap((id) => told.find(({ event }) => event.id === id)?.claims ?? []))];
+
+/** One sentence, or none. */
+function joined(all: readonly Claimed[]): Claimed[] {
+  const clauses = [...Map.groupBy(all, ({ text }) => text).values()].slice(0, namedMax).map(([first]) => first!);
+  if (clauses.length === 0) return [];
+  // The name of a node keeps its case.
+  const sentence = clauses
+    .map(({ text }, index) => (index > 0 && index === clauses.length - 1 ? `and ${text}` : text))
+    .join(", ")
+    .replace(/^the /, "The ");
+  return [claiming(`${sentence}.`, ...clauses.flatMap(({ claims }) => claims))];
+}
+
+function faultClauses(history: History, told: readonly Told[], asked: string, since: number): Claimed[] {
+  const events = told.map(({ event }) => event);
+  const faults = bands(history).filter((band) => events.some(({ id }) => id === band.event));
+  const isOver = ({ to }: Band) => to !== null && to <= since;
+  const clausesOf = (some: readonly Band[]) => [
+    ...processClauses(history, some).flatMap(([text, ids]) => resting(told, text, ...ids)),
+    ...some.flatMap((fault) => resting(told, partitionClause(fault, asked), fault.event)),
+  ];
+  const behind = new Set(events.map((event) => actBehind(history, event)?.id));
+  return [
+    ...clausesOf(faults.filter((fault) => !isOver(fault))),
+    ...events
+      .filter(({ id }) => !behind.has(id))
+      .flatMap((event) => resting(told, linkClause(event, events) ?? actClause(event), event.id)),
+    ...clausesOf(faults.filter(isOver)).map(({ text, claims }) => ({ text: asEarlier(text), claims })),
+  ];
+}
+
+const asEarlier = (clause: string): string =>
+  clause.replace(/ (was|were|crashed|lost) /, (_, verb: string) => ` had ${verb.startsWith("w") ? "been" : verb} `);
+
+function aftermathClauses(obstacles: readonly Sentence[]): Claimed[] {
+  const all = obstacles.flatMap(({ aftermath, claims = [] }) => (aftermath ? { opening: "", ...aftermath, claims } : []));
+  return [...Map.groupBy(all, ({ opening, state }) => opening + state).values()].map((same) =>
+    claiming(
+      same[0]!.opening + were(same.map(({ node }) => node), same[0]!.state),
+      ...same.flatMap(({ claims }) => claims),
+    ),
+  );
+}
+
+/** "A, B and C", each once and in their natural order. */
+export const nodeList = (nodes: readonly string[]): string => listed([...new Set(nodes)].sort(naturalOrder));
+
 const were = (nodes: readonly string[], state: string): string =>
-  `${listed(nodes)} ${nodes.length === 1 ? "was" : "were"} ${state}`;
+  `${nodeList(nodes)} ${new Set(nodes).size === 1 ? "was" : "were"} ${state}`;
 
 /** Each with the events of its faults. */
-function processClauses(faults: readonly Band[]): [string, number[]][] {
+function processClauses(history: History, faults: readonly Band[]): [string, number[]][] {
   const states = faults.flatMap((fault) => {
-    if (fault.kind === "paused") return { node: fault.node, event: fault.event, state: "paused" };
-    if (fault.kind !== "down") return [];
-    const { how } = fault.signs[0]!;
-    return { node: fault.node, event: fault.event, state: how.endsWith("failed") ? "down" : how };
+    if (fault.kind !== "down" && fault.kind !== "paused") return [];
+    const how = fault.kind === "down" ? fault.signs[0]!.how : "paused";
+    const state = how === "failed" ? "down" : how === "leave failed" ? "stopped" : how;
+    return { node: fault.node, event: fault.event, state, crash: crashClause(history, fault) };
   });
-  return [...Map.groupBy(states, ({ state }) => state)].map(([state, same]) => [
-    were([...new Set(same.map(({ node }) => node))], state),
+  return [...Map.groupBy(states, ({ state, crash }) => crash ?? state)].map(([state, same]) => [
+    same[0]!.crash ?? were(same.map(({ node }) => node), state),
     same.map(({ event }) => event),
   ]);
+}
+
+/** Null unless a fault of its disk ended the process. */
+function crashClause(history: History, fault: Band): string | null {
+  const end = eventOf(history, fault.event);
+  const { node, full, fail } = detailOf(end && actBehind(history, end), "disk");
+  if (node === undefined) return null;
+  if (full === true) return `${node} crashed because its disk was full`;
+  return fail === undefined ? `${node} lost power` : `${node} crashed because its disk failed`;
 }
 
 function linkClause(event: RecordedEvent, others: readonly RecordedEvent[]): string | null {
@@ -91,22 +138,25 @@ function partitionClause(fault: Band, asked: string): string | null {
   const nodes = fault.groups.flat();
   if (nodes.length === 2) return `the link between ${listed(nodes.toSorted(naturalOrder))} was cut`;
   const side = smallerSide(fault.groups, asked);
-  if (side !== null) return were(side, "cut off");
+  if (side !== null && side.length <= nodesNamedMax)
+    return were(side, fault.shape === "one-way" ? "cut off in one direction" : "cut off");
   const others = fault.cut.map((link) => link.split(">")).filter((ends) => ends.includes(asked));
   const unreached = [...new Set(others.flat())].filter((node) => node !== asked);
-  return unreached.length === 0 ? "the network was cut" : `${asked} was cut off from ${listed(unreached)}`;
+  if (unreached.length > nodesNamedMax) return `${asked} was cut off from ${unreached.length} nodes`;
+  return unreached.length === 0 ? "the network was cut" : `${asked} was cut off from ${nodeList(unreached)}`;
 }
 
 const ruleVerbs: Readonly<Record<string, string>> = { drop: "dropped", hold: "held back" };
 
-function actClause(history: History, event: RecordedEvent, reply: RecordedEvent): string | null {
+function actClause(event: RecordedEvent): string | null {
   if (event.op !== "lab") return null;
   const { name, detail } = typed(event);
   if (name === "rule") return `the scenario ${ruleVerbs[detail.do ?? ""] ?? "delayed"} messages on purpose`;
+  const node = fieldOf(event, "node") ?? "a node";
+  if (name === "stop") return `${node} was being stopped`;
+  if (name === "wipe") return `the disk of ${node} had been wiped`;
   if (name !== "disk") return null;
-  const node = detail.node ?? "a node";
-  const label = faultsOfNode(history, node, reply).find(({ part }) => part === "disk")?.label ?? "";
-  return `the disk of ${node} was ${/^(slow|full)/.test(label) ? label.split(", ")[0] : "faulty"}`;
+  return `the disk of ${node} was ${detail.slow ? `slow by ${duration(detail.slow)}` : detail.full ? "full" : "faulty"}`;
 }
 
 /** `hasSend`: the sentence is about both ends of the message, and not only about its receiver. */
@@ -121,5 +171,21 @@ function fateClause(history: History, event: RecordedEvent, hasSend: boolean): s
   if (refusal !== undefined) return refusal;
   if (type === "lost") return `the message from ${node} to ${peer} was lost`;
   if (type === "send") return `the message from ${node} to ${peer} did not arrive`;
-  return hasSend ? `the message from ${peer} to ${node} took too long` : `${node} did not answer`;
+  if (!hasSend) return `${node} did not answer`;
+  return `the message from ${peer} to ${node} ${isUnusuallySlow(history, event) ? "took too long" : "was still on its way"}`;
+}
+
+/** A message is compared with those that arrived within this time of it. */
+const nearMs = 10_000;
+
+/** Whether it took more than twice the median of its link. */
+function isUnusuallySlow(history: History, arrival: RecordedEvent): boolean {
+  const travelMs = ({ at, message }: RecordedEvent) => at - ((message && history.send(message)?.at) || at);
+  const others = history
+    .lane(arrival.node)
+    .slice(...history.span(arrival.node, arrival.at - nearMs, arrival.at + nearMs))
+    .filter((each) => each.type === "receive" && each.peer === arrival.peer && each !== arrival)
+    .map(travelMs)
+    .sort((a, b) => a - b);
+  return travelMs(arrival) > 2 * (others[Math.floor(others.length / 2)] ?? Infinity);
 }

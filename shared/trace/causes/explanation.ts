@@ -20,6 +20,15 @@ export interface Sentence {
   readonly events: readonly number[];
   /** Only in a draft. */
   readonly claims?: readonly Claim[];
+  /** Only in a draft: a state that a fault has left behind, which the answer names after the fault. */
+  readonly aftermath?: Aftermath;
+}
+
+/** "A wrongly believed that " B was "dead". Nodes in the same state are named together. */
+export interface Aftermath {
+  readonly opening?: string;
+  readonly node: string;
+  readonly state: string;
 }
 
 export interface Explanation {

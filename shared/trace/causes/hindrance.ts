@@ -4,9 +4,9 @@ import { type Band, bands } from "../bands.ts";
 import type { Claim } from "../claims/claim.ts";
 import { claiming } from "../claims/sentence.ts";
 import { type Detail, labLane, type RecordedEvent } from "../event.ts";
-import { faultsOfNode } from "../faults.ts";
 import { blindSpot } from "../gaps.ts";
 import { type History, timeOrder } from "../history.ts";
+import { actBehind, diskFaultAt, eventOf } from "./acts.ts";
 import { inOrder, type Inquiry, is, say, type Sentence } from "./explanation.ts";
 import { detailOf, typed } from "../typed.ts";
 
@@ -34,9 +34,6 @@ function faultsOn(history: History, { sender, receiver, from, to }: Way): Band[]
 }
 
 const closes = (band: Band): boolean => band.kind !== "link" || band.isBlocked;
-
-const eventOf = (history: History, id: number): RecordedEvent | undefined =>
-  history.event(id) ?? history.lasting.find((each) => each.id === id);
 
 /** The way from one node to another, between two events. */
 interface Passage {
@@ -109,11 +106,15 @@ export function effectiveIn(change: RecordedEvent, fate: string | undefined): De
 }
 
 /** `more`: further claims, without which the fault is not to blame. */
-export const obstacleSentences = (
-  inquiry: Inquiry,
-  obstacle: Obstacle | undefined,
-  ...more: Claim[]
-): Sentence[] => (obstacle === undefined ? [] : [inquiry.tell(obstacle.event, ...obstacle.claims, ...more)]);
+export function obstacleSentences(inquiry: Inquiry, obstacle: Obstacle | undefined, ...more: Claim[]): Sentence[] {
+  if (obstacle === undefined) return [];
+  const { event, claims } = obstacle;
+  const act = actBehind(inquiry.history, event);
+  return [
+    ...(act === undefined ? [] : [inquiry.tell(act, inOrder(act, event), ...more)]),
+    inquiry.tell(event, ...claims, ...more),
+  ];
+}
 
 /** The sentence about an event. The beginning of a fault may lie before the events that are held. */
 export function sentenceAt(inquiry: Inquiry, id: number): Sentence[] {
@@ -124,24 +125,29 @@ export function sentenceAt(inquiry: Inquiry, id: number): Sentence[] {
 export const faultSentences = (inquiry: Inquiry, fault: Band | undefined): Sentence[] =>
   fault === undefined ? [] : sentenceAt(inquiry, fault.event);
 
-/** The sentence about the fault that the disk of a node had at an event. */
-export function diskSentences(inquiry: Inquiry, node: string, event: RecordedEvent): Sentence[] {
+/** The fault of a node's process between two events: it was down or paused. */
+export const outageOf = (history: History, node: string, from: RecordedEvent, to: RecordedEvent): Obstacle | undefined =>
+  obstacleOn(history, { sender: node, receiver: node, from, to });
+
+/** What held a node up between two events: it was down or paused, or its disk was slow. */
+export function stallOf(inquiry: Inquiry, node: string, from: RecordedEvent, to: RecordedEvent): Sentence[] {
   const { history } = inquiry;
-  if (!faultsOfNode(history, node, event).some(({ part }) => part === "disk")) return [];
-  const broken = [...history.lasting, ...history.lab].findLast(
-    (each) => each.at <= event.at && detailOf(each, "disk").node === node && !detailOf(each, "disk").heal,
-  );
-  if (broken === undefined) return [];
-  const ofDisk = { node: labLane, name: "disk", has: { node } };
-  return [
-    inquiry.tell(broken, is(broken, ofDisk), inOrder(broken, event), {
-      kind: "none",
-      of: ofDisk,
-      after: broken.id,
-      before: event.id,
-    }),
-  ];
+  const outage = outageOf(history, node, from, to);
+  if (outage !== undefined) return obstacleSentences(inquiry, outage);
+  const slowed = diskFaultAt(history, node, to, ["slow"]) ?? diskFaultAt(history, node, from, ["slow"]);
+  return slowed === undefined ? [] : [inquiry.tell(slowed, is(slowed, { has: { node } }), inOrder(slowed, to))];
 }
+
+/** The fault that delayed a message until the event `to`. A message leaves only when its sender's disk has caught up. */
+export function delayOf(inquiry: Inquiry, send: RecordedEvent, to: RecordedEvent): Sentence[] {
+  const passage = { sender: send.node, receiver: send.peer ?? "", from: send, to, fate: "late" };
+  const obstacle = obstacleOn(inquiry.history, passage);
+  return obstacle === undefined ? stallOf(inquiry, send.node, send, send) : obstacleSentences(inquiry, obstacle);
+}
+
+/** Whether one of the sentences is about an act of the lab. */
+export const namesFault = ({ history }: Inquiry, sentences: readonly Sentence[]): boolean =>
+  sentences.some(({ events }) => eventOf(history, events.at(-1) ?? 0)?.node === labLane);
 
 /** The latest rule of a scenario that was in force and names this message. */
 function ruleFor(history: History, send: RecordedEvent, acts: readonly string[]): RecordedEvent | undefined {
@@ -218,7 +224,9 @@ export function hindranceOf(inquiry: Inquiry, send: RecordedEvent, needed: Recor
           arrival,
         );
   if (rule !== undefined) return [inquiry.tell(rule, ...ruleClaims(rule, send), effect), outcome];
-  return [...obstacleSentences(inquiry, obstacle, effect), outcome];
+  if (obstacle !== undefined || lost !== undefined) return [...obstacleSentences(inquiry, obstacle, effect), outcome];
+  // A message that still waits in its sender ends with it.
+  return [...stallOf(inquiry, send.node, send, arrival === undefined ? needed : send), outcome];
 }
 
 /**
@@ -245,7 +253,10 @@ export function silenceOf(
     .lane(node)
     .slice(...history.span(node, arrival.at, needed.at))
     .find((event) => isAnswer(event) && timeOrder(arrival, event) < 0 && timeOrder(event, needed) < 0);
-  if (answer !== undefined) return hindranceOf(inquiry, answer, needed);
+  if (answer !== undefined) {
+    const back = hindranceOf(inquiry, answer, needed);
+    return back.length === 0 ? [] : [...delayOf(inquiry, question, arrival), ...back];
+  }
   if (blindSpot(history, node, arrival.at, needed.at) !== null)
     return [say(`The recording does not show whether ${node} answered ${question.name}.`)];
   const silence: Claim = {
@@ -254,33 +265,10 @@ export function silenceOf(
     after: arrival.id,
     before: needed.id,
   };
-  const obstacle = obstacleOn(history, { sender: node, receiver: node, from: arrival, to: needed });
   const words = `${node} received ${question.name} from ${question.node}, but did not answer in time.`;
   return [
     say(claiming(words, { kind: "arrived", send: question.id, before: needed.id }, silence), arrival),
-    ...(obstacle === undefined
-      ? diskSentences(inquiry, node, needed)
-      : obstacleSentences(inquiry, obstacle, silence)),
-  ];
-}
-
-/** Why a node sent nothing to another one at this event of a request, as far as its beliefs tell. */
-export function avoidanceOf(inquiry: Inquiry, event: RecordedEvent, avoided: string): Sentence[] {
-  const { node, request } = event;
-  const belief = inquiry.before(event).find((each) => detailOf(each, "member").about === avoided);
-  const status = detailOf(belief, "member").status ?? "alive";
-  if (belief === undefined || status === "alive") return [];
-  if (blindSpot(inquiry.history, node, belief.at, event.at) !== null) return [];
-  const obstacle = obstacleOn(inquiry.history, { sender: node, receiver: avoided, from: belief, to: belief });
-  const ofMember = { node, name: "member", has: { about: avoided } };
-  const claims: Claim[] = [
-    is(belief, { ...ofMember, has: { about: avoided, status } }),
-    { kind: "none", of: ofMember, after: belief.id, before: event.id },
-    { kind: "none", of: { node, type: "send", peer: avoided, request }, after: belief.id, before: event.id },
-  ];
-  const believed = status === "left" ? "had left" : `was ${status}`;
-  return [
-    ...obstacleSentences(inquiry, obstacle, ...claims),
-    say(claiming(`${node} believed that ${avoided} ${believed}, and did not ask it.`, ...claims), belief),
+    ...delayOf(inquiry, question, arrival),
+    ...stallOf(inquiry, node, arrival, needed),
   ];
 }

@@ -5,12 +5,17 @@ import type { Draft, Explanation, Inquiry } from "./explanation.ts";
 export const questionTitles = {
   conflict: "Why is there a conflict?",
   "discarded write": "Why was this write discarded?",
+  "lost write": "Why was the write lost?",
   "stale read": "Why is this read stale?",
   "failed request": "Why did this request fail?",
   "failed run": "Why did the run fail?",
   suspicion: "Why does it believe that?",
   "lost message": "Why was it lost?",
   "held message": "Why was it held?",
+  copies: "Who stored the write?",
+  election: "Why is there a new leader?",
+  crash: "Why did it crash?",
+  repair: "Why was a repair needed?",
   knowledge: "What could the node have known?",
   origin: "Where did the value come from?",
 } as const;

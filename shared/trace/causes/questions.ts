@@ -22,9 +22,9 @@ export const questionsAbout = (inquiry: Inquiry, event: RecordedEvent): Question
 function questionsOf(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] {
   const ask = (kind: Question["kind"], explain: () => Draft) => [{ kind, event, explain }];
   if (failureOf(event) !== null) return ask("failed request", () => explainFailure(inquiry, event));
-  if (event.type === "lost" && readerOf(inquiry.history).seesInside)
-    return ask("lost message", () => explainLoss(inquiry, event));
-  return explainerOf(inquiry.history).questions(inquiry, event);
+  const own = explainerOf(inquiry.history).questions(inquiry, event);
+  if (event.type !== "lost" || !readerOf(inquiry.history).seesInside) return own;
+  return [...own.filter(({ kind }) => kind === "failed request"), ...ask("lost message", () => explainLoss(inquiry, event))];
 }
 
 function explainLoss(inquiry: Inquiry, lost: RecordedEvent): Draft {
@@ -60,7 +60,7 @@ export function* findingsOf(inquiry: Inquiry): Generator<number, Question[]> {
     if (subject === null || findings.has(subject)) continue;
     yield index / events.length;
     const [question] = questionsAbout(inquiry, event);
-    if (question !== undefined && !["origin", "knowledge"].includes(question.kind))
+    if (question !== undefined && !["origin", "knowledge", "copies"].includes(question.kind))
       findings.set(subject, question);
   }
   return [...findings.values()];

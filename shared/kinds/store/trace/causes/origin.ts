@@ -19,6 +19,7 @@ import {
 } from "../../../../trace/causes/explanation.ts";
 import { isJoined } from "../../../../trace/cluster.ts";
 import { keyStoryOf, type Read } from "./key-story.ts";
+import { otherKeyOf } from "./other-key.ts";
 import type { Claim } from "../../../../trace/claims/claim.ts";
 import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
 import { firstStored, writeClaims } from "../../../../trace/causes/writes.ts";
@@ -70,17 +71,20 @@ export function explainRead(inquiry: Inquiry, { flow, reply, answers }: Read): D
     const given = node === reply.node ? [] : [say(gave, event)];
     return [...wayTo(inquiry, flow.key, write, past.gainOf(write.dot, event)), ...given];
   });
+  const other = held.size > 0 ? { answer: [], sentences: [] } : otherKeyOf(inquiry, flow.key, reply, "eventual");
+  const readers = answers.map(({ node }) => node);
+  const answered = claiming(`${listed(readers)} answered the read.`, is(reply, { has: { answered: readers } }));
   const nothing =
     held.size > 0 || isJoined(inquiry.history)
       ? claiming(unknown)
       : claiming(
-          `${listed(answers.map(({ node }) => node))} had no version of the key.`,
+          `${listed(readers)} had no ${other.answer.length > 0 ? "eventual " : ""}version of the key.`,
           is(reply, { has: { ok: true, ...(fieldOf(reply, "values") && { values: [] }) } }),
         );
   return {
     question: `Where did the answer to the read of ${flow.key} at ${flow.node} come from?`,
-    answer: writes.length === 0 ? [nothing] : writes.map((write) => describeWriter(write, flow.key, reply)),
-    sentences: [...ways, inquiry.tell(reply)],
+    answer: writes.length === 0 ? [...other.answer, nothing] : [...describeWriters(writes, flow.key, reply), answered],
+    sentences: [...other.sentences, ...ways, inquiry.tell(reply)],
   };
 }
 
@@ -93,6 +97,13 @@ const leadsTo = (write: Write, event: RecordedEvent): Claim => ({
 /** `event`: where its value has got to. */
 const describeWriter = (write: Write, key: Key, event: RecordedEvent): Claimed =>
   write.request === null ? claiming(unknown) : claiming(firstStored(write, key), leadsTo(write, event));
+
+function describeWriters(writes: readonly Write[], key: Key, reply: RecordedEvent): Claimed[] {
+  const each = writes.map((write) => describeWriter(write, key, reply));
+  if (writes.length < 2 || writes.some(({ request }) => request === null)) return each;
+  const origins = listed(writes.map((write) => `${describeVersion(write)} from ${write.node}`));
+  return [claiming(`The read found ${writes.length} concurrent versions: ${origins}.`, ...each.flatMap(({ claims }) => claims))];
+}
 
 /** From the client's request to the event at which a node gained the version. */
 function wayTo(inquiry: Inquiry, key: Key, write: Write, last: RecordedEvent | undefined): Sentence[] {

@@ -5,10 +5,10 @@ import type { Question } from "../../../../trace/causes/question.ts";
 import { describeVersion } from "../../../../trace/describe-version.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { isRestated } from "../../../../trace/present.ts";
-import { beginsStrong, isReply, requestOf } from "../../../../trace/requests.ts";
+import { beginsStrong, isReply, isRequest, requestOf } from "../../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
 import { pairsOf, proofOf } from "../conflict.ts";
-import { strongFlowOf } from "../raft/flow.ts";
+import { flowOf } from "../flow.ts";
 import { describeConflict } from "./describe-conflict.ts";
 import { keyStoryOf } from "./key-story.ts";
 import { explainCopy, explainRead } from "./origin.ts";
@@ -16,11 +16,13 @@ import { explainRefusal } from "./refusal.ts";
 import { explainStaleRead } from "./stale-read.ts";
 import {
   explainStrongOrigin,
-  explainStrongRefusal,
+  explainStrongWrite,
   explainStrongStaleRead,
   missedStrongWrite,
 } from "./strong.ts";
 import { explainSuspicion, isSuspicion, rumourFor } from "./suspicion.ts";
+import { explainWrite } from "./write.ts";
+import { interruptionOf } from "../../../../trace/causes/unanswered.ts";
 import { claiming } from "../../../../trace/claims/sentence.ts";
 import { detailOf, fieldOf, typed } from "../../../../trace/typed.ts";
 
@@ -33,7 +35,24 @@ export function findingOf(inquiry: Inquiry, event: RecordedEvent): string | null
   return JSON.stringify([event.key, dotsOf(event).sort(), about, incarnation]);
 }
 
+/** Any event of a failed request leads to its failure. Only a conflict that it made is more pressing. */
 export function storeQuestions(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] {
+  const [failure, own] = [failureQuestions(inquiry, event), ownQuestions(inquiry, event)];
+  return event.name === "conflict" || event.name === "discarded" ? [...own, ...failure] : [...failure, ...own];
+}
+
+function failureQuestions(inquiry: Inquiry, asked: RecordedEvent): Question<Draft>[] {
+  const request = requestOf(asked);
+  const events = request === undefined ? [asked] : eventsOfRequest(inquiry.history, request);
+  const reply = events.find(isReply);
+  const began = events.find(isRequest) ?? reply;
+  if (began === undefined || (reply !== undefined && fieldOf(reply, "ok") !== false)) return [];
+  const end = reply ?? interruptionOf(inquiry.history, began);
+  if (end === undefined) return [];
+  return [{ kind: "failed request", event: reply ?? began, explain: () => explainRefusal(inquiry, began, end) }];
+}
+
+function ownQuestions(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] {
   const { key, name, type, request } = event;
   const ask = (kind: Question["kind"], explain: () => Draft): Question<Draft>[] => [{ kind, event, explain }];
   if (isRestated(event)) return [];
@@ -51,11 +70,15 @@ export function storeQuestions(inquiry: Inquiry, event: RecordedEvent): Question
     case "request": {
       const reply =
         request && eventsOfRequest(inquiry.history, request).find((each) => each.name === "reply");
-      return reply ? storeQuestions(inquiry, reply) : [];
+      return reply ? ownQuestions(inquiry, reply) : [];
     }
     case "reply": {
-      if (fieldOf(event, "ok") === false) return ask("failed request", () => explainRefusal(inquiry, event));
-      const read = event.op === "get" ? keyStoryOf(inquiry, key).readOf(event) : null;
+      if (fieldOf(event, "ok") === false) return [];
+      if (event.op !== "get") {
+        const flow = request && flowOf(inquiry.history, request);
+        return flow ? ask("copies", () => explainWrite(inquiry, flow, event)) : [];
+      }
+      const read = keyStoryOf(inquiry, key).readOf(event);
       if (read === null) return [];
       const missed = keyStoryOf(inquiry, key).missedBy(read);
       return [
@@ -81,11 +104,8 @@ function strongQuestions(inquiry: Inquiry, asked: RecordedEvent): Question<Draft
   const [began, event] = [events.find(beginsStrong), events.find(isReply)];
   if (began === undefined || event === undefined) return null;
   const { key, op } = event;
-  if (fieldOf(event, "ok") === false) {
-    const explain = () => explainStrongRefusal(inquiry, strongFlowOf(inquiry.history, request)!, event);
-    return [{ kind: "failed request", event, explain }];
-  }
-  if (op !== "get" || key === undefined) return [];
+  if (fieldOf(event, "ok") === false || key === undefined) return [];
+  if (op !== "get") return [{ kind: "copies", event, explain: () => explainStrongWrite(inquiry, began, event) }];
   const origin: Question<Draft> = {
     kind: "origin",
     event,

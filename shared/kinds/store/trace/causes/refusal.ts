@@ -1,28 +1,27 @@
-/** Explains a request that failed: what its error means, and why each replica that did not count was missing. */
-import { listed } from "../../../../text/listed.ts";
+/** Explains a request that failed: the fault that blocked it, what its error means, and what remains of a write. */
+import { claimedCause, nodeList } from "../../../../trace/causes/cause.ts";
+import { type Draft, type Inquiry, is, say, type Sentence } from "../../../../trace/causes/explanation.ts";
+import { describeInterruption } from "../../../../trace/causes/unanswered.ts";
+import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import { flowOf, type Leg, type RequestFlow } from "../flow.ts";
-import { claimedCause } from "../../../../trace/causes/cause.ts";
-import {
-  distinct,
-  type Draft,
-  type Inquiry,
-  is,
-  say,
-  type Sentence,
-} from "../../../../trace/causes/explanation.ts";
-import { avoidanceOf, diskSentences, silenceOf } from "../../../../trace/causes/hindrance.ts";
-import { keyStoryOf } from "./key-story.ts";
-import { claiming } from "../../../../trace/claims/sentence.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import { beginsStrong, isReply, requestOf } from "../../../../trace/requests.ts";
+import { eventsOfRequest } from "../../../../trace/subjects.ts";
+import { detailOf, fieldOf } from "../../../../trace/typed.ts";
+import { flowOf } from "../flow.ts";
+import { strongFlowOf } from "../raft/flow.ts";
+import { unreadinessOf } from "./absence.ts";
+import { strongObstaclesOf } from "./majority.ts";
+import { comparedVersion } from "./strong.ts";
+import { obstaclesOf } from "./waiting.ts";
+import { nounOf, storesOf } from "./write.ts";
 
 const meanings: ReadonlyMap<string, string> = new Map([
   ["quorum_not_met", "Too few replicas could be reached for the quorum."],
-  ["timed_out", "The request timed out while it waited for answers."],
-  ["unavailable", "No node that could carry it out was available."],
+  ["timed_out", "The request timed out."],
+  ["unavailable", "No owner of the key could take the request."],
   ["not_yet", "No replica that answered had all the writes that the client had already seen."],
   ["out_of_memory", "The node had no memory for more data."],
-  ["leaving", "The node was leaving the cluster."],
+  ["leaving", "A node that is stopping or leaving takes no new requests."],
   ["bad_quorum", "It asked for a quorum that this cluster cannot form."],
   ["bad_context", "Its context cannot have come from this cluster."],
   ["bad_value", "The key's conflict strategy cannot use this value."],
@@ -30,75 +29,66 @@ const meanings: ReadonlyMap<string, string> = new Map([
   ["session_too_large", "The client's session has too many keys."],
 ]);
 
-/** Errors that missing replicas can cause. */
+const strongMeanings: ReadonlyMap<string, string> = new Map([
+  ["quorum_not_met", "The request reached no leader with a majority in time, and had no effect."],
+  ["timed_out", "The write was sent to a leader, but its commit was not confirmed in time."],
+  ["compare_failed", "The key did not have the value or version that the client expected, so nothing changed."],
+  ["not_leader", "The node was not the leader, and the client had asked it not to forward the request."],
+  ["unavailable", "The node could not take part in its Raft group."],
+  ["leaving", meanings.get("leaving")!],
+]);
+
+/** Errors that missing nodes can cause. */
 const ofReplicas = new Set(["quorum_not_met", "timed_out", "unavailable", "not_yet"]);
 
-export function explainRefusal(inquiry: Inquiry, reply: RecordedEvent): Draft {
-  const error = detailOf(reply, "reply").error ?? "unknown";
-  const question = `Why did the ${reply.op} of ${reply.key ?? "a key"} at ${reply.node} fail?`;
-  const meaning = claiming(
-    meanings.get(error) ?? `It was refused with the error ${error}.`,
-    is(reply, { has: { ok: false } }),
-  );
-  const flow = reply.request === undefined ? null : flowOf(inquiry.history, reply.request);
-  if (flow === null) return { question, answer: [meaning], sentences: [inquiry.tell(reply)] };
-  if (!ofReplicas.has(error))
-    return { question, answer: [meaning], sentences: [inquiry.tell(flow.began), inquiry.tell(reply)] };
-  const answered = detailOf(reply, "reply").answered ?? [];
-  const count = claiming(
-    `The key belongs to ${listed(flow.owners)}; ${listed(answered)} answered.`,
-    is(flow.began, { has: { replicas: flow.owners } }),
-    is(reply, { has: { answered } }),
-  );
-  const obstacles = missing(inquiry, flow, reply, answered);
+/** `began`: the request, or its reply if the history lacks it. `end`: the reply, or the event that prevented one. */
+export function explainRefusal(inquiry: Inquiry, began: RecordedEvent, end: RecordedEvent): Draft {
+  const what = began.key === undefined ? "request" : `${nounOf(began)} of ${began.key}`;
+  const { answer, sentences } = (isReply(end) ? describeError : describeInterruption)(inquiry, began, end);
+  const { summary, events } = remainsOf(inquiry, began);
   return {
-    question,
-    answer: [
-      ...claimedCause(inquiry.history, obstacles, reply),
-      meaning,
-      ...(answered.length === 0 ? [] : [count]),
-    ],
-    sentences: distinct([
-      ...inquiry.inTime([inquiry.tell(flow.began), ...obstacles]),
-      inquiry.tell(reply),
-      ...remains(inquiry, flow),
-    ]),
+    question: `Why did the ${beginsStrong(began) ? "strong " : ""}${what} at ${began.node} fail?`,
+    answer: [...answer, ...summary],
+    sentences: [...inquiry.inTime([inquiry.tell(began), ...sentences]), ...summary.map((each) => say(each, ...events))],
   };
 }
 
-function missing(
-  inquiry: Inquiry,
-  flow: RequestFlow,
-  reply: RecordedEvent,
-  answered: readonly string[],
-): Sentence[] {
-  const decided = flow.decided !== null && flow.decided.at <= reply.at ? flow.decided : reply;
-  const legs = flow.legs.filter(({ sentAt }) => sentAt <= reply.at);
-  const answers = { request: flow.request, name: ["REPLICATE_ACK", "READ_REPLY", "FORWARD_REPLY", "STALE"] };
-  const silence = ({ sent, refused, kind, to }: Leg): Sentence[] => {
-    if (refused !== null) {
-      const claims = [is({ id: refused }, { name: "STALE", peer: to, request: flow.request })];
-      return [{ words: `${to} refused, because the ring had changed.`, events: [refused], claims }];
-    }
-    return silenceOf(inquiry, inquiry.history.event(sent)!, kind === "forward" ? reply : decided, answers);
+function describeError(inquiry: Inquiry, began: RecordedEvent, reply: RecordedEvent): { answer: Claimed[]; sentences: Sentence[] } {
+  const error = fieldOf(reply, "error") ?? "unknown";
+  const obstacles = reasonsFor(inquiry, error, began, reply);
+  const { answered = [] } = detailOf(reply, "reply");
+  const meaning =
+    answered.length > 0 && !beginsStrong(began) && (error === "quorum_not_met" || error === "timed_out")
+      ? claiming(`Only ${nodeList(answered)} answered${error === "timed_out" ? " in time" : ""}, which was not a quorum.`, is(reply, { has: { answered } }))
+      : ((beginsStrong(began) ? strongMeanings : meanings).get(error) ?? `It was refused with the error ${error}.`);
+  return {
+    answer: [...claimedCause(inquiry.history, obstacles, reply, began.at), claiming(meaning, is(reply, { has: { ok: false } }))],
+    sentences: [...obstacles, inquiry.tell(reply)],
   };
-  const absent = flow.owners.filter((owner) => !answered.includes(owner) && owner !== decided.node);
-  return absent
-    .flatMap((owner) => {
-      const asked = legs.findLast(({ to }) => to === owner);
-      return asked === undefined ? avoidanceOf(inquiry, decided, owner) : silence(asked);
-    })
-    .concat(legs.filter(({ kind }) => kind === "forward").flatMap(silence))
-    .concat(answered.includes(decided.node) ? [] : diskSentences(inquiry, decided.node, decided));
+}
+
+function reasonsFor(inquiry: Inquiry, error: string, began: RecordedEvent, reply: RecordedEvent): Sentence[] {
+  const request = requestOf(reply);
+  if (error === "leaving") return unreadinessOf(inquiry, reply.node, began, reply);
+  if (request === undefined) return [];
+  const [flow, strong] = [flowOf(inquiry.history, request), strongFlowOf(inquiry.history, request)];
+  if (strong !== null && error === "compare_failed") return comparedVersion(inquiry, strong, reply);
+  if (!ofReplicas.has(error)) return [];
+  if (strong !== null) return strongObstaclesOf(inquiry, strong, reply);
+  return flow === null ? [] : obstaclesOf(inquiry, flow, reply);
 }
 
 /** A write that failed is not taken back, which surprises most people. */
-function remains(inquiry: Inquiry, { op, key, request }: RequestFlow): Sentence[] {
-  if (op === "get") return [];
-  const stored = keyStoryOf(inquiry, key).events.find(
-    (event) => event.name === "stored" && event.request === request,
-  );
-  if (stored === undefined) return [];
-  const words = `${stored.node} has stored the write all the same, so later reads may see it.`;
-  return [say(claiming(words, is(stored, { name: "stored", key, request })), stored)];
+function remainsOf({ history }: Inquiry, began: RecordedEvent): { summary: Claimed[]; events: RecordedEvent[] } {
+  const request = requestOf(began);
+  const all = request === undefined || began.op === "get" ? [] : eventsOfRequest(history, request);
+  const applied = all.find(({ name }) => name === "raft-apply");
+  if (applied !== undefined) {
+    const words = `${applied.node} committed the write all the same, so later reads see it.`;
+    return { summary: [claiming(words, is(applied, { name: "raft-apply", mentions: [request!] }))], events: [applied] };
+  }
+  const events = storesOf(all);
+  const words = `${nodeList(events.map(({ node }) => node))} stored the ${nounOf(began)} all the same, so later reads may see it.`;
+  const claims = events.map((event) => is(event, { name: "stored", request }));
+  return { summary: events.length === 0 ? [] : [claiming(words, ...claims)], events };
 }

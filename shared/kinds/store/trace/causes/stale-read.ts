@@ -16,7 +16,9 @@ import {
   say,
   type Sentence,
 } from "../../../../trace/causes/explanation.ts";
-import { avoidanceOf, hindranceOf } from "../../../../trace/causes/hindrance.ts";
+import { claimedCause } from "../../../../trace/causes/cause.ts";
+import { avoidanceOf } from "./absence.ts";
+import { hindranceOf, namesFault } from "../../../../trace/causes/hindrance.ts";
 import type { Acknowledged, Answer, Read } from "./key-story.ts";
 import type { Claim } from "../../../../trace/claims/claim.ts";
 import { claiming } from "../../../../trace/claims/sentence.ts";
@@ -42,9 +44,11 @@ export function explainStaleRead(inquiry: Inquiry, read: Read, missed: Acknowled
     common.length === 0
       ? claiming("The two quorums have no replica in common.", ...quorums)
       : claiming(`${listed(common)} no longer had the write.`, ...common.map(kept), lacking(read, missed));
+  const absences = answers.flatMap((answer) => absenceAt(inquiry, answer, missed));
   return {
     question: `Why did the read of ${flow.key} at ${flow.node} miss ${version}?`,
     answer: [
+...(namesFault(inquiry, absences) ? claimedCause(inquiry.history, absences, missed.reply, flow.began.at) : []),
       claiming(
         `The write was acknowledged by ${listed(writers)}, and the read was answered by ${listed(readers)}.`,
         ...quorums,
@@ -67,7 +71,7 @@ export function explainStaleRead(inquiry: Inquiry, read: Read, missed: Acknowled
         ),
         flow.began,
       ),
-      ...answers.flatMap((answer) => absenceAt(inquiry, answer, missed)),
+...absences,
       inquiry.tell(reply, lacking(read, missed)),
     ]),
   };
@@ -109,7 +113,7 @@ function absenceAt(inquiry: Inquiry, { node, event }: Answer, missed: Acknowledg
       each.name === "REPLICATE" && each.type === "send" && each.peer === node && timeOrder(each, event) < 0,
   );
   const stored = history.event(write.stored);
-  const reasons = copy ? hindranceOf(inquiry, copy, event) : stored ? avoidanceOf(inquiry, stored, node) : [];
+  const reasons = copy ? hindranceOf(inquiry, copy, event) : stored ? avoidanceOf(inquiry, node, stored, stored) : [];
   if (reasons.length > 0) return reasons;
   const span = { after: write.stored, before: event.id };
   const unstored: Claim = { kind: "none", of: keeping(missed, node), ...span };

@@ -1,16 +1,14 @@
-/** Explains strong requests: why one failed, where a value came from, and why a read that skipped the leader was stale. */
+/** Explains strong requests: who stored a write, where a value came from, and why a read that skipped the leader was stale. */
 import type { Key } from "../../../../ids.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { lowerBound } from "../../../../trace/history.ts";
 import { type StrongFlow, strongFlowOf } from "../raft/flow.ts";
 import { formatIndex, indexIn, numberIn } from "../raft/state.ts";
 import { type StrongVersion, strongVersions } from "../raft/versions.ts";
-import { requestOf } from "../../../../trace/requests.ts";
-import { eventsOfKey } from "../../../../trace/subjects.ts";
-import { claimedCause } from "../../../../trace/causes/cause.ts";
+import { eventsOfKey, eventsOfRequest } from "../../../../trace/subjects.ts";
+import { nodeList } from "../../../../trace/causes/cause.ts";
 import {
   distinct,
-  eventsIn,
   type Draft,
   inOrder,
   type Inquiry,
@@ -18,106 +16,45 @@ import {
   say,
   type Sentence,
 } from "../../../../trace/causes/explanation.ts";
-import { obstacleOn, obstacleSentences, silenceOf } from "../../../../trace/causes/hindrance.ts";
+import { obstacleOn, obstacleSentences } from "../../../../trace/causes/hindrance.ts";
 import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
-import { detailOf, fieldOf } from "../../../../trace/typed.ts";
-
-const meanings: ReadonlyMap<string, string> = new Map([
-  ["quorum_not_met", "The node reached no leader with a majority in time. The request had no effect."],
-  ["timed_out", "The write was given to a leader, but its commit was not confirmed in time."],
-  [
-    "compare_failed",
-    "The key did not have the value or version that the client expected, so nothing changed.",
-  ],
-  ["not_leader", "The node was not the leader, and the client had asked it not to forward the request."],
-  ["unavailable", "The node could not take part in its Raft group."],
-]);
+import { fieldOf } from "../../../../trace/typed.ts";
+import { otherKeyOf } from "./other-key.ts";
+import { nounOf } from "./write.ts";
 
 const tellAll = (inquiry: Inquiry, ...events: readonly (RecordedEvent | undefined)[]): Sentence[] =>
   events.flatMap((event) => (event === undefined ? [] : inquiry.tell(event)));
 
-export function explainStrongRefusal(inquiry: Inquiry, flow: StrongFlow, reply: RecordedEvent): Draft {
-  const { began, decided, index } = flow;
-  const error = fieldOf(reply, "error") ?? "unknown";
-  const what = reply.key === undefined ? "request" : `${reply.op} of ${reply.key}`;
-  const versions =
-    error === "compare_failed" && reply.key !== undefined
-      ? strongVersions(inquiry.history, reply.key, reply.at)
-      : [];
-  const found = versions.findLast((version) => version.index < (index ?? 0));
-  const isCommitted = error === "timed_out" && decided !== undefined;
-  const isHindered = ["quorum_not_met", "timed_out", "not_leader"].includes(error);
-  const hindrances = isHindered ? obstacles(inquiry, flow, reply) : [];
-  const cause = error === "not_leader" ? [] : claimedCause(inquiry.history, hindrances, reply);
-  return {
-    question: `Why did the strong ${what} at ${reply.node} fail?`,
-    answer: [
-      ...cause,
-      claiming(
-        meanings.get(error) ?? `It was refused with the error ${error}.`,
-        is(reply, { has: { ok: false } }),
-      ),
-    ],
-    sentences: distinct([
-      ...(found === undefined ? [] : [say(versionSentence(found, reply.key!), found.event)]),
-      inquiry.tell(began),
-      ...hindrances,
-      inquiry.tell(reply),
-      ...(isCommitted
-        ? [
-            say(
-              claiming(
-                `${decided.node} committed the write all the same, so later reads see it.`,
-                is(decided, { name: "raft-commit", mentions: [requestOf(reply) ?? ""] }),
-              ),
-              decided,
-            ),
-          ]
-        : []),
-    ]),
-  };
+/** The version with which a condition was compared. */
+export function comparedVersion({ history }: Inquiry, { index }: StrongFlow, { key, at }: RecordedEvent): Sentence[] {
+  if (key === undefined) return [];
+  const found = strongVersions(history, key, at).findLast((version) => version.index < (index ?? 0));
+  return found === undefined ? [] : [say(versionSentence(found, key), found.event)];
 }
 
-/** The messages that got no answer. If the node knew no leader to ask, they are those of its last election. */
-function obstacles(inquiry: Inquiry, { began, steps, group }: StrongFlow, reply: RecordedEvent): Sentence[] {
-  const earlier = () => inquiry.before(reply).filter((each) => fieldOf(each, "group") === group);
-  const replaced = earlier().find(({ name, at }) => name === "raft-log" || at < reply.at);
-  if (replaced?.at === reply.at && detailOf(replaced, "raft-log").reason === "snapshot")
-    return [
-      say(
-        claiming(
-          `${reply.node} caught up by a snapshot, which does not say whether it contains the write.`,
-          is(replaced, { node: reply.node, has: { group, reason: "snapshot" } }),
-          inOrder(began, replaced),
-        ),
-        replaced,
+export function explainStrongWrite(inquiry: Inquiry, began: RecordedEvent, reply: RecordedEvent): Draft {
+  const question = `Who stored the strong ${nounOf(began)} of ${began.key ?? "the key"}?`;
+  const request = began.request!;
+  const events = eventsOfRequest(inquiry.history, request);
+  const commit = events.find(({ name }) => name === "raft-commit");
+  if (commit === undefined) return { question, answer: [], sentences: tellAll(inquiry, began, reply) };
+  const appends = events.filter(({ name, at }) => name === "raft-append" && at <= commit.at);
+  const holders = [...new Set(appends.map(({ node }) => node))];
+  return {
+    question,
+    answer: [
+      claiming(
+        `The leader ${commit.node} committed the ${nounOf(began)} when a majority had confirmed it.`,
+        is(commit, { name: "raft-commit", mentions: [request] }),
+        { kind: "none", of: { name: "raft-commit", mentions: [request] }, after: began.id, before: commit.id },
       ),
-    ];
-  const role = earlier().find(({ name }) => name === "raft-role");
-  const asked = steps
-    .filter(({ first, last }) => first.at <= reply.at && (last?.at ?? Infinity) > reply.at)
-    .map(({ first }) => first);
-  if (steps.length === 0 && role !== undefined) {
-    const step = inquiry.history.lane(role.node).slice(...inquiry.history.span(role.node, role.at, reply.at));
-    asked.push(
-      ...step.filter(
-        (each) => each.type === "send" && each.name.endsWith("VOTE") && fieldOf(each, "group") === group,
+      claiming(
+        `By then ${holders.length > 5 ? `${holders.length} nodes` : nodeList(holders)} had stored it in the Raft log.`,
+        ...appends.map((append) => is(append, { name: "raft-append", mentions: [request] })),
       ),
-    );
-  }
-  const lastToEach = new Map(asked.map((send) => [`${send.node} ${send.peer}`, send]));
-  const silences = [...lastToEach.values()].flatMap((send) =>
-    silenceOf(inquiry, send, reply, { name: ["ACK", "REJECT", "REPLY"].map((end) => `${send.name}_${end}`) }),
-  );
-  // The time may also have gone into waiting for a leader or for the news of the commit, which no message names.
-  const faults = inquiry.history.lanes.flatMap((other) =>
-    obstacleSentences(
-      inquiry,
-      obstacleOn(inquiry.history, { sender: reply.node, receiver: other, from: began, to: reply }),
-    ),
-  );
-  const hasFault = eventsIn(silences).some((id) => inquiry.history.event(id)?.op === "lab");
-  return [...(hasFault ? [] : faults), ...silences, ...tellAll(inquiry, role)];
+    ],
+    sentences: tellAll(inquiry, began, ...appends, commit, reply),
+  };
 }
 
 const versionSentence = ({ index, value, event }: StrongVersion, key: Key): Claimed =>
@@ -133,13 +70,18 @@ export function explainStrongOrigin(inquiry: Inquiry, key: Key, event: RecordedE
     ({ index }) => index <= numberIn(event, "index"),
   );
   if (version === undefined) {
-    const answer =
-      numberIn(event, "version") === 0
-        ? "The key had no strong value. Strong reads do not see eventual writes."
-        : "The write is not among these events.";
-    return { question, answer, sentences: [inquiry.tell(event)] };
+    if (numberIn(event, "version") !== 0)
+      return { question, answer: "The write is not among these events.", sentences: [inquiry.tell(event)] };
+    const other = otherKeyOf(inquiry, key, event, "strong");
+    return {
+      question,
+      answer: [claiming("The key had no strong value.", is(event, { has: { ok: true } })), ...other.answer],
+      sentences: [...other.sentences, inquiry.tell(event)],
+    };
   }
-  const shown = version.value === null || fieldOf(event, "values") === undefined ? [] : [version.value];
+  // The log's events have only the beginning of a long value.
+  const isWhole = version.value !== null && !version.value.endsWith("…");
+  const shown = isWhole && fieldOf(event, "values") !== undefined ? [version.value] : [];
   const flow = strongFlowOf(inquiry.history, version.request);
   const way = flow?.steps.filter(({ isLate }) => isLate !== true).map(({ last }) => last) ?? [version.event];
   const before = way.filter((each) => each !== undefined && each.at <= event.at);

@@ -1,0 +1,102 @@
+/** Checks that Why names the true cause: in an improvised session, and in one of the same seed with a single fault. */
+import { type Explanation, Inquiry } from "../../../../shared/trace/causes/explanation.ts";
+import { questionsAbout } from "../../../../shared/trace/causes/questions.ts";
+import { explainRow } from "../../../../shared/trace/causes/rows.ts";
+import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
+import type { OutlineRow } from "../../../../shared/trace/outline/types.ts";
+import { recorded } from "../../trace/events.ts";
+import type { Check } from "../checks.ts";
+import { plant } from "./planted.ts";
+import { type Failure, failuresIn, faultOf, hasSlowMessage, touches } from "./truth.ts";
+
+type Events = readonly RecordedEvent[];
+
+/** What the product says about one row. */
+export interface Told {
+  readonly row: OutlineRow;
+  readonly explanation: Explanation | null;
+  readonly refuted: readonly string[];
+  /** For a failed request: the answer to a question about its last message. */
+  readonly asked: string | undefined;
+}
+
+export function tell(events: Events): Told[] {
+  const { history, causality } = recorded(events);
+  const inquiry = new Inquiry(history, causality);
+  const failures = failuresIn(events);
+  return outlineOf(history)
+    .rows.flatMap((row) => [row, ...(row.rows ?? []).filter(({ status }) => status !== "ok")])
+    .map((row) => {
+      const explanation = explainRow(inquiry, row);
+      const refuted = inquiry.refuted.map(({ text, why }) => `${text} ${why}`);
+      const failure = failures.find((each) => isRowOf(row, each));
+      const event = failure?.events.findLast(({ type }) => type !== "local") ?? failure?.began;
+      const asked = event && questionsAbout(inquiry, event)[0]?.explain().answer;
+      inquiry.refuted.length = 0;
+      return { row, explanation, refuted, asked };
+    });
+}
+
+const isRowOf = (row: OutlineRow, { began }: Failure) => row.kind === "request" && row.events.includes(began.id);
+
+function citedBy({ sentences }: Explanation, events: Events): Events {
+  const ids = new Set(sentences.flatMap((sentence) => sentence.events));
+  return events.filter(({ id }) => ids.has(id));
+}
+
+/** What an answer says of a node, and the act of the lab that makes it true. */
+const acts = { killed: "kill", paused: "pause", wiped: "wipe" };
+
+function* judgeRow({ row, explanation, refuted }: Told, events: Events): Generator<string> {
+  for (const why of refuted) yield `refuted claim: ${why}`;
+  if (explanation === null) {
+    if (["request", "loss", "conflict", "stale read", "leader"].includes(row.kind)) yield `no explanation: ${row.title}`;
+    return;
+  }
+  const { question, answer } = explanation;
+  const cited = citedBy(explanation, events);
+  const { key } = row.subject;
+  if (key && ["request", "loss", "conflict", "stale read"].includes(row.kind) && (!question.includes(key) || cited.some((each) => (each.key ?? key) !== key)))
+    yield `another key: ${question}`;
+  if (/[A-Z]{4}|undefined|\bnull\b|does not show|not among these/.test(answer)) yield `no plain answer: ${answer}`;
+  if (answer.includes("took too long") && !hasSlowMessage(events, cited)) yield `usual speed blamed: ${answer}`;
+  for (const [verb, act] of Object.entries(acts))
+    for (const [, node] of answer.matchAll(new RegExp(`(node-\\d+) (?:was|were|had been) ${verb}`, "g")))
+      if (!cited.some(({ name, detail }) => name === act && detail?.["node"] === node)) yield `invented fault: ${answer}`;
+  if (/\bcut\b/.test(answer) && !cited.some(({ name }) => name === "partition")) yield `invented fault: ${answer}`;
+}
+
+/** A request also fails without a fault while the ring changes. */
+const isOfRing = ({ name, detail }: RecordedEvent) => name === "STALE" || (name === "move" && detail?.["kind"] !== "rebuild");
+
+function* judgeFailure(failure: Failure, told: Told | undefined, events: Events, isPlanted: boolean): Generator<string> {
+  if (!told?.explanation) return yield "failure not explained: it has no row, or no answer";
+  const { answer } = told.explanation;
+  if (told.asked !== answer) yield `another answer at its message: ${told.asked}`;
+  const cited = citedBy(told.explanation, events);
+  const faults = cited.flatMap((event) => faultOf(event) ?? []);
+  for (const fault of faults) {
+    if (fault.event.at > (failure.end?.at ?? Infinity)) yield `fault after the failure: ${answer}`;
+    if (!touches(fault, failure, cited)) yield `fault elsewhere: ${answer}`;
+  }
+  if (faults.some(({ named }) => named.test(answer))) return;
+  if (isPlanted) yield `planted fault not named: ${answer}`;
+  else if (!cited.some(isOfRing) || !/ring|leaving|joining/.test(answer)) yield `no cause: ${answer}`;
+}
+
+export function judge(events: Events, told: readonly Told[], isPlanted: boolean): string[] {
+  const at = (id: number | undefined) => (text: string) => `${text} (${isPlanted ? "planted, " : ""}event ${id})`;
+  return [
+    ...told.flatMap((each) => [...judgeRow(each, events)].map(at(each.row.events[0]))),
+    ...failuresIn(events).flatMap((failure) => {
+      const own = told.find(({ row }) => isRowOf(row, failure));
+      return [...judgeFailure(failure, own, events, isPlanted)].map(at(failure.began.id));
+    }),
+  ];
+}
+
+export const check: Check = async ({ seed, events }) => {
+  const planted = (await plant(seed)).events;
+  return [...judge(events, tell(events), false), ...judge(planted, tell(planted), true)];
+};

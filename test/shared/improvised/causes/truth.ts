@@ -1,0 +1,79 @@
+/** The faults and the failed requests of a session, read from its plain events. */
+import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+
+type Events = readonly RecordedEvent[];
+
+export interface Fault {
+  readonly event: RecordedEvent;
+  /** Each is a node, or the two ends of a link. */
+  readonly places: readonly (readonly string[])[];
+  /** Matches an answer that names it. */
+  readonly named: RegExp;
+}
+
+const verbs: Readonly<Record<string, string>> = {
+  kill: "killed",
+  pause: "paused",
+  stop: "stopp",
+  wipe: "wiped",
+  "node-removed": "removed",
+};
+
+export function faultOf(event: RecordedEvent): Fault | undefined {
+  if (event.node !== "lab") return undefined;
+  const { node = "", from = "", to = "", heal } = event.detail as Record<string, string>;
+  const fault = (named: string, places = [[node]]) => ({ event, places, named: new RegExp(named) });
+  const cut = (event.detail?.["cut"] ?? []) as string[];
+  if (event.name === "partition") return fault("\\bcut\\b", cut.map((link) => link.split(">")));
+  if (event.name === "link") return fault(`link from ${from} to ${to}\\b`, [[from, to]]);
+  if (event.name === "disk" && !heal) return fault(`disk of ${node}\\b|${node}\\b[^.]*(its disk|power)`);
+  return event.name in verbs ? fault(`${node}\\b[^.]*${verbs[event.name]}`) : undefined;
+}
+
+export interface Failure {
+  readonly began: RecordedEvent;
+  readonly events: Events;
+  /** The reply, or the end of the process that owed it. A node that is still paused has neither. */
+  readonly end: RecordedEvent | undefined;
+}
+
+export function failuresIn(all: Events): Failure[] {
+  return [...Map.groupBy(all, ({ request }) => request).values()].flatMap((events) => {
+    const [began, reply] = ["request", "reply"].map((name) => events.find((each) => each.name === name));
+    if (began === undefined || reply?.detail?.["ok"] === true) return [];
+    const isExit = ({ name, detail, at }: RecordedEvent) =>
+      name === "exited" && detail?.["node"] === began.node && at >= began.at;
+    return { began, events, end: reply ?? all.find(isExit) };
+  });
+}
+
+/**
+ * Whether the fault lies among the nodes that the request needed. A strong request may need any voter. A false rumour
+ * about a needed node may begin at any link of that node, or with a node that was too slow to hear its answer.
+ */
+export function touches({ places }: Fault, { began, events }: Failure, cited: Events): boolean {
+  if (began.detail?.["consistency"] === "strong") return true;
+  // A node that leaves or enters the ring is not among the owners, and changes who they are.
+  const isRingShort = (began.detail!["replicas"] as string[]).length < 3;
+  if ((isRingShort || events.some(({ name }) => name === "STALE")) && places[0]?.length === 1) return true;
+  const needed = new Set([
+    ...(began.detail!["replicas"] as string[]),
+    ...events.flatMap(({ node, peer }) => [node, peer]),
+  ]);
+  const doubters = cited
+    .filter(({ name, detail }) => name === "member" && needed.has(detail!["about"] as string))
+    .map(({ node }): string => node);
+  return places.some((nodes) => nodes.every((node) => needed.has(node) || doubters.includes(node)));
+}
+
+/** Whether a cited message took much longer than the fastest of its link since the pace was set. */
+export function hasSlowMessage(all: Events, cited: Events): boolean {
+  const since = all.findLast(({ name }) => name === "pace")?.id ?? 0;
+  const sent = new Map(all.filter(({ type, id }) => type === "send" && id > since).map((each) => [each.message, each.at]));
+  const travel = ({ at, message }: RecordedEvent) => at - (sent.get(message) ?? Number.NaN);
+  return cited.some(
+    (one) =>
+      one.type === "receive" &&
+      all.some((other) => other.type === "receive" && other.node === one.node && other.peer === one.peer && travel(one) > 1.5 * travel(other)),
+  );
+}
