@@ -4,11 +4,12 @@ import { valueQuestions } from "../trace/causes/values.ts";
 import { clusterIn, entryFor } from "../trace/cluster.ts";
 import type { History } from "../trace/history.ts";
 import { programQuestions } from "./program/trace/questions.ts";
+import { explainLostWrite } from "./store/trace/causes/lost-write.ts";
 import { findingOf, storeQuestions } from "./store/trace/causes/questions.ts";
 import { explainKnown, systemQuestions } from "./system/trace/questions.ts";
 
 const explainers: Readonly<Record<string, Explainer>> = {
-  store: { questions: storeQuestions, findingOf },
+  store: { questions: storeQuestions, findingOf, explainLostWrite },
   program: { questions: programQuestions },
   system: { questions: systemQuestions, explainAny: explainKnown },
 };

@@ -59,7 +59,7 @@ export function obstacleOn(history: History, passage: Passage): Obstacle | undef
     if (fate !== undefined && fate !== "late" && fate !== lossBy(fault)) continue;
     const event = closes(fault) ? eventOf(history, fault.event) : disturbanceOf(history, passage);
     if (event === undefined || timeOrder(event, to) > 0) continue;
-    return { fault, event, claims: [...faultClaims(fault, event, passage), inOrder(event, to)] };
+    return { fault, event, claims: [...faultClaims(fault, event, passage), ...(event.id === to.id ? [] : [inOrder(event, to)])] };
   }
   return undefined;
 }
@@ -185,7 +185,7 @@ function ruleClaims(rule: RecordedEvent, send: RecordedEvent): Claim[] {
 /** Why a message had not arrived at the event `needed`, the fault first. Empty when it had arrived. */
 export function hindranceOf(inquiry: Inquiry, send: RecordedEvent, needed: RecordedEvent): Sentence[] {
   const { history } = inquiry;
-  if (send.message === undefined || send.peer === undefined) return [];
+  if (send.message === undefined || send.peer === undefined || timeOrder(needed, send) < 0) return [];
   const [arrival] = history.receives(send.message);
   if (arrival !== undefined && timeOrder(arrival, needed) <= 0) return [];
   const loss = arrival === undefined ? history.lost(send.message) : undefined;
@@ -242,7 +242,7 @@ export function silenceOf(
   const { history } = inquiry;
   const there = hindranceOf(inquiry, question, needed);
   const [arrival] = question.message === undefined ? [] : history.receives(question.message);
-  if (there.length > 0 || arrival === undefined) return there;
+  if (there.length > 0 || arrival === undefined || timeOrder(needed, arrival) <= 0) return there;
   const { node } = arrival;
   const isAnswer = ({ type, peer, name, request }: RecordedEvent) =>
     type === "send" &&

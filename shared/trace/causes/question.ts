@@ -8,6 +8,7 @@ export const questionTitles = {
   "lost write": "Why was the write lost?",
   "stale read": "Why is this read stale?",
   "failed request": "Why did this request fail?",
+  "waiting request": "Why is there no answer yet?",
   "failed run": "Why did the run fail?",
   suspicion: "Why does it believe that?",
   "lost message": "Why was it lost?",
@@ -32,6 +33,8 @@ export interface Explainer {
   readonly questions: (inquiry: Inquiry, event: RecordedEvent) => Question<Draft>[];
   /** Names what an event finds, so that what several nodes report is listed once. By default, only a proof finds something. */
   readonly findingOf?: (inquiry: Inquiry, event: RecordedEvent) => string | null;
+  /** Explains why the write that `began` asked for was gone at `end`. */
+  readonly explainLostWrite?: (inquiry: Inquiry, began: RecordedEvent, end: RecordedEvent) => Draft;
   /** Explains a node's event about which there is no question, where its direct causes are not known. */
   readonly explainAny?: (inquiry: Inquiry, event: RecordedEvent) => Draft;
 }

@@ -4,6 +4,8 @@ import type { RecordedEvent } from "../event.ts";
 import { failureOf } from "../imported.ts";
 import { explainerOf } from "../../kinds/questions.ts";
 import { reasonOf } from "../words.ts";
+import { actBehind } from "./acts.ts";
+import { explainCrash } from "./crash.ts";
 import { claimedCause } from "./cause.ts";
 import { type Draft, type Inquiry, is, withGaps } from "./explanation.ts";
 import { explainFailure } from "./failure.ts";
@@ -22,9 +24,11 @@ export const questionsAbout = (inquiry: Inquiry, event: RecordedEvent): Question
 function questionsOf(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] {
   const ask = (kind: Question["kind"], explain: () => Draft) => [{ kind, event, explain }];
   if (failureOf(event) !== null) return ask("failed request", () => explainFailure(inquiry, event));
+  const fault = event.name === "exited" ? actBehind(inquiry.history, event) : undefined;
+  if (fault !== undefined) return ask("crash", () => explainCrash(inquiry, fault, event));
   const own = explainerOf(inquiry.history).questions(inquiry, event);
   if (event.type !== "lost" || !readerOf(inquiry.history).seesInside) return own;
-  return [...own.filter(({ kind }) => kind === "failed request"), ...ask("lost message", () => explainLoss(inquiry, event))];
+  return [...own.filter(({ kind }) => kind.endsWith(" request")), ...ask("lost message", () => explainLoss(inquiry, event))];
 }
 
 function explainLoss(inquiry: Inquiry, lost: RecordedEvent): Draft {

@@ -31,6 +31,6 @@ export async function plant(seed: number): Promise<Session> {
   await ask(draw.between(2, 8), draw.one([500, 4_000]));
   if (draw.chance(0.6)) mend(user);
   await ask(5, 500);
-  await lab.pass(12_000);
+  await lab.pass(pace === "slow" ? 18_000 : 6_000);
   return { seed, pace, actions: user.actions, events: [...lab.recorded()], lab };
 }

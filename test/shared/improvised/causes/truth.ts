@@ -33,7 +33,7 @@ export function faultOf(event: RecordedEvent): Fault | undefined {
 export interface Failure {
   readonly began: RecordedEvent;
   readonly events: Events;
-  /** The reply, or the end of the process that owed it. A node that is still paused has neither. */
+  /** The reply, or the end of the process that owed it. A request that still waits at the end has neither. */
   readonly end: RecordedEvent | undefined;
 }
 

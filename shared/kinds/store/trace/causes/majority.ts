@@ -14,7 +14,7 @@ import { lastOutageOf, unreadinessOf } from "./absence.ts";
 export const nodeOfMember = (member: string): NodeId => member.split("/")[0] as NodeId;
 
 /** The events of a node in one Raft group up to an event, over all its lives. */
-const pastOf = ({ history }: Inquiry, { node, at }: RecordedEvent, group: number): RecordedEvent[] =>
+export const pastOf = ({ history }: Inquiry, { node, at }: RecordedEvent, group: number): RecordedEvent[] =>
   history.lane(node).filter((each) => each.at <= at && each.op === "consensus" && fieldOf(each, "group") === group);
 
 /** What kept a node from talking with another one between two events. */
@@ -59,7 +59,7 @@ function* blockersOf(inquiry: Inquiry, past: readonly RecordedEvent[], began: Re
     .slice(Math.max(0, known.findLastIndex(({ at }) => at < began.at)))
     .map((each) => nodeOfMember(detailOf(each, "raft-role").leader!));
   const votersIn = (event: RecordedEvent | undefined) => detailOf(event, "raft-log", "raft-append").members?.voters ?? [];
-  const members = votersIn(past.findLast((each) => votersIn(each).length > 0)).map(nodeOfMember);
+  const members = votersIn(past.findLast((each) => each.at <= began.at && votersIn(each).length > 0)).map(nodeOfMember);
   const voters = members.length > 0 ? members : history.lanes;
   const between = (one: string, others: readonly string[], from: RecordedEvent) =>
     [...new Set(others)].map((other) => separationOf(inquiry, one, other, from, reply)).filter((each) => each.length > 0);

@@ -4,15 +4,17 @@ import { type Draft, type Inquiry, is } from "../../../../trace/causes/explanati
 import type { Question } from "../../../../trace/causes/question.ts";
 import { describeVersion } from "../../../../trace/describe-version.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
+import { blindSpot } from "../../../../trace/gaps.ts";
 import { isRestated } from "../../../../trace/present.ts";
 import { beginsStrong, isReply, isRequest, requestOf } from "../../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
 import { pairsOf, proofOf } from "../conflict.ts";
 import { flowOf } from "../flow.ts";
 import { describeConflict } from "./describe-conflict.ts";
+import { explainElection } from "./election.ts";
 import { keyStoryOf } from "./key-story.ts";
 import { explainCopy, explainRead } from "./origin.ts";
-import { explainRefusal } from "./refusal.ts";
+import { explainRefusal, explainWaiting } from "./refusal.ts";
 import { explainStaleRead } from "./stale-read.ts";
 import {
   explainStrongOrigin,
@@ -48,8 +50,11 @@ function failureQuestions(inquiry: Inquiry, asked: RecordedEvent): Question<Draf
   const began = events.find(isRequest) ?? reply;
   if (began === undefined || (reply !== undefined && fieldOf(reply, "ok") !== false)) return [];
   const end = reply ?? interruptionOf(inquiry.history, began);
-  if (end === undefined) return [];
-  return [{ kind: "failed request", event: reply ?? began, explain: () => explainRefusal(inquiry, began, end) }];
+  if (end !== undefined)
+    return [{ kind: "failed request", event: reply ?? began, explain: () => explainRefusal(inquiry, began, end) }];
+  const { history } = inquiry;
+  const isWhole = history.holds(began.at) && history.wholeTo === null && blindSpot(history, began.node, began.at, history.last) === null;
+  return isWhole ? [{ kind: "waiting request", event: began, explain: () => explainWaiting(inquiry, began) }] : [];
 }
 
 function ownQuestions(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] {
@@ -57,6 +62,7 @@ function ownQuestions(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[]
   const ask = (kind: Question["kind"], explain: () => Draft): Question<Draft>[] => [{ kind, event, explain }];
   if (isRestated(event)) return [];
   if (isSuspicion(event)) return ask("suspicion", () => explainSuspicion(inquiry, event));
+  if (detailOf(event, "raft-role").role === "leader") return ask("election", () => explainElection(inquiry, event));
   const strong = strongQuestions(inquiry, event);
   if (strong !== null) return strong;
   if (type !== "local" || key === undefined) return [];

@@ -1,6 +1,8 @@
 /** Explains a request that failed: the fault that blocked it, what its error means, and what remains of a write. */
 import { claimedCause, nodeList } from "../../../../trace/causes/cause.ts";
 import { type Draft, type Inquiry, is, say, type Sentence } from "../../../../trace/causes/explanation.ts";
+import { namesFault } from "../../../../trace/causes/hindrance.ts";
+import { isJoined } from "../../../../trace/cluster.ts";
 import { describeInterruption } from "../../../../trace/causes/unanswered.ts";
 import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
@@ -43,14 +45,39 @@ const ofReplicas = new Set(["quorum_not_met", "timed_out", "unavailable", "not_y
 
 /** `began`: the request, or its reply if the history lacks it. `end`: the reply, or the event that prevented one. */
 export function explainRefusal(inquiry: Inquiry, began: RecordedEvent, end: RecordedEvent): Draft {
-  const what = began.key === undefined ? "request" : `${nounOf(began)} of ${began.key}`;
   const { answer, sentences } = (isReply(end) ? describeError : describeInterruption)(inquiry, began, end);
   const { summary, events } = remainsOf(inquiry, began);
   return {
-    question: `Why did the ${beginsStrong(began) ? "strong " : ""}${what} at ${began.node} fail?`,
+    question: `Why did ${nameOf(began)} fail?`,
     answer: [...answer, ...summary],
     sentences: [...inquiry.inTime([inquiry.tell(began), ...sentences]), ...summary.map((each) => say(each, ...events))],
   };
+}
+
+const nameOf = (began: RecordedEvent): string =>
+  `the ${beginsStrong(began) ? "strong " : ""}${began.key === undefined ? "request" : `${nounOf(began)} of ${began.key}`} at ${began.node}`;
+
+/** A request whose node still runs and has not answered: what has been in its way so far. */
+export function explainWaiting(inquiry: Inquiry, began: RecordedEvent): Draft {
+  const [{ history }, { node, request }] = [inquiry, began];
+  const now = history.lane(node).at(-1) ?? began;
+  const found = reasonsFor(inquiry, "timed_out", began, now);
+  const obstacles = namesFault(inquiry, found) ? found : [];
+  const unanswered = claiming(`${node} has not answered yet.`, { kind: "none", of: { node, name: "reply", request }, after: began.id });
+  return {
+    question: `Why is ${nameOf(began)} still waiting?`,
+    answer: [...claimedCause(history, obstacles, began, began.at), ...describeFounding(inquiry, began, now), unanswered],
+    sentences: inquiry.inTime([inquiry.tell(began), ...obstacles]),
+  };
+}
+
+/** Without this, it would be a riddle why a single missing node blocks a strong request. */
+function describeFounding({ history }: Inquiry, began: RecordedEvent, end: RecordedEvent): Claimed[] {
+  const isBlocked = !isReply(end) || ofReplicas.has(fieldOf(end, "error") ?? "");
+  if (!beginsStrong(began) || !isBlocked || history.isPart || isJoined(history)) return [];
+  if (history.all.some(({ name, at }) => name === "raft-charter" && at <= began.at)) return [];
+  const words = "The Raft group had to be founded first, which needs every node.";
+  return [claiming(words, { kind: "none", of: { name: "raft-charter" }, before: began.id })];
 }
 
 function describeError(inquiry: Inquiry, began: RecordedEvent, reply: RecordedEvent): { answer: Claimed[]; sentences: Sentence[] } {
@@ -62,13 +89,13 @@ function describeError(inquiry: Inquiry, began: RecordedEvent, reply: RecordedEv
       ? claiming(`Only ${nodeList(answered)} answered${error === "timed_out" ? " in time" : ""}, which was not a quorum.`, is(reply, { has: { answered } }))
       : ((beginsStrong(began) ? strongMeanings : meanings).get(error) ?? `It was refused with the error ${error}.`);
   return {
-    answer: [...claimedCause(inquiry.history, obstacles, reply, began.at), claiming(meaning, is(reply, { has: { ok: false } }))],
+    answer: [...claimedCause(inquiry.history, obstacles, reply, began.at), ...describeFounding(inquiry, began, reply), claiming(meaning, is(reply, { has: { ok: false } }))],
     sentences: [...obstacles, inquiry.tell(reply)],
   };
 }
 
 function reasonsFor(inquiry: Inquiry, error: string, began: RecordedEvent, reply: RecordedEvent): Sentence[] {
-  const request = requestOf(reply);
+  const request = requestOf(began);
   if (error === "leaving") return unreadinessOf(inquiry, reply.node, began, reply);
   if (request === undefined) return [];
   const [flow, strong] = [flowOf(inquiry.history, request), strongFlowOf(inquiry.history, request)];

@@ -29,13 +29,13 @@ export function obstaclesOf(inquiry: Inquiry, flow: RequestFlow, reply: Recorded
 /** What the node that got the request at `from` was still waiting for at `to`. */
 function waitOf(inquiry: Inquiry, flow: RequestFlow, from: RecordedEvent, to: RecordedEvent): Sentence[] {
   const { node } = from;
-  const legs = flow.legs.filter((leg) => leg.from === node && leg.kind !== "repair" && leg.sent > from.id && leg.sentAt <= to.at);
+  const legs = flow.legs.filter((leg) => leg.from === node && leg.kind !== "repair" && leg.sent > from.id && timeOrder({ at: leg.sentAt, id: leg.sent }, to) < 0);
   const latest = new Map(legs.map((leg) => [leg.to, leg]));
   // A node that forwards asks one owner at a time, and needs no other unless that one is passed over.
   const needsAll = legs.at(-1)?.kind !== "forward" || flow.reply?.error === "unavailable";
   const unasked = needsAll ? flow.owners.filter((owner) => owner !== node && !latest.has(owner)) : [];
   return [
-    ...(flow.reply?.error === "timed_out" ? stallOf(inquiry, node, from, to) : []),
+    ...(flow.reply === null || flow.reply.error === "timed_out" ? stallOf(inquiry, node, from, to) : []),
     ...[...latest.values()].flatMap((leg) => hindrancesOn(inquiry, flow, leg, to)),
     ...unasked.flatMap((owner) => avoidanceOf(inquiry, owner, from, to.node === node ? to : from)),
   ];

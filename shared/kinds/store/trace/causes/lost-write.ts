@@ -1,0 +1,58 @@
+/** Explains the loss of an acknowledged write: why it had so few copies, and what destroyed them. */
+import { actsOn } from "../../../../trace/causes/acts.ts";
+import { nodeList } from "../../../../trace/causes/cause.ts";
+import { type Draft, inOrder, type Inquiry, is } from "../../../../trace/causes/explanation.ts";
+import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import { timeOrder } from "../../../../trace/history.ts";
+import { holderOf } from "../../../../trace/holdings.ts";
+import { isReply } from "../../../../trace/requests.ts";
+import { eventsOfKey, eventsOfRequest } from "../../../../trace/subjects.ts";
+import { detailOf, isLab } from "../../../../trace/typed.ts";
+import { flowOf } from "../flow.ts";
+import { describeMisses, nounOf, storesOf } from "./write.ts";
+
+/** `end`: the event that destroyed the last copy. */
+export function explainLostWrite(inquiry: Inquiry, began: RecordedEvent, end: RecordedEvent): Draft {
+  const { history } = inquiry;
+  const question = `Why was the acknowledged ${nounOf(began)} of ${began.key ?? "a key"} lost?`;
+  const events = began.request === undefined ? [] : eventsOfRequest(history, began.request);
+  const [flow, reply] = [began.request && flowOf(history, began.request), events.find(isReply)];
+  const { dot } = detailOf(storesOf(events)[0], "stored");
+  if (!flow || reply === undefined || dot === undefined)
+    return { question, answer: [describeEnd(inquiry, [], end)], sentences: [inquiry.tell(began), inquiry.tell(end)] };
+  const copies = eventsOfKey(history, flow.key).filter(
+    (each) => detailOf(each, "stored", "hint-kept").dots?.includes(dot) === true && timeOrder(each, end) < 0,
+  );
+  const firsts = [...Map.groupBy(copies, ({ node }) => node).values()].map(([first]) => first!);
+  const holders = firsts.map(({ node }) => node);
+  const others = flow.owners.filter((owner) => !holders.includes(owner));
+  const misses = describeMisses(inquiry, flow, others, end);
+  const { value } = detailOf(began, "request");
+  const { answered = [] } = detailOf(reply, "reply");
+  const what = value === undefined ? `The ${nounOf(began)} of ${flow.key}` : `${flow.key} = ${value}`;
+  const stored = claiming(
+    `${what} was stored ${others.length > 0 ? "only " : ""}on ${nodeList(holders)}${answered.length === 1 ? ", and W was 1" : ""}.`,
+    ...firsts.map((each) => is(each, { key: flow.key, mentions: [dot] })),
+    { kind: "none", of: { node: others, name: "stored", key: flow.key, mentions: [dot] }, after: began.id, before: end.id },
+  );
+  const acts = firsts.flatMap(({ node, at }) =>
+    actsOn(history, node, end).filter((act) => act.at >= at && isLab(act, "wipe", "node-removed", "old-disk", "damage")),
+  );
+  return {
+    question,
+    answer: [stored, ...misses.answer, claiming(describeEnd(inquiry, acts, end), inOrder(began, end))],
+    sentences: inquiry.inTime([...[began, ...firsts, reply, ...acts, end].map((each) => inquiry.tell(each)), ...misses.sentences]),
+  };
+}
+
+/** `acts`: what the lab had done to the disks of the holders before the end. */
+function describeEnd(inquiry: Inquiry, acts: readonly RecordedEvent[], end: RecordedEvent): Claimed {
+  const all = [...acts, end];
+  const claims = all.map((each) => is(each, { name: each.name }));
+  const nodes = [...new Set(all.map(holderOf))];
+  if (all.every((each) => isLab(each, "wipe")))
+    return claiming(nodes.length === 1 ? `Then the disk of ${nodeList(nodes)} was wiped.` : `Then the disks of ${nodeList(nodes)} were wiped.`, ...claims);
+  const told = all.map((each) => each.name === "recovered" || each.name === "start" ? `${each.node} restarted without it.` : inquiry.tell(each).words);
+  return claiming(`Then ${told.join(" ").replace(/^The /, "the ")}`, ...claims);
+}
