@@ -22,7 +22,9 @@ export function diskFaultAt(
   sorts: readonly ("slow" | "full" | "fail")[],
 ): RecordedEvent | undefined {
   const faults = standingAt(history, { at: event.at, id: event.id - 1 });
-  const sort = sorts.find((each) => faults.some((fault) => fault.kind === "disk" && fault.node === node && each in fault.setting));
+  const sort = sorts.find((each) =>
+    faults.some((fault) => fault.kind === "disk" && fault.node === node && each in fault.setting),
+  );
   return sort && actsOn(history, node, event).findLast((act) => sort in detailOf(act, "disk"));
 }
 

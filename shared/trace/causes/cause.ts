@@ -41,15 +41,21 @@ export function claimedCause(
   });
   const cause = [faultClauses(history, told, reply.node, since), aftermathClauses(obstacles)].flatMap(joined);
   if (cause.length > 0) return cause;
-  return joined(told.flatMap(({ event, hasSend }) => resting(told, fateClause(history, event, hasSend), event.id)));
+  return joined(
+    told.flatMap(({ event, hasSend }) => resting(told, fateClause(history, event, hasSend), event.id)),
+  );
 }
 
 const resting = (told: readonly Told[], text: string | null, ...ids: readonly number[]): Claimed[] =>
-  text === null ? [] : [claiming(text, ...ids.flatMap((id) => told.find(({ event }) => event.id === id)?.claims ?? []))];
+  text === null
+    ? []
+    : [claiming(text, ...ids.flatMap((id) => told.find(({ event }) => event.id === id)?.claims ?? []))];
 
 /** One sentence, or none. */
 function joined(all: readonly Claimed[]): Claimed[] {
-  const clauses = [...Map.groupBy(all, ({ text }) => text).values()].slice(0, namedMax).map(([first]) => first!);
+  const clauses = [...Map.groupBy(all, ({ text }) => text).values()]
+    .slice(0, namedMax)
+    .map(([first]) => first!);
   if (clauses.length === 0) return [];
   // The name of a node keeps its case.
   const sentence = clauses
@@ -65,7 +71,7 @@ function faultClauses(history: History, told: readonly Told[], asked: string, si
   const isOver = ({ to }: Band) => to !== null && to <= since;
   const clausesOf = (some: readonly Band[]) => [
     ...processClauses(history, some).flatMap(([text, ids]) => resting(told, text, ...ids)),
-    ...some.flatMap((fault) => resting(told, partitionClause(fault, asked), fault.event)),
+    ...some.flatMap((fault) => resting(told, partitionClause(fault, asked, told), fault.event)),
   ];
   const behind = new Set(events.map((event) => actBehind(history, event)?.id));
   return [
@@ -78,13 +84,22 @@ function faultClauses(history: History, told: readonly Told[], asked: string, si
 }
 
 const asEarlier = (clause: string): string =>
-  clause.replace(/ (was|were|crashed|lost) /, (_, verb: string) => ` had ${verb.startsWith("w") ? "been" : verb} `);
+  clause.replace(
+    / (was|were|crashed|lost) /,
+    (_, verb: string) => ` had ${verb.startsWith("w") ? "been" : verb} `,
+  );
 
 function aftermathClauses(obstacles: readonly Sentence[]): Claimed[] {
-  const all = obstacles.flatMap(({ aftermath, claims = [] }) => (aftermath ? { opening: "", ...aftermath, claims } : []));
+  const all = obstacles.flatMap(({ aftermath, claims = [] }) =>
+    aftermath ? { opening: "", ...aftermath, claims } : [],
+  );
   return [...Map.groupBy(all, ({ opening, state }) => opening + state).values()].map((same) =>
     claiming(
-      same[0]!.opening + were(same.map(({ node }) => node), same[0]!.state),
+      same[0]!.opening +
+        were(
+          same.map(({ node }) => node),
+          same[0]!.state,
+        ),
       ...same.flatMap(({ claims }) => claims),
     ),
   );
@@ -105,7 +120,11 @@ function processClauses(history: History, faults: readonly Band[]): [string, num
     return { node: fault.node, event: fault.event, state, crash: crashClause(history, fault) };
   });
   return [...Map.groupBy(states, ({ state, crash }) => crash ?? state)].map(([state, same]) => [
-    same[0]!.crash ?? were(same.map(({ node }) => node), state),
+    same[0]!.crash ??
+      were(
+        same.map(({ node }) => node),
+        state,
+      ),
     same.map(({ event }) => event),
   ]);
 }
@@ -133,7 +152,7 @@ function linkClause(event: RecordedEvent, others: readonly RecordedEvent[]): str
   return `the link from ${from} to ${to} ${how}`;
 }
 
-function partitionClause(fault: Band, asked: string): string | null {
+function partitionClause(fault: Band, asked: string, told: readonly Told[]): string | null {
   if (fault.kind !== "partition") return null;
   const nodes = fault.groups.flat();
   if (nodes.length === 2) return `the link between ${listed(nodes.toSorted(naturalOrder))} was cut`;
@@ -142,8 +161,20 @@ function partitionClause(fault: Band, asked: string): string | null {
     return were(side, fault.shape === "one-way" ? "cut off in one direction" : "cut off");
   const others = fault.cut.map((link) => link.split(">")).filter((ends) => ends.includes(asked));
   const unreached = [...new Set(others.flat())].filter((node) => node !== asked);
-  if (unreached.length > nodesNamedMax) return `${asked} was cut off from ${unreached.length} nodes`;
-  return unreached.length === 0 ? "the network was cut" : `${asked} was cut off from ${nodeList(unreached)}`;
+  const needed = told.flatMap(({ claims }) =>
+    claims.flatMap((claim) =>
+      claim.kind === "cut" && claim.by === fault.event ? [[claim.from, claim.to]] : [],
+    ),
+  );
+  // Of a large cut, or one elsewhere, only the links that were needed are named.
+  const node = needed.length === 0 || needed.flat().includes(asked) ? asked : needed[0]![0]!;
+  const wanted = needed
+    .filter((ends) => ends.includes(node))
+    .flatMap((ends) => ends.filter((end) => end !== node));
+  const isWhole = needed.length === 0 || (node === asked && unreached.length <= nodesNamedMax);
+  const apart = [...new Set(isWhole ? unreached : wanted)];
+  if (apart.length === 0) return "the network was cut";
+  return `${node} was cut off from ${apart.length > nodesNamedMax ? `${apart.length} nodes` : nodeList(apart)}`;
 }
 
 const ruleVerbs: Readonly<Record<string, string>> = { drop: "dropped", hold: "held back" };

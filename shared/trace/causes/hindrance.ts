@@ -59,7 +59,11 @@ export function obstacleOn(history: History, passage: Passage): Obstacle | undef
     if (fate !== undefined && fate !== "late" && fate !== lossBy(fault)) continue;
     const event = closes(fault) ? eventOf(history, fault.event) : disturbanceOf(history, passage);
     if (event === undefined || timeOrder(event, to) > 0) continue;
-    return { fault, event, claims: [...faultClaims(fault, event, passage), ...(event.id === to.id ? [] : [inOrder(event, to)])] };
+    return {
+      fault,
+      event,
+      claims: [...faultClaims(fault, event, passage), ...(event.id === to.id ? [] : [inOrder(event, to)])],
+    };
   }
   return undefined;
 }
@@ -106,7 +110,11 @@ export function effectiveIn(change: RecordedEvent, fate: string | undefined): De
 }
 
 /** `more`: further claims, without which the fault is not to blame. */
-export function obstacleSentences(inquiry: Inquiry, obstacle: Obstacle | undefined, ...more: Claim[]): Sentence[] {
+export function obstacleSentences(
+  inquiry: Inquiry,
+  obstacle: Obstacle | undefined,
+  ...more: Claim[]
+): Sentence[] {
   if (obstacle === undefined) return [];
   const { event, claims } = obstacle;
   const act = actBehind(inquiry.history, event);
@@ -126,8 +134,12 @@ export const faultSentences = (inquiry: Inquiry, fault: Band | undefined): Sente
   fault === undefined ? [] : sentenceAt(inquiry, fault.event);
 
 /** The fault of a node's process between two events: it was down or paused. */
-export const outageOf = (history: History, node: string, from: RecordedEvent, to: RecordedEvent): Obstacle | undefined =>
-  obstacleOn(history, { sender: node, receiver: node, from, to });
+export const outageOf = (
+  history: History,
+  node: string,
+  from: RecordedEvent,
+  to: RecordedEvent,
+): Obstacle | undefined => obstacleOn(history, { sender: node, receiver: node, from, to });
 
 /** What held a node up between two events: it was down or paused, or its disk was slow. */
 export function stallOf(inquiry: Inquiry, node: string, from: RecordedEvent, to: RecordedEvent): Sentence[] {
@@ -135,14 +147,18 @@ export function stallOf(inquiry: Inquiry, node: string, from: RecordedEvent, to:
   const outage = outageOf(history, node, from, to);
   if (outage !== undefined) return obstacleSentences(inquiry, outage);
   const slowed = diskFaultAt(history, node, to, ["slow"]) ?? diskFaultAt(history, node, from, ["slow"]);
-  return slowed === undefined ? [] : [inquiry.tell(slowed, is(slowed, { has: { node } }), inOrder(slowed, to))];
+  return slowed === undefined
+    ? []
+    : [inquiry.tell(slowed, is(slowed, { has: { node } }), inOrder(slowed, to))];
 }
 
 /** The fault that delayed a message until the event `to`. A message leaves only when its sender's disk has caught up. */
 export function delayOf(inquiry: Inquiry, send: RecordedEvent, to: RecordedEvent): Sentence[] {
   const passage = { sender: send.node, receiver: send.peer ?? "", from: send, to, fate: "late" };
   const obstacle = obstacleOn(inquiry.history, passage);
-  return obstacle === undefined ? stallOf(inquiry, send.node, send, send) : obstacleSentences(inquiry, obstacle);
+  return obstacle === undefined
+    ? stallOf(inquiry, send.node, send, send)
+    : obstacleSentences(inquiry, obstacle);
 }
 
 /** Whether one of the sentences is about an act of the lab. */
@@ -224,7 +240,8 @@ export function hindranceOf(inquiry: Inquiry, send: RecordedEvent, needed: Recor
           arrival,
         );
   if (rule !== undefined) return [inquiry.tell(rule, ...ruleClaims(rule, send), effect), outcome];
-  if (obstacle !== undefined || lost !== undefined) return [...obstacleSentences(inquiry, obstacle, effect), outcome];
+  if (obstacle !== undefined || lost !== undefined)
+    return [...obstacleSentences(inquiry, obstacle, effect), outcome];
   // A message that still waits in its sender ends with it.
   return [...stallOf(inquiry, send.node, send, arrival === undefined ? needed : send), outcome];
 }

@@ -28,7 +28,10 @@ function questionsOf(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] 
   if (fault !== undefined) return ask("crash", () => explainCrash(inquiry, fault, event));
   const own = explainerOf(inquiry.history).questions(inquiry, event);
   if (event.type !== "lost" || !readerOf(inquiry.history).seesInside) return own;
-  return [...own.filter(({ kind }) => kind.endsWith(" request")), ...ask("lost message", () => explainLoss(inquiry, event))];
+  return [
+    ...own.filter(({ kind }) => kind.endsWith(" request")),
+    ...ask("lost message", () => explainLoss(inquiry, event)),
+  ];
 }
 
 function explainLoss(inquiry: Inquiry, lost: RecordedEvent): Draft {

@@ -17,7 +17,12 @@ export function interruptionOf(history: History, began: RecordedEvent): Recorded
       each.node === began.node &&
       each.from >= began.at,
   );
-  if (band === undefined || !history.holds(began.at) || blindSpot(history, began.node, began.at, band.from) !== null) return undefined;
+  if (
+    band === undefined ||
+    !history.holds(began.at) ||
+    blindSpot(history, began.node, began.at, band.from) !== null
+  )
+    return undefined;
   return eventOf(history, band.event);
 }
 

@@ -38,7 +38,8 @@ export function tell(events: Events): Told[] {
     });
 }
 
-const isRowOf = (row: OutlineRow, { began }: Failure) => row.kind === "request" && row.events.includes(began.id);
+const isRowOf = (row: OutlineRow, { began }: Failure) =>
+  row.kind === "request" && row.events.includes(began.id);
 
 function citedBy({ sentences }: Explanation, events: Events): Events {
   const ids = new Set(sentences.flatMap((sentence) => sentence.events));
@@ -51,26 +52,41 @@ const acts = { killed: "kill", paused: "pause", wiped: "wipe" };
 function* judgeRow({ row, explanation, refuted }: Told, events: Events): Generator<string> {
   for (const why of refuted) yield `refuted claim: ${why}`;
   if (explanation === null) {
-    if (["request", "loss", "conflict", "stale read", "leader"].includes(row.kind)) yield `no explanation: ${row.title}`;
+    if (["request", "loss", "conflict", "stale read", "leader"].includes(row.kind))
+      yield `no explanation: ${row.title}`;
     return;
   }
   const { question, answer } = explanation;
   const cited = citedBy(explanation, events);
   const { key } = row.subject;
-  if (key && ["request", "loss", "conflict", "stale read"].includes(row.kind) && (!question.includes(key) || cited.some((each) => (each.key ?? key) !== key)))
+  if (
+    key &&
+    ["request", "loss", "conflict", "stale read"].includes(row.kind) &&
+    (!question.includes(key) || cited.some((each) => (each.key ?? key) !== key))
+  )
     yield `another key: ${question}`;
-  if (/[A-Z]{4}|undefined|\bnull\b|does not show|not among these/.test(answer)) yield `no plain answer: ${answer}`;
-  if (answer.includes("took too long") && !hasSlowMessage(events, cited)) yield `usual speed blamed: ${answer}`;
+  if (/[A-Z]{4}|undefined|\bnull\b|does not show|not among these/.test(answer))
+    yield `no plain answer: ${answer}`;
+  if (answer.includes("took too long") && !hasSlowMessage(events, cited))
+    yield `usual speed blamed: ${answer}`;
   for (const [verb, act] of Object.entries(acts))
     for (const [, node] of answer.matchAll(new RegExp(`(node-\\d+) (?:was|were|had been) ${verb}`, "g")))
-      if (!cited.some(({ name, detail }) => name === act && detail?.["node"] === node)) yield `invented fault: ${answer}`;
-  if (/\bcut\b/.test(answer) && !cited.some(({ name }) => name === "partition")) yield `invented fault: ${answer}`;
+      if (!cited.some(({ name, detail }) => name === act && detail?.["node"] === node))
+        yield `invented fault: ${answer}`;
+  if (/\bcut\b/.test(answer) && !cited.some(({ name }) => name === "partition"))
+    yield `invented fault: ${answer}`;
 }
 
 /** A request also fails without a fault while the ring changes. */
-const isOfRing = ({ name, detail }: RecordedEvent) => name === "STALE" || (name === "move" && detail?.["kind"] !== "rebuild");
+const isOfRing = ({ name, detail }: RecordedEvent) =>
+  name === "STALE" || (name === "move" && detail?.["kind"] !== "rebuild");
 
-function* judgeFailure(failure: Failure, told: Told | undefined, events: Events, isPlanted: boolean): Generator<string> {
+function* judgeFailure(
+  failure: Failure,
+  told: Told | undefined,
+  events: Events,
+  isPlanted: boolean,
+): Generator<string> {
   if (!told?.explanation) return yield "failure not explained: it has no row, or no answer";
   const { answer } = told.explanation;
   if (told.asked !== answer) yield `another answer at its message: ${told.asked}`;
@@ -86,7 +102,8 @@ function* judgeFailure(failure: Failure, told: Told | undefined, events: Events,
 }
 
 export function judge(events: Events, told: readonly Told[], isPlanted: boolean): string[] {
-  const at = (id: number | undefined) => (text: string) => `${text} (${isPlanted ? "planted, " : ""}event ${id})`;
+  const at = (id: number | undefined) => (text: string) =>
+    `${text} (${isPlanted ? "planted, " : ""}event ${id})`;
   return [
     ...told.flatMap((each) => [...judgeRow(each, events)].map(at(each.row.events[0]))),
     ...failuresIn(events).flatMap((failure) => {

@@ -24,7 +24,11 @@ export function faultOf(event: RecordedEvent): Fault | undefined {
   const { node = "", from = "", to = "", heal } = event.detail as Record<string, string>;
   const fault = (named: string, places = [[node]]) => ({ event, places, named: new RegExp(named) });
   const cut = (event.detail?.["cut"] ?? []) as string[];
-  if (event.name === "partition") return fault("\\bcut\\b", cut.map((link) => link.split(">")));
+  if (event.name === "partition")
+    return fault(
+      "\\bcut\\b",
+      cut.map((link) => link.split(">")),
+    );
   if (event.name === "link") return fault(`link from ${from} to ${to}\\b`, [[from, to]]);
   if (event.name === "disk" && !heal) return fault(`disk of ${node}\\b|${node}\\b[^.]*(its disk|power)`);
   return event.name in verbs ? fault(`${node}\\b[^.]*${verbs[event.name]}`) : undefined;
@@ -69,11 +73,19 @@ export function touches({ places }: Fault, { began, events }: Failure, cited: Ev
 /** Whether a cited message took much longer than the fastest of its link since the pace was set. */
 export function hasSlowMessage(all: Events, cited: Events): boolean {
   const since = all.findLast(({ name }) => name === "pace")?.id ?? 0;
-  const sent = new Map(all.filter(({ type, id }) => type === "send" && id > since).map((each) => [each.message, each.at]));
+  const sent = new Map(
+    all.filter(({ type, id }) => type === "send" && id > since).map((each) => [each.message, each.at]),
+  );
   const travel = ({ at, message }: RecordedEvent) => at - (sent.get(message) ?? Number.NaN);
   return cited.some(
     (one) =>
       one.type === "receive" &&
-      all.some((other) => other.type === "receive" && other.node === one.node && other.peer === one.peer && travel(one) > 1.5 * travel(other)),
+      all.some(
+        (other) =>
+          other.type === "receive" &&
+          other.node === one.node &&
+          other.peer === one.peer &&
+          travel(one) > 1.5 * travel(other),
+      ),
   );
 }

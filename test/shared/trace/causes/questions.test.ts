@@ -87,14 +87,14 @@ describe("with two owners down", () => {
   it("a refused write names both kills, and the copy that stays", () => {
     const { answer, sentences } = found(run, "failed request")[0]!.explain();
     expect(answer).toBe(
-      "B and C were killed. Too few replicas could be reached for the quorum. The key belongs to B, A and C; A answered.",
+      "B and C were killed. Only A answered, which was not a quorum. A stored the write all the same, so later reads may see it.",
     );
     expect(sentences.map(({ words }) => words)).toEqual(
       expect.arrayContaining([
         "The lab killed B (SIGKILL).",
         "A believed that B was dead, and did not ask it.",
         "The lab killed C (SIGKILL).",
-        "A has stored the write all the same, so later reads may see it.",
+        "A stored the write all the same, so later reads may see it.",
       ]),
     );
   });

@@ -16,34 +16,72 @@ import { detailOf, isLab, isLocal } from "../../../../trace/typed.ts";
 import { explainSuspicion } from "./suspicion.ts";
 
 /** Why a node did not count on another one between two of its events of a request, as far as its beliefs tell. */
-export function avoidanceOf(inquiry: Inquiry, avoided: string, from: RecordedEvent, to: RecordedEvent): Sentence[] {
+export function avoidanceOf(
+  inquiry: Inquiry,
+  avoided: string,
+  from: RecordedEvent,
+  to: RecordedEvent,
+): Sentence[] {
   const [{ history }, { node }] = [inquiry, to];
   const belief = inquiry.before(to).find((each) => {
     const { about, status } = detailOf(each, "member");
     return isLocal(each, "start") || (about === avoided && (isGone(status) || timeOrder(each, from) < 0));
   });
   if (belief === undefined || blindSpot(history, node, belief.at, to.at) !== null) return [];
-  const unchanged: Claim = { kind: "none", of: { node, name: "member", has: { about: avoided } }, after: belief.id, before: from.id };
+  const unchanged: Claim = {
+    kind: "none",
+    of: { node, name: "member", has: { about: avoided } },
+    after: belief.id,
+    before: from.id,
+  };
   if (belief.name === "start") {
-    const unmet = say(claiming(`${node} started, and had not heard of ${avoided} when it needed it.`, unchanged), belief);
-    const aftermath = { opening: `${node} had not heard since its start whether `, node: avoided, state: "alive" };
+    const unmet = say(
+      claiming(`${node} started, and had not heard of ${avoided} when it needed it.`, unchanged),
+      belief,
+    );
+    const aftermath = {
+      opening: `${node} had not heard since its start whether `,
+      node: avoided,
+      state: "alive",
+    };
     const cut = obstacleOn(history, { sender: avoided, receiver: node, from: belief, to: from });
-    return [...lastOutageOf(inquiry, node, belief), ...obstacleSentences(inquiry, cut), { ...unmet, aftermath }];
+    return [
+      ...lastOutageOf(inquiry, node, belief),
+      ...obstacleSentences(inquiry, cut),
+      { ...unmet, aftermath },
+    ];
   }
-  const { status = "alive" } = detailOf(belief, "member");
-  if (!isGone(status)) return [];
+  return isGone(detailOf(belief, "member").status) ? originOf(inquiry, belief, from, unchanged) : [];
+}
+
+/** Why a node believed that another one was gone, at the event `from` or soon after it. */
+function originOf(
+  inquiry: Inquiry,
+  belief: RecordedEvent,
+  from: RecordedEvent,
+  unchanged: Claim,
+): Sentence[] {
+  const [{ history }, { node }] = [inquiry, belief];
+  const { about: avoided = "", status = "dead" } = detailOf(belief, "member");
   const isEarlier = timeOrder(belief, from) < 0;
   const words = `${node} believed that ${avoided} ${status === "left" ? "had left" : "was dead"}, and did not ${isEarlier ? "ask" : "wait for"} it.`;
-  const believed = say(claiming(words, is(belief, { node, has: { about: avoided, status } }), unchanged), belief);
+  const believed = say(
+    claiming(words, is(belief, { node, has: { about: avoided, status } }), unchanged),
+    belief,
+  );
   const moment = isEarlier ? from : belief;
   const obstacle =
     outageOf(history, avoided, moment, moment) ??
     obstacleOn(history, { sender: node, receiver: avoided, from: moment, to: moment, fate: "blocked" });
-  if (obstacle !== undefined && obstacle.event.at <= belief.at) return [...obstacleSentences(inquiry, obstacle), believed];
+  if (obstacle !== undefined) return [...obstacleSentences(inquiry, obstacle), believed];
   if (status === "left") return [...departureOf(inquiry, avoided, belief, moment), believed];
-  const isWrong = obstacle === undefined && blindSpot(history, avoided, moment.at, moment.at) === null;
-  const aftermath = { opening: `${node} ${isWrong ? "wrongly " : ""}believed that `, node: avoided, state: "dead" };
-  return [...explainSuspicion(inquiry, belief).sentences, ...obstacleSentences(inquiry, obstacle), { ...believed, aftermath }];
+  const { sentences } = explainSuspicion(inquiry, belief);
+  const hasStarted = actsOn(history, avoided, moment).some((act) => isLab(act, "node-started", "connected"));
+  if (!hasStarted || blindSpot(history, avoided, moment.at, moment.at) !== null)
+    return [...sentences, believed];
+  const claims: Claim[] = [...believed.claims!, { kind: "running", node: avoided, at: moment.id }];
+  const aftermath = { opening: `${node} wrongly believed that `, node: avoided, state: "dead" };
+  return [...sentences, { ...believed, claims, aftermath }];
 }
 
 const isGone = (status: string | undefined): boolean => status === "dead" || status === "left";
@@ -51,11 +89,15 @@ const isGone = (status: string | undefined): boolean => status === "dead" || sta
 /** What had last ended the process of a node before an event, or the wipe of its disk since then. */
 export function lastOutageOf(inquiry: Inquiry, node: string, event: RecordedEvent): Sentence[] {
   const { history } = inquiry;
-  const band = bands(history).findLast((each) => each.kind === "down" && each.node === node && each.from <= event.at);
+  const band = bands(history).findLast(
+    (each) => each.kind === "down" && each.node === node && each.from <= event.at,
+  );
   const end = band && eventOf(history, band.event);
   if (end === undefined) return [];
   const wipe = actsOn(history, node, event).findLast((act) => isLab(act, "wipe") && act.at >= end.at);
-  return wipe === undefined ? obstacleSentences(inquiry, outageOf(history, node, end, end)) : [inquiry.tell(wipe, inOrder(wipe, event))];
+  return wipe === undefined
+    ? obstacleSentences(inquiry, outageOf(history, node, end, end))
+    : [inquiry.tell(wipe, inOrder(wipe, event))];
 }
 
 /** The order to stop that a node was following, or had followed, at one of two events. */
@@ -63,22 +105,41 @@ function departureOf(inquiry: Inquiry, node: string, from: RecordedEvent, to: Re
   const { history } = inquiry;
   const order = orderToStop(history, node, to) ?? orderToStop(history, node, from);
   if (order === undefined) return [];
-  return [inquiry.tell(order, inOrder(order, to)), ...obstacleSentences(inquiry, outageOf(history, node, order, to))];
+  return [
+    inquiry.tell(order, inOrder(order, to)),
+    ...obstacleSentences(inquiry, outageOf(history, node, order, to)),
+  ];
 }
 
-const moveStates = { join: "still joining the ring", leave: "leaving the ring", rebuild: "still being refilled" } as const;
+const moveStates = {
+  join: "still joining the ring",
+  leave: "leaving the ring",
+  rebuild: "still being refilled",
+} as const;
 
 /** Why a node had no settled place on the ring at some time between two events. */
-export function unreadinessOf(inquiry: Inquiry, node: NodeId, from: RecordedEvent, to: RecordedEvent): Sentence[] {
+export function unreadinessOf(
+  inquiry: Inquiry,
+  node: NodeId,
+  from: RecordedEvent,
+  to: RecordedEvent,
+): Sentence[] {
   const { history } = inquiry;
   const departure = departureOf(inquiry, node, from, to);
   if (departure.length > 0) return departure;
-  const isOver = (move: RecordedEvent) => ["done", "given up"].includes(detailOf(move, "move").phase ?? "done");
+  const isOver = (move: RecordedEvent) =>
+    ["done", "given up"].includes(detailOf(move, "move").phase ?? "done");
   const move = history
     .lane(node)
-    .findLast((each) => each.at <= to.at && detailOf(each, "move").about === node && (each.at < from.at || !isOver(each)));
+    .findLast(
+      (each) =>
+        each.at <= to.at && detailOf(each, "move").about === node && (each.at < from.at || !isOver(each)),
+    );
   const { kind } = detailOf(move, "move");
   if (move === undefined || kind === undefined || isOver(move)) return [];
   const moving = inquiry.tell(move, is(move, { has: { about: node, kind } }));
-  return [...(kind === "leave" ? [] : lastOutageOf(inquiry, node, move)), { ...moving, aftermath: { node, state: moveStates[kind] } }];
+  return [
+    ...(kind === "leave" ? [] : lastOutageOf(inquiry, node, move)),
+    { ...moving, aftermath: { node, state: moveStates[kind] } },
+  ];
 }

@@ -11,14 +11,23 @@ import { nodeOfMember, pastOf, separationOf } from "./majority.ts";
 export function explainElection(inquiry: Inquiry, elected: RecordedEvent): Draft {
   const [{ node }, { group = 0, term = 0 }] = [elected, detailOf(elected, "raft-role")];
   const past = pastOf(inquiry, elected, group);
-  const votes = past.filter((each) => each.type === "receive" && detailOf(each, "VOTE_REPLY").granted === true && fieldOf(each, "term") === term);
+  const votes = past.filter(
+    (each) =>
+      each.type === "receive" &&
+      detailOf(each, "VOTE_REPLY").granted === true &&
+      fieldOf(each, "term") === term,
+  );
   const voters = votes.flatMap(({ peer }) => peer ?? []);
   const won = claiming(
     `${node} won the election for term ${term}${voters.length === 0 ? "" : `: ${nodeList(voters)} voted for it`}.`,
     is(elected, { has: { role: "leader", term } }),
     ...votes.map((vote) => is(vote, { node, has: { granted: true, term } })),
   );
-  const { answer, sentences } = describeVacancy(inquiry, past.filter((each) => (fieldOf(each, "term") ?? term) < term), elected);
+  const { answer, sentences } = describeVacancy(
+    inquiry,
+    past.filter((each) => (fieldOf(each, "term") ?? term) < term),
+    elected,
+  );
   return {
     question: `Why did ${node} become the leader?`,
     answer: [...answer, won],
@@ -27,24 +36,49 @@ export function explainElection(inquiry: Inquiry, elected: RecordedEvent): Draft
 }
 
 /** `past`: the events of the new leader in earlier terms. */
-function describeVacancy(inquiry: Inquiry, past: readonly RecordedEvent[], elected: RecordedEvent): Pick<Draft, "sentences"> & { answer: Claimed[] } {
+function describeVacancy(
+  inquiry: Inquiry,
+  past: readonly RecordedEvent[],
+  elected: RecordedEvent,
+): Pick<Draft, "sentences"> & { answer: Claimed[] } {
   const [{ history }, { node }] = [inquiry, elected];
   const known = past.findLast((each) => detailOf(each, "raft-role").leader != null);
   if (known === undefined) {
-    const first = claiming(`${node} knew of no earlier leader.`, { kind: "none", of: { node, type: "receive", name: "HEARTBEAT", has: { group: fieldOf(elected, "group") ?? 0 } }, before: elected.id });
+    const first = claiming(`${node} knew of no earlier leader.`, {
+      kind: "none",
+      of: { node, type: "receive", name: "HEARTBEAT", has: { group: fieldOf(elected, "group") ?? 0 } },
+      before: elected.id,
+    });
     return { answer: history.isPart ? [] : [first], sentences: [] };
   }
   const member = detailOf(known, "raft-role").leader!;
   const old = nodeOfMember(member);
-  const heard = past.findLast(({ type, name, peer }) => type === "receive" && (old === node ? name === "HEARTBEAT_ACK" : peer === old && ["HEARTBEAT", "TIMEOUT_NOW"].includes(name))) ?? known;
+  const heard =
+    past.findLast(
+      ({ type, name, peer }) =>
+        type === "receive" &&
+        (old === node
+          ? name === "HEARTBEAT_ACK"
+          : peer === old && ["HEARTBEAT", "TIMEOUT_NOW"].includes(name)),
+    ) ?? known;
   const isHandedOver = heard.name === "TIMEOUT_NOW";
   const others = old === node ? history.lanes : [old];
   const faults = isHandedOver
     ? unreadinessOf(inquiry, old, heard, heard)
-    : [...stallOf(inquiry, node, heard, elected), ...others.flatMap((other) => separationOf(inquiry, node, other, heard, elected))];
-  const words = isHandedOver ? `The leader ${old} handed over to ${node}.` : old === node ? `${node} had been the leader, and had to be elected again.` : `${node} no longer heard from the leader ${old}.`;
+    : [
+        ...stallOf(inquiry, node, heard, elected),
+        ...others.flatMap((other) => separationOf(inquiry, node, other, heard, elected)),
+      ];
+  const words = isHandedOver
+    ? `The leader ${old} handed over to ${node}.`
+    : old === node
+      ? `${node} had been the leader, and had to be elected again.`
+      : `${node} no longer heard from the leader ${old}.`;
   return {
-    answer: [...claimedCause(history, faults, elected), claiming(words, is(known, { has: { leader: member } }), is(heard, { node, name: heard.name }))],
+    answer: [
+      ...claimedCause(history, faults, elected),
+      claiming(words, is(known, { has: { leader: member } }), is(heard, { node, name: heard.name })),
+    ],
     sentences: [inquiry.tell(heard), ...faults],
   };
 }

@@ -20,7 +20,11 @@ export function explainLostWrite(inquiry: Inquiry, began: RecordedEvent, end: Re
   const [flow, reply] = [began.request && flowOf(history, began.request), events.find(isReply)];
   const { dot } = detailOf(storesOf(events)[0], "stored");
   if (!flow || reply === undefined || dot === undefined)
-    return { question, answer: [describeEnd(inquiry, [], end)], sentences: [inquiry.tell(began), inquiry.tell(end)] };
+    return {
+      question,
+      answer: [describeEnd(inquiry, [], end)],
+      sentences: [inquiry.tell(began), inquiry.tell(end)],
+    };
   const copies = eventsOfKey(history, flow.key).filter(
     (each) => detailOf(each, "stored", "hint-kept").dots?.includes(dot) === true && timeOrder(each, end) < 0,
   );
@@ -34,15 +38,25 @@ export function explainLostWrite(inquiry: Inquiry, began: RecordedEvent, end: Re
   const stored = claiming(
     `${what} was stored ${others.length > 0 ? "only " : ""}on ${nodeList(holders)}${answered.length === 1 ? ", and W was 1" : ""}.`,
     ...firsts.map((each) => is(each, { key: flow.key, mentions: [dot] })),
-    { kind: "none", of: { node: others, name: "stored", key: flow.key, mentions: [dot] }, after: began.id, before: end.id },
+    {
+      kind: "none",
+      of: { node: others, name: "stored", key: flow.key, mentions: [dot] },
+      after: began.id,
+      before: end.id,
+    },
   );
   const acts = firsts.flatMap(({ node, at }) =>
-    actsOn(history, node, end).filter((act) => act.at >= at && isLab(act, "wipe", "node-removed", "old-disk", "damage")),
+    actsOn(history, node, end).filter(
+      (act) => act.at >= at && isLab(act, "wipe", "node-removed", "old-disk", "damage"),
+    ),
   );
   return {
     question,
     answer: [stored, ...misses.answer, claiming(describeEnd(inquiry, acts, end), inOrder(began, end))],
-    sentences: inquiry.inTime([...[began, ...firsts, reply, ...acts, end].map((each) => inquiry.tell(each)), ...misses.sentences]),
+    sentences: inquiry.inTime([
+      ...[began, ...firsts, reply, ...acts, end].map((each) => inquiry.tell(each)),
+      ...misses.sentences,
+    ]),
   };
 }
 
@@ -52,7 +66,16 @@ function describeEnd(inquiry: Inquiry, acts: readonly RecordedEvent[], end: Reco
   const claims = all.map((each) => is(each, { name: each.name }));
   const nodes = [...new Set(all.map(holderOf))];
   if (all.every((each) => isLab(each, "wipe")))
-    return claiming(nodes.length === 1 ? `Then the disk of ${nodeList(nodes)} was wiped.` : `Then the disks of ${nodeList(nodes)} were wiped.`, ...claims);
-  const told = all.map((each) => each.name === "recovered" || each.name === "start" ? `${each.node} restarted without it.` : inquiry.tell(each).words);
+    return claiming(
+      nodes.length === 1
+        ? `Then the disk of ${nodeList(nodes)} was wiped.`
+        : `Then the disks of ${nodeList(nodes)} were wiped.`,
+      ...claims,
+    );
+  const told = all.map((each) =>
+    each.name === "recovered" || each.name === "start"
+      ? `${each.node} restarted without it.`
+      : inquiry.tell(each).words,
+  );
   return claiming(`Then ${told.join(" ").replace(/^The /, "the ")}`, ...claims);
 }

@@ -15,10 +15,18 @@ export const nodeOfMember = (member: string): NodeId => member.split("/")[0] as 
 
 /** The events of a node in one Raft group up to an event, over all its lives. */
 export const pastOf = ({ history }: Inquiry, { node, at }: RecordedEvent, group: number): RecordedEvent[] =>
-  history.lane(node).filter((each) => each.at <= at && each.op === "consensus" && fieldOf(each, "group") === group);
+  history
+    .lane(node)
+    .filter((each) => each.at <= at && each.op === "consensus" && fieldOf(each, "group") === group);
 
 /** What kept a node from talking with another one between two events. */
-export function separationOf(inquiry: Inquiry, node: string, other: string, from: RecordedEvent, to: RecordedEvent): Sentence[] {
+export function separationOf(
+  inquiry: Inquiry,
+  node: string,
+  other: string,
+  from: RecordedEvent,
+  to: RecordedEvent,
+): Sentence[] {
   const stall = stallOf(inquiry, other, from, to);
   if (stall.length > 0) return stall;
   const obstacle =
@@ -32,13 +40,22 @@ export function strongObstaclesOf(inquiry: Inquiry, flow: StrongFlow, reply: Rec
   const past = pastOf(inquiry, reply, group);
   const role = past.findLast(({ name, life }) => name === "raft-role" && life === reply.life);
   const faults = blockersOf(inquiry, past, began, reply).find((each) => each.length > 0) ?? [];
-  const snapshot = past.findLast((each) => each.at === reply.at && detailOf(each, "raft-log").reason === "snapshot");
+  const snapshot = past.findLast(
+    (each) => each.at === reply.at && detailOf(each, "raft-log").reason === "snapshot",
+  );
   if (snapshot !== undefined) {
     const words = `${node} caught up by a snapshot, which does not say whether it contains the write.`;
-    const told = say(claiming(words, is(snapshot, { node, has: { group, reason: "snapshot" } }), inOrder(began, snapshot)), snapshot);
+    const told = say(
+      claiming(words, is(snapshot, { node, has: { group, reason: "snapshot" } }), inOrder(began, snapshot)),
+      snapshot,
+    );
     return [...faults, { ...told, aftermath: { node, state: "catching up by a snapshot" } }];
   }
-  return [...faults, ...silencesOf(inquiry, flow, reply), ...(role === undefined ? [] : [inquiry.tell(role)])];
+  return [
+    ...faults,
+    ...silencesOf(inquiry, flow, reply),
+    ...(role === undefined ? [] : [inquiry.tell(role)]),
+  ];
 }
 
 /** What became of the request's own messages that had no answer. */
@@ -52,31 +69,54 @@ function silencesOf(inquiry: Inquiry, { steps, decided }: StrongFlow, reply: Rec
 }
 
 /** Sets of faults that may have blocked the request, the most direct one first. */
-function* blockersOf(inquiry: Inquiry, past: readonly RecordedEvent[], began: RecordedEvent, reply: RecordedEvent): Generator<Sentence[]> {
+function* blockersOf(
+  inquiry: Inquiry,
+  past: readonly RecordedEvent[],
+  began: RecordedEvent,
+  reply: RecordedEvent,
+): Generator<Sentence[]> {
   const [{ history }, { node }] = [inquiry, reply];
   const known = past.filter((each) => detailOf(each, "raft-role").leader != null);
   const leaders = known
-    .slice(Math.max(0, known.findLastIndex(({ at }) => at < began.at)))
+    .slice(
+      Math.max(
+        0,
+        known.findLastIndex(({ at }) => at < began.at),
+      ),
+    )
     .map((each) => nodeOfMember(detailOf(each, "raft-role").leader!));
-  const votersIn = (event: RecordedEvent | undefined) => detailOf(event, "raft-log", "raft-append").members?.voters ?? [];
-  const members = votersIn(past.findLast((each) => each.at <= began.at && votersIn(each).length > 0)).map(nodeOfMember);
+  const votersIn = (event: RecordedEvent | undefined) =>
+    detailOf(event, "raft-log", "raft-append").members?.voters ?? [];
+  const members = votersIn(past.findLast((each) => each.at <= began.at && votersIn(each).length > 0)).map(
+    nodeOfMember,
+  );
   const voters = members.length > 0 ? members : history.lanes;
   const between = (one: string, others: readonly string[], from: RecordedEvent) =>
-    [...new Set(others)].map((other) => separationOf(inquiry, one, other, from, reply)).filter((each) => each.length > 0);
+    [...new Set(others)]
+      .map((other) => separationOf(inquiry, one, other, from, reply))
+      .filter((each) => each.length > 0);
   const direct = (from: RecordedEvent) => {
     const leader = leaders.at(-1) ?? node;
     const toLeader = between(node, [node, ...leaders], from);
     const toVoters = between(between(node, [leader], from).length > 0 ? node : leader, voters, from);
     // Founding a group takes every node. Later, a missing minority blocks nothing.
-    return [...toLeader, ...(members.length === 0 || toVoters.length >= voters.length / 2 ? toVoters : [])].flat();
+    return [
+      ...toLeader,
+      ...(members.length === 0 || toVoters.length >= voters.length / 2 ? toVoters : []),
+    ].flat();
   };
   yield direct(began);
   // An election, or catching up, outlasts the fault that made it necessary.
-  const calm = past.findLast(({ name, at }) => name === "HEARTBEAT_ACK" && at < began.at - (reply.at - began.at));
-  const earlier = calm ?? history.lane(node)[history.span(node, began.at - (reply.at - began.at), began.at)[0]] ?? began;
+  const calm = past.findLast(
+    ({ name, at }) => name === "HEARTBEAT_ACK" && at < began.at - (reply.at - began.at),
+  );
+  const earlier =
+    calm ?? history.lane(node)[history.span(node, began.at - (reply.at - began.at), began.at)[0]] ?? began;
   if (earlier.life !== began.life || earlier.name === "start") yield lastOutageOf(inquiry, node, began);
   yield direct(earlier);
-  yield [...new Set([node, ...(members.length > 0 ? leaders : voters)])].flatMap((each) => unreadinessOf(inquiry, each, earlier, reply));
+  yield [...new Set([node, ...(members.length > 0 ? leaders : voters)])].flatMap((each) =>
+    unreadinessOf(inquiry, each, began, reply),
+  );
   yield voters.flatMap((one) => between(one, voters, earlier)).flat();
-  yield history.lanes.flatMap((each) => unreadinessOf(inquiry, each, earlier, reply));
+  yield history.lanes.flatMap((each) => unreadinessOf(inquiry, each, began, reply));
 }

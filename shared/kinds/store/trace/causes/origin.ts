@@ -71,9 +71,13 @@ export function explainRead(inquiry: Inquiry, { flow, reply, answers }: Read): D
     const given = node === reply.node ? [] : [say(gave, event)];
     return [...wayTo(inquiry, flow.key, write, past.gainOf(write.dot, event)), ...given];
   });
-  const other = held.size > 0 ? { answer: [], sentences: [] } : otherKeyOf(inquiry, flow.key, reply, "eventual");
+  const other =
+    held.size > 0 ? { answer: [], sentences: [] } : otherKeyOf(inquiry, flow.key, reply, "eventual");
   const readers = answers.map(({ node }) => node);
-  const answered = claiming(`${listed(readers)} answered the read.`, is(reply, { has: { answered: readers } }));
+  const answered = claiming(
+    `${listed(readers)} answered the read.`,
+    is(reply, { has: { answered: readers } }),
+  );
   const nothing =
     held.size > 0 || isJoined(inquiry.history)
       ? claiming(unknown)
@@ -83,7 +87,10 @@ export function explainRead(inquiry: Inquiry, { flow, reply, answers }: Read): D
         );
   return {
     question: `Where did the answer to the read of ${flow.key} at ${flow.node} come from?`,
-    answer: writes.length === 0 ? [...other.answer, nothing] : [...describeWriters(writes, flow.key, reply), answered],
+    answer:
+      writes.length === 0
+        ? [...other.answer, nothing]
+        : [...describeWriters(writes, flow.key, reply), answered],
     sentences: [...other.sentences, ...ways, inquiry.tell(reply)],
   };
 }
@@ -102,7 +109,12 @@ function describeWriters(writes: readonly Write[], key: Key, reply: RecordedEven
   const each = writes.map((write) => describeWriter(write, key, reply));
   if (writes.length < 2 || writes.some(({ request }) => request === null)) return each;
   const origins = listed(writes.map((write) => `${describeVersion(write)} from ${write.node}`));
-  return [claiming(`The read found ${writes.length} concurrent versions: ${origins}.`, ...each.flatMap(({ claims }) => claims))];
+  return [
+    claiming(
+      `The read found ${writes.length} concurrent versions: ${origins}.`,
+      ...each.flatMap(({ claims }) => claims),
+    ),
+  ];
 }
 
 /** From the client's request to the event at which a node gained the version. */

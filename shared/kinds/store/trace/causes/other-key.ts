@@ -7,7 +7,12 @@ import { eventsOfKey } from "../../../../trace/subjects.ts";
 import { strongVersions } from "../raft/versions.ts";
 
 /** Empty unless the other key had been written before the reply. */
-export function otherKeyOf(inquiry: Inquiry, key: Key, reply: RecordedEvent, read: "strong" | "eventual"): { answer: Claimed[]; sentences: Sentence[] } {
+export function otherKeyOf(
+  inquiry: Inquiry,
+  key: Key,
+  reply: RecordedEvent,
+  read: "strong" | "eventual",
+): { answer: Claimed[]; sentences: Sentence[] } {
   const { history } = inquiry;
   const isStrong = read === "strong";
   const writes = isStrong

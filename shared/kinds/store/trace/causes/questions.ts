@@ -40,7 +40,9 @@ export function findingOf(inquiry: Inquiry, event: RecordedEvent): string | null
 /** Any event of a failed request leads to its failure. Only a conflict that it made is more pressing. */
 export function storeQuestions(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] {
   const [failure, own] = [failureQuestions(inquiry, event), ownQuestions(inquiry, event)];
-  return event.name === "conflict" || event.name === "discarded" ? [...own, ...failure] : [...failure, ...own];
+  return event.name === "conflict" || event.name === "discarded"
+    ? [...own, ...failure]
+    : [...failure, ...own];
 }
 
 function failureQuestions(inquiry: Inquiry, asked: RecordedEvent): Question<Draft>[] {
@@ -51,10 +53,17 @@ function failureQuestions(inquiry: Inquiry, asked: RecordedEvent): Question<Draf
   if (began === undefined || (reply !== undefined && fieldOf(reply, "ok") !== false)) return [];
   const end = reply ?? interruptionOf(inquiry.history, began);
   if (end !== undefined)
-    return [{ kind: "failed request", event: reply ?? began, explain: () => explainRefusal(inquiry, began, end) }];
+    return [
+      { kind: "failed request", event: reply ?? began, explain: () => explainRefusal(inquiry, began, end) },
+    ];
   const { history } = inquiry;
-  const isWhole = history.holds(began.at) && history.wholeTo === null && blindSpot(history, began.node, began.at, history.last) === null;
-  return isWhole ? [{ kind: "waiting request", event: began, explain: () => explainWaiting(inquiry, began) }] : [];
+  const isWhole =
+    history.holds(began.at) &&
+    history.wholeTo === null &&
+    blindSpot(history, began.node, began.at, history.last) === null;
+  return isWhole
+    ? [{ kind: "waiting request", event: began, explain: () => explainWaiting(inquiry, began) }]
+    : [];
 }
 
 function ownQuestions(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] {
@@ -62,7 +71,8 @@ function ownQuestions(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[]
   const ask = (kind: Question["kind"], explain: () => Draft): Question<Draft>[] => [{ kind, event, explain }];
   if (isRestated(event)) return [];
   if (isSuspicion(event)) return ask("suspicion", () => explainSuspicion(inquiry, event));
-  if (detailOf(event, "raft-role").role === "leader") return ask("election", () => explainElection(inquiry, event));
+  if (detailOf(event, "raft-role").role === "leader")
+    return ask("election", () => explainElection(inquiry, event));
   const strong = strongQuestions(inquiry, event);
   if (strong !== null) return strong;
   if (type !== "local" || key === undefined) return [];
@@ -111,7 +121,8 @@ function strongQuestions(inquiry: Inquiry, asked: RecordedEvent): Question<Draft
   if (began === undefined || event === undefined) return null;
   const { key, op } = event;
   if (fieldOf(event, "ok") === false || key === undefined) return [];
-  if (op !== "get") return [{ kind: "copies", event, explain: () => explainStrongWrite(inquiry, began, event) }];
+  if (op !== "get")
+    return [{ kind: "copies", event, explain: () => explainStrongWrite(inquiry, began, event) }];
   const origin: Question<Draft> = {
     kind: "origin",
     event,

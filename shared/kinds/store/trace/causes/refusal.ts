@@ -34,7 +34,10 @@ const meanings: ReadonlyMap<string, string> = new Map([
 const strongMeanings: ReadonlyMap<string, string> = new Map([
   ["quorum_not_met", "The request reached no leader with a majority in time, and had no effect."],
   ["timed_out", "The write was sent to a leader, but its commit was not confirmed in time."],
-  ["compare_failed", "The key did not have the value or version that the client expected, so nothing changed."],
+  [
+    "compare_failed",
+    "The key did not have the value or version that the client expected, so nothing changed.",
+  ],
   ["not_leader", "The node was not the leader, and the client had asked it not to forward the request."],
   ["unavailable", "The node could not take part in its Raft group."],
   ["leaving", meanings.get("leaving")!],
@@ -50,7 +53,10 @@ export function explainRefusal(inquiry: Inquiry, began: RecordedEvent, end: Reco
   return {
     question: `Why did ${nameOf(began)} fail?`,
     answer: [...answer, ...summary],
-    sentences: [...inquiry.inTime([inquiry.tell(began), ...sentences]), ...summary.map((each) => say(each, ...events))],
+    sentences: [
+      ...inquiry.inTime([inquiry.tell(began), ...sentences]),
+      ...summary.map((each) => say(each, ...events)),
+    ],
   };
 }
 
@@ -63,10 +69,18 @@ export function explainWaiting(inquiry: Inquiry, began: RecordedEvent): Draft {
   const now = history.lane(node).at(-1) ?? began;
   const found = reasonsFor(inquiry, "timed_out", began, now);
   const obstacles = namesFault(inquiry, found) ? found : [];
-  const unanswered = claiming(`${node} has not answered yet.`, { kind: "none", of: { node, name: "reply", request }, after: began.id });
+  const unanswered = claiming(`${node} has not answered yet.`, {
+    kind: "none",
+    of: { node, name: "reply", request },
+    after: began.id,
+  });
   return {
     question: `Why is ${nameOf(began)} still waiting?`,
-    answer: [...claimedCause(history, obstacles, began, began.at), ...describeFounding(inquiry, began, now), unanswered],
+    answer: [
+      ...claimedCause(history, obstacles, began, began.at),
+      ...describeFounding(inquiry, began, now),
+      unanswered,
+    ],
     sentences: inquiry.inTime([inquiry.tell(began), ...obstacles]),
   };
 }
@@ -80,18 +94,60 @@ function describeFounding({ history }: Inquiry, began: RecordedEvent, end: Recor
   return [claiming(words, { kind: "none", of: { name: "raft-charter" }, before: began.id })];
 }
 
-function describeError(inquiry: Inquiry, began: RecordedEvent, reply: RecordedEvent): { answer: Claimed[]; sentences: Sentence[] } {
+function describeError(
+  inquiry: Inquiry,
+  began: RecordedEvent,
+  reply: RecordedEvent,
+): { answer: Claimed[]; sentences: Sentence[] } {
   const error = fieldOf(reply, "error") ?? "unknown";
   const obstacles = reasonsFor(inquiry, error, began, reply);
-  const { answered = [] } = detailOf(reply, "reply");
   const meaning =
-    answered.length > 0 && !beginsStrong(began) && (error === "quorum_not_met" || error === "timed_out")
-      ? claiming(`Only ${nodeList(answered)} answered${error === "timed_out" ? " in time" : ""}, which was not a quorum.`, is(reply, { has: { answered } }))
-      : ((beginsStrong(began) ? strongMeanings : meanings).get(error) ?? `It was refused with the error ${error}.`);
+    describeShortfall(inquiry, began, reply) ??
+    (beginsStrong(began) ? strongMeanings : meanings).get(error) ??
+    `It was refused with the error ${error}.`;
   return {
-    answer: [...claimedCause(inquiry.history, obstacles, reply, began.at), ...describeFounding(inquiry, began, reply), claiming(meaning, is(reply, { has: { ok: false } }))],
+    answer: [
+      ...claimedCause(inquiry.history, obstacles, reply, began.at),
+      ...describeFounding(inquiry, began, reply),
+      claiming(meaning, is(reply, { has: { ok: false } })),
+    ],
     sentences: [...obstacles, inquiry.tell(reply)],
   };
+}
+
+/** Who answered an eventual request that had too few answers. */
+function describeShortfall(
+  { history }: Inquiry,
+  began: RecordedEvent,
+  reply: RecordedEvent,
+): Claimed | undefined {
+  const { answered = [], error } = detailOf(reply, "reply");
+  const flow = began.request && flowOf(history, began.request);
+  if (!flow || (error !== "quorum_not_met" && error !== "timed_out")) return undefined;
+  if (answered.length > 0) {
+    const letter = began.op === "get" ? "r" : "w";
+    const wanted = detailOf(began, "request").options?.[letter];
+    const quorum =
+      typeof wanted === "number" && wanted > answered.length
+        ? `but ${letter.toUpperCase()} was ${wanted}`
+        : "which was not a quorum";
+    return claiming(
+      `Only ${nodeList(answered)} answered${error === "timed_out" ? " in time" : ""}, ${quorum}.`,
+      is(reply, { has: { answered } }),
+    );
+  }
+  const forward = flow.legs.findLast(({ kind }) => kind === "forward");
+  if (
+    error !== "timed_out" ||
+    forward === undefined ||
+    forward.refused !== null ||
+    (forward.answeredAt ?? Infinity) <= reply.at
+  )
+    return undefined;
+  return claiming(
+    `${forward.from} forwarded the ${nounOf(began)} to ${forward.to}, and got no answer in time.`,
+    is({ id: forward.sent }, { name: "FORWARD", node: forward.from, peer: forward.to }),
+  );
 }
 
 function reasonsFor(inquiry: Inquiry, error: string, began: RecordedEvent, reply: RecordedEvent): Sentence[] {
@@ -106,13 +162,19 @@ function reasonsFor(inquiry: Inquiry, error: string, began: RecordedEvent, reply
 }
 
 /** A write that failed is not taken back, which surprises most people. */
-function remainsOf({ history }: Inquiry, began: RecordedEvent): { summary: Claimed[]; events: RecordedEvent[] } {
+function remainsOf(
+  { history }: Inquiry,
+  began: RecordedEvent,
+): { summary: Claimed[]; events: RecordedEvent[] } {
   const request = requestOf(began);
   const all = request === undefined || began.op === "get" ? [] : eventsOfRequest(history, request);
   const applied = all.find(({ name }) => name === "raft-apply");
   if (applied !== undefined) {
     const words = `${applied.node} committed the write all the same, so later reads see it.`;
-    return { summary: [claiming(words, is(applied, { name: "raft-apply", mentions: [request!] }))], events: [applied] };
+    return {
+      summary: [claiming(words, is(applied, { name: "raft-apply", mentions: [request!] }))],
+      events: [applied],
+    };
   }
   const events = storesOf(all);
   const words = `${nodeList(events.map(({ node }) => node))} stored the ${nounOf(began)} all the same, so later reads may see it.`;

@@ -48,7 +48,9 @@ export function explainStaleRead(inquiry: Inquiry, read: Read, missed: Acknowled
   return {
     question: `Why did the read of ${flow.key} at ${flow.node} miss ${version}?`,
     answer: [
-...(namesFault(inquiry, absences) ? claimedCause(inquiry.history, absences, missed.reply, flow.began.at) : []),
+      ...(namesFault(inquiry, absences)
+        ? claimedCause(inquiry.history, absences, missed.reply, flow.began.at)
+        : []),
       claiming(
         `The write was acknowledged by ${listed(writers)}, and the read was answered by ${listed(readers)}.`,
         ...quorums,
@@ -71,7 +73,7 @@ export function explainStaleRead(inquiry: Inquiry, read: Read, missed: Acknowled
         ),
         flow.began,
       ),
-...absences,
+      ...absences,
       inquiry.tell(reply, lacking(read, missed)),
     ]),
   };
@@ -113,7 +115,11 @@ function absenceAt(inquiry: Inquiry, { node, event }: Answer, missed: Acknowledg
       each.name === "REPLICATE" && each.type === "send" && each.peer === node && timeOrder(each, event) < 0,
   );
   const stored = history.event(write.stored);
-  const reasons = copy ? hindranceOf(inquiry, copy, event) : stored ? avoidanceOf(inquiry, node, stored, stored) : [];
+  const reasons = copy
+    ? hindranceOf(inquiry, copy, event)
+    : stored
+      ? avoidanceOf(inquiry, node, stored, stored)
+      : [];
   if (reasons.length > 0) return reasons;
   const span = { after: write.stored, before: event.id };
   const unstored: Claim = { kind: "none", of: keeping(missed, node), ...span };

@@ -26,7 +26,11 @@ const tellAll = (inquiry: Inquiry, ...events: readonly (RecordedEvent | undefine
   events.flatMap((event) => (event === undefined ? [] : inquiry.tell(event)));
 
 /** The version with which a condition was compared. */
-export function comparedVersion({ history }: Inquiry, { index }: StrongFlow, { key, at }: RecordedEvent): Sentence[] {
+export function comparedVersion(
+  { history }: Inquiry,
+  { index }: StrongFlow,
+  { key, at }: RecordedEvent,
+): Sentence[] {
   if (key === undefined) return [];
   const found = strongVersions(history, key, at).findLast((version) => version.index < (index ?? 0));
   return found === undefined ? [] : [say(versionSentence(found, key), found.event)];
@@ -46,7 +50,12 @@ export function explainStrongWrite(inquiry: Inquiry, began: RecordedEvent, reply
       claiming(
         `The leader ${commit.node} committed the ${nounOf(began)} when a majority had confirmed it.`,
         is(commit, { name: "raft-commit", mentions: [request] }),
-        { kind: "none", of: { name: "raft-commit", mentions: [request] }, after: began.id, before: commit.id },
+        {
+          kind: "none",
+          of: { name: "raft-commit", mentions: [request] },
+          after: began.id,
+          before: commit.id,
+        },
       ),
       claiming(
         `By then ${holders.length > 5 ? `${holders.length} nodes` : nodeList(holders)} had stored it in the Raft log.`,

@@ -21,7 +21,8 @@ export function obstaclesOf(inquiry: Inquiry, flow: RequestFlow, reply: Recorded
     return send === undefined ? [] : delayOf(inquiry, send, event);
   });
   if (delays.length > 0) return [...found, ...delays];
-  const unready = (nodes: readonly NodeId[]) => nodes.flatMap((node) => unreadinessOf(inquiry, node, flow.began, reply));
+  const unready = (nodes: readonly NodeId[]) =>
+    nodes.flatMap((node) => unreadinessOf(inquiry, node, flow.began, reply));
   const own = unready([flow.node, ...flow.owners]);
   return [...found, ...(own.length > 0 ? own : unready(inquiry.history.lanes))];
 }
@@ -29,7 +30,13 @@ export function obstaclesOf(inquiry: Inquiry, flow: RequestFlow, reply: Recorded
 /** What the node that got the request at `from` was still waiting for at `to`. */
 function waitOf(inquiry: Inquiry, flow: RequestFlow, from: RecordedEvent, to: RecordedEvent): Sentence[] {
   const { node } = from;
-  const legs = flow.legs.filter((leg) => leg.from === node && leg.kind !== "repair" && leg.sent > from.id && timeOrder({ at: leg.sentAt, id: leg.sent }, to) < 0);
+  const legs = flow.legs.filter(
+    (leg) =>
+      leg.from === node &&
+      leg.kind !== "repair" &&
+      leg.sent > from.id &&
+      timeOrder({ at: leg.sentAt, id: leg.sent }, to) < 0,
+  );
   const latest = new Map(legs.map((leg) => [leg.to, leg]));
   // A node that forwards asks one owner at a time, and needs no other unless that one is passed over.
   const needsAll = legs.at(-1)?.kind !== "forward" || flow.reply?.error === "unavailable";
@@ -45,12 +52,23 @@ const answerNames = ["REPLICATE_ACK", "READ_REPLY", "FORWARD_REPLY", "STALE"];
 
 function hindrancesOn(inquiry: Inquiry, flow: RequestFlow, leg: Leg, needed: RecordedEvent): Sentence[] {
   const [{ history }, { request }] = [inquiry, flow];
-  const inTime = (id: number | null) => [history.event(id ?? -1)].find((event) => event && timeOrder(event, needed) < 0);
+  const inTime = (id: number | null) =>
+    [history.event(id ?? -1)].find((event) => event && timeOrder(event, needed) < 0);
   const [sent, arrived, refused] = [history.event(leg.sent), inTime(leg.arrived), inTime(leg.refused)];
   if (sent === undefined) return [];
   if (refused !== undefined)
-    return [say(claiming(`${leg.to} refused, because the ring had changed.`, is(refused, { name: "STALE", peer: leg.to, request })), refused)];
-  const silence = inTime(leg.answered) ? [] : silenceOf(inquiry, sent, needed, { request, name: answerNames });
+    return [
+      say(
+        claiming(
+          `${leg.to} refused, because the ring had changed.`,
+          is(refused, { name: "STALE", peer: leg.to, request }),
+        ),
+        refused,
+      ),
+    ];
+  const silence = inTime(leg.answered)
+    ? []
+    : silenceOf(inquiry, sent, needed, { request, name: answerNames });
   if (leg.kind === "forward" && arrived !== undefined) {
     const answer = eventsOfRequest(history, request).find(
       ({ name, type, node }) => name === "FORWARD_REPLY" && type === "send" && node === leg.to,

@@ -1,6 +1,12 @@
 /** Explains an acknowledged eventual write: who stored it, who missed it and why, and who kept a hint. */
 import { claimedCause, nodeList } from "../../../../trace/causes/cause.ts";
-import { type Draft, inOrder, type Inquiry, is, type Sentence } from "../../../../trace/causes/explanation.ts";
+import {
+  type Draft,
+  inOrder,
+  type Inquiry,
+  is,
+  type Sentence,
+} from "../../../../trace/causes/explanation.ts";
 import { hindranceOf, namesFault } from "../../../../trace/causes/hindrance.ts";
 import type { Claim } from "../../../../trace/claims/claim.ts";
 import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
@@ -11,33 +17,69 @@ import { detailOf } from "../../../../trace/typed.ts";
 import type { RequestFlow } from "../flow.ts";
 import { avoidanceOf } from "./absence.ts";
 
-export const nounOf = ({ op }: RecordedEvent): string => (op === "get" ? "read" : op === "delete" ? "deletion" : "write");
+export const nounOf = ({ op }: RecordedEvent): string =>
+  op === "get" ? "read" : op === "delete" ? "deletion" : "write";
 
 /** Those events of a request at which a node stored its version. A write that reads first may also store older ones. */
 export function storesOf(events: readonly RecordedEvent[]): RecordedEvent[] {
   const stores = events.filter(({ name }) => name === "stored");
-  const copy = events.findLast(({ name, type, op }) => name === "REPLICATE" && type === "send" && op !== "get");
-  const own = stores.findLast((each) => copy === undefined || (each.node === copy.node && each.at <= copy.at));
-  return stores.filter((each) => own !== undefined && detailOf(each, "stored").dot === detailOf(own, "stored").dot);
+  const copy = events.findLast(
+    ({ name, type, op }) => name === "REPLICATE" && type === "send" && op !== "get",
+  );
+  const own = stores.findLast(
+    (each) => copy === undefined || (each.node === copy.node && each.at <= copy.at),
+  );
+  return stores.filter(
+    (each) => own !== undefined && detailOf(each, "stored").dot === detailOf(own, "stored").dot,
+  );
 }
 
 /** The owners that a fault had kept the write from until an event, in one sentence that names the fault first. */
-export function describeMisses(inquiry: Inquiry, flow: RequestFlow, owners: readonly string[], until: RecordedEvent): { answer: Claimed[]; sentences: Sentence[] } {
+export function describeMisses(
+  inquiry: Inquiry,
+  flow: RequestFlow,
+  owners: readonly string[],
+  until: RecordedEvent,
+): { answer: Claimed[]; sentences: Sentence[] } {
   const { history } = inquiry;
   const [stored] = storesOf(eventsOfRequest(history, flow.request));
   if (stored === undefined) return { answer: [], sentences: [] };
   const misses = owners
     .map((owner) => {
-      const copy = history.event(flow.legs.findLast(({ kind, to, sentAt }) => kind === "copy" && to === owner && sentAt < until.at)?.sent ?? -1);
-      return { owner, reasons: copy ? hindranceOf(inquiry, copy, until) : avoidanceOf(inquiry, owner, stored, stored) };
+      const copy = history.event(
+        flow.legs.findLast(({ kind, to, sentAt }) => kind === "copy" && to === owner && sentAt < until.at)
+          ?.sent ?? -1,
+      );
+      return {
+        owner,
+        reasons: copy ? hindranceOf(inquiry, copy, until) : avoidanceOf(inquiry, owner, stored, stored),
+      };
     })
     .filter(({ reasons }) => namesFault(inquiry, reasons));
   const [node, sentences] = [misses.map(({ owner }) => owner), misses.flatMap(({ reasons }) => reasons)];
-  const unstored: Claim = { kind: "none", of: { node, name: "stored", request: flow.request }, after: stored.id, before: until.id };
+  const unstored: Claim = {
+    kind: "none",
+    of: { node, name: "stored", request: flow.request },
+    after: stored.id,
+    before: until.id,
+  };
   const answer = claimedCause(history, sentences, stored, flow.began.at).map((each, index, all) =>
-    index < all.length - 1 ? each : claiming(`${each.text.slice(0, -1)}, so ${nodeList(node)} missed the ${nounOf(flow.began)}.`, ...each.claims, unstored),
+    index < all.length - 1
+      ? each
+      : claiming(
+          `${each.text.slice(0, -1)}, so ${subjectAfter(each.text, node)} missed the ${nounOf(flow.began)}.`,
+          ...each.claims,
+          unstored,
+        ),
   );
   return { answer, sentences };
+}
+
+/** "B was killed, so it missed the write." */
+function subjectAfter(cause: string, nodes: readonly string[]): string {
+  const names = nodeList(nodes);
+  const isSubject = cause.startsWith(names) && /^ (was|were) \w+( off)?\.$/.test(cause.slice(names.length));
+  return !isSubject ? names : nodes.length === 1 ? "it" : "they";
 }
 
 export function explainWrite(inquiry: Inquiry, flow: RequestFlow, reply: RecordedEvent): Draft {
@@ -53,18 +95,36 @@ export function explainWrite(inquiry: Inquiry, flow: RequestFlow, reply: Recorde
   );
   return {
     question: `Who stored the ${nounOf(began)} of ${flow.key}?`,
-    answer: [...describeStores(events, stores, reply), ...misses.answer, ...(hints.length > 0 ? [hinted] : [])],
-    sentences: inquiry.inTime([...[began, ...stores, ...hints, reply].map((each) => inquiry.tell(each)), ...misses.sentences]),
+    answer: [
+      ...describeStores(events, stores, reply),
+      ...misses.answer,
+      ...(hints.length > 0 ? [hinted] : []),
+    ],
+    sentences: inquiry.inTime([
+      ...[began, ...stores, ...hints, reply].map((each) => inquiry.tell(each)),
+      ...misses.sentences,
+    ]),
   };
 }
 
 const nodesOf = (events: readonly RecordedEvent[]): string => nodeList(events.map(({ node }) => node));
 
-function describeStores(events: readonly RecordedEvent[], stores: readonly RecordedEvent[], reply: RecordedEvent): Claimed[] {
+function describeStores(
+  events: readonly RecordedEvent[],
+  stores: readonly RecordedEvent[],
+  reply: RecordedEvent,
+): Claimed[] {
   const repeated = events.find(({ name }) => name === "repeated");
   if (repeated !== undefined)
-    return [claiming("It had been carried out before under the same token, so nothing was written.", is(repeated, { name: "repeated" }))];
-  const { early = [], late = [] } = Object.groupBy(stores, (each) => (timeOrder(each, reply) < 0 ? "early" : "late"));
+    return [
+      claiming(
+        "It had been carried out before under the same token, so nothing was written.",
+        is(repeated, { name: "repeated" }),
+      ),
+    ];
+  const { early = [], late = [] } = Object.groupBy(stores, (each) =>
+    timeOrder(each, reply) < 0 ? "early" : "late",
+  );
   if (early.length === 0) return [];
   return [
     claiming(
