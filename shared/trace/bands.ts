@@ -10,9 +10,17 @@
 import { memoise } from "../memoise.ts";
 import type { Mutable } from "../mutable.ts";
 import type { NodeId, TimeMs } from "../ids.ts";
+import { isSameJson } from "../text/canonical.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
 import { Following, type History, insertSorted, timeOrder } from "./history.ts";
-import { foldNetwork, isOfNetwork, linkOf, type ModelPartition, type NetworkState } from "./network.ts";
+import {
+  foldNetwork,
+  isOfNetwork,
+  isReplacement,
+  linkOf,
+  type ModelPartition,
+  type NetworkState,
+} from "./network.ts";
 import { type DownStatus, isDown, type ModelNodeStatus, type ProcessTurn, turnOf } from "./processes.ts";
 import { detailOf } from "./typed.ts";
 
@@ -59,7 +67,12 @@ export type Band = {
       readonly to: TimeMs;
     }
   /** A single link was blocked, or set to delay, drop, repeat or reorder messages. Each has a band of its own. */
-  | { readonly kind: "link"; readonly link: string; readonly isBlocked: boolean }
+  | {
+      readonly kind: "link";
+      readonly link: string;
+      readonly isBlocked: boolean;
+      readonly settings: Readonly<Record<string, unknown>>;
+    }
 );
 
 type Of<Kind extends Band["kind"]> = Mutable<Extract<Band, { readonly kind: Kind }>>;
@@ -118,7 +131,7 @@ class Fold {
   }
 
   over(turns: readonly RecordedEvent[]): readonly Band[] {
-    for (const event of turns) {
+    for (const [index, event] of turns.entries()) {
       const turn = turnOf(event, (node) => this.#statuses.get(node));
       if (turn !== null) {
         this.#turned(turn, event);
@@ -127,7 +140,7 @@ class Fold {
       if (event.node === labLane && event.name === "gap") this.#gap(event);
       if (event.node !== labLane || !isOfNetwork(event)) continue;
       foldNetwork(this.#network, event);
-      this.#followPartition(event);
+      if (!isReplacement(event, turns[index + 1])) this.#followPartition(event);
       this.#followLinks(event);
     }
     for (const gap of this.#unheard.values()) this.#insert(gap);
@@ -241,17 +254,22 @@ class Fold {
   }
 
   #followLinks(event: RecordedEvent): void {
-    const { links } = this.#network;
+    const { links, partition } = this.#network;
     const changed = event.name === "link" ? [linkOf(detailOf(event, "link"))] : this.#links.keys();
     for (const link of changed) {
       const open = this.#links.get(link);
-      const settings = links.get(link);
-      const isBlocked = settings?.["blocked"] === true;
-      if (open !== undefined && settings !== undefined && open.isBlocked === isBlocked) continue;
+      const { blocked, ...settings } = links.get(link) ?? {};
+      // A link that is made slow or lossy during a partition is recorded as blocked too, which is the partition's doing.
+      const isOfCut =
+        open?.isBlocked !== true &&
+        Object.keys(settings).length > 0 &&
+        partition?.cut.includes(link) === true;
+      const isBlocked = blocked === true && !isOfCut;
+      if (links.has(link) && open?.isBlocked === isBlocked && isSameJson(open.settings, settings)) continue;
       if (open !== undefined) open.to = event.at;
       this.#links.delete(link);
-      if (settings === undefined) continue;
-      this.#links.set(link, this.#begin({ kind: "link", link, isBlocked, ...begunBy(event) }));
+      if (!links.has(link)) continue;
+      this.#links.set(link, this.#begin({ kind: "link", link, isBlocked, settings, ...begunBy(event) }));
     }
   }
 }

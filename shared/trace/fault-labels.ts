@@ -10,7 +10,10 @@ const namedMax = 5;
 
 /** "node-4", "nodes 4, 5", "A, B" or "8 nodes". */
 export function nodesLabel(nodes: readonly string[]): string {
-  if (nodes.length > namedMax) return `${nodes.length} nodes`;
+  return nodes.length > namedMax ? `${nodes.length} nodes` : allNodesLabel(nodes);
+}
+
+function allNodesLabel(nodes: readonly string[]): string {
   const sorted = nodes.toSorted(naturalOrder);
   if (nodes.length < 2 || !nodes.every((node) => /^node-\d+$/.test(node))) return sorted.join(", ");
   return `nodes ${sorted.map((node) => node.slice("node-".length)).join(", ")}`;
@@ -73,13 +76,25 @@ function partitionLabel({ kind, groups, cut }: ModelPartition): string {
   return `${nodesLabel(apart)} ${isWhole ? "" : "partly "}cut off`;
 }
 
+/** Names the sides of a partition in full, for a picture in which the lanes do not show them. */
+export function sidesLabel(partition: ModelPartition): string {
+  const { kind, groups } = partition;
+  if (kind === "majorities-ring" || kind === "one-way" || groups.length < 2) return partitionLabel(partition);
+  const bridges = [...new Set(groups.flat().filter((node, place, all) => all.indexOf(node) !== place))];
+  const sides = groups
+    .map((side) => side.filter((node) => !bridges.includes(node)))
+    .filter(({ length }) => length > 0)
+    .map((side) => allNodesLabel(side));
+  return sides.join(" | ") + (bridges.length === 0 ? "" : `, bridged by ${nodesLabel(bridges)}`);
+}
+
 function linksLabel(links: readonly string[]): string {
   const { from, to } = endsOf(links.toSorted(naturalOrder)[0] ?? "");
   if (links.length === 1) return `${from} → ${to}`;
   return links.length === 2 && links.includes(`${to}>${from}`) ? `${from} ↔ ${to}` : `${links.length} links`;
 }
 
-function diskLabel({ slow, fail }: DiskDetail): string {
+export function diskLabel({ slow, fail }: DiskDetail): string {
   if (fail !== undefined) return describeDiskFailure(fail);
   return slow === undefined ? "disk full" : `disk slow by ${duration(slow)}`;
 }

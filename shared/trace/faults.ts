@@ -5,7 +5,7 @@
  * Few events change them. These are folded once into periods, and an event finds its period by binary search. Single
  * acts, such as a flipped bit or a wiped disk, do not last and are not listed.
  */
-import type { DiskDetail } from "../faults/describe-disk.ts";
+import { describeDiskFailure, type DiskDetail } from "../faults/describe-disk.ts";
 import { describeLink } from "../faults/describe-network.ts";
 import { type Chip, chipOf, faultEvent } from "../faults/table.ts";
 import type { NodeId, TimeMs } from "../ids.ts";
@@ -15,7 +15,7 @@ import { duration } from "../text/time.ts";
 import { isTurn } from "./bands.ts";
 import { type Detail, labLane, type RecordedEvent } from "./event.ts";
 import { Following, type History, lowerBound, timeOrder } from "./history.ts";
-import { foldNetwork, type ModelPartition, type NetworkState } from "./network.ts";
+import { foldNetwork, isReplacement, type ModelPartition, type NetworkState } from "./network.ts";
 import { isDown, type ModelNodeStatus, turnOf } from "./processes.ts";
 import { type DetailOf, typed } from "./typed.ts";
 
@@ -95,7 +95,8 @@ export function faultsDuring(history: History, from: TimeMs, to: TimeMs): Period
 }
 
 const followerOf = memoise(follow);
-const periodsIn = (history: History): readonly Period[] => followerOf(history)();
+/** Each change of the faults, in the order of time. */
+export const periodsIn = (history: History): readonly Period[] => followerOf(history)();
 
 function follow(history: History): () => readonly Period[] {
   const changes = new Map(history.lasting.filter(changesFaults).map((event) => [event.id, event]));
@@ -117,7 +118,7 @@ function follow(history: History): () => readonly Period[] {
 class Periods {
   readonly all: Period[] = [];
   readonly #state = new FaultState();
-  #last: Moment | null = null;
+  #last: RecordedEvent | null = null;
 
   constructor(changes: readonly RecordedEvent[]) {
     for (const event of changes) this.take(event);
@@ -129,11 +130,13 @@ class Periods {
 
   take(event: RecordedEvent): void {
     const state = this.#state;
+    if (this.all.at(-1)?.from === this.#last && isReplacement(this.#last!, event)) this.all.pop();
     this.#last = event;
     state.take(event);
     const faults = state.describe();
     // The words leave out what a partition still cuts, and a second fault of the same kind on a disk.
-    const isOfPart = event.name === "disk" || (event.name === "link" && state.isPartitioned);
+    const isOfPart =
+      event.name === "disk" || event.name === "partition" || (event.name === "link" && state.isPartitioned);
     if (isOfPart || faults.join() !== (this.all.at(-1)?.faults ?? none).join())
       this.all.push({ from: event, faults, standing: state.standing(), ofNodes: state.ofNodes() });
   }
@@ -310,6 +313,6 @@ function describeDisk(disk: readonly DiskDetail[]): string {
   return joined([
     slow > 0 && `slow by ${duration(slow)}`,
     full === true && "full",
-    fail !== undefined && `a ${fail.operation ?? "write"} is set to fail`,
+    fail !== undefined && describeDiskFailure(fail),
   ]);
 }

@@ -19,6 +19,16 @@ const names: ReadonlySet<string> = new Set(["link", "partition", "heal", "node-r
 /** Whether `foldNetwork` uses this event of the lab. */
 export const isOfNetwork = ({ name }: RecordedEvent) => names.has(name);
 
+/** The events of one act of the lab are recorded within this time. */
+export const togetherMs = 250;
+
+/** A partition that replaces another one is recorded as a heal and a partition, but nothing is healed in between. */
+export const isReplacement = (heal: RecordedEvent, next: RecordedEvent | undefined): boolean =>
+  heal.name === "heal" &&
+  next?.name === "partition" &&
+  next.id === heal.id + 1 &&
+  next.at - heal.at < togetherMs;
+
 export function foldNetwork(network: NetworkState, event: RecordedEvent): void {
   const { name, detail } = typed(event);
   if (name === "link") foldLink(network, detail);

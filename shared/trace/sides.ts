@@ -21,7 +21,7 @@ export function goneDuring(bands: readonly Band[], from: TimeMs, to: TimeMs): No
   return bands.flatMap((band) =>
     band.kind === "down" &&
     (band.to ?? Infinity) > to &&
-    band.signs.some(({ how, at }) => how === "removed" && at <= from)
+    band.signs.some(({ how, at }) => how === "removed" && at < from)
       ? band.node
       : [],
   );

@@ -1,4 +1,5 @@
 import { readerOf } from "../../kinds/readers.ts";
+import { emptyStartLabel } from "../../pictures/story/down-faults.ts";
 import { isForeign } from "../../pictures/story/steps.ts";
 import {
   beliefLabel,
@@ -78,7 +79,7 @@ export function describeInStory(history: History, event: RecordedEvent): string 
   if (own !== null) return shortened(`${event.name === "role" ? "role: " : ""}${own}`, lettersMax);
   if (isRequest(event)) return requestLabel(event, true, lettersMax);
   if (!isReply(event)) {
-    const label = eventLabel(event, lettersMax) ?? beliefLabel(event);
+    const label = emptyStartLabel(history, event) ?? eventLabel(event, lettersMax) ?? beliefLabel(event);
     return label?.trim() ?? (event.name === "raft-role" ? reader.label(event) : null);
   }
   return `${requestLabel(requestFor(history, event), true, lettersMax)}: ${outcomeLabel(event, lettersMax)}`;

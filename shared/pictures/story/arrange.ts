@@ -9,7 +9,7 @@ import { isSketched } from "../../trace/sketched.ts";
 import { spanAround } from "../../trace/traces.ts";
 import { detailOf } from "../../trace/typed.ts";
 import { Axis } from "./axis.ts";
-import type { Moment, TimedFault } from "./faults.ts";
+import type { Moment, TimedFault } from "./timed.ts";
 import type { NodeStep } from "./marks.ts";
 import type { Column, Look, Mark, Meaning } from "./types.ts";
 
@@ -84,6 +84,12 @@ export function arrange(history: History, parts: Parts): Arranged {
     .sort(timeOrder);
   const addEdges = (before: Moment) => {
     while (waiting[0] !== undefined && timeOrder(waiting[0], before) < 0) {
+      const last = axis.columns.at(-1);
+      // One act may end a fault and begin another.
+      if (last !== undefined && last.x === [...edges.values()].at(-1) && timeOrder(last, waiting[0]) === 0) {
+        edges.set(waiting.shift()!, last.x);
+        continue;
+      }
       const gap = parts.faults.find(({ fault, end }) => fault.kind === "gap" && end === waiting[0]);
       const width =
         (axis.columns.at(-1)?.x ?? 0) - (gap === undefined ? -Infinity : (edges.get(gap.begin) ?? 0));

@@ -1,8 +1,8 @@
-/** The clients' requests as bars. A request that one step takes and answers has no length, and so no bar. */
+/** The clients' requests as bars. That of a request which one step takes and answers has no length. */
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { fieldOf } from "../../trace/typed.ts";
 import type { StoryStyle } from "./style.ts";
-import type { Bar, Fault, Mark, Story, Value } from "./types.ts";
+import type { Bar, Fault, Mark, Value } from "./types.ts";
 import { heldAt, type Values } from "./values.ts";
 import { readValues } from "./labels.ts";
 import { quorumLabel } from "./quorum.ts";
@@ -37,7 +37,6 @@ export function barsOf(
       return [{ ...bar, to: end?.from ?? null, answered: null, outcome: isDown ? "failed" : "open", text }];
     }
     const { mark, reply } = answer;
-    if (mark === asked) return [];
     const [read, ...others] = readValues(reply, values.shorten) ?? [];
     const isRead = (value: Value) => value.text === read && others.length === 0;
     return [
@@ -52,16 +51,4 @@ export function barsOf(
       },
     ];
   });
-}
-
-/** Where each request stands in the row of its client, one that a single step takes and answers has a bar too. */
-export function withInstantBars({ marks, bars }: Story): Bar[] {
-  const instant = marks.flatMap((asked): Bar[] => {
-    const { request, label, lead, value, x } = asked;
-    if (request === null || !isRequest(lead) || bars.some((bar) => bar.asked === asked)) return [];
-    return [
-      { request, asked, answered: asked, from: x, to: x, outcome: "ok", text: label!, quorum: null, value },
-    ];
-  });
-  return [...bars, ...instant].sort((a, b) => a.from - b.from);
 }

@@ -22,6 +22,8 @@ import { isForeign } from "./steps.ts";
 const eventsMax = 400;
 const bandsMax = 60;
 const askedMax = 80;
+/** Of a span, so many times as much is chosen. The rest of a still longer one comes into the story as it is scrolled. */
+const spanFactor = 4;
 
 /** The bounds of the story. They narrow with each list that is too long to be taken whole. */
 class Bounds {
@@ -30,9 +32,11 @@ class Bounds {
   hasEarlier = false;
   hasLater = false;
   readonly #around: TimeMs;
+  readonly #since: TimeMs;
 
-  constructor(until: TimeMs, around: TimeMs) {
-    [this.to, this.#around] = [until, Math.min(around, until)];
+  /** `since`: the beginning of the span that is asked for. */
+  constructor(until: TimeMs, around: TimeMs, since: TimeMs) {
+    [this.to, this.#around, this.#since] = [until, Math.min(around, until), since];
   }
 
   take<Item>(list: readonly Item[], most: number, timeOf: (item: Item) => TimeMs): readonly Item[] {
@@ -40,7 +44,14 @@ class Bounds {
     // The beginning moves in strides, so that the clocks of the marks seldom change.
     const stride = most / 2;
     const middle = Math.floor(lowerBound(list, (item) => timeOf(item) < this.#around) / stride) * stride;
-    const [first, last] = [Math.max(0, middle - most), Math.min(end, middle + most + stride)];
+    const ofSpan = Math.max(
+      middle - most * spanFactor,
+      lowerBound(list, (item) => timeOf(item) < this.#since) - 1,
+    );
+    const [first, last] = [
+      Math.max(0, Math.min(middle - most, ofSpan)),
+      Math.min(end, middle + most + stride),
+    ];
     if (first > 0) [this.from, this.hasEarlier] = [Math.max(this.from, timeOf(list[first]!)), true];
     if (last < end) [this.to, this.hasLater] = [Math.min(this.to, timeOf(list[last - 1]!)), true];
     return list.slice(first, last);
@@ -50,8 +61,17 @@ class Bounds {
 export function choose(history: History, scope: Scope): Chosen {
   const style = styleOf(history);
   const keys = style.followsKeys ? scope.keys : [];
-  const { traces = [], until = null, around = null, also = [], isWhole = false } = scope;
-  const bounds = new Bounds(until ?? Number.POSITIVE_INFINITY, around ?? Number.POSITIVE_INFINITY);
+  const {
+    traces = [],
+    until = null,
+    around = null,
+    also = [],
+    isWhole = false,
+    isStrong,
+    span = null,
+  } = scope;
+  const since = span?.from ?? Infinity;
+  const bounds = new Bounds(until ?? Infinity, around ?? Infinity, since);
   const take: Take = (list, most = eventsMax) => (isWhole ? list : bounds.take(list, most, ({ at }) => at));
   const pointedAt = also.slice(0, askedMax).flatMap((id) => history.event(id) ?? []);
   const search = { ...scope, take, pointedAt, moment: Math.min(until ?? Infinity, around ?? Infinity) };
@@ -64,16 +84,22 @@ export function choose(history: History, scope: Scope): Chosen {
             .flatMap((event) => withOtherEnds(history, event)),
         };
   const oldest = history.all[0]?.id ?? 0;
-  const main = [...keys.flatMap((key) => take(eventsOfKey(history, key))), ...plot.events].filter(
-    (event) => event.id >= oldest && style.tells(event),
-  );
+  const ofKeys = keys
+    .flatMap((key) => take(eventsOfKey(history, key)))
+    .filter(
+      (event) => isStrong === undefined || (style.isOfStrongKey?.(history, event) ?? isStrong) === isStrong,
+    );
+  const main = [...ofKeys, ...plot.events].filter((event) => event.id >= oldest && style.tells(event));
   const context = style.context?.(history, search, main) ?? [];
   const all = bandsUntil(bands(history), until ?? Number.POSITIVE_INFINITY);
   // One act may change all links at once.
   if (!isWhole) bounds.take([...new Set(all.map(({ from }) => from))], bandsMax, (at) => at);
 
   const asked = pointedAt.flatMap((event) => withOtherEnds(history, event));
-  const from = Math.max(bounds.from, beginningOf(history, [...main, ...asked]));
+  const from = Math.max(
+    bounds.from,
+    Math.min(since, beginningOf(history, [...main, ...asked]) ?? span?.from ?? -Infinity),
+  );
   const shown = all.filter((band) => band.from <= bounds.to && (band.to ?? Number.POSITIVE_INFINITY) >= from);
   // A sketch records no first starts, so its restarts have no bands.
   const starts = isSketched(history)
@@ -87,6 +113,8 @@ export function choose(history: History, scope: Scope): Chosen {
   return {
     ...plot,
     keys,
+    isStrong,
+    showsRules: span !== null,
     events,
     asked: new Set(asked.map(({ id }) => id)),
     bands: shown,
@@ -112,10 +140,10 @@ function joinsOf(history: History): readonly RecordedEvent[] {
 }
 
 /** A story begins with the first event that it is about, or with the first step of its scenario if that is earlier. */
-function beginningOf(history: History, events: readonly RecordedEvent[]): TimeMs {
+function beginningOf(history: History, events: readonly RecordedEvent[]): TimeMs | null {
   const step = history.lab.find((event) => event.name === "step" || opensSketch(event));
   const times = [...(step === undefined ? [] : [step]), ...events].map(({ at }) => at);
-  return times.length === 0 ? Number.NEGATIVE_INFINITY : times.reduce((a, b) => Math.min(a, b));
+  return times.length === 0 ? null : times.reduce((a, b) => Math.min(a, b));
 }
 
 /** The nodes that were a part of the cluster at some time of the story. */

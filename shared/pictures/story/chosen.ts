@@ -43,6 +43,10 @@ export interface BrokenProperty {
 
 export interface Chosen {
   readonly keys: readonly Key[];
+  /** See `Scope`. */
+  readonly isStrong?: boolean | undefined;
+  /** Whether rules for messages are drawn. A lesson has them only to set its stage. */
+  readonly showsRules?: boolean;
   /** In the order of time. */
   readonly events: readonly RecordedEvent[];
   /** Those among them that were asked for by their ids. */

@@ -1,9 +1,10 @@
 /** What a step means to a reader: its sign, its words, and the event that stands for it. */
 import type { RecordedEvent } from "../../trace/event.ts";
 import { type History, programOrder } from "../../trace/history.ts";
-import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
+import { beginsStrong, isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { isSketched } from "../../trace/sketched.ts";
 import type { Chosen } from "./chosen.ts";
+import { emptyStartLabel } from "./down-faults.ts";
 import type { NodeStep } from "./marks.ts";
 import { isForeign } from "./steps.ts";
 import type { MarkKind, Meaning } from "./types.ts";
@@ -42,20 +43,20 @@ export function plainMeaning(history: History, step: NodeStep, values: Values, c
     return {
       lead: asked,
       kind: asked.op === "get" ? "read" : "write",
-      label: requestMarkLabel(asked, step, chosen, shortenerOf(history)),
+      label: requestMarkLabel(history, asked, values, chosen),
       value,
       request,
     };
   }
   const stored = own.findLast((event) => event.name !== "discarded" && values.at(event) !== null);
-  const said = own.findLast((event) => labelOf(event) !== null);
+  const said = own.find(({ name }) => name === "start") ?? own.findLast((event) => labelOf(event) !== null);
   const pointedAt = own.find(({ id }) => chosen.asked.has(id));
   return {
     lead: own.find(isReply) ?? said ?? stored ?? pointedAt ?? first,
     kind: kinds[said?.name ?? ""] ?? "step",
     label:
       said !== undefined
-        ? labelOf(said, values.shorten)
+        ? (emptyStartLabel(history, said) ?? labelOf(said, values.shorten))
         : pointedAt?.op === "membership"
           ? nameLabel(pointedAt)
           : null,
@@ -64,17 +65,16 @@ export function plainMeaning(history: History, step: NodeStep, values: Values, c
   };
 }
 
-/** A request that is answered in its own step has no bar, so its label tells the outcome, unless that is a plain ok. */
+/** The lanes show either the strong or the eventual key of a name. A request for the other one says so. */
 function requestMarkLabel(
+  history: History,
   request: RecordedEvent,
-  { events }: NodeStep,
+  values: Values,
   { keys }: Chosen,
-  shorten: Shortener,
 ): string {
-  const text = requestLabel(request, keys.length > 1 || request.key !== keys[0], shorten);
-  const reply = events.find((event) => isReply(event) && requestOf(event) === requestOf(request));
-  const outcome = reply === undefined ? "ok" : outcomeLabel(reply, shorten);
-  return outcome === "ok" ? text : `${text}: ${outcome}`;
+  const text = requestLabel(request, keys.length > 1 || request.key !== keys[0], shortenerOf(history));
+  const isOther = request.key === keys[0] && values.isStrong === !beginsStrong(request);
+  return isOther ? `${beginsStrong(request) ? "strong" : "eventual"} ${text}` : text;
 }
 
 /** A slide has few words: what clients write and are told, and what applications do. */
@@ -84,7 +84,10 @@ export function plainSlideLabel(
   hasBars: boolean,
 ): string | null {
   const reply = events.find(isReply);
-  if (isRequest(lead)) return !hasBars && lead.op === "get" && reply === undefined ? null : label;
+  if (isRequest(lead)) {
+    if (hasBars || reply === undefined) return !hasBars && lead.op === "get" ? null : label;
+    return outcomeLabel(reply) === "ok" ? label : `${label}: ${outcomeLabel(reply)}`;
+  }
   if (reply !== undefined && !hasBars && outcomeLabel(reply) !== "ok")
     return `${reply.op === "put" ? "write" : reply.op === "get" ? "read" : reply.op}: ${outcomeLabel(reply)}`;
   return lead.op === "membership" && events.some(({ type }) => type !== "local") ? null : label;

@@ -1,14 +1,17 @@
 /** The arrows between the marks of a story, and the messages that did not arrive. */
-import type { Key, NodeId } from "../../ids.ts";
+import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { styleOf } from "../../kinds/stories.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { hiddenEnd } from "../../trace/gaps.ts";
-import { type History, naturalOrder } from "../../trace/history.ts";
+import { type History, naturalOrder, timeOrder } from "../../trace/history.ts";
 import { isWritten } from "../../trace/imported.ts";
+import { togetherMs } from "../../trace/network.ts";
 import { detailOf } from "../../trace/typed.ts";
 import type { Chosen } from "./chosen.ts";
+import { cutBy } from "./network-faults.ts";
 import type { Ends } from "./style.ts";
-import type { Arrow, Mark, Stub } from "./types.ts";
+import type { TimedFault } from "./timed.ts";
+import type { Arrow, Fault, Mark, Stub } from "./types.ts";
 import { carriedBy, type Values } from "./values.ts";
 import { writtenArrow } from "./written.ts";
 import { isHeld } from "../../trace/outside.ts";
@@ -32,6 +35,57 @@ export function arrowOf(
   };
 }
 
+/** A fault with its place and its moments. */
+type Obstacle = TimedFault & { readonly fault: Fault };
+type Ending = Pick<Stub, "fate" | "cause"> & { readonly event: RecordedEvent };
+
+/** A message has arrived by this time after the death of its sender, or it never will. */
+const afterlifeMs = 5_000;
+
+/** Null for a message that has arrived. */
+function endingOf(
+  history: History,
+  send: RecordedEvent,
+  chosen: Pick<Chosen, "until" | "hides">,
+  obstacles: readonly Obstacle[],
+): Ending | null {
+  const [until, style, { message, node, peer }] = [chosen.until ?? Infinity, styleOf(history), send];
+  if (message === undefined || peer === undefined) return null;
+  const [arrivals, lost] = [history.receives(message), history.lost(message)];
+  const arrival = arrivals.find(({ at }) => at <= until);
+  const isLost = lost !== undefined && lost.at <= until;
+  const met = (by: TimeMs, stops: (fault: Fault) => boolean) => {
+    const [first] = obstacles
+      .filter(({ fault, begin }) => begin.at <= by && stops(fault))
+      .sort((a, b) => timeOrder(a.begin, b.begin));
+    return first && { cause: first.fault };
+  };
+  const cuts = (fault: Fault) => cutBy(fault).includes(`${node}>${peer}`);
+  const ends =
+    (...nodes: string[]) =>
+    (fault: Fault) =>
+      fault.kind === "down" && nodes.includes(fault.node);
+  if (isHeld(send) && !isLost && (arrival === undefined || chosen.hides?.(arrival) === true))
+    return { event: send, fate: "held", ...met(send.at, cuts) };
+  if (arrival !== undefined) return null;
+  if (hiddenEnd(history, send) !== null) return { event: send, fate: "unknown" };
+  if (isLost) {
+    const { reason } = detailOf(lost, "lost");
+    if (reason === "blocked") return { event: lost, fate: "cut", ...met(lost.at, cuts) };
+    // A peer may notice a crash before the lab does.
+    return {
+      event: lost,
+      fate: "lost",
+      ...(reason === "unreachable" && met(lost.at + togetherMs, ends(peer))),
+    };
+  }
+  if (style.waitsAtCut?.(history, send) === true) return { event: send, fate: "held", ...met(until, cuts) };
+  // Nobody records the loss of what a dying process has not yet sent or read.
+  const hasVanished = arrivals.length === 0 && lost === undefined && !style.look.messagesMatterAlike;
+  const death = hasVanished && met(history.last - afterlifeMs, ends(node, peer));
+  return { event: send, fate: death ? "lost" : "under way", ...death };
+}
+
 /** The chosen sends of a mark that have no arrow, grouped by what became of them. */
 export function stubsOf(
   history: History,
@@ -39,32 +93,32 @@ export function stubsOf(
   sends: readonly RecordedEvent[],
   values: Values,
   chosen: Pick<Chosen, "until" | "hides">,
+  faults: readonly Obstacle[],
 ): Stub[] {
-  const until = chosen.until ?? Infinity;
   const style = styleOf(history);
-  const fates = sends.flatMap((send): { send: RecordedEvent; event: RecordedEvent; fate: Stub["fate"] }[] => {
-    if (send.message === undefined || send.peer === undefined) return [];
-    const arrival = history.receives(send.message).find(({ at }) => at <= until);
-    const lost = history.lost(send.message);
-    const isLost = lost !== undefined && lost.at <= until;
-    if (isHeld(send) && !isLost && (arrival === undefined || chosen.hides?.(arrival) === true))
-      return [{ send, event: send, fate: "held" }];
-    if (arrival !== undefined) return [];
-    if (hiddenEnd(history, send) !== null) return [{ send, event: send, fate: "unknown" }];
-    if (!isLost)
-      return [{ send, event: send, fate: style.waitsAtCut?.(history, send) === true ? "held" : "under way" }];
-    return [{ send, event: lost, fate: detailOf(lost, "lost").reason === "blocked" ? "cut" : "lost" }];
+  const obstacles = faults.filter(({ fault }) => (fault.to ?? Infinity) > from.x);
+  const endings = sends.flatMap((send) => {
+    const ending = endingOf(history, send, chosen, obstacles);
+    return ending === null ? [] : { send, ...ending };
   });
-  // One step of an algorithm or a program may say different things to different nodes.
-  const groups = Map.groupBy(fates, ({ fate, send }) =>
-    style.look.messagesMatterAlike ? `${fate} ${style.messageWords(send, history).label}` : fate,
+  const groups = Map.groupBy(endings, ({ fate, send, cause }) =>
+    [
+      fate,
+      Math.max(from.x, cause?.from ?? from.x),
+      // One step of an algorithm or a program may say different things to different nodes.
+      style.look.messagesMatterAlike && style.messageWords(send, history).label,
+    ].join(),
   );
-  return [...groups.values()].map((same) => ({
-    from,
-    fate: same[0]!.fate,
-    receivers: [...new Set(same.map(({ send }) => send.peer as NodeId))].sort(naturalOrder),
-    events: same.map(({ event }) => event),
-    value: carriedBy(same[0]!.send, values),
-    ...style.messageWords(same[0]!.send, history),
-  }));
+  return [...groups.values()].map((same) => {
+    const { fate, cause, send } = same[0]!;
+    return {
+      from,
+      fate,
+      ...(cause && { cause }),
+      receivers: [...new Set(same.map((each) => each.send.peer as NodeId))].sort(naturalOrder),
+      events: same.map(({ event }) => event),
+      value: carriedBy(send, values),
+      ...style.messageWords(send, history),
+    };
+  });
 }

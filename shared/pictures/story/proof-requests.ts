@@ -11,9 +11,7 @@ import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { eventsOfRequest } from "../../trace/subjects.ts";
 import { isLocal } from "../../trace/typed.ts";
 import { choose } from "./choose.ts";
-import { withInstantBars } from "./bars.ts";
 import { withOtherEnds } from "./chosen.ts";
-import { outcomeLabel } from "./labels.ts";
 import type { Stressed } from "./picture/sheet.ts";
 import { chosenOnly, lanesInUse } from "./proof-parts.ts";
 import { stepOf } from "./steps.ts";
@@ -160,7 +158,7 @@ function storyOfEvents(
   const stress = new Map<Stressed, string>();
   for (const mark of proof.flatMap(({ id }) => plain.markOf.get(id) ?? []))
     stress.set(mark, mark.kind === "discard" ? "danger" : (mark.value?.tone ?? "text"));
-  const bars = withInstantBars(plain).map((bar, index, all): Bar => {
+  const bars = plain.bars.map((bar, index, all): Bar => {
     const name = clients?.get(bar.request) ?? "client";
     const isCrowded = all
       .slice(0, index)
@@ -168,7 +166,6 @@ function storyOfEvents(
     // Rows are told apart by their names.
     const own = {
       ...bar,
-      text: withOutcome(bar),
       client: name + " ".repeat(letterRoom === 0 || isCrowded ? index : 0),
     };
     const colour = bar.request === blamed ? "danger" : (bar.value?.tone ?? "value-old");
@@ -215,12 +212,6 @@ function plainStoryOf(
   const lettersOf = (reply: RecordedEvent) =>
     bars.find(({ request }) => request === requestOf(reply))?.text.length ?? 0;
   return tell((reply) => (lettersOf(reply) + 2) * letterRoom);
-}
-
-/** The label of a request that one step takes and answers leaves out a plain "ok". In a proof, that is the point. */
-function withOutcome({ asked, answered, text }: Bar): string {
-  const reply = asked === answered ? asked.events.find(isReply) : undefined;
-  return reply !== undefined && outcomeLabel(reply) === "ok" ? `${text}: ok` : text;
 }
 
 /** A node that has never had the followed key says so, since that is why a read finds nothing there. */

@@ -1,11 +1,14 @@
 /** The words for how many replicas stood behind the answer to a request. */
 import type { RecordedEvent } from "../../trace/event.ts";
+import { beginsStrong } from "../../trace/requests.ts";
 import { detailOf } from "../../trace/typed.ts";
 
 export function quorumLabel(request: RecordedEvent, reply: RecordedEvent): string | null {
   const { replicas: owners = [] } = detailOf(request, "request");
-  const { answered = [] } = detailOf(reply, "reply");
-  return owners.length === 0 || answered.length === 0
-    ? null
-    : `${answered.length} of ${owners.length} copies`;
+  const { answered = [], ok } = detailOf(reply, "reply");
+  // Only the leader knows who has a strong write. The reply of another node names just the two of them.
+  if (beginsStrong(request)) return ok === true && request.op !== "get" ? "committed" : null;
+  if (owners.length === 0 || answered.length === 0) return null;
+  // A failed write may have copies whose acknowledgements were lost.
+  return `${answered.length} of ${owners.length} ${ok === true ? "copies" : "answered"}`;
 }

@@ -16,32 +16,36 @@ import { blindSpot } from "../../trace/gaps.ts";
 import { type History, timeOrder } from "../../trace/history.ts";
 import { orderLanes } from "../../trace/sides.ts";
 import { laneName } from "../../trace/sketched.ts";
+import { eventsOfKey } from "../../trace/subjects.ts";
+import { detailOf } from "../../trace/typed.ts";
 import { arrange } from "./arrange.ts";
 import { placeInOrder, placeOf } from "./axis.ts";
 import { barsOf } from "./bars.ts";
 import { nodesOf } from "./choose.ts";
 import type { Chosen } from "./chosen.ts";
-import { faultsOf, type Moment, type TimedFault } from "./faults.ts";
+import { faultsOf } from "./faults.ts";
 import { shortenerOf } from "./labels.ts";
 import { untilGap, valueBands } from "./lanes.ts";
 import { sendOf, stepsOf } from "./marks.ts";
 import { arrowOf, stubsOf } from "./messages.ts";
 import { isForeign } from "./steps.ts";
 import type { Reword } from "./style.ts";
+import type { Moment, TimedFault } from "./timed.ts";
 import { nodeTone } from "./tones.ts";
-import type { Fault, Mark, Story, Stub } from "./types.ts";
+import type { Fault, Mark, Story, Stub, Value } from "./types.ts";
 import { noValues, type Values } from "./values.ts";
 import { spanBarsOf } from "./written.ts";
 import { blindnessOf } from "../../trace/outside.ts";
 
-/** `newFrom`: see `Chosen`. */
+/** `newFrom` and `isStrong`: see `Chosen`. */
 export const valuesOf = (
   history: History,
   key: Key,
   until: TimeMs | null,
   newFrom: RecordedEvent | null = null,
+  isStrong?: boolean,
 ): Values => ({
-  ...styleOf(history).copies(history, key, until, newFrom),
+  ...styleOf(history).copies(history, key, until, newFrom, isStrong),
   shorten: shortenerOf(history),
   isUnknown: ({ node, at }, since) => blindSpot(history, node, since?.event.at ?? -Infinity, at) !== null,
 });
@@ -54,7 +58,7 @@ export function laneValuesOf(history: History, chosen: Chosen): Values {
   const key = keyOf(history, chosen);
   return (
     styleOf(history).values?.(history, chosen) ??
-    (key === null ? noValues : valuesOf(history, key, chosen.until, chosen.newFrom))
+    (key === null ? noValues : valuesOf(history, key, chosen.until, chosen.newFrom, chosen.isStrong))
   );
 }
 
@@ -85,7 +89,11 @@ export function storyOf(history: History, chosen: Chosen, reword: Reword = (mean
   style.setClocks?.(history, marks);
   const markOf = new Map(marks.flatMap((mark) => mark.events.map(({ id }) => [id, mark] as const)));
 
-  const faults = timed.map((each) => placed(each, { look, marks, markOf, columns }, edges));
+  const ofKey = key === null ? [] : eventsOfKey(history, key);
+  const faults = timed.map((each) =>
+    withLoss(placed(each, { look, marks, markOf, columns }, edges), values, ofKey),
+  );
+  const obstacles = timed.map((each, index) => ({ ...each, fault: faults[index]! }));
   const arrows = steps.flatMap((step) => {
     if (step.sender === undefined) return [];
     const [send, from, to] = [sendOf(history, step.events[0]!)!, byStep.get(step.sender)!, byStep.get(step)!];
@@ -93,7 +101,7 @@ export function storyOf(history: History, chosen: Chosen, reword: Reword = (mean
   });
   const stubs = steps.flatMap((step): Stub[] => {
     const sends = step.chosen.filter(({ type }) => type === "send");
-    return stubsOf(history, byStep.get(step)!, sends, values, chosen);
+    return stubsOf(history, byStep.get(step)!, sends, values, chosen, obstacles);
   });
   for (const { from, events } of stubs) for (const { id } of events) markOf.set(id, from);
 
@@ -128,6 +136,7 @@ export function storyOf(history: History, chosen: Chosen, reword: Reword = (mean
       chosen.to,
       ({ id, at }) =>
         markOf.get(id)?.x ??
+        faults.find(({ kind, event }) => kind === "act" && event === id)?.from ??
         (look.bands === "labels"
           ? placeOfLabel({ id, at })
           : at < chosen.from
@@ -142,6 +151,25 @@ export function storyOf(history: History, chosen: Chosen, reword: Reword = (mean
     columns,
     hasEarlier: chosen.hasEarlier || history.wholeFrom !== null,
     hasLater: chosen.hasLater,
+  };
+}
+
+/** A wiped disk says so if it had a version that no other node has ever had, not even as a hint. */
+function withLoss(fault: Fault, { changes, isStrong }: Values, ofKey: readonly RecordedEvent[]): Fault {
+  // The log of Raft has copies that no band shows.
+  if (fault.kind !== "act" || isStrong === true) return fault;
+  const own = changes.get(fault.node) ?? [];
+  const held = own[own.findIndex(({ event }) => event.id === fault.event) - 1]?.values ?? [];
+  const elsewhere = new Set(
+    [...changes.values()].flatMap((all) => (all === own ? [] : all.flatMap(({ values }) => values))),
+  );
+  const isHinted = ({ id }: Value) =>
+    ofKey.some((event) => event.node !== fault.node && detailOf(event, "hint-kept").dots?.includes(id));
+  const lost = held.filter((value) => !elsewhere.has(value) && !isHinted(value));
+  if (lost.length === 0) return fault;
+  return {
+    ...fault,
+    note: held.length === 1 ? "the only copy is gone" : `the only copy of ${lost.at(-1)!.text} is gone`,
   };
 }
 
@@ -179,9 +207,17 @@ function placed(
   };
 }
 
-/** The sides of the latest partition keep the order of their first nodes, so that lanes move only where they must. */
+/**
+ * Sorts the lanes by the sides of the latest partition, and within them by those of the one before. The sides keep the
+ * order of their first nodes, so that lanes move only where they must.
+ */
 function bySides(nodes: readonly NodeId[], timed: readonly TimedFault[]): readonly NodeId[] {
-  const groups = timed.map(({ fault }) => fault).findLast((fault) => fault.kind === "partition")?.groups;
-  const firstOf = (group: readonly NodeId[]) => nodes.findIndex((node) => group.includes(node));
-  return orderLanes(nodes, groups?.toSorted((a, b) => firstOf(a) - firstOf(b)) ?? null);
+  const partitions = timed.map(({ fault }) => fault).filter((fault) => fault.kind === "partition");
+  return partitions.slice(-2).reduce((order, { groups }) => {
+    const firstOf = (group: readonly NodeId[]) => order.findIndex((node) => group.includes(node));
+    return orderLanes(
+      order,
+      groups.toSorted((a, b) => firstOf(a) - firstOf(b)),
+    );
+  }, nodes);
 }

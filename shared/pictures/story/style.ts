@@ -25,6 +25,8 @@ export interface StoryStyle {
   // Which events are told.
   /** False when nobody knows what a node holds of a key. */
   readonly followsKeys: boolean;
+  /** For a kind in which a strong key and an eventual key of one name are two keys. */
+  isOfStrongKey?(history: History, event: RecordedEvent): boolean;
   plot(history: History, search: Search): Plot;
   /** Whether an event of a key or of the plot is worth telling. */
   tells(event: RecordedEvent): boolean;
@@ -34,8 +36,14 @@ export interface StoryStyle {
   // Lanes and faults.
   /** True when the lanes keep the order in which the cluster names its nodes. */
   readonly keepsNodeOrder: boolean;
-  /** The versions that the nodes hold of a key. `newFrom`: see `Chosen`. */
-  copies(history: History, key: Key, until: TimeMs | null, newFrom: RecordedEvent | null): Values;
+  /** The versions that the nodes hold of a key. `newFrom` and `isStrong`: see `Chosen`. */
+  copies(
+    history: History,
+    key: Key,
+    until: TimeMs | null,
+    newFrom: RecordedEvent | null,
+    isStrong?: boolean,
+  ): Values;
   /** What the lanes show, unless that is the copies of the followed key. */
   values?(history: History, chosen: Chosen): Values;
   /** `story`: the parts that are known by then. */

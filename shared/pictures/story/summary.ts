@@ -15,7 +15,7 @@ export function summaryOf({ key, look, bands, faults, breaches, marks, nameOf }:
   const lasting = faults
     .filter(({ kind, to }) => kind !== "gap" && to === null)
     .map((fault) =>
-      fault.kind === "partition" || fault.kind === "link" ? fault.text : `${fault.node} ${fault.text}`,
+      !("node" in fault) || fault.kind === "link" ? fault.text : `${fault.node} ${fault.text}`,
     );
   return [
     ...(held.length === 0

@@ -103,6 +103,8 @@ export interface Stub extends Sent {
   readonly receivers: readonly NodeId[];
   /** "held": it waits at a cut. "unknown": the recording has a gap where they would arrive. */
   readonly fate: "cut" | "held" | "lost" | "under way" | "unknown";
+  /** The cut or the end of a process that stopped them. It may have begun after they left. */
+  readonly cause?: Fault;
   /** Their losses, or else their sends. */
   readonly events: readonly RecordedEvent[];
 }
@@ -122,7 +124,7 @@ export interface Bar extends Interval {
   readonly answered: Mark | null;
   readonly outcome: "ok" | "failed" | "open";
   readonly text: string;
-  /** How many replicas had answered when the client was, if that is known: "2 of 3 copies". */
+  /** How many replicas had answered when the client was, if that is known: "2 of 3 copies", or "committed". */
   readonly quorum: string | null;
   readonly value: Value | null;
 }
@@ -172,12 +174,26 @@ export type Fault = Interval & {
         readonly groups: readonly (readonly NodeId[])[];
         /** Ordered pairs "a>b". */
         readonly cut: readonly string[];
+        /** Who is apart from whom, in words. */
+        readonly sides: string;
+        /** False while it lasts, and when another cut takes its place or its last node is removed. */
+        readonly isHealed: boolean;
       }
     | { readonly kind: "down" | "paused" | "node" | "traitor"; readonly node: NodeId }
+    /** What is done at one moment to a node that is down, such as wiping its disk. `from` equals `to`. */
+    | { readonly kind: "act"; readonly node: NodeId; readonly note?: string }
+    /** A rule that drops, holds or changes messages. */
+    | { readonly kind: "rule" }
     /** A fault of the recording, not of the cluster. `labels`: its text, and ever shorter ones. */
     | { readonly kind: "gap"; readonly node: NodeId; readonly labels: readonly string[] }
-    /** A fault of the links from this node to others. */
-    | { readonly kind: "link"; readonly node: NodeId; readonly peer: NodeId; readonly isBlocked: boolean }
+    /** A fault of these links, of which the first leads from `node` to `peer`. */
+    | {
+        readonly kind: "link";
+        readonly node: NodeId;
+        readonly peer: NodeId;
+        readonly links: readonly string[];
+        readonly isBlocked: boolean;
+      }
   );
 
 /** A broken property of an algorithm. */

@@ -23,7 +23,7 @@ export interface Values {
   readonly written: ReadonlyMap<RequestId, Value>;
   /** What has shortened their texts. */
   readonly shorten?: Shortener;
-  /** True for a key that Raft keeps. */
+  /** True for a key that Raft keeps. Absent where all keys are of one sort. */
   readonly isStrong?: boolean;
   /** Whether the node of an event may have changed its copy unrecorded since this earlier change, or since ever. */
   readonly isUnknown?: (event: RecordedEvent, since: Change | undefined) => boolean;

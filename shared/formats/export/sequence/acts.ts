@@ -74,7 +74,8 @@ export class Acts {
     }
     const isSaid =
       name === "note" && this.#step.includes((detailOf(event, "note").text ?? "").replace(/\.$/, ""));
-    const isSingleAct = name === "node-removed" || !changesFaults(event);
+    const isSingleAct =
+      name === "node-removed" || detailOf(event, "disk")["power-cut"] === true || !changesFaults(event);
     if (isSaid || !isSingleAct || silent.has(name) || isSketched(this.#history)) return [];
     return [{ kind: "caption", text: sentenceOf(event, this.#history) }];
   }

@@ -6,7 +6,7 @@ import { localText } from "../trace/words.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type History, lowerBound, timeOrder } from "../../../trace/history.ts";
-import type { TimedFault } from "../../../pictures/story/faults.ts";
+import type { TimedFault } from "../../../pictures/story/timed.ts";
 
 const betrayalsIn = memoise((history: History) => listOf(history, (event) => isLocal(event, "traitor")));
 
@@ -14,19 +14,7 @@ export const withAlgorithmFaults = (
   history: History,
   chosen: Chosen,
   faults: readonly TimedFault[],
-): TimedFault[] => [
-  ...faults.map((each) => withCause(history, withClog(history, each))),
-  ...traitors(history, chosen),
-];
-
-/** A link that only holds its messages back is called by that. */
-function withClog(history: History, timed: TimedFault): TimedFault {
-  const { fault } = timed;
-  const { settings } = detailOf(history.event(fault.event), "link");
-  return fault.kind === "link" && settings?.["clogged"] === true
-    ? { ...timed, fault: { ...fault, text: fault.text.replace(/faulty$/, "clogged") } }
-    : timed;
-}
+): TimedFault[] => [...faults.map((each) => withCause(history, each)), ...traitors(history, chosen)];
 
 /** The last event of a node that has ended itself says why. */
 function withCause(history: History, timed: TimedFault): TimedFault {

@@ -59,7 +59,7 @@ export const isTold = (event: RecordedEvent): boolean =>
 
 export function storeContext(
   history: History,
-  { keys, beliefs, take, showsMajorities }: Search,
+  { keys, isStrong, span, beliefs, take, showsMajorities }: Search,
   told: readonly RecordedEvent[],
 ): RecordedEvent[] {
   const { plot, elections, doubts } = listsIn(history);
@@ -67,7 +67,8 @@ export function storeContext(
   const brokenFrom = history.lab.some(({ name }) => name === "step")
     ? -Infinity
     : (bands(history)[0]?.from ?? Infinity);
-  const hasBeliefs = beliefs === true || (keys.length === 0 && plot().length === 0);
+  const hasBeliefs =
+    beliefs === true || (keys.length === 0 && isStrong !== true && (span != null || plot().length === 0));
   const isAboutRaft =
     keys.length === 0 || told.some((event) => event.op === "consensus" || beginsStrong(event));
   const [strong, elected] = [told.filter(beginsStrong), isAboutRaft ? take(elections()) : []];

@@ -2,15 +2,16 @@
 import type { Key, NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
 import { listOf } from "../../../trace/event-list.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type History, timeOrder } from "../../../trace/history.ts";
+import { holderOf } from "../../../trace/holdings.ts";
 import { modelAt } from "../../../trace/model.ts";
-import { beginsStrong } from "../../../trace/requests.ts";
+import { beginsStrong, isRequest } from "../../../trace/requests.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import { groupOfKey } from "../trace/raft/groups.ts";
 import { changesRole, roleSpans } from "../trace/raft/role-spans.ts";
 import { strongVersions } from "../trace/raft/versions.ts";
-import { eventsOfKey, inTime } from "../../../trace/subjects.ts";
+import { eventsOfKey, eventsOfRequest, holdingsOf, inTime } from "../../../trace/subjects.ts";
 import { shortenerOf, valueLabel } from "../../../pictures/story/labels.ts";
 import { tonesInTurn } from "../../../pictures/story/tones.ts";
 import type { RoleBand, Value } from "../../../pictures/story/types.ts";
@@ -20,15 +21,25 @@ const logsIn = memoise((history: History) =>
   listOf(history, (event) => event.name === "raft-log" && detailOf(event, "raft-log").reason !== "compacted"),
 );
 
-/** Null unless the latest request for the key was strong. */
+export function isOfStrongKey(history: History, event: RecordedEvent): boolean {
+  const request = event.request && eventsOfRequest(history, event.request).find(isRequest);
+  return event.op === "consensus" || beginsStrong(request ?? event);
+}
+
+/** Where nobody says which of the two keys of a name is meant, it is the one that was written last, or else read. */
+export function isUsedAsStrong(history: History, key: Key): boolean {
+  const events = eventsOfKey(history, key);
+  const request =
+    events.findLast((event) => isRequest(event) && event.op !== "get") ?? events.findLast(isRequest);
+  return request !== undefined && beginsStrong(request);
+}
+
 export function strongValues(
   history: History,
   key: Key,
   until: TimeMs | null,
   newFrom: RecordedEvent | null,
-): Values | null {
-  const request = eventsOfKey(history, key).findLast(({ name }) => name === "request");
-  if (request === undefined || !beginsStrong(request)) return null;
+): Values {
   const versions = strongVersions(history, key, until);
   const written = new Map<RequestId, Value>();
   const coloured =
@@ -55,13 +66,14 @@ export function strongValues(
     return (version && written.get(version.request)) ?? null;
   };
   const changes = new Map<NodeId, Change[]>();
-  const all = inTime(applied, replaced).filter((event) => event.at <= (until ?? Infinity));
-  for (const [node, events] of Map.groupBy(all, (event) => event.node))
+  const wipes = holdingsOf(history).filter(({ node }) => node === labLane);
+  const all = inTime(inTime(applied, replaced), wipes).filter((event) => event.at <= (until ?? Infinity));
+  for (const [node, events] of Map.groupBy(all, holderOf))
     changes.set(
       node,
       events.map((event) => ({ event, values: [heldAfter(event)].filter((value) => value !== null) })),
     );
-  return { changes, written, at, isStrong: true };
+  return { changes, written, at };
 }
 
 /** The leaders and candidates of the key's Raft group, or of the first group. */

@@ -9,11 +9,11 @@ import type { History } from "../../../trace/history.ts";
 import { isWritten } from "../../../trace/imported.ts";
 import { isReply } from "../../../trace/requests.ts";
 import { isTold, storeContext, storePlot } from "./plot.ts";
-import { roleBands, strongValues } from "./raft.ts";
+import { isOfStrongKey, isUsedAsStrong, roleBands, strongValues } from "./raft.ts";
 import { raftStates } from "./states.ts";
 
 function arrowOf(send: RecordedEvent, { from, to }: Ends, values: Values, key: string | null): Arrow {
-  if (send.name === "READ_REPLY" && send.key === key) {
+  if (send.name === "READ_REPLY" && send.key === key && values.isStrong !== true) {
     const held = heldAt(values, send);
     const label = held.length === 0 || held.length > 2 ? null : held.map((value) => value.text).join(", ");
     return { from, to, value: held.length === 1 ? held[0]! : null, label };
@@ -41,10 +41,17 @@ export const storeStyle: StoryStyle = {
   plot: storePlot,
   tells: isTold,
   context: storeContext,
-  copies: (...asked) => strongValues(...asked) ?? storedValues(...asked),
+  isOfStrongKey,
+  copies: (history, key, until, newFrom, isStrong = isUsedAsStrong(history, key)) => ({
+    ...(isStrong ? strongValues : storedValues)(history, key, until, newFrom),
+    isStrong,
+  }),
   roles(history, chosen, { key, nodes, marks, values }, placeOf) {
+    if (key !== null && chosen.isStrong === false) return [];
     const isAboutRaft =
-      values.isStrong === true || marks.some(({ events }) => events.some(({ op }) => op === "consensus"));
+      values.isStrong === true ||
+      chosen.isStrong === true ||
+      marks.some(({ events }) => events.some(({ op }) => op === "consensus"));
     return isAboutRaft ? roleBands(history, key, nodes, chosen, placeOf) : [];
   },
   messageWords: (send, history) => ({ label: stubLabel(history, send) }),

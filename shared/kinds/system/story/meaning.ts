@@ -11,7 +11,7 @@ import { plainName } from "../trace/plain-names.ts";
 import { roleOf } from "../trace/roles.ts";
 import { leadersIn } from "../trace/session.ts";
 import { sentName, sentText, systemText } from "../trace/words.ts";
-import type { TimedFault } from "../../../pictures/story/faults.ts";
+import type { TimedFault } from "../../../pictures/story/timed.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
 import type { NodeStep } from "../../../pictures/story/marks.ts";
 import type { Meaning, MessageWords } from "../../../pictures/story/types.ts";

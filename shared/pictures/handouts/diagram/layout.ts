@@ -98,7 +98,7 @@ export function layOut(strip: Strip, paper: Paper, { unitMax, air, crops }: Spac
     marginOf(air) +
     spansHeightOf(strip.story, lanes.length * plain.pitch);
   const rows = withSpanRoom(plain, strip.story, bottom, em);
-  const faults = strip.story.faults.filter((fault) => fault.kind === "partition" || alone.has(fault.node));
+  const faults = strip.story.faults.filter((fault) => !("node" in fault) || alone.has(fault.node));
   return {
     story: { ...strip.story, bars, faults },
     plot: { left: paper.left, right, top: 0, bottom },

@@ -1,5 +1,4 @@
 /** Turns what a script says about events into what the picture of a story needs: words, colours and clocks of its parts. */
-import { withInstantBars } from "../../story/bars.ts";
 import { lamportClocks } from "../../story/numbering.ts";
 import type { Lane } from "../../story/picture/rows.ts";
 import type { Focus, Stressed } from "../../story/picture/sheet.ts";
@@ -38,7 +37,7 @@ export function staged(
       arrow.value === null;
     return namesMessages === true && isBare ? { ...arrow, label: name, isNamed: true } : arrow;
   };
-  const bars = clients === undefined ? [] : withInstantBars(story);
+  const bars = clients === undefined ? [] : story.bars;
   return {
     ...story,
     arrows: story.arrows.map(named).map(reworded),

@@ -1,6 +1,6 @@
 /** The ways of messages that do not go straight: one that a node sends to itself, and one that waits at a cut. */
 import type { Arrow } from "../types.ts";
-import { bordersOf, stubShare } from "./draw-faults.ts";
+import { cornersPastCuts, stopOf } from "./cuts.ts";
 import { beside, either, level, type Places } from "./labels.ts";
 import { around, type Point, type Target } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
@@ -15,7 +15,9 @@ interface Detour {
 /** Null for a message that goes straight. For a held one, the sign of its wait is drawn too. */
 export function detourOf(sheet: Sheet, arrow: Arrow, start: Point, end: Point): Detour | null {
   if (arrow.from.node === arrow.to.node) return loopOf(sheet, start, end);
-  return arrow.wasHeld === true ? waitOf(sheet, arrow, start, end) : null;
+  const wait = arrow.wasHeld === true ? waitOf(sheet, arrow, start, end) : null;
+  const corners = wait === null ? cornersPastCuts(sheet, arrow, start, end) : null;
+  return corners === null ? wait : { corners, places: beside(corners[1]!, sheet.em * 0.4) };
 }
 
 const loopCorners = 16;
@@ -40,7 +42,7 @@ function loopOf({ em, half, rows }: Sheet, start: Point, end: Point): Detour {
 
 /** To the cut, along it until it heals, and on to the receiver. */
 function waitOf(sheet: Sheet, { from, to }: Arrow, start: Point, end: Point): Detour | null {
-  const { em, frame, rows, story } = sheet;
+  const { em, frame, story } = sheet;
   const cut = story.faults.findLast(
     (fault) =>
       (fault.kind === "partition" || (fault.kind === "link" && fault.isBlocked)) &&
@@ -49,11 +51,7 @@ function waitOf(sheet: Sheet, { from, to }: Arrow, start: Point, end: Point): De
   );
   if (cut === undefined) return null;
   const side = Math.sign(end[1] - start[1]);
-  const passed = (cut.kind === "partition" ? bordersOf(sheet, cut) : []).filter(
-    (y) => (y - start[1]) * (y - end[1]) < 0,
-  );
-  const border = (side < 0 ? passed.at(-1) : passed[0]) ?? start[1] + side * rows.pitch * stubShare;
-  const y = border - side * em * 0.55;
+  const y = stopOf(sheet, cut, start[1], end[1]) - side * em * 0.55;
   const healed = sheet.px(Math.min(cut.to ?? Infinity, to.x - 0.4));
   const stop: Point = [Math.min(healed, start[0] + Math.min(em * 2, frame.unit * 0.8)), y];
   drawHeld(sheet, stop, { kind: "event", id: to.events[0]!.id });

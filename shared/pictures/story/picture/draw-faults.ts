@@ -1,38 +1,34 @@
 /** Draws faults where they act: a cut between its sides, a death on its lane. */
 import type { Fault } from "../types.ts";
+import { bordersOf, stubShare } from "./cuts.ts";
 import { beside, either, level, type Places } from "./labels.ts";
-import type { Row } from "./rows.ts";
 import { around, cross, type Point, zigzag } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 type Partition = Extract<Fault, { kind: "partition" }>;
+type OfNode = Extract<Fault, { node: unknown }>;
+type Span = readonly [left: number, right: number];
 
 export function drawFaults(sheet: Sheet): void {
   // A chip covers what is under it, so it needs an author who has looked at the slide.
   const hasChips = sheet.frame.slide !== undefined && sheet.frame.paper === undefined;
   for (const fault of sheet.story.faults) {
     const span = sheet.spanOf(fault);
+    if (fault.kind === "act") drawAct(sheet, fault);
     if (span === null || fault.kind === "gap") continue;
     if (fault.kind === "partition") drawPartition(sheet, fault, span);
+    else if (fault.kind === "link") drawLink(sheet, fault, span);
+    else if (fault.kind === "rule")
+      drawSetting(sheet, fault, span, sheet.rows.top + sheet.em * 0.3, "warning");
     else if (fault.kind === "traitor") drawTraitor(sheet, fault, span);
     else if (fault.kind === "node" && hasChips) drawChip(sheet, fault, span[0]);
     else drawOnLane(sheet, fault, span);
   }
 }
 
-/** The heights at which a partition runs between two lanes that it separates. */
-export function bordersOf({ rows }: Sheet, { cut }: Partition): number[] {
-  const isCut = (a: Row, b: Row) =>
-    cut.includes(`${a.nodes[0]}>${b.nodes[0]}`) || cut.includes(`${b.nodes[0]}>${a.nodes[0]}`);
-  return rows.rows.flatMap((row, index) => {
-    const next = rows.rows[index + 1];
-    return next !== undefined && isCut(row, next) ? [(row.y + next.y) / 2] : [];
-  });
-}
-
 /** Along a line, from its left end on: above it, or else below. */
 const along =
-  ([left, right]: readonly [number, number], y: number, em: number): Places =>
+  ([left, right]: Span, y: number, em: number): Places =>
   (width, height) =>
     [0, 1, 2, 3, 4, 6, 8, 11, 14]
       .map((step) => left + em * (0.5 + step * 1.5))
@@ -42,7 +38,31 @@ const along =
         [x, y + em * 0.3],
       ]);
 
-function drawPartition(sheet: Sheet, fault: Partition, span: readonly [number, number]): void {
+function drawZigzag(sheet: Sheet, { event }: Fault, [left, right]: Span, y: number): void {
+  const { em, layers, thin } = sheet;
+  const target = { kind: "event", id: event } as const;
+  layers.bands.push({
+    kind: "path",
+    points: zigzag(left, right, y, em * 0.7),
+    stroke: "cut",
+    width: thin * 1.35,
+    target,
+  });
+  sheet.taken.push({ left, right, top: y - em * 0.22, bottom: y + em * 0.22 });
+}
+
+/** Whether the borders show all that the partition cuts between the lanes that are drawn. */
+function showSides({ rows }: Sheet, { cut }: Partition, borders: readonly number[]): boolean {
+  return (
+    borders.length > 0 &&
+    cut.every((link) => {
+      const [a, b] = link.split(">").map((node) => rows.rowOf.get(node)?.y);
+      return a === undefined || b === undefined || borders.some((y) => (a - y) * (b - y) < 0);
+    })
+  );
+}
+
+function drawPartition(sheet: Sheet, fault: Partition, span: Span): void {
   const { em, layers, rows, plot } = sheet;
   const [left, right] = span;
   const target = { kind: "event", id: fault.event } as const;
@@ -57,16 +77,22 @@ function drawPartition(sheet: Sheet, fault: Partition, span: readonly [number, n
     fill: "cut-soft",
   });
   const borders = bordersOf(sheet, fault);
-  for (const y of borders) {
-    layers.bands.push({
+  for (const y of borders) drawZigzag(sheet, fault, span, y);
+  // Without this line, a cut and the one that takes its place would look like one.
+  if (
+    sheet.sees(fault.from) &&
+    sheet.story.faults.some(({ kind, to }) => kind === "partition" && to === fault.from)
+  )
+    layers.lanes.push({
       kind: "path",
-      points: zigzag(left, right, y, em * 0.7),
+      points: [
+        [left, top],
+        [left, bottom],
+      ],
       stroke: "cut",
-      width: sheet.thin * 1.35,
+      width: sheet.thin * 0.6,
       target,
     });
-    sheet.taken.push({ left, right, top: y - em * 0.22, bottom: y + em * 0.22 });
-  }
   const atStart: Places = (width, height) =>
     borders.flatMap((y) =>
       [y - em * 0.3 - height, y + em * 0.3].map((top): Point => [left + em * 2.5 - width, top]),
@@ -80,15 +106,22 @@ function drawPartition(sheet: Sheet, fault: Partition, span: readonly [number, n
     along(span, bottom, em),
   );
   sheet.labels.push({
-    lines: [{ text: fault.text, fill: "cut", font: sheet.font(1.05, 650) }],
+    lines: [
+      { text: fault.text, fill: "cut", font: sheet.font(1.05, 650) },
+      ...(showSides(sheet, fault, borders)
+        ? []
+        : [{ text: fault.sides, fill: "cut", font: sheet.font(0.95) }]),
+    ],
+    anchor: [Math.min(left + em * 0.5, right), borders[0] ?? top + em],
     importance: 85,
     places,
     target,
   });
-  if (fault.to === null || !sheet.sees(fault.to)) return;
+  if (!fault.isHealed || fault.to === null || !sheet.sees(fault.to)) return;
   const ends = [...borders, top + em].map((y): Point => [right, y]);
   sheet.labels.push({
     lines: [{ text: "healed", fill: "cut", font: sheet.font(1, 550) }],
+    anchor: ends[0]!,
     importance: 60,
     isOptional: true,
     places: either(level(ends, em * 0.4), beside(ends[0]!, em * 0.5)),
@@ -96,7 +129,7 @@ function drawPartition(sheet: Sheet, fault: Partition, span: readonly [number, n
 }
 
 /** On a slide, a fault of a clock or a disk is a chip where it begins, or beside its lane's name if no mark is earlier. */
-function drawChip(sheet: Sheet, fault: Exclude<Fault, Partition>, start: number): void {
+function drawChip(sheet: Sheet, fault: OfNode, start: number): void {
   const { em, frame, rows, story, layers, thin } = sheet;
   const row = rows.rowOf.get(fault.node);
   if (row === undefined) return;
@@ -130,7 +163,7 @@ function drawChip(sheet: Sheet, fault: Exclude<Fault, Partition>, start: number)
 }
 
 /** A traitor's lane has a red frame. On a slide the word stands in it, so that it is clear whom it means. */
-function drawTraitor(sheet: Sheet, fault: Exclude<Fault, Partition>, span: readonly [number, number]): void {
+function drawTraitor(sheet: Sheet, fault: OfNode, span: Span): void {
   const { em, half, layers, plot, story, thin } = sheet;
   const y = sheet.rows.rowOf.get(fault.node)?.y;
   if (y === undefined) return;
@@ -154,7 +187,7 @@ function drawTraitor(sheet: Sheet, fault: Exclude<Fault, Partition>, span: reado
   });
 }
 
-function drawOnLane(sheet: Sheet, fault: Exclude<Fault, Partition>, span: readonly [number, number]): void {
+function drawOnLane(sheet: Sheet, fault: OfNode, span: Span): void {
   const { em, layers, half, rows } = sheet;
   const row = rows.rowOf.get(fault.node);
   if (row === undefined) return;
@@ -163,6 +196,7 @@ function drawOnLane(sheet: Sheet, fault: Exclude<Fault, Partition>, span: readon
   const say = (fill: string, places: Places) =>
     sheet.labels.push({
       lines: [{ text: fault.text, fill, font: sheet.font(1.05, 650) }],
+      anchor: start,
       importance: 84,
       places,
       target,
@@ -189,25 +223,67 @@ function drawOnLane(sheet: Sheet, fault: Exclude<Fault, Partition>, span: readon
       target,
     });
     say("warning", either(along(span, box.top + em * 0.2, em), along(span, box.bottom, em)));
-  } else {
-    // A link's fault lies on the side of its sender that the messages leave by.
-    const isUp = fault.kind === "link" && (rows.rowOf.get(fault.peer)?.y ?? Infinity) < row.y;
-    const y = row.y + (isUp ? -1 : 1) * (fault.kind === "link" ? rows.pitch * stubShare : half + em * 0.15);
-    const isBlocked = fault.kind === "link" && fault.isBlocked;
-    const stroke = isBlocked ? "cut" : "warning";
-    const points = isBlocked ? zigzag(...span, y, em * 0.45) : span.map((x): Point => [x, y]);
-    layers.bands.push({
-      kind: "path",
-      points,
-      stroke,
-      width: sheet.thin * 1.2,
-      target,
-      ...(!isBlocked && { dash: [1, em * 0.3] }),
-    });
-    sheet.lines.push([points[0]!, points.at(-1)!]);
-    say(stroke, along(span, y, em));
-  }
+  } else drawSetting(sheet, fault, span, row.y + half + em * 0.15, "warning");
 }
 
-/** A message that is lost without a partition ends this far on its way to the next lane. */
-export const stubShare = 0.55;
+function sayAlong(sheet: Sheet, { text, event }: Fault, span: Span, y: number, fill: string): void {
+  sheet.labels.push({
+    lines: [{ text, fill, font: sheet.font(1.05, 650) }],
+    anchor: [span[0], y],
+    importance: 84,
+    places: along(span, y, sheet.em),
+    target: { kind: "event", id: event },
+  });
+}
+
+/** A dotted line says how long a fault lasts that other messages may pass. */
+function drawSetting(sheet: Sheet, fault: Fault, span: Span, y: number, stroke: string): void {
+  const points = [
+    [span[0], y],
+    [span[1], y],
+  ] as const;
+  const target = { kind: "event", id: fault.event } as const;
+  sheet.layers.bands.push({
+    kind: "path",
+    points,
+    stroke,
+    width: sheet.thin * 1.2,
+    target,
+    dash: [1, sheet.em * 0.3],
+  });
+  sheet.lines.push(points);
+  sayAlong(sheet, fault, span, y, stroke);
+}
+
+/** A link's fault lies on the side of its sender that the messages leave by, unless it cuts the lanes in two. */
+function drawLink(sheet: Sheet, fault: Extract<Fault, { kind: "link" }>, span: Span): void {
+  const { rows } = sheet;
+  const [from, to] = [fault.node, fault.peer].map((node) => rows.rowOf.get(node)?.y);
+  if (from === undefined) return;
+  const y = from + ((to ?? Infinity) < from ? -1 : 1) * rows.pitch * stubShare;
+  const borders = bordersOf(sheet, fault);
+  if (borders.length === 0) return drawSetting(sheet, fault, span, y, fault.isBlocked ? "cut" : "warning");
+  for (const border of borders) drawZigzag(sheet, fault, span, border);
+  sayAlong(sheet, fault, span, borders[0]!, "cut");
+}
+
+/** A ring with a stroke through it, in the gap of its lane. */
+function drawAct(sheet: Sheet, { node, from, event, text, note }: Extract<Fault, { kind: "act" }>): void {
+  const centre = sheet.sees(from) ? sheet.pointOf({ node, x: from }) : null;
+  if (centre === null) return;
+  const [radius, fill] = [sheet.half * 0.85, text === "removed" ? "text-3" : "danger"];
+  const target = { kind: "event", id: event } as const;
+  const look = { stroke: fill, width: sheet.thin * 1.6, target };
+  sheet.layers.marks.push({ kind: "circle", centre, radius, ...look }, cross(centre, radius * 0.7, look)[1]!);
+  sheet.taken.push(around(centre, radius + 1));
+  sheet.labels.push({
+    lines: [
+      { text, fill, font: sheet.font(1.05, 700) },
+      ...(note === undefined ? [] : [{ text: note, fill, font: sheet.font(1, 550) }]),
+    ],
+    anchor: centre,
+    importance: 86,
+    places: either(beside(centre, sheet.half + sheet.em * 0.2), level([centre], radius + sheet.em * 0.4)),
+    target,
+  });
+}

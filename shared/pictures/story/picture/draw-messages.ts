@@ -3,7 +3,7 @@ import { nodesLabel } from "../../../trace/fault-labels.ts";
 import { orphansOf, relationOf, wayBetween } from "../order.ts";
 import type { Arrow, Mark, Stub, Value } from "../types.ts";
 import { errandLabel } from "../labels.ts";
-import { bordersOf, stubShare } from "./draw-faults.ts";
+import { reachOf, stopOf } from "./cuts.ts";
 import { keepsHint, radiusOf } from "./draw-marks.ts";
 import { alongside, beside, either, type Label, level, type Line } from "./labels.ts";
 import { around, between, cross, type Point, type Shape } from "./shapes.ts";
@@ -306,24 +306,9 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
   const { em, rows, story, frame } = sheet;
   const start = sheet.pointOf(stub.from);
   if (start === null || !sheet.sees(stub.from.x) || stub.fate === "unknown") return;
-  const partition = story.faults.findLast(
-    ({ kind, from, to }) =>
-      kind === "partition" && from <= stub.from.x + 1.5 && stub.from.x <= (to ?? Infinity),
-  );
-  const borders =
-    (stub.fate === "cut" || stub.fate === "held") && partition?.kind === "partition"
-      ? bordersOf(sheet, partition)
-      : [];
   const ends = Map.groupBy(
     stub.receivers.filter((node) => (rows.rowOf.get(node)?.y ?? start[1]) !== start[1]),
-    (node) => {
-      const goal = rows.rowOf.get(node)!.y;
-      const passed = borders.filter((y) => (y - start[1]) * (y - goal) < 0);
-      return (
-        (goal < start[1] ? passed.at(-1) : passed[0]) ??
-        start[1] + Math.sign(goal - start[1]) * rows.pitch * stubShare
-      );
-    },
+    (node) => stopOf(sheet, stub.cause, start[1], rows.rowOf.get(node)!.y),
   );
   for (const [y, receivers] of ends) {
     // On a slide the lanes are far apart, so a stub would lie on an arrow that leaves to the same side.
@@ -340,7 +325,10 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
       story.stubs.some(({ from, fate }) => from === stub.from && fate === "under way");
     const lean = isOpen ? (isBeside ? 0.5 : 0.95) : isBeside || isBesideOpen ? 0.15 : 0.95;
     const end: Point = [
-      start[0] + Math.min(em * (frame.slide === undefined ? 3.6 : 2.6), frame.unit * lean),
+      Math.max(
+        reachOf(sheet, stub),
+        start[0] + Math.min(em * (frame.slide === undefined ? 3.6 : 2.6), frame.unit * lean),
+      ),
       y,
     ];
     const target = { kind: "event", id: stub.events[0]!.id } as const;

@@ -205,7 +205,7 @@ export function withIdleFolded(story: Story, lanes: readonly Lane[], { from, to 
     ...[...marks, ...bands].map(({ node }) => node),
     ...stubs.flatMap(({ receivers }) => receivers),
     ...faults.flatMap((fault) =>
-      fault.kind === "partition" ? [] : fault.kind === "link" ? [fault.node, fault.peer] : fault.node,
+      !("node" in fault) ? [] : fault.kind === "link" ? [fault.node, fault.peer] : fault.node,
     ),
   ]);
   if (busy.size === 0) return lanes;

@@ -1,0 +1,76 @@
+/** The time in which a node is down: how its process ended, what was done to it then, and how it came back. */
+import type { TimeMs } from "../../ids.ts";
+import { type Band, bands } from "../../trace/bands.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
+import { type History, lowerBound, timeOrder } from "../../trace/history.ts";
+import { detailOf, fieldOf, isLocal } from "../../trace/typed.ts";
+import { actsDuring, momentsOf, type TimedFault } from "./timed.ts";
+
+type Down = Extract<Band, { kind: "down" }>;
+
+const downLabels: Readonly<Record<string, string>> = {
+  failed: "crashed",
+  "leave failed": "leave failed: data not handed over",
+};
+
+const actLabels: Readonly<Record<string, string>> = {
+  wipe: "disk wiped",
+  "old-disk": "old disk put back",
+  damage: "file damaged",
+  "node-removed": "removed",
+};
+
+const actsWhile = (history: History, { node, from, to, event }: Down, until: TimeMs): RecordedEvent[] =>
+  actsDuring(history, from, Math.min(to ?? until, until)).filter(
+    (act) => Object.hasOwn(actLabels, act.name) && fieldOf(act, "node") === node && act.id > event,
+  );
+
+export function downFaults(history: History, band: Down, until: TimeMs): TimedFault[] {
+  const { node, event } = band;
+  const text = endLabel(history, band);
+  const lane = history.lane(node);
+  const last = lane[lowerBound(lane, ({ at }) => at <= band.from) - 1];
+  // A process that ends by itself has one cross, for its misbehaviour and its crash.
+  const isFatal =
+    last !== undefined && isLocal(last, "misbehaved") && detailOf(last, "misbehaved").isFatal === true;
+  const acts = actsWhile(history, band, until).filter(({ name }) => actLabels[name] !== text);
+  return [
+    {
+      fault: { kind: "down", event, text, node, ...(isFatal && { cause: last.id }) },
+      ...momentsOf(history, band, until),
+    },
+    ...acts.map((act): TimedFault => ({
+      fault: { kind: "act", event: act.id, text: actLabels[act.name]!, node },
+      begin: act,
+      end: act,
+    })),
+  ];
+}
+
+/** A real process dies within this time after the lab has ordered a power cut. */
+const powerCutMsMax = 5_000;
+
+function endLabel(history: History, { node, from, event, signs }: Down): string {
+  const before = actsDuring(history, from - powerCutMsMax, from).findLast(
+    (act) => act.id < event && fieldOf(act, "node") === node,
+  );
+  if (detailOf(before, "disk")["power-cut"] === true) return "power cut";
+  const how = signs.findLast((sign) => sign.how !== "removed")?.how ?? "stopped";
+  const hasLeft =
+    how === "stopped" && signs.some((sign) => sign.how === "removed" && sign.at === from);
+  return hasLeft ? "removed" : (downLabels[how] ?? how);
+}
+
+/** The words for the start of a node whose disk was wiped; null for any other event. */
+export function emptyStartLabel(history: History, start: RecordedEvent): string | null {
+  if (!isLocal(start, "start")) return null;
+  const down = bands(history).findLast(
+    (band): band is Down =>
+      band.kind === "down" &&
+      band.node === start.node &&
+      timeOrder({ at: band.from, id: band.event }, start) < 0,
+  );
+  return down !== undefined && actsWhile(history, down, start.at).at(-1)?.name === "wipe"
+    ? "restarted empty"
+    : null;
+}

@@ -1,0 +1,68 @@
+/** Where cuts run between the lanes, and how messages end at them or keep clear of them. */
+import type { NodeId } from "../../../ids.ts";
+import { outside } from "../lanes.ts";
+import { cutBy } from "../network-faults.ts";
+import type { Arrow, Fault, Stub } from "../types.ts";
+import type { Point } from "./shapes.ts";
+import type { Sheet } from "./sheet.ts";
+
+/** A message that is lost without a partition ends this far on its way to the next lane. */
+export const stubShare = 0.55;
+
+/** The heights at which a fault cuts all lanes above from all lanes below, in both directions. */
+export function bordersOf({ rows: { rows }, story }: Sheet, fault: Fault): number[] {
+  const cut = new Set(cutBy(fault));
+  if (cut.size === 0) return [];
+  // A partition does not name a node that has left before it, or that joins later.
+  const isThere = (node: NodeId) =>
+    fault.kind !== "partition" ||
+    fault.groups.some((group) => group.includes(node)) ||
+    story.arrows.some(
+      ({ from, to }) =>
+        (from.node === node || to.node === node) && to.x > fault.from && from.x < (fault.to ?? Infinity),
+    );
+  const lanes = rows.map(({ nodes }) => nodes.filter(isThere));
+  return rows.slice(1).flatMap(({ y }, index) => {
+    const [above, below] = [lanes.slice(0, index + 1).flat(), lanes.slice(index + 1).flat()];
+    const isBorder =
+      lanes[index]!.length > 0 &&
+      below.length > 0 &&
+      above.every((a) => below.every((b) => cut.has(`${a}>${b}`) && cut.has(`${b}>${a}`)));
+    return isBorder ? (rows[index]!.y + y) / 2 : [];
+  });
+}
+
+/** The height at which a message from one height to another stops: at the first border of a cut, or before the next lane. */
+export function stopOf(sheet: Sheet, cause: Fault | undefined, from: number, to: number): number {
+  const passed = (cause === undefined ? [] : bordersOf(sheet, cause)).filter(
+    (y) => (y - from) * (y - to) < 0,
+  );
+  return (
+    (to < from ? passed.at(-1) : passed[0]) ?? from + Math.sign(to - from) * sheet.rows.pitch * stubShare
+  );
+}
+
+/** A stub ends right of the fault that stopped it. Returns the least pixel for that. */
+export const reachOf = (sheet: Sheet, { cause, from }: Stub): number =>
+  cause === undefined || cause.from < from.x
+    ? -Infinity
+    : Math.min(sheet.plot.right, sheet.px(cause.from + 0.6));
+
+/**
+ * A message may wait in a paused receiver while a cut begins, or in a sender with a slow disk until one ends. Then its
+ * arrow crosses where the link was open, and runs along the lanes before and after. Null for any other message.
+ */
+export function cornersPastCuts(sheet: Sheet, { from, to }: Arrow, start: Point, end: Point): Point[] | null {
+  const cuts = sheet.story.faults
+    .filter((fault) => fault.from < to.x && (fault.to ?? Infinity) > from.x)
+    .filter((fault) => cutBy(fault).includes(`${from.node}>${to.node}`))
+    .sort((a, b) => a.from - b.from);
+  const [open] = cuts.length === 0 ? [] : outside({ from: from.x, to: to.x }, cuts);
+  if (open === undefined) return null;
+  const aside = Math.sign(end[1] - start[1]) * sheet.half;
+  return [
+    start,
+    ...(open.from > from.x ? [[sheet.px(open.from), start[1] + aside] as const] : []),
+    ...(open.to! < to.x ? [[sheet.px(open.to!), end[1] - aside] as const] : []),
+  ];
+}

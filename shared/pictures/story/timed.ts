@@ -1,0 +1,46 @@
+/** A fault with the moments at which it begins and ends, before it has a place on the axis. */
+import type { TimeMs } from "../../ids.ts";
+import type { Band } from "../../trace/bands.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
+import { type History, lowerBound } from "../../trace/history.ts";
+import type { Fault } from "./types.ts";
+
+export interface Moment {
+  readonly at: TimeMs;
+  readonly id: number;
+}
+
+type Unplaced<Each> = Each extends Fault ? Omit<Each, "from" | "to"> : never;
+
+/** `end` is null while it lasts. */
+export interface TimedFault {
+  readonly fault: Unplaced<Fault>;
+  readonly begin: Moment;
+  readonly end: Moment | null;
+}
+
+/** The lab's events from one time to another, both included. */
+export const actsDuring = ({ lab }: History, from: TimeMs, to: TimeMs): RecordedEvent[] =>
+  lab.slice(
+    lowerBound(lab, ({ at }) => at < from),
+    lowerBound(lab, ({ at }) => at <= to),
+  );
+
+/**
+ * The moments of a band in a story that ends at `until`. A band knows only the time of its end. The lab's act at that
+ * time tells which events came before it: the first one that `ends` it, or else the last one.
+ */
+export function momentsOf(
+  history: History,
+  { from, to, event }: Pick<Band, "from" | "to" | "event">,
+  until: TimeMs,
+  ends: (act: RecordedEvent) => boolean = () => false,
+): Omit<TimedFault, "fault"> {
+  const begin = { at: from, id: event };
+  if (to === null || to > until) return { begin, end: null };
+  const acts = actsDuring(history, to, to);
+  return {
+    begin,
+    end: { at: to, id: (acts.find((act) => act.id > event && ends(act)) ?? acts.at(-1))?.id ?? 0 },
+  };
+}

@@ -1,0 +1,33 @@
+/** The places of a picture at which it is compared with the truth, and what stands there. */
+import type { Shape } from "../../../../shared/pictures/story/picture/shapes.ts";
+import type { Interval } from "../../../../shared/pictures/story/types.ts";
+import type { RowPicture } from "../picture.ts";
+import { endOf, type Moment, type Truth } from "./truth.ts";
+
+export type Rule = (drawn: RowPicture, truth: Truth) => Iterable<string>;
+
+export const spanOf = ({ row }: RowPicture) => row.subject.span ?? { from: row.at, to: Infinity };
+export const isInSpan = (drawn: RowPicture, { at }: Pick<Moment, "at">): boolean =>
+  spanOf(drawn).from <= at && at <= spanOf(drawn).to;
+
+export const covers = ({ from, to }: Interval, x: number): boolean => from <= x && x < (to ?? Infinity);
+export const pixelOf = ({ picture }: RowPicture, x: number): number => picture.px(x);
+export const isInSight = (drawn: RowPicture, { from, to }: Interval): boolean =>
+  pixelOf(drawn, from) < drawn.picture.plot.right && pixelOf(drawn, to ?? Infinity) > drawn.picture.plot.left;
+
+export const shapesOf = ({ picture }: RowPicture, id: number): Shape[] =>
+  picture.layers.flat().filter(({ target }) => target?.kind === "event" && target.id === id);
+export const wordsOf = (shapes: readonly Shape[]): string =>
+  shapes.flatMap((shape) => (shape.kind === "text" ? shape.text : [])).join(" ");
+
+/** Each mark of the span, and its end. */
+export const probesOf = (drawn: RowPicture): (Moment & { readonly x: number })[] => [
+  ...drawn.story.marks
+    .filter(({ lead }) => isInSpan(drawn, lead))
+    .map(({ x, events }) => ({ ...events.at(-1)!, x })),
+  { ...endOf(spanOf(drawn).to), x: Number.MAX_VALUE },
+];
+
+/** Whether the words are the whole text, or parts of it with "…" for the rest. */
+export const abbreviates = (words: string, whole: string): boolean =>
+  new RegExp(`^${words.replaceAll(/[^\p{L}\d…]/gu, ".").replaceAll("…", ".*")}$`).test(whole);

@@ -1,0 +1,141 @@
+/** Rules about the key: its bands, the roles in its Raft group, and its requests with their outcomes and numbers. */
+import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import type { Subject } from "../../../../shared/trace/subject.ts";
+import {
+  abbreviates,
+  covers,
+  isInSight,
+  isInSpan,
+  probesOf,
+  type Rule,
+  shapesOf,
+  spanOf,
+  wordsOf,
+} from "./probes.ts";
+import { endOf, fields, isUpTo, type Truth } from "./truth.ts";
+
+interface Copy {
+  readonly event: RecordedEvent;
+  readonly node: string;
+  readonly ids: readonly string[];
+  /** A handover does not say which versions it left. They are some of `ids`. */
+  readonly isSome: boolean;
+}
+
+/** Each change of a copy of the key, and the text of each version. */
+function pastOf({ locals, byRequest }: Truth, { key, isStrong }: Subject) {
+  const [copies, texts] = [[] as Copy[], new Map<string, string>()];
+  for (const event of key === null ? [] : locals) {
+    const [{ name }, detail] = [event, fields(event)];
+    const node = detail.node ?? event.node;
+    const hold = (ids: readonly string[], isSome = false) => copies.push({ event, node, ids, isSome });
+    const isOfKey = event.key === key || (Array.isArray(detail.keys) && detail.keys.includes(key!));
+    if (name === "wipe") hold([]);
+    else if (isStrong) {
+      if (name === "raft-log" && detail["reason"] !== "compacted")
+        hold([...texts.keys()].filter((index) => Number(index) <= detail.commit).slice(-1));
+      if (name !== "raft-apply" || !isOfKey) continue;
+      texts.set(String(detail.index), detail.values[0] ?? "deleted");
+      hold([String(detail.index)]);
+    } else if (name === "recovered") hold(detail.held.find(([held]) => held === key)?.slice(1) ?? []);
+    else if (isOfKey && name === "reaped") hold([]);
+    else if (isOfKey && name === "handover")
+      hold(
+        copies.filter((copy) => [node, detail.from].includes(copy.node)).flatMap(({ ids }) => ids),
+        true,
+      );
+    else if (isOfKey && /^(stored|conflict|overtaken)$/.test(name)) {
+      hold(detail.dots);
+      const asked = event.request && byRequest.get(event.request)![0]!;
+      const dot = String(detail["dot"]);
+      if (asked && !texts.has(dot))
+        texts.set(dot, (fields(asked)["value"] as string | undefined) ?? "deleted");
+    }
+  }
+  return { copies: Map.groupBy(copies, ({ node }) => node), texts };
+}
+
+export const bands: Rule = function* (drawn, truth) {
+  const { story, row } = drawn;
+  const { copies, texts } = pastOf(truth, row.subject);
+  const probes = probesOf(drawn);
+  for (const node of story.nodes)
+    for (const probe of probes) {
+      const held = copies.get(node)?.findLast(({ event }) => isUpTo(event, probe));
+      const ids = new Set(held === undefined || truth.isDown(node, probe) ? [] : held.ids);
+      const shown = story.bands.filter((band) => band.node === node && covers(band, probe.x));
+      const told = new Set(shown.flatMap(({ values }) => values.map(({ id }) => id)));
+      if (!told.isSubsetOf(ids) || told.size < (held?.isSome === true ? Math.min(1, ids.size) : ids.size))
+        yield `band: ${node} shows [${[...told].join()}] and holds [${[...ids].join()}]`;
+    }
+  for (const { id, text } of new Set(story.bands.flatMap(({ values }) => values)))
+    if (!abbreviates(text, texts.get(id) ?? "")) yield `band's words: "${text}" for "${texts.get(id)}"`;
+  for (const { value, asked, answered, request } of story.bars) {
+    if (value === null || asked.lead.op !== "get") continue;
+    const reply = answered!.events.find((event) => event.name === "reply" && event.request === request)!;
+    if (fields(reply).values.join() !== texts.get(value.id)) yield `colour: a read has that of ${value.id}`;
+  }
+};
+
+export const roles: Rule = function* (drawn, truth) {
+  const turns = truth.locals.filter(({ name }) => name === "raft-role" || name === "start");
+  for (const probe of probesOf(drawn))
+    for (const { node, text } of drawn.story.roles.filter((role) => covers(role, probe.x))) {
+      const { role, term } = fields(turns.findLast((turn) => turn.node === node && isUpTo(turn, probe))!);
+      if (text !== `${role}, term ${term}` || truth.isDown(node, probe)) yield `role: ${node} is not ${text}`;
+    }
+};
+
+const failures: Readonly<Record<string, string>> = { quorum_not_met: "no quorum" };
+
+function isOutcome(words: string, reply: RecordedEvent): boolean {
+  const { ok, error, values } = fields(reply);
+  if (ok !== true) return words === (failures[String(error)] ?? String(error).replaceAll("_", " "));
+  if (reply.op !== "get") return /^ok\b/.test(words);
+  if (values.length === 0 || values.length > 3)
+    return words === (values.length === 0 ? "nothing" : `${values.length} values`);
+  const parts = words.split(/, | and /);
+  return parts.length === values.length && parts.every((part, index) => abbreviates(part, values[index]!));
+}
+
+function isCount(words: string, asked: RecordedEvent, reply: RecordedEvent, truth: Truth): boolean {
+  const [{ ok, answered }, { consistency, replicas }] = [fields(reply), fields(asked)];
+  if (consistency === "strong") return words === "committed" && ok === true && asked.op !== "get";
+  const [count, all = replicas.length] = words.match(/\d+/g)!.map(Number);
+  const stored = truth.byRequest
+    .get(asked.request)!
+    .filter((event) => event.name === "stored" && isUpTo(event, reply));
+  // Whoever reads "no quorum (1 of 3 copies)" believes that no second node has the write.
+  const hidesCopies = ok !== true && words.includes("cop") && stored.length > count!;
+  return count === new Set(answered).size && all === replicas.length && count <= all && !hidesCopies;
+}
+
+export const requests: Rule = function* (drawn, truth) {
+  const [{ story, row }, end] = [drawn, endOf(spanOf(drawn).to)];
+  const isOwn = (event: RecordedEvent) =>
+    event.key === row.subject.key && (fields(event)["consistency"] === "strong") === row.subject.isStrong;
+  for (const { lead } of story.marks)
+    if (lead.name === "request" && !isOwn(lead) && !row.events.includes(lead.id))
+      yield `other key: ${lead.key}`;
+  for (const asked of truth.locals.filter(
+    (each) => each.name === "request" && isOwn(each) && isInSpan(drawn, each),
+  )) {
+    const mark = story.marks.find(({ lead }) => lead.id === asked.id);
+    const bar = story.bars.find((each) => each.asked === mark);
+    const words = (bar?.text ?? mark?.label)?.split(": ")[1] ?? "";
+    const reply = truth.byRequest
+      .get(asked.request)!
+      .find((event) => event.name === "reply" && isUpTo(event, end));
+    const isOver = truth.changes.some(
+      ({ event }) => event.id > asked.id && isUpTo(event, end) && truth.isDown(asked.node, event),
+    );
+    if (reply === undefined ? words !== (isOver ? "no answer" : "under way") : !isOutcome(words, reply))
+      yield `outcome: "${words}" for event ${asked.id}`;
+    const count = bar?.quorum ?? /^ok with (.*)/.exec(words)?.[1];
+    if (count !== undefined && !isCount(count, asked, reply!, truth))
+      yield `number: "${count}" for event ${asked.id}`;
+    if (mark === undefined || !isInSight(drawn, { from: mark.x, to: mark.x })) continue;
+    const shown = wordsOf([mark, bar?.answered ?? mark].flatMap(({ lead }) => shapesOf(drawn, lead.id)));
+    if (!shown.includes(words)) yield `outcome without a shape: "${words}" for event ${asked.id}`;
+  }
+};
