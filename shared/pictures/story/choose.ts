@@ -114,7 +114,7 @@ export function choose(history: History, scope: Scope): Chosen {
     ...plot,
     keys,
     isStrong,
-    showsRules: span !== null,
+    showsOrders: span !== null,
     events,
     asked: new Set(asked.map(({ id }) => id)),
     bands: shown,

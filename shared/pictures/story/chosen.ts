@@ -45,8 +45,8 @@ export interface Chosen {
   readonly keys: readonly Key[];
   /** See `Scope`. */
   readonly isStrong?: boolean | undefined;
-  /** Whether rules for messages are drawn. A lesson has them only to set its stage. */
-  readonly showsRules?: boolean;
+  /** Whether rules for messages and orders to stop are drawn. A lesson has them only to set its stage. */
+  readonly showsOrders?: boolean;
   /** In the order of time. */
   readonly events: readonly RecordedEvent[];
   /** Those among them that were asked for by their ids. */

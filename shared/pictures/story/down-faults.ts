@@ -1,9 +1,12 @@
 /** The time in which a node is down: how its process ended, what was done to it then, and how it came back. */
-import type { TimeMs } from "../../ids.ts";
+import type { NodeId, TimeMs } from "../../ids.ts";
+import { memoise } from "../../memoise.ts";
 import { type Band, bands } from "../../trace/bands.ts";
+import { listOf } from "../../trace/event-list.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { type History, lowerBound, timeOrder } from "../../trace/history.ts";
-import { detailOf, fieldOf, isLocal } from "../../trace/typed.ts";
+import { togetherMs } from "../../trace/network.ts";
+import { detailOf, fieldOf, isLab, isLocal } from "../../trace/typed.ts";
 import { actsDuring, momentsOf, type TimedFault } from "./timed.ts";
 
 type Down = Extract<Band, { kind: "down" }>;
@@ -19,6 +22,8 @@ const actLabels: Readonly<Record<string, string>> = {
   damage: "file damaged",
   "node-removed": "removed",
 };
+
+const stopsIn = memoise((history: History) => listOf(history, (event) => isLab(event, "stop")));
 
 const actsWhile = (history: History, { node, from, to, event }: Down, until: TimeMs): RecordedEvent[] =>
   actsDuring(history, from, Math.min(to ?? until, until)).filter(
@@ -47,6 +52,19 @@ export function downFaults(history: History, band: Down, until: TimeMs): TimedFa
   ];
 }
 
+/** A node that is told to stop hands its data over first, which may take long. */
+export function stoppingFaults(history: History, from: TimeMs, until: TimeMs): TimedFault[] {
+  return stopsIn(history)().flatMap((begin) => {
+    const node = fieldOf(begin, "node") as NodeId;
+    const down = bands(history).find(
+      (band) => band.kind === "down" && band.node === node && (band.to ?? Infinity) > begin.at,
+    );
+    const end = down === undefined || down.from > until ? null : { at: down.from, id: down.event };
+    if (begin.at > until || (end?.at ?? Infinity) < Math.max(from, begin.at)) return [];
+    return { fault: { kind: "node", event: begin.id, text: "told to stop", node }, begin, end } as const;
+  });
+}
+
 /** A real process dies within this time after the lab has ordered a power cut. */
 const powerCutMsMax = 5_000;
 
@@ -57,7 +75,7 @@ function endLabel(history: History, { node, from, event, signs }: Down): string 
   if (detailOf(before, "disk")["power-cut"] === true) return "power cut";
   const how = signs.findLast((sign) => sign.how !== "removed")?.how ?? "stopped";
   const hasLeft =
-    how === "stopped" && signs.some((sign) => sign.how === "removed" && sign.at === from);
+    how === "stopped" && signs.some((sign) => sign.how === "removed" && sign.at - from < togetherMs);
   return hasLeft ? "removed" : (downLabels[how] ?? how);
 }
 

@@ -7,7 +7,7 @@ import { gapLabels } from "../../trace/gaps.ts";
 import type { History } from "../../trace/history.ts";
 import { fieldOf } from "../../trace/typed.ts";
 import type { Chosen } from "./chosen.ts";
-import { downFaults } from "./down-faults.ts";
+import { downFaults, stoppingFaults } from "./down-faults.ts";
 import { linkActs, linkFault, partitionFaults } from "./network-faults.ts";
 import { momentsOf, type TimedFault } from "./timed.ts";
 
@@ -30,6 +30,7 @@ export function faultsOf(
     ...chosen.bands.flatMap((band) => ofBand(history, band, chosen)),
     ...ofLinks,
     ...settingsOf(history, chosen),
+    ...(chosen.showsOrders === true ? stoppingFaults(history, chosen.from, chosen.to) : []),
   ];
   const bandsOf = (each: TimedFault) =>
     acts[ofLinks.indexOf(each)] ?? chosen.bands.filter(({ event }) => event === each.fault.event);
@@ -64,7 +65,7 @@ function settingOf(fault: Fault, event: number): TimedFault["fault"] | null {
 }
 
 /** The faults of disks and wall clocks, and the rules for messages. */
-function settingsOf(history: History, { from, to, showsRules = false }: Chosen): TimedFault[] {
+function settingsOf(history: History, { from, to, showsOrders = false }: Chosen): TimedFault[] {
   const ended: TimedFault[] = [];
   let open = new Map<string, TimedFault>();
   for (const { from: moment, standing } of periodsIn(history)) {
@@ -73,7 +74,7 @@ function settingsOf(history: History, { from, to, showsRules = false }: Chosen):
     open = new Map();
     for (const each of standing) {
       const fault = settingOf(each, moment.id);
-      if (fault === null || (fault.kind === "rule" && !showsRules)) continue;
+      if (fault === null || (fault.kind === "rule" && !showsOrders)) continue;
       // The words of a rule change when a second one gets its name.
       const name = (each.kind === "rule" ? each.name : null) ?? faultLabel(each);
       const { begin = moment } = before.get(name) ?? {};

@@ -23,6 +23,7 @@ function claimsOf(fault: Fault): string[] {
   if (fault.kind === "rule") return [text.replace(":", "")];
   if (fault.kind === "down")
     return [`down ${fault.node} ${text.replace(/removed|leave failed.*/, "stopped")}`];
+  if (text === "told to stop") return [`stopping ${fault.node}`];
   if (fault.kind === "node") return [`disk ${fault.node} ${said(diskWords)[0] ?? text}`];
   if (fault.kind !== "link") return [`${text} ${fault.node}`];
   return fault.links.flatMap((link) => [
@@ -64,7 +65,9 @@ export const singleActs: Rule = function* (drawn, { acts, locals }) {
   for (const act of acts.filter((each) => each.name in actWords && isInSpan(drawn, each))) {
     const [words, { node }] = [actWords[act.name], fields(act)];
     const own = faults.filter((fault) => "node" in fault && fault.node === node && fault.text === words);
-    if (!own.some(({ from }) => timeOf(drawn, from) === act.at)) yield `act missing: ${node} ${words}`;
+    // A node that leaves has one cross for its end and for its removal, which the lab records at its next turn.
+    if (!own.some(({ from, kind }) => Math.abs(timeOf(drawn, from)! - act.at) <= (kind === "down" ? 10 : 0)))
+      yield `act missing: ${node} ${words}`;
   }
   for (const fault of faults.filter((each) => each.kind === "act"))
     if (

@@ -24,7 +24,7 @@ export const wordsOf = (shapes: readonly Shape[]): string =>
 export const probesOf = (drawn: RowPicture): (Moment & { readonly x: number })[] => [
   ...drawn.story.marks
     .filter(({ lead }) => isInSpan(drawn, lead))
-    .map(({ x, events }) => ({ ...events.at(-1)!, x })),
+    .map(({ x, events }) => ({ ...(events.findLast(({ name }) => name !== "stop") ?? events[0]!), x })),
   { ...endOf(spanOf(drawn).to), x: Number.MAX_VALUE },
 ];
 

@@ -33,7 +33,7 @@ export const endOf = (at: number): Moment => ({ at, id: Infinity });
 export const linkWords = { loss: "lossy", latency: "slow", duplicate: "duplicating", reorder: "reordering" };
 export const diskWords = { slow: "slow", full: "full", fail: "every write fails" };
 /** These break nothing, or another event reports their effect. */
-const harmless = /^(cluster|effect|load|pace|node-added|node-started|restart|stop|wipe|request-failed)$/;
+const harmless = /^(cluster|effect|load|pace|node-added|node-started|restart|wipe|request-failed)$/;
 
 /** A fact reads "cut a>b", "link a>b slow", "down a killed", "paused a", "disk a full" or "rule name". */
 function factsAfter(before: readonly string[], event: RecordedEvent, cut: readonly string[]): string[] {
@@ -43,7 +43,7 @@ function factsAfter(before: readonly string[], event: RecordedEvent, cut: readon
   const down = (how: string) =>
     before.some((fact) => fact.startsWith(`down ${node} `))
       ? [...before]
-      : [...without(`(paused|disk) ${node}`), `down ${node} ${how}`];
+      : [...without(`(paused|disk|stopping) ${node}`), `down ${node} ${how}`];
   const wordsIn = (words: object, given: object, what: string) =>
     Object.entries(words).flatMap(([name, word]) => (name in given ? `${what} ${word}` : []));
   if (event.node !== "lab") return event.name === "start" ? without(`down ${node}`) : down("stopped");
@@ -54,6 +54,8 @@ function factsAfter(before: readonly string[], event: RecordedEvent, cut: readon
       return down(detail["code"] === 0 ? "stopped" : "crashed");
     case "node-removed":
       return down("stopped").filter((fact) => !fact.includes(">") || !fact.split(/[ >]/).includes(node));
+    case "stop":
+      return [...before, `stopping ${node}`];
     case "pause":
       return [...before, `paused ${node}`];
     case "resume":
