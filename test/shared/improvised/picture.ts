@@ -11,7 +11,7 @@ import { labLane } from "../../../shared/trace/event.ts";
 import { History } from "../../../shared/trace/history.ts";
 import { outlineOf } from "../../../shared/trace/outline/outline.ts";
 import type { OutlineRow } from "../../../shared/trace/outline/types.ts";
-import { measure } from "../pictures/story/draw-story.ts";
+import { measure } from "./labels/measure.ts";
 import type { Session } from "./session.ts";
 
 export interface RowPicture extends Scene {
@@ -43,6 +43,7 @@ export function pictureOfRow(history: History, row: OutlineRow): RowPicture {
     annotations: noAnnotations,
     selected: [],
     marked: new Set(row.events),
+    request: row.subject.request,
     hasCones: false,
     isComplete: false,
     cursor: null,

@@ -1,0 +1,62 @@
+/** Where the texts of a picture stand, and what keeps somebody from reading them. */
+import type { Scene } from "../../../../renderer/timeline/story/scene.ts";
+import type { Box, Shape } from "../../../../shared/pictures/story/picture/shapes.ts";
+import { measure } from "./measure.ts";
+
+export type Text = Extract<Shape, { kind: "text" }>;
+
+export function boxOf(shape: Shape): Box {
+  if (shape.kind === "box") return shape.box;
+  if (shape.kind === "text") {
+    const [[x, y], rise] = [shape.at, shape.font.size * 0.55];
+    return { left: x, right: x + measure(shape.text, shape.font), top: y - rise, bottom: y + rise };
+  }
+  const [points, reach] = shape.kind === "path" ? [shape.points, 0] : [[shape.centre], shape.radius];
+  const [xs, ys] = [points.map(([x]) => x), points.map(([, y]) => y)];
+  const [left, right] = [Math.min(...xs) - reach, Math.max(...xs) + reach];
+  return { left, right, top: Math.min(...ys) - reach, bottom: Math.max(...ys) + reach };
+}
+
+/** Whether two boxes come nearer to each other than so many pixels. */
+export const areNear = (a: Box, b: Box, gap: number): boolean =>
+  Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom) < gap;
+
+/** Marks, crosses, arrowheads and zigzags. Other lines may pass behind a text, which has a halo for that. */
+function isSign(shape: Shape, { left, right, top, bottom }: Box, em: number): boolean {
+  if (shape.kind === "circle") return (shape.fill ?? shape.stroke) !== undefined;
+  if (shape.kind !== "path" || bottom === top || bottom - top > em * 2 || shape.opacity !== undefined) return false;
+  return shape.stroke === "cut" || (right - left < em * 2 && (shape.isClosed === true || shape.stroke === "danger"));
+}
+
+export function* coveredTexts({ picture, size }: Scene): Generator<string> {
+  const all = picture.layers.flat().map((shape, depth) => ({ shape, depth, box: boxOf(shape) }));
+  for (const { shape, box, depth } of all) {
+    if (shape.kind !== "text") continue;
+    if (shape.font.size < size.em * 0.88) yield `small type: "${shape.text}"`;
+    if (!(box.left >= 0 && box.top >= 0 && box.right <= size.width && box.bottom <= picture.plot.bottom))
+      yield `over the edge: "${shape.text}"`;
+    const met = all.filter((other) => areNear(box, other.box, -1));
+    const plates = met.filter((other) => other.shape.kind === "box" && other.shape.fill !== undefined);
+    if (plates.some((plate) => plate.depth > depth)) yield `painted over: "${shape.text}"`;
+    const ground = plates.findLast((plate) => plate.box.left <= box.left && box.right <= plate.box.right);
+    for (const other of met) {
+      if (other.shape.kind === "text" && other.depth > depth)
+        yield `text on text: "${shape.text}" and "${other.shape.text}"`;
+      if (other.depth > (ground?.depth ?? -1) && isSign(other.shape, other.box, size.em))
+        yield `text on a mark: "${shape.text}"`;
+    }
+  }
+}
+
+/** Whether a text stands at a part of the picture, or a leader line joins the two. */
+export function pointsAt({ picture }: Scene, text: Text, part: Box, gap: number): boolean {
+  const box = boxOf(text);
+  const touches = ([x, y]: readonly [number, number], other: Box, reach: number) =>
+    areNear({ left: x, right: x, top: y, bottom: y }, other, reach);
+  const isLeader = (line: Shape) =>
+    line.kind === "path" &&
+    line.stroke === text.fill &&
+    touches(line.points[0]!, box, text.font.size * 2) &&
+    touches(line.points.at(-1)!, part, Math.max(1, gap));
+  return areNear(box, part, gap) || picture.layers.some((layer) => layer.includes(text) && layer.some(isLeader));
+}
