@@ -42,7 +42,7 @@ export function abbreviate(name: string, others: readonly string[], most: number
   const pieces = places.filter(keep).map((place) => ({ from: place, to: place }));
   for (let hasGrown = true; hasGrown;) {
     hasGrown = false;
-    for (const piece of pieces) {
+    for (const piece of pieces.toReversed()) {
       if ((piece.from === 0 || isInWord(letters[piece.to + 1])) && keep(piece.to + 1)) piece.to += 1;
       else if (keep(piece.from - 1)) piece.from -= 1;
       else continue;

@@ -38,11 +38,13 @@ function selectedMark({ story }: Scene): Mark | undefined {
 function go(stage: Stage, next: (scene: Scene, mark: Mark) => Mark | undefined): void {
   const scene = stage.scene();
   if (scene === null) return;
-  const { story, sight, room, picture } = scene;
+  const { story, room, picture } = scene;
   const mark = selectedMark(scene);
   const nodes = picture.rows.flatMap((row) => row.nodes);
   const goal =
-    mark === undefined ? markNear(story, nodes, sight.left + room.width / 2 / sight.unit) : next(scene, mark);
+    mark === undefined
+      ? markNear(story, nodes, picture.placeAt(picture.plot.left + room.width / 2))
+      : next(scene, mark);
   if (goal !== undefined) selectEvent(goal.lead.id);
 }
 
@@ -59,10 +61,12 @@ function changeLane(stage: Stage, isUp: boolean): void {
 
 export function handleOf(stage: Stage): TimelineHandle {
   const showSpan = (from: TimeMs, to: TimeMs) => stage.setView({ kind: "span", from, to });
-  const showAll = (ids: Iterable<number>) => {
+  const showFrom = (from: TimeMs) =>
+    stage.setView({ kind: "overview", from, to: labStore.getState().history.last });
+  const showAll = (ids: Iterable<number>, kind: "span" | "overview" = "span") => {
     const { history } = labStore.getState();
     const times = [...ids].flatMap((id) => history.event(id)?.at ?? []).sort((a, b) => a - b);
-    if (times.length > 0) showSpan(times[0]!, times.at(-1)!);
+    if (times.length > 0) stage.setView({ kind, from: times[0]!, to: times.at(-1)! });
   };
   const showSelected = (id: number) => {
     const [scene, { anchor, following }] = [stage.scene(), labStore.getState()];
@@ -70,17 +74,17 @@ export function handleOf(stage: Stage): TimelineHandle {
     const isInSight = (each: number) => {
       const share =
         scene &&
-        (((scene.story.markOf.get(each)?.x ?? Number.NaN) - scene.sight.left) * scene.sight.unit) /
+        (scene.picture.px(scene.story.markOf.get(each)?.x ?? Number.NaN) - scene.picture.plot.left) /
           scene.room.width;
       return share !== null && share > 0.02 && share < 0.98;
     };
     if (scene !== null && (!following || isImported(labStore.getState())) && ids.every(isInSight))
       stage.setView(moved(scene.story, scene.sight, scene.room, {}));
-    else showAll(ids);
+    else showAll(ids, "overview");
   };
   return {
-    fit: () => showSpan(Number.NEGATIVE_INFINITY, labStore.getState().history.last),
-    showFrom: (moment) => showSpan(moment, labStore.getState().history.last),
+    fit: () => showFrom(Number.NEGATIVE_INFINITY),
+    showFrom,
     showSpan,
     showPresent: () => stage.setView(latest),
     zoomBy: (factor) => move(stage, { factor }),

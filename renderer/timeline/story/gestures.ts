@@ -40,7 +40,7 @@ export function attachGestures(element: HTMLElement, stage: Stage, hands: Hands)
   const on = listenOn(element, end.signal);
   const pointOf = ({ clientX, clientY }: MouseEvent) => {
     const { left, top } = element.getBoundingClientRect();
-    return [clientX - left, clientY - top] as const;
+    return [clientX - left, clientY - top + element.scrollTop] as const;
   };
   const rowAt = (y: number) =>
     stage.scene()?.picture.rows.toSorted((a, b) => Math.abs(a.y - y) - Math.abs(b.y - y))[0];
@@ -55,18 +55,23 @@ export function attachGestures(element: HTMLElement, stage: Stage, hands: Hands)
   on("pointerdown", (event) => {
     // Shift+click must not look as if the keyboard had moved the focus here.
     element.toggleAttribute("data-pointed", true);
-    if (event.button === 0)
+    const isOnScrollbar = pointOf(event)[0] >= element.clientWidth;
+    if (event.button === 0 && !isOnScrollbar)
       press = { target: targetOf(event), x: event.clientX, y: event.clientY, isDrag: false };
   });
   on("pointermove", (event) => {
     if (press === null || event.buttons === 0) {
       const target = targetOf(event);
-      return hands.onHover(target?.kind === "event" ? target.id : null, ...pointOf(event));
+      const [x, y] = pointOf(event);
+      return hands.onHover(target?.kind === "event" ? target.id : null, x, y - element.scrollTop);
     }
     if (!press.isDrag && Math.hypot(event.clientX - press.x, event.clientY - press.y) < dragPx) return;
     element.setPointerCapture(event.pointerId);
-    if (press.target?.kind !== "node") move(stage, { by: press.x - event.clientX });
-    press = { ...press, x: event.clientX, isDrag: true };
+    if (press.target?.kind !== "node") {
+      move(stage, { by: press.x - event.clientX });
+      element.scrollBy(0, press.y - event.clientY);
+    }
+    press = { ...press, x: event.clientX, y: event.clientY, isDrag: true };
   });
   on("pointerup", (event) => {
     if (press === null) return;
@@ -90,12 +95,14 @@ export function attachGestures(element: HTMLElement, stage: Stage, hands: Hands)
     const pivot = () => pointOf(event)[0] - (stage.scene()?.picture.plot.left ?? 0);
     if (event.ctrlKey || event.metaKey)
       move(stage, { factor: Math.exp(-event.deltaY * scale * 0.003), pivot: pivot() });
+    else if (pivot() < 0 && element.scrollHeight > element.clientHeight)
+      element.scrollBy(0, event.deltaY * scale);
     else move(stage, { by: (event.deltaX + event.deltaY) * scale });
   });
   on("contextmenu", (event) => {
     const [target, scene] = [targetOf(event), stage.scene()];
     const at = (scene && momentAt(scene, pointOf(event)[0])) ?? labStore.getState().history.last;
-    hands.onContextMenu(target === null || target.kind === "note" ? { kind: "time", at } : target);
+    hands.onContextMenu(target?.kind === "event" || target?.kind === "node" ? target : { kind: "time", at });
   });
   return () => end.abort();
 }

@@ -2,6 +2,7 @@
 import type { Annotations } from "../../../shared/contract/annotations.ts";
 import type { NodeId, RequestId, TimeMs } from "../../../shared/ids.ts";
 import { timeAt } from "../../../shared/pictures/story/axis.ts";
+import { type Beyond, beyondOf } from "../../../shared/pictures/story/picture/beyond.ts";
 import { type Picture, pictureOf } from "../../../shared/pictures/story/picture/picture.ts";
 import type { Lane } from "../../../shared/pictures/story/picture/rows.ts";
 import type { Measure } from "../../../shared/pictures/story/picture/shapes.ts";
@@ -19,6 +20,8 @@ export interface Scene {
   readonly room: Room;
   readonly sight: Sight;
   readonly picture: Picture;
+  /** Absent in a proof, which is seen as a whole. */
+  readonly beyond?: Beyond;
   /** All lanes from top to bottom, hidden ones included. */
   readonly order: readonly NodeId[];
 }
@@ -50,7 +53,7 @@ export function typeSizeOf(
   isLecture: boolean,
 ): number {
   const fitting = isLecture
-    ? Math.min(height / (lanes * 3.1 + 8), width / 46)
+    ? Math.min(height / (lanes * 3.3 + 9), width / 46)
     : Math.min(height / (Math.max(5, lanes) * 3.8 + 10), width / 70);
   return Math.max(least, Math.floor(Math.min(fitting, least * 1.7)));
 }
@@ -66,16 +69,26 @@ export function importTypeSizeOf({ width, height }: Size, story: Story, least: n
   return Math.max(least, Math.floor(Math.min(height / tall, width / wide, width / 46)));
 }
 
+/** The height of the line under the picture, in multiples of the font size. */
+export const footHeight = 1.5;
+
 export function sceneOf(given: Given): Scene {
   const { story, view, size, measure, annotations, cursor } = given;
   const order = arranged(story.order, annotations.lanes);
-  const frame = { ...size, measure, lanes: lanesOf(story, order, annotations.lanes) };
+  const frame = {
+    ...size,
+    height: size.height - footHeight * size.em,
+    measure,
+    lanes: lanesOf(story, order, annotations.lanes),
+  };
   const { left, right } = plotOf(frame);
   const room = { width: right - left, em: size.em, isComplete: given.isComplete };
   const focus = focusOf(given);
-  const sight = sightOf(story, view, room, Math.min(...focus.selected.map(({ x }) => x)));
+  const asked = story.marks.find(({ lead, request }) => isRequest(lead) && request === given.request);
+  const selected = Math.min(...focus.selected.map(({ x }) => x));
+  const sight = sightOf(story, view, room, view.kind === "span" ? (asked?.x ?? selected) : selected);
   const picture = pictureOf(story, { ...frame, ...sight, notes: annotations.notes, cursor }, focus);
-  return { story, size, room, sight, picture, order };
+  return { story, size, room, sight, picture, order, beyond: beyondOf(story, picture) };
 }
 
 export function lanesOf(story: Story, order: readonly NodeId[], lanes: Annotations["lanes"]): Lane[] {
@@ -107,8 +120,8 @@ function focusOf({ story, selected: ids, marked, request, hasCones, guessedCones
 }
 
 /** The moment at so many pixels from the left edge of the picture. */
-export const momentAt = ({ story, sight, picture }: Scene, px: number): TimeMs | null =>
-  timeAt(story.columns, sight.left + (px - picture.plot.left) / sight.unit);
+export const momentAt = ({ story, picture }: Scene, px: number): TimeMs | null =>
+  timeAt(story.columns, picture.placeAt(px));
 
 export function spanOf(scene: Scene): { readonly from: TimeMs; readonly to: TimeMs } | null {
   const [from, to] = [momentAt(scene, scene.picture.plot.left), momentAt(scene, scene.picture.plot.right)];

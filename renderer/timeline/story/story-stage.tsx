@@ -22,9 +22,10 @@ import { Aloud } from "../../base/ui/aloud.tsx";
 import type { LevelProps } from "../event-diagram.tsx";
 import { handleOf, type Stage } from "./controls.ts";
 import { attachGestures } from "./gestures.ts";
-import { type Scene, spanOf } from "./scene.ts";
+import { footHeight, type Scene, spanOf } from "./scene.ts";
 import { Shapes } from "./shapes.tsx";
 import { noStory, useShownStory } from "./shown-story.ts";
+import { StoryFoot } from "./story-foot.tsx";
 import styles from "./story.module.css";
 
 interface Hover {
@@ -84,6 +85,7 @@ export function StoryStage({
       }),
     [element, stage, edits],
   );
+  useLaneInSight(element, scene, selected);
 
   return (
     <div className={styles["story"]} data-idle={box !== null} data-until={until}>
@@ -96,8 +98,16 @@ export function StoryStage({
         aria-roledescription="space-time diagram"
         aria-label={`Timeline of ${story.nodes.length} nodes. ${summaryOf(story)} Arrow keys go along a lane and between lanes, brackets along causes.`}
       >
-        <svg aria-hidden="true">{scene !== null && <Shapes layers={scene.picture.layers} />}</svg>
+        <svg
+          aria-hidden="true"
+          style={{
+            height: scene?.beyond && Math.floor(scene.picture.plot.bottom + footHeight * scene.size.em),
+          }}
+        >
+          {scene !== null && <Shapes layers={scene.picture.layers} />}
+        </svg>
       </div>
+      {scene?.beyond !== undefined && <StoryFoot {...{ scene, stage, element }} />}
       {(story.look.isStepwise ? story.marks : story.columns).length === 0 && !isByHand && (
         <Empty waitsFor={waitsFor} />
       )}
@@ -107,6 +117,17 @@ export function StoryStage({
       <Spoken selected={selected} />
     </div>
   );
+}
+
+/** Scrolls to the lane of the selected event. Without a selection, the requests at the top come into sight. */
+function useLaneInSight(element: StageProps["element"], scene: Scene | null, selected: number | null): void {
+  const node = scene?.story.markOf.get(selected ?? 0)?.node;
+  const y = scene?.picture.rows.find(({ nodes }) => node !== undefined && nodes.includes(node))?.y ?? 0;
+  const reach = (scene?.size.em ?? 0) * 4;
+  useEffect(() => {
+    const { scrollTop, clientHeight } = element.current!;
+    element.current!.scrollTo(0, Math.min(y - reach, Math.max(scrollTop, y + reach - clientHeight)));
+  }, [element, y, reach]);
 }
 
 function Empty({ waitsFor }: { readonly waitsFor: string | null }) {

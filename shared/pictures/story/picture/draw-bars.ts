@@ -1,8 +1,9 @@
 /** Draws the clients' requests as bars above the lanes, each with its outcome inside. */
 import { isRequest } from "../../../trace/requests.ts";
 import type { Bar } from "../types.ts";
+import { barFont, fitsBar } from "./bar-rows.ts";
 import { drawClients } from "./draw-clients.ts";
-import { beside, either, type Places } from "./labels.ts";
+import { beside, either, level } from "./labels.ts";
 import type { Box, Target } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
@@ -14,8 +15,8 @@ function coloursOf({ outcome, value }: Bar, isAsked: boolean): readonly [strong:
 
 /** Whether a bar in the row of the clients has room for its request and its outcome. Its marks then need no words. */
 export function saysAll(sheet: Sheet, bar: Bar): boolean {
-  const span = sheet.rows.barY.has(bar) && sheet.rows.hasBarsAtLanes !== true ? sheet.spanOf(bar) : null;
-  return span !== null && fits(sheet, bar.text, span[1] - span[0]);
+  const laid = sheet.rows.bars?.get(bar);
+  return laid !== undefined && (laid.beside !== null || fitsBar(sheet, bar.text, laid.right - laid.left));
 }
 
 export function drawBars(sheet: Sheet): void {
@@ -28,7 +29,7 @@ export function drawBars(sheet: Sheet): void {
     const [left, right] = span;
     const isAtLane = rows.hasBarsAtLanes === true;
     // The end of a bar that has nearly left the picture has no room for words.
-    if (clientsAtNodes && !sheet.sees(bar.from) && !fits(sheet, bar.text, right - left)) continue;
+    if (clientsAtNodes && !sheet.sees(bar.from) && !fitsBar(sheet, bar.text, right - left)) continue;
     const isAsked =
       bar.request === focus.request ||
       bar.asked === sheet.story.marks.findLast(({ lead }) => isRequest(lead));
@@ -61,42 +62,47 @@ export function drawBars(sheet: Sheet): void {
           dash: [1.5, em * 0.3],
         });
     }
-    if (clientsAtNodes) {
-      nameOperation(sheet, bar, box, { fill: strong, halo: soft, target });
-      continue;
-    }
-    const outcome = bar.text.slice(bar.asked.label!.length + ": ".length);
-    const isFailed = bar.outcome === "failed";
-    const beginnings =
-      isAsked || isFailed
-        ? []
-        : [12, 8, 5, 3].map((letters) => `${outcome.slice(0, letters).toWellFormed()}…`);
-    const text =
-      [
-        ...(bar.quorum === null || !isAsked ? [] : [`${bar.text} (${bar.quorum})`]),
-        bar.text,
-        outcome,
-        ...beginnings,
-      ].find((label) => fits(sheet, label, right - left)) ?? bar.text;
-    const isInside = fits(sheet, text, right - left);
-    const places: Places = (width, height) =>
-      (isInside ? [(left + right - width) / 2] : [right + em * 0.4, left - em * 0.4 - width]).map((x) => [
-        x,
-        y - height / 2,
-      ]);
-    if (!isInside) sheet.taken.push(box);
-    // The bars of programs follow each other closely, so words beside one would lie on the next.
-    if (!isInside && barsNameRequests) continue;
-    sheet.labels.push({
-      lines: [{ text, fill: strong, font: fontOf(sheet) }],
-      importance: isInside ? 95 : isAsked || isFailed ? 75 : 10,
-      places: isFailed
-        ? either(places, beside([(left + right) / 2, y], rows.barHeight / 2 + 1, true))
-        : places,
-      halo: null,
-      target,
-    });
+    sheet.taken.push(box);
+    if (clientsAtNodes) nameOperation(sheet, bar, box, { fill: strong, halo: soft, target });
+    else nameRequest(sheet, bar, box, { fill: strong, target }, isAsked);
   }
+}
+
+/** The request that somebody looks at also tells its quorum, if there is room. */
+function nameRequest(
+  sheet: Sheet,
+  bar: Bar,
+  box: Box,
+  look: { readonly fill: string; readonly target: Target },
+  isAsked: boolean,
+): void {
+  const [{ em, frame, rows }, { left, right }, y] = [sheet, box, (box.top + box.bottom) / 2];
+  const [font, full] = [barFont(em), `${bar.text} (${bar.quorum})`];
+  const text = isAsked && bar.quorum !== null && fitsBar(sheet, full, right - left) ? full : bar.text;
+  if (!saysAll(sheet, bar)) {
+    const anchor = [(left + right) / 2, y] as const;
+    const places = level([anchor], (right - left) / 2 + em * 0.4);
+    const importance = isAsked || bar.outcome === "failed" ? 75 : 10;
+    sheet.labels.push({
+      lines: [{ text, font, fill: look.fill }],
+      importance,
+      places,
+      anchor,
+      target: look.target,
+    });
+    return;
+  }
+  const [width, outside] = [frame.measure(text, font), rows.bars!.get(bar)!.beside];
+  const x = outside ?? (left + right - width) / 2;
+  sheet.layers.marks.push({
+    kind: "text",
+    at: [x, y],
+    text,
+    font,
+    ...look,
+    ...(outside !== null && { halo: "surface" }),
+  });
+  sheet.taken.push({ ...box, left: x, right: x + width });
 }
 
 /** "put x = 5: timed out (via B)", and ever shorter forms of it. */
@@ -120,14 +126,14 @@ function nameOperation(
   const line = texts
     .flatMap((text) => fonts.map((font) => ({ text, font, width: frame.measure(text, font) })))
     .find(({ width }) => width + em * 0.4 <= right - left);
-  sheet.taken.push(box);
   if (line !== undefined) {
     const at = [(left + right - line.width) / 2, y] as const;
     sheet.layers.marks.push({ kind: "text", at, text: line.text, font: line.font, ...look });
     return;
   }
   sheet.labels.push({
-    lines: [{ text: texts[1]!, font: fontOf(sheet), fill: look.fill }],
+    lines: [{ text: texts[1]!, font: barFont(em), fill: look.fill }],
+    anchor: [(left + right) / 2, y],
     importance: 95,
     places: either(
       (width, height) => [right + em * 0.3, left - em * 0.3 - width].map((x) => [x, y - height / 2]),
@@ -136,8 +142,3 @@ function nameOperation(
     target: look.target,
   });
 }
-
-const fontOf = (sheet: Sheet) => sheet.font(Math.min(1.1, sheet.rows.barHeight / sheet.em / 1.3), 650);
-
-const fits = (sheet: Sheet, text: string, width: number): boolean =>
-  sheet.frame.measure(text, fontOf(sheet)) + sheet.em * 0.6 <= width;

@@ -89,6 +89,7 @@ function drawLabel(sheet: Sheet, gap: Gap, box: Box): void {
     sheet.labels.push({
       lines: [{ text: gap.labels.at(-3)!, fill: "text", font }],
       importance: 86,
+      anchor: [x, box.top],
       places,
       target,
     });

@@ -1,9 +1,11 @@
 /** Draws the lanes of a story: their lines, the bands of what each node holds, and its roles in Raft. */
 import { detailOf } from "../../../trace/typed.ts";
 import { hasWordBands, outside } from "../lanes.ts";
-import type { Interval, RoleBand, ValueBand } from "../types.ts";
+import type { Interval, RoleBand, Value, ValueBand } from "../types.ts";
 import { either, type Places } from "./labels.ts";
+import type { Point, Target } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
+import { heights, stripesMax } from "./window-rows.ts";
 
 export function drawLanes(sheet: Sheet): void {
   const { story, rows, layers, thin, em } = sheet;
@@ -48,9 +50,48 @@ const within =
       (_, index) => [right - width - step * (index + 0.8), y - height / 2],
     );
 
-/** The height of each stripe of a band with so many values. At most three are drawn. */
-export const stripeOf = ({ half, em, rows }: Sheet, count: number): number =>
-  Math.min(count === 1 ? half * 2 : em * 1.3, (rows.pitch * 0.8) / Math.min(3, count));
+/** In the window: at the end of a band, or else before any mark that stands on it. */
+const betweenMarks =
+  (sheet: Sheet, left: number, right: number, y: number): Places =>
+  (width, height) => {
+    const signs = sheet.taken.filter(
+      (box) => box.top < y + height / 2 && y - height / 2 < box.bottom && box.left < right,
+    );
+    const ends = [right, ...signs.map((box) => box.left).sort((a, b) => b - a)];
+    return [0.8, 0.15]
+      .flatMap((gap) => ends.map((end): Point => [end - sheet.em * gap - width, y - height / 2]))
+      .filter(([x]) => x >= left);
+  };
+
+/** Where the leader line of a band's words ends. The short end of a band that goes on beyond the edge has none. */
+function anchorOf(
+  sheet: Sheet,
+  band: Interval,
+  [left, right]: readonly [number, number],
+  y: number,
+): Point | undefined {
+  const isWhole = sheet.sees(band.from) && sheet.sees(band.to ?? sheet.story.columns.at(-1)?.x ?? 0);
+  return isWhole || right - left > sheet.em * 3 ? [(left + right) / 2, y] : undefined;
+}
+
+/** In the window, the siblings that are too many are counted in a stripe, which opens the key. */
+function stripesOf(
+  { story: { key } }: Sheet,
+  { values }: ValueBand,
+): readonly (Value & { readonly target?: Target })[] {
+  if (values.length <= stripesMax) return values;
+  const text = `${values.length - stripesMax + 1} more siblings`;
+  return [
+    { id: "", text, tone: "value-old", ...(key !== null && { target: { kind: "key", key } }) },
+    ...values.slice(1 - stripesMax),
+  ];
+}
+
+/** The height of each stripe of a band with so many values. A slide has at most three. */
+export const stripeOf = ({ half, em, rows, frame }: Sheet, count: number): number =>
+  frame.slide === undefined && count > 1
+    ? heights.stripe * em
+    : Math.min(count === 1 ? half * 2 : em * 1.3, (rows.pitch * 0.8) / Math.min(3, count));
 
 /** Concurrent versions lie side by side as stripes. */
 function drawValues(sheet: Sheet, band: ValueBand): void {
@@ -60,7 +101,8 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
   const isProof = sheet.story.look.bands === "reach" && sheet.frame.slide !== undefined;
   if (row === undefined || (row.nodes.length > 1 && !isProof) || span === null) return;
   const [left, right] = [span[0], Math.max(span[0] + 1, span[1] - (band.to === null ? 0 : 1))];
-  const values = band.values.slice(-3);
+  const isInWindow = sheet.frame.slide === undefined;
+  const values: ReturnType<typeof stripesOf> = isInWindow ? stripesOf(sheet, band) : band.values.slice(-3);
   const stripe = stripeOf(sheet, values.length);
   const fits = stripe >= em * 1.05;
   const discarded =
@@ -76,18 +118,20 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
     sheet.story.look.namesMessages && write !== undefined
       ? Math.min(right, sheet.px(write.x) - em * 0.4)
       : right;
-  for (const [index, { id, text, tone }] of values.entries()) {
+  for (const [index, { id, text, tone, target }] of values.entries()) {
     const top = row.y + (index - values.length / 2) * stripe;
+    const box = { left, right, top, bottom: top + stripe };
+    if (isInWindow) sheet.bands.push(box);
     layers.bands.push({
       kind: "box",
-      box: { left, right, top, bottom: top + stripe },
+      box,
       radius: em * 0.25,
       fill: `${tone}-soft`,
       // In a grey print, only this line tells where one value ends and the next begins.
       ...(sheet.frame.paper && { stroke: tone, width: sheet.thin * 0.4 }),
     });
 
-    const more = band.values.length - values.length;
+    const more = isInWindow ? 0 : band.values.length - values.length;
     if (!fits && index < values.length - 1) continue;
     const label = fits
       ? index === 0 && more > 0
@@ -107,7 +151,12 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
         },
       ],
       importance: band.to === null || discarded.includes(id) ? 70 : tone === "value-old" ? 25 : 45,
-      places: within(left, end, fits ? top + stripe / 2 : row.y, em),
+      anchor: anchorOf(sheet, band, span, top + stripe / 2),
+      isOnBand: true,
+      ...(target && { target }),
+      places: isInWindow
+        ? betweenMarks(sheet, left, end, top + stripe / 2)
+        : within(left, end, fits ? top + stripe / 2 : row.y, em),
       halo: `${tone}-soft`,
       isOptional: true,
     });
@@ -146,6 +195,7 @@ function drawRole(sheet: Sheet, role: RoleBand): void {
         font: sheet.font(isOnSlide ? 1.05 : 0.95, role.isLeader ? 650 : 450),
       },
     ],
+    anchor: anchorOf(sheet, role, span, y),
     importance: role.isLeader ? 72 : 20,
     places: isInBand ? either(within, below) : below,
     ...(isInBand && { halo: null }),

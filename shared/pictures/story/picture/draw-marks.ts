@@ -111,6 +111,7 @@ export function drawMarks(sheet: Sheet): void {
     const distance = Math.max(radius, sheet.half) + em * 0.15;
     const places = either(
       beside(centre, distance),
+      beside(centre, Math.max(radius + 1, sheet.rows.rowOf.get(mark.node)!.reach ?? 0) + em * 0.1),
       ...(isSelected ? [level([centre], distance)] : []),
       // Beside the lanes of real servers lie bars and arrowheads.
       ...(sheet.rows.hasBarsAtLanes === true ? [beside(centre, distance + em * 0.7)] : []),
@@ -130,6 +131,7 @@ export function drawMarks(sheet: Sheet): void {
       importance: importance + centre[0] / 1e5,
       places,
       target,
+      anchor: centre,
       // The sentence of a mistake is wider than the room between two marks.
       ...(noteLines(mark).length < 2 && { about: centre }),
     });

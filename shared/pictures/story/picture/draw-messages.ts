@@ -179,7 +179,8 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
   const { from, to, guess } = arrow;
   const [pen, label] = [penFor(arrow, given), labelFor(arrow, phrase)];
   const [start, end] = [sheet.pointOf(from), sheet.pointOf(to)];
-  if (start === null || end === null || (start[1] === end[1] && from.node !== to.node)) return;
+  if (start === null || end === null) return drawHalfHidden(sheet, arrow, pen);
+  if (start[1] === end[1] && from.node !== to.node) return;
   if (from.node === to.node && !matterAlike(sheet)) return;
   if (end[0] < sheet.plot.left || start[0] > sheet.plot.right) return;
   // In the window, a click on a mark tells which arrows are its own.
@@ -226,11 +227,37 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
       group: [from.x, Math.sign(end[1] - start[1]), label, held, pen.colour].join(),
     }),
     importance: guess !== undefined ? 82 : isOptional ? 5 : pen.isLoud ? 55 : 15,
+    // The words for a repair or for a value that was read are a part of the story. Those of an errand are not.
+    anchor: label === arrow.label && !isAlongside ? points[0] : undefined,
     isOptional,
     needsClearRoom,
     ...(isAlongside && detour === null && { along: start }),
     places: (width, height) =>
       places(width, height).filter(([, top]) => !needsClearRoom || !isOnLane(sheet, top, top + height)),
+  });
+}
+
+/** A message from or to a lane that somebody has hidden is a short arrow, which names that lane. */
+function drawHalfHidden(sheet: Sheet, { from, to }: Arrow, pen: Pen): void {
+  const { em, story, rows } = sheet;
+  const [shown, hidden, way] = sheet.pointOf(to) === null ? [from, to, 1] : [to, from, -1];
+  const point = sheet.pointOf(shown);
+  if (point === null || sheet.frame.slide !== undefined || !sheet.sees(shown.x)) return;
+  const side = Math.sign(story.order.indexOf(hidden.node) - story.order.indexOf(shown.node));
+  const rise = (rows.rowOf.get(shown.node)!.reach ?? sheet.half) + em * 0.9;
+  const loose: Point = [point[0] + way * em, point[1] + side * rise];
+  const beforeMark = between(point, loose, (radiusOf(sheet, shown) + 1.5) / Math.hypot(em, rise));
+  const [start, tip] = shown === from ? [point, loose] : [loose, beforeMark];
+  drawLine(sheet, [start, tip], pen);
+  drawHead(sheet, start, tip, pen);
+  const text = `${shown === from ? "to" : "from"} ${story.nameOf(hidden.node)}`;
+  sheet.labels.push({
+    lines: [{ text, fill: pen.isLoud ? pen.colour : "text-3", font: sheet.font(0.95, 450) }],
+    importance: shown === to ? 55 : 12,
+    places: (width, height) => [
+      [loose[0] + (shown === from ? em * 0.4 : -em * 0.3 - width), loose[1] - height / 2],
+    ],
+    anchor: shown === to ? loose : undefined,
   });
 }
 
@@ -366,6 +393,7 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
     }
     sheet.labels.push({
       lines: [line],
+      anchor: isOpen ? undefined : [Math.min(end[0], sheet.plot.right), end[1]],
       ...(stub.shortLabel !== undefined &&
         stub.isNamed !== true && {
           shorter: [{ ...line, text: isPlain ? stub.shortLabel : `${stub.shortLabel} ${fate}` }],

@@ -9,7 +9,7 @@ export function namesOf(sheet: Sheet): Shape[] {
   const { em, plot, frame, rows } = sheet;
   const cover = (left: number, right: number): Shape => ({
     kind: "box",
-    box: { left, right, top: 0, bottom: frame.height },
+    box: { left, right, top: 0, bottom: plot.bottom },
     fill: "surface",
   });
   const [firstBar] = [...rows.barY.values()].sort((a, b) => a - b);

@@ -152,6 +152,7 @@ function drawTie(sheet: Sheet, first: Mark, last: Mark): void {
       },
     ],
     importance: 92,
+    anchor: points.find(([x]) => sheet.plot.left < x && x < sheet.plot.right),
     places:
       sheet.frame.slide === undefined
         ? either(level(points, em * 0.6), beside(points[0]!, em * 0.6))
@@ -172,6 +173,7 @@ function drawSetback(sheet: Sheet, first: Mark, last: Mark): void {
       },
     ],
     importance: 96,
+    anchor: b,
     places: either(beside(b, sheet.em * 1.5), level([b], sheet.em * 1.6)),
   });
 }

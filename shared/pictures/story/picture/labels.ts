@@ -1,14 +1,20 @@
 /**
- * Places labels by their importance. Each label takes the best of its places that is still free, and is left out when
- * there is none. So a label never covers another one, a mark or an arrowhead. It crosses lines only where it must.
+ * Places labels by their importance. Each label takes the best of its places that is still free, so it never covers
+ * another one, a mark or an arrowhead. It crosses lines only where it must. In the window, a label with an anchor that
+ * finds no place takes the nearest free room, with a leader line. The caller hears of each label that is left out.
  */
+import { nearestRoom } from "./leaders.ts";
 import {
+  around,
   between,
   type Box,
+  contains,
+  crosses,
   type Font,
   type Measure,
   overlaps,
   type Point,
+  type Segment,
   type Shape,
   type Target,
 } from "./shapes.ts";
@@ -39,6 +45,8 @@ export interface Label {
   readonly needsClearRoom?: boolean;
   /** The height of the bar that it is written on. The bar hides the lines there. */
   readonly onBar?: number;
+  /** True for the words of a band. */
+  readonly isOnBand?: boolean;
   /** Null draws no halo. When absent, the halo has the colour of the ground. */
   readonly halo?: string | null;
   /** Stands for `lines` when those find no clear room. */
@@ -53,8 +61,11 @@ export interface Room {
   readonly bounds: Box;
   /** Marks and arrowheads. */
   readonly taken: readonly Box[];
+  readonly bands?: readonly Box[];
+  /** How many labels may stand away from their places, with a leader line. */
+  readonly leadersMax?: number;
   /** Labels avoid these if they can. */
-  readonly lines: readonly (readonly [Point, Point])[];
+  readonly lines: readonly Segment[];
   readonly groundAt: (point: Point) => string;
   readonly crossingCost?: number;
   /** Called for each label that had to cross a line. */
@@ -80,7 +91,15 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
   const taken = [...room.taken];
   const subjects = labels.flatMap(({ about }) => (about === undefined ? [] : [about]));
   const sorted = labels.toSorted((a, b) => b.importance - a.importance);
-  return [...Map.groupBy(sorted, (label) => label.group ?? label).values()].flatMap((group) => {
+  const [texts, strays]: [Box[], Label[]] = [[], []];
+  const take = ({ label, box }: Pick<Placed, "label" | "box">): Shape[] => {
+    // Two labels side by side must not read as one.
+    const gap = heightOf(label) * 0.4;
+    taken.push({ ...box, left: box.left - gap, right: box.right + gap });
+    texts.push(box);
+    return shapesOf(label, box, room, measure);
+  };
+  const shapes = [...Map.groupBy(sorted, (label) => label.group ?? label).values()].flatMap((group) => {
     const bestOf = (choices: readonly Label[]) =>
       choices
         .flatMap((label) => bestPlace(label, { ...room, taken }, subjects, measure) ?? [])
@@ -95,18 +114,42 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
       best === undefined ||
       (best.label.isOptional === true && best.cost >= (room.crossingCost ?? Infinity) * 2)
     ) {
-      room.onLeftOut?.(group[0]!);
+      if (isAnchoredIn(room.bounds, group[0]!) && strays.length < (room.leadersMax ?? 0))
+        strays.push(group[0]!);
+      else room.onLeftOut?.(group[0]!);
       return [];
     }
     const { label, box } = best;
     if (avoidedBy(label, room).some((line) => crosses(line, box)) && label.isOptional !== true)
       room.onCrossing?.();
-    // Two labels side by side must not read as one.
-    const gap = heightOf(label) * 0.4;
-    taken.push({ ...box, left: box.left - gap, right: box.right + gap });
-    return shapesOf(best, room, measure);
+    return take(best);
   });
+  const leaders: Segment[] = [];
+  for (const { halo: _, ...label } of strays) {
+    const size = [widthOf(label, measure), heightOf(label)] as const;
+    const { fill, font } = label.lines[0]!;
+    const found = nearestRoom(label.anchor!, size, font.size, {
+      ...room,
+      taken: [...taken, ...(room.bands ?? [])],
+      texts,
+      leaders,
+    });
+    if (found === null) {
+      room.onLeftOut?.(label);
+      continue;
+    }
+    leaders.push(found.leader);
+    shapes.unshift({ kind: "path", points: found.leader, stroke: fill, width: 1, opacity: 0.7 });
+    shapes.push(...take({ label, box: found.box }));
+  }
+  return shapes;
 }
+
+export const isAnchoredIn = (bounds: Box, { anchor }: Label): boolean =>
+  anchor !== undefined && overlaps(around(anchor, 1), bounds);
+
+const widthOf = ({ lines }: Label, measure: Measure): number =>
+  Math.max(...lines.map(({ text, font }) => measure(text, font)));
 
 const heightOf = ({ lines }: Label): number => lines.reduce((sum, { font }) => sum + font.size * leading, 0);
 
@@ -116,16 +159,15 @@ const avoidedBy = ({ onBar }: Label, { lines }: Room): Room["lines"] =>
 /** `subjects`: the points that labels speak of. */
 function bestPlace(label: Label, room: Room, subjects: readonly Point[], measure: Measure): Placed | null {
   const { bounds, taken, crossingCost = usualCrossingCost } = room;
-  const { lines, places, about } = label;
-  const [width, height] = [Math.max(...lines.map(({ text, font }) => measure(text, font))), heightOf(label)];
+  const { places, about } = label;
+  const [width, height] = [widthOf(label, measure), heightOf(label)];
   const avoided = avoidedBy(label, room);
   let best: Placed | null = null;
   for (const [rank, [left, top]] of places(width, height).entries()) {
     if (best !== null && best.cost <= rank) break;
     const box = { left, top, right: left + width, bottom: top + height };
-    const isInside =
-      left >= bounds.left && box.right <= bounds.right && top >= bounds.top && box.bottom <= bounds.bottom;
-    if (!isInside || taken.some((other) => overlaps(box, other))) continue;
+    if (!contains(bounds, box) || taken.some((other) => overlaps(box, other))) continue;
+    if (label.isOnBand !== true && room.bands?.some((band) => overlaps(box, band)) === true) continue;
     const middle: Point = [left + width / 2, top + height / 2];
     if (about !== undefined && subjects.some((other) => distance(other, middle) < distance(about, middle)))
       continue;
@@ -138,7 +180,7 @@ function bestPlace(label: Label, room: Room, subjects: readonly Point[], measure
   return best;
 }
 
-function shapesOf({ label, box }: Placed, room: Room, measure: Measure): Shape[] {
+function shapesOf(label: Label, box: Box, room: Room, measure: Measure): Shape[] {
   const { lines, target, about, halo } = label;
   const widths = lines.map(({ text, font }) => measure(text, font));
   let top = box.top;
@@ -171,21 +213,6 @@ function rivalsOf({ along }: Label, { left, top, right, bottom }: Box, { lines }
   const reach = (bottom - top) * 0.6;
   const near = { left: left - reach, top: top - reach, right: right + reach, bottom: bottom + reach };
   return lines.filter((line) => line[0] !== along && line[0][1] !== line[1][1] && crosses(line, near)).length;
-}
-
-/** Whether a line passes through a box (Liang and Barsky's clipping). */
-export function crosses(
-  [[x1, y1], [x2, y2]]: readonly [Point, Point],
-  { left, top, right, bottom }: Box,
-): boolean {
-  let [enter, leave] = [0, 1];
-  const clip = (start: number, way: number, low: number, high: number): boolean => {
-    if (way === 0) return start >= low && start <= high;
-    const [a, b] = [(low - start) / way, (high - start) / way];
-    [enter, leave] = [Math.max(enter, Math.min(a, b)), Math.min(leave, Math.max(a, b))];
-    return enter <= leave;
-  };
-  return clip(x1, x2 - x1, left, right) && clip(y1, y2 - y1, top, bottom);
 }
 
 /** Above and below a point, with a gap: centred first, then moved to either side. */

@@ -1,4 +1,5 @@
 /** Draws a story. One thing is loud: the newest values, and what is selected. Their context is thin and grey. */
+import type { NodeId } from "../../../ids.ts";
 import { placeOf } from "../axis.ts";
 import type { Story } from "../types.ts";
 import { drawBars } from "./draw-bars.ts";
@@ -14,7 +15,7 @@ import { drawMessages } from "./draw-messages.ts";
 import { drawNext } from "./draw-next.ts";
 import { drawOrder } from "./draw-order.ts";
 import { drawSpans } from "./draw-spans.ts";
-import { type Label, placeLabels } from "./labels.ts";
+import { isAnchoredIn, type Label, placeLabels } from "./labels.ts";
 import type { Row } from "./rows.ts";
 import { around, type Box, overlaps, type Point, type Shape } from "./shapes.ts";
 import { type Focus, type Frame, Sheet } from "./sheet.ts";
@@ -23,10 +24,15 @@ export interface Picture {
   /** From the back to the front. Within a layer, shapes with the same look may be drawn together. */
   readonly layers: readonly (readonly Shape[])[];
   readonly rows: readonly Row[];
-  /** The part right of the lanes' names. */
+  /** The part right of the lanes' names. In the window it may be higher than the frame. */
   readonly plot: Box;
-  /** The pixel of a place on the axis. */
+  /** The nodes that have no lane, because they took no part in what is in sight. */
+  readonly idle: readonly NodeId[];
+  /** The labels that the window counts instead of drawing them. They appear when somebody zooms in. */
+  readonly folded: readonly { readonly text: string; readonly anchor: Point }[];
+  /** The pixel of a place on the axis, and the place at a pixel. */
   readonly px: (x: number) => number;
+  readonly placeAt: (px: number) => number;
   readonly ways: Readonly<Sheet["ways"]>;
   /** The words for which there was no room. */
   readonly missing: readonly string[];
@@ -36,8 +42,19 @@ export interface Picture {
   readonly omissions: number;
 }
 
+/** More leader lines than this are no help to a reader. */
+const leadersMax = 40;
+const airMax = 4;
+
+/** In the window, the lanes move apart until each label has room. */
 export function pictureOf(story: Story, frame: Frame, focus: Focus): Picture {
   const sheet = new Sheet(story, frame, focus);
+  const [picture, air] = [drawn(sheet), (frame.air ?? 1) + 1];
+  const isFinal = picture.folded.length === 0 || sheet.isSqueezed || air > airMax;
+  return isFinal ? picture : pictureOf(story, { ...frame, air }, focus);
+}
+
+function drawn(sheet: Sheet): Picture {
   for (const draw of [
     drawFaults,
     drawOrder,
@@ -54,7 +71,7 @@ export function pictureOf(story: Story, frame: Frame, focus: Focus): Picture {
     drawMoments,
   ])
     draw(sheet);
-  const { plot, em, taken, lines, layers } = sheet;
+  const { plot, em, taken, bands, lines, layers, frame } = sheet;
   const groundAt = (point: Point) =>
     layers.ground.find((shape) => shape.kind === "box" && overlaps(shape.box, around(point, 1)))?.fill ??
     "surface";
@@ -64,7 +81,15 @@ export function pictureOf(story: Story, frame: Frame, focus: Focus): Picture {
       : { ...plot, left: em, right: frame.width - em * 0.6 };
   const missing: string[] = [];
   let [crossings, omissions] = [0, 0];
-  const onLeftOut = ({ isOptional, group, lines: [line] }: Label) => {
+  const folded: Picture["folded"][number][] = [];
+  const onLeftOut = (label: Label) => {
+    const {
+      isOptional,
+      group,
+      lines: [line],
+    } = label;
+    if (frame.slide === undefined && isAnchoredIn(bounds, label))
+      folded.push({ text: line!.text, anchor: label.anchor! });
     if (isOptional !== true) missing.push(line!.text);
     else if (group !== undefined) omissions += 1;
   };
@@ -74,6 +99,8 @@ export function pictureOf(story: Story, frame: Frame, focus: Focus): Picture {
     {
       bounds,
       taken,
+      bands,
+      leadersMax: frame.slide === undefined && !sheet.isSqueezed ? leadersMax : 0,
       lines,
       groundAt,
       onLeftOut,
@@ -87,7 +114,10 @@ export function pictureOf(story: Story, frame: Frame, focus: Focus): Picture {
     rows: sheet.rows.rows,
     plot,
     px: (x) => sheet.px(x),
+    placeAt: (px) => sheet.placeAt(px),
     ways: sheet.ways,
+    idle: sheet.rows.idle ?? [],
+    folded,
     missing,
     crossings,
     omissions,
@@ -130,6 +160,7 @@ function drawMoments(sheet: Sheet): void {
     sheet.labels.push({
       lines: [{ text: phrase, fill: "warning", font: sheet.font(1, 550) }],
       importance: 88,
+      anchor: flag[1],
       // Beside its line, as high as there is room.
       places: (width) =>
         Array.from({ length: 20 }, (_, step) => y + step * em * 1.3).flatMap((top): Point[] => [

@@ -1,6 +1,7 @@
 /** The rows of a story's picture from top to bottom: the clients' bars, and below them the lanes. */
 import type { NodeId } from "../../../ids.ts";
 import type { Bar, Story, Interval } from "../types.ts";
+import type { LaidBar } from "./bar-rows.ts";
 
 /** One lane of the picture. Several nodes share a lane when somebody has collapsed them, or when they do nothing. */
 export interface Lane {
@@ -12,6 +13,8 @@ export interface Lane {
 
 export interface Row extends Lane {
   readonly y: number;
+  /** In the window: half the height of its thickest band. */
+  readonly reach?: number;
 }
 
 export interface Rows {
@@ -28,6 +31,10 @@ export interface Rows {
   readonly hasBarsAtLanes?: true;
   /** The distance between the rows of spans within a lane, and the deepest row that has room. */
   readonly spans?: { readonly step: number; readonly depthMax: number };
+  /** In the window: the bars in sight, the height that all rows need, and the nodes that have no row. */
+  readonly bars?: ReadonlyMap<Bar, LaidBar>;
+  readonly height?: number;
+  readonly idle?: readonly NodeId[];
   /** The rows of the clients on a slide. */
   readonly clients?: readonly { readonly name: string; readonly y: number }[];
 }
@@ -35,83 +42,6 @@ export interface Rows {
 interface Sighted {
   readonly from: number;
   readonly to: number;
-}
-
-const barRowsMax = 3;
-/** In multiples of the font size. */
-const pitches = { most: 5.6, mostStepwise: 8, roomy: 3 };
-
-/** `from` and `to`: the part of the axis that is in sight. */
-export function rowsOf(
-  story: Story,
-  lanes: readonly Lane[],
-  height: number,
-  em: number,
-  { from, to }: Sighted,
-): Rows {
-  const pitchBeside = (height - barsBeside.margins * em) / Math.max(1, lanes.length - 1);
-  if (story.look.clientsAtNodes && pitchBeside >= barsBeside.least * em)
-    return rowsWithBars(story, lanes, height, em, Math.min(barsBeside.most * em, pitchBeside));
-  const barRows = packed(story.bars);
-  const count = Math.max(0, ...[...barRows.values()].map((row) => row + 1));
-  const barHeight = Math.min(em * 1.9, Math.max(em * 1.3, height / 16));
-  const top = count === 0 ? 0 : count * (barHeight + em * 0.3) + em * 0.5;
-  const barY = new Map(
-    [...barRows].map(([bar, row]) => [bar, em * 0.3 + row * (barHeight + em * 0.3) + barHeight / 2]),
-  );
-  // A label of two lines needs room above the first lane and below the last one.
-  const roomy = Math.min(em * (story.breaches.length > 0 ? 11 : 8.9), (height - top) * 0.36);
-  const isTight = (count: number) => (height - top - roomy) / Math.max(1, count - 1) < pitches.roomy * em;
-  const shown = isTight(lanes.length) ? withIdleFolded(story, lanes, { from, to }) : lanes;
-  const margins = isTight(shown.length) ? Math.min(roomy, em * 5.4) : roomy;
-  const room = height - top - margins;
-  const pitch = Math.min(
-    (story.look.isStepwise ? pitches.mostStepwise : pitches.most) * em,
-    room / Math.max(1, shown.length - 1),
-  );
-  const first = top + margins / 2 + (room - pitch * (shown.length - 1)) / 2;
-  const rows = shown.map((lane, index) => ({ ...lane, y: first + index * pitch }));
-  const rowOf = new Map(rows.flatMap((row) => row.nodes.map((node) => [node, row] as const)));
-  return { rows, rowOf, pitch, top, barHeight, barY };
-}
-
-/** In multiples of the font size: the distances of lanes with bars between them, and of a bar from its lane. */
-const barsBeside = { least: 5.4, most: 9.5, margins: 7.2, offset: 1.95, height: 1.75 };
-
-/** The client of a real server is located at a node. Its bar lies beside that lane, on the side with fewer arrows. */
-function rowsWithBars(story: Story, lanes: readonly Lane[], height: number, em: number, pitch: number): Rows {
-  const first = (height - pitch * (lanes.length - 1)) / 2;
-  const rows = lanes.map((lane, index) => ({ ...lane, y: first + index * pitch }));
-  const rowOf = new Map(rows.flatMap((row) => row.nodes.map((node) => [node, row] as const)));
-  const yOf = (node: NodeId) => rowOf.get(node)?.y ?? NaN;
-  const lines = [
-    ...story.arrows.map(({ from, to }) => ({ from: from.x, to: to.x, ends: [from.node, to.node].map(yOf) })),
-    ...story.stubs.map(({ from, receivers }) => ({
-      from: from.x,
-      to: from.x + 1,
-      ends: [from.node, ...receivers].map(yOf),
-    })),
-  ];
-  const [barY, ends] = [new Map<Bar, number>(), new Map<number, number>()];
-  for (const bar of story.bars) {
-    const crossings = (y: number) =>
-      lines.filter(
-        (line) =>
-          line.from < (bar.to ?? Infinity) &&
-          bar.from < line.to &&
-          line.ends.some((end) => end < y) &&
-          line.ends.some((end) => end > y),
-      ).length;
-    const lane = yOf(bar.asked.node);
-    const [y] = (lane === rows.at(-1)?.y && rows.length > 1 ? [1, -1] : [-1, 1])
-      .map((side) => lane + side * barsBeside.offset * em)
-      .filter((place) => !Number.isNaN(place) && (ends.get(place) ?? -Infinity) < bar.from)
-      .sort((a, b) => crossings(a) - crossings(b));
-    if (y === undefined) continue;
-    ends.set(y, bar.to ?? Infinity);
-    barY.set(bar, y);
-  }
-  return { rows, rowOf, pitch, top: 0, barHeight: barsBeside.height * em, barY, hasBarsAtLanes: true };
 }
 
 /** On a slide, the lanes take all the room below the clients. */
@@ -171,24 +101,8 @@ export function withSpanRoom(rows: Rows, { spans }: Story, height: number, em: n
   return { ...rows, rows: placed, rowOf, pitch, spans: { step: Math.min(step, pitch), depthMax } };
 }
 
-/** Bars that overlap in time get different rows. The mark of a request without a row still tells of it. */
-function packed(bars: readonly Bar[]): ReadonlyMap<Bar, number> {
-  const ends: number[] = [];
-  const rows = new Map<Bar, number>();
-  for (const bar of bars) {
-    const free = ends.findIndex((end) => end < bar.from);
-    const row = free === -1 ? ends.length : free;
-    if (row >= barRowsMax) continue;
-    ends[row] = bar.to ?? Infinity;
-    rows.set(bar, row);
-  }
-  return rows;
-}
-
-const foldedMin = 3;
-
-/** The nodes that have no part in what is in sight share one lane on each side of the latest partition. */
-export function withIdleFolded(story: Story, lanes: readonly Lane[], { from, to }: Sighted): readonly Lane[] {
+/** The nodes that have a part in what is in sight. */
+export function busyNodes(story: Story, { from, to }: Sighted): Set<string> {
   const reaches = (part: Interval) => part.from <= to && (part.to ?? Infinity) >= from;
   const marks = [
     ...story.marks.filter(({ x }) => from <= x && x <= to),
@@ -201,13 +115,20 @@ export function withIdleFolded(story: Story, lanes: readonly Lane[], { from, to 
     story.faults.filter(reaches),
     story.stubs.filter((stub) => marks.includes(stub.from)),
   ];
-  const busy = new Set<string>([
+  return new Set<string>([
     ...[...marks, ...bands].map(({ node }) => node),
     ...stubs.flatMap(({ receivers }) => receivers),
     ...faults.flatMap((fault) =>
       !("node" in fault) ? [] : fault.kind === "link" ? [fault.node, fault.peer] : fault.node,
     ),
   ]);
+}
+
+const foldedMin = 3;
+
+/** On paper, the idle nodes share one lane on each side of the latest partition. */
+export function withIdleFolded(story: Story, lanes: readonly Lane[], sighted: Sighted): readonly Lane[] {
+  const busy = busyNodes(story, sighted);
   if (busy.size === 0) return lanes;
   const groups = story.faults.findLast((fault) => fault.kind === "partition")?.groups ?? [];
   const idle = lanes.filter(({ nodes }) => !nodes.some((node) => busy.has(node)));

@@ -5,6 +5,8 @@
 
 export type Point = readonly [x: number, y: number];
 
+export type Segment = readonly [Point, Point];
+
 export interface Box {
   readonly left: number;
   readonly top: number;
@@ -16,6 +18,7 @@ export interface Box {
 export type Target =
   | { readonly kind: "event"; readonly id: number }
   | { readonly kind: "node"; readonly node: string }
+  | { readonly kind: "key"; readonly key: string }
   | { readonly kind: "note"; readonly id: string };
 
 interface Look {
@@ -67,6 +70,21 @@ export const around = ([x, y]: Point, radius: number): Box => ({
 
 export const overlaps = (a: Box, b: Box): boolean =>
   a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+
+export const contains = (outer: Box, { left, top, right, bottom }: Box): boolean =>
+  left >= outer.left && right <= outer.right && top >= outer.top && bottom <= outer.bottom;
+
+/** Whether a line passes through a box (Liang and Barsky's clipping). */
+export function crosses([[x1, y1], [x2, y2]]: Segment, { left, top, right, bottom }: Box): boolean {
+  let [enter, leave] = [0, 1];
+  const clip = (start: number, way: number, low: number, high: number): boolean => {
+    if (way === 0) return start >= low && start <= high;
+    const [a, b] = [(low - start) / way, (high - start) / way];
+    [enter, leave] = [Math.max(enter, Math.min(a, b)), Math.min(leave, Math.max(a, b))];
+    return enter <= leave;
+  };
+  return clip(x1, x2 - x1, left, right) && clip(y1, y2 - y1, top, bottom);
+}
 
 export const between = (a: Point, b: Point, share: number): Point => [
   a[0] + (b[0] - a[0]) * share,

@@ -2,8 +2,10 @@
 import type { MessageId, NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import type { Arrow, Bar, Mark, Story, Interval, Stub } from "../types.ts";
 import type { Label } from "./labels.ts";
-import { type Lane, type Rows, rowsOf, slideRowsOf, withSpanRoom } from "./rows.ts";
+import { type Lane, type Rows, slideRowsOf, withSpanRoom } from "./rows.ts";
 import type { Box, Font, Measure, Point, Shape } from "./shapes.ts";
+import { readableZoom, type Stretch, stretchOf } from "./stretch.ts";
+import { heights, rowsOf } from "./window-rows.ts";
 
 /** What the person asked about. It is drawn loud. */
 export interface Focus {
@@ -53,6 +55,8 @@ export interface Frame {
   readonly left: number;
   readonly unit: number;
   readonly measure: Measure;
+  /** In the window: how many lines of text fit between two lanes at least. By default one. */
+  readonly air?: number;
   readonly notes?: readonly {
     readonly id: string;
     readonly at: TimeMs;
@@ -114,28 +118,45 @@ export class Sheet {
   >;
   readonly labels: Label[] = [];
   readonly taken: Box[] = [];
+  /** The bands of the window. Only their own words stand on them. */
+  readonly bands: Box[] = [];
   readonly lines: (readonly [Point, Point])[] = [];
   /** The line of each message that is drawn. */
   readonly ways: { readonly part: Arrow | Stub; readonly points: readonly Point[] }[] = [];
   /** By the place of a mark, the row of its span. */
   readonly #depths: ReadonlyMap<number, number>;
+  readonly #stretch: Stretch | null;
 
   constructor(story: Story, frame: Frame, focus: Focus) {
     [this.story, this.frame, this.focus, this.em] = [story, frame, focus, frame.em];
     this.plot = frame.paper?.plot ?? plotOf(frame);
-    const sighted = { from: frame.left, to: frame.left + (this.plot.right - this.plot.left) / frame.unit };
-    const rows =
-      frame.slide === undefined
-        ? rowsOf(story, frame.lanes, frame.height, frame.em, sighted)
-        : slideRowsOf(story, frame, frame.slide.clients);
-    this.rows = frame.paper?.rows ?? withSpanRoom(rows, story, frame.height, frame.em);
+    this.#stretch = frame.slide === undefined ? stretchOf(story) : null;
+    const rows = frame.slide === undefined ? rowsOf(this) : slideRowsOf(story, frame, frame.slide.clients);
+    if (rows.height !== undefined) this.plot = { ...this.plot, bottom: rows.height };
+    this.rows = frame.paper?.rows ?? withSpanRoom(rows, story, this.plot.bottom, frame.em);
     this.#depths = new Map(story.spans.flatMap(({ marks, depth }) => marks.map(({ x }) => [x, depth])));
-    this.half = Math.min(frame.em * 0.88, this.rows.pitch * 0.4);
+    this.half = Math.min(
+      frame.em * (rows.height === undefined ? 0.88 : heights.band / 2),
+      this.rows.pitch * 0.4,
+    );
     this.thin = Math.max(1.25, frame.em * 0.11);
   }
 
   px(x: number): number {
-    return this.frame.paper?.px(x) ?? this.plot.left + (x - this.frame.left) * this.frame.unit;
+    return (
+      this.frame.paper?.px(x) ??
+      this.plot.left + ((this.#stretch?.at(x) ?? x) - this.frame.left) * this.frame.unit
+    );
+  }
+
+  placeAt(px: number): number {
+    const place = this.frame.left + (px - this.plot.left) / this.frame.unit;
+    return this.#stretch?.placeAt(place) ?? place;
+  }
+
+  /** Whether somebody has zoomed out so far that the words cannot have their room. */
+  get isSqueezed(): boolean {
+    return this.frame.unit < readableZoom * this.em * 0.7;
   }
 
   /** Null when the mark's lane is hidden. */

@@ -4,6 +4,7 @@ import { lowerBound } from "../../../trace/history.ts";
 import { isRequest } from "../../../trace/requests.ts";
 import { placeOf } from "../axis.ts";
 import type { Column, Story } from "../types.ts";
+import { margins, readableZoom, stretchOf } from "./stretch.ts";
 
 export type View =
   /** The end of the story, and as much before it as can be read. */
@@ -12,15 +13,17 @@ export type View =
   | { readonly kind: "growing" }
   /** All of the story if that can be read, or else what is around one event. */
   | { readonly kind: "around"; readonly id: number; readonly at: TimeMs }
-  /** Everything between two moments. */
+  /** The time between two moments, in the middle. Of one that is too long to be read at once, a part. */
   | { readonly kind: "span"; readonly from: TimeMs; readonly to: TimeMs }
+  /** Everything between two moments, however small that makes it. */
+  | { readonly kind: "overview"; readonly from: TimeMs; readonly to: TimeMs }
   /** Where somebody has moved it. A column holds it, because places change when the story is built again. */
   | { readonly kind: "held"; readonly column: Column; readonly offset: number; readonly zoom: number };
 
 export const latest: View = { kind: "latest" };
 export const growing: View = { kind: "growing" };
 
-/** The place at the left edge, and the pixels for one unit of the axis. */
+/** The place of the stretched axis at the left edge, and the pixels for one of its units. */
 export interface Sight {
   readonly left: number;
   readonly unit: number;
@@ -37,7 +40,6 @@ export interface Room {
 /** One unit of the axis in multiples of the font size. */
 const zooms = {
   least: 0.3,
-  tight: 0.8,
   cause: 0.85,
   bars: 1.1,
   steps: 1.25,
@@ -47,8 +49,6 @@ const zooms = {
   spread: 9,
   most: 12,
 };
-/** In multiples of the font size: room for a label before the first mark, and for the values behind the last one. */
-const margins = { before: 4.5, behind: 6 };
 
 const clamp = (value: number, low: number, high: number) => Math.max(low, Math.min(high, value));
 
@@ -56,27 +56,32 @@ const clamp = (value: number, low: number, high: number) => Math.max(low, Math.m
 const fitting = (from: number, to: number, { width, em }: Room): number =>
   Math.max(width / 2, width - (margins.before + margins.behind) * em) / Math.max(to - from, 1e-9);
 
-/** `kept`: the place of a selected mark. It stays in sight as long as its marks can be told apart. */
+const wholeUnit = (story: Story, room: Room): number =>
+  fitting(stretchOf(story).first, stretchOf(story).last, room);
+
+/** `kept`: the place of a selected mark. It stays in sight as long as the story can be read. */
 function latestSight(story: Story, room: Room, kept = Infinity): Sight {
-  const [{ columns, marks, faults, look }, { em, width }] = [story, room];
-  const [first, last] = [columns[0]?.x ?? 0, columns.at(-1)?.x ?? 0];
+  const [{ marks, faults, look }, { em, width }] = [story, room];
+  const { at, first, last } = stretchOf(story);
   const openings = [
     ...marks.filter(({ lead, kind }) => isRequest(lead) || kind === "action").map(({ x }) => x),
     ...faults.map(({ from }) => from),
-  ];
+  ].map(at);
   // The picture begins with a request or a fault if it can, and not in the middle of one.
-  const least = look.isStepwise ? zooms.steps : zooms.readable;
+  const least = look.isStepwise ? zooms.steps : look.clientsAtNodes ? zooms.readable : readableZoom;
   const readable = [first, ...openings.sort((a, b) => a - b)].find(
     (x) => fitting(x, last, room) >= least * em,
   );
-  const wanted = Math.min(
-    kept,
-    ...faults.filter(({ from, to }) => from > kept - 6 && kept < (to ?? Infinity)).map(({ from }) => from),
+  const wanted = at(
+    Math.min(
+      kept,
+      ...faults.filter(({ from, to }) => from > kept - 6 && kept < (to ?? Infinity)).map(({ from }) => from),
+    ),
   );
-  const isKept = wanted < (readable ?? last) && fitting(wanted, last, room) >= zooms.tight * em;
+  const isKept = wanted < (readable ?? last) && fitting(wanted, last, room) >= zooms.bars * em;
   const start = isKept ? wanted : look.bands === "roles" ? withCause(story, room, readable) : readable;
   if (start === undefined || (start > first && fitting(start, last, room) > zooms.roomy * em)) {
-    const unit = (look.isStepwise ? zooms.readable : zooms.usual) * em;
+    const unit = (look.clientsAtNodes ? zooms.usual : zooms.readable) * em;
     return { unit, left: last - (width - margins.behind * em) / unit };
   }
   const unit = Math.min(
@@ -96,7 +101,7 @@ function withCause({ faults, marks, columns }: Story, room: Room, readable: numb
 }
 
 function growingSight(story: Story, room: Room): Sight {
-  const whole = fitting(story.columns[0]?.x ?? 0, story.columns.at(-1)?.x ?? 0, room);
+  const whole = wholeUnit(story, room);
   return within(
     story,
     { unit: clamp(whole, zooms.bars * room.em, zooms.roomy * room.em), left: Infinity },
@@ -106,7 +111,7 @@ function growingSight(story: Story, room: Room): Sight {
 
 function sightAround(story: Story, x: number, room: Room): Sight {
   const { em, width } = room;
-  const whole = fitting(story.columns[0]?.x ?? 0, story.columns.at(-1)?.x ?? 0, room);
+  const whole = wholeUnit(story, room);
   const least = (story.spans.length > 0 ? zooms.bars : zooms.readable) * em;
   const unit = whole >= least ? Math.min(whole, zooms.spread * em) : zooms.usual * em;
   return within(story, { unit, left: x - width / 2 / unit }, room);
@@ -121,28 +126,46 @@ function placesOf({ columns }: Story, from: TimeMs, to: TimeMs): readonly [numbe
     : [first.x, end.x];
 }
 
-export function sightOf(story: Story, view: View, room: Room, kept = Infinity): Sight {
+/** Of a span that does not fit, the part from `kept` on is shown, or else its beginning. */
+function spanSight(from: number, to: number, room: Room, kept: number): Sight {
   const { em, width } = room;
+  const unit = clamp(fitting(from, to, room), readableZoom * em, zooms.roomy * em);
+  const [before, reach] = [
+    (margins.before * em) / unit,
+    (width - (margins.before + margins.behind) * em) / unit,
+  ];
+  const start =
+    to - from <= reach ? (from + to - reach) / 2 : clamp(kept <= to ? kept - before : from, from, to - reach);
+  return { unit, left: start - before };
+}
+
+/** `kept`: the place in the story that should stay in sight. */
+export function sightOf(story: Story, view: View, room: Room, kept = Infinity): Sight {
+  const [{ em, width }, { at, first, last }] = [room, stretchOf(story)];
   if (view.kind === "held") {
     const x =
       story.columns.find(({ id }) => id === view.column.id)?.x ?? placeOf(story.columns, view.column.at);
-    return within(story, { left: x + view.offset, unit: view.zoom * em }, room);
+    return { left: at(x) + view.offset, unit: view.zoom * em };
   }
-  if (view.kind === "around") return sightAround(story, story.markOf.get(view.id)?.x ?? 0, room);
+  if (view.kind === "around") return sightAround(story, at(story.markOf.get(view.id)?.x ?? 0), room);
   if (view.kind === "growing") return growingSight(story, room);
+  if (view.kind === "latest") return latestSight(story, room, kept);
+  const [begin, end] = placesOf(story, view.from, view.to);
+  const [from, to] = [at(begin), end === story.columns.at(-1)?.x ? last : at(end)];
+  if (view.kind === "span" && view.from < view.to)
+    return spanSight(begin === story.columns[0]?.x ? first : from, to, room, at(kept));
   const usual = latestSight(story, room, kept);
-  if (view.kind === "latest") return usual;
-  const [from, to] = placesOf(story, view.from, view.to);
   if (from >= usual.left + em / usual.unit && !story.hasLater) return usual;
-  const unit = clamp(fitting(from, to, room), zooms.least * em, zooms.usual * em);
+  const least = view.kind === "span" ? readableZoom : zooms.least;
+  const unit = clamp(fitting(from, to, room), least * em, zooms.usual * em);
   const left = Math.max((from + to) / 2 - width / 2 / unit, to - (width - margins.behind * em) / unit);
   return within(story, { left, unit }, room);
 }
 
 /** Keeps the story in sight. */
-function within({ columns }: Story, { left, unit }: Sight, { width, em }: Room): Sight {
-  const least = (columns[0]?.x ?? 0) - (margins.before * em) / unit;
-  const most = (columns.at(-1)?.x ?? 0) - (width - margins.behind * em) / unit;
+function within(story: Story, { left, unit }: Sight, { width, em }: Room): Sight {
+  const least = stretchOf(story).first - (margins.before * em) / unit;
+  const most = stretchOf(story).last - (width - margins.behind * em) / unit;
   return { unit, left: clamp(left, least, Math.max(least, most)) };
 }
 
@@ -154,16 +177,20 @@ export function moved(
   { by = 0, factor = 1, pivot = room.width / 2 },
 ): View {
   const unit = clamp(sight.unit * factor, zooms.least * room.em, zooms.most * room.em);
-  const { left } = within(story, { unit, left: sight.left + (pivot + by) / sight.unit - pivot / unit }, room);
-  const middle = left + room.width / 2 / unit;
+  const wanted = sight.left + (pivot + by) / sight.unit - pivot / unit;
+  const inside = within(story, { unit, left: wanted }, room).left;
+  // A span in the middle may show room beyond the story's end. A move does not add to that room, and does not jump.
+  const left =
+    factor === 1 ? clamp(wanted, Math.min(inside, sight.left), Math.max(inside, sight.left)) : inside;
+  const middle = stretchOf(story).placeAt(left + room.width / 2 / unit);
   const column = story.columns[lowerBound(story.columns, ({ x }) => x < middle)] ?? story.columns.at(-1);
   return column === undefined
     ? latest
-    : { kind: "held", column, offset: left - column.x, zoom: unit / room.em };
+    : { kind: "held", column, offset: left - stretchOf(story).at(column.x), zoom: unit / room.em };
 }
 
 /** The moment around which the story must be built for this view; null for its end. */
 export function momentOf(view: View): TimeMs | null {
   if (view.kind === "latest" || view.kind === "growing") return null;
-  return view.kind === "around" ? view.at : view.kind === "span" ? view.to : view.column.at;
+  return view.kind === "around" ? view.at : view.kind === "held" ? view.column.at : view.to;
 }

@@ -12,14 +12,17 @@ import { isInSight, lookAlikes, missingWords, unreadBands } from "./words.ts";
 function* unannounced(scene: Scene, { request, span }: Subject): Generator<string> {
   const { story, picture, beyond } = scene;
   const asked = story.marks.find(({ lead }) => lead.name === "request" && lead.request === request);
-  if (span !== null && asked !== undefined && !isInSight(scene, asked.x)) yield `request out of sight: "${asked.label}"`;
-  if (story.marks.some(({ x }) => picture.px(x) < picture.plot.left) && !beyond?.earlier) yield "no sign: earlier";
-  if (story.marks.some(({ x }) => picture.px(x) > picture.plot.right) && !beyond?.later) yield "no sign: later";
+  if (span !== null && asked !== undefined && !isInSight(scene, asked.x))
+    yield `request out of sight: "${asked.label}"`;
+  if (story.marks.some(({ x }) => picture.px(x) < picture.plot.left) && !beyond?.earlier)
+    yield "no sign: earlier";
+  if (story.marks.some(({ x }) => picture.px(x) > picture.plot.right) && !beyond?.later)
+    yield "no sign: later";
   for (const node of story.nodes.filter((each) => !picture.rows.some(({ nodes }) => nodes.includes(each)))) {
     const tookPart = story.marks.some((mark) => mark.node === node && isInSight(scene, mark.x));
     if (tookPart || story.nodes.length <= 5 || !picture.idle.includes(node)) yield `lane left out: ${node}`;
   }
-  for (const { text } of picture.folded ?? []) yield `label folded: "${text}"`;
+  for (const { text } of picture.folded) yield `label folded: "${text}"`;
 }
 
 export const flawsOf = (scene: Scene, subject: Subject): string[] => [
@@ -43,14 +46,22 @@ export function scenesOf(session: Session): { name: string; scene: Scene; subjec
   const ofRows = picturesOf(session);
   const byKey = new Map(ofRows.map(({ row }) => [`latest ${row.subject.key} ${row.subject.isStrong}`, row]));
   const ofKeys = [...byKey].map(([id, row]) =>
-    pictureOfRow(historyOf(session), { ...row, id, events: [], subject: { ...row.subject, request: null, span: null } }),
+    pictureOfRow(historyOf(session), {
+      ...row,
+      id,
+      events: [],
+      subject: { ...row.subject, request: null, span: null },
+    }),
   );
   return [...ofRows, ...ofKeys].flatMap((scene, index) => {
     const { id, subject } = scene.row;
-    const large = index % 3 === 0 ? [{ name: `${id}, presented`, scene: presented(scene.given), subject }] : [];
+    const large =
+      index % 3 === 0 ? [{ name: `${id}, presented`, scene: presented(scene.given), subject }] : [];
     return [{ name: id, scene, subject }, ...large];
   });
 }
 
 export const check = (session: Session): string[] =>
-  scenesOf(session).flatMap(({ name, scene, subject }) => flawsOf(scene, subject).map((flaw) => `${flaw} (${name})`));
+  scenesOf(session).flatMap(({ name, scene, subject }) =>
+    flawsOf(scene, subject).map((flaw) => `${flaw} (${name})`),
+  );

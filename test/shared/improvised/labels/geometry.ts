@@ -24,8 +24,12 @@ export const areNear = (a: Box, b: Box, gap: number): boolean =>
 /** Marks, crosses, arrowheads and zigzags. Other lines may pass behind a text, which has a halo for that. */
 function isSign(shape: Shape, { left, right, top, bottom }: Box, em: number): boolean {
   if (shape.kind === "circle") return (shape.fill ?? shape.stroke) !== undefined;
-  if (shape.kind !== "path" || bottom === top || bottom - top > em * 2 || shape.opacity !== undefined) return false;
-  return shape.stroke === "cut" || (right - left < em * 2 && (shape.isClosed === true || shape.stroke === "danger"));
+  if (shape.kind !== "path" || bottom === top || bottom - top > em * 2 || shape.opacity !== undefined)
+    return false;
+  return (
+    shape.stroke === "cut" ||
+    (right - left < em * 2 && (shape.isClosed === true || shape.stroke === "danger"))
+  );
 }
 
 export function* coveredTexts({ picture, size }: Scene): Generator<string> {
@@ -58,5 +62,7 @@ export function pointsAt({ picture }: Scene, text: Text, part: Box, gap: number)
     line.stroke === text.fill &&
     touches(line.points[0]!, box, text.font.size * 2) &&
     touches(line.points.at(-1)!, part, Math.max(1, gap));
-  return areNear(box, part, gap) || picture.layers.some((layer) => layer.includes(text) && layer.some(isLeader));
+  return (
+    areNear(box, part, gap) || picture.layers.some((layer) => layer.includes(text) && layer.some(isLeader))
+  );
 }

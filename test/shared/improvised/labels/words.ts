@@ -5,7 +5,8 @@ import type { Interval } from "../../../../shared/pictures/story/types.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
 import { pointsAt, type Text } from "./geometry.ts";
 
-const textsOf = ({ picture }: Scene): Text[] => picture.layers.flat().filter((shape) => shape.kind === "text");
+const textsOf = ({ picture }: Scene): Text[] =>
+  picture.layers.flat().filter((shape) => shape.kind === "text");
 
 export const isInSight = ({ picture: { px, plot } }: Scene, x: number): boolean =>
   plot.left <= px(x) && px(x) <= plot.right;
@@ -20,7 +21,9 @@ function pieceOf({ picture }: Scene, { from, to, node }: Interval & { readonly n
 
 /** What is written on the things that select one of these events. */
 const saidOf = (texts: readonly Text[], ids: readonly (number | undefined)[]): string =>
-  texts.flatMap(({ target, text }) => (target?.kind === "event" && ids.includes(target.id) ? text : [])).join(" ");
+  texts
+    .flatMap(({ target, text }) => (target?.kind === "event" && ids.includes(target.id) ? text : []))
+    .join(" ");
 
 const lettersOf = (text: string): string => text.replaceAll(/\s/g, "");
 
@@ -32,14 +35,21 @@ export function* missingWords(scene: Scene): Generator<string> {
     if (pieceOf(scene, bar) !== null && lacks(bar.text, bar.asked.lead.id, bar.answered?.lead.id))
       yield `request without words: "${bar.text}"`;
   for (const mark of story.marks) {
-    if (mark.label === null || !isInSight(scene, mark.x) || story.bars.some(({ asked }) => asked === mark)) continue;
+    if (mark.label === null || !isInSight(scene, mark.x) || story.bars.some(({ asked }) => asked === mark))
+      continue;
     if (lacks(mark.label, mark.lead.id)) yield `mark without label: "${mark.label}"`;
-    else if (mark.lead.name === "request" && lacks(":", mark.lead.id)) yield `request without outcome: "${mark.label}"`;
+    else if (mark.lead.name === "request" && lacks(":", mark.lead.id))
+      yield `request without outcome: "${mark.label}"`;
   }
   for (const fault of story.faults)
-    if (pieceOf(scene, fault) !== null && lacks(fault.text, fault.event)) yield `fault without label: "${fault.text}"`;
+    if (pieceOf(scene, fault) !== null && lacks(fault.text, fault.event))
+      yield `fault without label: "${fault.text}"`;
   for (const { from, fate, events } of story.stubs)
-    if ((fate === "cut" || fate === "lost") && isInSight(scene, from.x) && lacks("lost", ...events.map(({ id }) => id)))
+    if (
+      (fate === "cut" || fate === "lost") &&
+      isInSight(scene, from.x) &&
+      lacks("lost", ...events.map(({ id }) => id))
+    )
       yield `loss without words: event ${events[0]!.id}`;
 }
 
@@ -54,7 +64,8 @@ export function* unreadBands(scene: Scene): Generator<string> {
     const isWhole = isInSight(scene, band.from) && isInSight(scene, band.to ?? story.columns.at(-1)!.x);
     if (piece === null || piece.right - piece.left <= (isWhole ? 0 : endMax * size.em)) continue;
     const reach = size.em * ("isLeader" in band ? 2.5 : 1.3 + band.values.length * 0.65);
-    const isThere = (words: string) => texts.some((each) => each.text === words && pointsAt(scene, each, piece, reach));
+    const isThere = (words: string) =>
+      texts.some((each) => each.text === words && pointsAt(scene, each, piece, reach));
     const unread = band.values.findLastIndex(({ text }) => !isThere(text));
     const isFolded = band.values.some((_, index) => index >= unread && isThere(`${index + 1} more siblings`));
     if (unread !== -1 && !isFolded)
@@ -75,10 +86,15 @@ export function* lookAlikes({ story }: Scene): Generator<string> {
   for (const { lead, label, value } of story.marks) {
     if (lead.name !== "request" || lead.op !== "put") continue;
     const [, key = lead.key!, written = ""] = /^write (?:(.*) = )?(.*?)(?:: .*)?$/.exec(label ?? "") ?? [];
-    const pairs = [[key, lead.key!], [written, valueOf(lead)], [value?.text ?? written, valueOf(lead)]] as const;
+    const pairs = [
+      [key, lead.key!],
+      [written, valueOf(lead)],
+      [value?.text ?? written, valueOf(lead)],
+    ] as const;
     for (const [short, whole] of pairs) {
       if (!standsFor(short, whole)) yield `wrong text: "${short}" for "${whole}"`;
-      if ((meanings.get(short) ?? whole) !== whole) yield `same text: "${whole}" and "${meanings.get(short)}"`;
+      if ((meanings.get(short) ?? whole) !== whole)
+        yield `same text: "${whole}" and "${meanings.get(short)}"`;
       meanings.set(short, whole);
     }
   }

@@ -1,0 +1,42 @@
+/** Stacks the bars that are in the window's sight, with their words, in as many rows as they need. */
+import type { Bar } from "../types.ts";
+import type { Font } from "./shapes.ts";
+import type { Sheet } from "./sheet.ts";
+
+export interface LaidBar {
+  readonly row: number;
+  readonly left: number;
+  readonly right: number;
+  /** Where its words begin, if they stand beside it. A bar is never longer than its request took. */
+  readonly beside: number | null;
+}
+
+export const barFont = (em: number): Font => ({ size: em * 1.08, weight: 650 });
+
+export const fitsBar = ({ frame, em }: Pick<Sheet, "frame" | "em">, text: string, width: number): boolean =>
+  frame.measure(text, barFont(em)) + em * 0.6 <= width;
+
+/** Programs and real servers have many clients at a time. A request without a row has its words at its mark. */
+const workloadRowsMax = 3;
+
+export function layBars(sheet: Omit<Sheet, "rows">): ReadonlyMap<Bar, LaidBar> {
+  const { story, em, plot, frame } = sheet;
+  const rowsMax = story.look.bands === "copies" ? Infinity : workloadRowsMax;
+  const [ends, laid]: [number[], Map<Bar, LaidBar>] = [[], new Map<Bar, LaidBar>()];
+  for (const bar of story.bars) {
+    const span = sheet.spanOf(bar);
+    if (span === null) continue;
+    const [left, right] = span;
+    const isBeside =
+      !sheet.isSqueezed && !story.look.clientsAtNodes && !fitsBar(sheet, bar.text, right - left);
+    const room = isBeside ? frame.measure(bar.text, barFont(em)) + em * 0.8 : 0;
+    // Behind the bar, or else before it, or else across its end.
+    const start = right + room <= plot.right ? right : Math.max(plot.left, left - room);
+    const free = ends.findIndex((end) => end < Math.min(left, start));
+    const row = free === -1 ? ends.length : free;
+    if (row >= rowsMax) continue;
+    ends[row] = Math.max(right, start + room);
+    laid.set(bar, { row, left, right, beside: isBeside ? start + em * 0.4 : null });
+  }
+  return laid;
+}

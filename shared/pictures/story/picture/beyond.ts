@@ -1,0 +1,32 @@
+/** Says how much of a story lies beyond the left and the right edge of its picture. */
+import { plural } from "../../../text/phrases.ts";
+import { isRequest } from "../../../trace/requests.ts";
+import type { Story } from "../types.ts";
+import type { Picture } from "./picture.ts";
+
+/** "2 requests, 1 fault", "3 steps" or "more". Null when there is nothing. */
+export interface Beyond {
+  readonly earlier: string | null;
+  readonly later: string | null;
+}
+
+const counted = (count: number, noun: string): string[] => (count === 0 ? [] : [plural(count, noun)]);
+
+/** `hasMore`: the story itself is only a part, so nothing can be counted. */
+function wordsOf(story: Story, isOutside: (x: number) => boolean, hasMore: boolean): string | null {
+  if (hasMore) return "more";
+  const marks = story.marks.filter(({ x }) => isOutside(x));
+  const faults = new Set(story.faults.filter(({ from }) => isOutside(from)).map(({ event }) => event));
+  const main = [
+    ...counted(marks.filter(({ lead }) => isRequest(lead)).length, "request"),
+    ...counted(faults.size, "fault"),
+  ];
+  return (
+    main.join(", ") || (counted(story.columns.filter(({ x }) => isOutside(x)).length, "step")[0] ?? null)
+  );
+}
+
+export const beyondOf = (story: Story, { px, plot }: Picture): Beyond => ({
+  earlier: wordsOf(story, (x) => Number.isFinite(x) && px(x) < plot.left, story.hasEarlier),
+  later: wordsOf(story, (x) => px(x) > plot.right, story.hasLater),
+});

@@ -1,0 +1,49 @@
+/** Leader lines: finds the free room that is nearest to a point, for a label that has none beside it. */
+import { around, type Box, contains, crosses, overlaps, type Point, type Segment } from "./shapes.ts";
+
+interface Surroundings {
+  readonly bounds: Box;
+  readonly taken: readonly Box[];
+  /** The other labels and their leader lines. The new ones keep clear of them where they can. */
+  readonly texts: readonly Box[];
+  readonly leaders: readonly Segment[];
+}
+
+/** In multiples of the font size: the longest leader line, and how much longer one gets to go around a text. */
+const lengths = { most: 16, detour: 8 };
+
+const clamp = (value: number, low: number, high: number): number => Math.max(low, Math.min(high, value));
+
+/** The nearest free room is in line with the anchor or touches something, so only such places are tried. */
+export function nearestRoom(
+  anchor: Point,
+  [width, height]: readonly [number, number],
+  em: number,
+  { bounds, taken, texts, leaders }: Surroundings,
+): { readonly box: Box; readonly leader: Segment } | null {
+  const [[x, y], reach] = [anchor, around(anchor, lengths.most * em + width)];
+  const near = [around(anchor, em * 0.6), ...taken.filter((box) => overlaps(box, reach))];
+  const tops = [
+    y - height / 2,
+    ...near.flatMap(({ top, bottom }) => [Math.floor(top - height), Math.ceil(bottom)]),
+  ];
+  const riseOf = (top: number) => Math.abs(clamp(y, top, top + height) - y);
+  let [best, least]: [{ box: Box; leader: Segment } | null, number] = [null, lengths.most * em];
+  for (const top of [...new Set(tops)].sort((a, b) => riseOf(a) - riseOf(b))) {
+    if (riseOf(top) >= least) break;
+    const level = near.filter((box) => box.top < top + height && top < box.bottom);
+    const centred = clamp(x - width / 2, bounds.left + 2, bounds.right - width - 2);
+    for (const left of [centred, ...level.flatMap((box) => [box.right + 2, box.left - width - 2])]) {
+      const box = { left, top, right: left + width, bottom: top + height };
+      const leader: Segment = [[clamp(x, left, box.right), clamp(y, top, box.bottom)], anchor];
+      const length = Math.hypot(leader[0][0] - x, leader[0][1] - y);
+      if (length >= least || !contains(bounds, box) || level.some((other) => overlaps(box, other))) continue;
+      const crossings =
+        texts.filter((text) => crosses(leader, text)).length +
+        leaders.filter((other) => crosses(other, box)).length;
+      const cost = length + Math.min(1, crossings) * lengths.detour * em;
+      if (cost < least) [best, least] = [{ box, leader }, cost];
+    }
+  }
+  return best;
+}

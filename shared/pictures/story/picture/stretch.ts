@@ -1,0 +1,106 @@
+/**
+ * Stretches the axis of a story for the window, until each bar, band and fault is as long as its words. The axis keeps
+ * only the order of time, so the picture stays true. A slide has a fixed width and is not stretched.
+ */
+import { oncePer } from "../../../memoise.ts";
+import { lettersWide } from "../../../text/abbreviate.ts";
+import { lowerBound } from "../../../trace/history.ts";
+import { isWritten } from "../../../trace/imported.ts";
+import { hasWordBands } from "../lanes.ts";
+import type { Interval, Story, ValueBand } from "../types.ts";
+
+/** The words have their room when one unit of the stretched axis is at least this many font sizes long. */
+export const readableZoom = 1.5;
+/** In multiples of the font size: room for a label before the first mark, and for the values behind the last one. */
+export const margins = { before: 4.5, behind: 6 };
+
+export interface Stretch {
+  /** From a place of the story to one of the stretched axis, and back. */
+  readonly at: (x: number) => number;
+  readonly placeAt: (stretched: number) => number;
+  /** The ends of the story on the stretched axis, without the margins. */
+  readonly first: number;
+  readonly last: number;
+}
+
+/** A part of the axis, and its least length in multiples of the font size. */
+interface Need extends Interval {
+  readonly length: number;
+}
+
+const lengthOf = (text: string): number => lettersWide(text) * 0.57 + 1.2;
+
+/** The words of a band stand between two marks of its lane: at the end of the story, or where most room is. */
+function bandNeed({ from, to, values }: ValueBand, marks: readonly { readonly x: number }[]): Need {
+  const stops = [from, ...marks.map(({ x }) => x).filter((x) => from < x && x < (to ?? Infinity))];
+  const parts = stops.map((x, index) => ({ from: x, to: stops[index + 1] ?? to ?? Infinity }));
+  const widest = parts.reduce((best, part) => (part.to - part.from >= best.to - best.from ? part : best));
+  return { ...widest, length: Math.max(...values.map(({ text }) => lengthOf(text))) + 1.4 };
+}
+
+/** Keeps the words at these places of one lane apart. */
+const apart = (
+  labels: readonly { readonly x: number; readonly node: string; readonly text: string }[],
+): Need[] =>
+  [...Map.groupBy(labels, ({ node }) => node).values()].flatMap((lane) =>
+    lane.slice(1).map(({ x, text }, index) => ({
+      from: lane[index]!.x,
+      to: x,
+      length: (lengthOf(text) + lengthOf(lane[index]!.text)) / 2,
+    })),
+  );
+
+function needsOf({ marks, bars, bands, roles, faults, stubs, look }: Story): Need[] {
+  if (hasWordBands(look)) return [];
+  const [lanes, asked] = [Map.groupBy(marks, ({ node }) => node), new Set(bars.map((bar) => bar.asked))];
+  const labelled = marks.filter((mark) => mark.label !== null && !asked.has(mark) && !isWritten(mark.lead));
+  const losses = stubs.filter(({ fate }) => fate === "cut" || fate === "lost");
+  const onLanes = [
+    ...labelled.map(({ node, x, label }) => ({ node, x, text: label! })),
+    ...faults.flatMap((fault) => ("node" in fault ? { ...fault, x: fault.from } : [])),
+  ];
+  return [
+    ...[...bars, ...roles, ...faults].map(({ from, to, text }) => ({ from, to, length: lengthOf(text) })),
+    ...bands.map((band) => bandNeed(band, lanes.get(band.node) ?? [])),
+    ...apart(onLanes.sort((a, b) => a.x - b.x)),
+    ...apart(losses.map(({ from: { node, x } }) => ({ node, x, text: `to ${node}: lost` }))),
+  ];
+}
+
+/** Maps each of the stops `from` to its partner, evenly between them, and unstretched outside of them. */
+const mapping =
+  (from: readonly number[], to: readonly number[]) =>
+  (x: number): number => {
+    const next = lowerBound(from, (stop) => stop <= x);
+    const last = Math.max(0, next - 1);
+    const slope =
+      next === 0 || next === from.length ? 1 : (to[next]! - to[last]!) / (from[next]! - from[last]!);
+    return to[last]! + (x - from[last]!) * slope;
+  };
+
+export const stretchOf = oncePer((story: Story): Stretch => {
+  const [before, behind] = [margins.before / readableZoom, margins.behind / readableZoom];
+  const [start, end] = [(story.columns[0]?.x ?? 0) - before, (story.columns.at(-1)?.x ?? 0) + behind];
+  const needs = needsOf(story)
+    .map(({ from, to, length }) => ({ from: Math.max(start, from), to: Math.min(end, to ?? end), length }))
+    .filter(({ from, to }) => from < to)
+    // A long part gains from the room of the short ones within it.
+    .sort((a, b) => a.to - a.from - (b.to - b.from));
+  const stops = [...new Set([start, end, ...needs.flatMap(({ from, to }) => [from, to])])].sort(
+    (a, b) => a - b,
+  );
+  const gaps = stops.slice(1).map((stop, index) => stop - stops[index]!);
+  for (const { from, to, length } of needs) {
+    const [first, last] = [lowerBound(stops, (x) => x < from), lowerBound(stops, (x) => x < to)];
+    const factor = length / readableZoom / gaps.slice(first, last).reduce((sum, gap) => sum + gap);
+    if (factor > 1) for (let index = first; index < last; index++) gaps[index]! *= factor;
+  }
+  let reached = start;
+  const stretched = [start, ...gaps.map((gap) => (reached += gap))];
+  return {
+    at: mapping(stops, stretched),
+    placeAt: mapping(stretched, stops),
+    first: start + before,
+    last: reached - behind,
+  };
+});

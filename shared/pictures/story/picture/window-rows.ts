@@ -1,0 +1,157 @@
+/**
+ * The rows of a story in the window. Each lane gets the height of its bands, and a line of text fits between any two.
+ * Where that is more than the window has, idle nodes lose their lanes, and then the picture grows and scrolls.
+ */
+import type { NodeId } from "../../../ids.ts";
+import type { Bar, Story } from "../types.ts";
+import { layBars } from "./bar-rows.ts";
+import { busyNodes, type Lane, type Rows } from "./rows.ts";
+import type { Sheet } from "./sheet.ts";
+
+type Unlaid = Omit<Sheet, "rows">;
+
+/** In multiples of the font size. */
+export const heights = { mark: 1.1, band: 1.6, stripe: 1.28, text: 1.65, bar: 1.6, barStep: 1.85 };
+const pitches = { most: 5.6, mostStepwise: 8 };
+/** Of more siblings than this, the earliest share a stripe. */
+export const stripesMax = 5;
+/** So many lanes are always drawn. */
+const keptMax = 5;
+
+export function rowsOf(sheet: Unlaid): Rows {
+  const { story, em } = sheet;
+  const { lanes, height } = sheet.frame;
+  const pitchBeside = (height - barsBeside.margins * em) / Math.max(1, lanes.length - 1);
+  if (story.look.clientsAtNodes && pitchBeside >= barsBeside.least * em)
+    return rowsWithBars(story, lanes, height, em, Math.min(barsBeside.most * em, pitchBeside));
+  const bars = layBars(sheet);
+  const count = Math.max(Math.min(1, story.bars.length), ...[...bars.values()].map(({ row }) => row + 1));
+  const top = count === 0 ? 0 : (count * heights.barStep + 0.3) * em;
+  const barY = new Map(
+    [...bars].map(([bar, { row }]) => [bar, (0.3 + row * heights.barStep + heights.bar / 2) * em]),
+  );
+  const all = stacked(sheet, lanes, top);
+  const idle = all.height > height && lanes.length > keptMax ? idleLanes(sheet) : [];
+  const stack =
+    idle.length === 0
+      ? all
+      : stacked(
+          sheet,
+          lanes.filter((lane) => !idle.includes(lane)),
+          top,
+        );
+  const rowOf = new Map(stack.rows.flatMap((row) => row.nodes.map((node) => [node, row] as const)));
+  return {
+    ...stack,
+    rowOf,
+    top,
+    barHeight: heights.bar * em,
+    barY,
+    bars,
+    idle: idle.flatMap(({ nodes }) => nodes),
+  };
+}
+
+const cutsOf = (sheet: Unlaid) =>
+  sheet.story.faults
+    .filter((fault) => fault.kind === "partition")
+    .filter((cut) => sheet.spanOf(cut) !== null);
+
+/** Each side of a cut keeps a lane, so that the cut can be drawn. */
+function idleLanes(sheet: Unlaid): Lane[] {
+  const busy = busyNodes(sheet.story, {
+    from: sheet.placeAt(sheet.plot.left),
+    to: sheet.placeAt(sheet.plot.right),
+  });
+  for (const role of sheet.story.roles) if (sheet.spanOf(role) !== null) busy.add(role.node);
+  if (busy.size === 0) return [];
+  for (const side of cutsOf(sheet).flatMap(({ groups }) => groups))
+    if (!side.some((node) => busy.has(node))) busy.add(side[0]!);
+  return sheet.frame.lanes.filter(({ nodes }) => !nodes.some((node) => busy.has(node)));
+}
+
+/** Half the height of each lane, and the least distances from the top to the first lane, and so on to the bottom. */
+function leastOf(sheet: Unlaid, lanes: readonly Lane[]): { reaches: number[]; gaps: number[] } {
+  const { story, em, frame } = sheet;
+  const [bands, cuts] = [story.bands.filter((band) => sheet.spanOf(band) !== null), cutsOf(sheet)];
+  const reaches = lanes.map(({ nodes }) => {
+    const counts = bands.filter(({ node }) => nodes.includes(node)).map(({ values }) => values.length);
+    const stripes = Math.min(stripesMax, Math.max(0, ...counts));
+    return (([heights.mark, heights.band][stripes] ?? stripes * heights.stripe) * em) / 2;
+  });
+  // The first screen shows all of its empty lanes.
+  const text = story.columns.length === 0 ? 0 : heights.text * em * (frame.air ?? 1);
+  const gaps = [...lanes, undefined].map((lane, index) => {
+    const [a, b] = [lanes[index - 1]?.nodes[0], lane?.nodes[0]];
+    const isCut = cuts.some(({ cut }) => cut.includes(`${a}>${b}`) || cut.includes(`${b}>${a}`));
+    const hasRole = story.roles.some((role) => role.node === a && sheet.spanOf(role) !== null);
+    return (
+      (reaches[index - 1] ?? 0) +
+      (reaches[index] ?? 0) +
+      text +
+      (isCut ? heights.text : hasRole ? 0.4 : 0) * em
+    );
+  });
+  return { reaches, gaps };
+}
+
+/** The room that is left over goes to the narrowest gaps, so that the lanes are as even as they can be. */
+function stacked(
+  sheet: Unlaid,
+  lanes: readonly Lane[],
+  top: number,
+): Required<Pick<Rows, "rows" | "pitch" | "height">> {
+  const [{ story, em, frame }, { reaches, gaps }] = [sheet, leastOf(sheet, lanes)];
+  // A label of two lines needs room above the first lane and below the last one.
+  const margin = story.breaches.length > 0 ? { share: 1, most: 5.5 * em } : { share: 0.85, most: 4.45 * em };
+  const gapsAt = (pitch: number) =>
+    gaps.map((gap, index) =>
+      Math.max(gap, index % lanes.length === 0 ? Math.min(margin.most, pitch * margin.share) : pitch),
+    );
+  const heightAt = (pitch: number) => gapsAt(pitch).reduce((sum, gap) => sum + gap, top);
+  let even = (story.look.isStepwise ? pitches.mostStepwise : pitches.most) * em;
+  while (even > 0 && heightAt(even) > frame.height) even -= 1;
+  const [widened, height] = [gapsAt(even), Math.max(frame.height, heightAt(even))];
+  let y = top + (height - heightAt(even)) / 2;
+  const rows = lanes.map((lane, index) => ({ ...lane, y: (y += widened[index]!), reach: reaches[index]! }));
+  return { rows, pitch: Math.min(...widened.slice(1, -1), Math.max(even, 3 * em)), height };
+}
+
+/** In multiples of the font size: the distances of lanes with bars between them, and of a bar from its lane. */
+const barsBeside = { least: 5.4, most: 9.5, margins: 7.2, offset: 1.95, height: 1.75 };
+
+/** The client of a real server is located at a node. Its bar lies beside that lane, on the side with fewer arrows. */
+function rowsWithBars(story: Story, lanes: readonly Lane[], height: number, em: number, pitch: number): Rows {
+  const first = (height - pitch * (lanes.length - 1)) / 2;
+  const rows = lanes.map((lane, index) => ({ ...lane, y: first + index * pitch }));
+  const rowOf = new Map(rows.flatMap((row) => row.nodes.map((node) => [node, row] as const)));
+  const yOf = (node: NodeId) => rowOf.get(node)?.y ?? NaN;
+  const lines = [
+    ...story.arrows.map(({ from, to }) => ({ from: from.x, to: to.x, ends: [from.node, to.node].map(yOf) })),
+    ...story.stubs.map(({ from, receivers }) => ({
+      from: from.x,
+      to: from.x + 1,
+      ends: [from.node, ...receivers].map(yOf),
+    })),
+  ];
+  const [barY, ends] = [new Map<Bar, number>(), new Map<number, number>()];
+  for (const bar of story.bars) {
+    const crossings = (y: number) =>
+      lines.filter(
+        (line) =>
+          line.from < (bar.to ?? Infinity) &&
+          bar.from < line.to &&
+          line.ends.some((end) => end < y) &&
+          line.ends.some((end) => end > y),
+      ).length;
+    const lane = yOf(bar.asked.node);
+    const [y] = (lane === rows.at(-1)?.y && rows.length > 1 ? [1, -1] : [-1, 1])
+      .map((side) => lane + side * barsBeside.offset * em)
+      .filter((place) => !Number.isNaN(place) && (ends.get(place) ?? -Infinity) < bar.from)
+      .sort((a, b) => crossings(a) - crossings(b));
+    if (y === undefined) continue;
+    ends.set(y, bar.to ?? Infinity);
+    barY.set(bar, y);
+  }
+  return { rows, rowOf, pitch, top: 0, barHeight: barsBeside.height * em, barY, hasBarsAtLanes: true };
+}
