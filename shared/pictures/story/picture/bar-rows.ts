@@ -16,6 +16,24 @@ export const barFont = (em: number): Font => ({ size: em * 1.08, weight: 650 });
 export const fitsBar = ({ frame, em }: Pick<Sheet, "frame" | "em">, text: string, width: number): boolean =>
   frame.measure(text, barFont(em)) + em * 0.6 <= width;
 
+export const withQuorum = ({ text, quorum }: Bar): string => (quorum === null ? text : `${text} (${quorum})`);
+
+/** A request that one step takes and answers has no length. Its bar is a pill around its words, above that step. */
+export function spanOfBar(
+  sheet: Omit<Sheet, "rows">,
+  bar: Bar,
+): readonly [left: number, right: number] | null {
+  if (bar.from !== bar.to) return sheet.spanOf(bar);
+  if (!sheet.sees(bar.from)) return null;
+  const { em, frame, plot, focus } = sheet;
+  const text = bar.request === focus.request ? withQuorum(bar) : bar.text;
+  const width = sheet.isSqueezed
+    ? em / 2
+    : Math.min(plot.right - plot.left, frame.measure(text, barFont(em)) + em);
+  const left = Math.max(plot.left, Math.min(sheet.px(bar.from) - width / 2, plot.right - width));
+  return [left, left + width];
+}
+
 /** Programs and real servers have many clients at a time. A request without a row has its words at its mark. */
 const workloadRowsMax = 3;
 
@@ -24,7 +42,7 @@ export function layBars(sheet: Omit<Sheet, "rows">): ReadonlyMap<Bar, LaidBar> {
   const rowsMax = story.look.bands === "copies" ? Infinity : workloadRowsMax;
   const [ends, laid]: [number[], Map<Bar, LaidBar>] = [[], new Map<Bar, LaidBar>()];
   for (const bar of story.bars) {
-    const span = sheet.spanOf(bar);
+    const span = spanOfBar(sheet, bar);
     if (span === null) continue;
     const [left, right] = span;
     const isBeside =

@@ -1,7 +1,7 @@
 /** Draws the clients' requests as bars above the lanes, each with its outcome inside. */
 import { isRequest } from "../../../trace/requests.ts";
 import type { Bar } from "../types.ts";
-import { barFont, fitsBar } from "./bar-rows.ts";
+import { barFont, fitsBar, spanOfBar, withQuorum } from "./bar-rows.ts";
 import { drawClients } from "./draw-clients.ts";
 import { beside, either, level } from "./labels.ts";
 import type { Box, Target } from "./shapes.ts";
@@ -24,7 +24,7 @@ export function drawBars(sheet: Sheet): void {
   if (focus.slide !== undefined) return drawClients(sheet);
   const { barsNameRequests, clientsAtNodes } = sheet.story.look;
   for (const [bar, y] of rows.barY) {
-    const span = sheet.spanOf(bar);
+    const span = spanOfBar(sheet, bar);
     if (span === null) continue;
     const [left, right] = span;
     const isAtLane = rows.hasBarsAtLanes === true;
@@ -50,7 +50,7 @@ export function drawBars(sheet: Sheet): void {
     const isWhole = saysAll(sheet, bar);
     const isAnswerMeant = isAsked || (isWhole && focus.selected.some((mark) => mark === bar.answered));
     const joined = isAnswerMeant ? [bar.asked, bar.answered] : barsNameRequests || isWhole ? [bar.asked] : [];
-    for (const mark of isAtLane ? [] : joined) {
+    for (const mark of isAtLane ? [] : new Set(joined)) {
       const isHidden = mark === null || !sheet.sees(mark.x) || (focus.selected.includes(mark) && !isWhole);
       const point = isHidden ? null : sheet.pointOf(mark);
       if (point !== null)
@@ -77,8 +77,8 @@ function nameRequest(
   isAsked: boolean,
 ): void {
   const [{ em, frame, rows }, { left, right }, y] = [sheet, box, (box.top + box.bottom) / 2];
-  const [font, full] = [barFont(em), `${bar.text} (${bar.quorum})`];
-  const text = isAsked && bar.quorum !== null && fitsBar(sheet, full, right - left) ? full : bar.text;
+  const [font, full] = [barFont(em), withQuorum(bar)];
+  const text = isAsked && fitsBar(sheet, full, right - left) ? full : bar.text;
   if (!saysAll(sheet, bar)) {
     const anchor = [(left + right) / 2, y] as const;
     const places = level([anchor], (right - left) / 2 + em * 0.4);

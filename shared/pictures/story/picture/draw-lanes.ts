@@ -58,7 +58,7 @@ const betweenMarks =
       (box) => box.top < y + height / 2 && y - height / 2 < box.bottom && box.left < right,
     );
     const ends = [right, ...signs.map((box) => box.left).sort((a, b) => b - a)];
-    return [0.8, 0.15]
+    return [0.8, 0.15, 3, 6]
       .flatMap((gap) => ends.map((end): Point => [end - sheet.em * gap - width, y - height / 2]))
       .filter(([x]) => x >= left);
   };
@@ -169,7 +169,8 @@ function drawRole(sheet: Sheet, role: RoleBand): void {
   const [row, span] = [sheet.rows.rowOf.get(role.node), sheet.spanOf(role)];
   const isOnSlide = sheet.frame.slide !== undefined;
   if (row === undefined || span === null || (isOnSlide && isWon(sheet, role))) return;
-  const y = row.y + half + em * 0.2;
+  const y = row.y + Math.max(half, row.reach ?? 0) + em * 0.2;
+  if (!isOnSlide) sheet.bands.push({ left: span[0], right: span[1], top: y - 1, bottom: y + 1 });
   sheet.layers.bands.push({
     kind: "path",
     points: span.map((x) => [x, y]),

@@ -7,7 +7,7 @@ import { lettersWide } from "../../../text/abbreviate.ts";
 import { lowerBound } from "../../../trace/history.ts";
 import { isWritten } from "../../../trace/imported.ts";
 import { hasWordBands } from "../lanes.ts";
-import type { Interval, Story, ValueBand } from "../types.ts";
+import type { Bar, Interval, Story, ValueBand } from "../types.ts";
 
 /** The words have their room when one unit of the stretched axis is at least this many font sizes long. */
 export const readableZoom = 1.5;
@@ -50,6 +50,18 @@ const apart = (
     })),
   );
 
+/** A bar without length is as wide as its words. It must not seem to overlap the request before or after it. */
+function pillNeeds(bars: readonly Bar[]): Need[] {
+  const reachOf = ({ from, to, text }: Bar) => (from === to ? lengthOf(text) / 2 : 0);
+  return bars
+    .slice(1)
+    .map((bar, index) => ({
+      from: bars[index]!.to ?? Infinity,
+      to: bar.from,
+      length: reachOf(bars[index]!) + reachOf(bar),
+    }));
+}
+
 function needsOf({ marks, bars, bands, roles, faults, stubs, look }: Story): Need[] {
   if (hasWordBands(look)) return [];
   const [lanes, asked] = [Map.groupBy(marks, ({ node }) => node), new Set(bars.map((bar) => bar.asked))];
@@ -57,10 +69,15 @@ function needsOf({ marks, bars, bands, roles, faults, stubs, look }: Story): Nee
   const losses = stubs.filter(({ fate }) => fate === "cut" || fate === "lost");
   const onLanes = [
     ...labelled.map(({ node, x, label }) => ({ node, x, text: label! })),
-    ...faults.flatMap((fault) => ("node" in fault ? { ...fault, x: fault.from } : [])),
+    ...faults.flatMap((fault) =>
+      "node" in fault
+        ? { node: fault.node, x: fault.from, text: (fault.kind === "act" && fault.note) || fault.text }
+        : [],
+    ),
   ];
   return [
     ...[...bars, ...roles, ...faults].map(({ from, to, text }) => ({ from, to, length: lengthOf(text) })),
+    ...pillNeeds(bars),
     ...bands.map((band) => bandNeed(band, lanes.get(band.node) ?? [])),
     ...apart(onLanes.sort((a, b) => a.x - b.x)),
     ...apart(losses.map(({ from: { node, x } }) => ({ node, x, text: `to ${node}: lost` }))),

@@ -126,10 +126,13 @@ function placesOf({ columns }: Story, from: TimeMs, to: TimeMs): readonly [numbe
     : [first.x, end.x];
 }
 
+/** A span takes this share of the width, which leaves room for the values before it. */
+const spanShare = 0.68;
+
 /** Of a span that does not fit, the part from `kept` on is shown, or else its beginning. */
 function spanSight(from: number, to: number, room: Room, kept: number): Sight {
   const { em, width } = room;
-  const unit = clamp(fitting(from, to, room), readableZoom * em, zooms.roomy * em);
+  const unit = clamp((width * spanShare) / (to - from), readableZoom * em, zooms.roomy * em);
   const [before, reach] = [
     (margins.before * em) / unit,
     (width - (margins.before + margins.behind) * em) / unit,

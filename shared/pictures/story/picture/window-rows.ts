@@ -57,14 +57,14 @@ const cutsOf = (sheet: Unlaid) =>
     .filter((fault) => fault.kind === "partition")
     .filter((cut) => sheet.spanOf(cut) !== null);
 
-/** Each side of a cut keeps a lane, so that the cut can be drawn. */
+/** Each side of a cut keeps a lane, so that the cut can be drawn. In a story without a key, a cut concerns all. */
 function idleLanes(sheet: Unlaid): Lane[] {
   const busy = busyNodes(sheet.story, {
     from: sheet.placeAt(sheet.plot.left),
     to: sheet.placeAt(sheet.plot.right),
   });
   for (const role of sheet.story.roles) if (sheet.spanOf(role) !== null) busy.add(role.node);
-  if (busy.size === 0) return [];
+  if (busy.size === 0 || (sheet.story.key === null && cutsOf(sheet).length > 0)) return [];
   for (const side of cutsOf(sheet).flatMap(({ groups }) => groups))
     if (!side.some((node) => busy.has(node))) busy.add(side[0]!);
   return sheet.frame.lanes.filter(({ nodes }) => !nodes.some((node) => busy.has(node)));

@@ -1,0 +1,59 @@
+/** What the window does with a story that does not fit. */
+import { expect, test } from "vitest";
+import type { Scene } from "../../../../renderer/timeline/story/scene.ts";
+import { noAnnotations } from "../../../../shared/contract/annotations.ts";
+import { moved } from "../../../../shared/pictures/story/picture/view.ts";
+import { noSubject } from "../../../../shared/trace/subject.ts";
+import { flawsOf } from "../../improvised/labels/check.ts";
+import { sceneWith, seatStory } from "../../improvised/labels/seat.ts";
+import { textsIn } from "./draw-story.ts";
+
+const [short, long] = [await seatStory(3, 2), await seatStory(3, 8)];
+const wordsOf = ({ picture }: Scene): string[] => textsIn(picture.layers.flat()).map(({ text }) => text);
+
+test("siblings that begin alike keep what differs, and the earliest of many are counted", () => {
+  expect(wordsOf(sceneWith(long))).toEqual(
+    expect.arrayContaining(["4 more siblings", "reserved… number 5", "reserved… number 8"]),
+  );
+});
+
+test("a long span scrolls, and can be read all along", () => {
+  let scene = sceneWith(long, { view: { kind: "span", from: 0, to: Infinity } });
+  expect(scene.beyond).toEqual({ earlier: null, later: expect.stringMatching(/^\d requests, 2 faults$/) });
+  for (let step = 0; step < 60; step++) {
+    expect(flawsOf(scene, noSubject)).toEqual([]);
+    scene = sceneWith(long, { view: moved(long, scene.sight, scene.room, { by: 70 }) });
+  }
+  expect(scene.beyond?.later).toBeNull();
+  expect(scene.picture.plot.bottom).toBeGreaterThan(scene.size.height);
+});
+
+test("a short span is large and in the middle", () => {
+  const { asked, answered } = long.bars[3]!;
+  const { px, plot } = sceneWith(long, {
+    view: { kind: "span", from: asked.lead.at, to: answered!.lead.at },
+  }).picture;
+  expect(Math.abs(px(asked.x) - plot.left - (plot.right - px(answered!.x)))).toBeLessThan(40);
+  expect(px(answered!.x) - px(asked.x)).toBeGreaterThan((plot.right - plot.left) / 2);
+});
+
+test("an overview counts the labels that it has no room for", () => {
+  const { picture } = sceneWith(long, { view: { kind: "overview", from: 0, to: Infinity } });
+  expect(picture.folded.map(({ text }) => text)).toContain(long.bars[3]!.text);
+});
+
+test("idle nodes lose their lanes, but not in a cluster of five or on the first screen", async () => {
+  const [five, many] = [await seatStory(5, 8), await seatStory(16, 1)];
+  const empty = { ...many, marks: [], arrows: [], stubs: [], bars: [], bands: [], faults: [], columns: [] };
+  expect(sceneWith(many).picture.idle.length).toBeGreaterThan(8);
+  expect([five, empty].map((story) => sceneWith(story).picture.rows.length)).toEqual([5, 16]);
+});
+
+test("a value from a hidden lane arrives with an arrow that names it", () => {
+  const lanes = { ...noAnnotations.lanes, hidden: short.nodes.slice(0, 1) };
+  const scene = sceneWith(short, {
+    annotations: { notes: [], lanes },
+    size: { width: 2000, height: 330, em: 13 },
+  });
+  expect(wordsOf(scene).filter((text) => text === "from node-1")).toHaveLength(3);
+});
