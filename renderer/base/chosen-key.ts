@@ -1,16 +1,6 @@
-import { useState } from "react";
 import { create } from "zustand";
-import { labStore, selectedEvent, useLab } from "./store.ts";
-
-/** The key that was selected last. It does not change when a node is selected. Null when no key was selected yet. */
-export function useChosenKey(): string | null {
-  const now = useLab((state) =>
-    state.selection?.kind === "key" ? state.selection.key : (selectedEvent(state)?.key ?? null),
-  );
-  const [kept, setKept] = useState<string | null>(null);
-  if (now !== null && now !== kept) setKept(now);
-  return now ?? kept;
-}
+import { labStore } from "./store.ts";
+import { chooseKey, subjectOf } from "./subject.ts";
 
 /** The key of which somebody wants to know why its versions are in conflict. */
 export const useAskedWhy = create<{ readonly key: string | null }>()(() => ({ key: null }));
@@ -18,12 +8,15 @@ export const useAskedWhy = create<{ readonly key: string | null }>()(() => ({ ke
 /** Shows the key with the reason for its conflict. */
 export function openWhy(key: string): void {
   useAskedWhy.setState({ key });
-  openKey(key);
+  openKey(key, false);
 }
 
 /** Selects a key and opens the view with all its replicas. */
-export function openKey(key: string): void {
-  const { select, openView } = labStore.getState();
+export function openKey(key: string, isStrong?: boolean): void {
+  const { select, openView, subject: chosen } = labStore.getState();
+  const subject = subjectOf(labStore.getState());
+  const kind = isStrong ?? (subject.key === key ? subject.isStrong : undefined);
+  if (chosen?.key !== key || chosen.isStrong !== kind) chooseKey(key, kind);
   select({ kind: "key", key });
   openView("keys");
 }

@@ -16,6 +16,7 @@ import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { History } from "../../shared/trace/history.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import type { Proof } from "../../shared/trace/proof.ts";
+import type { Subject } from "../../shared/trace/subject.ts";
 import type { Spot, WindowCommand } from "./commands.ts";
 import { featuresOf } from "./features.ts";
 import type { ShownNode } from "./nodes.ts";
@@ -63,7 +64,11 @@ interface Additions<Own extends string> {
 /** Only the kind of the session or of the running cluster is asked for these. */
 interface Parts<Own extends string> {
   /** Its own facts, and general ones that it knows better. */
-  readonly factsOf?: (model: SessionModel, history: History) => Record<Own, boolean> & Partial<Facts>;
+  readonly factsOf?: (
+    model: SessionModel,
+    history: History,
+    subject: Subject,
+  ) => Record<Own, boolean> & Partial<Facts>;
   /** The name of the cluster in the lab's bar, in place of the kind's. */
   readonly nameIn?: (history: History) => string | null;
   /** The inspector while nothing is selected. With either, the cards about keys are absent. */

@@ -7,12 +7,12 @@ import { shownNodes, useNames } from "./nodes.ts";
 const nobody: readonly NodeId[] = [];
 
 /** Returns a function that finds the owners of a key at the cursor. */
-export function useOwnersOf(model: SessionModel): (key: string) => readonly NodeId[] {
+function useOwnersOf(model: SessionModel): (key: string) => readonly NodeId[] {
   const names = useNames(shownNodes(model));
-  const { cluster, replication } = model;
+  const { cluster, replication, moves } = model;
   return useCallback(
-    (key) => readerFor(cluster).ownersOf({ replication }, names.map(asNodeId), asKey(key)),
-    [cluster, replication, names],
+    (key) => readerFor(cluster).ownersOf({ replication, moves }, names.map(asNodeId), asKey(key)),
+    [cluster, replication, moves, names],
   );
 }
 

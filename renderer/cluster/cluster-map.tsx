@@ -6,7 +6,7 @@ import { act, linkRefusal } from "../actions/act.ts";
 import { useDiskFaults } from "../actions/use-faults.ts";
 import { kindIn } from "../base/kind-views.ts";
 import { shownNodes, useNames } from "../base/nodes.ts";
-import { select, useLab } from "../base/store.ts";
+import { select, useLab, showsMembership } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
 import { EmptyState } from "../base/ui/empty-state.tsx";
 import { ContextMenu, type MenuEntry } from "../base/ui/menu.tsx";
@@ -15,26 +15,28 @@ import { type Size, useSize } from "../base/ui/use-size.ts";
 import { useLateSelection } from "../base/use-late-selection.ts";
 import { useMoment } from "../base/use-moment.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
-import { plural } from "../base/format.ts";
 import { useRefusal } from "../base/joined.ts";
 import { tellProblem } from "../base/ui/refusal.tsx";
+import { usePointed } from "../base/pointed.ts";
 import styles from "./cluster-map.module.css";
-import { crossedPairs, type CutPlan, cutCalls, describeCut, planCut, sidesOf, describeSides } from "./cut.ts";
-import { useHeld } from "./held.ts";
+import { crossedPairs, type CutPlan, cutCalls, describeCut, planCut, sidesOf } from "./cut.ts";
+import { useHeld, heldText } from "./held.ts";
 import { LinkDialog } from "./link-form.tsx";
 import { describeLink } from "./describe-link.ts";
 import { MapDrawing } from "./map-drawing.tsx";
 import { onMapKey } from "./map-keys.ts";
-import { wordedLinksMax } from "./map-labels.tsx";
 import { layoutMap, type MapLayout } from "./map-layout.ts";
 import { backgroundEntries, linkEntries, nodeEntries } from "./map-menu.ts";
 import { MessageDots } from "./message-dots.tsx";
 import { blockedPairs, settingsOf } from "./network.ts";
-import { describeNode, factsOf, type NodeFacts } from "./node-facts.ts";
+import { describeNode, factsOf, type NodeFacts, doubtedAmong } from "./node-facts.ts";
 import { type ShownLink, shownLinks } from "./shown-links.ts";
 import { useCopies, useShownKeys } from "./use-copies.ts";
 import { type Gesture, type Target, useMapGesture } from "./use-map-gesture.ts";
 import { describeCount, useNews } from "./use-news.ts";
+import { mapCaption } from "./map-caption.ts";
+import { FoldedLabels, foldEms, UsualValue } from "./map-notes.tsx";
+import { placeMapLabels, usualValue } from "./place-map-labels.ts";
 
 export function ClusterMap({ isLarge = false }: { readonly isLarge?: boolean }) {
   const [box, size] = useSize<HTMLDivElement>();
@@ -58,8 +60,8 @@ export function ClusterMap({ isLarge = false }: { readonly isLarge?: boolean }) 
   );
 }
 
-/** The height of the caption, in em. */
-const captionEms = 2;
+/** The height of the caption, in em, and with the usual value above it. */
+const captionEms = { alone: 2, withValue: 3.5 };
 
 function Picture(props: { readonly whole: Size; readonly model: SessionModel; readonly isLarge: boolean }) {
   const { whole, model, isLarge } = props;
@@ -83,9 +85,10 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
   const settings = settingsOf(model);
   const blocked = blockedPairs(settings);
   const sides = sidesOf(names, blocked);
+  const below = usualValue(nodes) === null ? captionEms.alone : captionEms.withValue;
   const size = useMemo(
-    () => ({ ...whole, height: Math.max(0, whole.height - captionEms * whole.em) }),
-    [whole],
+    () => ({ ...whole, height: Math.max(0, whole.height - below * whole.em) }),
+    [whole, below],
   );
   const layout = useLayout(names, sides, size, Math.max(1, copies.length));
   const links = shownLinks(nodes, layout, settings, selection);
@@ -120,6 +123,16 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
   const chosen = nodes.find(({ node }) => selection?.kind === "node" && selection.node === node);
   const selected = chosen?.node ?? null;
   const current = chosen ?? nodes[0]!;
+  const doubted = useDoubted(nodes, layout, selected);
+  const placed = placeMapLabels({
+    nodes,
+    links,
+    layout,
+    size,
+    doubted,
+    namesKeys: copies.length > 1,
+    heldIn: (isChosen) => heldText(held, isChosen),
+  });
   const oneControl: ComponentProps<"div"> = {
     role: "application",
     tabIndex: 0,
@@ -135,9 +148,8 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
       {...(!isLarge && oneControl)}
     >
       <MapDrawing
-        {...{ model, nodes, links, layout, size, selected, gesture, held }}
+        {...{ model, nodes, links, layout, size, selected, gesture, placed, doubted }}
         current={isLarge ? null : current.node}
-        namesKeys={copies.length > 1}
         heard={news === null ? null : new Set([news.about, ...news.heard.map(({ node }) => node)])}
         crossed={plan.kind === "nothing" || refusal !== null ? [] : plan.pairs}
       />
@@ -145,14 +157,17 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
       <MessageDots layout={layout} size={size} />
     </div>
   );
-  const keys = copies.map(({ key }) => key);
-  const resting =
-    news === null ? restingCaption(keys, sides, links, isLive && refusal === null) : describeCount(news);
+  const { folded, usual } = placed;
+  const room = { ...size, width: size.width - (folded.length > 0 ? foldEms * size.em : 0) };
+  const advice = isLive && refusal === null && nodes.length > 1 ? "Drag across links to cut them" : "";
+  const resting = news === null ? mapCaption(copies, sides, links, room) || advice : describeCount(news);
 
   return (
     <>
       {isLive ? <ContextMenu entries={entries}>{drawing}</ContextMenu> : drawing}
+      {usual !== null && <UsualValue chip={usual} />}
       <p className={styles["caption"]} data-drawing={gesture?.kind}>
+        {gesture === null && folded.length > 0 && <FoldedLabels nodes={folded} />}
         <span aria-live="polite">{gesture !== null && (refusal ?? gestureCaption(gesture, plan))}</span>
         {gesture === null && (alarm === null ? resting : <b className={styles["down"]}>{alarm}</b>)}
       </p>
@@ -160,6 +175,12 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
       {dialog !== null && <LinkDialog {...dialog} settings={settings} onClose={() => setDialog(null)} />}
     </>
   );
+}
+
+function useDoubted(nodes: readonly NodeFacts[], layout: MapLayout, selected: string | null) {
+  const isDetailed = useLab(showsMembership);
+  const isTaught = usePointed(({ show }) => show?.panel === "members");
+  return doubtedAmong(nodes, layout, (node) => isDetailed || isTaught || node === selected);
 }
 
 /** The same layout as long as the sides are the same. */
@@ -209,22 +230,6 @@ function SpokenPicture(props: {
 function planOf(gesture: Gesture | null, layout: MapLayout, blocked: ReadonlySet<string>): CutPlan {
   if (gesture?.kind !== "stroke") return { kind: "nothing" };
   return planCut([...layout.places.keys()], crossedPairs(gesture.points, layout.places), blocked);
-}
-
-function restingCaption(
-  keys: readonly string[],
-  sides: readonly (readonly string[])[],
-  links: readonly ShownLink[],
-  canCut: boolean,
-): string {
-  const faults = links.filter(({ isLoud }) => isLoud).length;
-  const parts = [
-    keys.length > 0 ? `Copies of ${keys.join(", ")}` : null,
-    describeSides(sides),
-    faults > wordedLinksMax ? `${plural(faults, "link")} with faults` : null,
-  ].filter((part) => part !== null);
-  if (parts.length > 0) return parts.join(" · ");
-  return canCut && sides.flat().length > 1 ? "Drag across links to cut them" : "";
 }
 
 function gestureCaption(gesture: Gesture, plan: CutPlan): string {

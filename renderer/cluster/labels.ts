@@ -1,4 +1,5 @@
 /** Places labels beside discs so that they cover neither each other nor anything else that matters. */
+import { abbreviate } from "../../shared/text/abbreviate.ts";
 import type { Point } from "./geometry.ts";
 
 export interface Extent {
@@ -59,6 +60,35 @@ export function placeLabels<Form extends Extent>(
   });
 }
 
+const furtherReaches = [2.5, 4.5, 7, 10];
+const triesMax = 4;
+
+/** Tries again while labels are missing or partial: those then choose first, and may stand further away. */
+export function placeAll<Form extends Extent & { readonly isPartial?: boolean }>(
+  wishes: readonly Wish<Form>[],
+  avoided: readonly Disc[],
+  bounds: Box,
+  gap: number,
+): ((Form & Point) | null)[] {
+  const numbered = wishes.map((wish, index) => ({ ...wish, index }));
+  const lacking = (placed: readonly (Form | null)[]) =>
+    numbered.filter(
+      ({ index, forms }) => forms.length > 0 && (placed[index] === null || placed[index]!.isPartial),
+    );
+  let best = placeLabels(wishes, avoided, bounds, gap);
+  let [order, left] = [numbered, lacking(best)];
+  for (let tries = 1; tries < triesMax && left.length > 0; tries++) {
+    for (const wish of left) wish.reaches = [1, ...furtherReaches];
+    order = [...new Set([...left, ...order])];
+    const placed: typeof best = [];
+    for (const [turn, label] of placeLabels(order, avoided, bounds, gap).entries())
+      placed[order[turn]!.index] = label;
+    left = lacking(placed);
+    if (left.length < lacking(best).length) best = placed;
+  }
+  return best;
+}
+
 function boxAt({ x, y, radius }: Disc, way: Point, { width, height }: Extent, gap: number): Box {
   return {
     x: x + way.x * (radius + gap) + (Math.sign(way.x) * width) / 2,
@@ -105,4 +135,12 @@ export function textWidth(text: string, size: number): number {
 export function clipped(text: string, lengthMax: number): string {
   const letters = Array.from(text.slice(0, 2 * lengthMax + 2));
   return letters.length <= lengthMax ? text : `${letters.slice(0, lengthMax - 1).join("")}…`;
+}
+
+/** As much of the text as fits into a width. It keeps the places where it differs from `others`. */
+export function fitted(text: string, width: number, size: number, others: readonly string[] = []): string {
+  for (let most = Math.min(text.length, Math.ceil(width / size / 0.4)); ; most--) {
+    const short = abbreviate(text, others, most);
+    if (most <= 5 || textWidth(short, size) <= width) return short;
+  }
 }

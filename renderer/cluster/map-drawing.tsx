@@ -1,10 +1,6 @@
 /** The visible cluster picture. It is hidden from screen readers, which get the same in words. */
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { useNodeColours } from "../base/colours.ts";
-import type { Held } from "../base/kind-views.ts";
-import { mayRun } from "../base/nodes.ts";
-import { usePointed } from "../base/pointed.ts";
-import { showsMembership, useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import type { Size } from "../base/ui/use-size.ts";
 import styles from "./cluster-map.module.css";
@@ -18,6 +14,7 @@ import { blockedCount } from "./network.ts";
 import type { NodeFacts } from "./node-facts.ts";
 import type { ShownLink } from "./shown-links.ts";
 import type { Gesture } from "./use-map-gesture.ts";
+import type { PlacedLabels } from "./place-map-labels.ts";
 
 /** More lines than this are drawn thin. */
 const boldLinksMax = 16;
@@ -31,20 +28,19 @@ interface MapDrawingProps {
   readonly selected: string | null;
   /** The node from which the arrow keys go on; null when each node has a button. */
   readonly current: string | null;
-  readonly namesKeys: boolean;
+  readonly placed: PlacedLabels;
+  readonly doubted: ReadonlySet<string>;
   readonly gesture: Gesture | null;
   /** Nodes that a piece of news has reached; null when there is no news. */
   readonly heard: ReadonlySet<string> | null;
   /** The links that the stroke crosses. */
   readonly crossed: readonly NodePair[];
-  readonly held: Held;
 }
 
 export function MapDrawing(props: MapDrawingProps) {
-  const { model, nodes, links, layout, size, selected, current, gesture, crossed } = props;
+  const { model, nodes, links, layout, size, selected, current, gesture, crossed, doubted } = props;
   const { places, em } = layout;
   const colourOfNode = useNodeColours();
-  const doubted = useDoubted(props);
   const faults = links.filter(({ isLoud }) => isLoud);
   const lead = gesture?.kind === "link" ? places.get(gesture.from) : undefined;
   return (
@@ -82,11 +78,7 @@ export function MapDrawing(props: MapDrawingProps) {
           isUnaware={props.heard?.has(facts.node) === false}
         />
       ))}
-      <MapLabels
-        {...{ nodes, faults, layout, size, doubted }}
-        held={props.held}
-        namesKeys={props.namesKeys}
-      />
+      <MapLabels placed={props.placed} layout={layout} />
       {gesture?.kind === "stroke" && (
         <path
           className={styles["stroke"]}
@@ -95,20 +87,4 @@ export function MapDrawing(props: MapDrawingProps) {
       )}
     </svg>
   );
-}
-
-/**
- * The nodes whose doubters are named. In a partition every node is doubted by the other side, which the picture
- * explains already. So those doubts are named only when somebody asks for beliefs, or for that node.
- */
-function useDoubted({ nodes, layout: { places }, selected }: MapDrawingProps): ReadonlySet<string> {
-  const isDetailed = useLab(showsMembership);
-  const isTaught = usePointed(({ show }) => show?.panel === "members");
-  const doubted = nodes.filter(({ node, status, doubt }) => {
-    if (!mayRun(status)) return false;
-    const isAsked = isDetailed || isTaught || node === selected;
-    const isNamed = (doubter: string) => isAsked || places.get(doubter)?.side === places.get(node)!.side;
-    return doubt.suspect.some(isNamed) || doubt.dead.some(isNamed);
-  });
-  return new Set(doubted.map(({ node }) => node));
 }

@@ -6,20 +6,11 @@ import { cx } from "../base/ui/cx.ts";
 import styles from "./cluster-map.module.css";
 import type { Point } from "./geometry.ts";
 import { along, beside, curveOf, type Route, routeOf } from "./link-route.ts";
-import { describeLink, settingTexts, shortCount } from "./describe-link.ts";
+import { describeLink, shortCount } from "./describe-link.ts";
 import type { MapLayout } from "./map-layout.ts";
 import type { ShownLink } from "./shown-links.ts";
 
 const isAlike = ({ there, back }: ShownLink) => JSON.stringify(there) === JSON.stringify(back);
-
-/** The faults of a link in a few words, one line for each. */
-export function faultTexts(link: ShownLink): string[] {
-  const cut = link.there?.blocked === true && link.back?.blocked === true ? "cut" : "cut one way";
-  const texts = [link.there, link.back].flatMap((settings) =>
-    settings === undefined ? [] : settings.blocked ? [cut] : settingTexts(settings),
-  );
-  return [...new Set(texts)];
-}
 
 export function MapLink(props: {
   readonly link: ShownLink;

@@ -2,10 +2,11 @@
 import { readerFor } from "../../shared/kinds/readers.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import type { NodeMarks } from "../base/kind-views.ts";
-import { type ShownNode, shownNodes } from "../base/nodes.ts";
+import { type ShownNode, shownNodes, mayRun } from "../base/nodes.ts";
+import type { ShownKey } from "../base/shown-key.ts";
 import { type Doubt, doubtsAbout, doubtText } from "./beliefs.ts";
 import { type ValueChip, chipsOf } from "./value-chips.ts";
-import type { ShownKey } from "./use-copies.ts";
+import type { MapLayout } from "./map-layout.ts";
 
 export interface NodeFacts extends ShownNode, NodeMarks {
   readonly doubt: Doubt;
@@ -54,4 +55,22 @@ export function describeNode(facts: NodeFacts): string {
   ]
     .filter((part) => part !== null)
     .join(", ");
+}
+
+/**
+ * The nodes whose doubters are named. In a partition every node is doubted by the other side, which the picture
+ * explains already. So those doubts are named only when somebody asks for beliefs, or for that node.
+ */
+export function doubtedAmong(
+  nodes: readonly NodeFacts[],
+  { places }: MapLayout,
+  isAsked: (node: string) => boolean,
+): ReadonlySet<string> {
+  const doubted = nodes.filter(({ node, status, doubt }) => {
+    if (!mayRun(status)) return false;
+    const isNamed = (doubter: string) =>
+      isAsked(node) || places.get(doubter)?.side === places.get(node)!.side;
+    return doubt.suspect.some(isNamed) || doubt.dead.some(isNamed);
+  });
+  return new Set(doubted.map(({ node }) => node));
 }

@@ -19,6 +19,8 @@ interface Piece extends Extent {
 
 export interface Label extends Extent {
   readonly pieces: readonly Piece[];
+  /** True when it leaves out a value or a note. */
+  readonly isPartial?: boolean;
 }
 
 type Row = readonly Pick<Piece, "text" | "look">[];
@@ -31,15 +33,20 @@ export interface LabelOptions {
   /** True when several keys are shown, so that each row must name its key. */
   readonly namesKeys: boolean;
   readonly showsDoubt: boolean;
+  /** Shortens a key or a value so that it differs from all others of the picture. */
+  readonly shorten: (text: string, lengthMax: number) => string;
 }
 
 /** The whole label, then ever shorter ones. Empty when there is nothing to say. */
-export function labelForms(facts: NodeFacts, { em, namesKeys, showsDoubt }: LabelOptions): Label[] {
+export function labelForms(facts: NodeFacts, { em, namesKeys, showsDoubt, shorten }: LabelOptions): Label[] {
   const holds = facts.label === undefined ? facts.holds : [{ key: "", values: [facts.label] }];
   const chips = (lengthMax: number): Row[] =>
     holds.map(({ key, values }) => [
-      ...(namesKeys ? [{ text: clipped(key, Math.max(4, lengthMax)), look: "plain" as const }] : []),
-      ...values.map((look) => ({ text: lengthMax === 0 ? "" : clipped(look.text, lengthMax), look })),
+      ...(namesKeys ? [{ text: shorten(key, Math.max(4, lengthMax)), look: "plain" as const }] : []),
+      ...values.map((look) => ({
+        text: lengthMax === 0 ? "" : look.kind === "value" ? shorten(look.text, lengthMax) : look.text,
+        look,
+      })),
     ]);
   const stacked = (rows: readonly Row[]) => (namesKeys ? rows : rows.flat().map((piece) => [piece]));
   const notes = notesOn(facts, showsDoubt);
@@ -47,16 +54,16 @@ export function labelForms(facts: NodeFacts, { em, namesKeys, showsDoubt }: Labe
     note!.text.split(/ (?=by |for |the lab)/).map((text): Row => [{ text, look: note!.look }]),
   );
   const status = facts.status === "running" ? [] : notes.slice(0, 1);
-  return [
+  const whole = [
     [...chips(14), ...notes],
     [...stacked(chips(10)), ...broken],
     [...chips(6), ...broken],
-    [...chips(6), ...status],
-    [...chips(0), ...status],
-    status,
-  ]
+    [...stacked(chips(6)), ...broken],
+  ];
+  const partial = [[...chips(6), ...status], [...chips(0), ...status], status];
+  return [...whole, ...partial]
     .filter((rows) => rows.length > 0)
-    .map((rows) => labelOf(rows, em));
+    .map((rows) => ({ ...labelOf(rows, em), isPartial: partial.includes(rows) }));
 }
 
 /** The status comes first. */

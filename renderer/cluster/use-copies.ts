@@ -1,65 +1,46 @@
 /** The keys that cluster and ring show, and their versions on each node. */
-import { useEffect, useMemo, useReducer } from "react";
-import { asKey, type NodeId, type TimeMs } from "../../shared/ids.ts";
+import { useEffect, useReducer } from "react";
+import { asKey, type TimeMs } from "../../shared/ids.ts";
 import { gapsDuring } from "../../shared/trace/gaps.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
-import { readerOf } from "../../shared/kinds/readers.ts";
 import { copiesAt } from "../../shared/trace/key-copies.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { eventsOfKey, holdingsOf } from "../../shared/trace/subjects.ts";
 import type { KeyCopies } from "../../shared/trace/versions.ts";
+import { subjectOfKey } from "../../shared/trace/latest-request.ts";
 import { useSubject } from "../base/subject.ts";
 import { usePointed } from "../base/pointed.ts";
 import { scheduleInWindow } from "../base/schedule.ts";
 import { useLab } from "../base/store.ts";
 import { useKeyPast } from "../base/use-key-past.ts";
-import { useOwnersOf } from "../base/use-owners.ts";
+import { type NamedKey, type ShownKey, shownKey } from "../base/shown-key.ts";
 
-/** The keys that a lesson is about, unless another one is followed. */
-export function useShownKeys(): readonly string[] {
-  const pointed = usePointed(({ keys }) => keys);
-  const followed = useSubject().key;
-  return useMemo(
-    () => (followed === null || pointed.includes(followed) ? pointed : [followed]),
-    [pointed, followed],
-  );
+/** The subject's key, or all keys of a lesson if it is one of them. */
+export function useShownKeys(): readonly NamedKey[] {
+  const history = useLab((state) => state.history);
+  const taught = usePointed(({ keys }) => keys).map(asKey);
+  const subject = useSubject();
+  return (subject.key === null || taught.includes(subject.key) ? taught : [subject.key]).map((key) => ({
+    key,
+    isStrong: (key === subject.key ? subject : subjectOfKey(history, key)).isStrong,
+  }));
 }
 
-export interface ShownKey {
-  readonly key: string;
-  readonly copies: KeyCopies;
-  readonly owners: readonly NodeId[];
-  /** True when the key was written through Raft. Its owners are then the members of its group. */
-  readonly isStrong: boolean;
-}
-
-/** The versions of those keys that were written before the cursor. */
-export function useCopies(model: SessionModel, keys: readonly string[]): readonly ShownKey[] {
+/** The versions of these keys at the cursor. */
+export function useCopies(model: SessionModel, keys: readonly NamedKey[]): readonly ShownKey[] {
   const history = useLab((state) => state.history);
   const cursor = useLab((state) => state.cursor);
-  const ownersOf = useOwnersOf(model);
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   // In a partition, the first screen shows the two sides. Hints stay out of it, as they do in the story.
   const isPlain =
     useLab(({ detail, view }) => detail === "story" && view === null) && model.partition !== null;
-  useKeyPast(keys);
-  const found = keys.map((key) => ({ key, ...cachedCopies(history, key, cursor) }));
+  useKeyPast(keys.map(({ key }) => key));
+  const found = keys.map((named) => ({ named, ...cachedCopies(history, named.key, cursor) }));
   const waitMs = Math.max(0, ...found.map((each) => each.waitMs));
   useEffect(() => (waitMs > 0 ? scheduleInWindow(waitMs, redraw) : undefined), [waitMs]);
-  return found
-    .map(({ key, copies }): ShownKey => {
-      const strong =
-        copies.writes.size > 0 ? null : readerOf(history).strongCopiesAt(history, model, asKey(key), cursor);
-      if (strong !== null)
-        return { key, copies: strong, owners: strong.copies.map(({ node }) => node), isStrong: true };
-      return {
-        key,
-        copies: isPlain ? { ...copies, hints: [] } : copies,
-        owners: ownersOf(key),
-        isStrong: false,
-      };
-    })
-    .filter(({ copies }) => copies.writes.size > 0);
+  return found.map(({ named, copies }) =>
+    shownKey(history, model, cursor, named, isPlain ? { ...copies, hints: [] } : copies),
+  );
 }
 
 interface Kept {

@@ -6,7 +6,7 @@ import { contentOf, type KeyCopies } from "../../shared/trace/versions.ts";
 
 /** One version, or the fact that there is none. */
 export interface ValueChip {
-  readonly kind: "value" | "deleted" | "nothing";
+  readonly kind: "value" | "count" | "deleted" | "nothing";
   readonly text: string;
   readonly tone: ValueTone;
   /** Of a hint: the owners that could not be reached, for which this node keeps the version. */
@@ -34,7 +34,7 @@ export function chipsOf(node: NodeId, copies: KeyCopies, owners: readonly NodeId
   const toneOf = valueTones(copies);
   const kept = hints.length > 0 && { keptFor: hints.map(({ target }) => target) };
   if (dots.length > listedMax)
-    return [{ kind: "value", text: `${dots.length} values`, tone: toneOf(dots.at(-1)!), ...kept }];
+    return [{ kind: "count", text: `${dots.length} values`, tone: toneOf(dots.at(-1)!), ...kept }];
   return dots.map((dot): ValueChip => {
     const write = contentOf(copies, dot);
     return write?.op === "delete"

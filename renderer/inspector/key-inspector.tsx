@@ -2,6 +2,7 @@
 import { useMemo } from "react";
 import { asKey } from "../../shared/ids.ts";
 import { eventsOfKey } from "../../shared/trace/subjects.ts";
+import { subjectOfEvent } from "../../shared/trace/latest-request.ts";
 import { openKey, openWhy } from "../base/chosen-key.ts";
 import { colourOf } from "../base/colours.ts";
 import { labStore, useLab } from "../base/store.ts";
@@ -11,9 +12,11 @@ import { Section } from "../base/ui/event-parts.tsx";
 import { Fold } from "../base/ui/fold.tsx";
 import styles from "../base/ui/inspector.module.css";
 import { useKeyPast } from "../base/use-key-past.ts";
-import { useOwners } from "../base/use-owners.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { openRequest } from "../data/requests.ts";
+import { shownKey } from "../base/shown-key.ts";
+import { useSubject } from "../base/subject.ts";
+import { Namesake } from "../base/ui/namesake.tsx";
 import { type KeyState, keyState } from "./key-state.ts";
 import { LatestEvents } from "./latest-events.tsx";
 import parts from "./parts.module.css";
@@ -22,12 +25,14 @@ import { NodeName } from "./parts.tsx";
 export function KeyInspector({ name }: { readonly name: string }) {
   const model = useSteadyModel(250);
   const isLive = useLab((state) => state.mode.kind === "live");
-  const owners = useOwners(model, name);
+  const { isStrong } = useSubject();
   const { isKnown, problem, retry } = useKeyPast([name]);
   const state = useMemo(() => {
     const { history, cursor } = labStore.getState();
-    return isKnown ? keyState(history, model, asKey(name), cursor, owners) : null;
-  }, [model, name, owners, isKnown]);
+    return isKnown
+      ? keyState(history, shownKey(history, model, cursor, { key: asKey(name), isStrong }))
+      : null;
+  }, [model, name, isStrong, isKnown]);
   return (
     <article className={styles["inspector"]} aria-label={`Selected key ${name}`}>
       <header>
@@ -35,6 +40,7 @@ export function KeyInspector({ name }: { readonly name: string }) {
         <p>{state?.sentence ?? problem ?? "Reading what happened to it earlier…"}</p>
       </header>
       {state !== null && state.holdings.length > 0 && <Holdings holdings={state.holdings} />}
+      <Namesake name={name} isStrong={isStrong} />
       <div className={cx(styles["actions"], parts["pairs"])}>
         {state === null && problem !== null && <Button onClick={retry}>Try again</Button>}
         {isLive && (
@@ -53,7 +59,9 @@ export function KeyInspector({ name }: { readonly name: string }) {
       <Fold title="Latest events">
         <LatestEvents
           eventsOf={(history) => eventsOfKey(history, asKey(name))}
-          isWanted={({ key }) => key === name}
+          isWanted={(event) =>
+            event.key === name && subjectOfEvent(labStore.getState().history, event).isStrong === isStrong
+          }
         />
       </Fold>
     </article>

@@ -1,13 +1,12 @@
 /** What each node holds of a key, and one or two sentences on whether they agree. */
 import { whyApart } from "../../shared/trace/causes/apart.ts";
-import type { Key, NodeId, TimeMs } from "../../shared/ids.ts";
+import type { NodeId } from "../../shared/ids.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
 import { listed } from "../../shared/text/listed.ts";
 import type { History } from "../../shared/trace/history.ts";
-import { readerOf } from "../../shared/kinds/readers.ts";
-import { copiesAt } from "../../shared/trace/key-copies.ts";
-import type { SessionModel } from "../../shared/trace/model.ts";
 import { type Content, contentOf, type KeyCopies } from "../../shared/trace/versions.ts";
+import { abbreviateAll } from "../../shared/text/abbreviate.ts";
+import type { ShownKey } from "../base/shown-key.ts";
 
 interface Holding {
   readonly node: string;
@@ -21,31 +20,15 @@ export interface KeyState {
   readonly isConflict: boolean;
 }
 
-export function keyState(
-  history: History,
-  model: SessionModel,
-  key: Key,
-  at: TimeMs | null,
-  owners: readonly NodeId[],
-): KeyState {
-  const stored = copiesAt(history, key, at, owners);
-  const strong = stored.writes.size > 0 ? null : readerOf(history).strongCopiesAt(history, model, key, at);
-  const copies = strong ?? stored;
+export function keyState(history: History, { copies, owners, isStrong }: ShownKey): KeyState {
   const toneOf = valueTones(copies);
   const holdings = copies.copies.map(({ node, versions, isUnknown }) => ({
     node,
     values: versions.map(({ dot }) => ({ id: dot, text: textOf(contentOf(copies, dot)), tone: toneOf(dot) })),
     note:
-      isUnknown === true
-        ? "not known"
-        : strong !== null || owners.length === 0 || owners.includes(node)
-          ? null
-          : "not an owner",
+      isUnknown === true ? "not known" : owners.length === 0 || owners.includes(node) ? null : "not an owner",
   }));
-  const sentence =
-    strong === null
-      ? sentenceOf(history, copies, owners)
-      : `A strong key: Raft orders its writes. The newest is ${named(strong.writes.get(strong.newest[0]!))}.`;
+  const sentence = isStrong ? strongSentence(copies) : sentenceOf(history, copies, owners);
   return { sentence, holdings, isConflict: copies.newest.length > 1 };
 }
 
@@ -53,13 +36,30 @@ const textOf = (write: Content | undefined): string =>
   write?.op === "delete" ? "deleted" : write?.value === "" ? "(empty)" : (write?.value ?? "a value");
 
 const lengthMax = 24;
-const quoted = (text: string): string =>
-  `“${text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text}”`;
-const named = (write: Content | undefined): string =>
-  write?.op === "delete" ? "a deletion" : quoted(textOf(write));
+
+/** Names a version so that it differs from the others that a sentence may name. */
+function namerOf(all: KeyCopies): (write: Content | undefined) => string {
+  const dots = [
+    ...all.newest,
+    ...[...all.losses, ...all.copies.flatMap(({ versions }) => versions)].map(({ dot }) => dot),
+  ];
+  const short = abbreviateAll(
+    dots.map((dot) => textOf(contentOf(all, dot))),
+    lengthMax,
+  );
+  return (write) => (write?.op === "delete" ? "a deletion" : `“${short.get(textOf(write))}”`);
+}
+
+function strongSentence(all: KeyCopies): string {
+  const [newest] = all.newest;
+  const state =
+    newest === undefined ? "None is committed yet" : `The newest is ${namerOf(all)(contentOf(all, newest))}`;
+  return `A strong key: Raft orders its writes. ${state}.`;
+}
 
 function sentenceOf(history: History, all: KeyCopies, owners: readonly NodeId[]): string {
   const { newest, writes, copies, losses } = all;
+  const named = namerOf(all);
   const unknown = copies.flatMap(({ node, isUnknown }) => (isUnknown === true ? node : []));
   if (unknown.length > 0 && newest.length <= 1) {
     const known =

@@ -7,11 +7,12 @@ import { featuresOf } from "../base/features.ts";
 import { shownKind } from "../base/kind-views.ts";
 import { isSimulated, labStore, type LabStore } from "../base/store.ts";
 import type { Facts } from "../base/view.ts";
+import { subjectOf } from "../base/subject.ts";
 
 /** The general facts, and those that the session's kind of node adds. */
 export type Contents = Facts & Readonly<Record<string, boolean | undefined>>;
 
-/** Of the whole session, so that views do not come and go with the cursor. */
+/** Of the whole session, whatever the cursor. Only the usual views follow the subject. */
 export function contentsOf(state: LabStore): Contents {
   const { history, mode, isPage, isSite } = state;
   const model = modelAt(history, null);
@@ -31,7 +32,7 @@ export function contentsOf(state: LabStore): Contents {
     lacksRing: cluster && !has.ring,
     lacksKeys: cluster && !has.keys,
     foreign: cluster && isAble(featuresOf(state), "foreign"),
-    ...shownKind(state).factsOf?.(model, history),
+    ...shownKind(state).factsOf?.(model, history, subjectOf(state)),
   };
 }
 
@@ -53,8 +54,9 @@ export function useContents(): Contents {
       // A session that is being opened is empty at first. The views of the one before stay until it has events.
       if (state.history.size === 0 && state.loading !== null) return;
       const isOtherPart = state.session === before.session && state.history.isPart && before.history.size > 0;
-      if ((state.history !== before.history || isRead) && !isOtherPart) update();
-      else if (isRead || state.historyVersion !== before.historyVersion)
+      const isOtherSubject = state.subject !== before.subject || state.selection !== before.selection;
+      if (isOtherSubject || ((state.history !== before.history || isRead) && !isOtherPart)) update();
+      else if (isRead || state.cursor !== before.cursor || state.historyVersion !== before.historyVersion)
         timer ??= setTimeout(update, updateEveryMs);
     });
     update();

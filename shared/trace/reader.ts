@@ -69,7 +69,11 @@ export interface TraceReader {
   /** Whether a request for the key goes through a consensus protocol. With an empty `consistency`, the cluster decides. */
   isStrong(model: SessionModel, key: string, consistency: string): boolean;
   /** The nodes that should have a key. */
-  ownersOf(model: Pick<SessionModel, "replication">, nodes: readonly NodeId[], key: Key): readonly NodeId[];
+  ownersOf(
+    model: Pick<SessionModel, "replication" | "moves">,
+    nodes: readonly NodeId[],
+    key: Key,
+  ): readonly NodeId[];
   /** What brought a node the version of a key that it stored at this event. */
   carrierOf(history: History, key: Key, stored: RecordedEvent): Carrier;
   /** The node that leads the strong requests for a key; null when none does. */

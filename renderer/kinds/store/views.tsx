@@ -65,11 +65,13 @@ const views: readonly View<Fact>[] = [
 export const storeViews: KindViews<Fact> = {
   feature: "ring",
   views,
-  factsOf({ replication, raft }) {
+  factsOf({ replication, raft, keys }, _history, { key, isStrong }) {
     const rules = replication?.consistency ?? {};
     // Keys are placed on the ring and repaired by Merkle trees, unless all of them are strong.
     const isAllStrong = rules[""] === "strong" && !Object.values(rules).includes("eventual");
-    return { usesRing: !isAllStrong, usesRaft: raft.members.length > 0 };
+    const hasOnlyRaft = raft.members.length > 0 && keys.values().every(({ siblings }) => siblings === 0);
+    const usesRaft = isStrong || (key === null && (isAllStrong || hasOnlyRaft));
+    return { usesRing: !usesRaft, usesRaft };
   },
   commands: [...snapshotCommands, speedCommand],
   faults: raftCommands,

@@ -43,7 +43,7 @@ describe("what a node holds, in a few words", () => {
     expect(chipsOf(c, after, owners)).toMatchObject([{ kind: "deleted", text: "deleted" }]);
     for (const dot of ["A:3", "A:4"]) write("A", "x", ["A:1", "A:2", "A:3", "A:4"], dot);
     const many = dottedCopiesAt(recorded(trace.events).history, k, null, owners);
-    expect(chipsOf(a, many, owners)).toMatchObject([{ kind: "value", text: "4 values" }]);
+    expect(chipsOf(a, many, owners)).toMatchObject([{ kind: "count", text: "4 values" }]);
   });
 
   it("shows an empty value as the timeline does", () => {

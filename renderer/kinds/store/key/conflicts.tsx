@@ -42,7 +42,7 @@ function Alert(props: {
     <li className={styles["alert"]}>
       <GitFork aria-hidden className={styles["icon"]} />
       <div className={styles["what"]}>
-        <button type="button" className={styles["key"]} onClick={() => openKey(keyName)}>
+        <button type="button" className={styles["key"]} onClick={() => openKey(keyName, false)}>
           {keyName}
         </button>
         <span className={styles["more"]}>
@@ -73,7 +73,7 @@ function Losses({ losses, now }: { readonly losses: readonly Loss[]; readonly no
       <ul>
         {newest.map(({ key, dot, by, value, at, event }) => (
           <li key={`${key} ${dot}`}>
-            <button type="button" className={styles["key"]} onClick={() => openKey(key)}>
+            <button type="button" className={styles["key"]} onClick={() => openKey(key, false)}>
               {key}
             </button>
             <button type="button" className={styles["loss"]} onClick={() => selectEvent(event)}>

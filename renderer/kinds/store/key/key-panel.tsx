@@ -1,11 +1,8 @@
 import { KeyRound } from "lucide-react";
-import { useState } from "react";
 import { asKey } from "../../../../shared/ids.ts";
 import { copiesAt } from "../../../../shared/trace/key-copies.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
-import { isStrongIn } from "../../../../shared/kinds/store/trace/owners.ts";
 import type { KeyCopies } from "../../../../shared/trace/versions.ts";
-import { useFeature } from "../../../base/features.ts";
 import { useSubject } from "../../../base/subject.ts";
 import { selectEvent, useLab } from "../../../base/store.ts";
 import { EmptyState } from "../../../base/ui/empty-state.tsx";
@@ -13,23 +10,18 @@ import { agoText } from "../../../base/format.ts";
 import { Button } from "../../../base/ui/button.tsx";
 import { useKeyPast } from "../../../base/use-key-past.ts";
 import { useAtCursor, useSteadyModel } from "../../../base/use-steady-model.ts";
-import { useChosenKey } from "../../../base/chosen-key.ts";
 import { openRequest } from "../../../data/requests.ts";
 import { WhyConflict } from "./conflict-proof.tsx";
 import { CopiesTable } from "./copies-table.tsx";
 import styles from "./key.module.css";
 import { useOwners } from "../../../base/use-owners.ts";
-import { strongVersions } from "../../../../shared/kinds/store/trace/raft/versions.ts";
+import { Namesake } from "../../../base/ui/namesake.tsx";
 import { StrongCopies } from "./strong-copies.tsx";
 
 /** One key on all its replicas, at the moment of the cursor. */
 export function KeyPanel() {
   const model = useSteadyModel(250);
-  const chosen = useChosenKey();
-  const newest = useNewestKey(model);
-  // Without conflicts to look for, it shows the same key as the timeline.
-  const [followed, hasDots] = [useSubject().key, useFeature("dots")];
-  const key = (hasDots ? chosen : followed) ?? newest;
+  const { key, isStrong } = useSubject();
   const mayWrite = useLab(({ mode, lecture }) => mode.kind === "live" && lecture === "off");
   if (key === null)
     return (
@@ -38,28 +30,16 @@ export function KeyPanel() {
         title="One key on all its replicas appears here"
         action={mayWrite && <Button onClick={() => openRequest("put")}>Write a value…</Button>}
       >
-        Once a key is written, its versions are shown replica by replica.
+        Once a key is written or chosen, its versions are shown replica by replica.
       </EmptyState>
     );
   return (
     <div className={styles["panel"]}>
       <KeyTitle keyName={key} />
-      <OneKey model={model} keyName={key} />
+      <OneKey model={model} keyName={key} isStrong={isStrong} />
+      <Namesake name={key} isStrong={isStrong} />
     </div>
   );
-}
-
-/**
- * The key to show when none was chosen: a key in conflict, else the key that was last used when the panel was opened.
- */
-function useNewestKey(model: SessionModel): string | null {
-  const [kept, setKept] = useState<string | null>(null);
-  if (kept !== null && model.keys.has(asKey(kept))) return kept;
-  const [conflict] = model.conflicts.keys();
-  const used = [...model.keys].sort(([, a], [, b]) => b.at - a.at)[0]?.[0];
-  const newest = conflict ?? used ?? null;
-  if (newest !== kept) setKept(newest);
-  return newest;
 }
 
 function KeyTitle({ keyName }: { readonly keyName: string }) {
@@ -76,9 +56,13 @@ function KeyTitle({ keyName }: { readonly keyName: string }) {
 }
 
 /** The versions on each replica, calculated from all events of the key. */
-function OneKey(props: { readonly model: SessionModel; readonly keyName: string }) {
+function OneKey(props: {
+  readonly model: SessionModel;
+  readonly keyName: string;
+  readonly isStrong: boolean;
+}) {
   const { isKnown, problem, retry } = useKeyPast([props.keyName]);
-  if (isKnown) return <Replicas {...props} />;
+  if (isKnown) return props.isStrong ? <StrongCopies {...props} /> : <Replicas {...props} />;
   if (problem !== null)
     return (
       <p className={styles["hint"]} role="alert">
@@ -100,14 +84,8 @@ function Replicas({ model, keyName }: { readonly model: SessionModel; readonly k
   const strategy = strategyOf(model.replication?.conflicts ?? {}, keyName);
   // Only siblings are a conflict, because every other strategy combines all versions into one value.
   const concurrent = strategy === "siblings" ? siblingsOf(copies) : [];
-  // The two stores are separate, so a key can be in both.
-  const versions = strongVersions(history, asKey(keyName), cursor);
-  const isStrong = versions.length > 0 || isStrongIn(model.replication, keyName);
-  const strong = isStrong && <StrongCopies model={model} keyName={keyName} versions={versions} />;
-  if (isStrong && copies.writes.size === 0) return <div className={styles["columns"]}>{strong}</div>;
   return (
     <div className={styles["columns"]}>
-      {strong}
       <div className={styles["column"]}>
         {strategy !== "siblings" && (
           <p className={styles["hint"]}>

@@ -9,13 +9,14 @@ import { useSteadyModel } from "../../../base/use-steady-model.ts";
 import { ConflictAlerts } from "./conflicts.tsx";
 import { KeyList } from "../../../data/key-list.tsx";
 import { openRequest } from "../../../data/requests.ts";
+import { useSubject } from "../../../base/subject.ts";
 import { KeyPanel } from "./key-panel.tsx";
 import styles from "./keys-view.module.css";
 
 export function KeysView() {
   const model = useSteadyModel(250);
   const isLive = useLab((state) => state.mode.kind === "live");
-  const hasChosen = useLab((state) => state.selection?.kind === "key");
+  const hasChosen = useSubject().key !== null;
   const hasDots = useFeature("dots");
   if (model.keys.size === 0 && !hasChosen)
     return (

@@ -1,21 +1,27 @@
 import type { SessionModel } from "../../../../shared/trace/model.ts";
 import { groupOfKey, groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import { formatIndex } from "../../../../shared/kinds/store/trace/raft/state.ts";
-import { type StrongVersion, versionAt } from "../../../../shared/kinds/store/trace/raft/versions.ts";
+import {
+  type StrongVersion,
+  versionAt,
+  strongVersions,
+} from "../../../../shared/kinds/store/trace/raft/versions.ts";
+import { asKey } from "../../../../shared/ids.ts";
 import { selectEvent } from "../../../base/store.ts";
 import { cx } from "../../../base/ui/cx.ts";
 import { TableHead } from "../../../base/ui/table-head.tsx";
+import { useAtCursor } from "../../../base/use-steady-model.ts";
 import styles from "./key.module.css";
 
 const listedMax = 12;
 
 /** A strong key: the version that each node has applied, and the newest versions in the order of the log. */
-export function StrongCopies(props: {
-  readonly model: SessionModel;
-  readonly keyName: string;
-  readonly versions: readonly StrongVersion[];
-}) {
-  const { model, keyName, versions } = props;
+export function StrongCopies(props: { readonly model: SessionModel; readonly keyName: string }) {
+  const { model, keyName } = props;
+  const versions = useAtCursor(
+    ({ history, cursor }) => strongVersions(history, asKey(keyName), cursor),
+    [model, keyName],
+  );
   const group = groupsOf(model).find(({ number }) => number === groupOfKey(model.raft, keyName));
   if (group === undefined || versions.length === 0)
     return (
@@ -24,7 +30,7 @@ export function StrongCopies(props: {
       </p>
     );
   return (
-    <>
+    <div className={styles["columns"]}>
       <div className={styles["column"]}>
         <table className={styles["table"]} aria-label={`Strong copies of ${keyName}`}>
           <TableHead titles={["Node", "Strong version", "State"]} />
@@ -75,7 +81,7 @@ export function StrongCopies(props: {
             ))}
         </ol>
       </section>
-    </>
+    </div>
   );
 }
 

@@ -5,13 +5,15 @@ import type { Pair } from "../../../../shared/kinds/store/trace/divergence/place
 import type { TimeMs } from "../../../../shared/ids.ts";
 import { type MerkleExchange, exchangesAt } from "../../../../shared/kinds/store/trace/exchange.ts";
 import { openKey } from "../../../base/chosen-key.ts";
-import { labStore, select, useLab } from "../../../base/store.ts";
+import { labStore, useLab } from "../../../base/store.ts";
 import { Button } from "../../../base/ui/button.tsx";
 import { cx } from "../../../base/ui/cx.ts";
 import { Select } from "../../../base/ui/field.tsx";
 import { Toggle } from "../../../base/ui/toggle.tsx";
 import { agoText, groupedCount } from "../../../base/format.ts";
 import { useRefusal } from "../../../base/joined.ts";
+import { chooseKey } from "../../../base/subject.ts";
+import { Menu } from "../../../base/ui/menu.tsx";
 import { describeOutcome } from "./describe.ts";
 import styles from "./merkle.module.css";
 import { type Choice, noChoice } from "./use-scene.ts";
@@ -79,32 +81,57 @@ function PairForm({ focus, choice, onChoose }: Props) {
   );
 }
 
-function Keys({ focus: { diff, lead, exchange, mended } }: Pick<Props, "focus">) {
-  if (lead === null) return null;
-  const keys = diff.differing.slice(0, keysMax).map(({ key }) => key);
-  const more = diff.differing.length - keys.length;
-  const title = exchange === null && mended === null ? "Keys that differ" : "Keys that differed";
+function Keys({ focus }: Pick<Props, "focus">) {
+  const { key, exchange, repair, others } = focus;
+  const before = exchange === null && repair === null ? [] : (repair ?? focus).diff.differing;
+  const repaired = before.map((place) => place.key).filter((each) => each !== key && !others.includes(each));
+  const title = key === null ? "Keys that" : "Other keys that";
   return (
-    <section aria-label={keys.length > 1 ? title : "The key"}>
-      {keys.length > 1 && (
-        <>
-          <p className={styles["title"]}>{title}</p>
-          <ul className={styles["keys"]}>
-            {keys.map((key) => (
-              <li key={key}>
-                <Button aria-pressed={key === lead.key} onClick={() => select({ kind: "key", key })}>
-                  {key}
-                </Button>
-              </li>
-            ))}
-            {more > 0 && <li className={styles["hint"]}>and {groupedCount(more)} more</li>}
-          </ul>
-        </>
+    <>
+      {key !== null && (
+        <button type="button" className={styles["link"]} onClick={() => openKey(key, false)}>
+          Show {key} on all its replicas
+        </button>
       )}
-      <button type="button" className={styles["link"]} onClick={() => openKey(lead.key)}>
-        Show {lead.key} on all its replicas
-      </button>
+      <KeyButtons title={`${title} differ in the cluster`} keys={others} />
+      <KeyButtons title={`${title} differed`} keys={repaired} />
+    </>
+  );
+}
+
+function KeyButtons({ title, keys }: { readonly title: string; readonly keys: readonly string[] }) {
+  if (keys.length === 0) return null;
+  return (
+    <section aria-label={title}>
+      <p className={styles["title"]}>{title}</p>
+      <ul className={styles["keys"]}>
+        {keys.slice(0, keysMax).map((key) => (
+          <li key={key}>
+            <Button onClick={() => chooseKey(key, false)}>{key}</Button>
+          </li>
+        ))}
+        {keys.length > keysMax && <li className={styles["hint"]}>{moreThanListed(keys)}</li>}
+      </ul>
     </section>
+  );
+}
+
+const moreThanListed = (keys: readonly string[]) => `and ${groupedCount(keys.length - keysMax)} more`;
+
+/** The keys that differ, where there is no room for the lists. */
+export function KeyMenu({ focus: { others } }: Pick<Props, "focus">) {
+  if (others.length === 0) return null;
+  const entries = [
+    { heading: "In the whole cluster" },
+    ...others.slice(0, keysMax).map((key) => ({ label: key, run: () => chooseKey(key, false) })),
+    ...(others.length > keysMax ? [{ heading: moreThanListed(others) }] : []),
+  ];
+  return (
+    <Menu entries={entries}>
+      <button type="button" className={cx(styles["link"], styles["others"])}>
+        Keys that differ…
+      </button>
+    </Menu>
   );
 }
 

@@ -57,8 +57,17 @@ function describeContent({ kind, from, to, hashes: count, send }: ExchangeMessag
   }
 }
 
-/** What repaired a difference that no comparison repaired. */
-export const describeCarrier = (by: Carrier): string => (by === "hint" ? "a hint" : "a read repair");
+const carriers: Readonly<Record<Carrier, readonly [one: string, many: string]>> = {
+  hint: ["a hint", "hints"],
+  "read repair": ["a read repair", "read repair"],
+  comparison: ["a comparison", "comparison"],
+  write: ["a new write", "new writes"],
+  log: ["the log", "the log"],
+  other: ["a handover", "handover"],
+};
+
+/** What repaired one key, or several. */
+export const describeCarrier = (by: Carrier, keys = 1): string => carriers[by][keys === 1 ? 0 : 1];
 
 export function describeOutcome(history: History, exchange: MerkleExchange): string {
   const { ended } = exchange;

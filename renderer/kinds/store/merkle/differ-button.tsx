@@ -6,6 +6,7 @@ import type { Pair } from "../../../../shared/kinds/store/trace/divergence/place
 import { mayWrite, useRefusal } from "../../../base/joined.ts";
 import { labStore, useLab } from "../../../base/store.ts";
 import { Button } from "../../../base/ui/button.tsx";
+import { chooseKey } from "../../../base/subject.ts";
 import { obstacleOf } from "./scene.ts";
 import type { Shown } from "./use-scene.ts";
 
@@ -24,9 +25,12 @@ export function DifferButton(props: {
     compare: useRefusal("merkle.compare", pair[0]),
   };
   const kept = keptApartIn(history);
-  const differs = differing.length > 0 && focus.exchange === null && focus.mended === null;
+  const differs = differing.length > 0 && focus.exchange === null && focus.repair === null;
   // The caption says what to do then.
   if (differs && obstacleOf(shown.model, pair) !== null) return null;
+  const isKeptElsewhere = kept !== null && !(differs && pair.includes(kept.node));
+  const found = differing.find(({ key }) => key === focus.key) ?? differing[0];
+  const repaired = (isKeptElsewhere ? kept : found)?.key ?? null;
   const act = async (text: string, command: "merkle.differ" | "merkle.compare", [from, to]: Pair) => {
     if (
       command === "merkle.differ" &&
@@ -35,7 +39,9 @@ export function DifferButton(props: {
       return;
     onAct();
     setBusy(text);
-    await labStore.getState().run(command, { from, to });
+    if (command === "merkle.compare" && repaired !== focus.key) chooseKey(repaired, false);
+    const answer = await labStore.getState().run(command, { from, to });
+    if (answer !== undefined && "key" in answer) chooseKey(answer.key, false);
     setBusy(null);
   };
   const waiting = busy ?? (shown.isComparing ? "Comparing…" : null);
@@ -47,7 +53,7 @@ export function DifferButton(props: {
         Make these two differ
       </Button>
     );
-  const owners = kept === null || pair.includes(kept.node) ? [] : focus.placement.of(kept.key).range.owners;
+  const owners = isKeptElsewhere ? focus.placement.of(kept.key).range.owners : [];
   const other = owners.find((node) => node !== kept?.node);
   const compared: Pair = kept === null || other === undefined ? pair : [other, kept.node];
   return (

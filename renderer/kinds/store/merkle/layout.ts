@@ -1,5 +1,7 @@
 /** The places of the twigs and of the box of values, for any depth of the tree and any size of the view. */
 import type { Level } from "../../../../shared/kinds/store/trace/divergence/levels.ts";
+import type { Size } from "../../../base/ui/use-size.ts";
+import { type Compared, type ValueBox, valueBox } from "./value-box.ts";
 
 export interface Room {
   readonly width: number;
@@ -8,7 +10,7 @@ export interface Room {
   readonly em: number;
   /** Kept free at the left for the words of each level. */
   readonly margin: number;
-  readonly box: { readonly width: number; readonly height: number };
+  readonly box: ValueBox | null;
 }
 
 export interface Row {
@@ -35,11 +37,23 @@ const narrowing = 0.78;
 
 const within = (value: number, least: number, most: number) => Math.max(least, Math.min(most, value));
 
+/** The large view grows its type with its size, for the last row of a lecture room. */
+export function roomIn(
+  { width, height, em: usual }: Size,
+  isLarge: boolean,
+  compared: Compared | null,
+): Room {
+  const em = isLarge ? Math.max(usual, Math.min(width / 42, height / 22, 30)) : Math.min(usual, height / 9);
+  const hasRoom = isLarge && width > 32 * em;
+  const box = compared && valueBox(compared, (width - 2) / em, hasRoom && height > 18 * em);
+  return { width, height, em, margin: hasRoom ? 10 * em : 0, box };
+}
+
 export function layoutOf(levels: readonly Level[], room: Room): Layout {
   const { width, height, em, margin } = room;
   const [left, right] = [margin + 0.3 * em, width - 0.3 * em];
   const stem = within(height / 16, 0.7 * em, 2 * em);
-  const free = height - room.box.height - stem - em;
+  const free = height - (room.box?.height ?? 1) * em - stem - em;
   const step = within(free / Math.max(1, levels.length - 1), 0, stepMax * em);
   const top = em + Math.max(0, free - step * (levels.length - 1)) / 2;
   const rows: Row[] = [];
@@ -55,7 +69,7 @@ export function layoutOf(levels: readonly Level[], room: Room): Layout {
     parent = { x: xs[way] ?? middle, y };
     if (kind === "branches") share *= narrowing;
   }
-  const boxWidth = Math.min(room.box.width, width - 2);
+  const boxWidth = Math.min((room.box?.width ?? 0) * em, width - 2);
   const end = parent?.x ?? 0;
   const centred = within((left + right - boxWidth) / 2, end - boxWidth + 3 * em, end - 3 * em);
   const boxLeft = within(centred, 1, width - boxWidth - 1);

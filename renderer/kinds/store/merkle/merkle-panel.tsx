@@ -3,16 +3,18 @@ import { GitCompareArrows } from "lucide-react";
 import { useEffect, useState } from "react";
 import { create } from "zustand";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
+import { noSubject } from "../../../../shared/trace/subject.ts";
 import { useLab } from "../../../base/store.ts";
 import { cx } from "../../../base/ui/cx.ts";
 import { EmptyState } from "../../../base/ui/empty-state.tsx";
-import { Choices } from "./choices.tsx";
+import { chooseSubject, useSubject } from "../../../base/subject.ts";
+import { Button } from "../../../base/ui/button.tsx";
+import { Choices, KeyMenu } from "./choices.tsx";
 import { DifferButton } from "./differ-button.tsx";
 import { ExchangeSteps } from "./exchange-steps.tsx";
-import { KeyValues } from "./key-values.tsx";
 import styles from "./merkle.module.css";
 import { TreeFigure } from "./tree-figure.tsx";
-import { noChoice, useScene } from "./use-scene.ts";
+import { noChoice, useScene, type Choice } from "./use-scene.ts";
 
 const usePairName = create<{ readonly name: string }>()(() => ({ name: "" }));
 
@@ -21,26 +23,47 @@ export function MerklePair() {
   return usePairName((state) => state.name);
 }
 
+const showAll = () => chooseSubject({ ...noSubject, row: null }, []);
+
 export function MerklePanel({ isLarge = false }: { readonly isLarge?: boolean }) {
   const session = useLab((state) => state.session);
+  const { key, isStrong } = useSubject();
+  if (key !== null && isStrong)
+    return (
+      <EmptyState
+        icon={GitCompareArrows}
+        title={`${key} is a strong key`}
+        action={<Button onClick={showAll}>Compare the eventual keys</Button>}
+      >
+        Raft's log keeps its copies equal, so it is in no Merkle tree.
+      </EmptyState>
+    );
   // What was chosen belongs to one session.
   return <MerkleDiff key={session} isLarge={isLarge} />;
 }
 
 function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
   const hasLists = useLab((state) => state.lecture === "off") && isLarge;
-  const [chosen, setChoice] = useState(noChoice);
+  const [chosen, setChoice] = useChoice();
   /** The caption is read aloud only to somebody who has asked for a repair: it changes with every write. */
   const [hasActed, setActed] = useState(false);
   const choice = hasLists ? chosen : noChoice;
   const shown = useScene(choice);
   const { model, focus, scene } = shown;
   const name = focus?.diff.pair.join(" against ") ?? "";
-  useEffect(() => usePairName.setState({ name }), [name]);
+  useEffect(() => {
+    usePairName.setState({ name });
+    return () => usePairName.setState({ name: "" });
+  }, [name]);
   if (focus === null || scene === null) return <NoPair model={model} />;
-  const { exchange, lead } = focus;
+  const { exchange } = focus;
   // An empty tree explains nothing. Who enlarges the view gets it all the same, with the comparisons.
-  const isEmpty = !isLarge && model.keys.size === 0 && focus.diff.isListed && focus.diff.keys.length === 0;
+  const isEmpty =
+    !isLarge &&
+    focus.key === null &&
+    model.keys.size === 0 &&
+    focus.diff.isListed &&
+    focus.diff.keys.length === 0;
   const [fact, consequence] = isEmpty ? ["No keys yet.", ""] : scene.sentences;
   const text = (
     <div className={styles["text"]}>
@@ -62,7 +85,7 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
   return (
     <div className={cx(styles["panel"], styles[isLarge ? "large" : "small"])}>
       <div className={styles["picture"]}>
-        {isLarge && text}
+        {isLarge ? text : <KeyMenu focus={focus} />}
         {isEmpty ? (
           <EmptyState icon={GitCompareArrows} title="Do two copies agree?">
             <p>
@@ -71,17 +94,7 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
             </p>
           </EmptyState>
         ) : (
-          <TreeFigure scene={scene} isLarge={isLarge} name={focus.diff.pair.join(" and ")}>
-            {lead !== null && scene.values !== null && (
-              <KeyValues
-                focus={focus}
-                keyName={lead.key}
-                relation={scene.values}
-                now={model.at}
-                isLarge={isLarge}
-              />
-            )}
-          </TreeFigure>
+          <TreeFigure scene={scene} focus={focus} now={model.at} isLarge={isLarge} />
         )}
         {!isLarge && text}
         {hasLists && exchange !== null && (
@@ -96,6 +109,13 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
       {hasLists && <Choices focus={focus} now={model.at} choice={choice} onChoose={setChoice} />}
     </div>
   );
+}
+
+/** A pair or a comparison stays chosen until the user chooses another subject. */
+function useChoice(): readonly [Choice, (choice: Choice) => void] {
+  const subject = useLab((state) => state.subject);
+  const [made, setMade] = useState({ subject, choice: noChoice });
+  return [made.subject === subject ? made.choice : noChoice, (choice) => setMade({ subject, choice })];
 }
 
 function NoPair({ model: { replication, nodes } }: { readonly model: SessionModel }) {

@@ -17,6 +17,8 @@ import { asKey } from "../../../../shared/ids.ts";
 import { type MerkleExchange, foundIn, treesAfter } from "../../../../shared/kinds/store/trace/exchange.ts";
 import type { History } from "../../../../shared/trace/history.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
+import type { Repair } from "../../../../shared/kinds/store/trace/divergence/repair.ts";
+import { listed } from "../../../../shared/text/listed.ts";
 import { pairName } from "../../../base/nodes.ts";
 import { groupedCount, plural } from "../../../base/format.ts";
 import { describeCarrier } from "./describe.ts";
@@ -34,36 +36,43 @@ export interface Scene {
 export interface Setting {
   readonly history: History;
   readonly model: SessionModel;
-  readonly followed: string | null;
   /** Whether the person can act on the cluster that is shown. */
   readonly canAct: boolean;
 }
 
 /** The scene without a comparison. */
-export function sceneOf({ diff, lead, mended }: Focus, setting: Setting): Scene {
+export function sceneOf({ diff, lead, key, repair }: Focus, setting: Setting): Scene {
   const levels = levelsOf(diff, lead);
+  if (repair !== null) return { levels, values: "repaired", isPast: true, sentences: describeRepair(repair) };
   const count = diff.differing.length;
-  if (mended !== null) {
-    const how = `Repaired ${mended.isMeanwhile ? "meanwhile " : ""}by ${describeCarrier(mended.by)}.`;
+  const verdict = diff.keys.find(({ place }) => place === lead)?.verdict;
+  const values = verdict === "under way" ? "open" : (verdict ?? (diff.isCounted ? "equal" : "unknown"));
+  const scene = { levels, values, isPast: false } as const;
+  if (verdict === "differs")
     return {
-      levels,
-      values: "repaired",
-      isPast: true,
-      sentences: [`${shareOf(count, diff)} differed.`, how],
+      ...scene,
+      sentences: [`${shareOf(count, diff)} ${count === 1 ? "differs" : "differ"}.`, adviceFor(diff, setting)],
     };
-  }
-  if (count > 0) {
-    const sentences = [
-      `${shareOf(count, diff)} ${count === 1 ? "differs" : "differ"}.`,
-      adviceFor(diff, setting),
-    ] as const;
-    return { levels, values: "differs", isPast: false, sentences };
-  }
-  const shown = diff.keys.find(({ place }) => place === lead && place.key === setting.followed);
-  const isBusy = isUnderLoad(setting.model);
-  // Under load the values change faster than anybody reads them.
-  const values = isBusy || shown?.verdict === "under way" ? null : (shown?.verdict ?? null);
-  return { levels, values, isPast: false, sentences: describeRest(diff, isBusy) };
+  const rest = describeRest(diff, isUnderLoad(setting.model));
+  const isAbsent = verdict === undefined && diff.isCounted;
+  if (key === null || (count === 0 && !isAbsent && values !== "open")) return { ...scene, sentences: rest };
+  const others = count === 0 ? "" : `They differ in ${plural(count, "other key")}.`;
+  return { ...scene, sentences: [keyStates[isAbsent ? "absent" : (verdict ?? "unknown")], others] };
+}
+
+const keyStates = {
+  equal: "They agree on this key.",
+  absent: "Neither holds this key.",
+  "under way": "A write of this key is under way.",
+  unknown: "This key is not known yet.",
+} as const;
+
+function describeRepair({ diff, by }: Repair): [string, string] {
+  const count = diff.differing.length;
+  return [
+    `${shareOf(count, diff)} differed.`,
+    `Repaired by ${listed(by.map((each) => describeCarrier(each, count)))}.`,
+  ];
 }
 
 const shareOf = (count: number, { keys, isCounted }: PairDiff) =>
@@ -136,12 +145,23 @@ export function descentOf(focus: Focus, exchange: MerkleExchange, count: number,
   const differing = keys.filter(({ verdict }) => verdict === "differs").length;
   const hasLead = diff.differing.includes(lead!) || repair !== "none";
 
+  const unfound = diff.keys.some(({ place, verdict }) => place === lead && verdict === "equal")
+    ? "equal"
+    : "open";
+
   function result(): Scene {
     const { outcome, repaired } = exchange.ended!;
-    const scene = { levels: all, values: hasLead ? "differs" : null, isPast: false } as const;
+    const scene = { levels: all, values: hasLead ? "differs" : unfound, isPast: false } as const;
     if (outcome === "repaired") {
       const how = `Comparing ${hashes} found ${repaired === 1 ? "it" : "them"}.`;
       const values = repair === "none" ? null : "repaired";
+      if (focus.repair !== null && focus.repair.diff.differing.length > repaired)
+        return {
+          levels: levelsOf(focus.repair.diff, lead),
+          values,
+          isPast: true,
+          sentences: describeRepair(focus.repair),
+        };
       return {
         levels: all,
         values,
@@ -153,7 +173,7 @@ export function descentOf(focus: Focus, exchange: MerkleExchange, count: number,
       return { ...scene, sentences: ["The comparison was given up.", whyGivenUp(exchange)] };
     if (!foundIn(exchange)) {
       const sentences = ["The roots are equal.", "One hash was enough."] as const;
-      return { ...scene, values: null, sentences };
+      return { ...scene, values: unfound, sentences };
     }
     const mend = mendDuring(history, exchange);
     const how =
@@ -167,7 +187,7 @@ export function descentOf(focus: Focus, exchange: MerkleExchange, count: number,
     const depth = Math.min(stage, answered);
     const levels = openFrom(all, depth);
     const isFound = depth === all.length && all.at(-1)!.kind === "keys" && differing > 0;
-    const values = !hasLead ? null : !isFound ? "open" : stage > answered ? "travels" : "differs";
+    const values = !hasLead || !isFound ? "open" : stage > answered ? "travels" : "differs";
     const sentences = isFound
       ? ([
           `Comparing ${hashes} finds ${plural(differing, "key")}.`,

@@ -1,28 +1,31 @@
 /** Both trees as one drawing: equal branches small and grey, the differing way loud, and the values at its end. */
-import type { ReactNode } from "react";
 import type { Level, Twig } from "../../../../shared/kinds/store/trace/divergence/levels.ts";
+import type { Focus } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
+import type { TimeMs } from "../../../../shared/ids.ts";
 import { shortName } from "../../../base/nodes.ts";
 import { useLab } from "../../../base/store.ts";
 import { cx } from "../../../base/ui/cx.ts";
-import { type Size, useSize } from "../../../base/ui/use-size.ts";
+import { useSize } from "../../../base/ui/use-size.ts";
 import { groupedCount } from "../../../base/format.ts";
 import { signs } from "./describe.ts";
-import { layoutOf, type Room, type Row } from "./layout.ts";
+import { layoutOf, type Room, type Row, roomIn } from "./layout.ts";
 import { describeLevel, type Scene } from "./scene.ts";
 import styles from "./tree.module.css";
+import { KeyValues, useCompared } from "./key-values.tsx";
 
 export function TreeFigure(props: {
   readonly scene: Scene;
+  readonly focus: Focus;
+  readonly now: TimeMs;
   readonly isLarge: boolean;
-  /** The names of both nodes, for screen readers. */
-  readonly name: string;
-  /** The box at the end of the way. */
-  readonly children: ReactNode;
 }) {
-  const { scene, isLarge, name, children } = props;
+  const { focus, isLarge } = props;
+  const compared = useCompared(focus, props.now);
+  const scene = compared === null ? { ...props.scene, values: null } : props.scene;
+  const name = focus.diff.pair.join(" and ");
   const [element, size] = useSize<HTMLDivElement>();
   const isLecture = useLab((state) => state.lecture !== "off");
-  const room = size === null ? null : roomIn(size, isLarge);
+  const room = size === null ? null : roomIn(size, isLarge, compared);
   const levels = drawnOf(scene);
   const captions = levels.map((level) => describeLevel(level, scene.isPast));
   const label = `Merkle trees of ${name}: ${captions.filter(Boolean).join("; ") || "not compared yet"}`;
@@ -63,17 +66,13 @@ export function TreeFigure(props: {
               </g>
             ))}
           </svg>
-          {scene.values !== null && (
+          {scene.values !== null && room.box !== null && (
             <div
-              className={cx(
-                styles["box"],
-                styles[stemVerdicts[scene.values]],
-                isTall(room) && styles["tall"],
-              )}
-              style={{ ...layout.box, height: room.box.height }}
+              className={cx(styles["box"], styles[stemVerdicts[scene.values]], styles[room.box.form])}
+              style={{ ...layout.box, height: room.box.height * room.em }}
             >
               {scene.values === "repaired" && <small className={styles["before"]}>before the repair</small>}
-              {children}
+              <KeyValues box={room.box} relation={scene.values} />
             </div>
           )}
         </div>
@@ -97,23 +96,6 @@ const stemVerdicts: Readonly<Record<NonNullable<Scene["values"]>, Twig["verdict"
   travels: "differs",
   repaired: "differs",
 };
-
-const isTall = ({ box, em }: Room) => box.height > 3 * em;
-
-/** The large view grows its type with its size, for the last row of a lecture room. */
-function roomIn({ width, height, em: usual }: Size, isLarge: boolean): Room {
-  const em = isLarge ? Math.max(usual, Math.min(width / 42, height / 22, 30)) : Math.min(usual, height / 9);
-  const hasRoom = isLarge && width > 32 * em;
-  const box =
-    hasRoom && height > 18 * em ? { width: 23, height: 4.8 } : { width: isLarge ? 28 : 22, height: 2.6 };
-  return {
-    width,
-    height,
-    em,
-    margin: hasRoom ? 10 * em : 0,
-    box: { width: box.width * em, height: box.height * em },
-  };
-}
 
 function Edges({ level: { twigs, way }, row }: { readonly level: Level; readonly row: Row }) {
   const { parent, xs, y } = row;

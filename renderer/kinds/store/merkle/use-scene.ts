@@ -1,6 +1,6 @@
 /** What the Merkle diff shows at the cursor, with a comparison slowed down so that it can be followed. */
 import { useEffect, useState } from "react";
-import { type Focus, focusAt, type Wishes } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
+import { type Focus, focusAt } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
 import { isSamePair, type Pair } from "../../../../shared/kinds/store/trace/divergence/placement.ts";
 import { type MerkleExchange, exchangeOf } from "../../../../shared/kinds/store/trace/exchange.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
@@ -43,13 +43,11 @@ export function useScene(choice: Choice): Shown {
   const cursor = useLab((state) => state.cursor);
   const isLive = useLab((state) => state.mode.kind === "live");
   const isLesson = useLab((state) => state.unfolding);
-  const followed = useSubject().key;
-  const [before, setBefore] = useState<Wishes["before"]>(null);
+  const { key } = useSubject();
+  const [before, setBefore] = useState<Pair | null>(null);
   const chosen = choice.exchange === null ? null : exchangeOf(history, choice.exchange, cursor);
-  const focus = focusAt(history, model, cursor, { followed, pair: choice.pair, exchange: chosen, before });
-  const key = focus?.lead?.key ?? null;
-  if (focus !== null && !(isSamePair(focus.diff.pair, before?.pair ?? null) && before?.key === key))
-    setBefore({ pair: focus.diff.pair, key });
+  const focus = focusAt(history, model, cursor, { key, pair: choice.pair, exchange: chosen, before });
+  if (focus !== null && !isSamePair(focus.diff.pair, before)) setBefore(focus.diff.pair);
   const canAct = isLive && cursor === null;
   const exchange = focus?.exchange ?? null;
   const count = chosen === null ? null : choice.count;
@@ -57,7 +55,7 @@ export function useScene(choice: Choice): Shown {
   const isFresh = model.at - (exchange?.ended?.event.at ?? model.at) < freshMs;
   const stages = descent?.stages ?? 0;
   const stage = useStage(exchange, stages, count === null && (canAct || isLesson), isFresh);
-  const scene = descent?.sceneAt(stage) ?? (focus && sceneOf(focus, { history, model, followed, canAct }));
+  const scene = descent?.sceneAt(stage) ?? (focus && sceneOf(focus, { history, model, canAct }));
   const isComparing = exchange !== null && (exchange.ended === null || stage < stages);
   return { model, focus, scene, canAct, isComparing };
 }

@@ -2,16 +2,18 @@
 import { matchOf, type RaftMember, termAt } from "../../../../shared/kinds/store/trace/raft/state.ts";
 
 /**
- * The indexes for at most `room` columns, rising; null stands for indexes that are left out. The end and the commit
- * index of every log come first, so that a node which fell behind long ago still shows where it stopped.
+ * The indexes for at most `room` columns, rising; null stands for indexes that are left out. Marked entries, the end and
+ * the commit index of every log come first, so that a node which fell behind long ago still shows where it stopped.
  */
 export function columnsOf(
   members: readonly Pick<RaftMember, "base" | "commit" | "last">[],
   room: number,
+  marked: readonly number[] = [],
 ): (number | null)[] {
   const end = Math.max(0, ...members.map(({ last }) => last));
   const first = Math.max(1, Math.min(...members.map(({ base }) => base)));
   const wanted = [
+    ...marked,
     end,
     ...members.map(({ last }) => last),
     ...members.flatMap(({ commit }) => [commit, commit + 1]),

@@ -1,7 +1,8 @@
 /** The state of a Raft group and of its members, in words. */
 import { listed } from "../../../../shared/text/listed.ts";
 import type { RaftGroup } from "../../../../shared/kinds/store/trace/raft/groups.ts";
-import { nodeOf, type RaftMember } from "../../../../shared/kinds/store/trace/raft/state.ts";
+import { nodeOf, type RaftMember, formatIndex } from "../../../../shared/kinds/store/trace/raft/state.ts";
+import { type MarkedEntry, marksIn } from "../../../../shared/kinds/store/trace/raft/marked.ts";
 import { plural } from "../../../base/format.ts";
 
 const majority = (voters: readonly string[]): number => Math.floor(voters.length / 2) + 1;
@@ -46,3 +47,13 @@ export function describeRole(member: RaftMember, { leader }: RaftGroup): string 
 
 export const describeLog = ({ node, base, commit, last }: RaftMember): string =>
   `Log of ${node}: compacted up to ${base}, committed and applied up to ${commit}, last entry ${last}`;
+
+/** "Entry 7, in 3 of 5 logs: put lock = mine". Empty without a marked entry. */
+export function describeMarked({ members }: RaftGroup, marked: readonly MarkedEntry[]): string {
+  const last = marked.at(-1);
+  if (last === undefined) return "";
+  const count = members.filter((member) => marksIn(member, [last]).length > 0).length;
+  const isCompacted = members.some(({ base }) => base >= last.index);
+  const where = isCompacted ? "" : `, in ${count} of ${plural(members.length, "log")}`;
+  return `Entry ${formatIndex(last.index)}${where}: ${last.text}`;
+}

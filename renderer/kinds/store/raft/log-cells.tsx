@@ -30,6 +30,7 @@ export function LogCells(props: {
   readonly member: RaftMember;
   readonly leader: RaftMember | null;
   readonly columns: Columns;
+  readonly marks: readonly number[];
 }) {
   const { member, leader, columns } = props;
   const selected = useLab(selectedId);
@@ -43,6 +44,7 @@ export function LogCells(props: {
       className: styles["cell"],
       title: text,
       "data-state": state,
+      "aria-current": props.marks.includes(index),
       "data-hue": term === null ? null : term % hues,
     };
     if (entry === undefined)

@@ -2,6 +2,7 @@ import { Crown, Ellipsis } from "lucide-react";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
 import type { RaftGroup } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import type { RaftMember } from "../../../../shared/kinds/store/trace/raft/state.ts";
+import { type MarkedEntry, marksIn } from "../../../../shared/kinds/store/trace/raft/marked.ts";
 import { actionEntries } from "../../../actions/act.ts";
 import { memberEntries } from "./actions.ts";
 import { Aloud } from "../../../base/ui/aloud.tsx";
@@ -16,6 +17,7 @@ import { isVoter, describeRole } from "./describe.ts";
 export interface Shown {
   readonly model: SessionModel;
   readonly group: RaftGroup;
+  readonly marked: readonly MarkedEntry[];
   /** True when the live cluster is shown as it is now. */
   readonly isNow: boolean;
   readonly hasControls: boolean;
@@ -24,7 +26,11 @@ export interface Shown {
 export function MemberTable(props: Shown) {
   const { members } = props.group;
   const [head, size] = useSize<HTMLTableCellElement>();
-  const columns = columnsOf(members, size === null ? 0 : Math.floor(size.width / (size.em * cellEm)));
+  const columns = columnsOf(
+    members,
+    size === null ? 0 : Math.floor(size.width / (size.em * cellEm)),
+    props.marked.map(({ index }) => index),
+  );
   return (
     <table className={styles["table"]}>
       <thead>
@@ -102,7 +108,12 @@ function Member(
         )}
       </td>
       <td>
-        <LogCells member={member} leader={group.leader} columns={columns} />
+        <LogCells
+          member={member}
+          leader={group.leader}
+          columns={columns}
+          marks={marksIn(member, props.marked)}
+        />
       </td>
     </tr>
   );

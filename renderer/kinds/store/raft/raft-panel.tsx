@@ -6,6 +6,7 @@ import {
   type RaftGroup,
   describeRange,
 } from "../../../../shared/kinds/store/trace/raft/groups.ts";
+import { markedEntries } from "../../../../shared/kinds/store/trace/raft/marked.ts";
 import { perform } from "../../../actions/act.ts";
 import { groupActions, memberActions } from "./actions.ts";
 import { mayWrite, useRefusal } from "../../../base/joined.ts";
@@ -14,17 +15,24 @@ import { Button } from "../../../base/ui/button.tsx";
 import { EmptyState } from "../../../base/ui/empty-state.tsx";
 import { Menu } from "../../../base/ui/menu.tsx";
 import { ScrollPart } from "../../../base/ui/scroll-part.tsx";
-import { useSteadyModel } from "../../../base/use-steady-model.ts";
+import { useSteadyModel, useAtCursor } from "../../../base/use-steady-model.ts";
+import { chooseKey, useSubject } from "../../../base/subject.ts";
 import { CellLegend } from "./log-cells.tsx";
 import { MemberTable, type Shown } from "./member-table.tsx";
 import styles from "./raft.module.css";
-import { describeGroup } from "./describe.ts";
+import { describeGroup, describeMarked } from "./describe.ts";
 
-/** Every Raft group with the roles, timers and logs of its members, at the moment of the cursor. */
+/** The Raft groups with the roles, timers and logs of their members, at the cursor. The subject's comes first. */
 export function RaftPanel({ isLarge = false }: { readonly isLarge?: boolean }) {
   const model = useSteadyModel();
   const isNow = useLab(({ mode, cursor }) => mode.kind === "live" && cursor === null);
-  const groups = groupsOf(model);
+  const subject = useSubject();
+  const marked = useAtCursor(
+    ({ history, cursor }) => markedEntries(history, subject, cursor),
+    [model, subject],
+  );
+  const own = subject.isStrong && subject.key !== null ? groupOfKey(model.raft, subject.key) : null;
+  const groups = groupsOf(model).sort((a, b) => Number(b.number === own) - Number(a.number === own));
   if (groups.length === 0)
     return (
       <EmptyState
@@ -39,7 +47,14 @@ export function RaftPanel({ isLarge = false }: { readonly isLarge?: boolean }) {
   return (
     <ScrollPart className={styles["panel"]} label="Raft">
       {groups.map((group) => (
-        <Group key={group.number} model={model} group={group} isNow={isNow} hasControls={isNow && isLarge} />
+        <Group
+          key={group.number}
+          model={model}
+          group={group}
+          marked={group.number === own ? marked : []}
+          isNow={isNow}
+          hasControls={isNow && isLarge}
+        />
       ))}
       {isLarge && <CellLegend />}
     </ScrollPart>
@@ -53,8 +68,9 @@ let written = 0;
 async function write(leader?: string): Promise<void> {
   const { lab, run } = labStore.getState();
   const node = leader ?? (lab?.nodes.find(({ status }) => status === "running") ?? lab?.nodes[0])?.id;
-  if (node !== undefined && (await mayWrite(`The lab writes the strong key ${demoKey}.`)))
-    await run("data.put", { node, key: demoKey, value: String(++written), consistency: "strong" });
+  if (node === undefined || !(await mayWrite(`The lab writes the strong key ${demoKey}.`))) return;
+  chooseKey(demoKey, true);
+  await run("data.put", { node, key: demoKey, value: String(++written), consistency: "strong" });
 }
 
 function FirstWrite() {
@@ -83,7 +99,7 @@ function Group(props: Shown) {
               Group {group.number}, {describeRange(model.raft, group.number)}:{" "}
             </b>
           )}
-          {describeGroup(group)}
+          {describeGroup(group)} <b>{describeMarked(group, props.marked)}</b>
         </p>
         {hasControls && groupOfKey(model.raft, demoKey) === group.number && (
           <Button

@@ -1,8 +1,8 @@
 /** The words of the ring: in its middle, below it and above it. */
 import { groupedCount, plural } from "../../../base/format.ts";
-import { clipped } from "../../../cluster/labels.ts";
 import { nodesLabel } from "../../../../shared/trace/fault-labels.ts";
 import { ownersOn } from "../../../../shared/kinds/store/ring/arcs.ts";
+import { abbreviate } from "../../../../shared/text/abbreviate.ts";
 import { previewOf } from "./preview.ts";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
 
@@ -21,16 +21,42 @@ const plain = (text: string): Line => ({ text, isLoud: false });
 export function middleOf({ ring, topic, active, shares }: RingSubject, isCountable: boolean): Line[] {
   switch (topic.kind) {
     case "key":
-      return [plain(`${clipped(topic.key, 14)} belongs to`), loud(nodesLabel(ownersOn(topic.steps)))];
+      return [
+        ...keyLines(topic.key, topic.others ?? [], "belongs to"),
+        loud(nodesLabel(ownersOn(topic.steps))),
+      ];
     case "strong":
-      return [plain(`${clipped(topic.key, 14)} is strong:`), loud("on every node")];
+      return [...keyLines(topic.key, [], "is strong:"), loud("Raft keeps it")];
     case "change":
       return movedLines(topic, isCountable);
     case "nodes":
       return active === null
         ? [loud(plural(ring.nodes.length, "node")), plain(`${plural(ring.virtualNodes, "place")} each`)]
-        : [plain(`${active} owns`), loud(`${percent(shares.get(active) ?? 0)} of the ring`)];
+        : [
+            plain(active),
+            plain("is first owner of"),
+            loud(`${percent(shares.get(active) ?? 0)} of the ring`),
+          ];
   }
+}
+
+/** A long key gets a line of its own. */
+const keyLines = (key: string, others: readonly string[], words: string): Line[] =>
+  key.length <= 10 ? [plain(`${key} ${words}`)] : [plain(abbreviate(key, others, 16)), plain(words)];
+
+/** With one copy of each key, a key moves with its first owner. With more, far more keys are copied. */
+const hasOneCopy = ({ preview }: ChangeTopic) => preview.changed === preview.ring.moved;
+
+/** "It becomes the first owner of 17 % of the keys, and gets a copy of 50 %." */
+function sharesOfChange(topic: ChangeTopic): string {
+  const { change, preview } = topic;
+  if (hasOneCopy(topic)) return `All other keys ${change.isPreview ? "would " : ""}stay where they are.`;
+  const [first, any] = [preview.ring.moved, preview.changed].map((count) => percent(count / preview.keys));
+  const verbs = {
+    join: change.isPreview ? ["would be", "get"] : ["becomes", "gets"],
+    leave: change.isPreview ? ["is", "has"] : ["was", "had"],
+  }[change.kind];
+  return `It ${verbs[0]} the first owner of ${first} of the keys, and ${verbs[1]} a copy of ${any}.`;
 }
 
 function partiesOf({ moves }: ChangeTopic) {
@@ -49,6 +75,10 @@ function movedLines(topic: ChangeTopic, isCountable: boolean): Line[] {
   const count = isShare
     ? `${percent(ring.moved / all)} of the keys`
     : `${groupedCount(ring.moved)} of ${plural(all, "key")}`;
+  if (!hasOneCopy(topic)) {
+    const copied = percent(topic.preview.copies.sent / topic.preview.keys);
+    return [plain("new first owner:"), loud(count), plain(`new copy: ${copied}`)];
+  }
   const { givers, receivers } = partiesOf(topic);
   const verb = change.isPreview ? "would move" : ring.moved === 1 ? "moves" : "move";
   const from = givers.length === 1 ? ` from ${givers[0]}` : "";
@@ -66,9 +96,15 @@ function changeSentence(topic: ChangeTopic): string {
   const isAll =
     others.length > 1 && others.length === Math.min(topic.before.nodes.length, topic.after.nodes.length);
   const whom = isAll ? "all others" : `${nodesLabel(others)} only`;
+  // Further copies also come from nodes that give up no arc.
+  const what = isAll || hasOneCopy(topic) ? "keys" : "arcs";
   if (kind === "join")
-    return isPreview ? `${node} would take keys from ${whom}` : `${node} joins, and takes keys from ${whom}`;
-  return isPreview ? `The keys of ${node} would go to ${whom}` : `${node} leaves, and its keys go to ${whom}`;
+    return isPreview
+      ? `${node} would take ${what} from ${whom}`
+      : `${node} joins, and takes ${what} from ${whom}`;
+  return isPreview
+    ? `The ${what} of ${node} would go to ${whom}`
+    : `${node} leaves, and its ${what} go to ${whom}`;
 }
 
 /** Which owners do not run, and who stands in. Null when there is nothing to say. */
@@ -87,7 +123,7 @@ function troubleOf({ steps }: KeyTopic, down: RingSubject["down"]): string | nul
 function sharesSentence({ shares }: RingSubject): string {
   if (shares.size === 1) return "One node owns the whole ring";
   const [least, most] = [Math.min(...shares.values()), Math.max(...shares.values())].map(percent);
-  return `Each node owns ${least === most ? least : `${least!.replace(" %", "")} to ${most}`} of the ring`;
+  return `Each node is first owner of ${least === most ? least : `${least!.replace(" %", "")} to ${most}`} of the ring`;
 }
 
 /** The one line below the small ring. */
@@ -96,7 +132,7 @@ export function captionOf(subject: RingSubject, isMagnified: boolean): string {
   if (topic.kind === "change") return changeSentence(topic);
   if (topic.kind === "nodes")
     return isMagnified ? "A piece of the ring, magnified" : "A key belongs to the next nodes clockwise";
-  if (active !== null) return `${active} owns ${percent(shares.get(active) ?? 0)} of the ring`;
+  if (active !== null) return `${active} is first owner of ${percent(shares.get(active) ?? 0)} of the ring`;
   if (topic.kind === "strong") return "The crown is the leader of a Raft group";
   return troubleOf(topic, down) ?? `The walk from the key, ${isMagnified ? "magnified" : "clockwise"}`;
 }
@@ -106,14 +142,11 @@ export function headlineOf(subject: RingSubject): readonly [string, string] {
   const { topic, ring, down } = subject;
   switch (topic.kind) {
     case "change":
-      return [
-        `${changeSentence(topic)}.`,
-        `All other keys ${topic.change.isPreview ? "would " : ""}stay where they are.`,
-      ];
+      return [`${changeSentence(topic)}.`, sharesOfChange(topic)];
     case "strong":
       return [
-        `${topic.key} is a strong key, so every node has it.`,
-        "Its owners on the ring serve only eventual requests.",
+        `${topic.key} is a strong key, so it has no owners on the ring.`,
+        "Raft copies it to every node.",
       ];
     case "key": {
       const owners = ownersOn(topic.steps);

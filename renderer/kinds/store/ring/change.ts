@@ -17,12 +17,13 @@ export const isOver = ({ phase }: ModelMove): boolean => phase === "done" || pha
 
 /**
  * The newest join or leave that is under way or happened in the last `recentMs`. `lab` are the lab's own events.
- * The start of a cluster is not a join: no key had an owner before.
+ * The start of a cluster is not a join: no key had an owner before. One without news `after` a time is left out.
  */
 export function changeAt(
   lab: readonly RecordedEvent[],
   model: SessionModel,
   recentMs: number,
+  after = -Infinity,
 ): RingChange | null {
   const clusterEvent = lab.find(({ name }) => name === "cluster");
   const founders = new Set(detailOf(clusterEvent, "cluster").nodes);
@@ -50,7 +51,9 @@ export function changeAt(
     if (kind === "join" && isUnderWay && !founders.has(node)) found.push({ kind, node, at });
   }
   const newest = found.sort((a, b) => a.at - b.at).at(-1);
-  return newest === undefined ? null : { kind: newest.kind, node: newest.node, isPreview: false };
+  return newest === undefined || newest.at < after
+    ? null
+    : { kind: newest.kind, node: newest.node, isPreview: false };
 }
 
 /** The name that the lab would give to the next node. It does not use the number of a removed node again. */

@@ -24,7 +24,7 @@ export function MovedBars({
     const [before, after] = [topic.before, topic.after].map(({ nodes }) => Ring.of(nodes, virtualNodes));
     return previewOf(topic.keys.all, before!, after!, 1);
   }, [topic, virtualNodes]);
-  const title = change.isPreview ? "Keys that would move" : "Keys that move";
+  const title = change.isPreview ? "Keys that would get a new first owner" : "Keys with a new first owner";
   return (
     <section className={styles["figures"]} aria-label={title}>
       <b>{title}</b>

@@ -19,7 +19,7 @@ export function NodeShares(props: {
   const scale = Math.max(Math.min(1, fair * 2.5), ...shares.values());
   return (
     <section className={styles["figures"]} aria-label="Share of the ring">
-      <b>Share of the ring</b>
+      <b>Share of the ring, as first owner</b>
       <ul className={styles["shares"]}>
         {ring.nodes.toSorted(naturalOrder).map((node) => (
           <li key={node}>

@@ -16,6 +16,8 @@ export interface Preview {
   /** Moves of keys by their first owner. */
   readonly ring: Moved;
   readonly modulo: Moved;
+  /** Number of keys that gain or lose any owner. */
+  readonly changed: number;
   /** Number of copies that would be sent on the ring, and of all copies. */
   readonly copies: { readonly sent: number; readonly all: number };
 }
@@ -24,14 +26,16 @@ export interface Preview {
 export function previewOf(keys: readonly number[], before: Ring, after: Ring, n: number): Preview {
   const [byRing, byModulo] = [new Map<string, number>(), new Map<string, number>()];
   const copies = { sent: 0, all: 0 };
+  let changed = 0;
   for (const position of keys) {
     const [old, now] = [before.ownersAt(position, n), after.ownersAt(position, n)];
     count(byRing, old[0], now[0]);
     count(byModulo, moduloOwner(position, before.nodes), moduloOwner(position, after.nodes));
+    if (old.length !== now.length || now.some((owner) => !old.includes(owner))) changed += 1;
     copies.all += now.length;
     for (const owner of now) if (!old.includes(owner)) copies.sent += 1;
   }
-  return { keys: keys.length, ring: movedIn(byRing), modulo: movedIn(byModulo), copies };
+  return { keys: keys.length, ring: movedIn(byRing), modulo: movedIn(byModulo), changed, copies };
 }
 
 function count(ways: Map<string, number>, from: NodeId | undefined, to: NodeId | undefined): void {

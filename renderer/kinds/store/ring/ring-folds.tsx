@@ -1,19 +1,21 @@
 /** The folded rows beside the large ring: another key, a preview, and the state of keys and moves. */
 import { Plus } from "lucide-react";
-import { useId, useMemo } from "react";
+import { useId, useMemo, useState } from "react";
 import { asNodeId, type Key } from "../../../../shared/ids.ts";
 import { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import { describeRange, groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import { nodeOf } from "../../../../shared/kinds/store/trace/raft/state.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
 import type { Replication } from "../../../../shared/kinds/store/trace/fold.ts";
+import { ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
 import { shownNodes } from "../../../base/nodes.ts";
-import { labStore, select, useLab } from "../../../base/store.ts";
+import { labStore, useLab } from "../../../base/store.ts";
 import { Button } from "../../../base/ui/button.tsx";
 import { InputField, SelectField } from "../../../base/ui/field.tsx";
 import { Fold } from "../../../base/ui/fold.tsx";
 import { plural } from "../../../base/format.ts";
 import { useRefusal } from "../../../base/joined.ts";
+import { chooseKey, useSubject } from "../../../base/subject.ts";
 import { nextName, type RingChange } from "./change.ts";
 import { HealthPanel } from "./health-panel.tsx";
 import { keysPerNode } from "./health.ts";
@@ -29,19 +31,13 @@ interface FoldsProps {
   readonly subject: RingSubject;
   readonly followed: KeyTopic | null;
   readonly seen: readonly Key[];
-  /** The text of the key field while somebody types. */
-  readonly typed: string | null;
-  readonly onType: (key: string | null) => void;
   readonly preview: RingChange | null;
   readonly onPreview: (change: RingChange | null) => void;
 }
 
 export function RingFolds(props: FoldsProps) {
   const { model, cluster, subject, followed, seen } = props;
-  const real = Ring.of(
-    shownNodes(model).map(({ node }) => node),
-    cluster.virtualNodes,
-  );
+  const real = Ring.of(ringNodes(model), cluster.virtualNodes);
   return (
     <div>
       <Fold title="Follow a key">
@@ -78,26 +74,24 @@ export function RingFolds(props: FoldsProps) {
 
 const offeredKeysMax = 200;
 
-function KeyField({ followed, seen, typed, onType, onPreview }: FoldsProps) {
+function KeyField({ seen, onPreview }: FoldsProps) {
   const list = useId();
-  const keep = (key: string | null) => {
-    if (key !== null && key !== "") select({ kind: "key", key });
-    onType(null);
-  };
+  const { key } = useSubject();
+  const [isEmptied, setEmptied] = useState(false);
   return (
     <>
       <InputField
         label="Key"
         mono
-        value={typed ?? followed?.key ?? ""}
+        value={isEmptied ? "" : (key ?? "")}
         placeholder="user:1"
         list={list}
         onValue={(next) => {
-          onType(next);
+          setEmptied(next === "");
+          if (next !== "") chooseKey(next);
           onPreview(null);
         }}
-        onBlur={() => keep(typed)}
-        onKeyDown={(event) => event.key === "Enter" && keep(event.currentTarget.value)}
+        onBlur={() => setEmptied(false)}
       />
       <datalist id={list}>
         {seen.slice(0, offeredKeysMax).map((known) => (
@@ -170,7 +164,7 @@ function Ways({ topic: { preview, change }, n }: { readonly topic: ChangeTopic; 
         </ul>
       ))}
       <p className={styles["hint"]}>
-        A key moves when its first owner changes. With {plural(n, "copy", "copies")} of each key,{" "}
+        These are the changes of the first owner. With {plural(n, "copy", "copies")} of each key,{" "}
         {percent(copies.sent / copies.all)} of all copies {change.isPreview ? "would be" : "are"} sent to
         another node.
       </p>

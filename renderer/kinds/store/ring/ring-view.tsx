@@ -3,6 +3,7 @@ import { CircleDashed } from "lucide-react";
 import { useId, useState } from "react";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
 import type { Replication } from "../../../../shared/kinds/store/trace/fold.ts";
+import { ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
 import { shownNodes } from "../../../base/nodes.ts";
 import { usePointed } from "../../../base/pointed.ts";
 import { Aloud } from "../../../base/ui/aloud.tsx";
@@ -20,12 +21,12 @@ import styles from "./ring.module.css";
 import { sceneOf } from "./scene.ts";
 import type { RingSubject } from "./subject.ts";
 import { useRingSubject } from "./use-subject.ts";
-import { captionOf, headlineOf, middleOf } from "./captions.ts";
+import { captionOf, headlineOf } from "./captions.ts";
 
 export function RingView({ isLarge = false }: { readonly isLarge?: boolean }) {
   const model = useSteadyModel(250);
   const cluster = model.replication;
-  if (shownNodes(model).length === 0 || cluster === null || cluster.virtualNodes < 1 || cluster.n < 1)
+  if (ringNodes(model).length === 0 || cluster === null || cluster.virtualNodes < 1 || cluster.n < 1)
     return (
       <EmptyState icon={CircleDashed} title="The hash ring appears here">
         <NoCluster>
@@ -49,8 +50,8 @@ interface RingProps {
 function SmallRing({ model, cluster }: RingProps) {
   const { subject } = useRingSubject(model, cluster, null);
   const { topic, active, ring } = subject;
-  // Without a key or a node to follow, hundreds of places are only stripes.
-  if (topic.kind !== "nodes" || active !== null || ring.virtualNodes === 1)
+  // Before the first key, hundreds of places are only stripes.
+  if (topic.kind !== "nodes" || active !== null || ring.virtualNodes === 1 || model.keys.size > 0)
     return <RingFigure subject={subject} />;
   const count = ring.nodes.length;
   const owners = cluster.n < count ? `${cluster.n} of the ${count} nodes` : "every node";
@@ -68,31 +69,22 @@ function RingFigure({ subject }: { readonly subject: RingSubject }) {
     <figure className={styles["small"]}>
       <div ref={box} className={styles["drawing"]}>
         {size !== null && scene !== null && <RingDrawing subject={subject} scene={scene} size={size} />}
-        <Aloud>{[...headlineOf(subject), ...describeMovedKeys(subject)].join(" ")}</Aloud>
+        <Aloud>{headlineOf(subject).join(" ")}</Aloud>
       </div>
       <figcaption>{captionOf(subject, scene?.lens !== null)}</figcaption>
     </figure>
   );
 }
 
-const describeMovedKeys = (subject: RingSubject) =>
-  subject.topic.kind === "change" ? middleOf(subject, false).map(({ text }) => text) : [];
-
 function LargeRing({ model, cluster }: RingProps) {
   // A lesson about a join begins with the ring that can be drawn on a board.
   const isTaught = usePointed(({ show }) => show?.panel === "ring" && Boolean(show.about));
   const [chosenPlaces, setPlaces] = useState<number | null>(null);
-  const [key, setKey] = useState<string | null>(null);
   const [wanted, setPreview] = useState<RingChange | null>(null);
   const [pointed, setPointed] = useState<string | null>(null);
   const places = chosenPlaces ?? (isTaught ? 1 : cluster.virtualNodes);
   const preview = wanted !== null && isPossible(wanted, model) ? wanted : null;
-  const { subject, followed, seen } = useRingSubject(model, cluster, {
-    places,
-    key: key || null,
-    preview,
-    pointed,
-  });
+  const { subject, followed, seen } = useRingSubject(model, cluster, { places, preview, pointed });
   const [box, size] = useSize<HTMLDivElement>();
   const [first, second] = headlineOf(subject);
   return (
@@ -121,12 +113,7 @@ function LargeRing({ model, cluster }: RingProps) {
             <NodeShares subject={subject} onPoint={setPointed} />
           )}
           <PlacesSlider places={places} real={cluster.virtualNodes} onChange={setPlaces} />
-          <RingFolds
-            {...{ model, cluster, subject, followed, seen, preview }}
-            typed={key}
-            onType={setKey}
-            onPreview={setPreview}
-          />
+          <RingFolds {...{ model, cluster, subject, followed, seen, preview }} onPreview={setPreview} />
         </div>
       </div>
     </div>

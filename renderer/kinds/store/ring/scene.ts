@@ -2,7 +2,7 @@
 import { naturalOrder } from "../../../../shared/trace/history.ts";
 import type { Size } from "../../../base/ui/use-size.ts";
 import { onCircle, type Point } from "../../../cluster/geometry.ts";
-import { type Box, clipped, type Disc, placeLabels, textWidth } from "../../../cluster/labels.ts";
+import { type Box, type Disc, textWidth, placeAll } from "../../../cluster/labels.ts";
 import { turnOf } from "../../../../shared/kinds/store/ring/arcs.ts";
 import { magnifiedRing } from "./magnified-ring.ts";
 import { namedRing } from "./named-ring.ts";
@@ -109,7 +109,7 @@ function placeNotes(
   const wishes = (lens ?? ring).notes.map((note) => {
     const { beside } = note;
     const sign = note.isInward === true ? -1 : 1;
-    const texts = note.tone === "key" ? [note.text, clipped(note.text, 6)] : [note.text];
+    const texts = note.shorter === undefined ? [note.text] : [note.text, note.shorter];
     const forms = texts.map((text) => ({
       ...note,
       text,
@@ -118,7 +118,7 @@ function placeNotes(
     }));
     return { beside, towards: { x: sign * beside.x, y: sign * beside.y }, forms, reaches: [1, 2.5, 4] };
   });
-  return placeLabels(wishes, avoided, bounds, unit * 0.25).filter((note) => note !== null);
+  return placeAll(wishes, avoided, bounds, unit * 0.25).filter((note) => note !== null);
 }
 
 const listedSharesMax = 10;

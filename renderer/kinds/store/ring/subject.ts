@@ -1,12 +1,29 @@
 /** What the ring is about at the moment: its nodes, the walk from a key, or a join or leave. */
 import type { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import type { RingChange } from "./change.ts";
-import type { Move, WalkStep } from "../../../../shared/kinds/store/ring/arcs.ts";
-import type { CountedKeys, Preview } from "./preview.ts";
+import {
+  type Move,
+  type WalkStep,
+  arcsOf,
+  movesBetween,
+  sharesOf,
+  walk,
+} from "../../../../shared/kinds/store/ring/arcs.ts";
+import { ringKeyOf } from "../../../../shared/kinds/store/strong/charter.ts";
+import { groupOfKey, groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
+import type { Replication } from "../../../../shared/kinds/store/trace/fold.ts";
+import type { SessionModel } from "../../../../shared/trace/model.ts";
+import type { Key } from "../../../../shared/ids.ts";
+import { memoise } from "../../../../shared/memoise.ts";
+import { isHalted, shownNodes } from "../../../base/nodes.ts";
+import type { ShownKey } from "../../../base/shown-key.ts";
+import { type CountedKeys, type Preview, keysToCount, previewOf } from "./preview.ts";
 
 export interface KeyTopic {
   readonly kind: "key";
   readonly key: string;
+  /** The keys from which a shortened name must differ. */
+  readonly others?: readonly string[];
   readonly position: number;
   readonly steps: readonly WalkStep[];
 }
@@ -45,4 +62,89 @@ export interface RingSubject {
     readonly position: number;
     readonly node: string | null;
   }[];
+}
+
+/** Most keys that are counted. More would have to be hashed again each time and would give the same result. */
+const keysMax = 5_000;
+
+/** The keys that are stored on the ring. Strong keys are not, nor are those that were only read. */
+export const storedKeys = ({ keys }: SessionModel): Key[] =>
+  keys
+    .keys()
+    .filter((key) => keys.get(key)!.siblings > 0)
+    .take(keysMax)
+    .toArray();
+
+export function keyTopic(
+  { key, isStrong, copies }: ShownKey,
+  ring: Ring,
+  cluster: Replication,
+  keys: readonly Key[],
+): Topic {
+  if (isStrong) return { kind: "strong", key };
+  // The nodes that really keep a hint say nothing about a ring with other places.
+  const hints = ring.virtualNodes === cluster.virtualNodes ? copies.hints : [];
+  const fallbacks = hints.map(({ holder }) => holder).filter((holder) => ring.nodes.includes(holder));
+  const position = ring.position(key);
+  const others = keys.filter((other) => other.startsWith(key.slice(0, 4))).slice(0, 50);
+  return { kind: "key", key, others, position, steps: walk(ring.points, position, cluster.n, fallbacks) };
+}
+
+/** Null for the only node. `positions` are those of the stored keys. */
+export function changeTopic(
+  change: RingChange,
+  ring: Ring,
+  positions: readonly number[],
+  n: number,
+): ChangeTopic | null {
+  const [within, without] = [ring.with(change.node), ring.without(change.node)];
+  if (without.nodes.length === 0) return null;
+  const [before, after] = change.kind === "join" ? [without, within] : [within, without];
+  const keys = keysToCount(positions);
+  const moves = movesBetween(before.points, after.points);
+  return {
+    kind: "change",
+    change,
+    before,
+    after,
+    moves,
+    keys,
+    preview: previewOf(keys.all, before, after, n),
+  };
+}
+
+const sharesOn = memoise((ring: Ring) => sharesOf(arcsOf(ring.points)));
+
+interface Setting {
+  readonly positions: readonly number[];
+  readonly active: string | null;
+  readonly isLarge: boolean;
+}
+
+export function ringSubject(
+  model: SessionModel,
+  present: Ring,
+  topic: Topic,
+  { positions, active, isLarge }: Setting,
+): RingSubject {
+  const ring = topic.kind === "change" ? present.with(topic.change.node) : present;
+  const shares = sharesOn(ring);
+  const halted = shownNodes(model).filter(({ status }) => isHalted(status));
+  const groups = groupsOf(model).filter(({ number }) =>
+    topic.kind === "strong" ? number === groupOfKey(model.raft, topic.key) : isLarge,
+  );
+  const dots = positions.length === 0 && isLarge ? keysToCount([]).drawn : positions;
+  return {
+    ring,
+    topic,
+    shares,
+    down: new Map(halted.map(({ node, status }) => [node, status])),
+    active: active !== null && shares.has(active) ? active : null,
+    dots: topic.kind === "change" ? topic.keys.drawn : dots,
+    leaders: groups.map(({ number, leader }) => ({
+      group: number,
+      position: ring.position(ringKeyOf(number)),
+      node: leader?.node ?? null,
+    })),
+  };
 }

@@ -8,6 +8,7 @@ import {
   type WalkStep,
   turnOf,
 } from "../../../../shared/kinds/store/ring/arcs.ts";
+import { abbreviate } from "../../../../shared/text/abbreviate.ts";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
 
 export interface Band extends Arc {
@@ -21,6 +22,8 @@ export interface NodeDisc extends Disc {
 
 export interface Note {
   readonly text: string;
+  /** For when the text has no room. */
+  readonly shorter?: string;
   /** A node gives the note its colour. */
   readonly tone: "key" | "plain" | "down" | { readonly node: string };
   readonly beside: Disc;
@@ -86,7 +89,7 @@ export function walkOver(steps: readonly WalkStep[], from: number, turns: readon
 type Along = Pick<Track, "radius" | "discs">;
 
 export function walkNotes(
-  { key }: KeyTopic,
+  { key, others = [] }: KeyTopic,
   along: Along,
   from: number,
   down: RingSubject["down"],
@@ -94,7 +97,7 @@ export function walkNotes(
 ): Note[] {
   const beside = { ...onCircle(origin, along.radius, from), radius: unit * 0.45 };
   return [
-    { text: clipped(key, 12), tone: "key", beside },
+    { text: abbreviate(key, others, 14), shorter: abbreviate(key, others, 7), tone: "key", beside },
     ...along.discs.flatMap((disc): Note[] => {
       if (disc.look === "down") return [{ text: down.get(disc.node) ?? "", tone: "down", beside: disc }];
       return disc.look === "stand-in" ? [{ text: "stand-in", tone: "plain", beside: disc }] : [];

@@ -34,7 +34,7 @@ import {
   type Write,
   writeOf,
 } from "../../../trace/versions.ts";
-import { detailOf, fieldOf } from "../../../trace/typed.ts";
+import { detailOf, fieldOf, isLab } from "../../../trace/typed.ts";
 
 type Version = Copy["versions"][number];
 /** The writes that a reader or replica has seen, as a counter for each node. */
@@ -55,6 +55,8 @@ export interface Holding {
 
 /** A node reports the effect of a message right after receiving it, so only this many later events are examined. */
 const lookedAtMax = 4;
+
+const hintEnds = new Set(["hints-delivered", "hints-passed", "hints-dropped"]);
 
 /** The state while it is being folded. */
 class Folded {
@@ -86,6 +88,9 @@ class Folded {
   }
 
   take(event: RecordedEvent): void {
+    // Hints are lost with the disk. After "present", those that the node still keeps are restated.
+    if (isLab(event, "wipe", "node-removed") || isPresent(event))
+      for (const [id, { holder }] of this.hints) if (holder === holderOf(event)) this.hints.delete(id);
     if (isEmptying(event)) this.#hold(event, holderOf(event), []);
     else if (event.node === labLane || event.type !== "local") return;
     else if (listsAllKeys(event)) this.#recovered(event);
@@ -140,9 +145,6 @@ class Folded {
 
   /** A start reports what is on the disk, which may be an old one. */
   #recovered(event: RecordedEvent): void {
-    // The hints that the node still keeps are restated next.
-    if (isPresent(event))
-      for (const [id, { holder }] of this.hints) if (holder === event.node) this.hints.delete(id);
     for (const [dot, value] of reportedValues(event, this.#key))
       this.reported.set(dot, { op: value === null ? "delete" : "put", value });
     const dots = recoveredDots(event, this.#key);
@@ -254,7 +256,7 @@ class Folded {
       const { node: holder, at: since } = event;
       const { dots = [] } = detailOf(event, "hint-kept");
       this.hints.set(id, { holder, target: target as NodeId, dots, since, event: event.id });
-    } else if (event.name === "hints-delivered" || event.name === "hints-dropped") this.hints.delete(id);
+    } else if (hintEnds.has(event.name)) this.hints.delete(id);
   }
 }
 

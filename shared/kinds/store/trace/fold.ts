@@ -21,6 +21,8 @@ export interface Replication {
   readonly conflicts: Readonly<Record<string, string>>;
   /** "strong" or "eventual" by key prefix, for requests that do not say. */
   readonly consistency: Readonly<Record<string, string>>;
+  /** The nodes with which the session began. Absent from the keyframes of older sessions. */
+  readonly founders?: readonly string[];
 }
 
 /** What one node reports about a move of the ring for a node that joins or leaves. */
@@ -100,6 +102,7 @@ const replicationOf = (detail: DetailOf<"cluster">): Replication => ({
   virtualNodes: detail.virtualNodes ?? 0,
   conflicts: byPrefix(detail.replication, "conflicts"),
   consistency: byPrefix(detail.replication, "consistency"),
+  ...(detail.nodes !== undefined && { founders: detail.nodes }),
 });
 
 /** A setting by key prefix. A single word is for all keys. */
@@ -138,6 +141,8 @@ function foldMove(state: StoreState, event: RecordedEvent): void {
   const { about, kind = "", phase = "", epoch = 0, keys = 0, waitingFor = [] } = detailOf(event, "move");
   if (about === undefined) return;
   const { node, at, id } = event;
+  // A node that has lost its disk believes that it is new, until it hears that it still has its place.
+  if (kind === "join" && epoch < (state.moves.get(`${about} ${node}`)?.epoch ?? 0)) return;
   state.moves.set(`${about} ${node}`, {
     node,
     about: about as NodeId,

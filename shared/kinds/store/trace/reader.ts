@@ -57,8 +57,7 @@ export const storeReader: TraceReader = {
   strongCopiesAt: (history, { raft }, key, at) => strongCopies(raft, key, strongVersions(history, key, at)),
   isStrong: ({ replication }, key, consistency) =>
     replication !== null && (consistency === "" ? isStrongIn(replication, key) : consistency === "strong"),
-  ownersOf: ({ replication }, nodes, key) =>
-    replication === null ? [] : ringOwners(nodes, replication, key),
+  ownersOf: ringOwners,
   carrierOf: (history, key, { name, node, at }) =>
     name === "raft-apply" ? "log" : (ledgerOf(history).changeAt(key, node, at)?.by ?? "other"),
   leaderOf: (model, key) =>

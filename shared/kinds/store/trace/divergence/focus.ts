@@ -1,17 +1,16 @@
 /**
- * The focus of the Merkle diff: the two replicas and the key that are worth showing at a moment.
+ * The focus of the Merkle diff: the two replicas that are shown at a moment.
  *
- * In this order: a comparison that finds something, a difference, a difference that a hint or a read has just repaired,
- * and else two equal replicas. The result of a repair stays for a while. Among equals, the followed key decides, and
- * then what was shown before, so that the picture is steady.
+ * With a key, they are two of its owners, and only what concerns that key counts. Without one, all keys count, and none
+ * is named. In this order: a comparison that finds something, a difference, a difference that was just repaired, and
+ * else two equal replicas. Among equals, the pair that was shown before stays, so that the picture is steady.
  */
 import type { Key, TimeMs } from "../../../../ids.ts";
 import { texts } from "../../../../trace/detail.ts";
-import { type MerkleExchange, exchangesAt, foundIn } from "../exchange.ts";
+import { type MerkleExchange, exchangesAt, foundIn, type ExchangeMessage } from "../exchange.ts";
 import type { History } from "../../../../trace/history.ts";
 import type { SessionModel } from "../../../../trace/model.ts";
 import { type Difference, type PairDiff, Survey, surveyAt } from "./differences.ts";
-import type { Carrier } from "../../../../trace/versions.ts";
 import { type Change, justBefore, ledgerOf } from "./ledger.ts";
 import {
   isOwnedBy,
@@ -23,28 +22,34 @@ import {
   placementIn,
 } from "./placement.ts";
 import { fieldOf } from "../../../../trace/typed.ts";
+import { type Repair, repairWith } from "./repair.ts";
 
 export interface Wishes {
-  readonly followed: Key | null;
+  /** The subject's key. */
+  readonly key: Key | null;
   /** The pair that a person has chosen. */
   readonly pair: Pair | null;
   /** The comparison that a person has chosen. */
   readonly exchange: MerkleExchange | null;
   /** What was shown last. */
-  readonly before: { readonly pair: Pair; readonly key: Key | null } | null;
+  readonly before: Pair | null;
 }
 
 export interface Focus {
   readonly placement: Placement;
   /** At the cursor. For a comparison or a repair: before it. */
   readonly diff: PairDiff;
-  /** The key to which the way through the tree leads. */
+  /** The end of the way through the tree: the wished key, or else any that differs. */
   readonly lead: LeafPosition | null;
+  /** The wished key, unless a person has chosen a pair or a comparison that has nothing to do with it. */
+  readonly key: Key | null;
+  /** The other keys on which any two owners differ at the cursor. */
+  readonly others: readonly Key[];
   /** The moment of which the lead's values are shown. */
   readonly at: TimeMs;
   readonly exchange: MerkleExchange | null;
-  /** What repaired the difference, if it was not a comparison. `isMeanwhile`: a comparison had seen it. */
-  readonly mended: { readonly by: Carrier; readonly isMeanwhile: boolean } | null;
+  /** Null unless the difference is gone. */
+  readonly repair: Repair | null;
 }
 
 /** How long a result stays. */
@@ -64,8 +69,7 @@ export function focusAt(
   const placement = placementIn(model);
   if (placement === null) return null;
   // A picture that stands still cannot flicker, so it shows a write under way as the lanes do.
-  const isExact = at !== null && !isUnderLoad(model);
-  const chooser = new Chooser(history, model, surveyAt(history, placement, at, isExact), wishes);
+  const chooser = new Chooser(history, model, surveyAt(history, placement, at, at !== null), wishes);
   if (wishes.exchange !== null) return chooser.compared(wishes.exchange);
   return chooser.comparison() ?? chooser.difference() ?? chooser.mend() ?? chooser.agreement();
 }
@@ -77,7 +81,7 @@ export function mendDuring(history: History, exchange: MerkleExchange): Change |
   const mends = ledger.mendsBetween(began.at, ended?.event.at ?? began.at);
   const isOfBoth = ({ key, event: { node, at } }: Change) =>
     (node === asker || node === peer) && Boolean(ledger.heldAt(key, node === asker ? peer : asker, at));
-  return mends.find(isOfBoth) ?? null;
+  return mends.find((mend) => mend.by !== "comparison" && isOfBoth(mend)) ?? null;
 }
 
 /** Whether keys are written faster than a person writes them, by the lab or by another client. */
@@ -86,6 +90,8 @@ export const isUnderLoad = ({ load, operations }: SessionModel): boolean =>
 
 const pairIn = ({ asker, peer }: MerkleExchange) => pairOf(asker, peer);
 const repairsIn = ({ messages }: MerkleExchange) => messages.filter(({ kind }) => kind === "REPAIR");
+const keysOf = ({ send }: ExchangeMessage) => texts(fieldOf(send, "keys")) as Key[];
+const keysSentIn = (exchange: MerkleExchange) => repairsIn(exchange).flatMap(keysOf);
 
 /** The first item that fulfils the first wish that any fulfils, and so on for the further wishes. */
 function best<Item>(items: readonly Item[], ...wishes: ((item: Item) => boolean)[]): Item | undefined {
@@ -99,6 +105,8 @@ class Chooser {
   readonly #model: SessionModel;
   readonly #survey: Survey;
   readonly #wishes: Wishes;
+  /** Of the wished key; null also when the wished pair does not own it. */
+  readonly #place: LeafPosition | null;
   readonly #recent: readonly MerkleExchange[];
 
   constructor(history: History, model: SessionModel, survey: Survey, wishes: Wishes) {
@@ -106,6 +114,9 @@ class Chooser {
     this.#model = model;
     this.#survey = survey;
     this.#wishes = wishes;
+    const place = wishes.key === null ? null : survey.placement.of(wishes.key);
+    const pair = wishes.exchange === null ? wishes.pair : pairIn(wishes.exchange);
+    this.#place = place !== null && (pair === null || isOwnedBy(place.range, pair)) ? place : null;
     this.#recent = exchangesAt(history, model.at, exchangesMax).filter((exchange) => {
       const last = exchange.ended?.event ?? exchange.messages.at(-1)?.send ?? exchange.began;
       const stay = exchange.ended?.outcome === "repaired" ? stayMs : briefMs;
@@ -114,7 +125,7 @@ class Chooser {
   }
 
   comparison(): Focus | null {
-    const worth = this.#recent.filter((each) => this.#isWorthShowing(each));
+    const worth = this.#recent.filter((each) => this.#isWorthShowing(each) && this.#tellsOfKey(each));
     const since = worth.length === 0 ? 0 : this.#newestDifference();
     const exchange = best(
       worth.filter(({ ended }) => ended === null || ended.event.at >= since),
@@ -135,6 +146,30 @@ class Chooser {
     return ended === null && differs && foundIn(exchange);
   }
 
+  /** Whether the comparison is about the versions that the wished key has now, and hides no difference in them. */
+  #tellsOfKey(exchange: MerkleExchange): boolean {
+    const [place, pair] = [this.#place, pairIn(exchange)];
+    if (place === null) return true;
+    if (!exchange.ranges.includes(place.range.name)) return false;
+    const ledger = ledgerOf(this.#history);
+    const then = pair.map((node) => ledger.heldAt(place.key, node, exchange.began.at));
+    const { held, verdict } = this.#survey.keyOf(place, pair);
+    const isRepaired = keysSentIn(exchange).includes(place.key);
+    const isCurrent = pair.every(
+      (node, side) =>
+        held[side] === then[side] ||
+        (isRepaired &&
+          held[side] !== "" &&
+          ledger.changeAt(place.key, node, this.#model.at)?.by === "comparison"),
+    );
+    // Who has asked for a comparison sees it to its end.
+    const isAwaited = exchange.reason === "command" && !this.#survey.isExact;
+    if (!isCurrent || (verdict !== "differs" && this.#differences.length > 0 && !isAwaited)) return false;
+    if (then[0] === then[1] && then[0] !== null) return !foundIn(exchange);
+    const isDone = exchange.ended !== null && exchange.ended.outcome !== "given up";
+    return !isDone || (isRepaired && verdict === "equal");
+  }
+
   /** The time of the last write that has left a difference. It ends the stay of every earlier result. */
   #newestDifference(): TimeMs {
     const ledger = ledgerOf(this.#history);
@@ -150,122 +185,108 @@ class Chooser {
   }
 
   compared(exchange: MerkleExchange): Focus {
-    const { placement } = this.#survey;
-    const diff = surveyAt(this.#history, placement, exchange.began.at).diffOf(pairIn(exchange));
-    const repairs = repairsIn(exchange).map(({ send }) => ({ send, keys: texts(fieldOf(send, "keys")) }));
-    const repaired = repairs.flatMap(({ keys }) => keys.map((key) => placement.of(key as Key)));
-    const isOver = exchange.ended?.outcome === "repaired";
-    const lead = this.#leadAmong(isOver || diff.differing.length === 0 ? repaired : diff.differing, diff);
-    const sent = repairs.find(({ keys }) => lead !== null && keys.includes(lead.key))?.send;
-    const at = sent === undefined ? exchange.began.at : justBefore(sent.at);
-    return { placement, diff, lead, at, exchange, mended: null };
+    const { placement, isExact } = this.#survey;
+    const { began, ended } = exchange;
+    const pair = pairIn(exchange);
+    const diff = surveyAt(this.#history, placement, began.at, isExact).diffOf(pair);
+    const repaired = keysSentIn(exchange).map((key) => placement.of(key));
+    const isOver = ended?.outcome === "repaired";
+    const found = isOver ? repaired : [...diff.differing, ...repaired];
+    const isOfOthers = exchange === this.#wishes.exchange && !found.some((place) => place === this.#place);
+    const focus = this.#focusOn(diff, (isOfOthers ? null : this.#place) ?? found[0]);
+    const sent = repairsIn(exchange).find((each) => keysOf(each).includes(focus.lead!.key))?.send;
+    const mends = isOver ? ledgerOf(this.#history).mendsBetween(began.at, ended.event.at) : [];
+    const mend = mends.find(({ key, event }) => key === focus.lead?.key && pair.includes(event.node));
+    const repair = mend === undefined ? null : this.#repairWith(pair, mend);
+    return { ...focus, at: sent === undefined ? began.at : justBefore(sent.at), exchange, repair };
   }
 
   difference(): Focus | null {
-    const { followed } = this.#wishes;
-    const found = best(
-      this.#differences,
-      ({ keys }) => followed !== null && keys.includes(followed),
-      ({ pair }) => this.#wasShown(pair),
-      ({ pair }) => this.#isRunning(pair),
+    return this.#standing(
+      best(
+        this.#differences.map(({ pair }) => pair),
+        (pair) => this.#wasShown(pair),
+        (pair) => this.#isRunning(pair),
+      ),
     );
-    return found === undefined ? null : this.#standing(found.pair);
   }
 
   mend(): Focus | null {
     const { placement } = this.#survey;
     const { at } = this.#model;
     const ledger = ledgerOf(this.#history);
-    const changes = ledger.mendsBetween(at - stayMs, at);
-    const wanted = [this.#wishes.followed, this.#wishes.before?.key];
-    const candidates = [...changes.slice(-mendsMax), ...changes.filter(({ key }) => wanted.includes(key))];
-    const mends = candidates.toReversed().flatMap((change) => {
-      const place = placement.of(change.key);
-      const before = new Survey(this.#history, placement, justBefore(change.event.at));
-      // A read often overtakes a write that is under way. That is not a repair worth showing.
-      const isMended = (pair: Pair) =>
-        pair.includes(change.event.node) &&
-        this.#isAllowed(pair) &&
-        before.keyOf(place, pair).verdict === "differs" &&
-        this.#survey.keyOf(place, pair).verdict === "equal" &&
-        pair.every((node) => (ledger.changeAt(change.key, node, at)?.event.at ?? 0) <= change.event.at);
-      return place.range.pairs.filter(isMended).map((pair) => ({ change, place, pair }));
-    });
-    const found = best(
-      mends,
-      ({ change }) => change.key === this.#wishes.followed,
-      ({ pair }) => this.#wasShown(pair),
-      ({ change }) => change.key === this.#wishes.before?.key,
-    );
-    if (found === undefined) return null;
-    const { change, place, pair } = found;
-    const before = justBefore(change.event.at);
-    const isMeanwhile = exchangesAt(this.#history, change.event.at, exchangesMax).some(
-      (each) => each.ended === null && isSamePair(pair, pairIn(each)) && foundIn(each),
-    );
-    const diff = surveyAt(this.#history, placement, before).diffOf(pair);
-    return {
-      placement,
-      diff,
-      lead: place,
-      at: before,
-      exchange: null,
-      mended: { by: change.by, isMeanwhile },
-    };
+    const changes = ledger.mendsBetween(at - stayMs, at).filter(({ key }) => this.#counts(key));
+    const mends = changes
+      .slice(-mendsMax)
+      .toReversed()
+      .flatMap((change) => {
+        const place = placement.of(change.key);
+        const before = new Survey(this.#history, placement, justBefore(change.event.at));
+        // A read often overtakes a write that is under way. That is not a repair worth showing.
+        const isMended = (pair: Pair) =>
+          pair.includes(change.event.node) &&
+          this.#isAllowed(pair) &&
+          before.keyOf(place, pair).verdict === "differs" &&
+          ledger.heldAt(change.key, change.event.node, at) === change.held &&
+          this.#survey.keyOf(place, pair).verdict === "equal" &&
+          pair.every((node) => (ledger.changeAt(change.key, node, at)?.event.at ?? 0) <= change.event.at);
+        return place.range.pairs.filter(isMended).map((pair) => ({ change, place, pair }));
+      });
+    const found = best(mends, ({ pair }) => this.#wasShown(pair));
+    const repair = found && this.#repairWith(found.pair, found.change);
+    return repair ? { ...this.#focusOn(repair.diff, found.place), at: repair.at, repair } : null;
   }
 
   agreement(): Focus | null {
     const { placement } = this.#survey;
-    if (this.#wishes.pair !== null) return this.#standing(this.#wishes.pair);
-    // Under load the followed key changes all the time, and equal trees would jump about for nothing.
-    const shown = placement.pairs.find((each) => this.#wasShown(each));
-    const stays =
-      isUnderLoad(this.#model) && shown !== undefined && this.#survey.diffOf(shown).keys.length > 0;
-    const followed = stays ? null : this.#wishes.followed;
-    const pair = best(
-      placement.pairs,
-      (each) => this.#isRunning(each),
-      (each) => followed !== null && isOwnedBy(placement.of(followed).range, each),
-      (each) => this.#wasShown(each),
+    const [anyKey] = ledgerOf(this.#history).keys;
+    return this.#standing(
+      this.#wishes.pair ??
+        best(
+          (this.#place?.range ?? placement).pairs,
+          (pair) => this.#isRunning(pair),
+          (pair) => this.#wasShown(pair),
+          // Empty trees show nothing.
+          (pair) =>
+            this.#place === null && anyKey !== undefined && isOwnedBy(placement.of(anyKey).range, pair),
+        ),
     );
-    return pair === undefined ? null : this.#standing(pair, followed);
   }
 
-  #standing(pair: Pair, followed = this.#wishes.followed): Focus {
-    const diff = this.#survey.diffOf(pair);
-    const lead = this.#leadAmong(diff.differing, diff, followed);
-    return {
-      placement: this.#survey.placement,
-      diff,
-      lead,
-      at: this.#model.at,
-      exchange: null,
-      mended: null,
-    };
+  #standing(pair: Pair | undefined): Focus | null {
+    return pair === undefined ? null : this.#focusOn(this.#survey.diffOf(pair));
   }
 
-  /** One of these keys, or of all keys if there are none. */
-  #leadAmong(
-    places: readonly LeafPosition[],
-    { keys }: PairDiff,
-    followed = this.#wishes.followed,
-  ): LeafPosition | null {
-    const { before } = this.#wishes;
-    const all = places.length > 0 ? places : keys.map(({ place }) => place);
-    const named = (key: Key | null | undefined) => all.find((place) => place.key === key);
-    return named(followed) ?? named(before?.key) ?? all[0] ?? null;
+  #focusOn(diff: PairDiff, wanted?: LeafPosition): Focus {
+    const { placement, differences } = this.#survey;
+    const lead = wanted ?? this.#place ?? diff.differing[0] ?? diff.keys[0]?.place ?? null;
+    const key = lead?.key === this.#wishes.key ? lead.key : null;
+    const others = [...new Set(differences.flatMap(({ keys }) => keys))].filter((each) => each !== key);
+    return { placement, diff, lead, key, others, at: this.#model.at, exchange: null, repair: null };
+  }
+
+  #repairWith(pair: Pair, mend: Change): Repair | null {
+    return repairWith(this.#history, this.#survey, pair, mend, this.#model.at);
   }
 
   get #differences(): readonly Difference[] {
-    return this.#survey.differences.filter(({ pair }) => this.#isAllowed(pair));
+    return this.#survey.differences
+      .filter(({ pair }) => this.#isAllowed(pair))
+      .map(({ pair, keys }) => ({ pair, keys: keys.filter((key) => this.#counts(key)) }))
+      .filter(({ keys }) => keys.length > 0);
+  }
+
+  #counts(key: Key): boolean {
+    return this.#place === null || this.#place.key === key;
   }
 
   #isAllowed(pair: Pair): boolean {
-    return this.#wishes.pair === null || isSamePair(pair, this.#wishes.pair);
+    if (this.#wishes.pair !== null) return isSamePair(pair, this.#wishes.pair);
+    return (this.#place?.range ?? this.#survey.placement).pairs.some((each) => isSamePair(each, pair));
   }
 
   #wasShown(pair: Pair): boolean {
-    return isSamePair(pair, this.#wishes.before?.pair ?? null);
+    return isSamePair(pair, this.#wishes.before);
   }
 
   #isRunning(pair: Pair): boolean {

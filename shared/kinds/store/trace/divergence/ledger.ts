@@ -78,7 +78,7 @@ export class Ledger {
   readonly #following: Following;
   readonly #entries = new Map<Key, Entry>();
   readonly #reports = new Map<NodeId, Report[]>();
-  /** Changes that a hint or a read repair made. */
+  /** Changes that a hint, a read repair or a comparison made. */
   #mends: Change[] = [];
   /** By pair, the ends of comparisons that went through both trees. */
   readonly #agreements = new Map<string, { readonly event: RecordedEvent }[]>();
@@ -172,7 +172,7 @@ export class Ledger {
     return end === undefined || isOutdated(a) || isOutdated(b) ? undefined : end.event;
   }
 
-  /** What hints and read repairs changed between two times, oldest first. */
+  /** What repairs changed between two times, oldest first. */
   mendsBetween(from: TimeMs, to: TimeMs): readonly Change[] {
     const start = lowerBound(this.#mends, ({ event }) => event.at < from);
     return this.#mends.slice(start, countUntil(this.#mends, to));
@@ -268,7 +268,7 @@ export class Ledger {
     const held = isForgotten ? "" : dots === null ? undefined : joinedDots(dots);
     const change = { event, key, by: carrierOf(event, this.#received.get(event.node)), held };
     this.#change(change);
-    if (change.by === "hint" || change.by === "read repair") insertSorted(this.#mends, change, inTime);
+    if (change.by !== "write" && change.by !== "other") insertSorted(this.#mends, change, inTime);
   }
 
   #change(change: Change): void {

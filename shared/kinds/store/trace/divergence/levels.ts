@@ -44,6 +44,7 @@ export function levelsOf(diff: PairDiff, lead: LeafPosition | null): Level[] {
   };
   const levels = [levelOf("root", [twigOf("", diff.keys)], "")];
   const byRange = Map.groupBy(diff.keys, ({ place }) => place.range.name);
+  if (lead !== null && !byRange.has(lead.range.name)) byRange.set(lead.range.name, []);
   if (diff.ranges.length > 1) {
     let room = rangesMax - byRange.size;
     const shown = diff.ranges.filter(({ name }) => byRange.has(name) || (room -= 1) >= 0);
@@ -65,7 +66,8 @@ export function levelsOf(diff: PairDiff, lead: LeafPosition | null): Level[] {
   const twigs = keys
     .toSorted((a, b) => compareText(a.place.digits, b.place.digits))
     .map((each) => twigOf(each.place.key, [each]));
-  return twigs.length === 0 ? levels : [...levels, levelOf("keys", twigs, lead.key)];
+  // The way to a key that neither node holds ends above the keys of its leaf.
+  return twigs.some(({ name }) => name === lead.key) ? [...levels, levelOf("keys", twigs, lead.key)] : levels;
 }
 
 /** A comparison opens a branch if it is not a leaf on one of the nodes. */

@@ -3,7 +3,7 @@ import type { Key, NodeId } from "../../../../ids.ts";
 import { Ring } from "../../ring/ring.ts";
 import { naturalOrder } from "../../../../trace/history.ts";
 import type { SessionModel } from "../../../../trace/model.ts";
-import type { ModelMove } from "../fold.ts";
+import { ringNodes } from "../owners.ts";
 
 /** Two replicas. */
 export type Pair = readonly [NodeId, NodeId];
@@ -81,24 +81,14 @@ const nameOf = (owners: readonly NodeId[]) => owners.toSorted().join(",");
 const placements = new WeakMap<Ring, Map<number, Placement>>();
 
 /** Null for a session without a ring, such as an imported log. The same object as long as the ring is the same. */
-export function placementIn({ replication, nodes, moves }: SessionModel): Placement | null {
+export function placementIn(model: SessionModel): Placement | null {
+  const { replication } = model;
   if (replication === null || replication.virtualNodes < 1) return null;
-  const inOrder = [...moves.values()].sort((a, b) => a.epoch - b.epoch || a.at - b.at);
-  const newest = new Map(inOrder.map((move) => [move.about, move]));
-  const counted = [...nodes.values()].filter(
-    ({ node, status }) => status !== "removed" && isCounted(newest.get(node)),
-  );
-  if (counted.length === 0) return null;
-  const names = counted.map(({ node }) => node);
+  const names = ringNodes(model);
+  if (names.length === 0) return null;
   const ring = Ring.of(names, replication.virtualNodes);
   const known = placements.get(ring) ?? new Map<number, Placement>();
   placements.set(ring, known);
   if (!known.has(replication.n)) known.set(replication.n, new Placement(ring, Math.max(1, replication.n)));
   return known.get(replication.n)!;
-}
-
-/** A node owns keys from the switch of its join to the switch of its leave. A dead node keeps its place. */
-function isCounted(move: ModelMove | undefined): boolean {
-  const hasSwitched = move?.phase === "switching" || move?.phase === "done";
-  return move?.kind === "join" ? hasSwitched : move?.kind !== "leave" || !hasSwitched;
 }

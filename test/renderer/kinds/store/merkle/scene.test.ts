@@ -23,7 +23,7 @@ const [A, C] = pair("A", "C");
 function scenesOf({ history }: Watched, focus: Focus): Scene[] {
   const { exchange } = focus;
   const model = modelAt(history, null);
-  if (exchange === null) return [sceneOf(focus, { history, model, followed: null, canAct: true })];
+  if (exchange === null) return [sceneOf(focus, { history, model, canAct: true })];
   const descent = descentOf(focus, exchange, exchange.messages.length, history);
   return Array.from({ length: descent.stages + 1 }, (_, stage) => descent.sceneAt(stage));
 }
@@ -31,7 +31,7 @@ function scenesOf({ history }: Watched, focus: Focus): Scene[] {
 const said = (watched: Watched, focus = watched.focus()) =>
   scenesOf(watched, focus).at(-1)!.sentences.join(" ");
 
-const shown = ({ diff, lead }: Focus) => `${diff.pair.join("")} ${lead!.key}`;
+const shown = ({ diff, key }: Focus) => `${diff.pair.join("")} ${key}`;
 
 describe("the scene of the Merkle diff", () => {
   it("is calm without keys and with equal ones", () => {
@@ -68,26 +68,48 @@ describe("the scene of the Merkle diff", () => {
       const history = watched.joinedAt(joined);
       const model = modelAt(history, null);
       const focus = focusAt(history, model, null, {
-        followed: null,
+        key: null,
         pair: [A, C],
         exchange: null,
         before: null,
       })!;
-      return sceneOf(focus, { history, model, followed: null, canAct: true }).sentences[0];
+      return sceneOf(focus, { history, model, canAct: true }).sentences[0];
     };
     expect(saidAfter(() => watched.compare("A", "C"))).toBe("All their keys are equal.");
     expect(saidAfter(() => watched.lab.put("A", "key-1", "new"))).toBe("All their keys are equal.");
     expect(saidAfter(() => watched.writeWithout("C", ["key-2"]))).toBe("1 key differs.");
   });
 
-  it("leads to the followed key, and otherwise stays where it was", () => {
+  it("shows the subject's key, also where other keys differ, and names none without a subject", () => {
     const watched = Watched.of(nodes, onlyComparisons);
+    watched.fill(1);
     watched.writeWithout("B", ["one"]);
     watched.writeWithout("C", ["two", "three"]);
-    const before = { pair: pair("B", "C"), key: asKey("two") };
-    expect(shown(watched.focus({ followed: asKey("three") }))).toBe("AC three");
-    expect(shown(watched.focus({ followed: asKey("other"), before }))).toBe("BC two");
-    expect(shown(watched.focus({ followed: asKey("three"), pair: pair("A", "B") }))).toBe("AB one");
+    const about = (key: string) => watched.focus({ key: asKey(key), before: pair("A", "B") });
+    expect([about("three"), about("key-0"), watched.focus()].map(shown)).toEqual([
+      "AC three",
+      "AB key-0",
+      "AB null",
+    ]);
+    expect(said(watched, about("key-0"))).toBe("They agree on this key. They differ in 1 other key.");
+    expect(said(watched, about("never"))).toBe("Neither holds this key. They differ in 1 other key.");
+    expect(about("three").others).toEqual(["one", "two"]);
+  });
+
+  it("counts all keys that differed, although they were repaired one after the other", () => {
+    const watched = Watched.of(nodes, { ...onlyComparisons, readRepair: "background" });
+    watched.fill(4);
+    watched.writeWithout("C", ["key-0", "key-1", "key-2"]);
+    for (const key of ["key-0", "key-1"]) {
+      watched.lab.get("C", key);
+      watched.lab.run(2_000);
+    }
+    watched.compare("A", "C");
+    watched.lab.run(1_000);
+    for (const key of ["key-0", "key-1", "key-2"].map(asKey))
+      expect(said(watched, watched.focus({ key }))).toBe(
+        "3 of 4 keys differed. Repaired by comparison and read repair.",
+      );
   });
 
   it("descends with a comparison, and keeps its repair when a second one finds nothing", () => {
@@ -128,10 +150,8 @@ describe("the scene of the Merkle diff", () => {
     const exchange = exchangesAt(watched.history, null, 1)[0]!;
     expect(exchange.ended?.outcome).toBe("equal");
     expect(describeOutcome(watched.history, exchange)).toBe("repaired meanwhile by a read repair");
-    const before = { pair: pair("A", "C"), key: null };
-    expect(said(watched, watched.focus({ before }))).toBe(
-      "1 of 1 key differed. Repaired meanwhile by a read repair.",
-    );
+    const before = pair("A", "C");
+    expect(said(watched, watched.focus({ before }))).toBe("1 of 1 key differed. Repaired by a read repair.");
     expect(said(watched, watched.focus({ exchange }))).toBe(
       "The roots differed. Repaired meanwhile by a read repair.",
     );

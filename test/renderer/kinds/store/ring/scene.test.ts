@@ -1,10 +1,10 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { distance } from "../../../../../renderer/cluster/geometry.ts";
-import { arcsOf, movesBetween, sharesOf, walk } from "../../../../../shared/kinds/store/ring/arcs.ts";
-import { keysToCount, previewOf } from "../../../../../renderer/kinds/store/ring/preview.ts";
+import { arcsOf, sharesOf, walk } from "../../../../../shared/kinds/store/ring/arcs.ts";
+import { keysToCount } from "../../../../../renderer/kinds/store/ring/preview.ts";
 import { sceneOf } from "../../../../../renderer/kinds/store/ring/scene.ts";
-import type { RingSubject } from "../../../../../renderer/kinds/store/ring/subject.ts";
+import { type RingSubject, changeTopic } from "../../../../../renderer/kinds/store/ring/subject.ts";
 import { captionOf, headlineOf, middleOf } from "../../../../../renderer/kinds/store/ring/captions.ts";
 import { asKey, asNodeId } from "../../../../../shared/ids.ts";
 import { Ring } from "../../../../../shared/kinds/store/ring/ring.ts";
@@ -34,16 +34,15 @@ function walking(ring: Ring, key: string, n: number, standIns: readonly string[]
   return subjectOf(ring, { kind: "key", key, position, steps: walk(ring.points, position, n, standIns) });
 }
 
-function changing(ring: Ring, kind: "join" | "leave", name: string): RingSubject {
-  const node = asNodeId(name);
-  const [before, after] = kind === "join" ? [ring.without(node), ring] : [ring, ring.without(node)];
-  const keys = keysToCount([]);
-  const [moves, preview] = [
-    movesBetween(before.points, after.points),
-    previewOf(keys.drawn, before, after, 3),
-  ];
-  const change = { kind, node, isPreview: false };
-  return subjectOf(ring, { kind: "change", change, before, after, moves, keys, preview }, keys.drawn);
+function changing(
+  ring: Ring,
+  kind: "join" | "leave",
+  name: string,
+  n = 3,
+  keys = keysToCount([]).drawn,
+): RingSubject {
+  const topic = changeTopic({ kind, node: asNodeId(name), isPreview: false }, ring, keys, n)!;
+  return subjectOf(ring, topic, topic.keys.drawn);
 }
 
 const anyRing = fc
@@ -119,8 +118,16 @@ describe("the picture of the ring", () => {
     expect(notes.map(({ text }) => text)).toEqual(["new", "was node-2’s"]);
   });
 
+  it("tells the keys with a new first owner from those that get a copy", () => {
+    const subject = changing(numbered(6, 150), "join", "node-6", 3, []);
+    expect(headlineOf(subject)[1]).toMatch(
+      /^It becomes the first owner of 13 % of the keys, and gets a copy of 4\d %\.$/,
+    );
+    expect(middleOf(subject, false)[0]!.text).toBe("new first owner:");
+  });
+
   it("says how many keys a join moves, and has that many loud dots", () => {
-    const subject = changing(Ring.of(["A", "B", "C", "D", "E"].map(asNodeId), 1), "join", "E");
+    const subject = changing(Ring.of(["A", "B", "C", "D", "E"].map(asNodeId), 1), "join", "E", 1);
     const { dots, notes } = sceneOf(subject, large, true);
     const moved = dots.filter(({ receiver }) => receiver === "E").length;
     expect(middleOf(subject, true).map(({ text }) => text)).toEqual([

@@ -68,7 +68,7 @@ export class Watched {
 
   focus(wishes: Partial<Wishes> = {}, at: TimeMs | null = null): Focus {
     const { history } = this;
-    const all = { followed: null, pair: null, exchange: null, before: null, ...wishes };
+    const all = { key: null, pair: null, exchange: null, before: null, ...wishes };
     return focusAt(history, modelAt(history, at), at, all)!;
   }
 

@@ -1,0 +1,43 @@
+/** A key as the views show it: who should hold it, and who holds which versions. */
+import type { Key, NodeId, TimeMs } from "../../shared/ids.ts";
+import { readerOf } from "../../shared/kinds/readers.ts";
+import type { History } from "../../shared/trace/history.ts";
+import { copiesAt } from "../../shared/trace/key-copies.ts";
+import type { SessionModel } from "../../shared/trace/model.ts";
+import type { KeyCopies } from "../../shared/trace/versions.ts";
+import { shownNodes } from "./nodes.ts";
+
+/** A strong key and an eventual key of the same name are two keys. */
+export interface NamedKey {
+  readonly key: Key;
+  readonly isStrong: boolean;
+}
+
+export interface ShownKey extends NamedKey {
+  readonly copies: KeyCopies;
+  /** Of a strong key: all nodes. */
+  readonly owners: readonly NodeId[];
+}
+
+const noCopies: KeyCopies = { writes: new Map(), copies: [], newest: [], hints: [], losses: [] };
+
+/** `known`: the copies of an eventual key, if the caller has them already. */
+export function shownKey(
+  history: History,
+  model: SessionModel,
+  at: TimeMs | null,
+  { key, isStrong }: NamedKey,
+  known?: KeyCopies,
+): ShownKey {
+  const reader = readerOf(history);
+  const nodes = shownNodes(model).map(({ node }) => node);
+  if (isStrong)
+    return {
+      key,
+      isStrong,
+      owners: nodes,
+      copies: reader.strongCopiesAt(history, model, key, at) ?? noCopies,
+    };
+  const owners = reader.ownersOf(model, nodes, key);
+  return { key, isStrong, owners, copies: known ?? copiesAt(history, key, at, owners) };
+}

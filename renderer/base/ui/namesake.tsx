@@ -1,0 +1,18 @@
+/** Says that a strong and an eventual key have the same name, and leads from one to the other. */
+import { asKey } from "../../../shared/ids.ts";
+import { eventsOfKey } from "../../../shared/trace/subjects.ts";
+import { openKey } from "../chosen-key.ts";
+import { useLab } from "../store.ts";
+import { Button } from "./button.tsx";
+
+export function Namesake({ name, isStrong }: { readonly name: string; readonly isStrong: boolean }) {
+  const history = useLab((state) => state.history);
+  const [other, written] = isStrong ? ["eventual", "stored"] : ["strong", "raft-apply"];
+  if (!eventsOfKey(history, asKey(name)).some((event) => event.name === written)) return null;
+  return (
+    <p>
+      The {other} key of this name is separate, and has its own value.{" "}
+      <Button onClick={() => openKey(name, !isStrong)}>Show the {other} key</Button>
+    </p>
+  );
+}

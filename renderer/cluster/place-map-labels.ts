@@ -1,0 +1,144 @@
+/** Places the labels of the cluster picture, and tells which nodes had no room for all that there is to say. */
+import { abbreviateAll } from "../../shared/text/abbreviate.ts";
+import type { Size } from "../base/ui/use-size.ts";
+import { settingTexts } from "./describe-link.ts";
+import { between, distance, type Point } from "./geometry.ts";
+import { type Disc, type Wish, placeAll } from "./labels.ts";
+import { along, type Route, routeOf } from "./link-route.ts";
+import type { MapLayout } from "./map-layout.ts";
+import type { NodeFacts } from "./node-facts.ts";
+import { type Label, labelForms, labelOf, type LabelOptions } from "./node-label.ts";
+import type { ShownLink } from "./shown-links.ts";
+import type { ValueChip } from "./value-chips.ts";
+
+interface Given {
+  readonly nodes: readonly NodeFacts[];
+  readonly links: readonly ShownLink[];
+  readonly layout: MapLayout;
+  readonly size: Size;
+  readonly namesKeys: boolean;
+  readonly doubted: ReadonlySet<string>;
+  /** What the chosen links hold back, in words. */
+  readonly heldIn: (isChosen: (from: string, to: string) => boolean) => string | null;
+}
+
+export interface PlacedLabels {
+  readonly labels: readonly (Label & Point & { readonly node: string | undefined })[];
+  /** The nodes whose labels are partial or missing. */
+  readonly folded: readonly NodeFacts[];
+  /** The value of all nodes without a chip, shortened. See {@link usualValue}. */
+  readonly usual: ValueChip | null;
+  /** Among many discs a label is near to several. */
+  readonly isCrowded: boolean;
+}
+
+/** With more faulty links than this, they have no words. */
+export const wordedLinksMax = 4;
+
+const rank = ({ holds, status, isLeader }: NodeFacts) =>
+  status !== "running" ? 0 : holds.length > 0 || isLeader === true ? 1 : 2;
+
+const fewNodes = 6;
+
+/** Where all of many nodes should hold a key, the most frequent value is said once, and only the others get chips. */
+export function usualValue(nodes: readonly NodeFacts[]): ValueChip | null {
+  const chips = nodes.map(({ holds }) => holds.flatMap(({ values }) => values));
+  if (nodes.length <= fewNodes || chips.some((own) => own.length !== 1 || own[0]!.keptFor)) return null;
+  const alike = [...Map.groupBy(chips.flat(), ({ text }) => text).values()];
+  return alike.sort((a, b) => b.length - a.length)[0]![0]!;
+}
+
+export function placeMapLabels(given: Given): PlacedLabels {
+  const { nodes, layout, namesKeys, doubted } = given;
+  const { places, radius, em } = layout;
+  const { width, height } = given.size;
+  const isCrowded = nodes.length > fewNodes || radius < em * 1.2;
+  const [usual, shorten] = [usualValue(nodes), shortener(nodes)];
+  const ranked = nodes.toSorted((a, b) => rank(a) - rank(b));
+  const loud = given.links.filter(({ isLoud }) => isLoud);
+  const faults = loud.length <= wordedLinksMax ? loud : [];
+  const ofNodes = ranked.map((facts): Wish<Label> => {
+    const place = places.get(facts.node)!;
+    const holds = facts.holds.filter(({ values }) => values[0]!.text !== usual?.text);
+    return {
+      beside: { ...place, radius },
+      towards: place.outward,
+      forms: labelForms({ ...facts, holds }, { em, namesKeys, shorten, showsDoubt: doubted.has(facts.node) }),
+      reaches: isCrowded ? [1, 2.5, 4.5] : [1],
+    };
+  });
+  const avoided = [
+    ...[...places.values()].map((place) => ({ ...place, radius })),
+    ...layout.borders.flatMap((border) => beads({ ...border, via: between(border, 0.5) }, em * 0.35)),
+    ...faults.flatMap((link) => beads(routeOf(link, layout), em * 0.15)),
+  ];
+  const bounds = { x: width / 2, y: height / 2, width: width - 4, height: height - 2 };
+  const wishes = [...ofNodes, ...faults.map((link) => ofLink(link, given)), ...ofBorder(given)];
+  const placed = placeAll(wishes, avoided, bounds, em * 0.35);
+  return {
+    labels: placed.flatMap((label, index) => (label === null ? [] : { ...label, node: ranked[index]?.node })),
+    folded: ranked.filter((_, index) => placed[index]?.isPartial ?? ofNodes[index]!.forms.length > 0),
+    usual: usual && { ...usual, text: shorten(usual.text, 14) },
+    isCrowded,
+  };
+}
+
+function shortener(nodes: readonly NodeFacts[]): LabelOptions["shorten"] {
+  const texts = nodes.flatMap(
+    ({ holds, label }) =>
+      label?.text ?? holds.flatMap(({ key, values }) => [key, ...values.map(({ text }) => text)]),
+  );
+  const byLength: Map<string, string>[] = [];
+  return (text, lengthMax) => (byLength[lengthMax] ??= abbreviateAll(texts, lengthMax)).get(text) ?? text;
+}
+
+/** The faults of a link in a few words, one line for each. */
+function faultTexts(link: ShownLink): string[] {
+  const cut = link.there?.blocked === true && link.back?.blocked === true ? "cut" : "cut one way";
+  const texts = [link.there, link.back].flatMap((settings) =>
+    settings === undefined ? [] : settings.blocked ? [cut] : settingTexts(settings),
+  );
+  return [...new Set(texts)];
+}
+
+function ofLink(link: ShownLink, { layout, size: { width, height }, heldIn }: Given): Wish<Label> {
+  const { em } = layout;
+  const middle = along(routeOf(link, layout), 0.5);
+  const look = link.there?.blocked === true || link.back?.blocked === true ? "down" : "warning";
+  const held = heldIn((...ends) => ends.includes(link.a) && ends.includes(link.b));
+  const rows = [...faultTexts(link), ...(held === null ? [] : [held])].map((text) => [
+    { text, look } as const,
+  ]);
+  return {
+    beside: { ...middle, radius: em * 0.4 },
+    reaches: [1, 3],
+    towards: { x: middle.x - width / 2, y: middle.y - height / 2 },
+    forms: rows.length === 0 ? [] : [labelOf(rows, em), labelOf(rows.slice(0, 1), em)],
+  };
+}
+
+/** What the partition holds, near one end of its line. */
+function ofBorder({ layout: { borders, places, em }, heldIn }: Given): Wish<Label>[] {
+  const [border] = borders;
+  const text = heldIn((from, to) => places.get(from)?.side !== places.get(to)?.side);
+  if (border === undefined || text === null) return [];
+  const broken = text.split(/ (?=held)/).map((word) => [{ text: word, look: "down" } as const]);
+  const forms = [labelOf([[{ text, look: "down" }]], em), labelOf(broken, em)];
+  return [
+    {
+      beside: { ...between(border, 0.92), radius: em * 0.4 },
+      towards: { x: -1, y: 0 },
+      reaches: [1, 3],
+      forms,
+    },
+  ];
+}
+
+/** A line as a row of discs, which labels avoid. */
+function beads(line: Route, radius: number): Disc[] {
+  const count = Math.ceil(distance(line.from, line.to) / 10);
+  return Array.from({ length: count + 1 }, (_, index) => ({
+    ...along(line, index / (count || 1)),
+    radius,
+  }));
+}

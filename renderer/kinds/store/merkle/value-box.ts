@@ -1,0 +1,131 @@
+/** The box at the end of the way: the key and the values of both nodes, shortened only as far as the room demands. */
+import type { Key } from "../../../../shared/ids.ts";
+import type { Focus } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
+import { dotsOf, ledgerOf } from "../../../../shared/kinds/store/trace/divergence/ledger.ts";
+import { valueLabel } from "../../../../shared/pictures/story/labels.ts";
+import { type ValueTone, valueTones } from "../../../../shared/pictures/story/tones.ts";
+import { abbreviateAll } from "../../../../shared/text/abbreviate.ts";
+import { isJoined } from "../../../../shared/trace/cluster.ts";
+import type { History } from "../../../../shared/trace/history.ts";
+import { isKeyComplete } from "../../../../shared/trace/subjects.ts";
+import { contentOf, type KeyCopies } from "../../../../shared/trace/versions.ts";
+import { shortName } from "../../../base/nodes.ts";
+import { fitted, textWidth } from "../../../cluster/labels.ts";
+
+interface Value {
+  /** Its dot; empty for words in the place of values. */
+  readonly id: string;
+  readonly whole: string;
+  readonly text: string;
+  readonly tone: ValueTone;
+}
+
+export interface Side {
+  readonly node: string;
+  readonly values: readonly Value[];
+  /** Whether it has a newest version that the other lacks. */
+  readonly gives: boolean;
+  /** Whether it has only versions that were replaced. */
+  readonly isOutdated: boolean;
+}
+
+export interface Compared {
+  readonly key: string;
+  readonly sides: readonly Side[];
+}
+
+/** Sizes are in em. "row": all in one line. "titled": the key has its own. "tall": so has each sibling. */
+export interface ValueBox extends Compared {
+  readonly title: string;
+  readonly form: "row" | "titled" | "tall";
+  readonly width: number;
+  readonly height: number;
+}
+
+/** `then`: the copies at the moment of the focus. Those of `now` give the colours, as in the other views. */
+export function comparedIn(
+  history: History,
+  { diff, at }: Focus,
+  key: Key,
+  then: KeyCopies,
+  now: KeyCopies,
+): Compared {
+  const both = diff.pair.map((node) => {
+    const held = ledgerOf(history).heldAt(key, node, at);
+    if (held !== null) return dotsOf(held);
+    const traced = then.copies.find((copy) => copy.node === node)?.versions.map(({ dot }) => dot);
+    // In a joined cluster, the last recorded copy may have changed in a gap.
+    return isKeyComplete(history, key) && !isJoined(history) ? (traced ?? null) : null;
+  });
+  const sides = both.map((dots, side): Side => {
+    const newest = dots?.filter((dot) => then.newest.includes(dot));
+    return {
+      node: diff.pair[side]!,
+      values: valuesOf(dots, now),
+      gives: newest?.some((dot) => both[1 - side]?.includes(dot) !== true) === true,
+      isOutdated: newest?.length === 0,
+    };
+  });
+  return { key, sides };
+}
+
+const plain = (text: string): Value[] => [{ id: "", whole: text, text, tone: "value-old" }];
+
+function valuesOf(dots: readonly string[] | null, copies: KeyCopies): Value[] {
+  if (dots === null) return plain("not known");
+  if (dots.length === 0) return plain("nothing");
+  const toneOf = valueTones(copies);
+  const timeOf = (dot: string) => copies.writes.get(dot)?.at ?? 0;
+  return dots
+    .toSorted((a, b) => timeOf(a) - timeOf(b))
+    .map((dot) => {
+      const write = contentOf(copies, dot);
+      const text = write?.op === "delete" ? "deleted" : valueLabel(write?.value ?? dot, Infinity);
+      return { id: dot, whole: text, text, tone: toneOf(dot) };
+    });
+}
+
+/** As in the style sheet: around a value, and around and between the sides. */
+const padding = { value: 0.95, row: 4.5, titled: 4, tall: 5.3 };
+const lengths = [48, 36, 28, 24, 20, 17, 14, 12, 10, 8, 7, 6, 5];
+const stackedMax = 4;
+
+function widthOf(sides: readonly Side[], form: ValueBox["form"]): number {
+  const widths = sides.flatMap(({ node, values }) => {
+    const own = values.map(
+      ({ text }, index) => textWidth(index === 0 ? `${node}: ${text}` : text, 1) + padding.value,
+    );
+    return form === "tall" ? Math.max(...own) : own;
+  });
+  return widths.reduce((sum, width) => sum + width, padding[form]);
+}
+
+/** The sides with ever shorter values. Then siblings are only counted, first on the side that has more. */
+function* shorterSides(sides: readonly Side[]): Generator<Side[]> {
+  for (let listedMax = stackedMax; listedMax > 0; listedMax--)
+    for (const length of lengths) {
+      const short = abbreviateAll(
+        sides.flatMap(({ values }) => values.map(({ whole }) => whole)),
+        length,
+      );
+      const shorten = (value: Value) =>
+        value.id === "" ? value : { ...value, text: short.get(value.whole)! };
+      yield sides.map(({ values, ...side }) => ({
+        ...side,
+        values: values.length > listedMax ? plain(`${values.length} values`) : values.map(shorten),
+      }));
+    }
+}
+
+export function valueBox({ key, sides: all }: Compared, widthMax: number, isTall: boolean): ValueBox {
+  let sides = isTall ? all : all.map((side) => ({ ...side, node: shortName(side.node) }));
+  const inRow = widthOf(sides, "row") + textWidth(key, 1);
+  if (!isTall && inRow <= widthMax)
+    return { key, title: key, sides, form: "row", width: Math.max(inRow, 22), height: 2.6 };
+  const form = isTall ? "tall" : "titled";
+  for (sides of shorterSides(sides)) if (widthOf(sides, form) <= widthMax) break;
+  const title = fitted(key, widthMax - 2, 1.05);
+  const rows = Math.max(...sides.map(({ values }) => values.length));
+  const width = Math.max(widthOf(sides, form), textWidth(title, 1.05) + 2, 23);
+  return { key, title, sides, form, width, height: isTall ? 3 + 1.8 * rows : 3.9 };
+}

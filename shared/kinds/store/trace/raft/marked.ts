@@ -1,0 +1,37 @@
+/** The entries of the Raft logs that a subject is about: those of its write, or else of its key's newest version. */
+import type { TimeMs } from "../../../../ids.ts";
+import type { History } from "../../../../trace/history.ts";
+import type { Subject } from "../../../../trace/subject.ts";
+import { eventsOfRequest } from "../../../../trace/subjects.ts";
+import { detailOf } from "../../../../trace/typed.ts";
+import { type RaftMember, termAt } from "./state.ts";
+import { strongVersions } from "./versions.ts";
+
+export interface MarkedEntry {
+  readonly index: number;
+  readonly term: number;
+  readonly text: string;
+}
+
+/** A write that was proposed again has several entries, and one that reached no leader has none. */
+export function markedEntries(
+  history: History,
+  { key, isStrong, request }: Subject,
+  at: TimeMs | null,
+): MarkedEntry[] {
+  if (!isStrong || key === null) return [];
+  const isWrite = request !== null && eventsOfRequest(history, request).every(({ op }) => op !== "get");
+  const write = isWrite ? request : strongVersions(history, key, at).at(-1)?.request;
+  const found = new Map<string, MarkedEntry>();
+  for (const event of write === undefined ? [] : eventsOfRequest(history, write)) {
+    if (at !== null && event.at > at) break;
+    const { index: first = 0, entries = [] } = detailOf(event, "raft-append");
+    for (const [offset, { term = 0, text = "", request: own }] of entries.entries())
+      if (own === write) found.set(`${first + offset} ${term}`, { index: first + offset, term, text });
+  }
+  return [...found.values()];
+}
+
+/** Another leader may have put another entry at the same index. */
+export const marksIn = (member: RaftMember, marked: readonly MarkedEntry[]): number[] =>
+  marked.filter(({ index, term }) => termAt(member, index) === term).map(({ index }) => index);
