@@ -40,7 +40,11 @@ export function consequence({ op }: Request, failure: Failure): string {
 }
 
 /** The lab's error codes do not tell a missing quorum from other refusals and time limits, so the sentence decides. */
-const tooFew = /cannot be reached|can be reached|had \d+ of \d+|did not answer|answered in time/;
+const tooFew =
+  /cannot be reached|can be reached|had \d+ of \d+|did not answer|answered in time|room for only/;
+
+/** Some replica has answered, or would have. A smaller quorum does not help where the coordinator itself was silent. */
+const someAnswered = /had [1-9]\d* of \d+ (replies|durable copies)|needs (?!1 )\d+ .*smaller quorum/;
 
 /** What helps when too few replicas were reached; null for other failures. `faults` are those in force now. */
 export function remedy(
@@ -56,13 +60,14 @@ export function remedy(
     );
   const [down, paused] = [nodesThat(false), nodesThat(true)];
   const ways = [
-    !needsMajority && `lower ${op === "get" ? "R" : "W"}`,
+    someAnswered.test(message) && `lower ${op === "get" || message.includes("(r)") ? "R" : "W"}`,
     faults.some((fault) => linksOf(fault).length > 0) && "heal the network",
     down.length > 0 && `restart ${nodesLabel(down)}`,
     paused.length > 0 && `resume ${nodesLabel(paused)}`,
   ].filter((way) => way !== false);
   const advice = ways.length === 0 ? "try again" : listed(ways, "or");
-  return `${needsMajority ? "No majority answered" : "Too few replicas answered"}: ${advice}.`;
+  const silent = /^\S+ did not answer/.exec(message)?.[0];
+  return `${silent ?? (needsMajority ? "No majority answered" : "Too few replicas answered")}: ${advice}.`;
 }
 
 const done = { put: "Written", get: "Read", delete: "Deleted" } as const;

@@ -16,11 +16,12 @@ import { useSteadyModel } from "../base/use-steady-model.ts";
 import { Answer, AnswerList } from "./answer-list.tsx";
 import { consequence, contextText, remedy, type WriteMode } from "./answers.ts";
 import styles from "./data-form.module.css";
-import { readerFor } from "../../shared/kinds/readers.ts";
+import { kindNote } from "./key-kind.ts";
 import { useRefusal } from "../base/joined.ts";
 import {
   changedCount,
   type Condition,
+  consistencyOf,
   contextFor,
   contextOf,
   expectedVersion,
@@ -28,14 +29,17 @@ import {
 } from "./operations.ts";
 import { MoreFields } from "./more-fields.tsx";
 import { type FormName, formOf, sendRequest } from "./requests.ts";
+import { useKeyPast } from "../base/use-key-past.ts";
 
 export function DataForm({ form }: { readonly form: FormName }) {
   useSteadyModel(250);
   // A request goes to the cluster as it is now, wherever the cursor is.
   const model = modelAt(labStore.getState().history, null);
   const { node: chosen, key, value, mode, asked, quorum, operations } = useData();
+  useKeyPast([key]);
   const nodes = shownNodes(model);
-  const strong = readerFor(model.cluster).isStrong(model, key, asked.consistency);
+  const strong = consistencyOf(key).isStrong;
+  const note = kindNote(labStore.getState().history, key, strong);
   const [hasRing, hasDots] = [useFeature("ring"), useFeature("dots")];
   const replication = withReplicas(model.replication, quorum.n);
   const owners = useOwners({ ...model, replication }, key === "" || strong || !hasRing ? null : key);
@@ -60,6 +64,7 @@ export function DataForm({ form }: { readonly form: FormName }) {
       onSubmit={() => isReady && sendRequest(form, node, key, isWrite ? { value, ...context } : {})}
     >
       <KeyAndValue isWrite={isWrite} />
+      {hasRing && note !== null && <output className={styles["hint"]}>{note}</output>}
       <Through nodes={nodes} node={node} owners={owners} />
       {!strong && replication !== null && <QuorumPicker name={isWrite ? "w" : "r"} of={replication} />}
       <LastFailure form={form} hasQuorum={hasRing && !strong} />

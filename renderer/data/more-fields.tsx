@@ -1,13 +1,13 @@
 import { InputField, SelectField } from "../base/ui/field.tsx";
 import styles from "./data-form.module.css";
-import { type Asked, useData } from "./operations.ts";
+import { type Asked, consistencyOf, useData } from "./operations.ts";
 
 /**
  * Settings of a request that are rarely needed: its number of replicas, its consistency, and the token that prevents a
  * retry from being carried out twice.
  */
 export function MoreFields({ isStrong, nodes }: { readonly isStrong: boolean; readonly nodes: number }) {
-  const asked = useData((state) => state.asked);
+  const { asked, key } = useData();
   const set = (part: Partial<Asked>) => useData.setState({ asked: { ...asked, ...part } });
   return (
     <div className={styles["pair"]}>
@@ -41,9 +41,8 @@ export function MoreFields({ isStrong, nodes }: { readonly isStrong: boolean; re
             ? "Strong keys are a store of their own."
             : "Causal: never less than was read or written here before."
         }
-
-        value={asked.consistency}
-        onValue={(consistency) => set({ consistency })}
+        value={consistencyOf(key).consistency}
+        onValue={(consistency) => useData.setState({ asked: { ...asked, consistency }, chosenFor: key })}
       >
         <option value="">as the cluster</option>
         <option value="eventual">eventual</option>

@@ -9,6 +9,7 @@ import { isSupported } from "../base/features.ts";
 import { labStore } from "../base/store.ts";
 import type { Operation, Failure, WriteMode } from "./answers.ts";
 import { modelAt } from "../../shared/trace/model.ts";
+import { kindOfKey } from "./key-kind.ts";
 
 /** Settings of a request. For empty fields, the cluster's settings apply. */
 export interface Asked {
@@ -34,6 +35,8 @@ interface DataStore {
   /** For empty fields, the cluster's settings apply. */
   readonly quorum: { readonly n: string; readonly r: string; readonly w: string };
   readonly asked: Asked;
+  /** The key for which the consistency was chosen, until a request is sent. */
+  readonly chosenFor: string | null;
   /** Requests with their answers, newest first. */
   readonly operations: readonly Operation[];
 }
@@ -51,6 +54,7 @@ export const useData = create<DataStore>()(() => ({
   condition: "always",
   quorum: usualQuorum,
   asked: { sloppy: "", consistency: "", forward: true, token: "" },
+  chosenFor: null,
   operations: [],
 }));
 
@@ -126,13 +130,31 @@ function askedFor(
   };
 }
 
+/** The consistency of a request: what was just chosen for this key, or else one that fits the kind of the key. */
+export function consistencyOf(key: string): { consistency: Asked["consistency"]; isStrong: boolean } {
+  const { asked, chosenFor } = useData.getState();
+  const { history } = labStore.getState();
+  const model = modelAt(history, null);
+  const isStrong = (consistency: string) => readerFor(model.cluster).isStrong(model, key, consistency);
+  const kind = chosenFor === key ? null : kindOfKey(history, key);
+  const consistency =
+    kind === null || isStrong(kind) === isStrong(asked.consistency) ? asked.consistency : kind;
+  return { consistency, isStrong: isStrong(consistency) };
+}
+
+/** From now on the events tell the kind of the key. Causal stays, because its session spans keys. */
+const withoutChoice = ({ asked }: DataStore): Partial<DataStore> => ({
+  chosenFor: null,
+  asked: asked.consistency === "causal" ? asked : { ...asked, consistency: "" },
+});
+
 /** The settings of the form that apply. A write with a context replaces siblings, which only eventual keys have. */
 function settingsFor(op: DataOperation, key: string, hasContext: boolean) {
-  const { quorum, asked, condition, operations } = useData.getState();
+  const { quorum, asked: chosen, condition, operations } = useData.getState();
   if (!isSupported({ needs: ["ring"] })) return {};
-  const model = modelAt(labStore.getState().history, null);
-  if (!readerFor(model.cluster).isStrong(model, key, asked.consistency))
-    return { ...quorumFor(quorum), ...askedFor(asked, op, operations) };
+  const { consistency, isStrong } = consistencyOf(key);
+  const asked = { ...chosen, consistency };
+  if (!isStrong) return { ...quorumFor(quorum), ...askedFor(asked, op, operations) };
   if (hasContext) return { consistency: "eventual" as const };
   const version = op === "get" ? undefined : expectedVersion(condition, operations, key);
   return {
@@ -149,7 +171,7 @@ export async function ask(
   key: string,
   write: { readonly value?: string; readonly context?: Context } = {},
 ): Promise<Operation | null> {
-  const { connection, history } = labStore.getState();
+  const { connection, history, lab } = labStore.getState();
   if (connection === null) return null;
   const number = ++lastNumber;
   const first: Operation = {
@@ -164,6 +186,8 @@ export async function ask(
   };
   useData.setState(({ operations }) => ({ operations: [first, ...operations].slice(0, operationsMax) }));
   const params = { node, key, ...settingsFor(op, key, write.context !== undefined), ...write };
+  // A request to a paused node leaves no event, and its retry needs the same choice.
+  if (lab?.nodes.find(({ id }) => id === node)?.status === "running") useData.setState(withoutChoice);
   const settled = await connection.call(`data.${op}`, params).then(
     (answer): Operation => ({ ...first, answer }),
     (error: unknown): Operation => ({ ...first, failure: failureOf(error) }),

@@ -55,6 +55,19 @@ describe("a failure in words", () => {
     expect(remedy(put, { ...failure, message: "The value is too large." }, faults, false)).toBeNull();
   });
 
+  it.each([
+    ["node-4 did not answer within 2500 ms.", "node-4 did not answer: try again."],
+    ["None of the owners (node-4) can be reached.", "Too few replicas answered: try again."],
+    ["The put had 0 of 1 durable copies (w) within 2000 ms.", "Too few replicas answered: try again."],
+    ["The put had 1 of 2 replies (r) within 2000 ms.", "Too few replicas answered: lower R."],
+    [
+      "A put needs 3 durable copies (w), but node-2 cannot be reached: try again later or ask for a smaller quorum.",
+      "Too few replicas answered: lower W.",
+    ],
+  ])("advises a smaller quorum only where that would help: %s", (message, advice) => {
+    expect(remedy(put, { ...failure, message }, [], false)).toBe(advice);
+  });
+
   it("tells a definite one from one that may have happened", () => {
     expect(consequence(put, { ...failure, definite: true })).toMatch(/certainly had no effect/);
     expect(consequence(put, failure)).toMatch(/may have happened/);
