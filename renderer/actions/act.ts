@@ -42,7 +42,9 @@ export const linkRefusal = (from?: string): string | null =>
 export async function act(calls: readonly Call[], note?: string): Promise<void> {
   const refusal = refusalNow(...calls);
   if (refusal !== null) return tellProblem(refusal);
-  const { run } = labStore.getState();
+  const { run, cursor, follow } = labStore.getState();
+  // The effect could not be seen in the past.
+  if (cursor !== null) follow(true);
   for (const { command, params } of calls) {
     const answer = await run(command, params as never);
     if (answer === undefined) return;

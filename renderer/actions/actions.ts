@@ -7,7 +7,7 @@ import { refusalIn } from "../../shared/contract/needs.ts";
 import { type LinkSettings, type NodeStatus, restingLink } from "../../shared/contract/state.ts";
 import type { FaultCommand } from "../../shared/faults/table.ts";
 import { listed } from "../../shared/text/listed.ts";
-import { isImpaired } from "../base/nodes.ts";
+import { isImpaired, pairName } from "../base/nodes.ts";
 import { kindWith } from "../base/kind-views.ts";
 
 type CallOf<Name extends CommandName> = { readonly command: Name; readonly params: CommandParams<Name> };
@@ -47,6 +47,7 @@ export interface Action {
 /** The part of the lab's state that decides which actions are possible. */
 export interface Lab extends Pick<LabState, "nodes" | "links" | "isSimulated" | "joined"> {
   readonly cluster?: LabState["cluster"];
+  readonly partition?: LabState["partition"];
   /** The nodes whose disks have a fault. */
   readonly brokenDisks?: readonly string[];
 }
@@ -111,13 +112,36 @@ const reset = (lab: Lab, title: string, label: string, params: Partial<Link>): A
   calls: [{ command: "link.reset", params }],
 });
 
+const linksAround = (node: string, { links }: Lab) =>
+  links.filter(({ from, to }) => from === node || to === node);
+
+/** Cuts a node off, and changes no other link. It becomes one more side of a partition that consists of sides. */
+function isolation(node: string, lab: Lab): Call {
+  const { partition } = lab;
+  const links = linksAround(node, lab);
+  if (partition == null || links.length === 0)
+    return { command: "partition.make", params: { kind: "isolate", node } };
+  const rest = partition.groups.map((group) => group.filter((other) => other !== node));
+  const groups = [...rest.filter((group) => group.length > 0), [node]];
+  const wanted = new Set([...partition.cut, ...links.map(({ from, to }) => pairName(from, to))]);
+  const isApart = ({ from, to }: Link) => !groups.some((group) => group.includes(from) && group.includes(to));
+  const hasSides =
+    groups.flat().toSorted().join() ===
+      lab.nodes
+        .map(({ id }) => id)
+        .toSorted()
+        .join() && lab.links.every((link) => isApart(link) === wanted.has(pairName(link.from, link.to)));
+  return hasSides
+    ? { command: "partition.make", params: { kind: "custom", groups } }
+    : setAll(links, { blocked: true });
+}
+
 function nodeActions(node: string, lab: Lab): readonly Action[] {
   const status = lab.nodes.find(({ id }) => id === node)?.status ?? "running";
   const hasProcess = withProcess.has(status);
   const isAlone = lab.nodes.length < 2 ? `${node} is the only node.` : null;
-  const cut = lab.links.filter(
-    ({ from, to, settings }) => (from === node || to === node) && settings.blocked,
-  );
+  const links = linksAround(node, lab);
+  const cut = links.filter(({ settings }) => settings.blocked);
   const isPaused = status === "paused";
   const begin = hasProcess ? "Restart" : "Start";
   const notRunning = `${node} is not running. R starts it again.`;
@@ -183,8 +207,8 @@ function nodeActions(node: string, lab: Lab): readonly Action[] {
       group: "network",
       keys: "X",
       keywords: "partition cut off block",
-      problem: isAlone,
-      calls: [{ command: "partition.make", params: { kind: "isolate", node } }],
+      problem: isAlone ?? (cut.length === links.length ? `${node} is cut off already.` : null),
+      calls: [isolation(node, lab)],
     },
     {
       id: "node.reconnect",

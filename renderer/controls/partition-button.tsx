@@ -34,10 +34,14 @@ export function PartitionButton() {
 }
 
 function cutOff(side: readonly string[], nodes: readonly string[]): Promise<void> {
-  if (side.length === 1) return perform(actionOf({ kind: "node", node: side[0]! }, "fault.cut"));
+  if (side.length === 1)
+    return act([{ command: "partition.make", params: { kind: "isolate", node: side[0]! } }]);
   const groups = [nodes.filter((node) => !side.includes(node)), [...side]];
   return act([{ command: "partition.make", params: { kind: "custom", groups } }]);
 }
+
+const replacing =
+  "This replaces the partition that is in force. To add to it, isolate a node (X), or drag across links.";
 
 function PartitionForm({ close }: { readonly close: () => void }) {
   const nodes = useLab(useShallow(({ lab }) => lab?.nodes.map(({ id }) => id) ?? []));
@@ -78,7 +82,7 @@ function PartitionForm({ close }: { readonly close: () => void }) {
       <Picker
         label="Put on the other side"
         type="checkbox"
-        hint={problem ?? (isCut ? "This replaces the partition that is in force." : undefined)}
+        hint={problem ?? (isCut ? replacing : undefined)}
         options={nodes.map((node) => ({
           value: node,
           face: shortName(node),

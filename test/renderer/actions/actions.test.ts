@@ -9,6 +9,7 @@ import { useToasts } from "../../../renderer/base/toasts.ts";
 import { commandSchemas } from "../../../shared/contract/contract.ts";
 import { nodeStatuses } from "../../../shared/contract/state.ts";
 import { sessionOf, stateOf } from "../fake-lab.ts";
+import { DrivenLab } from "../../shared/lab/simulated/driven-lab.ts";
 
 const lab = stateOf(3, sessionOf("live"));
 const withStatus = (status: (typeof nodeStatuses)[number]) => ({
@@ -223,3 +224,21 @@ it("takes from the cluster's kind whether connections can be reset, and what a w
   expect(ofNode(servers, "fault.reset").problem).toBeNull();
   expect(ofNode(servers, "node.wipe").ask?.text).toMatch(/^All is gone\. /);
 });
+
+it.each(["isolate", "halves", "bridge", "one-way", "majorities-ring"] as const)(
+  "isolating a node adds to a partition of the kind %s",
+  async (kind) => {
+    const driven = new DrivenLab();
+    await driven.call("cluster.new", { nodes: 5 });
+    await driven.call("partition.make", { kind, node: "node-1" });
+    for (const node of ["node-2", "node-5"]) {
+      const before = driven.state();
+      const { calls } = actionsFor({ kind: "node", node }, before).find(({ id }) => id === "fault.cut")!;
+      for (const { command, params } of calls) await driven.call(command, params);
+      expect(driven.state().links.map(({ settings }) => settings.blocked)).toEqual(
+        before.links.map(({ from, to, settings }) => settings.blocked || from === node || to === node),
+      );
+      await driven.call("node.add", {});
+    }
+  },
+);
