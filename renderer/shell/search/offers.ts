@@ -20,19 +20,53 @@ export function offersNow(): readonly Offer[] {
     .map((command) => ({ command, title: titleOf(command, state), refusal: command.refusal?.(state) }));
 }
 
-/** How well a command fits the typed words; 0 for not at all. */
-export const fitOf = ({ command, title }: Offer, typed: string): number =>
-  scoreOf(title, `${command.keywords ?? ""} ${command.group}`, typed);
+const wordsOf = (text: string): string[] => text.toLowerCase().split(/\s+/).filter(Boolean);
+
+const mends = /^(Heal|Reconnect|Resume|Start(?! an)|Keep) /;
+const destroys = /^(Remove|Delete|Drop|Restart|Restore) /;
+
+const isHarmful = ({ command, title }: Offer): boolean =>
+  command.group === "Faults" ? !mends.test(title) : destroys.test(title);
+
+/** These name a fault wherever they stand in its title or among its keywords. */
+const faultWords = wordsOf(
+  "faults partition split halves bridge one-way nothing block crash sigkill sigstop sigterm freeze evict power fsync flush full traitor election voter learner",
+);
+/** A fault is also named by its verb. These verbs need more words beside them. */
+const vagueVerbs = new Set(["leave", "let", "make"]);
+
+function namesOf({ title }: Offer, words: readonly string[]): readonly string[] {
+  const [verb = ""] = wordsOf(title);
+  return vagueVerbs.has(verb) && words.length < 3 ? faultWords : [verb, ...faultWords];
+}
+
+/**
+ * The offers that fit the typed words, the best first. Enter runs the first one, so a fault stands behind all harmless
+ * commands unless a whole word names it. It is not listed alone unless at least three letters of such a word are typed.
+ */
+export function ranked(offers: readonly Offer[], typed: string): readonly Offer[] {
+  const words = wordsOf(typed);
+  const isBegun = (name: string) => words.some((word) => word.length >= 3 && name.startsWith(word));
+  const doubtOf = (offer: Offer): number => {
+    const names = namesOf(offer, words);
+    if (!isHarmful(offer) || names.some((name) => words.includes(name))) return 0;
+    return names.some(isBegun) ? 1 : 2;
+  };
+  const hits = offers
+    .map((offer) => ({ offer, fit: fitOf(offer, words), doubt: doubtOf(offer) }))
+    .filter(({ fit }) => fit > 0)
+    .sort((a, b) => a.doubt - b.doubt || b.fit - a.fit);
+  return hits[0]?.doubt === 2 ? [] : hits.map(({ offer }) => offer);
+}
 
 /**
  * Scores how well a command matches the typed words; 0 when a word occurs nowhere. Words at the beginning of the title
  * count most, then other words of the title, then the additional words of the command. Scattered letters do not match,
  * because a wrong command in the first place would be run by mistake.
  */
-export function scoreOf(title: string, keywords: string, typed: string): number {
-  const wanted = typed.toLowerCase().split(/\s+/).filter(Boolean);
+function fitOf({ command, title }: Offer, wanted: readonly string[]): number {
   const inTitle = title.toLowerCase();
-  const besides = keywords.toLowerCase();
+  const besides = `${command.keywords ?? ""} ${command.group}`.toLowerCase();
   let score = 1;
   for (const word of wanted) {
     if (inTitle.startsWith(word)) score *= 1;
@@ -41,6 +75,6 @@ export function scoreOf(title: string, keywords: string, typed: string): number 
     else if (` ${besides}`.includes(` ${word}`)) score *= 0.4;
     else return 0;
   }
-  // When two titles match equally well, the shorter one comes first.
-  return score * (1 - Math.min(inTitle.length, 200) / 1000);
+  // When two titles match equally well, a request comes first, and then the shorter one.
+  return command.group === "Data" ? score : score * (1 - Math.min(inTitle.length, 200) / 1000);
 }

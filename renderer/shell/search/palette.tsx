@@ -1,13 +1,13 @@
 import { Command } from "cmdk";
 import { Search } from "lucide-react";
-import { useMemo } from "react";
+import { useMemo, useState } from "react";
 import { inGroups, runCommand } from "../../base/commands.ts";
 import { closeOverlay } from "../../base/store.ts";
 import { Dialog } from "../../base/ui/dialog.tsx";
 import { useExampleCommands } from "../../catalogue/examples.ts";
 import { useLessonCommands } from "../../slides/lesson-commands.ts";
 import { OfferText } from "./offer-text.tsx";
-import { fitOf, offersNow } from "./offers.ts";
+import { type Offer, offersNow, ranked } from "./offers.ts";
 import styles from "./palette.module.css";
 
 function run(id: string): void {
@@ -21,23 +21,27 @@ export function Palette() {
   const examples = useExampleCommands();
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- The commands of lessons and examples arrive a moment later.
   const offers = useMemo(offersNow, [lessons, examples]);
-  const byId = new Map(offers.map((offer) => [offer.command.id, offer]));
-  const fit = (id: string, typed: string) => {
-    const offer = byId.get(id);
-    return offer === undefined ? 0 : fitOf(offer, typed);
-  };
+  const [typed, setTyped] = useState("");
+  const groups: [string, readonly Offer[]][] =
+    typed.trim() === "" ? inGroups(offers, ({ command }) => command.group) : [["", ranked(offers, typed)]];
   return (
     <Dialog title="Command palette" bare onClose={closeOverlay}>
-      <Command className={styles["palette"]} label="Command palette" filter={fit} loop>
+      <Command className={styles["palette"]} label="Command palette" shouldFilter={false} loop>
         <div className={styles["head"]}>
           <Search aria-hidden />
-          <Command.Input className={styles["input"]} data-focus placeholder="Type a command" />
+          <Command.Input
+            className={styles["input"]}
+            data-focus
+            value={typed}
+            onValueChange={setTyped}
+            placeholder="Type a command"
+          />
         </div>
         <Command.List className={styles["list"]}>
           <Command.Empty className={styles["empty"]}>
             No command matches. Try “cut”, “theme” or “node”.
           </Command.Empty>
-          {inGroups(offers, ({ command }) => command.group).map(([group, inGroup]) => (
+          {groups.map(([group, inGroup]) => (
             <Command.Group key={group} heading={group} className={styles["group"]}>
               {inGroup.map((offer) => (
                 <Command.Item

@@ -9,7 +9,7 @@ import { groupedCount } from "../../base/format.ts";
 import { selectMatch } from "../../session/search.ts";
 import { useMatches } from "../../timeline/use-matches.ts";
 import { OfferText } from "./offer-text.tsx";
-import { fitOf, type Offer, offersNow } from "./offers.ts";
+import { type Offer, offersNow, ranked } from "./offers.ts";
 import styles from "./search-field.module.css";
 import { SearchHelp } from "./search-help.tsx";
 
@@ -34,12 +34,7 @@ const listedMax = 5;
 
 function bestOf(offers: readonly Offer[], typed: string): readonly Offer[] {
   if (typed.trim() === "") return [{ command: findCommand("palette")!, title: "All commands…" }];
-  return offers
-    .map((offer) => ({ offer, fit: fitOf(offer, typed) }))
-    .filter(({ fit }) => fit > 0)
-    .sort((a, b) => b.fit - a.fit)
-    .slice(0, listedMax)
-    .map(({ offer }) => offer);
+  return ranked(offers, typed).slice(0, listedMax);
 }
 
 function leave(): void {

@@ -1,23 +1,32 @@
 import { describe, expect, it } from "vitest";
-import { scoreOf } from "../../../../renderer/shell/search/offers.ts";
+import { ranked } from "../../../../renderer/shell/search/offers.ts";
 import { clusterCommands } from "../../../../renderer/controls/cluster-commands.ts";
 import { faultCommands, faultsOfNode } from "../../../../renderer/actions/fault-commands.ts";
 import { sessionCommands } from "../../../../renderer/session/session-commands.ts";
 import { viewCommands } from "../../../../renderer/shell/view-commands.ts";
 import { titleOf } from "../../../../renderer/base/commands.ts";
 import { labStore } from "../../../../renderer/base/store.ts";
+import { storageOfNode } from "../../../../renderer/actions/disk-commands.ts";
+import { noteCommands } from "../../../../renderer/timeline/notes.ts";
+import { requestCommands } from "../../../../renderer/data/requests.ts";
 
-const nodes = ["node-1", "node-2", "node-12"].flatMap(faultsOfNode);
-const commands = [...clusterCommands, ...faultCommands, ...sessionCommands, ...viewCommands, ...nodes];
+const nodes = ["node-1", "node-2", "node-12"].flatMap((node) => [
+  ...faultsOfNode(node),
+  ...storageOfNode(node),
+]);
+const commands = [
+  ...clusterCommands,
+  ...faultCommands,
+  ...sessionCommands,
+  ...viewCommands,
+  ...nodes,
+  ...noteCommands,
+  ...requestCommands,
+];
 const state = labStore.getState();
 
-function firstFor(typed: string): string | undefined {
-  const scored = commands.map((command) => ({
-    id: command.id,
-    score: scoreOf(titleOf(command, state), `${command.keywords ?? ""} ${command.group}`, typed),
-  }));
-  return scored.filter(({ score }) => score > 0).sort((a, b) => b.score - a.score)[0]?.id;
-}
+const offers = commands.map((command) => ({ command, title: titleOf(command, state) }));
+const firstFor = (typed: string) => ranked(offers, typed)[0]?.command.id;
 
 describe("what the palette offers first", () => {
   it.each([
@@ -26,11 +35,40 @@ describe("what the palette offers first", () => {
     ["theme dark", "theme.dark"],
     ["isolate node-2", "fault.cut.node-2"],
     ["select node-1", "select.node-1"],
+    ["write", "data.write"],
+    ["read", "data.read"],
+    ["slow", "pace.slow"],
+    ["isol node-2", "fault.cut.node-2"],
+    ["node-2", "select.node-2"],
     ["add", "node.add"],
     ["sigkill", "node.kill"],
     ["new cl", "cluster.new"],
     ["three things", "cards"],
   ])("%s: %s", (typed, id) => expect(firstFor(typed)).toBe(id));
+
+  it("is a fault only for a word that names one, among all words of all commands and their beginnings", () => {
+    const words = offers.flatMap(({ title, command }) =>
+      `${title} ${command.keywords ?? ""}`.toLowerCase().split(" "),
+    );
+    const beginnings = new Set(
+      words.flatMap((word) => Array.from(word, (_, last) => word.slice(0, last + 1))),
+    );
+    const naming =
+      `kill pause stop restart isolate reset lose wipe remove cut fail fill slow break faults partition split
+      halves bridge one-way nothing block crash sigkill sigstop sigterm freeze evict power fsync flush full`.split(
+        /\s+/,
+      );
+    const traps = [...beginnings].filter((typed) => {
+      const first = ranked(offers, typed)[0]?.command;
+      const isFault = first?.group === "Faults" && !/heal|reconnect|copy/.test(first.id);
+      return isFault && !(typed.length >= 3 && naming.some((word) => word.startsWith(typed)));
+    });
+    expect(traps).toEqual([]);
+  });
+
+  it("is each command for its own title", () => {
+    for (const { title } of offers) expect(ranked(offers, title)[0]?.title).toBe(title);
+  });
 
   it("is nothing when a word occurs nowhere", () => {
     expect(firstFor("hlvs")).toBeUndefined();
