@@ -74,7 +74,7 @@ export function ClockTable({ events, story, children }: Props) {
               const other = events.find((each) => each !== shown);
               return (
                 <tr key={shown.event.id}>
-                  <th scope="row" style={{ color: strong }} title={shown.name}>
+                  <th scope="row" style={{ color: strong }}>
                     {shown.name}
                   </th>
                   {nodes.map((node) => {

@@ -20,7 +20,7 @@ import { duration } from "../base/format.ts";
 import { useShownStory } from "../timeline/story/shown-story.ts";
 import { ClockTable } from "./clock-table.tsx";
 import { EventList } from "./event-list.tsx";
-import { shownEvent } from "./shown-event.ts";
+import { namedApart, shownEvent } from "./shown-event.ts";
 
 export function EventPair({ one, other }: { readonly one: RecordedEvent; readonly other: RecordedEvent }) {
   const history = useLab((state) => state.history);
@@ -61,7 +61,7 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
         </p>
       </header>
       {a.clock !== null && b.clock !== null && (
-        <ClockTable events={[a, b]} story={story}>
+        <ClockTable events={namedApart(a, b)} story={story}>
           {relation === "concurrent"
             ? "Each is ahead of the other somewhere."
             : relation === "same"
@@ -87,7 +87,7 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
       {lost.length > 0 && <EventList title="Lost messages" events={lost} />}
       <Fold title="Details">
         <dl className={styles["facts"]}>
-          {[a, b].map(({ event, name }) => (
+          {namedApart(a, b).map(({ event, name }) => (
             <Fact key={event.id} name={name}>
               {[laneName(history, event.node), describeTime(history, event)].filter(Boolean).join(", ")}
             </Fact>

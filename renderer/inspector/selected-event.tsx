@@ -22,6 +22,8 @@ import { shownEvent } from "./shown-event.ts";
 import { RequestFlowSection } from "../timeline/request-flow.tsx";
 import { SelectedGap } from "./gaps.tsx";
 import { ImportNotes } from "./import-notes.tsx";
+import { restartOf } from "./restart.ts";
+import { StoredClock } from "./stored-clock.tsx";
 
 /** The finer levels of the timeline can count clocks only after their first frame. */
 function useRedrawAfterStory(): void {
@@ -54,6 +56,7 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
   const story = useShownStory((shown) => shown.story);
   const shown = shownEvent(history, story, event);
   const { markSentence, Facts, hidesClock } = kindIn(history).event ?? {};
+  const restart = hidesClock ? null : restartOf(history, shown.mark?.lead ?? event);
   const isOpaque = isWritten(event) || !readerOf(history).seesInside;
   const request = isOpaque ? undefined : requestOf(event);
   return (
@@ -67,7 +70,8 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
       />
       {Facts && <Facts history={history} event={event} />}
       {isWritten(event) && <ImportNotes event={event} />}
-      {shown.clock !== null && !hidesClock && (
+      {restart !== null && <StoredClock {...restart} />}
+      {restart === null && shown.clock !== null && !hidesClock && (
         <ClockTable events={[shown]} story={story}>
           For each node, the number of its {story === null ? "events" : "marks"} that lead here. Shift+click
           another one to compare.
@@ -89,6 +93,7 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
           history={history}
           causality={causality}
           cones={cones}
+          hidesClock={restart !== null}
           onSelectEvent={selectEvent}
           onSelectKey={openKey}
           onSelectNode={(node) => select({ kind: "node", node })}

@@ -60,3 +60,13 @@ export function shownEvent(history: History, story: Story | null, event: Recorde
         : (mark?.clock ?? null),
   };
 }
+
+/** Two events in the order of time. If they have the same name, their lanes tell them apart, or else their order. */
+export function namedApart<Shown extends Pick<ShownEvent, "name" | "title">>(a: Shown, b: Shown): Shown[] {
+  if (a.name !== b.name) return [a, b];
+  if (a.title !== b.title) return [a, b].map((each) => ({ ...each, name: each.title }));
+  return [a, b].map((each, place) => ({
+    ...each,
+    name: `${each.name} (${place === 0 ? "first" : "second"})`,
+  }));
+}

@@ -26,6 +26,8 @@ interface EventInspectorProps {
   readonly causality: Causality;
   /** The order that the timeline uses for the light cone. When absent, the order by all messages. */
   readonly cones?: Causality;
+  /** True where the node's own clock is shown already. */
+  readonly hidesClock?: boolean;
   readonly onSelectEvent: (id: number) => void;
   readonly onSelectKey: (key: string) => void;
   readonly onSelectNode: (node: string) => void;
@@ -117,7 +119,7 @@ export function EventDetails(props: EventInspectorProps) {
           </Fact>
         )}
       </dl>
-      <Clocks {...props} />
+      {props.hidesClock !== true && <Clocks {...props} />}
       <Message {...props} />
       {!inLab && <Relations {...props} />}
       {event.name !== "step" && details.length > 0 && (

@@ -1,8 +1,9 @@
 /**
  * The clock that is shown at a selected mark. There is one numbering at a time. Usually it is the story's vector clock.
- * Where a node has lost its clock, the node's own counter is the subject, and is shown instead.
+ * At a restart, and where a node has lost its clock, the node's own counter is shown instead.
  */
 import type { NodeId } from "../../ids.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
 import { detailOf } from "../../trace/typed.ts";
 import type { Mark, Story } from "./types.ts";
 
@@ -11,8 +12,17 @@ const entriesMax = 8;
 
 export const ownCounter = ({ lead, node }: Mark): number => lead.clock?.[node] ?? 0;
 
-/** Whether a selected mark has a counter that its node had used before it lost its clock. */
-export function showsOwnCounters({ marks }: Story, selected: readonly Mark[]): boolean {
+/** A start that reads its clock from the disk, or finds none there. A sketched node has neither disk nor address. */
+export const loadsClock = (event: RecordedEvent): boolean =>
+  event.name === "start" && event.clock !== null && detailOf(event, "start").address !== undefined;
+
+/** Whether the selection is a restart, or has a counter that its node had used before it lost its clock. */
+export function showsOwnCounters({ marks, faults }: Story, selected: readonly Mark[]): boolean {
+  const isRestart = ({ lead, node, x }: Mark) =>
+    loadsClock(lead) &&
+    (detailOf(lead, "start").clock !== "new" ||
+      faults.some((fault) => fault.kind === "down" && fault.node === node && fault.from < x));
+  if (selected.length === 1 && isRestart(selected[0]!)) return true;
   return selected.some(
     (mark) =>
       mark.lead.clock !== null &&
