@@ -1,6 +1,6 @@
 import type { LucideIcon } from "lucide-react";
 import { isSupported, type Needing } from "./features.ts";
-import { isMac, type KeyText, mayFire, matchesKey, strokeOwner } from "./keys.ts";
+import { isMac, keysOf, type KeyText, mayFire, matchesKey, strokeOwner } from "./keys.ts";
 import type { PlaceName } from "./places.ts";
 import { type LabStore, labStore, lacksCluster } from "./store.ts";
 import type { MenuItem } from "./ui/menu.tsx";
@@ -160,12 +160,13 @@ export function handleKey(event: KeyboardEvent): void {
   if (event.defaultPrevented || event.isComposing) return;
   // For a key in a shadow root, the event's target is only the element around it.
   const owner = strokeOwner(event.composedPath()[0] ?? null);
-  for (const command of commandsByRank()) {
-    if (!mayFire(owner, event.key, command.everywhere === true)) continue;
-    if (command.keys?.some((keys) => matchesKey(event, keys, isMac)) !== true) continue;
-    if (runCommand(command.id)) {
-      event.preventDefault();
-      return;
+  const { ctrlKey, metaKey, shiftKey, altKey } = event;
+  for (const key of keysOf(event)) {
+    const stroke = { key, ctrlKey, metaKey, shiftKey, altKey };
+    for (const command of commandsByRank()) {
+      if (!mayFire(owner, key, command.everywhere === true)) continue;
+      if (command.keys?.some((keys) => matchesKey(stroke, keys, isMac)) !== true) continue;
+      if (runCommand(command.id)) return event.preventDefault();
     }
   }
 }

@@ -19,6 +19,33 @@ export function matchesKey(stroke: Stroke, text: KeyText, isMac: boolean): boole
   return !isLetter || stroke.shiftKey === parts.includes("Shift");
 }
 
+/** What the keys at these places type on a US keyboard, without and with Shift. */
+const signsByPlace: Record<string, string> = {
+  BracketLeft: "[{",
+  BracketRight: "]}",
+  Comma: ",<",
+  Period: ".>",
+  Slash: "/?",
+};
+const otherScript = /^(?!\p{sc=Latin})[\p{L}\p{M}]+$/u;
+
+/**
+ * The keys that a stroke may stand for. What it types comes first, so that each command stays reachable by its letter.
+ * Then comes what a US keyboard has at its place: for letters of other scripts, and for WASD and the digits.
+ */
+export function keysOf({
+  key,
+  code,
+  ctrlKey,
+  metaKey,
+  shiftKey,
+}: Stroke & { readonly code: string }): readonly string[] {
+  const isPlaced = /^(Key[WASD]|Digit\d)$/.test(code) && !ctrlKey && !metaKey && !shiftKey;
+  if (!isPlaced && !otherScript.test(key)) return [key];
+  const there = /^(?:Key|Digit)(.)$/.exec(code)?.[1]?.toLowerCase() ?? signsByPlace[code]?.[Number(shiftKey)];
+  return there === undefined || there === key ? [key] : [key, there];
+}
+
 /** The names of a shortcut's keys as they are printed on the keyboard. */
 export function keyCaps(text: KeyText, isMac: boolean): readonly string[] {
   const caps: Record<string, string> = isMac ? { ...named, Ctrl: "⌘", Shift: "⇧" } : named;

@@ -17,6 +17,7 @@ import { tallyOf } from "./link-tally.ts";
 import { shortCount, describeLink, settingTexts } from "./describe-link.ts";
 import { settingsOf } from "./network.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
+import { keysOf } from "../base/keys.ts";
 
 export function LinkMatrix() {
   const model = useSteadyModel(250);
@@ -44,7 +45,7 @@ function Matrix({ model, nodes }: { readonly model: SessionModel; readonly nodes
     if (next !== null) {
       setAt(next);
       cellAt(event.currentTarget.closest("table")!, next)?.focus();
-    } else if (event.key.toLowerCase() === "e")
+    } else if (keysOf(event).some((key) => key.toLowerCase() === "e"))
       setDialog({ from: nodes[here.row]!, to: nodes[here.column]! });
     else return;
     event.preventDefault();

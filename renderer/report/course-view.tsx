@@ -9,6 +9,7 @@ import { type Move, PlotCanvas } from "./plot-canvas.tsx";
 import styles from "./report.module.css";
 import { moved, rowsOf, type Span, spanOf } from "./span.ts";
 import { Section, TimingTables } from "./tables.tsx";
+import { keysOf } from "../base/keys.ts";
 
 /** Red and orange belong to errors. */
 const tones = ["node-1", "node-3", "node-4", "node-6", "node-7"] as const;
@@ -127,7 +128,8 @@ function Bars({ shown, whole, onMove, onShow }: BarsProps) {
     setPlace(nearest);
   };
   const onKeyDown = (event: KeyboardEvent) => {
-    const [move, step] = [keyMoves[event.key.toLowerCase()], keySteps[event.key]];
+    const [move] = keysOf(event).flatMap((key) => keyMoves[key.toLowerCase()] ?? []);
+    const step = keySteps[event.key];
     if (event.ctrlKey || event.metaKey || event.altKey || (move ?? step) === undefined) return;
     event.preventDefault();
     event.stopPropagation();

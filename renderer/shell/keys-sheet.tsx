@@ -53,6 +53,14 @@ export function KeysSheet() {
             ))}
           </dl>
         </section>
+        <section className={styles["group"]}>
+          <h3>Other keyboards</h3>
+          <p>
+            W, A, S, D and the digits also work at their places on a US keyboard (Z, Q, S, D on AZERTY),
+            unless that key has a command of its own. In Cyrillic and other scripts, all letters work by
+            place.
+          </p>
+        </section>
       </div>
     </Dialog>
   );

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { keyCaps, matchesKey, mayFire } from "../../../renderer/base/keys.ts";
+import { keyCaps, keysOf, matchesKey, mayFire } from "../../../renderer/base/keys.ts";
 
 const stroke = (
   key: string,
@@ -54,4 +54,18 @@ describe("key strokes", () => {
     expect(mayFire("button", "Enter", false)).toBe(false);
     expect(mayFire("button", "k", false)).toBe(true);
   });
+});
+
+it.each([
+  ["w", "KeyW", {}, ["w"]],
+  ["д", "KeyL", {}, ["д", "l"]],
+  ["х", "BracketLeft", {}, ["х", "["]],
+  ["я", "KeyZ", { ctrlKey: true }, ["я", "z"]],
+  ["z", "KeyW", {}, ["z", "w"]],
+  ["w", "KeyZ", {}, ["w"]],
+  ["z", "KeyW", { ctrlKey: true }, ["z"]],
+  ["é", "Digit2", {}, ["é", "2"]],
+  ["t", "KeyK", {}, ["t"]],
+])("%s at the place %s with %j stands for %j", (key, code, held, keys) => {
+  expect(keysOf({ ...stroke(key, held), code })).toEqual(keys);
 });
