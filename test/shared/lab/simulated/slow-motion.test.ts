@@ -28,11 +28,12 @@ async function failuresOf(
   const failures: string[] = [];
   let waiting = 0;
   async function client(key: string): Promise<void> {
-    const options = lab.state().cluster.kind === "register" ? {} : optionsFor(draw, nodes, copiesMin);
+    let options: object = lab.state().cluster.kind === "register" ? {} : optionsFor(draw, nodes, copiesMin);
     for (const name of ["data.put", "data.get", "data.delete"] as const) {
       const params = { node: `node-${draw.between(1, nodes)}`, key, value: "1", ...options };
       await lab
         .send(name, params)
+        .then(({ session }) => (options = { ...options, session }))
         .catch((error: Error) => failures.push(`${name} ${JSON.stringify(params)}: ${error.message}`));
     }
   }
