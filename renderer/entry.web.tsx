@@ -4,6 +4,7 @@ import { pageStorage } from "./base/host/page-storage.ts";
 import { labStore } from "./base/store.ts";
 import { refuse, startWindow } from "./shell/start.tsx";
 import { showImported } from "./transfer/import.ts";
+import { registerCommands } from "./base/commands.ts";
 
 const readToken = () => takeToken({ location, history, sessionStorage: pageStorage("sessionStorage") });
 /** `lightcone lab FILE` names its sessions beside the token. Reading the token removes them from the address too. */
@@ -30,10 +31,19 @@ addEventListener("hashchange", () => {
 if (token === null) {
   refuse(
     "This address lacks its token.",
-    "Open the whole address that the lab printed when it started, the part behind the # included.",
+    "If the lab is open in another tab, choose “Open another window” in its menu “…” at the top right. Otherwise open the whole address that the lab printed in its terminal, with the part behind the #. The token is the lab’s password, so the address bar does not show it.",
   );
 } else {
   const connection = connectWeb(token, () => labStore.setState({ connected: "refused" }));
+  registerCommands([
+    {
+      id: "window.open",
+      title: "Open another window",
+      group: "View",
+      keywords: "new second tab screen",
+      run: () => void open(`${location.pathname}#${new URLSearchParams({ token })}`, "_blank", "noopener"),
+    },
+  ]);
   startWindow(connection, webFiles(token));
   void showSessions(firstSessions);
 }

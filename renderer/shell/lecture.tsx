@@ -1,11 +1,11 @@
 import { X } from "lucide-react";
-import { createElement, useEffect } from "react";
+import { createElement, useEffect, useState } from "react";
 import { useStore } from "zustand";
 import { ClusterMap } from "../cluster/cluster-map.tsx";
 import { type KindPlace, kindPlace } from "../base/kind-views.ts";
 import { usePointed } from "../base/pointed.ts";
 import { isSimulated, labStore, useLab } from "../base/store.ts";
-import { IconButton } from "../base/ui/button.tsx";
+import { Button, IconButton } from "../base/ui/button.tsx";
 import { viewShown } from "../scenarios/steps.ts";
 import { shownAlone, viewWith } from "./views.ts";
 import { Cards } from "../lessons/cards.tsx";
@@ -14,6 +14,9 @@ import { useShownStory } from "../timeline/story/shown-story.ts";
 import { Timeline } from "../timeline/timeline.tsx";
 import { LabGuard } from "./lab-guard.tsx";
 import styles from "./lecture.module.css";
+import { findCommand, registerCommands, runCommand, type WindowCommand } from "../base/commands.ts";
+import { LabBar } from "../controls/lab-bar.tsx";
+import { InspectorColumn } from "./inspector-column.tsx";
 
 /** Makes the type so large that people in the last row can read it, on any projector. */
 function useLargeType(): void {
@@ -75,7 +78,36 @@ function PlaceLecture({ state }: KindPlace) {
   );
 }
 
-/** The map, the timeline, and the view of a step or the cards. */
+/** The inspector takes room from the picture, so it is closed until it is asked for, whatever the lab's own layout is. */
+function useInspectorOpen(): boolean {
+  const [isWanted, setWanted] = useState(false);
+  const isOpen = useLab((state) => state.isAsking) || isWanted;
+  useEffect(() => {
+    const toggling = findCommand("panel.inspector")!;
+    const opening = ["show.outline", "why", "cards"].flatMap((id) => findCommand(id) ?? []);
+    registerCommands([
+      {
+        ...toggling,
+        checked: () => isOpen,
+        run(state) {
+          if (state.isAsking) state.closeWhy();
+          setWanted(!isOpen);
+        },
+      },
+      ...opening.map((command): WindowCommand => ({
+        ...command,
+        run(state) {
+          setWanted(true);
+          return command.run(state);
+        },
+      })),
+    ]);
+    return () => void registerCommands([toggling, ...opening]);
+  }, [isOpen]);
+  return isOpen;
+}
+
+/** The map, the timeline, the view of a step, and below them the lab's controls and a card that is running. */
 function LabLecture() {
   const isRecorded = useLab((state) => state.mode.kind === "recorded");
   const show = usePointed((pointed) => pointed.show);
@@ -84,20 +116,38 @@ function LabLecture() {
   const isInCard = useProgress(({ lesson }) => lesson !== null) && !isRecorded;
   const about = useShownStory((shown) => shown.about);
   const world = useLab(isSimulated) ? "Simulated cluster" : null;
+  const hasInspector = useInspectorOpen();
   return (
     <main className={styles["lecture"]} data-panel={panel} data-card={isInCard} aria-label="Lecture mode">
       <header className={styles["head"]}>
         {!isRecorded && <span className={styles["about"]}>{[world, about].filter(Boolean).join(" · ")}</span>}
+        {!isInCard && (
+          <span className={styles["outline"]}>
+            <Button aria-expanded={hasInspector} onClick={() => runCommand("panel.inspector")}>
+              What happened
+            </Button>
+          </span>
+        )}
         <Leave />
       </header>
-      {!isInCard && <div className={styles["map"]}>{panel === "map" ? pointed : <ClusterMap />}</div>}
+      {!isInCard && !hasInspector && (
+        <div className={styles["map"]}>{panel === "map" ? pointed : <ClusterMap />}</div>
+      )}
       <div className={styles["timeline"]}>
         <Timeline />
       </div>
       {pointed !== null && panel !== "map" && <div className={styles["beside"]}>{pointed}</div>}
+      {hasInspector && !isInCard && (
+        <div className={styles["inspector"]}>
+          <InspectorColumn />
+        </div>
+      )}
       {!isRecorded && (
         <footer className={styles["steps"]} data-part="steps">
-          <Cards />
+          {isInCard && <Cards />}
+          <div className={styles["controls"]}>
+            <LabBar />
+          </div>
         </footer>
       )}
       <Blank />

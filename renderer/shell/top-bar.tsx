@@ -2,7 +2,7 @@
 import { Ellipsis } from "lucide-react";
 import { useStore } from "zustand";
 import { useShallow } from "zustand/react/shallow";
-import { commandItem as item, runCommand } from "../base/commands.ts";
+import { commandItem as item, findCommand, runCommand } from "../base/commands.ts";
 import { type KindPlace, kindPlace } from "../base/kind-views.ts";
 import type { Place } from "../base/places.ts";
 import { themes } from "../base/prefs.ts";
@@ -82,6 +82,7 @@ function windowMenu(state: LabStore, contents: Contents): readonly MenuEntry[] {
       label: "Theme",
       entries: themes.map((theme) => named(`theme.${theme}`, themeTitles[theme])),
     },
+    ...(findCommand("window.open") === undefined ? [] : [item("window.open", state)]),
     "separator",
     { heading: state.lab === null ? "Help" : `Help for Lightcone ${state.lab.version}` },
     ...(state.isPage ? [] : [item("cards", state)]),
@@ -104,7 +105,7 @@ function WindowMenu() {
 function SessionTools() {
   return (
     <>
-      <Tooltip text="Lecture mode: large type, and nothing but the picture" keys="L">
+      <Tooltip text="Lecture mode: the picture in large type" keys="L">
         <Button onClick={() => runCommand("lecture")}>Present</Button>
       </Tooltip>
       <TransferMenu />
