@@ -447,6 +447,7 @@ export type CommandName =
   | "load.set"
   | "merkle.compare"
   | "merkle.differ"
+  | "merkle.holdHints"
   | "node.add"
   | "node.call"
   | "node.kill"
@@ -930,6 +931,8 @@ export type CommandParams = {
    * it writes some first. All its keys begin with "demo-".
    */
   "merkle.differ": { from: string; to: string };
+  /** Drops every delivery of hints, so that comparisons do the repairs. `rule.end` with "hold back hints" ends it. */
+  "merkle.holdHints": Record<string, never>;
   "node.add": Record<string, never>;
   /**
    * Sends a request that the node's kind defines, such as `{ kind: "state", key: "x" }` to a register. A program
@@ -1165,6 +1168,7 @@ export interface CommandResults
   "merkle.compare": { exchange: string | null };
   /** The key that differs now. */
   "merkle.differ": { key: string };
+  "merkle.holdHints": Record<string, never>;
   "load.set": Record<string, never>;
   "pace.set": Record<string, never>;
   note: Record<string, never>;
@@ -2030,6 +2034,7 @@ export type LabState = {
               | "load.set"
               | "merkle.compare"
               | "merkle.differ"
+              | "merkle.holdHints"
               | "node.add"
               | "node.call"
               | "node.kill"
@@ -2194,6 +2199,7 @@ export type LabState = {
           | "load.set"
           | "merkle.compare"
           | "merkle.differ"
+          | "merkle.holdHints"
           | "node.add"
           | "node.call"
           | "node.kill"
