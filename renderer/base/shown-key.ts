@@ -5,6 +5,7 @@ import type { History } from "../../shared/trace/history.ts";
 import { copiesAt } from "../../shared/trace/key-copies.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import type { KeyCopies } from "../../shared/trace/versions.ts";
+import { valueLabel } from "../../shared/pictures/story/labels.ts";
 import { shownNodes } from "./nodes.ts";
 
 /** A strong key and an eventual key of the same name are two keys. */
@@ -41,3 +42,9 @@ export function shownKey(
   const owners = reader.ownersOf(model, nodes, key);
   return { key, isStrong, owners, copies: known ?? copiesAt(history, key, at, owners) };
 }
+
+const recentMax = 8;
+
+/** The latest values of a key. A shortened value must not be mistaken for one of them, even if no node holds it now. */
+export const recentValues = ({ writes }: KeyCopies): string[] =>
+  [...writes.values()].slice(-recentMax).map(({ value }) => valueLabel(value, Infinity));

@@ -130,7 +130,7 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
     layout,
     size,
     doubted,
-    namesKeys: copies.length > 1,
+    keys: copies,
     heldIn: (isChosen) => heldText(held, isChosen),
   });
   const oneControl: ComponentProps<"div"> = {

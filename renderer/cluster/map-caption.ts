@@ -22,11 +22,13 @@ export function mapCaption(
   );
   const lead = `${isWritten ? capitalised(kind) : `No ${kind}`} of `;
   const names = keys.map(({ key }) => key).join(", ");
+  // The estimate is for semibold type, and this line is regular.
+  const size = em * 0.94;
   const parts = [
-    keys.length > 0 ? lead + fitted(names, width - em - textWidth(lead, em), em) : null,
+    keys.length > 0 ? lead + fitted(names, width - em - textWidth(lead, size), size) : null,
     describeSides(sides),
     faults > wordedLinksMax ? `${plural(faults, "link")} with faults` : null,
   ].filter((part) => part !== null);
-  while (parts.length > 1 && textWidth(parts.join(" · "), em) > width) parts.pop();
+  while (parts.length > 1 && textWidth(parts.join(" · "), size) > width - em) parts.pop();
   return parts.join(" · ");
 }

@@ -1,6 +1,7 @@
 /** Places the labels of the cluster picture, and tells which nodes had no room for all that there is to say. */
 import { abbreviateAll } from "../../shared/text/abbreviate.ts";
 import type { Size } from "../base/ui/use-size.ts";
+import { recentValues, type ShownKey } from "../base/shown-key.ts";
 import { settingTexts } from "./describe-link.ts";
 import { between, distance, type Point } from "./geometry.ts";
 import { type Disc, type Wish, placeAll } from "./labels.ts";
@@ -16,7 +17,7 @@ interface Given {
   readonly links: readonly ShownLink[];
   readonly layout: MapLayout;
   readonly size: Size;
-  readonly namesKeys: boolean;
+  readonly keys: readonly ShownKey[];
   readonly doubted: ReadonlySet<string>;
   /** What the chosen links hold back, in words. */
   readonly heldIn: (isChosen: (from: string, to: string) => boolean) => string | null;
@@ -49,11 +50,12 @@ export function usualValue(nodes: readonly NodeFacts[]): ValueChip | null {
 }
 
 export function placeMapLabels(given: Given): PlacedLabels {
-  const { nodes, layout, namesKeys, doubted } = given;
+  const { nodes, layout, keys, doubted } = given;
+  const namesKeys = keys.length > 1;
   const { places, radius, em } = layout;
   const { width, height } = given.size;
   const isCrowded = nodes.length > fewNodes || radius < em * 1.2;
-  const [usual, shorten] = [usualValue(nodes), shortener(nodes)];
+  const [usual, shorten] = [usualValue(nodes), shortener(given)];
   const ranked = nodes.toSorted((a, b) => rank(a) - rank(b));
   const loud = given.links.filter(({ isLoud }) => isLoud);
   const faults = loud.length <= wordedLinksMax ? loud : [];
@@ -83,11 +85,12 @@ export function placeMapLabels(given: Given): PlacedLabels {
   };
 }
 
-function shortener(nodes: readonly NodeFacts[]): LabelOptions["shorten"] {
+function shortener({ nodes, keys }: Given): LabelOptions["shorten"] {
   const texts = nodes.flatMap(
     ({ holds, label }) =>
       label?.text ?? holds.flatMap(({ key, values }) => [key, ...values.map(({ text }) => text)]),
   );
+  texts.push(...keys.flatMap(({ copies }) => recentValues(copies)));
   const byLength: Map<string, string>[] = [];
   return (text, lengthMax) => (byLength[lengthMax] ??= abbreviateAll(texts, lengthMax)).get(text) ?? text;
 }

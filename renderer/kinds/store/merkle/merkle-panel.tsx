@@ -1,7 +1,6 @@
 /** The Merkle diff: where two replicas differ, the comparison that finds it, and the repair. */
 import { GitCompareArrows } from "lucide-react";
-import { useEffect, useState } from "react";
-import { create } from "zustand";
+import { useState } from "react";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
 import { noSubject } from "../../../../shared/trace/subject.ts";
 import { useLab } from "../../../base/store.ts";
@@ -14,13 +13,12 @@ import { DifferButton } from "./differ-button.tsx";
 import { ExchangeSteps } from "./exchange-steps.tsx";
 import styles from "./merkle.module.css";
 import { TreeFigure } from "./tree-figure.tsx";
-import { noChoice, useScene, type Choice } from "./use-scene.ts";
-
-const usePairName = create<{ readonly name: string }>()(() => ({ name: "" }));
+import { noChoice, useScene, type Choice, useShownPair } from "./use-scene.ts";
 
 /** The two replicas that the view shows, for its title. */
 export function MerklePair() {
-  return usePairName((state) => state.name);
+  const { key, isStrong } = useSubject();
+  return useShownPair(({ pair }) => (key !== null && isStrong ? null : pair?.join(" against ")));
 }
 
 const showAll = () => chooseSubject({ ...noSubject, row: null }, []);
@@ -50,11 +48,6 @@ function MerkleDiff({ isLarge }: { readonly isLarge: boolean }) {
   const choice = hasLists ? chosen : noChoice;
   const shown = useScene(choice);
   const { model, focus, scene } = shown;
-  const name = focus?.diff.pair.join(" against ") ?? "";
-  useEffect(() => {
-    usePairName.setState({ name });
-    return () => usePairName.setState({ name: "" });
-  }, [name]);
   if (focus === null || scene === null) return <NoPair model={model} />;
   const { exchange } = focus;
   // An empty tree explains nothing. Who enlarges the view gets it all the same, with the comparisons.

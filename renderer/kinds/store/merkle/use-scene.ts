@@ -1,7 +1,8 @@
 /** What the Merkle diff shows at the cursor, with a comparison slowed down so that it can be followed. */
 import { useEffect, useState } from "react";
+import { create } from "zustand";
 import { type Focus, focusAt } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
-import { isSamePair, type Pair } from "../../../../shared/kinds/store/trace/divergence/placement.ts";
+import type { Pair } from "../../../../shared/kinds/store/trace/divergence/placement.ts";
 import { type MerkleExchange, exchangeOf } from "../../../../shared/kinds/store/trace/exchange.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
 import { useSubject } from "../../../base/subject.ts";
@@ -36,6 +37,9 @@ const freshMs = 2_000;
 /** Above this, the timeline needs the page's time more than this view does. */
 const busyEventsPerSecond = 500;
 
+/** It outlives the view, so that the enlarged view shows the same two replicas. */
+export const useShownPair = create<{ readonly pair: Pair | null }>()(() => ({ pair: null }));
+
 export function useScene(choice: Choice): Shown {
   const isBusy = useLab((state) => state.rates.eventsPerSecond > busyEventsPerSecond);
   const model = useSteadyModel(isBusy ? 1_000 : 250);
@@ -44,10 +48,11 @@ export function useScene(choice: Choice): Shown {
   const isLive = useLab((state) => state.mode.kind === "live");
   const isLesson = useLab((state) => state.unfolding);
   const { key } = useSubject();
-  const [before, setBefore] = useState<Pair | null>(null);
+  const before = useShownPair(({ pair }) => pair);
   const chosen = choice.exchange === null ? null : exchangeOf(history, choice.exchange, cursor);
   const focus = focusAt(history, model, cursor, { key, pair: choice.pair, exchange: chosen, before });
-  if (focus !== null && !isSamePair(focus.diff.pair, before)) setBefore(focus.diff.pair);
+  const [left, right] = focus?.diff.pair ?? [];
+  useEffect(() => useShownPair.setState({ pair: left && right ? [left, right] : null }), [left, right]);
   const canAct = isLive && cursor === null;
   const exchange = focus?.exchange ?? null;
   const count = chosen === null ? null : choice.count;

@@ -11,6 +11,7 @@ import { isKeyComplete } from "../../../../shared/trace/subjects.ts";
 import { contentOf, type KeyCopies } from "../../../../shared/trace/versions.ts";
 import { shortName } from "../../../base/nodes.ts";
 import { fitted, textWidth } from "../../../cluster/labels.ts";
+import { recentValues } from "../../../base/shown-key.ts";
 
 interface Value {
   /** Its dot; empty for words in the place of values. */
@@ -32,10 +33,11 @@ export interface Side {
 export interface Compared {
   readonly key: string;
   readonly sides: readonly Side[];
+  readonly recent: readonly string[];
 }
 
 /** Sizes are in em. "row": all in one line. "titled": the key has its own. "tall": so has each sibling. */
-export interface ValueBox extends Compared {
+export interface ValueBox extends Omit<Compared, "recent"> {
   readonly title: string;
   readonly form: "row" | "titled" | "tall";
   readonly width: number;
@@ -66,7 +68,7 @@ export function comparedIn(
       isOutdated: newest?.length === 0,
     };
   });
-  return { key, sides };
+  return { key, sides, recent: recentValues(now) };
 }
 
 const plain = (text: string): Value[] => [{ id: "", whole: text, text, tone: "value-old" }];
@@ -101,13 +103,11 @@ function widthOf(sides: readonly Side[], form: ValueBox["form"]): number {
 }
 
 /** The sides with ever shorter values. Then siblings are only counted, first on the side that has more. */
-function* shorterSides(sides: readonly Side[]): Generator<Side[]> {
+function* shorterSides(sides: readonly Side[], recent: readonly string[]): Generator<Side[]> {
+  const texts = [...recent, ...sides.flatMap(({ values }) => values.map(({ whole }) => whole))];
   for (let listedMax = stackedMax; listedMax > 0; listedMax--)
     for (const length of lengths) {
-      const short = abbreviateAll(
-        sides.flatMap(({ values }) => values.map(({ whole }) => whole)),
-        length,
-      );
+      const short = abbreviateAll(texts, length);
       const shorten = (value: Value) =>
         value.id === "" ? value : { ...value, text: short.get(value.whole)! };
       yield sides.map(({ values, ...side }) => ({
@@ -117,13 +117,13 @@ function* shorterSides(sides: readonly Side[]): Generator<Side[]> {
     }
 }
 
-export function valueBox({ key, sides: all }: Compared, widthMax: number, isTall: boolean): ValueBox {
+export function valueBox({ key, sides: all, recent }: Compared, widthMax: number, isTall: boolean): ValueBox {
   let sides = isTall ? all : all.map((side) => ({ ...side, node: shortName(side.node) }));
   const inRow = widthOf(sides, "row") + textWidth(key, 1);
   if (!isTall && inRow <= widthMax)
     return { key, title: key, sides, form: "row", width: Math.max(inRow, 22), height: 2.6 };
   const form = isTall ? "tall" : "titled";
-  for (sides of shorterSides(sides)) if (widthOf(sides, form) <= widthMax) break;
+  for (sides of shorterSides(sides, recent)) if (widthOf(sides, form) <= widthMax) break;
   const title = fitted(key, widthMax - 2, 1.05);
   const rows = Math.max(...sides.map(({ values }) => values.length));
   const width = Math.max(widthOf(sides, form), textWidth(title, 1.05) + 2, 23);

@@ -45,7 +45,7 @@ const keyLines = (key: string, others: readonly string[], words: string): Line[]
   key.length <= 10 ? [plain(`${key} ${words}`)] : [plain(abbreviate(key, others, 16)), plain(words)];
 
 /** With one copy of each key, a key moves with its first owner. With more, far more keys are copied. */
-const hasOneCopy = ({ preview }: ChangeTopic) => preview.changed === preview.ring.moved;
+const hasOneCopy = ({ n }: ChangeTopic) => n === 1;
 
 /** "It becomes the first owner of 17 % of the keys, and gets a copy of 50 %." */
 function sharesOfChange(topic: ChangeTopic): string {

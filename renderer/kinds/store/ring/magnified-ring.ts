@@ -3,6 +3,7 @@ import type { Size } from "../../../base/ui/use-size.ts";
 import { onCircle } from "../../../cluster/geometry.ts";
 import { coarse, type WalkStep, turnOf } from "../../../../shared/kinds/store/ring/arcs.ts";
 import { spread } from "../../../../shared/pictures/story/picture/spread.ts";
+import { memoise } from "../../../../shared/memoise.ts";
 import type { RingSubject } from "./subject.ts";
 import {
   ahead,
@@ -50,18 +51,23 @@ export function magnifiedRing(
   };
 }
 
-let kept: { readonly of: readonly unknown[]; readonly bands: readonly Band[] } | null = null;
+const keptBands = memoise((_ring: RingSubject["ring"]) => new Map<string, readonly Band[]>());
+const keptMax = 8;
 
-/** The last result is kept, because thousands of arcs take longer than a frame, and they seldom change. */
+/** The last results are kept, because thousands of arcs take longer than a frame, and they seldom change. */
 function coarseBands(subject: RingSubject, cells: number): readonly Band[] {
-  const of = [subject.ring, subject.active, subject.topic.kind === "change" && subject.topic, cells];
-  if (kept?.of.every((part, index) => part === of[index]) !== true) {
+  const { ring, active, topic } = subject;
+  const kept = keptBands(ring);
+  const name = JSON.stringify([active, topic.kind === "change" && topic.change, cells]);
+  if (!kept.has(name)) {
+    if (kept.size >= keptMax) kept.clear();
     const exact = bandsOf(subject);
-    const bands =
-      exact.length <= cells ? exact : coarse(exact, cells, ({ node, isLoud }) => `${isLoud} ${node}`);
-    kept = { of, bands };
+    kept.set(
+      name,
+      exact.length <= cells ? exact : coarse(exact, cells, ({ node, isLoud }) => `${isLoud} ${node}`),
+    );
   }
-  return kept.bands;
+  return kept.get(name)!;
 }
 
 /** Neighbouring places, and how far each lies after `start`. */

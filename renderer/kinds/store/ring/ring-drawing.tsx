@@ -71,7 +71,7 @@ export function RingDrawing(props: {
             </text>
           </g>
         ))}
-        {scene.notes.map(({ x, y, text, tone }, index) => (
+        {scene.notes.map(({ x, y, height, text, tone }, index) => (
           <text
             key={index}
             className={cx(styles["note"], typeof tone === "string" && styles[tone])}
@@ -79,7 +79,7 @@ export function RingDrawing(props: {
             x={x}
             y={y}
             dy="0.35em"
-            fontSize={unit * noteUnits}
+            fontSize={height * noteUnits}
           >
             {text}
           </text>

@@ -54,7 +54,7 @@ export function RingFolds(props: FoldsProps) {
       </Fold>
       <Fold title="Try a join or a leave">
         <PreviewField {...props} />
-        {subject.topic.kind === "change" && <Ways topic={subject.topic} n={cluster.n} />}
+        {subject.topic.kind === "change" && <Ways topic={subject.topic} />}
       </Fold>
       <Fold title="Keys at risk">
         <HealthPanel model={model} cluster={cluster} ring={real} keys={seen} />
@@ -145,7 +145,7 @@ function PreviewField({ model, preview, onPreview }: FoldsProps) {
 const waysMax = 6;
 
 /** From which node to which the keys go, and how many copies follow them. */
-function Ways({ topic: { preview, change }, n }: { readonly topic: ChangeTopic; readonly n: number }) {
+function Ways({ topic: { preview, change, n } }: { readonly topic: ChangeTopic }) {
   const { copies } = preview;
   const methods = { "On the ring": preview.ring.ways, "With hash modulo n": preview.modulo.ways };
   return (

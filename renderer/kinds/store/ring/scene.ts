@@ -36,7 +36,7 @@ export interface Scene {
 }
 
 const dotsMax = 240;
-/** The size of a note's type, in units. */
+/** The size of a note's type, as a share of its height. */
 export const noteUnits = 0.92;
 
 export function sceneOf(subject: RingSubject, size: Size, isLarge: boolean): Scene {
@@ -110,12 +110,9 @@ function placeNotes(
     const { beside } = note;
     const sign = note.isInward === true ? -1 : 1;
     const texts = note.shorter === undefined ? [note.text] : [note.text, note.shorter];
-    const forms = texts.map((text) => ({
-      ...note,
-      text,
-      width: textWidth(text, unit * noteUnits),
-      height: unit,
-    }));
+    const forms = [unit, Math.max(unit * 0.6, Math.min(unit, 11))].flatMap((height) =>
+      texts.map((text) => ({ ...note, text, width: textWidth(text, height * noteUnits), height })),
+    );
     return { beside, towards: { x: sign * beside.x, y: sign * beside.y }, forms, reaches: [1, 2.5, 4] };
   });
   return placeAll(wishes, avoided, bounds, unit * 0.25).filter((note) => note !== null);

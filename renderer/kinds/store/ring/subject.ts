@@ -36,6 +36,8 @@ export interface ChangeTopic {
   readonly moves: readonly Move[];
   readonly keys: CountedKeys;
   readonly preview: Preview;
+  /** The number of copies of each key. */
+  readonly n: number;
 }
 
 type Topic =
@@ -108,6 +110,7 @@ export function changeTopic(
     before,
     after,
     moves,
+    n,
     keys,
     preview: previewOf(keys.all, before, after, n),
   };

@@ -10,7 +10,7 @@ import { Truth } from "./truth.ts";
 /** Of the rows that are folded into another, one in so many is looked at. */
 const sampled = 10;
 
-export function momentsOf(session: Session): (Given & { readonly title: string })[] {
+function momentsOf(session: Session): (Given & { readonly title: string })[] {
   const { events } = session;
   const truth = new Truth(events);
   return outlineOf(historyOf(session))

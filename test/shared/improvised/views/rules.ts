@@ -99,7 +99,9 @@ function readerOf(diff: SeenDiff, { truth, events, subject, at }: Given): (sente
     owned.filter((each) => pair.some((node) => truth.dots(node, each, when).length));
   const differing = (when: number) => owned.filter((each) => differ(truth, pair, each, when));
   const [now, then] = [differing(at), differing(diff.at)];
-  const exchange = events.filter((each) => each.detail?.["exchange"] === diff.exchange && each.at <= at);
+  const exchange = (diff.exchange === null ? [] : events).filter(
+    (each) => each.detail?.["exchange"] === diff.exchange && each.at <= at,
+  );
   const sum = (name: RegExp, type: string) =>
     exchange
       .filter((each) => name.test(each.name) && each.type === type)

@@ -35,7 +35,7 @@ import { modelAt, type SessionModel } from "../../../../shared/trace/model.ts";
 import type { Subject } from "../../../../shared/trace/subject.ts";
 import type { Drawing, Holding, Seen } from "./types.ts";
 
-const em = 14;
+const em = 13;
 const sizes = (small: [number, number], large: [number, number]) =>
   [small, large].map(([width, height], index) => ({ width, height, em, isLarge: index === 1 }));
 const boundsOf = ({ width, height }: Extent) => ({ x: width / 2, y: height / 2, width, height });
@@ -54,7 +54,8 @@ export function see(history: History, subject: Subject, at: number): Seen {
   const model = modelAt(history, at);
   const shown = key === null ? null : shownKey(history, model, at, { key, isStrong });
   const moment = { history, model, at, shown };
-  const nodes = factsOf(model, shown === null ? [] : [shown], faultsInForce(history.lab, at));
+  const keys = shown === null ? [] : [shown];
+  const nodes = factsOf(model, keys, faultsInForce(history.lab, at));
   const ring = seeRing(moment);
   const diff = shown?.isStrong === true ? null : seeDiff(moment);
   const [group] = groupsOf(model);
@@ -97,13 +98,13 @@ export function see(history: History, subject: Subject, at: number): Seen {
     ),
     diff,
     change: ring?.change ?? null,
-    drawings: [...drawMaps(model, nodes), ...(ring?.drawings ?? []), ...(diff?.drawings ?? [])],
+    drawings: [...drawMaps(model, nodes, keys), ...(ring?.drawings ?? []), ...(diff?.drawings ?? [])],
   };
 }
 
 const layouts = new Map<string, MapLayout>();
 
-function drawMaps(model: SessionModel, nodes: readonly NodeFacts[]): Drawing[] {
+function drawMaps(model: SessionModel, nodes: readonly NodeFacts[], keys: readonly ShownKey[]): Drawing[] {
   const names = nodes.map(({ node }) => node);
   const settings = settingsOf(model);
   const sides = sidesOf(names, blockedPairs(settings));
@@ -113,7 +114,7 @@ function drawMaps(model: SessionModel, nodes: readonly NodeFacts[]): Drawing[] {
       .flat()
       .filter((text) => text !== "running" && text !== usual)
       .map((text) => `${node} ${text}`);
-  return sizes([310, usual === undefined ? 192 : 171], [450, 550]).map((size) => {
+  return sizes([310, usual === undefined ? 196 : 176], [476, 604]).map((size) => {
     const name = JSON.stringify([size, sides]);
     const layout = layouts.get(name) ?? layoutMap(names, sides, size);
     layouts.set(name, layout);
@@ -127,7 +128,7 @@ function drawMaps(model: SessionModel, nodes: readonly NodeFacts[]): Drawing[] {
       layout,
       size,
       doubted,
-      namesKeys: false,
+      keys,
       heldIn: () => null,
     });
     const pieces = labels.flatMap(({ node, pieces: own }) =>
@@ -164,7 +165,7 @@ function seeRing({ history, model, shown }: Moment) {
     ringSubject(model, ring, topic, { positions, active: null, isLarge });
   const walked = (role: string) =>
     (topic.kind === "key" ? topic.steps : []).filter((step) => step.role === role).map(({ node }) => node);
-  const drawings = sizes([342, 192], [700, 500]).map((size): Drawing => {
+  const drawings = sizes([342, 196], [685, 545]).map((size): Drawing => {
     const scene = ringScene(subjectIn(size.isLarge), size, size.isLarge);
     const { notes, discs } = scene.lens ?? scene.ring;
     const nameOf = ({ beside }: Note) =>
@@ -213,7 +214,7 @@ function seeDiff({ history, model, at, shown }: Moment) {
     at: isBefore ? focus.at : at,
     values: withoutNothing(textsOf(values)),
   }));
-  const drawings = sizes([372, 172], [690, 470]).flatMap((size): Drawing[] => {
+  const drawings = sizes([372, 179], [719, 490]).flatMap((size): Drawing[] => {
     const room = roomIn(size, size.isLarge, compared);
     if (room.box === null) return [];
     const { box, rows } = layoutOf(scene.levels, room);

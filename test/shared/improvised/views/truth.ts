@@ -41,7 +41,7 @@ export const ownersAmong = (nodes: readonly string[], key: string): readonly str
 
 export class Truth {
   readonly #nodes = new Set<string>();
-  readonly #keys = new Past<readonly string[]>();
+  readonly #firstStored = new Map<string, number>();
   readonly #places = new Past<{ isOnRing: boolean; epoch: number }>();
   readonly #isDown = new Past<boolean>();
   readonly #copies = new Past<readonly string[]>();
@@ -75,7 +75,7 @@ export class Truth {
 
   /** The eventual keys that have been stored. */
   keys(at: number): readonly string[] {
-    return this.#keys.get("", at) ?? [];
+    return [...this.#firstStored].flatMap(([key, since]) => (since <= at ? key : []));
   }
 
   ring(at: number): string[] {
@@ -176,8 +176,7 @@ export class Truth {
   }
 
   #takeStored(event: RecordedEvent, key: string, { dot, dots }: Fields): void {
-    const keys = this.keys(event.at);
-    if (!keys.includes(key)) this.#keys.set("", event.at, [...keys, key]);
+    this.#firstStored.set(key, Math.min(event.at, this.#firstStored.get(key) ?? Infinity));
     if (event.name === "stored" && !this.#versions.has(`${key} ${dot}`)) {
       const { value = "a value", context = [] } = this.#requests.get(event.request) ?? {};
       this.#versions.set(`${key} ${dot}`, {

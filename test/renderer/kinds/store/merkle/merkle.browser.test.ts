@@ -62,8 +62,35 @@ describe("the Merkle diff", () => {
     await view().getByText("3: eggs").waitFor();
     await running.call("partition.heal", {});
     await view()
-      .getByText(/Repaired (meanwhile )?by a hint|was repaired/)
+      .getByText(/Repaired by a|was repaired/)
       .waitFor();
     expect(complaints).toEqual([]);
+  });
+
+  it("keeps long siblings apart and whole, and leads to the other keys that differ", async () => {
+    const { running, page, button, panel } = real;
+    const key = "customer/4711/shipping-address";
+    await running.call("partition.make", { kind: "isolate", node: "node-3" });
+    await running.call("data.put", { node: "node-1", key: "seat:12A", value: "sold" });
+    for (const node of ["node-1", "node-2", "node-3"])
+      await running.call("data.put", {
+        node,
+        key,
+        value: `reserved for a passenger at ${node}`,
+        w: 1,
+        context: {},
+      });
+    const values = view().getByTitle(/^reserved for/);
+    await expect
+      .poll(async () => (await values.allInnerTexts()).map((text) => text.at(-1)))
+      .toEqual(["1", "2", "3"]);
+    const box = values.locator("../..");
+    expect(
+      await values.or(box).evaluateAll((all) => all.some((each) => each.scrollWidth > each.clientWidth)),
+    ).toBe(false);
+    await button("Keys that differ…").click();
+    await page.getByRole("menuitem", { name: "seat:12A" }).click();
+    await panel("cluster").getByText("Copies of seat:12A").waitFor();
+    await view().getByText("3: nothing").waitFor();
   });
 });
