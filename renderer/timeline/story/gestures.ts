@@ -55,6 +55,7 @@ export function attachGestures(element: HTMLElement, stage: Stage, hands: Hands)
   on("pointerdown", (event) => {
     // Shift+click must not look as if the keyboard had moved the focus here.
     element.toggleAttribute("data-pointed", true);
+    hands.onHover(null, 0, 0);
     const isOnScrollbar = pointOf(event)[0] >= element.clientWidth;
     if (event.button === 0 && !isOnScrollbar)
       press = { target: targetOf(event), x: event.clientX, y: event.clientY, isDrag: false };

@@ -31,7 +31,7 @@ export const shortenerOf = oncePer((history: History): Shortener => {
   let forms = new Abbreviations(valueMax);
   const add = (event: RecordedEvent): void => {
     if (!isRequest(event)) return;
-    for (const whole of [event.key, text(fieldOf(event, "value"))])
+    for (const whole of [event.key, text(fieldOf(event, "value")), fieldOf(event, "digest")])
       if (whole != null && whole.length > valueMax) forms.of(visible(whole));
   };
   const following = new Following(history, {

@@ -43,6 +43,17 @@ const falsified: Record<string, Scene> = {
     text,
   ]),
   "same text": relabelled("write reserved for pass…"),
+  "two texts": relabelled("write reserved…"),
+  "request without outcome": {
+    ...changed(/^write/, (text) =>
+      story.bars.map(({ asked }) => ({
+        ...text,
+        text: asked.label!,
+        target: { kind: "event", id: asked.lead.id },
+      })),
+    ),
+    story: { ...story, bars: [] },
+  },
   "wrong text": relabelled("write free"),
   "request out of sight": scrolled,
   "no sign": scrolled,

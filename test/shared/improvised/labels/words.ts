@@ -16,7 +16,7 @@ function pieceOf({ picture }: Scene, { from, to, node }: Interval & { readonly n
   const { px, plot, rows } = picture;
   const [left, right] = [Math.max(plot.left, px(from)), Math.min(plot.right, px(to ?? Infinity))];
   const y = rows.find(({ nodes }) => nodes.some((each) => each === node))?.y ?? Number.NaN;
-  return left > right ? null : { left, right, top: y, bottom: y };
+  return left > right || (left === right && from !== to) ? null : { left, right, top: y, bottom: y };
 }
 
 /** What is written on the things that select one of these events. */
@@ -86,10 +86,10 @@ export function* lookAlikes({ story }: Scene): Generator<string> {
   for (const { lead, label, value } of story.marks) {
     if (lead.name !== "request" || lead.op !== "put") continue;
     const [, key = lead.key!, written = ""] = /^write (?:(.*) = )?(.*?)(?:: .*)?$/.exec(label ?? "") ?? [];
+    if (value !== null && value.text !== written) yield `two texts: "${written}" and "${value.text}"`;
     const pairs = [
       [key, lead.key!],
       [written, valueOf(lead)],
-      [value?.text ?? written, valueOf(lead)],
     ] as const;
     for (const [short, whole] of pairs) {
       if (!standsFor(short, whole)) yield `wrong text: "${short}" for "${whole}"`;
