@@ -34,6 +34,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/faults",
     "shared/kinds/events.ts",
     "shared/kinds/folds.ts",
+    "shared/kinds/outliners.ts",
     "shared/kinds/readers.ts",
   ],
   // The checker of claims is a second opinion, so it may share nothing with an explainer.

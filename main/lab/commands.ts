@@ -90,6 +90,7 @@ function readingHandlers({ sessions }: CommandContext) {
     }),
     "events.find": async ({ session, ...search }) => ({ found: await sessions.find(session, search) }),
     "events.density": async ({ session }) => ({ density: await sessions.density(session) }),
+    "events.outline": async ({ session, since }) => ({ update: await sessions.outline(session, since) }),
     "events.piece": ({ session, before, at }) =>
       at === undefined ? sessions.piece(session, before) : sessions.around(session, at),
   } satisfies Partial<Handlers>;

@@ -5,7 +5,7 @@
 import type { Agent } from "node:http";
 import { z } from "zod";
 import { LabError } from "../../shared/contract/errors.ts";
-import { refusalOf } from "../../shared/lab/answers.ts";
+import { NoAnswer, refusalOf } from "../../shared/lab/answers.ts";
 import type { DataRequest } from "../../shared/lab/types.ts";
 import { parseJson } from "../../shared/text/json.ts";
 import { CallError, type NodeClient } from "../http/node-client.ts";
@@ -59,7 +59,11 @@ export async function httpRequest(
   const answer = await target.client
     .request({ method, path, headers, body, timeoutMs: answerMs, agent: agent ?? false })
     .catch((error: unknown) =>
-      Promise.reject(error instanceof CallError ? failureOf(target, error, answerMs) : error),
+      Promise.reject(
+        error instanceof CallError
+          ? new NoAnswer(failureOf(target, error, answerMs), performance.now() - started)
+          : error,
+      ),
     );
   const ms = performance.now() - started;
   return { body: parseJson(answer.body.toString("utf8")), headers: answer.headers, ms };

@@ -13,6 +13,7 @@ import type { Key, TimeMs } from "../../shared/ids.ts";
 import type { Density } from "../../shared/trace/density.ts";
 import type { Keyframe, Opening } from "../../shared/trace/history.ts";
 import type { Keyframes } from "../../shared/trace/keyframes.ts";
+import { type OutlineUpdate, outlineVersion } from "../../shared/trace/outline/revisions.ts";
 import { stateVersion } from "../../shared/trace/state.ts";
 import { idsOfKey, type SessionIndex } from "../../shared/trace/session-index.ts";
 import { closing } from "../files/with-file.ts";
@@ -35,7 +36,7 @@ interface StoredStart {
 }
 
 const stampOf = ({ last, meta }: SessionFile, version: string): string =>
-  JSON.stringify([version, stateVersion, meta.id, meta.createdAt, last]);
+  JSON.stringify([version, stateVersion, outlineVersion, meta.id, meta.createdAt, last]);
 
 /** If the index cannot be written, on a full disk for example, the session works without it. */
 export function storeIndex(file: SessionFile, index: SessionIndex, version: string): void {
@@ -65,6 +66,7 @@ export function storeIndex(file: SessionFile, index: SessionIndex, version: stri
     }
     const { keys, holdings } = index.places;
     for (const [key, ids] of keys) put(`key ${key}`, ids);
+    put("outline", index.outlineSince(0));
     put("head", {
       stamp: stampOf(file, version),
       density: index.density,
@@ -127,6 +129,11 @@ export class IndexFile {
       return found === undefined ? null : (this.#read(`start ${found.from}`) as StoredStart).keyframe;
     },
   };
+
+  /** Always the whole outline. */
+  outlineSince(): OutlineUpdate {
+    return this.#read("outline") as OutlineUpdate;
+  }
 
   ofKey(key: Key, before: number): number[] {
     return idsOfKey(this.#read(`key ${key}`, []) as number[], this.#head.holdings, before);

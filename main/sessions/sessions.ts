@@ -16,6 +16,7 @@ import type { RecordedEvent, TraceEvent } from "../../shared/trace/event.ts";
 import type { Key, TimeMs } from "../../shared/ids.ts";
 import { pieceAround, pieceBefore } from "../../shared/lab/pieces.ts";
 import type { Density } from "../../shared/trace/density.ts";
+import type { OutlineUpdate } from "../../shared/trace/outline/revisions.ts";
 import { SessionIndex } from "../../shared/trace/session-index.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
 import { isFull } from "../storage/refused-access.ts";
@@ -233,6 +234,11 @@ export class Sessions {
   /** The number of events over time. */
   async density(id: string): Promise<Density | null> {
     return (await this.#indexOf(id)).density;
+  }
+
+  /** Revisions count only while the session is recorded: a later index is another one. */
+  async outline(id: string, since = 0): Promise<OutlineUpdate> {
+    return (await this.#indexOf(id)).outlineSince(this.#file(id).index === null ? 0 : since);
   }
 
   /** The index of a session. For a recorded one it is made when somebody needs it: a million events take some seconds. */

@@ -4,6 +4,8 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { DataOperation } from "../../shared/node/types.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { type History, lowerBound } from "../../shared/trace/history.ts";
+import { keyAsked, nodeAsked, opAsked } from "../../shared/trace/outline/words.ts";
+import { isLab } from "../../shared/trace/typed.ts";
 import { readerFor } from "../../shared/kinds/readers.ts";
 import { isSupported } from "../base/features.ts";
 import { labStore } from "../base/store.ts";
@@ -209,13 +211,14 @@ function failureOf(error: unknown): Failure {
 export const runningOf = (running: readonly { readonly node: string }[], chosen: string | null) =>
   (running.find(({ node }) => node === chosen) ?? running[0])?.node ?? null;
 
-/** The "request" event of a request: the first matching one after it was sent. Undefined until it has arrived. */
+/** The first event of a request, which is the lab's if the node was paused. Undefined until it has arrived. */
 export function requestEventOf(history: History, operation: Operation): number | undefined {
   const { all } = history;
   for (let index = lowerBound(all, (event) => event.id <= operation.after); index < all.length; index++) {
-    const { id, name, op, key, node } = all[index]!;
-    if (name === "request" && op === operation.op && key === operation.key && node === operation.node)
-      return id;
+    const event = all[index]!;
+    if (event.name !== "request" && !isLab(event, "request-sent", "request-failed")) continue;
+    const { op, key, node } = operation;
+    if (opAsked(event) === op && keyAsked(event) === key && nodeAsked(event) === node) return event.id;
   }
   return undefined;
 }

@@ -3,7 +3,7 @@ import type { OutlineRow } from "../../shared/trace/outline/types.ts";
 
 export const filters = {
   all: () => true,
-  failed: ({ status }) => status === "failed",
+  failed: ({ status, failed = 0 }) => status === "failed" || failed > 0,
   losses: ({ kind }) => kind === "loss",
   faults: ({ kind }) => kind === "fault",
 } satisfies Record<string, (row: OutlineRow) => boolean>;

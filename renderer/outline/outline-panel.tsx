@@ -23,7 +23,8 @@ function spoken(rows: readonly OutlineRow[]): string {
 
 /** `isBrief`: it shares the column, so no row is explained. */
 export function OutlinePanel({ isBrief }: { readonly isBrief: boolean }) {
-  const { rows, counts } = useOutline();
+  const { rows, counts, leftOut = 0 } = useOutline();
+  const unlisted = rows.reduce((sum, row) => sum + (row.leftOut ?? 0), leftOut);
   const [unfolding, setUnfolding] = useState(() => filtered("all"));
   // No filter hides the answer to a request that the user sends.
   useEffect(
@@ -64,6 +65,11 @@ export function OutlinePanel({ isBrief }: { readonly isBrief: boolean }) {
         ))}
       </div>
       <OutlineTree key={unfolding.filter} {...{ rows, unfolding, setUnfolding, isBrief }} />
+      {unlisted > 0 && (
+        <div className={styles["earlier"]}>
+          Counted, but not listed: {groupedCount(unlisted)} from the middle of the session
+        </div>
+      )}
       <div aria-live="polite">
         <Aloud>{spoken(rows)}</Aloud>
       </div>

@@ -7,7 +7,7 @@ import { clusterIn } from "../../shared/trace/cluster.ts";
 import { countBetween, type Density } from "../../shared/trace/density.ts";
 import { failuresIn } from "../../shared/trace/highlights.ts";
 import type { History } from "../../shared/trace/history.ts";
-import type { OutlineRow } from "../../shared/trace/outline/types.ts";
+import type { Outline } from "../../shared/trace/outline/types.ts";
 import type { TimeSpan } from "../../shared/trace/subject.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
 import { useOutline } from "../base/session/use-outline.ts";
@@ -25,15 +25,14 @@ interface Column {
   failed: number;
 }
 
-function countRequests(outline: readonly OutlineRow[], first: TimeMs, stepMs: number): Column[] {
+function countRequests({ buckets = [] }: Outline, first: TimeMs, stepMs: number): Column[] {
   const counts = Array.from({ length: columns }, () => ({ all: 0, failed: 0 }));
-  const count = ({ at, status, rows }: OutlineRow): void => {
+  for (const { from, to, requests, failed } of buckets) {
+    const at = (from + to) / 2;
     const column = counts[Math.max(0, Math.min(columns - 1, Math.floor((at - first) / stepMs)))]!;
-    if (status !== undefined) column.all += 1;
-    if (status === "failed") column.failed += 1;
-    rows?.forEach(count);
-  };
-  outline.forEach(count);
+    column.all += requests;
+    column.failed += failed;
+  }
   return counts;
 }
 
@@ -74,7 +73,7 @@ export function Overview({ inSight }: { readonly inSight: TimeSpan | null }) {
     const hasRequests =
       !isForeign(history) && (outline.counts.requests > 0 || clusterIn(history).features.includes("keys"));
     return hasRequests
-      ? countRequests(outline.rows, history.first, length / columns)
+      ? countRequests(outline, history.first, length / columns)
       : countEvents(history, density, length / columns);
     // oxlint-disable-next-line react/exhaustive-deps
   }, [history, outline, density, length, isReading]);

@@ -98,6 +98,7 @@ export class Recordings {
       return { events: recording.index.ofKey(asKey(key), before).flatMap((id) => recording.event(id) ?? []) };
     },
     "events.find": (search) => this.get(search.session).find(search),
+    "events.outline": ({ session, since = 0 }) => ({ update: this.get(session).index.outlineSince(since) }),
     "events.density": ({ session }) => ({ density: this.get(session).index.density }),
   } satisfies Partial<Handlers>;
 }

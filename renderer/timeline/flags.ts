@@ -7,6 +7,7 @@ import { stepText } from "../base/format.ts";
 import { faultFlag } from "../../shared/faults/table.ts";
 import { smallerSide } from "../../shared/trace/network.ts";
 import type { History } from "../../shared/trace/history.ts";
+import { requestNotes } from "../../shared/trace/names.ts";
 import type { Layout } from "./lanes/layout.ts";
 import type { Tracks } from "./lanes/tracks.ts";
 import type { View } from "./types.ts";
@@ -32,7 +33,16 @@ export interface Stretch {
   readonly radius: number;
 }
 
-const unflagged = new Set(["property-held", "effect", "node-started", "load", "cluster", "connected", "gap"]);
+const unflagged = new Set([
+  "property-held",
+  "effect",
+  "node-started",
+  "load",
+  "cluster",
+  "connected",
+  "gap",
+  ...requestNotes,
+]);
 
 /** The visible actions of the lab. The end of a process has a flag only when nobody ended it on purpose. */
 export function flagsOf(input: Stretch): Flag[] {

@@ -313,6 +313,8 @@ export const commandSchemas = {
   }),
   /** Returns the number of events over time. */
   "events.density": z.object({ session: z.string() }),
+  /** Returns what happened: requests, faults and what followed. With `since`, only the changes after that revision. */
+  "events.outline": z.object({ session: z.string(), since: z.number().int().min(0).optional() }),
   ...algorithmSchemas,
   ...annotationSchemas,
   ...raftSchemas,
@@ -437,6 +439,10 @@ export interface CommandResults
   "events.density": {
     /** In the window's own form; null for a session without events. */
     density: unknown;
+  };
+  "events.outline": {
+    /** In the window's own form. */
+    update: unknown;
   };
   "events.find": { /** Null when no event matches. */ found: { id: number; at: number } | null };
 }

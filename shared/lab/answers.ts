@@ -23,6 +23,23 @@ export interface Refusal {
   readonly definite?: boolean | undefined;
 }
 
+/** The lab's client has given up, or its connection has failed. */
+export class NoAnswer extends LabError {
+  readonly #waitedMs: number;
+
+  constructor(
+    { code, message, definite }: Pick<LabError, "code" | "message" | "definite">,
+    waitedMs: number,
+  ) {
+    super(code, message, definite);
+    this.#waitedMs = waitedMs;
+  }
+
+  get waitedMs(): number {
+    return this.#waitedMs;
+  }
+}
+
 export const refusalOf = ({ code, message, definite }: Refusal): LabError =>
   new LabError(codes[code] ?? "refused", message, definite);
 

@@ -7,6 +7,7 @@ import { checkOptions } from "./needs.ts";
 import { networkHandlers } from "./network/network-commands.ts";
 import { runningNode } from "./node-checks.ts";
 import { nodeHandlers } from "./node-commands.ts";
+import { sendRequest } from "./requests.ts";
 import type { DataRequest } from "./types.ts";
 
 /** `cluster` returns the running one, or throws LabError. */
@@ -67,7 +68,7 @@ function dataHandlers(cluster: () => LabCluster) {
     const { context } = request;
     checkOptions(cluster().backend, request);
     if (typeof context === "object") await cluster().expectKnown(context);
-    return cluster().backend.data(runningNode(cluster(), node), request);
+    return sendRequest(cluster(), runningNode(cluster(), node), request);
   };
   return {
     "data.put": ({ node, ...request }) => send(node, { op: "put", ...request }),

@@ -11,7 +11,8 @@ import { LabError } from "../contract/errors.ts";
 import { type Draw, drawOf } from "../draw.ts";
 import { type Mix, mixGenerator } from "../workloads/mix.ts";
 import type { Generator } from "../workloads/types.ts";
-import type { LabBackend, LabSupervisor, LabWorkload } from "./types.ts";
+import { type Sender, sendRequest } from "./requests.ts";
+import type { LabWorkload } from "./types.ts";
 
 const baskets: Mix = {
   mix: { put: 4, get: 5, delete: 1 },
@@ -38,9 +39,7 @@ export interface LoadState {
   readonly failed: number;
 }
 
-export interface LoadOptions {
-  readonly supervisor: Pick<LabSupervisor, "all">;
-  readonly backend: LabBackend;
+export interface LoadOptions extends Sender {
   readonly workload?: LabWorkload | undefined;
   /** Returns random numbers in [0, 1). */
   readonly random: () => number;
@@ -107,7 +106,7 @@ export class Load {
     const { f, key, value } = this.#generator.next(0);
     const op = f === "write" ? "put" : f === "read" ? "get" : "delete";
     const written = typeof value === "string" && { value };
-    await this.#options.backend.data(node, { op, key: String(key), isLoad: true, ...written });
+    await sendRequest(this.#options, node, { op, key: String(key), isLoad: true, ...written });
     return true;
   }
 }

@@ -67,6 +67,8 @@ export type DataOperation = "put" | "get" | "delete";
 /** The request that every kind with the feature "keys" answers. */
 export interface KeyRequest {
   readonly kind: "data";
+  /** It belongs to a lab's background load. */
+  readonly isLoad?: true;
   readonly op: DataOperation;
   readonly key: Key;
   /** Present on put. */

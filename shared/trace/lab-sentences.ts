@@ -49,6 +49,12 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
         callSentence(node, detail.request) ??
         `The lab sent ${node} the request ${JSON.stringify(detail.request ?? {})}.`
       );
+    case "request-sent":
+      return `The lab asked ${node} to ${detail.op} ${detail.key}.`;
+    case "request-failed":
+      return `The lab asked ${node} to ${detail.op} ${detail.key}, and got ${detail.ms === undefined ? "an error" : "no answer"}.`;
+    case "demonstration":
+      return `The lab began to write keys of its own: ${detail.text ?? "a demonstration"}.`;
     case "step":
       return `Step ${detail.number ?? "?"} of the scenario: ${stepText(event.detail).replace(/\.$/, "")}.`;
     case "pace":

@@ -84,6 +84,8 @@ export const nodeEvents = {
     value: optional(text),
     /** For a long value: its beginning, its length and its SHA-256. */
     digest: optional(text),
+    /** It belongs to a lab's background load. */
+    load: mark,
   },
   /** op put, get, delete: the reply left. */
   reply: {
@@ -136,6 +138,17 @@ const diskFault = {
  * - `context`: any other event that the sentences mention, such as a "log" or a "heal".
  */
 export const proofRoles = ["write", "hop", "dropped", "fault", "wrong", "context"] as const;
+
+/** A put, get or delete that the lab has sent to `node`. The other fields are as in a node's "request". */
+const sentRequest = {
+  node: text,
+  op: text,
+  key: text,
+  value: optional(text),
+  consistency: optional(text),
+  options: optional(jsonObject),
+  load: mark,
+};
 
 /** Emitted by the lab on its own lane (op "lab", type "local", clock null). */
 export const labEvents = {
@@ -286,6 +299,12 @@ export const labEvents = {
   step: { number, of: number, words: text, show: optional(json) },
   /** The node was told to compare its keys with those of another. */
   compare: { node: text, with: text },
+  /** Only for a request by hand to a node that is paused, or that has other clients because the lab has joined it. */
+  "request-sent": sentRequest,
+  /** No answer came for a request that was sent `ms` before. Without `ms`, one that has a "request-sent" was refused. */
+  "request-failed": { ...sentRequest, ms: optional(number), error: text },
+  /** The lab is about to write these keys itself. `text` says what for. */
+  demonstration: { text, keys: texts },
   /** The node was sent a request of its kind's own. */
   call: { node: text, request: jsonObject },
   /**
@@ -315,6 +334,8 @@ export const labEvents = {
   },
   note: { text },
 };
+/** The lab's events about its own requests. They are no acts on the cluster. */
+export const requestNotes = ["request-sent", "request-failed", "demonstration"] as const;
 export type LabEventDetails = WrittenDetails<typeof labEvents>;
 
 /** Only in the session of a sketch (../pictures/sketch/events.ts). Each item has its `line`, also on the lanes of nodes. */

@@ -1,7 +1,7 @@
 /**
  * What the lab keeps in memory of a session, so that windows can read any part of it at once: states at intervals,
- * where the events of each key are, and the number of events over time. For the session that is being recorded it grows
- * with it; for a recorded one it is made when a window needs it.
+ * where the events of each key are, the number of events over time, and the outline. For the session that is being
+ * recorded it grows with it; for a recorded one it is made when a window needs it.
  */
 import type { Key, MessageId, NodeId } from "../ids.ts";
 import { type Density, DensityCount } from "./density.ts";
@@ -9,6 +9,8 @@ import { texts } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
 import { isEmptying, listsAllKeys } from "./holdings.ts";
 import { Keyframes } from "./keyframes.ts";
+import { OutlineFold } from "./outline/fold.ts";
+import type { OutlineUpdate } from "./outline/revisions.ts";
 import { fieldOf } from "./typed.ts";
 
 /** Older events of a key tell nothing about its versions that newer ones do not tell. */
@@ -19,6 +21,7 @@ const sentMax = 1_000;
 export class SessionIndex {
   readonly keyframes: Keyframes;
   readonly #count = new DensityCount();
+  #outline: OutlineFold | undefined;
   readonly #keys = new Map<string, number[]>();
   /** For messages that hand over keys: the id of the send, and for each node the last one that arrived. */
   readonly #sent = new Map<MessageId, number>();
@@ -33,6 +36,7 @@ export class SessionIndex {
   /** Takes events as they were recorded, in the order of ids and without gaps. */
   take(events: readonly RecordedEvent[]): void {
     this.keyframes.take(events);
+    if (events[0] !== undefined) (this.#outline ??= new OutlineFold(events[0])).take(events);
     for (const event of events) {
       this.#count.take(event);
       if (isEmptying(event) || listsAllKeys(event)) this.#holdings.push(event.id);
@@ -55,6 +59,11 @@ export class SessionIndex {
     for (const [key, ids] of this.#keys) this.#keys.set(key, ids.filter(isLeft));
     this.#holdings = this.#holdings.filter(isLeft);
     return first;
+  }
+
+  /** For a reader that has this revision, or 0. */
+  outlineSince(revision: number): OutlineUpdate {
+    return this.#outline?.read().since(revision) ?? { revision: 0, outline: null };
   }
 
   get density(): Density | null {

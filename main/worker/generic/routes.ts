@@ -103,11 +103,17 @@ async function readKeyRequest({ path, query }: Target, request: IncomingMessage)
   );
   if (header !== undefined)
     throw new HttpError("bad_input", `This kind of node does not take the header ${header}.`);
-  if (op === "get") return { kind: "data", op, key };
+  const asked: KeyRequest = {
+    kind: "data",
+    op,
+    key,
+    ...("x-lightcone-load" in request.headers && { isLoad: true }),
+  };
+  if (op === "get") return asked;
   const expected =
     op === "put" ? `The body must be exactly like {"value": "text"}.` : "The body must be empty.";
   const body = (await readJson(request, bodyBytesMax, expected)) ?? {};
   if (typeof body !== "object" || Object.keys(body).join() !== (op === "put" ? "value" : ""))
     throw new HttpError("bad_input", expected);
-  return { kind: "data", op, key, ...("value" in body && { value: checkValue(body.value) }) };
+  return { ...asked, ...("value" in body && { value: checkValue(body.value) }) };
 }

@@ -1,9 +1,8 @@
 /** Reaches the nodes of a simulated world. Requests are checked and answered as by the HTTP API of a real node. */
 import type { DataAnswer } from "../../contract/contract.ts";
-import { LabError } from "../../contract/errors.ts";
 import { withoutAbsent } from "../../fields.ts";
 import type { KeyResult, Outcome, Tagged } from "../../node/types.ts";
-import { plainAnswer, refusalOf } from "../answers.ts";
+import { NoAnswer, plainAnswer, refusalOf } from "../answers.ts";
 import { faultFamilies } from "../../faults/row.ts";
 import type { DataRequest, LabBackend, LabKind } from "../types.ts";
 import type { SimulatedParts } from "./faults.ts";
@@ -46,15 +45,17 @@ export class SimulatedBackend implements LabBackend {
   ): Promise<Answered<Result>> {
     const { world, supervisor, waits } = this.parts;
     const begunUs = world.time.us;
+    const waitedMs = () => (world.time.us - begunUs) / 1_000;
     return waits.until((resolve, reject) =>
       world.clients.visit<Outcome<Result>>(supervisor.get(node).id, {
         send: (host, caller) => host.request(request, caller),
         timeoutUs: answerMs * 1_000,
         answered(outcome) {
-          if (outcome.ok) resolve({ result: outcome.result, ms: (world.time.us - begunUs) / 1_000 });
+          if (outcome.ok) resolve({ result: outcome.result, ms: waitedMs() });
           else reject(refusalOf(outcome.error));
         },
-        failed: (code, message, definite) => reject(new LabError(code, message, definite || isHarmless)),
+        failed: (code, message, definite) =>
+          reject(new NoAnswer({ code, message, definite: definite || isHarmless }, waitedMs())),
       }),
     );
   }

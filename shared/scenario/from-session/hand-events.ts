@@ -2,13 +2,9 @@
  * Collects the events that a scenario is made of: those of the lab, and what nodes did apart from the background load.
  * Most events of a long session are neither, so they never have to be in memory together.
  */
-import { text } from "../../trace/detail.ts";
+import { hasMarkedLoad, looksLikeOldLoad } from "../../trace/old-load.ts";
 import { detailOf } from "../../trace/typed.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
-
-/** Version 0.1.0 did not mark its load. Its requests are known by these keys and values. */
-const oldLoadKey = /^(cart|profile|score|lamp):(ada|alan|barbara|edsger|grace)$/;
-const oldLoadValue = /^\d [a-z]+$/;
 
 export class HandEvents {
   /** In the order in which they were recorded. */
@@ -26,8 +22,7 @@ export class HandEvents {
 
   /** Whether requests say how they were asked, and whether they belong to the load. */
   get hasOptions(): boolean {
-    const { clockStore, kind } = detailOf(this.#cluster, "cluster");
-    return (clockStore ?? kind) !== undefined;
+    return hasMarkedLoad(this.#cluster);
   }
 
   /** The number of requests that were taken for the load. */
@@ -57,10 +52,8 @@ export class HandEvents {
   }
 
   #isLoad(event: RecordedEvent): boolean {
-    const { op, key } = event;
     const detail = detailOf(event, "request");
     if (this.hasOptions || detail.load === true) return detail.load === true;
-    const isUsual = op !== "put" || oldLoadValue.test(text(detail.value) ?? "");
-    return this.#hadLoad && oldLoadKey.test(key ?? "") && isUsual && detail.context === undefined;
+    return this.#hadLoad && looksLikeOldLoad(event);
   }
 }

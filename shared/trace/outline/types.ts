@@ -1,6 +1,6 @@
 /** The outline of a session: its requests, its faults, and what followed from them. It is plain JSON. */
 import type { TimeMs } from "../../ids.ts";
-import type { Subject } from "../subject.ts";
+import type { Subject, TimeSpan } from "../subject.ts";
 
 export type RowKind =
   | "request"
@@ -41,6 +41,10 @@ export interface OutlineRow {
   readonly events: readonly number[];
   /** What a row of many holds, in the order of time. */
   readonly rows?: readonly OutlineRow[];
+  /** How many more it holds than `rows` lists. Of very many, the oldest and the newest are listed. */
+  readonly leftOut?: number;
+  /** Of a load or a demonstration: how many of its requests have failed, listed or not. */
+  readonly failed?: number;
 }
 
 export interface OutlineCounts {
@@ -50,9 +54,21 @@ export interface OutlineCounts {
   readonly faults: number;
 }
 
+/** The requests that began in a span of time, listed or not. */
+export interface RequestBucket extends TimeSpan {
+  readonly requests: number;
+  readonly failed: number;
+}
+
 export interface Outline {
   /** In the order of time. */
   readonly rows: readonly OutlineRow[];
   /** With all that is folded into other rows. */
   readonly counts: OutlineCounts;
+  /** How many more rows there are than `rows` lists. */
+  readonly leftOut?: number;
+  /** In the order of time, all of one width, and without the empty ones. Absent before the first request. */
+  readonly buckets?: readonly RequestBucket[];
 }
+
+export const emptyOutline: Outline = { rows: [], counts: { requests: 0, failed: 0, losses: 0, faults: 0 } };

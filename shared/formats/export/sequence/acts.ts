@@ -4,6 +4,7 @@ import type { RecordedEvent } from "../../../trace/event.ts";
 import { faultLabel, nodesLabel } from "../../../trace/fault-labels.ts";
 import { changesFaults, type Fault, standingAt } from "../../../trace/faults.ts";
 import type { History } from "../../../trace/history.ts";
+import { requestNotes } from "../../../trace/names.ts";
 import { isDown } from "../../../trace/processes.ts";
 import { sentenceOf, stepText } from "../../../trace/sentences.ts";
 import { isSketched, laneName } from "../../../trace/sketched.ts";
@@ -11,7 +12,7 @@ import { detailOf } from "../../../trace/typed.ts";
 import type { CaptionRow, FaultRow } from "./types.ts";
 
 /** The marks and the faults say all that these events do. */
-const silent: ReadonlySet<string> = new Set(["cluster", "sketch", "effect", "pace"]);
+const silent: ReadonlySet<string> = new Set(["cluster", "sketch", "effect", "pace", ...requestNotes]);
 
 function describeBegin(history: History, fault: Fault): string {
   if (fault.kind === "process")

@@ -8,9 +8,10 @@
 import { LabError } from "../../../contract/errors.ts";
 import { keepingApart, keptApartName, holdingHints } from "../trace/divergence/kept-apart.ts";
 import { asKey, asNodeId } from "../../../ids.ts";
+import { sendRequest } from "../../../lab/requests.ts";
 import { leafMax } from "../merkle/tree.ts";
 import { Ring } from "../ring/ring.ts";
-import type { StoreCluster, StoreOperator } from "./types.ts";
+import type { StoreCluster } from "./types.ts";
 
 /** Enough for the range of the key to have branches. */
 const keysInRange = leafMax + 8;
@@ -41,7 +42,7 @@ export async function makeDiffer(cluster: StoreCluster, from: string, to: string
       throw new LabError("wrong_state", message);
     }
     await release(cluster);
-    await fill(cluster.backend, from, chosen, candidates);
+    await fill(cluster, from, chosen, candidates);
     await leaveOut(cluster, from, to, chosen);
     return { key: chosen.key };
   } finally {
@@ -121,13 +122,13 @@ function candidatesOf(cluster: StoreCluster, from: string, to: string): Candidat
 
 /** Writes the old value of the chosen key to all its owners, and other keys where the trees have too few. */
 async function fill(
-  backend: StoreOperator,
+  cluster: StoreCluster,
   node: string,
   chosen: Candidate,
   candidates: readonly Candidate[],
 ): Promise<void> {
   // A node whose trees are being built does not list them. Writing the keys again does no harm.
-  const counts = await backend.keysByRange(node);
+  const counts = await cluster.backend.keysByRange(node);
   const countIn = (name: string) => counts.get(name) ?? 0;
   const others = candidates.filter((each) => each !== chosen);
   const beside = others.filter(({ range }) => range === chosen.range).slice(0, keysInRange - 1);
@@ -136,8 +137,12 @@ async function fill(
     ...(countIn(chosen.range) > leafMax ? [] : beside),
     ...elsewhere.filter(({ range }) => countIn(range) === 0),
   ];
+  cluster.recorder.lab("demonstration", {
+    text: `Make ${node} and ${chosen.owners.at(-1)} differ`,
+    keys: [chosen, ...missing, chosen].map(({ key }) => key),
+  });
   const [answer] = await Promise.all(
-    [chosen, ...missing].map(({ key, owners }) => put(backend, node, key, "bread", owners.length)),
+    [chosen, ...missing].map(({ key, owners }) => put(cluster, node, key, "bread", owners.length)),
   );
   if (answer!.replicas.join() !== chosen.owners.join())
     throw new LabError("wrong_state", "A node is joining or leaving: try again when the keys have moved.");
@@ -154,7 +159,7 @@ async function leaveOut(
   for (const rule of rules) network.addRule(rule);
   try {
     await supervisor.fence();
-    await put(cluster.backend, from, key, "milk", owners.length - 1);
+    await put(cluster, from, key, "milk", owners.length - 1);
   } catch (error) {
     await release(cluster);
     throw error;
@@ -168,5 +173,14 @@ async function leaveOut(
 }
 
 /** Writes to the first `n` owners, and waits for all of them. */
-const put = (backend: StoreOperator, node: string, key: string, value: string, n: number) =>
-  backend.data(node, { op: "put", key, value, n, r: 1, w: n, sloppy: false, consistency: "eventual" });
+const put = (cluster: StoreCluster, node: string, key: string, value: string, n: number) =>
+  sendRequest(cluster, node, {
+    op: "put",
+    key,
+    value,
+    n,
+    r: 1,
+    w: n,
+    sloppy: false,
+    consistency: "eventual",
+  });

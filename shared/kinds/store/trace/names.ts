@@ -4,7 +4,6 @@ import {
   boolean,
   json,
   jsonObject,
-  mark,
   nullable,
   number,
   object,
@@ -31,8 +30,6 @@ export const storeEvents = {
     if: optional(record(json)),
     /** What the client said it had read, as "node:counter"; absent when it left that to the coordinator. */
     context: optional(texts),
-    /** On a lab's real nodes: the request belongs to the background load. */
-    load: mark,
     /**
      * On a lab's real nodes, what the client named itself: n, r, w, sloppy, consistency, token, if, forward and wait.
      * `session` is true when it continued a causal session.

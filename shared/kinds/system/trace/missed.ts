@@ -26,7 +26,7 @@ const hadNoEffect = (write: Write): boolean =>
   (detailOf(write.reply, "reply").ok === true && !isAcknowledged(write));
 
 /** The value or element that a request writes; undefined for an operation whose meaning is not known. */
-function writtenBy(asked: RecordedEvent): Json | undefined {
+export function writtenBy(asked: RecordedEvent): Json | undefined {
   const { f, value = null } = detailOf(asked, "request");
   if (f === "cas") return Array.isArray(value) ? (value[1] as Json) : undefined;
   return f === "delete" ? null : f === "put" || f === "add" ? value : undefined;

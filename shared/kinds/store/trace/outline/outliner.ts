@@ -1,0 +1,58 @@
+/** The outline of the store. */
+import { isRecord } from "../../../../trace/detail.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import { Copies } from "../../../../trace/outline/copies.ts";
+import type { Outliner } from "../../../../trace/outline/kind.ts";
+import { plainOutliner } from "../../../../trace/outline/plain.ts";
+import { keyOutcome, keyTitle } from "../../../../trace/outline/words.ts";
+import { detailOf } from "../../../../trace/typed.ts";
+import { keptApartName } from "../divergence/kept-apart.ts";
+import { conflictWatcher } from "./conflicts.ts";
+import { leaderWatcher } from "./leaders.ts";
+import { Repairs } from "./repairs.ts";
+import { staleReadWatcher } from "./stale-reads.ts";
+import { StrongWrites } from "./strong-writes.ts";
+import { Versions } from "./versions.ts";
+
+const carriers = new Set(["REPLICATE", "READ_REPLY", "HINTS", "HANDOVER", "REPAIR", "REPAIRED", "CATCH_UP"]);
+
+/** Earlier versions did not announce the writes that make two nodes differ. They are known by their keys and options. */
+function isOfDemonstration(event: RecordedEvent): boolean {
+  if (event.op === "lab") return detailOf(event, "rule", "end-rule").name === keptApartName;
+  const options = event.detail?.["options"];
+  return (
+    isRecord(options) &&
+    options["sloppy"] === false &&
+    options["r"] === 1 &&
+    event.op === "put" &&
+    /^demo-\d+$/.test(event.key ?? "")
+  );
+}
+
+export const storeOutliner: Outliner = {
+  title: (asked) => detailOf(asked, "raft-request").text ?? keyTitle(asked),
+  outcome: keyOutcome,
+  isOfLoad: plainOutliner.isOfLoad,
+  isOfDemonstration,
+  names: new Set([
+    ...plainOutliner.names,
+    ...carriers,
+    ...["stored", "overtaken", "conflict", "discarded", "renamed", "handover", "reaped", "old-data", "move"],
+    ...["hint-kept", "hints-delivered", "hints-passed", "hints-dropped"],
+    ...["request", "reply", "log", "append", "apply", "role", "recovery", "violation"].map(
+      (name) => `raft-${name}`,
+    ),
+  ]),
+  watchers(parts) {
+    const copies = new Copies(parts, ({ name }) => carriers.has(name));
+    return [
+      copies,
+      new Versions(parts, copies),
+      conflictWatcher(parts, copies),
+      staleReadWatcher(parts, copies),
+      new Repairs(parts, copies),
+      new StrongWrites(parts),
+      leaderWatcher(parts),
+    ];
+  },
+};

@@ -1,0 +1,137 @@
+/** The losses and stale reads of strong keys. The latest acknowledged write of a key is lost when no log has its entry. */
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import { holderOf } from "../../../../trace/holdings.ts";
+import { keysMax } from "../../../../trace/outline/copies.ts";
+import type { Cell, Table } from "../../../../trace/outline/journal.ts";
+import type { Parts, Watcher } from "../../../../trace/outline/kind.ts";
+import { keyValues, RegisterReads } from "../../../../trace/outline/register-reads.ts";
+import { Sight } from "../../../../trace/outline/sight.ts";
+import { isStrongAsked } from "../../../../trace/outline/words.ts";
+import { type DetailOf, detailOf, typed } from "../../../../trace/typed.ts";
+
+interface Log {
+  readonly node: string;
+  readonly group: number;
+  readonly charter: string;
+  /** The entries up to here are in a snapshot. */
+  readonly base: number;
+  readonly last: number;
+  /** The first index and the term of each run of entries. */
+  readonly terms: readonly (readonly [number, number])[];
+}
+
+interface Entry extends Pick<Log, "group" | "charter"> {
+  readonly index: number;
+  /** Undefined when it was in a snapshot already. */
+  readonly term: number | undefined;
+  readonly asked: RecordedEvent;
+  readonly reply: RecordedEvent;
+  readonly isListed: boolean;
+}
+
+const termAt = ({ terms }: Log, index: number) => terms.findLast(([first]) => first <= index)?.[1];
+
+const holds = (log: Log, { group, charter, index, term }: Entry): boolean =>
+  log.group === group &&
+  log.charter === charter &&
+  index <= log.last &&
+  (index <= log.base || term === undefined || termAt(log, index) === term);
+
+function appended(log: Log, { index = 0, entries = [] }: DetailOf<"raft-append">): Log {
+  const terms = log.terms.filter(([first]) => first < index);
+  for (const [offset, { term = 0 }] of entries.entries())
+    if (terms.at(-1)?.[1] !== term) terms.push([index + offset, term]);
+  return { ...log, terms, last: index + entries.length - 1 };
+}
+
+export class StrongWrites implements Watcher {
+  readonly #parts: Parts;
+  readonly #reads: RegisterReads;
+  readonly #sight: Sight;
+  /** By node and group. */
+  readonly #logs: Table<string, Log>;
+  readonly #entries: Table<string, Entry>;
+  readonly #down: Table<string, boolean>;
+  readonly #generation: Cell<number>;
+
+  constructor(parts: Parts) {
+    const { journal } = (this.#parts = parts);
+    this.#reads = new RegisterReads(parts, { ...keyValues, isFollowed: isStrongAsked });
+    this.#sight = new Sight(journal);
+    this.#logs = journal.table();
+    this.#entries = journal.table();
+    this.#down = journal.table();
+    this.#generation = journal.cell(0);
+  }
+
+  take(event: RecordedEvent): void {
+    if (event.type !== "local") return;
+    this.#reads.take(event);
+    if (this.#sight.take(event)) this.#entries.deleteIf(() => true);
+    if (event.name === "reply") this.#answered(event);
+    else if (event.op === "consensus" || event.op === "lab") this.#follow(event);
+  }
+
+  #follow(event: RecordedEvent): void {
+    const [node, { name, detail }] = [holderOf(event), typed(event)];
+    if (name === "raft-request") for (const key of detail.keys ?? []) this.#reads.giveUp(key);
+    else if (name === "exited" || name === "node-started") this.#down.set(node, name === "exited");
+    else if (name === "raft-recovery") this.#recovered(detail);
+    else if (name === "wipe" || name === "node-removed") {
+      this.#logs.deleteIf((log) => log.node === node);
+      this.#judge(event);
+    } else if (name === "raft-log") {
+      const { group = 0, charter = "", base = 0, last = 0, terms = [], reason } = detail;
+      this.#logs.set(`${node} ${group}`, { node, group, charter, base, last, terms });
+      if (reason !== "compacted") this.#judge(event);
+    } else if (name === "raft-append") {
+      const log = this.#logs.get(`${node} ${detail.group}`);
+      if (log === undefined) return;
+      this.#logs.set(`${node} ${log.group}`, appended(log, detail));
+      if ((detail.index ?? 0) <= log.last) this.#judge(event);
+    }
+  }
+
+  #answered(reply: RecordedEvent): void {
+    const { key, node, op } = reply;
+    if (op === "get" || key === undefined || this.#logs.all.size === 0 || !this.#sight.isWhole) return;
+    const { group = 0, index = Infinity } = detailOf(reply, "reply");
+    const [request, log] = [this.#parts.requests.of(reply), this.#logs.get(`${node} ${group}`)];
+    if (request?.status !== "ok" || log === undefined || index > log.last) return;
+    const [{ charter }, before] = [log, this.#entries.get(key)];
+    if (
+      before === undefined
+        ? this.#entries.all.size >= keysMax
+        : before.charter === charter && before.index > index
+    )
+      return;
+    this.#entries.set(key, {
+      group,
+      charter,
+      index,
+      term: termAt(log, index),
+      asked: request.asked,
+      reply,
+      isListed: false,
+    });
+  }
+
+  /** A recovery takes what the running nodes have into new logs, where its entries cannot be followed. */
+  #recovered({ generation = 0 }: DetailOf<"raft-recovery">): void {
+    if (generation <= this.#generation.value) return;
+    this.#generation.value = generation;
+    const logs = [...this.#logs.all.values()].filter(({ node }) => !this.#down.get(node));
+    this.#entries.deleteIf((entry) => logs.some((log) => holds(log, entry)));
+  }
+
+  #judge(cause: RecordedEvent): void {
+    const logs = [...this.#logs.all.values()];
+    for (const [key, entry] of this.#entries.all) {
+      const isLost = !logs.some((log) => holds(log, entry));
+      if (isLost === entry.isListed) continue;
+      this.#entries.set(key, { ...entry, isListed: isLost });
+      if (isLost) this.#parts.findings.loss(entry.asked, entry.reply, cause);
+      else this.#parts.findings.withdrawLoss(entry.asked);
+    }
+  }
+}

@@ -1,0 +1,160 @@
+/**
+ * Tells the outline which versions of eventual keys each node holds, and which writes they have knowingly replaced.
+ *
+ * A replica drops a version only for one whose writer had seen it. There are two exceptions: last-write-wins, which
+ * says so in an event, and the dots of a node that has lost its disk or its clock, which may stand for other writes.
+ */
+import { nodeOf } from "../../../../clock/dotted.ts";
+import type { TimeMs } from "../../../../ids.ts";
+import { none } from "../../../../lists.ts";
+import { texts } from "../../../../trace/detail.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import { holderOf } from "../../../../trace/holdings.ts";
+import {
+  type Copies,
+  holding,
+  isAmong,
+  type KeyState,
+  replacing,
+  versionsIn,
+  type Write,
+} from "../../../../trace/outline/copies.ts";
+import type { Table } from "../../../../trace/outline/journal.ts";
+import type { Parts, Watcher } from "../../../../trace/outline/kind.ts";
+import { type DetailOf, fieldOf, typed } from "../../../../trace/typed.ts";
+import { isSeen, partsOf, seenOf } from "../copies.ts";
+
+/** The place of the keys that a node has set aside. No node has this name. */
+const aside = " aside";
+const handoverMsMax = 60_000;
+/** With more keys than this, a handover counts as what its sender holds when it arrives. */
+const handoverKeysMax = 500;
+
+interface Handover {
+  readonly at: TimeMs;
+  readonly keys: ReadonlyMap<string, KeyState>;
+}
+
+export class Versions implements Watcher {
+  readonly #parts: Parts;
+  readonly #copies: Copies;
+  /** The nodes that have lost their disk or their clock. */
+  readonly #forgetful: Table<string, true>;
+  /** What was held when a handover was sent: by its message, and by the node that has received it last. */
+  readonly #handovers: Table<string, Handover>;
+
+  constructor(parts: Parts, copies: Copies) {
+    this.#parts = parts;
+    this.#copies = copies;
+    this.#forgetful = parts.journal.table();
+    this.#handovers = parts.journal.table();
+  }
+
+  take(event: RecordedEvent): void {
+    if (event.name === "HANDOVER") return this.#carry(event);
+    if (event.type !== "local" || event.name === "request" || event.name === "reply") return;
+    const [{ name, key }, copies] = [event, this.#copies];
+    if (name === "wipe" || name === "old-disk" || fieldOf(event, "clock") === "lost")
+      this.#forgetful.set(holderOf(event), true);
+    else if (name === "old-data") copies.changeAll(event, (state) => afterOldData(state, event));
+    else if (event.op !== "consensus")
+      for (const each of key === undefined ? texts(event.detail?.["keys"]) : [key]) {
+        const state = this.#after(event, each, copies.of(each));
+        if (state !== null) copies.set(each, state, event);
+      }
+  }
+
+  pass(now: TimeMs): void {
+    this.#handovers.deleteIf(({ at }) => now - at > handoverMsMax);
+  }
+
+  /** Null when the event changes no copy. */
+  #after(event: RecordedEvent, key: string, state: KeyState): KeyState | null {
+    const [{ node }, { name, detail }] = [event, typed(event)];
+    switch (name) {
+      case "stored":
+        return this.#stored(state, event, detail);
+      case "overtaken":
+      case "conflict":
+        return this.#merged(state, node, detail.dots ?? none);
+      case "hint-kept":
+        return this.#merged(state, node, detail.dots ?? none, detail.target);
+      case "hints-delivered": {
+        const merged = this.#merged(state, node, versionsIn(state, detail.target ?? ""), detail.target);
+        return holding(merged, node, none, detail.target);
+      }
+      case "hints-passed":
+      case "hints-dropped":
+        return holding(state, node, none, detail.target);
+      case "handover": {
+        const given = versionsIn(this.#handovers.get(node)?.keys.get(key) ?? state, detail.from ?? "");
+        // The event does not say which of them the node keeps, so all count until it does.
+        return holding(state, node, [...new Set([...versionsIn(state, node), ...given])]);
+      }
+      case "renamed":
+        return replacing(state, [detail.dot ?? ""], (write) => isAmong(write, [detail.was ?? ""]));
+      case "discarded":
+        return { ...state, writes: state.writes.map((write) => discarded(write, detail)) };
+      case "reaped": {
+        const writes = state.writes.filter((write) => !isAmong(write, versionsIn(state, node)));
+        return holding({ ...state, writes }, node, none);
+      }
+      default:
+        return null;
+    }
+  }
+
+  #stored(
+    state: KeyState,
+    event: RecordedEvent,
+    { dot = "", dots, siblings = 1 }: DetailOf<"stored">,
+  ): KeyState {
+    const { node, request } = event;
+    const before = versionsIn(state, node);
+    // Older sessions have only the number of versions.
+    const after = dots ?? [...before, dot].slice(-Math.max(1, siblings));
+    const hasDot = ({ versions }: Pick<Write, "versions">) => versions.includes(dot);
+    if (request === undefined || state.copies.some(hasDot) || nodeOf(partsOf(dot)[0]) !== node)
+      return this.#merged(state, node, after);
+    const asked = this.#parts.requests.of(event)?.asked;
+    const read = asked && seenOf(asked);
+    const isReplaced = (version: string) =>
+      !after.includes(version) && (before.includes(version) || (read != null && isSeen(version, read)));
+    const replaced = replacing(
+      state,
+      [dot],
+      (write) => !write.isListed && !write.isDiscarded && write.versions.some(isReplaced),
+    );
+    return holding(this.#copies.written(replaced, event, dot), node, after);
+  }
+
+  #merged(state: KeyState, node: string, after: readonly string[], place = ""): KeyState {
+    const before = versionsIn(state, node, place);
+    const isReplaced = (write: Write) =>
+      !isAmong(write, after) &&
+      isAmong(write, before) &&
+      !write.isDiscarded &&
+      !this.#forgetful.get(partsOf(write.versions[0]!)[0]);
+    return holding(replacing(state, after, isReplaced), node, after, place);
+  }
+
+  #carry({ type, node, message, at }: RecordedEvent): void {
+    const { all } = this.#copies;
+    if (type === "send" && all.size <= handoverKeysMax)
+      this.#handovers.set(message!, { at, keys: new Map(all) });
+    if (type === "receive")
+      this.#handovers.set(node, this.#handovers.get(message) ?? { at, keys: new Map() });
+  }
+}
+
+function discarded(write: Write, { dot, by }: DetailOf<"discarded">): Write {
+  if (write.versions[0] !== dot) return write;
+  return { ...write, isDiscarded: true, versions: write.versions.filter((version) => version !== by) };
+}
+
+function afterOldData(state: KeyState, event: RecordedEvent): KeyState {
+  const [{ node }, became] = [event, fieldOf(event, "became")];
+  const both = [...versionsIn(state, node), ...versionsIn(state, node, aside)];
+  if (became === "set aside") return holding(holding(state, node, none), node, both, aside);
+  return holding(became === "dropped" ? state : holding(state, node, both), node, none, aside);
+}

@@ -1,0 +1,52 @@
+/**
+ * Sends a put, get or delete, and records what the node's own events may not tell: that the request waits for a paused
+ * node, or that its client got no answer. A request that goes the usual way needs no event of the lab.
+ */
+import type { DataAnswer } from "../contract/contract.ts";
+import { LabError } from "../contract/errors.ts";
+import { withoutAbsent } from "../fields.ts";
+import { isAble } from "../node/features.ts";
+import type { LabEventDetails } from "../trace/names.ts";
+import { tracedValue } from "../trace/traced-value.ts";
+import { NoAnswer } from "./answers.ts";
+import type { DataRequest, LabBackend, LabRecorder, LabSupervisor } from "./types.ts";
+
+export interface Sender {
+  readonly backend: LabBackend;
+  readonly recorder: LabRecorder;
+  readonly supervisor: Pick<LabSupervisor, "all">;
+}
+
+function detailOf(node: string, request: DataRequest): LabEventDetails["request-sent"] {
+  const { op, key, value, consistency, n, r, w, isLoad } = request;
+  const options = (n ?? r ?? w) === undefined ? undefined : withoutAbsent({ n, r, w });
+  const load = isLoad === true ? isLoad : undefined;
+  return {
+    node,
+    op,
+    key,
+    ...withoutAbsent({ value: value && tracedValue(value), consistency, options, load }),
+  };
+}
+
+/** The lab knows no process of a node that it has joined. Real servers have clients that record each request. */
+function isAnnounced({ backend, supervisor }: Sender, node: string): boolean {
+  const { status, pid } = supervisor.all().find(({ id }) => id === node) ?? {};
+  return (status === "paused" || pid === null) && isAble(backend.kind.state.features, "host");
+}
+
+/** Rejects with LabError. */
+export async function sendRequest(sender: Sender, node: string, request: DataRequest): Promise<DataAnswer> {
+  const { backend, recorder } = sender;
+  const isSent = request.isLoad !== true && isAnnounced(sender, node);
+  if (isSent) recorder.lab("request-sent", detailOf(node, request));
+  try {
+    return await backend.data(node, request);
+  } catch (error) {
+    if (error instanceof NoAnswer || (isSent && error instanceof LabError)) {
+      const waited = error instanceof NoAnswer && { ms: error.waitedMs };
+      recorder.lab("request-failed", { ...detailOf(node, request), error: error.code, ...waited });
+    }
+    throw error;
+  }
+}

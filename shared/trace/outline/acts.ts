@@ -1,0 +1,143 @@
+/** What each event of the lab is called in the outline, and which faults it begins and ends. */
+import { describeDiskFaults } from "../../faults/describe-disk.ts";
+import { describeLink } from "../../faults/describe-network.ts";
+import { chipOf, faultSentence } from "../../faults/table.ts";
+import { capitalised } from "../../text/phrases.ts";
+import type { RecordedEvent } from "../event.ts";
+import { faultLabel } from "../fault-labels.ts";
+import { labSentence } from "../lab-sentences.ts";
+import { foldNetwork, linkOf, type NetworkState } from "../network.ts";
+import { type DetailOf, fieldOf, typed } from "../typed.ts";
+import type { RowKind } from "./types.ts";
+
+/** A fault has a name such as "disk node-1". An act ends those with one of its names, or with one as their first word. */
+export interface Act {
+  readonly kind: RowKind;
+  readonly title: string;
+  readonly begins?: string;
+  readonly ends?: readonly string[];
+}
+
+const fault = (title: string, more: Pick<Act, "begins" | "ends"> = {}): Act => ({
+  kind: "fault",
+  title,
+  ...more,
+});
+const replacing = (name: string, isFaulty: boolean) => ({ ends: [name], ...(isFaulty && { begins: name }) });
+const shortened = (sentence: string): string => capitalised(sentence.replace(/^The lab |\.$/g, ""));
+
+export const downAct = (node: string, how: string): Act =>
+  fault(`${node} ${how}`, { begins: `down ${node}`, ends: [`pause ${node}`] });
+
+/** Null for an event that needs no row. */
+export function actOf(event: RecordedEvent): Act | null {
+  const node = fieldOf(event, "node") ?? "a node";
+  const act = processAct(event, node) ?? networkAct(event) ?? otherAct(event, node);
+  if (act !== null) return act;
+  const [sentence, chip] = [faultSentence(event), chipOf(event)];
+  if (sentence === null) return null;
+  return fault(shortened(sentence), chip === null ? {} : replacing(`${chip.kind} ${node}`, chip.how !== ""));
+}
+
+function processAct(event: RecordedEvent, node: string): Act | null {
+  const { name, detail } = typed(event);
+  const by = fieldOf(event, "expected") === false ? " from outside" : "";
+  switch (name) {
+    case "kill":
+      return downAct(node, "killed");
+    case "stop":
+      return downAct(node, "stopped");
+    case "crash":
+      return downAct(node, "crashed");
+    case "exited":
+      if (detail.signal === "SIGKILL") return downAct(node, `killed${by}`);
+      return downAct(node, detail.code === 0 || detail.signal === "SIGTERM" ? `stopped${by}` : "crashed");
+    case "pause":
+      return fault(`${node} paused${by}`, { begins: `pause ${node}` });
+    case "resume":
+      return fault(`${node} resumed${by}`, { ends: [`pause ${node}`] });
+    case "restart":
+      return fault(`${node} restarted${detail.clock === "lose" ? " without its clock" : ""}`, {
+        ends: [`down ${node}`],
+      });
+    case "node-added":
+      return { kind: "membership", title: `${node} added` };
+    case "node-removed":
+      return { kind: "membership", title: `${node} removed`, ends: [`down ${node}`] };
+    default:
+      return null;
+  }
+}
+
+/** Takes the events of links that were changed together. */
+export function linksTitle(changes: readonly DetailOf<"link">[]): string {
+  const hows = new Set(changes.map(({ settings = {} }) => describeLink(settings) || "healed"));
+  const links = [...new Set(changes.map(linkOf))];
+  return faultLabel({ kind: "impaired", links, how: hows.size === 1 ? [...hows][0]! : "changed" });
+}
+
+function networkAct(event: RecordedEvent): Act | null {
+  const { name, detail } = typed(event);
+  const told = () => shortened(faultSentence(event)!);
+  switch (name) {
+    case "partition": {
+      const network: NetworkState = { partition: null, links: new Map() };
+      foldNetwork(network, event);
+      const label = faultLabel({ kind: "partition", partition: network.partition! });
+      return fault(label.replace(/^(nodes|cut|each)\b/, capitalised), replacing("partition", true));
+    }
+    case "heal":
+      return fault("Network healed", { ends: detail.rules === true ? ["partition", "rule"] : ["partition"] });
+    case "link":
+      return fault(
+        linksTitle([detail]),
+        replacing(`link ${linkOf(detail)}`, describeLink(detail.settings ?? {}) !== ""),
+      );
+    case "rule":
+      return fault(told(), { begins: `rule ${detail.name ?? event.id}` });
+    case "end-rule":
+      return fault(told(), { ends: [`rule ${detail.name}`] });
+    case "lose-answers":
+      return fault(told(), { begins: `answers ${detail.id}` });
+    case "end-answer-loss":
+      return fault(told(), { ends: (detail.ids ?? []).map((id) => `answers ${id}`) });
+    default:
+      return null;
+  }
+}
+
+function diskAct(node: string, detail: DetailOf<"disk">): Act {
+  if (detail["power-cut"] === true) return downAct(node, "lost its power");
+  const faults = describeDiskFaults(detail).join("; ").replace("the disk is full", "full");
+  if (faults !== "") return fault(`Disk of ${node}: ${faults}`, { begins: `disk ${node}` });
+  if (detail.only !== undefined) return fault(`One fault of the disk of ${node} ended`);
+  return fault(`Disk of ${node} healed`, { ends: [`disk ${node}`] });
+}
+
+function otherAct(event: RecordedEvent, node: string): Act | null {
+  const { name, detail } = typed(event);
+  switch (name) {
+    case "disk":
+      return diskAct(node, detail);
+    case "wipe":
+      return fault(`Disk of ${node} wiped`);
+    case "property-broken":
+      return { kind: "violation", title: `Property “${detail.name ?? "?"}” is broken` };
+    case "workload-failed":
+      return { kind: "violation", title: detail.headline ?? "The run has failed" };
+    case "note":
+      return { kind: "note", title: detail.text ?? "A note" };
+    case "compare":
+      return { kind: "note", title: `${node} compares its keys with ${detail.with ?? "another node"}` };
+    case "disconnected":
+      if (detail.ended === true) return downAct(node, "stopped");
+      return { kind: "note", title: `The lab lost its connection to ${node}` };
+    case "gap":
+    case "settings":
+    case "disk-copy":
+    case "lease-ended":
+      return { kind: "note", title: labSentence(event, false).replace(/\.$/, "") };
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,237 @@
+/**
+ * Follows the copies of each write, to list an acknowledged one as lost when its last copy goes.
+ *
+ * A version that has knowingly replaced a write stands for it. Once such a version is acknowledged itself, the older
+ * write is no longer followed. So a key has few writes here. The verdict waits for messages that may carry a copy, and
+ * it is withdrawn if a copy turns up.
+ */
+import type { TimeMs } from "../../ids.ts";
+import { none } from "../../lists.ts";
+import { labLane, type RecordedEvent } from "../event.ts";
+import { holderOf, isEmptying, listsAllKeys } from "../holdings.ts";
+import { detailOf, fieldOf, isLab } from "../typed.ts";
+import { Flights } from "./flights.ts";
+import type { Table } from "./journal.ts";
+import type { Parts, Watcher } from "./kind.ts";
+import { Sight } from "./sight.ts";
+
+/** Further keys are not followed. */
+export const keysMax = 20_000;
+const writesMax = 64;
+
+export interface Write {
+  readonly asked: RecordedEvent;
+  /** Its own version, and then those that stand for it. */
+  readonly versions: readonly string[];
+  readonly acknowledged: RecordedEvent | undefined;
+  /** The event that destroyed its last copy. */
+  readonly gone: RecordedEvent | undefined;
+  /** It has lost against a concurrent write at some node. */
+  readonly isDiscarded: boolean;
+  readonly isListed: boolean;
+}
+
+/** A node may hold a key in several places: in its own data, which is "", and as a hint for each other node. */
+interface Copy {
+  readonly node: string;
+  readonly place: string;
+  readonly versions: readonly string[];
+}
+
+export interface KeyState {
+  readonly copies: readonly Copy[];
+  readonly writes: readonly Write[];
+  /** The row of the load that has written the key last, if one has. */
+  readonly load: string | undefined;
+}
+
+const unwritten: KeyState = { copies: none, writes: none, load: undefined };
+
+export const versionsIn = ({ copies }: KeyState, node: string, place = ""): readonly string[] =>
+  copies.find((copy) => copy.node === node && copy.place === place)?.versions ?? none;
+
+export const isAmong = (write: Write, versions: readonly string[]): boolean =>
+  versions.some((version) => write.versions.includes(version));
+
+export function holding(state: KeyState, node: string, versions: readonly string[], place = ""): KeyState {
+  const copies = state.copies.filter((copy) => copy.node !== node || copy.place !== place);
+  if (versions.length > 0) copies.push({ node, place, versions });
+  return { copies, writes: state.writes, load: state.load };
+}
+
+/** Lets the versions stand for the writes that they have replaced. */
+export function replacing(
+  state: KeyState,
+  heirs: readonly string[],
+  isReplaced: (write: Write) => boolean,
+): KeyState {
+  if (!state.writes.some(isReplaced)) return state;
+  // While a quorum is out of reach, failed writes replace each other without end.
+  const isNeeded = (version: string, index: number, all: readonly string[]) =>
+    index === 0 ||
+    index > all.length - writesMax ||
+    state.copies.some((copy) => copy.versions.includes(version));
+  const writes = state.writes.map((write) =>
+    isReplaced(write) ? { ...write, versions: [...write.versions.filter(isNeeded), ...heirs] } : write,
+  );
+  return { ...state, writes };
+}
+
+export class Copies implements Watcher {
+  readonly #parts: Parts;
+  readonly #sight: Sight;
+  /** The versions of each key that are new or still held, with the times of their requests. */
+  readonly #births: Table<string, readonly (readonly [string, TimeMs])[]>;
+  readonly #flights: Flights;
+  readonly #keys: Table<string, KeyState>;
+  /** The keys whose verdict waits for a message, each with the event that has destroyed a copy. */
+  readonly #doubted: Table<string, RecordedEvent>;
+  /** For each node, the fault that is to blame if it starts with less than it had. */
+  readonly #harms: Table<string, RecordedEvent>;
+
+  /** `isCarrier` takes an end of a message, and tells whether it may carry versions. */
+  constructor(parts: Parts, isCarrier: (end: RecordedEvent) => boolean) {
+    const { journal } = (this.#parts = parts);
+    this.#sight = new Sight(journal);
+    this.#flights = new Flights(journal, isCarrier);
+    this.#keys = journal.table();
+    this.#doubted = journal.table();
+    this.#births = journal.table();
+    this.#harms = journal.table();
+  }
+
+  get all(): ReadonlyMap<string, KeyState> {
+    return this.#keys.all;
+  }
+
+  of(key: string): KeyState {
+    return this.#keys.get(key) ?? unwritten;
+  }
+
+  writtenAt(key: string, version: string): TimeMs | undefined {
+    return this.#births.get(key)?.findLast(([each]) => each === version)?.[1];
+  }
+
+  take(event: RecordedEvent): void {
+    if (this.#flights.take(event)) this.#judgeDoubted();
+    if (event.name === "reply") return this.#answered(event);
+    if (event.type !== "local" || event.key !== undefined) return;
+    if (this.#sight.take(event)) this.#forgetWrites(event);
+    const node = holderOf(event);
+    if (
+      isLab(event, "exited")
+        ? fieldOf(event, "expected") === false
+        : isLab(event, "kill", "stop", "damage", "old-disk")
+    )
+      this.#harms.set(node, event);
+    else if (event.node === labLane && isEmptying(event))
+      this.changeAll(event, (state) => ({
+        ...state,
+        copies: state.copies.filter((copy) => copy.node !== node),
+      }));
+    else if (listsAllKeys(event) || (event.name === "start" && isEmptying(event))) this.#recovered(event);
+  }
+
+  pass(now: TimeMs): void {
+    this.#flights.pass(now);
+    this.#judgeDoubted();
+  }
+
+  /** The state with a new write, whose version the event is the first to store. */
+  written(state: KeyState, stored: RecordedEvent, version: string): KeyState {
+    const request = this.#parts.requests.of(stored);
+    if (request === undefined || request.asked.op === "get") return state;
+    const { asked, parent: load, status } = request;
+    const births = (this.#births.get(stored.key) ?? none).filter(
+      ([each], index, all) =>
+        index >= all.length - 3 || state.copies.some((copy) => copy.versions.includes(each)),
+    );
+    if (births.length > 0 || this.all.size < keysMax)
+      this.#births.set(stored.key!, [...births, [version, asked.at]]);
+    if (status === "failed" || !this.#sight.isWhole) return { ...state, load };
+    // The network may deliver a forwarded request twice.
+    const isSame = (write: Write) => write.asked === asked;
+    if (state.writes.some(isSame)) return replacing(state, [version], isSame);
+    const write = {
+      asked,
+      versions: [version],
+      acknowledged: undefined,
+      gone: undefined,
+      isDiscarded: false,
+      isListed: false,
+    };
+    const dropped =
+      state.writes.length < writesMax
+        ? null
+        : (state.writes.find((each) => !each.acknowledged) ?? state.writes[0]);
+    return {
+      copies: state.copies,
+      writes: [...state.writes.filter((each) => each !== dropped), write],
+      load,
+    };
+  }
+
+  /** `cause` is to blame for the copies that the new state lacks. */
+  set(key: string, state: KeyState, cause: RecordedEvent): void {
+    if (this.#keys.all.size >= keysMax && !this.#keys.all.has(key)) return;
+    const writes = state.writes.map((write) => this.#judged(key, state, write, cause));
+    this.#keys.set(key, { copies: state.copies, writes, load: state.load });
+  }
+
+  changeAll(cause: RecordedEvent, changed: (state: KeyState, key: string) => KeyState): void {
+    for (const [key, state] of this.#keys.all) this.set(key, changed(state, key), cause);
+  }
+
+  #judged(key: string, { copies }: KeyState, write: Write, cause: RecordedEvent): Write {
+    const { asked, acknowledged, isListed, gone = cause } = write;
+    if (copies.some(({ versions }) => isAmong(write, versions))) {
+      if (isListed) this.#parts.findings.withdrawLoss(asked);
+      return write.gone === undefined ? write : { ...write, gone: undefined, isListed: false };
+    }
+    if (isListed) return write;
+    if (acknowledged === undefined) return { ...write, gone };
+    const isDoubted = !write.isDiscarded && this.#flights.mayCarry(key, asked.at, gone.at);
+    if (isDoubted) this.#doubted.set(key, gone);
+    else this.#parts.findings.loss(asked, acknowledged, gone);
+    return { ...write, gone, isListed: !isDoubted };
+  }
+
+  #judgeDoubted(): void {
+    if (this.#doubted.all.size === 0) return;
+    for (const key of [...this.#doubted.all.keys()].sort())
+      this.set(key, this.of(key), this.#doubted.delete(key)!);
+  }
+
+  #answered(reply: RecordedEvent): void {
+    const { key = "", request, op } = reply;
+    if (op === "get" || this.#parts.requests.of(reply)?.status !== "ok") return;
+    const state = this.of(key);
+    const own = state.writes.find(({ asked }) => asked.request === request);
+    if (own === undefined) return;
+    const writes = state.writes
+      .filter((write) => write === own || !(write.isListed || write.versions.includes(own.versions[0]!)))
+      .map((write) => (write === own ? { ...own, acknowledged: reply } : write));
+    this.set(key, { ...state, writes }, reply);
+  }
+
+  #recovered(event: RecordedEvent): void {
+    const held = new Map(
+      (detailOf(event, "recovered", "present").held ?? []).map(([key = "", ...versions]) => [key, versions]),
+    );
+    const cause = this.#harms.get(event.node) ?? event;
+    const keys =
+      fieldOf(event, "more") === undefined ? new Set([...this.all.keys(), ...held.keys()]) : held.keys();
+    for (const key of keys) this.set(key, holding(this.of(key), event.node, held.get(key) ?? none), cause);
+  }
+
+  /** A gap is recorded when it ends, so a loss may have been listed during it. */
+  #forgetWrites(event: RecordedEvent): void {
+    const from = fieldOf(event, "from");
+    this.changeAll(event, (state) => {
+      for (const { asked, isListed, gone } of state.writes)
+        if (isListed && typeof from === "number" && gone!.at >= from)
+          this.#parts.findings.withdrawLoss(asked);
+      return { ...state, writes: none };
+    });
+  }
+}

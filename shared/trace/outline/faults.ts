@@ -1,0 +1,164 @@
+/**
+ * The rows of faults and of the lab's other acts. One act is one row, also when it is recorded as many events. The span
+ * of a fault reaches to its end. That of any other act, and of a fault that still lasts, has the first seconds after it.
+ */
+import type { TimeMs } from "../../ids.ts";
+import { duration } from "../../text/time.ts";
+import { labLane, type RecordedEvent } from "../event.ts";
+import { detailOf, fieldOf, isLab } from "../typed.ts";
+import { type Act, actOf, linksTitle } from "./acts.ts";
+import type { Cell, Journal, Table } from "./journal.ts";
+import type { Loads } from "./loads.ts";
+import { reaching, rowOf, type Rows } from "./rows.ts";
+
+/** The events of one act follow each other within this time. */
+const actMs = 5;
+const aftermathMs = 5_000;
+
+interface Listed {
+  readonly id: string;
+  readonly events: readonly RecordedEvent[];
+  readonly last: RecordedEvent;
+}
+
+export class Faults {
+  readonly #rows: Rows;
+  readonly #loads: Loads;
+  readonly #first: TimeMs;
+  readonly #count: Cell<number>;
+  readonly #latest: Cell<Listed | null>;
+  /** By row: the names of its faults that still last. */
+  readonly #lasting: Table<string, readonly string[]>;
+  /** By row: the time up to which its span grows. */
+  readonly #growing: Table<string, TimeMs>;
+  /** The first nodes of the cluster, until they are added. */
+  readonly #founders: Table<string, true>;
+  readonly #lives: Table<string, number>;
+  /** In a scenario, the faults of a disk outlast the process. */
+  readonly #isScenario: Cell<boolean>;
+
+  /** `first` is the time at which the session begins. */
+  constructor(journal: Journal, rows: Rows, loads: Loads, first: TimeMs) {
+    this.#first = first;
+    this.#rows = rows;
+    this.#loads = loads;
+    this.#count = journal.cell(0);
+    this.#latest = journal.cell<Listed | null>(null);
+    this.#lasting = journal.table();
+    this.#growing = journal.table();
+    this.#founders = journal.table();
+    this.#lives = journal.table();
+    this.#isScenario = journal.cell(false);
+  }
+
+  get count(): number {
+    return this.#count.value;
+  }
+
+  take(event: RecordedEvent): void {
+    if (event.node !== labLane) {
+      if (event.name === "stop" && fieldOf(event, "failure") !== undefined)
+        this.add(event, { kind: "membership", title: `${event.node} could not leave the cluster` });
+      return;
+    }
+    this.#loads.takeAct(event);
+    const node = fieldOf(event, "node") ?? "";
+    for (const founder of detailOf(event, "cluster").nodes ?? []) this.#founders.set(founder, true);
+    if (isLab(event, "step")) this.#isScenario.value = true;
+    if (isLab(event, "node-added") && this.#founders.delete(node)) return;
+    if (isLab(event, "connected", "node-started")) return this.#started(event, node);
+    if (isLab(event, "exited") && !this.#isScenario.value) this.#end([`disk ${node}`], event.at);
+    if (isLab(event, "exited", "disconnected") && this.#isForeseen(event, node)) return;
+    const act = actOf(event);
+    if (act !== null) this.add(event, act);
+  }
+
+  pass(now: TimeMs): void {
+    for (const [id, until] of this.#growing.all) {
+      this.#rows.change(id, (row) => reaching(row, Math.min(now, until)));
+      if (now >= until) this.#growing.delete(id);
+    }
+  }
+
+  /** Returns the id of its row. */
+  add(event: RecordedEvent, act: Act): string {
+    if (act.ends !== undefined) this.#end(act.ends, event.at);
+    const listed = this.#joined(event, act) ?? this.#listed(event, act);
+    const { id } = (this.#latest.value = listed);
+    if (act.begins !== undefined) this.#lasting.set(id, [...(this.#lasting.get(id) ?? []), act.begins]);
+    return id;
+  }
+
+  #isDown(node: string): boolean {
+    return this.#lasting.all.values().some((names) => names.includes(`down ${node}`));
+  }
+
+  /** Whether the end of a process has its row already, or needs none because the lab closes. */
+  #isForeseen(event: RecordedEvent, node: string): boolean {
+    const { expected, code } = detailOf(event, "exited");
+    return this.#isDown(node) || (expected === true && code !== 1);
+  }
+
+  /** Somebody else restarts the nodes of a joined cluster. */
+  #started(event: RecordedEvent, node: string): void {
+    const [before, life = 0] = [this.#lives.get(node), fieldOf(event, "life")];
+    this.#lives.set(node, life);
+    if (event.name !== "connected" || before === undefined) return;
+    if (life === before) this.add(event, { kind: "note", title: `The lab hears ${node} again` });
+    else this.add(event, { kind: "fault", title: `${node} restarted`, ends: [`down ${node}`] });
+  }
+
+  #listed(event: RecordedEvent, { kind, title }: Act): Listed {
+    const row = rowOf(kind, event, title);
+    // A violation is the end of its story.
+    if (kind === "violation")
+      this.#rows.add(reaching(row, Math.max(this.#first, event.at - 2 * aftermathMs)));
+    else {
+      this.#rows.add(row, this.#loads.demonstrationOf(event));
+      this.#growing.set(row.id, event.at + aftermathMs);
+    }
+    if (kind === "fault") this.#count.value += 1;
+    return { id: row.id, events: [event], last: event };
+  }
+
+  /** Adds the event to the latest row, if it is a part of the same act. */
+  #joined(event: RecordedEvent, act: Act): Listed | null {
+    const latest = this.#latest.value;
+    if (latest === null) return null;
+    const [first, last] = [latest.events[0]!, latest.last];
+    const isAtOnce = event.seq === last.seq + 1 && event.at - last.at <= actMs;
+    // A partition that replaces another is recorded after a heal of that one.
+    const replaces =
+      isAtOnce && isLab(event, "partition") && isLab(last, "heal") && fieldOf(last, "id") !== null;
+    const follows = isLab(event, "link")
+      ? isAtOnce && isLab(first, "link", "heal", "partition", "node-added")
+      : isLab(event, "kill") &&
+        fieldOf(last, "power-cut") &&
+        fieldOf(last, "node") === fieldOf(event, "node");
+    if (!replaces && !follows) return null;
+    const events = replaces ? [event, ...latest.events] : [...latest.events, event];
+    const links = isLab(first, "link") ? linksTitle(events.map((each) => detailOf(each, "link"))) : null;
+    this.#rows.change(latest.id, (row) => ({
+      ...reaching(row, event.at),
+      title: replaces ? act.title : (links ?? row.title),
+      events: events.map(({ id }) => id),
+    }));
+    return { id: latest.id, events, last: event };
+  }
+
+  #end(ended: readonly string[], at: TimeMs): void {
+    for (const [id, names] of this.#lasting.all) {
+      const left = names.filter((name) => !ended.includes(name) && !ended.includes(name.split(" ")[0]!));
+      if (left.length === names.length) continue;
+      if (left.length > 0) this.#lasting.set(id, left);
+      else {
+        this.#lasting.delete(id);
+        this.#growing.delete(id);
+        this.#rows.change(id, (row) => ({
+          ...reaching(row, at),
+          ...(at - row.at > actMs && { outcome: `for ${duration(at - row.at)}` }),
+        }));
+      }
+    }
+  }
+}

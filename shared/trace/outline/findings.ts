@@ -1,0 +1,76 @@
+/** The rows for what followed from requests and faults. What a load causes is folded, except for losses. */
+import type { TimeMs } from "../../ids.ts";
+import { plural } from "../../text/phrases.ts";
+import type { RecordedEvent } from "../event.ts";
+import { noSubject } from "../subject.ts";
+import type { Cell, Journal } from "./journal.ts";
+import type { Request } from "./requests.ts";
+import { rowOf, type Rows } from "./rows.ts";
+import type { OutlineRow } from "./types.ts";
+import { assignmentOf, isStrongAsked } from "./words.ts";
+
+const subjectOf = (asked: RecordedEvent, from: TimeMs, to: TimeMs) => ({
+  key: asked.key ?? null,
+  isStrong: isStrongAsked(asked),
+  request: asked.request ?? null,
+  span: { from, to },
+});
+
+export class Findings {
+  readonly #rows: Rows;
+  readonly #losses: Cell<number>;
+
+  constructor(journal: Journal, rows: Rows) {
+    this.#rows = rows;
+    this.#losses = journal.cell(0);
+  }
+
+  get losses(): number {
+    return this.#losses.value;
+  }
+
+  /** `load` is the row of the load that has caused it, if one has. */
+  add(row: OutlineRow, load: string | undefined): void {
+    if (load === undefined) return this.#rows.add(row);
+    const { kind, at, events } = row;
+    const id = `${kind}-of-${load}`;
+    const subject = { ...noSubject, span: row.subject.span };
+    const word = (size: number) => ({
+      id,
+      kind,
+      at,
+      title: `${plural(size, kind)} under load`,
+      subject,
+      events,
+    });
+    if (!this.#rows.has(id)) this.#rows.put(id, { quota: kind, parent: undefined, word });
+    this.#rows.add(row, id);
+  }
+
+  /** `missed` is the request of the write. */
+  staleRead({ asked, parent }: Request, reply: RecordedEvent, missed: RecordedEvent): void {
+    const title = `Stale read${asked.key === undefined ? "" : ` of ${asked.key}`} at ${asked.node}`;
+    const row = rowOf("stale read", reply, title, subjectOf(asked, missed.at, reply.at));
+    this.add({ ...row, events: [reply.id, asked.id, missed.id] }, parent);
+  }
+
+  /** `cause` has destroyed the last copy. The acknowledgement may have been on its way then. */
+  loss(asked: RecordedEvent, reply: RecordedEvent, cause: RecordedEvent): void {
+    const at = Math.max(cause.at, reply.at);
+    this.#losses.value += 1;
+    this.#rows.add({
+      id: `loss-${asked.id}`,
+      kind: "loss",
+      at,
+      title: `An acknowledged ${asked.op === "delete" ? "delete" : "write"} is lost: ${assignmentOf(asked)}`,
+      subject: subjectOf(asked, asked.at, at),
+      events: [cause.id, asked.id, reply.id],
+    });
+  }
+
+  /** A copy has turned up, for example on an old disk. */
+  withdrawLoss(asked: RecordedEvent): void {
+    this.#losses.value -= 1;
+    this.#rows.remove(`loss-${asked.id}`);
+  }
+}

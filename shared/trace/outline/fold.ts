@@ -1,0 +1,123 @@
+/**
+ * The incremental fold behind an outline, in bounded memory.
+ *
+ * Its watchers need the events in the order of time, but the lanes of real nodes arrive in batches, one after the other.
+ * Waiting for the order to be certain would delay each row. So the fold goes ahead, and for a late event it undoes the
+ * newer ones and takes them again. The result depends neither on the order of arrival nor on when it is read.
+ */
+import { outlinerFor } from "../../kinds/outliners.ts";
+import { clusterOf, defaultCluster, startsCluster } from "../cluster.ts";
+import { labLane, type RecordedEvent } from "../event.ts";
+import { lowerBound, timeOrder } from "../history.ts";
+import { failureOf } from "../imported.ts";
+import { Faults } from "./faults.ts";
+import { Findings } from "./findings.ts";
+import { Journal } from "./journal.ts";
+import type { Parts, Watcher } from "./kind.ts";
+import { Loads } from "./loads.ts";
+import { reportWatcher } from "./reports.ts";
+import { Requests } from "./requests.ts";
+import { Revisions } from "./revisions.ts";
+import { Rows } from "./rows.ts";
+
+/** At least so many of the newest events can be undone. */
+const undoableMin = 5_000;
+/** While nobody reads the outline, events are taken in batches of this size, so that few are undone. */
+const batchSize = 2_000;
+
+const secondOf = ({ at }: RecordedEvent): number => Math.floor(at / 1_000);
+
+export class OutlineFold {
+  /** False after an event came too late to be put into its place. It was taken as the newest one instead. */
+  isExact = true;
+  readonly #journal = new Journal();
+  readonly #second = this.#journal.cell(Number.NEGATIVE_INFINITY);
+  readonly #parts: Parts;
+  readonly #watchers: readonly Watcher[];
+  readonly #names: ReadonlySet<string>;
+  readonly #revisions: Revisions;
+  #waiting: RecordedEvent[] = [];
+  /** The events that can be undone, and the position of the journal before each. */
+  readonly #taken: RecordedEvent[] = [];
+  readonly #positions: number[] = [];
+  #settled: RecordedEvent | undefined;
+  #arrivedIn = Number.NaN;
+  #readAt: number | null = null;
+
+  /** `first` is the session's first event, which names the kind of node. */
+  constructor(first: RecordedEvent, revisions = new Revisions()) {
+    const journal = this.#journal;
+    const cluster = startsCluster(first) ? first : undefined;
+    const kind = outlinerFor(cluster === undefined ? defaultCluster : clusterOf(cluster));
+    const rows = new Rows(journal);
+    const loads = new Loads(journal, rows, kind, cluster);
+    const requests = new Requests(journal, rows, loads, kind);
+    const faults = new Faults(journal, rows, loads, first.at);
+    this.#parts = { cluster, journal, rows, requests, faults, findings: new Findings(journal, rows) };
+    this.#watchers = [requests, faults, reportWatcher(this.#parts), ...kind.watchers(this.#parts)];
+    this.#names = new Set([...kind.names, "stop", "misbehaved"]);
+    this.#revisions = revisions;
+  }
+
+  /** Takes each event once, in any order. */
+  take(events: readonly RecordedEvent[]): void {
+    for (const event of events) {
+      // One event of each second tells that time has passed.
+      if (secondOf(event) !== this.#arrivedIn || this.#matters(event)) this.#waiting.push(event);
+      this.#arrivedIn = secondOf(event);
+    }
+    if (this.#waiting.length >= batchSize) this.#catchUp();
+  }
+
+  read(): Revisions {
+    this.#catchUp();
+    if (this.#readAt === this.#journal.position) return this.#revisions;
+    this.#readAt = this.#journal.position;
+    const { rows, requests, faults, findings } = this.#parts;
+    const buckets = requests.buckets.read();
+    const total = (what: "requests" | "failed") => buckets.reduce((sum, bucket) => sum + bucket[what], 0);
+    const counts = {
+      requests: total("requests"),
+      failed: total("failed"),
+      losses: findings.losses,
+      faults: faults.count,
+    };
+    this.#revisions.take({ ...rows.read(), counts, ...(buckets.length > 0 && { buckets }) });
+    return this.#revisions;
+  }
+
+  #matters(event: RecordedEvent): boolean {
+    const { request, node, name } = event;
+    return request !== undefined || node === labLane || this.#names.has(name) || failureOf(event) !== null;
+  }
+
+  #catchUp(): void {
+    const fresh = this.#waiting.sort(timeOrder);
+    const [oldest] = fresh;
+    if (oldest === undefined) return;
+    this.#waiting = [];
+    if (this.#settled !== undefined && timeOrder(oldest, this.#settled) < 0) this.isExact = false;
+    const kept = lowerBound(this.#taken, (event) => timeOrder(event, oldest) < 0);
+    const undone = this.#taken.splice(kept);
+    if (undone.length > 0) {
+      this.#journal.undoTo(this.#positions.splice(kept)[0]!);
+      this.#readAt = null;
+    }
+    for (const event of undone.length === 0 ? fresh : undone.concat(fresh).sort(timeOrder)) this.#step(event);
+  }
+
+  #step(event: RecordedEvent): void {
+    this.#positions.push(this.#journal.position);
+    if (this.#taken.push(event) > 2 * undoableMin) {
+      this.#settled = this.#taken.splice(0, undoableMin).at(-1);
+      this.#positions.splice(0, undoableMin);
+      this.#journal.forgetBefore(this.#positions[0]!);
+    }
+    const second = secondOf(event);
+    if (second > this.#second.value) {
+      this.#second.value = second;
+      for (const watcher of this.#watchers) watcher.pass?.(1_000 * second);
+    }
+    if (this.#matters(event)) for (const watcher of this.#watchers) watcher.take(event);
+  }
+}

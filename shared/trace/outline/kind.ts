@@ -1,0 +1,32 @@
+/** What one kind of node brings to the outline. ../../kinds/outliners.ts picks the session's. */
+import type { TimeMs } from "../../ids.ts";
+import type { RecordedEvent } from "../event.ts";
+import type { Faults } from "./faults.ts";
+import type { Findings } from "./findings.ts";
+import type { Journal } from "./journal.ts";
+import type { Requests } from "./requests.ts";
+import type { Rows } from "./rows.ts";
+import type { RequestReader } from "./words.ts";
+
+export interface Parts {
+  /** The lab's first event. An import has none. */
+  readonly cluster: RecordedEvent | undefined;
+  readonly journal: Journal;
+  readonly rows: Rows;
+  readonly requests: Requests;
+  readonly faults: Faults;
+  readonly findings: Findings;
+}
+
+/** Takes events in the order of time, and keeps all its state in the journal. */
+export interface Watcher {
+  take(event: RecordedEvent): void;
+  /** Called with each whole second that has an event, before that event. */
+  pass?(now: TimeMs): void;
+}
+
+export interface Outliner extends RequestReader {
+  /** Watchers get the events of the lab, those of requests, and those with these names. */
+  readonly names: ReadonlySet<string>;
+  readonly watchers: (parts: Parts) => Watcher[];
+}

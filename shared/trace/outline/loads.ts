@@ -1,0 +1,152 @@
+/**
+ * The rows that hold many requests: each run of the load, and each demonstration.
+ *
+ * The workload of a scenario and the clients of other programs leave no mark on their requests. They are a load when
+ * they come faster than anybody clicks. A request that a step of the scenario names is never folded.
+ */
+import type { TimeMs } from "../../ids.ts";
+import { withCommas } from "../../text/phrases.ts";
+import { text } from "../detail.ts";
+import type { RecordedEvent } from "../event.ts";
+import { hasMarkedLoad, looksLikeOldLoad } from "../old-load.ts";
+import { fieldOf, typed } from "../typed.ts";
+import type { Cell, Journal, Table } from "./journal.ts";
+import { type Draft, reaching, rowOf, type Rows } from "./rows.ts";
+import type { OutlineRow } from "./types.ts";
+import { keyAsked, nodeAsked, opAsked, type RequestReader } from "./words.ts";
+
+/** So many requests without a longer gap are a load. */
+const burst = { requests: 20, gapMs: 1_500 };
+/** Such a load goes on over a longer gap, because its clients may all wait for a time-out. */
+const stallMs = 6_000;
+/** The writes of a demonstration are sent within this time. */
+const demonstrationMs = 20_000;
+
+interface Load {
+  readonly row: OutlineRow;
+  readonly requests: number;
+  readonly failed: number;
+  readonly last: TimeMs;
+}
+
+function draftOf({ row, requests, failed, last }: Load): Draft {
+  const word = (): OutlineRow => ({
+    ...reaching(row, last),
+    title: `${row.title}: ${withCommas(requests)} ${row.kind === "load" ? "request" : "write"}${requests === 1 ? "" : "s"}`,
+    ...(failed > 0 && { outcome: `${withCommas(failed)} failed` }),
+    failed,
+    rows: [],
+  });
+  return { quota: row.kind, parent: undefined, word };
+}
+
+/** Takes one occurrence out of the list. Returns false when there is none. */
+function consume(list: Cell<readonly string[]>, item: string): boolean {
+  const place = list.value.indexOf(item);
+  if (place !== -1) list.value = list.value.toSpliced(place, 1);
+  return place !== -1;
+}
+
+export class Loads {
+  readonly #rows: Rows;
+  readonly #kind: RequestReader;
+  readonly #cluster: RecordedEvent | undefined;
+  readonly #loads: Table<string, Load>;
+  readonly #latest: Table<"marked" | "unmarked" | "demonstration", string>;
+  readonly #isRunning: Cell<boolean>;
+  /** The keys that the demonstration has yet to write. */
+  readonly #announced: Cell<readonly string[]>;
+  readonly #stepWords: Cell<readonly string[]>;
+  /** The calls by hand that have not arrived yet, each as its node and its type. */
+  readonly #called: Cell<readonly string[]>;
+  readonly #burst: Cell<readonly RecordedEvent[]>;
+
+  constructor(journal: Journal, rows: Rows, kind: RequestReader, cluster: RecordedEvent | undefined) {
+    this.#rows = rows;
+    this.#kind = kind;
+    this.#cluster = cluster;
+    this.#loads = journal.table();
+    this.#latest = journal.table();
+    this.#isRunning = journal.cell(false);
+    this.#announced = journal.cell<readonly string[]>([]);
+    this.#stepWords = journal.cell<readonly string[]>([]);
+    this.#called = journal.cell<readonly string[]>([]);
+    this.#burst = journal.cell<readonly RecordedEvent[]>([]);
+  }
+
+  takeAct(act: RecordedEvent): void {
+    const { name, detail } = typed(act);
+    if (name === "step") this.#stepWords.value = detail.words?.split(/[,:]?\s+/) ?? [];
+    else if (name === "call")
+      this.#called.value = [
+        ...this.#called.value.slice(-burst.requests),
+        `${detail.node} ${text(detail.request?.["type"])}`,
+      ];
+    else if (name === "demonstration") {
+      this.#announced.value = detail.keys ?? [];
+      this.#begin("demonstration", act, detail.text);
+    } else if (name === "load") {
+      if (detail.running === true && !this.#isRunning.value) this.#begin("marked", act);
+      this.#isRunning.value = detail.running === true;
+    }
+  }
+
+  /** The row of the demonstration that a request or a fault belongs to. */
+  demonstrationOf(event: RecordedEvent): string | undefined {
+    const id = this.#latest.get("demonstration");
+    const isRecent = id !== undefined && event.at - this.#loads.get(id)!.last < demonstrationMs;
+    if (isRecent && opAsked(event) === "put" && consume(this.#announced, keyAsked(event) ?? "")) return id;
+    if (this.#kind.isOfDemonstration?.(event) !== true) return undefined;
+    return isRecent || event.op === "lab" ? id : this.#begin("demonstration", event);
+  }
+
+  /** The row that a new request is folded into. `fold` is called for earlier ones that turn out to belong to it. */
+  parentOf(asked: RecordedEvent, fold: (earlier: RecordedEvent, parent: string) => void): string | undefined {
+    if (this.#isByHand(asked)) return undefined;
+    const isUnmarked = this.#isRunning.value && !hasMarkedLoad(this.#cluster);
+    if (this.#kind.isOfLoad(asked, this.#latest.all.has("marked")) || (isUnmarked && looksLikeOldLoad(asked)))
+      return this.#latest.get("marked") ?? this.#begin("marked", asked);
+    const demonstration = this.demonstrationOf(asked);
+    if (demonstration !== undefined || asked.op === "lab") return demonstration;
+    const running = this.#loads.get(this.#latest.get("unmarked"));
+    if (running !== undefined && asked.at - running.last < stallMs) return running.row.id;
+    const earlier = asked.at - (this.#burst.value.at(-1)?.at ?? 0) < burst.gapMs ? this.#burst.value : [];
+    this.#burst.value = [...earlier, asked];
+    if (earlier.length + 1 < burst.requests) return undefined;
+    const id = this.#begin("unmarked", earlier[0]!);
+    for (const each of earlier) fold(each, id);
+    return id;
+  }
+
+  count(id: string, at: TimeMs, requests: number, failed: number): void {
+    const before = this.#loads.get(id)!;
+    const load = {
+      row: before.row,
+      requests: before.requests + requests,
+      failed: before.failed + failed,
+      last: Math.max(before.last, at),
+    };
+    this.#loads.set(id, load);
+    const draft = draftOf(load);
+    this.#rows.put(id, draft, draft);
+  }
+
+  #isByHand(asked: RecordedEvent): boolean {
+    const type = fieldOf(asked, "type");
+    if (type !== undefined && consume(this.#called, `${asked.node} ${type}`)) return true;
+    if (!this.#stepWords.value.includes(nodeAsked(asked))) return false;
+    return consume(this.#stepWords, keyAsked(asked) ?? type ?? this.#kind.title(asked).split(" ")[0]!);
+  }
+
+  #begin(source: "marked" | "unmarked" | "demonstration", event: RecordedEvent, title?: string): string {
+    const row =
+      source === "demonstration"
+        ? rowOf(source, event, title ?? "Demonstration")
+        : rowOf("load", event, "Load");
+    const load = { row, requests: 0, failed: 0, last: event.at };
+    this.#loads.set(row.id, load);
+    this.#latest.set(source, row.id);
+    this.#rows.put(row.id, draftOf(load));
+    return row.id;
+  }
+}

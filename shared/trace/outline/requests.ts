@@ -1,0 +1,232 @@
+/**
+ * The rows of requests, each with the outcome that its client saw.
+ *
+ * A paused node records a request late or never, and it may answer when nobody waits any more. So the lab records such
+ * requests too (../../lab/requests.ts). Its events have no request id, and are matched by node, key, value and time.
+ */
+import type { Key, TimeMs } from "../../ids.ts";
+import { labLane, type RecordedEvent } from "../event.ts";
+import { isReply, isRequest, requestOf } from "../requests.ts";
+import { detailOf, fieldOf, isLab } from "../typed.ts";
+import { Buckets } from "./buckets.ts";
+import type { Journal, Table } from "./journal.ts";
+import type { Loads } from "./loads.ts";
+import type { Draft, Rows } from "./rows.ts";
+import type { OutlineRow, RequestStatus } from "./types.ts";
+import {
+  isStrongAsked,
+  keyAsked,
+  keyTitle,
+  nodeAsked,
+  opAsked,
+  type RequestReader,
+  valueAsked,
+} from "./words.ts";
+
+/** After this time a request counts as unanswered, until an answer comes. */
+const patienceMs = 20_000;
+/** A request is followed for so long, or for much longer while it has no answer. */
+const followedMs = { answered: 30_000, unanswered: 600_000 };
+/** Beyond this number, a request is followed only until it is over. */
+const followedMax = 1_000;
+/** The clocks of the lab and of a node may differ by so much. */
+const skewMs = 20;
+
+export interface Request {
+  readonly id: string;
+  readonly parent: string | undefined;
+  readonly at: TimeMs;
+  /** The time of its latest direct effect. */
+  readonly to: TimeMs;
+  readonly status: RequestStatus;
+  /** The node's event, or the lab's while there is none. */
+  readonly asked: RecordedEvent;
+  /** The event with which its row began. */
+  readonly first: RecordedEvent;
+  readonly reply: RecordedEvent | undefined;
+  /** The lab's event that says that its client got no answer. */
+  readonly givenUp: RecordedEvent | undefined;
+}
+
+const areAlike = (a: RecordedEvent, b: RecordedEvent): boolean =>
+  [nodeAsked, keyAsked, opAsked, valueAsked].every((read) => read(a) === read(b));
+
+function quotaOf({ parent, status }: Request): string {
+  if (parent === undefined) return status === "failed" ? "failure" : "request";
+  return status === "failed" ? "folded failure" : "folded request";
+}
+
+function wordRow(
+  { id, at, to, status, asked, first, reply, givenUp }: Request,
+  kind: RequestReader,
+): OutlineRow {
+  const answer = givenUp === undefined ? reply : undefined;
+  const key = keyAsked(asked) ?? detailOf(asked, "raft-request").keys?.[0] ?? null;
+  return {
+    id,
+    kind: "request",
+    at,
+    title: `${(asked.node === labLane ? keyTitle : kind.title)(asked)}, at ${nodeAsked(asked)}`,
+    ...(status !== "pending" && { outcome: answer === undefined ? "no answer" : kind.outcome(answer) }),
+    status,
+    subject: {
+      key: key as Key | null,
+      isStrong: isStrongAsked(asked),
+      request: requestOf(asked) ?? null,
+      span: { from: at, to },
+    },
+    events: [...new Set([answer, asked, givenUp, reply, first].flatMap((event) => event?.id ?? []))],
+  };
+}
+
+export class Requests {
+  readonly buckets: Buckets;
+  readonly #rows: Rows;
+  readonly #loads: Loads;
+  readonly #kind: RequestReader;
+  /** By the id of the request. */
+  readonly #recorded: Table<string, Request>;
+  /** Those that only the lab has recorded so far, by the id of the row. */
+  readonly #sent: Table<string, Request>;
+
+  constructor(journal: Journal, rows: Rows, loads: Loads, kind: RequestReader) {
+    this.buckets = new Buckets(journal);
+    this.#rows = rows;
+    this.#loads = loads;
+    this.#kind = kind;
+    this.#recorded = journal.table();
+    this.#sent = journal.table();
+  }
+
+  /** The recent request that an event belongs to. */
+  of(event: RecordedEvent): Request | undefined {
+    return this.#recorded.get(requestOf(event));
+  }
+
+  take(event: RecordedEvent): void {
+    if (event.node === labLane) return this.#takeAct(event);
+    // Requests that set a program up are internal.
+    if (event.op === "internal") return;
+    if (isRequest(event)) return this.#arrive(event);
+    const known = this.of(event);
+    if (known === undefined) return;
+    const to = Math.max(known.to, event.at);
+    if (isReply(event) && known.reply === undefined) {
+      const isOk = fieldOf(event, "ok") === true && known.givenUp === undefined;
+      this.#put({ ...known, to, reply: event, status: isOk ? "ok" : "failed" }, known);
+    } else if (to > known.to && isWorthShowing(known, event)) this.#put({ ...known, to }, known);
+  }
+
+  pass(now: TimeMs): void {
+    this.#fail(({ at }) => now - at > patienceMs, now);
+    for (const table of [this.#recorded, this.#sent]) {
+      const isFull = table.all.size > followedMax;
+      table.deleteIf(
+        ({ status, reply, to }) =>
+          status !== "pending" && (isFull || now - to > followedMs[reply ? "answered" : "unanswered"]),
+      );
+    }
+  }
+
+  #takeAct(act: RecordedEvent): void {
+    if (isLab(act, "request-sent")) this.#begin(act, act.at);
+    else if (isLab(act, "request-failed")) this.#giveUp(act);
+    else if (isLab(act, "exited", "node-started")) {
+      const isAsked = ({ asked }: Request) => nodeAsked(asked) === nodeAsked(act);
+      // The host of a named client records its outcome, and another node may serve it.
+      if (act.name === "exited")
+        this.#fail((each) => isAsked(each) && !fieldOf(each.asked, "client"), act.at);
+      this.#sent.deleteIf((each) => isAsked(each) && each.givenUp !== undefined);
+    }
+  }
+
+  #fail(isHopeless: (request: Request) => boolean, to: TimeMs): void {
+    const hopeless = this.#select((each) => each.status === "pending" && isHopeless(each));
+    for (const each of hopeless) this.#put({ ...each, to, status: "failed" }, each);
+  }
+
+  /** The oldest comes first. */
+  #select(isWanted: (request: Request) => boolean, tables = [this.#recorded, this.#sent]): Request[] {
+    return tables
+      .flatMap(({ all }) => [...all.values()].filter(isWanted))
+      .sort((a, b) => a.at - b.at || a.asked.id - b.asked.id);
+  }
+
+  #arrive(asked: RecordedEvent): void {
+    const isAwaited = this.#sent.all.size > 0;
+    const [sent] = isAwaited ? this.#select((each) => areAlike(each.asked, asked), [this.#sent]) : [];
+    if (sent === undefined) return void this.#begin(asked, asked.at);
+    this.#sent.delete(sent.id);
+    this.#put({ ...sent, asked, to: asked.at }, sent);
+  }
+
+  #giveUp(act: RecordedEvent): void {
+    const ms = fieldOf(act, "ms");
+    if (ms === undefined) return this.#refuse(act);
+    const sentAt = act.at - ms;
+    const alike = this.#select(
+      ({ givenUp, at, reply, asked }) =>
+        givenUp === undefined && at >= sentAt - (reply ? 0.01 : skewMs) && areAlike(asked, act),
+    );
+    const known = alike.find(({ reply }) => reply === undefined) ?? alike[0] ?? this.#begin(act, sentAt);
+    const asked = known.asked.node === labLane ? act : known.asked;
+    this.#put({ ...known, asked, givenUp: act, to: act.at, status: "failed" }, known);
+    if (fieldOf(act, "error") !== "timed_out") this.#sent.delete(known.id);
+  }
+
+  /** A node that has recorded the request has recorded its refusal too. */
+  #refuse(act: RecordedEvent): void {
+    const sent = this.#select(
+      (each) => each.status === "pending" && areAlike(each.asked, act),
+      [this.#sent],
+    ).at(-1);
+    if (sent === undefined) return;
+    this.#put({ ...sent, reply: act, to: act.at, status: "failed" }, sent);
+    this.#sent.delete(sent.id);
+  }
+
+  #begin(asked: RecordedEvent, at: TimeMs): Request {
+    const parent = this.#loads.parentOf(asked, this.#fold);
+    const id = `request-${asked.id}`;
+    const request = {
+      id,
+      parent,
+      at,
+      to: at,
+      status: "pending",
+      asked,
+      first: asked,
+      reply: undefined,
+      givenUp: undefined,
+    } as const;
+    this.buckets.count("requests", at, 1);
+    this.#put(request);
+    return request;
+  }
+
+  readonly #fold = (earlier: RecordedEvent, parent: string): void => {
+    const known = this.of(earlier);
+    if (known !== undefined && known.parent === undefined) this.#put({ ...known, parent }, known);
+  };
+
+  #put(request: Request, before?: Request): void {
+    const { id, parent, at, asked, status } = request;
+    if (asked.node === labLane) this.#sent.set(id, request);
+    else this.#recorded.set(requestOf(asked) ?? id, request);
+    const failed = Number(status === "failed");
+    const more = failed - Number(before?.status === "failed");
+    if (more !== 0) this.buckets.count("failed", at, more);
+    if (parent !== undefined && parent !== before?.parent) this.#loads.count(parent, at, 1, failed);
+    else if (parent !== undefined && more !== 0) this.#loads.count(parent, at, 0, more);
+    const draft: Draft = { quota: quotaOf(request), parent, word: () => wordRow(request, this.#kind) };
+    this.#rows.put(id, draft, before && { quota: quotaOf(before), parent: before.parent });
+  }
+}
+
+/** Whether the event lengthens the span of its request. */
+function isWorthShowing({ parent, status, reply }: Request, { op, at }: RecordedEvent): boolean {
+  // Its end will do that, and a load has many requests.
+  if (status === "pending") return parent === undefined;
+  // A log also brings an entry to a node that comes back much later.
+  return op !== "consensus" || (reply !== undefined && at - reply.at < 1_500);
+}
