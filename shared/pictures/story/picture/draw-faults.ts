@@ -113,6 +113,7 @@ function drawPartition(sheet: Sheet, fault: Partition, span: Span): void {
         : [{ text: fault.sides, fill: "cut", font: sheet.font(0.95) }]),
     ],
     anchor: [Math.min(left + em * 0.5, right), borders[0] ?? top + em],
+    span,
     importance: 85,
     places,
     target,

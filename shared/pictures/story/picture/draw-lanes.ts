@@ -18,7 +18,7 @@ export function drawLanes(sheet: Sheet): void {
       .sort((a, b) => a.from - b.from);
     const line = (part: Interval, dash?: readonly number[]) => {
       const span = sheet.spanOf(part);
-      if (span !== null && sheet.frame.slide !== undefined)
+      if (span !== null && (sheet.frame.slide !== undefined || !hasWordBands(story.look)))
         sheet.lines.push([
           [span[0], y],
           [span[1], y],

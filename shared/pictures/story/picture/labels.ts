@@ -39,6 +39,8 @@ export interface Label {
   readonly about?: Point;
   /** In the window, a label that finds none of its places stands elsewhere, with a leader line to this point. */
   readonly anchor?: Point | undefined;
+  /** With a leader line it stays between these pixels, as far as its width allows. */
+  readonly span?: readonly [left: number, right: number];
   /** The start of the arrow that it names. It keeps away from other arrows, so that it is not taken for theirs. */
   readonly along?: Point;
   /** True when it is left out rather than put on a line, or near an arrow other than that of `along`. */
@@ -130,6 +132,7 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
     const { fill, font } = label.lines[0]!;
     const found = nearestRoom(label.anchor!, size, font.size, {
       ...room,
+      bounds: boundsOf(label, size[0] + font.size, room.bounds),
       taken: [...taken, ...(room.bands ?? [])],
       texts,
       leaders,
@@ -143,6 +146,12 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
     shapes.push(...take({ label, box: found.box }));
   }
   return shapes;
+}
+
+function boundsOf({ span }: Label, width: number, bounds: Box): Box {
+  if (span === undefined) return bounds;
+  const left = Math.max(bounds.left, Math.min(span[0], bounds.right - width));
+  return { ...bounds, left, right: Math.min(bounds.right, Math.max(span[1], left + width)) };
 }
 
 export const isAnchoredIn = (bounds: Box, { anchor }: Label): boolean =>

@@ -53,13 +53,11 @@ const apart = (
 /** A bar without length is as wide as its words. It must not seem to overlap the request before or after it. */
 function pillNeeds(bars: readonly Bar[]): Need[] {
   const reachOf = ({ from, to, text }: Bar) => (from === to ? lengthOf(text) / 2 : 0);
-  return bars
-    .slice(1)
-    .map((bar, index) => ({
-      from: bars[index]!.to ?? Infinity,
-      to: bar.from,
-      length: reachOf(bars[index]!) + reachOf(bar),
-    }));
+  return bars.slice(1).map((bar, index) => ({
+    from: bars[index]!.to ?? Infinity,
+    to: bar.from,
+    length: reachOf(bars[index]!) + reachOf(bar),
+  }));
 }
 
 function needsOf({ marks, bars, bands, roles, faults, stubs, look }: Story): Need[] {
@@ -77,6 +75,9 @@ function needsOf({ marks, bars, bands, roles, faults, stubs, look }: Story): Nee
   ];
   return [
     ...[...bars, ...roles, ...faults].map(({ from, to, text }) => ({ from, to, length: lengthOf(text) })),
+    ...faults
+      .filter((fault) => fault.kind === "partition")
+      .map(({ from, to, sides }) => ({ from, to, length: lengthOf(sides) * 0.85 })),
     ...pillNeeds(bars),
     ...bands.map((band) => bandNeed(band, lanes.get(band.node) ?? [])),
     ...apart(onLanes.sort((a, b) => a.x - b.x)),

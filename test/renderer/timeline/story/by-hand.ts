@@ -6,11 +6,7 @@ export const pictureOf = (page: Page): Locator => page.getByLabel(/^Timeline of/
 export const labelOf = (page: Page, text: string): Locator =>
   pictureOf(page).getByText(text, { exact: true });
 
-/** A write has its words on its mark, or on its bar if that has room for them. */
-export const writeOf = (page: Page, words: string) =>
-  labelOf(page, `write ${words}`)
-    .or(pictureOf(page).getByText(`write ${words}: `))
-    .first();
+export const writeOf = (page: Page, words: string) => pictureOf(page).getByText(`write ${words}: `).first();
 
 const press = (page: Page, name: string) =>
   page.locator('[aria-label="Lab controls"]').getByRole("button", { name, exact: true }).click();
@@ -41,6 +37,6 @@ export async function writeOnBothSides(page: Page): Promise<void> {
   await press(page, "Kill");
   await page.getByRole("menuitem", { name: "node-3" }).click();
   await labelOf(page, "killed").waitFor();
-  await labelOf(page, "write milk").click();
-  await labelOf(page, "write eggs").click({ modifiers: ["Shift"] });
+  await writeOf(page, "milk").click();
+  await writeOf(page, "eggs").click({ modifiers: ["Shift"] });
 }

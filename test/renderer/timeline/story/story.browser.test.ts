@@ -3,13 +3,13 @@ import { readFileSync } from "node:fs";
 import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
 import { Axe } from "../../shell/axe.ts";
 import { RealWindow } from "../../shell/real-window.ts";
-import { labelOf, pictureOf, writeOnBothSides } from "./by-hand.ts";
+import { labelOf, pictureOf, writeOf, writeOnBothSides } from "./by-hand.ts";
 
 const real = new RealWindow(5);
 const inspector = () => real.panel("inspector").getByRole("article");
 const heading = (name: string | RegExp) => inspector().getByRole("heading", { name, level: 2 }).waitFor();
 const texts = () => pictureOf(real.page).locator("text").allTextContents();
-const xOf = async (text: string) => (await labelOf(real.page, text).boundingBox())!.x;
+const xOf = async (text: string) => (await writeOf(real.page, text).boundingBox())!.x;
 
 beforeAll(async () => {
   await real.start();
@@ -53,7 +53,7 @@ it("saves the picture with its words", async () => {
 
 it("the keyboard follows a write to its copy, and opens the events that a mark stands for", async () => {
   const { page } = real;
-  await labelOf(page, "write milk").click();
+  await writeOf(page, "milk").click();
   await labelOf(page, "future").waitFor();
   await page.keyboard.press("]");
   await heading("node-2: store milk");
@@ -69,17 +69,19 @@ it("the keyboard follows a write to its copy, and opens the events that a mark s
 
 it("zooms at the pointer, pans, and returns to the present", async () => {
   const { page } = real;
-  const [bread, milk] = [await xOf("write bread"), await xOf("write milk")];
-  await labelOf(page, "write bread").hover();
+  const [bread, milk] = [await xOf("bread"), await xOf("milk")];
+  await writeOf(page, "bread").hover();
   await page.keyboard.down("Control");
   await page.mouse.wheel(0, -150);
   await page.keyboard.up("Control");
-  await expect.poll(() => xOf("write milk")).toBeGreaterThan(milk + 50);
-  expect(Math.abs((await xOf("write bread")) - bread)).toBeLessThan(40);
+  await expect.poll(() => xOf("milk")).toBeGreaterThan(milk + 50);
+  expect(Math.abs((await xOf("bread")) - bread)).toBeLessThan(40);
   await page.mouse.wheel(0, 300);
-  await labelOf(page, "write bread").waitFor({ state: "detached" });
+  await writeOf(page, "bread").waitFor({ state: "detached" });
+  await real.button("← 1 request earlier").click();
+  await writeOf(page, "bread").waitFor();
   await real.button("Back to the present").click();
-  await expect.poll(() => xOf("write bread")).toBe(bread);
+  await expect.poll(() => xOf("bread")).toBe(bread);
 });
 
 it("draws nothing after the time cursor", async () => {
@@ -93,7 +95,7 @@ it("draws nothing after the time cursor", async () => {
     "bread",
     "bread",
     "bread",
-    "write bread",
+    "write bread: ok (1 of 3 copies)",
   ]);
   await real.button("Back to the present").click();
 });
@@ -103,8 +105,8 @@ it("under load it keeps the key that was written by hand, and says what it leave
   await real.panel("timeline").getByText("following the key cart · other keys are left out").waitFor();
   await real.running.call("load.set", { running: false });
   expect((await texts()).filter((text) => /^(write|read)/.test(text)).sort()).toEqual([
-    "write bread",
-    "write eggs",
-    "write milk",
+    "write bread: ok",
+    "write eggs: ok (1 of 3 copies)",
+    "write milk: ok",
   ]);
 });
