@@ -101,7 +101,7 @@ describe("replication in the window", () => {
     await real.openView("ring");
     await page.getByText("Try a join or a leave").click();
     await page.getByLabel("What would move", { exact: true }).selectOption("join");
-    const preview = page.getByRole("region", { name: "Keys that would move" });
+    const preview = page.getByRole("region", { name: "Keys that would get a new first owner" });
     await preview.getByText(/Counted on 10.000 sample keys/).waitFor();
     await preview.getByText("with hash modulo n").waitFor();
     await button("Add node-4").click();

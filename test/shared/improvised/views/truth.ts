@@ -9,7 +9,6 @@ type Fields = Record<"node" | "about" | "kind" | "phase" | "dot" | "target" | "r
   Record<"dots" | "keys", string[]> & {
     value?: string;
     context?: string[];
-    values: (string | null)[];
     held: string[][];
     entries: { request?: string }[];
   };
@@ -148,8 +147,14 @@ export class Truth {
       const kept = Array.from({ length: index }, (_, place) => log[place]);
       this.#logs.set(node, at, [...kept, ...fields.entries.map((entry) => entry.request)]);
     } else if (name === "raft-apply" && !this.#applied.some((each) => each.index === index))
-      for (const [place, key] of fields.keys.entries())
-        this.#applied.push({ key, value: fields.values[place] ?? "deleted", request, index, at });
+      for (const key of fields.keys)
+        this.#applied.push({
+          key,
+          value: this.#requests.get(request)!.value ?? "deleted",
+          request,
+          index,
+          at,
+        });
   }
 
   #take(event: RecordedEvent, fields: Fields): void {

@@ -3,11 +3,11 @@ import type { Key, RequestId, TimeMs } from "../../../../ids.ts";
 import { text } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import type { History } from "../../../../trace/history.ts";
-import { eventsOfKey } from "../../../../trace/subjects.ts";
+import { eventsOfKey, eventsOfRequest } from "../../../../trace/subjects.ts";
 import type { Copy, KeyCopies, Write } from "../../../../trace/versions.ts";
 import { groupOfKey } from "./groups.ts";
 import type { RaftMember, RaftState } from "./state.ts";
-import { detailOf } from "../../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 
 export interface StrongVersion {
   readonly index: number;
@@ -31,13 +31,17 @@ export function strongVersions(history: History, key: Key, at: TimeMs | null): S
     const name = `${charter} ${index} ${request}`;
     versions.get(name)?.nodes.add(event.node);
     if (versions.has(name)) continue;
-    const value = values[keys.lastIndexOf(key)] ?? null;
+    const id = (text(request) ?? "") as RequestId;
+    const applied = values[keys.lastIndexOf(key)] ?? null;
+    // The event has only the beginning of a long value.
+    const put = eventsOfRequest(history, id).find((each) => each.name === "request" && each.op === "put");
+    const value = applied === null ? null : (text(fieldOf(put, "value")) ?? applied);
     versions.set(name, {
       nodes: new Set([event.node]),
       index,
       charter,
       value,
-      request: (text(request) ?? "") as RequestId,
+      request: id,
       event,
     });
   }
