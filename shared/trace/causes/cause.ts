@@ -182,7 +182,7 @@ const ruleVerbs: Readonly<Record<string, string>> = { drop: "dropped", hold: "he
 function actClause(event: RecordedEvent): string | null {
   if (event.op !== "lab") return null;
   const { name, detail } = typed(event);
-  if (name === "rule") return `the scenario ${ruleVerbs[detail.do ?? ""] ?? "delayed"} messages on purpose`;
+  if (name === "rule") return `the lab ${ruleVerbs[detail.do ?? ""] ?? "delayed"} messages on purpose`;
   const node = fieldOf(event, "node") ?? "a node";
   if (name === "stop") return `${node} was being stopped`;
   if (name === "wipe") return `the disk of ${node} had been wiped`;
@@ -206,15 +206,18 @@ function fateClause(history: History, event: RecordedEvent, hasSend: boolean): s
   return `the message from ${peer} to ${node} ${isUnusuallySlow(history, event) ? "took too long" : "was still on its way"}`;
 }
 
-/** A message is compared with those that arrived within this time of it. */
+/** A message is compared with those that arrived within this time of it, at the same pace. */
 const nearMs = 10_000;
 
 /** Whether it took more than twice the median of its link. */
 function isUnusuallySlow(history: History, arrival: RecordedEvent): boolean {
   const travelMs = ({ at, message }: RecordedEvent) => at - ((message && history.send(message)?.at) || at);
+  const paces = history.lab.filter(({ name }) => name === "pace").map(({ at }) => at);
+  const from = Math.max(arrival.at - nearMs, ...paces.filter((at) => at <= arrival.at));
+  const to = Math.min(arrival.at + nearMs, ...paces.filter((at) => at > arrival.at));
   const others = history
     .lane(arrival.node)
-    .slice(...history.span(arrival.node, arrival.at - nearMs, arrival.at + nearMs))
+    .slice(...history.span(arrival.node, from, to))
     .filter((each) => each.type === "receive" && each.peer === arrival.peer && each !== arrival)
     .map(travelMs)
     .sort((a, b) => a - b);

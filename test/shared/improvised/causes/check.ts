@@ -8,7 +8,7 @@ import type { OutlineRow } from "../../../../shared/trace/outline/types.ts";
 import { recorded } from "../../trace/events.ts";
 import type { Check } from "../checks.ts";
 import { plant } from "./planted.ts";
-import { type Failure, failuresIn, faultOf, hasSlowMessage, touches } from "./truth.ts";
+import { type Failure, failuresIn, faultOf, hasSlowMessage, isCutOff, touches } from "./truth.ts";
 
 type Events = readonly RecordedEvent[];
 
@@ -96,6 +96,7 @@ function* judgeFailure(
     if (fault.event.at > (failure.end?.at ?? Infinity)) yield `fault after the failure: ${answer}`;
     if (!touches(fault, failure, cited)) yield `fault elsewhere: ${answer}`;
   }
+  if (isCutOff(failure) && !cited.some(({ name }) => name === "partition" || name === "link")) yield `cut left out: ${answer}`;
   if (faults.some(({ named }) => named.test(answer))) return;
   if (isPlanted) yield `planted fault not named: ${answer}`;
   else if (!cited.some(isOfRing) || !/ring|leaving|joining/.test(answer)) yield `no cause: ${answer}`;

@@ -30,6 +30,7 @@ export function faultOf(event: RecordedEvent): Fault | undefined {
       cut.map((link) => link.split(">")),
     );
   if (event.name === "link") return fault(`link from ${from} to ${to}\\b`, [[from, to]]);
+  if (event.name === "rule") return fault("on purpose", [[from, to].filter(Boolean)]);
   if (event.name === "disk" && !heal) return fault(`disk of ${node}\\b|${node}\\b[^.]*(its disk|power)`);
   return event.name in verbs ? fault(`${node}\\b[^.]*${verbs[event.name]}`) : undefined;
 }
@@ -55,19 +56,28 @@ export function failuresIn(all: Events): Failure[] {
  * Whether the fault lies among the nodes that the request needed. A strong request may need any voter. A false rumour
  * about a needed node may begin at any link of that node, or with a node that was too slow to hear its answer.
  */
-export function touches({ places }: Fault, { began, events }: Failure, cited: Events): boolean {
+export function touches({ places }: Fault, { began, events, end }: Failure, cited: Events): boolean {
   if (began.detail?.["consistency"] === "strong") return true;
   // A node that leaves or enters the ring is not among the owners, and changes who they are.
   const isRingShort = (began.detail!["replicas"] as string[]).length < 3;
   if ((isRingShort || events.some(({ name }) => name === "STALE")) && places[0]?.length === 1) return true;
   const needed = new Set([
     ...(began.detail!["replicas"] as string[]),
-    ...events.flatMap(({ node, peer }) => [node, peer]),
+    ...events.filter(({ id }) => id < (end?.id ?? Infinity)).flatMap(({ node, peer }) => [node, peer]),
   ]);
   const doubters = cited
     .filter(({ name, detail }) => name === "member" && needed.has(detail!["about"] as string))
     .map(({ node }): string => node);
   return places.some((nodes) => nodes.every((node) => needed.has(node) || doubters.includes(node)));
+}
+
+/** Whether a blocked link swallowed a question to an owner whose answer the reply lacks. */
+export function isCutOff({ began, events, end }: Failure): boolean {
+  const answered = (end?.detail?.["answered"] ?? []) as string[];
+  const missing = (began.detail!["replicas"] as string[]).filter((owner) => !answered.includes(owner));
+  return events.some(
+    ({ detail, node, peer, at }) => detail?.["reason"] === "blocked" && node === answered[0] && missing.includes(peer!) && at < end!.at,
+  );
 }
 
 /** Whether a cited message took much longer than the fastest of its link since the pace was set. */

@@ -62,7 +62,7 @@ it.each<[string, Act, Act | null, Act?]>([
   ["The link from A to B lost messages", both(lab("kill", { node: "B" }), link({ loss: 0.5 })), lost("loss")],
   ["The message from A to B was still on its way", link({ duplicate: 0.5 }), nothing, arrives],
   ["The link from A to B was too slow", link({ clogged: true }), nothing, arrives],
-  ["The scenario dropped messages on purpose", lab("rule", { do: "drop" }), lost("rule")],
+  ["The lab dropped messages on purpose", lab("rule", { do: "drop" }), lost("rule")],
   ["The disk of B was slow by 3 s", lab("disk", { node: "B", slow: 3_000 }), arrives],
   ["The message from A to B was lost", nothing, lost("unreachable")],
   ["The message from A to B was still on its way", nothing, nothing, arrives],

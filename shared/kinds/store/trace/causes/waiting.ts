@@ -4,17 +4,18 @@
  */
 import type { NodeId } from "../../../../ids.ts";
 import { type Inquiry, is, say, type Sentence } from "../../../../trace/causes/explanation.ts";
-import { delayOf, namesFault, silenceOf, stallOf } from "../../../../trace/causes/hindrance.ts";
+import { delayOf, namesFault, obstacleSentences, outageOf, silenceOf, stallOf } from "../../../../trace/causes/hindrance.ts";
 import { claiming } from "../../../../trace/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
+import { clusterIn } from "../../../../trace/cluster.ts";
 import { timeOrder } from "../../../../trace/history.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
 import type { Leg, RequestFlow } from "../flow.ts";
-import { avoidanceOf, unreadinessOf } from "./absence.ts";
+import { avoidanceOf, lastOutageOf, unreadinessOf } from "./absence.ts";
 
 export function obstaclesOf(inquiry: Inquiry, flow: RequestFlow, reply: RecordedEvent): Sentence[] {
   const found = waitOf(inquiry, flow, flow.began, reply);
-  if (namesFault(inquiry, found)) return found;
+  if (namesFault(inquiry, found) || flow.reply === null) return found;
   // Nothing was in the way of a missing answer. The time went into those that came, or the ring lacked an owner.
   const delays = eventsOfRequest(inquiry.history, flow.request).flatMap((event) => {
     const send = event.type === "receive" && timeOrder(event, reply) < 0 ? inquiry.sendOf(event) : undefined;
@@ -24,7 +25,9 @@ export function obstaclesOf(inquiry: Inquiry, flow: RequestFlow, reply: Recorded
   const unready = (nodes: readonly NodeId[]) =>
     nodes.flatMap((node) => unreadinessOf(inquiry, node, flow.began, reply));
   const own = unready([flow.node, ...flow.owners]);
-  return [...found, ...(own.length > 0 ? own : unready(inquiry.history.lanes))];
+  // A request that failed although no answer was missing, or that was refused, has met a ring that others had changed.
+  const isOfRing = own.length === 0 && (found.length === 0 || flow.owners.length < (clusterIn(inquiry.history)?.n ?? 0) || flow.legs.some(({ refused }) => refused !== null));
+  return [...found, ...(isOfRing ? unready(inquiry.history.lanes) : own)];
 }
 
 /** What the node that got the request at `from` was still waiting for at `to`. */
@@ -37,13 +40,15 @@ function waitOf(inquiry: Inquiry, flow: RequestFlow, from: RecordedEvent, to: Re
       leg.sent > from.id &&
       timeOrder({ at: leg.sentAt, id: leg.sent }, to) < 0,
   );
-  const latest = new Map(legs.map((leg) => [leg.to, leg]));
+  // A question may be repeated. Unless the last try was answered, all tries count.
+  const tries = Map.groupBy(legs, (leg) => leg.to);
+  const open = [...tries.values()].flatMap((all) => ((all.at(-1)!.answeredAt ?? Infinity) <= to.at ? all.slice(-1) : all));
   // A node that forwards asks one owner at a time, and needs no other unless that one is passed over.
   const needsAll = legs.at(-1)?.kind !== "forward" || flow.reply?.error === "unavailable";
-  const unasked = needsAll ? flow.owners.filter((owner) => owner !== node && !latest.has(owner)) : [];
+  const unasked = needsAll ? flow.owners.filter((owner) => owner !== node && !tries.has(owner)) : [];
   return [
     ...(flow.reply === null || flow.reply.error === "timed_out" ? stallOf(inquiry, node, from, to) : []),
-    ...[...latest.values()].flatMap((leg) => hindrancesOn(inquiry, flow, leg, to)),
+    ...open.flatMap((leg) => hindrancesOn(inquiry, flow, leg, to)),
     ...unasked.flatMap((owner) => avoidanceOf(inquiry, owner, from, to.node === node ? to : from)),
   ];
 }
@@ -75,6 +80,14 @@ function hindrancesOn(inquiry: Inquiry, flow: RequestFlow, leg: Leg, needed: Rec
     );
     return [...silence, ...waitOf(inquiry, flow, arrived, inTime(answer?.id ?? null) ?? needed)];
   }
-  const mayHaveGivenUp = silence.length > 0 && needed.node === sent.node && !namesFault(inquiry, silence);
-  return [...silence, ...(mayHaveGivenUp ? avoidanceOf(inquiry, leg.to, sent, needed) : [])];
+  if (silence.length === 0 || namesFault(inquiry, silence)) return silence;
+  return [...silence, ...reasonsToGiveUp(inquiry, leg, sent, needed)];
+}
+
+/** A node stops waiting when its connection breaks, or when it comes to believe that the other one is gone. */
+function reasonsToGiveUp(inquiry: Inquiry, leg: Leg, sent: RecordedEvent, needed: RecordedEvent): Sentence[] {
+  const outage = outageOf(inquiry.history, leg.to, sent, needed);
+  if (outage?.fault.kind === "down") return obstacleSentences(inquiry, outage);
+  if (leg.lostReason === "unreachable") return lastOutageOf(inquiry, leg.to, sent);
+  return needed.node === sent.node ? avoidanceOf(inquiry, leg.to, sent, needed) : [];
 }

@@ -1,0 +1,119 @@
+import { expect, it } from "vitest";
+import { eventsIn, Inquiry } from "../../../../shared/trace/causes/explanation.ts";
+import { findingsOf, questionsAbout } from "../../../../shared/trace/causes/questions.ts";
+import { explainRow } from "../../../../shared/trace/causes/rows.ts";
+import { finish } from "../../../../shared/trace/causes/work.ts";
+import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
+import type { RowKind } from "../../../../shared/trace/outline/types.ts";
+import { improvise } from "../../improvised/session.ts";
+import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
+import { recorded } from "../events.ts";
+
+const node = "node-1";
+const write = { node, key: "seat", value: "sold" };
+
+async function started(): Promise<DrivenLab> {
+  const lab = new DrivenLab("slow");
+  await lab.call("cluster.new", { nodes: 3, preset: "lab" });
+  return lab;
+}
+
+function inquiryOf(events: readonly RecordedEvent[]): Inquiry {
+  const { history, causality } = recorded(events);
+  return new Inquiry(history, causality);
+}
+
+/** The answer in the last row of a kind. */
+function answerOf(lab: DrivenLab, kind: RowKind): string | undefined {
+  const inquiry = inquiryOf(lab.recorded());
+  return explainRow(inquiry, outlineOf(inquiry.history).rows.findLast((row) => row.kind === kind)!)?.answer;
+}
+
+/** What `lightcone why` answers about each event of a kind that it lists. */
+function listed(lab: DrivenLab, kind: string): string[] {
+  const inquiry = inquiryOf(lab.recorded());
+  return finish(findingsOf(inquiry))
+    .filter((each) => each.kind === kind)
+    .map(({ event }) => questionsAbout(inquiry, event)[0]!.explain().answer);
+}
+
+it("a write whose coordinator was killed names the kill, and who stored it", async () => {
+  const lab = await started();
+  void Promise.allSettled([lab.send("data.put", write)]);
+  await lab.pass(500);
+  await lab.call("node.kill", { node });
+  await lab.pass(1_000);
+  const answer =
+    "node-1 was killed, so the client got no answer. node-1, node-2 and node-3 stored the write all the same, so later reads may see it.";
+  expect(answerOf(lab, "request")).toBe(answer);
+  expect(listed(lab, "failed request")).toEqual([answer]);
+});
+
+it("a request to a paused node names the pause", async () => {
+  const lab = await started();
+  await lab.call("node.pause", { node });
+  await Promise.allSettled([lab.call("data.put", write)]);
+  expect(answerOf(lab, "request")).toBe("node-1 was paused, so the client got no answer.");
+});
+
+it("a lost write is listed and explained without a read", async () => {
+  const lab = await started();
+  await lab.call("partition.make", { kind: "isolate", node });
+  await lab.call("data.put", { ...write, w: 1 });
+  await lab.call("node.kill", { node });
+  await lab.call("node.wipe", { node });
+  await lab.pass(3_000);
+  const answer =
+    "seat = sold was stored only on node-1, and W was 1. node-1 was cut off, so node-2 and node-3 missed the write. Then the disk of node-1 was wiped.";
+  expect(answerOf(lab, "loss")).toBe(answer);
+  expect(listed(lab, "lost write")).toEqual([answer]);
+});
+
+it.each([
+  ["strong", "eventual"],
+  ["eventual", "strong"],
+] as const)("a key that was written as %s is not the one that is read as %s", async (written, read) => {
+  const lab = await started();
+  await lab.call("data.put", { ...write, consistency: written });
+  await lab.pass(1_000);
+  await lab.call("data.get", { node, key: "seat", consistency: read });
+  expect(answerOf(lab, "request")).toContain("Strong and eventual keys are separate");
+});
+
+it("a failure just after a heal names the false belief, and the cut that caused it", async () => {
+  const lab = await started();
+  await lab.call("partition.make", { kind: "isolate", node: "node-3" });
+  await lab.pass(40_000);
+  await lab.call("partition.heal", {});
+  await Promise.allSettled([lab.call("data.put", { ...write, w: 3 })]);
+  expect(answerOf(lab, "request")).toMatch(/^node-3 had been cut off\. node-1 wrongly believed that node-3 was dead\./);
+});
+
+it("a crash names the disk, and the next leader names the crash", async () => {
+  const lab = await started();
+  await lab.call("data.put", { ...write, consistency: "strong" });
+  await lab.call("disk.fault", { node, fault: { kind: "full" } });
+  await lab.pass(30_000);
+  for (const kind of ["fault", "leader"] as const)
+    expect(answerOf(lab, kind)).toMatch(/^node-1 crashed because its disk was full\./);
+});
+
+it("a repair names the fault for which the write was missed", async () => {
+  const lab = await started();
+  await lab.call("node.kill", { node: "node-3" });
+  await lab.call("data.put", write);
+  await lab.call("node.restart", { node: "node-3" });
+  await lab.pass(30_000);
+  expect(answerOf(lab, "repair")).toMatch(/^node-3 had been killed\./);
+});
+
+it("a part of a session links only to events that it has", async () => {
+  const { events } = await improvise(8);
+  const { rows } = outlineOf(recorded(events).history);
+  for (const part of [events.slice(events.length / 2), events.slice(0, events.length / 2)]) {
+    const inquiry = inquiryOf(part);
+    const ids = rows.flatMap((row) => eventsIn(explainRow(inquiry, row)?.sentences ?? []));
+    expect(new Set(ids.map((id) => inquiry.history.event(id) !== undefined))).toEqual(new Set([true]));
+  }
+});
