@@ -6,6 +6,7 @@ import { type Explanation, Inquiry, withGaps } from "../../shared/trace/causes/e
 import { guessesBefore } from "../../shared/trace/causes/guesses.ts";
 import { explainPath } from "../../shared/trace/causes/path.ts";
 import { findingsOf, questionsAbout } from "../../shared/trace/causes/questions.ts";
+import { lossesOf } from "../../shared/trace/causes/row-questions.ts";
 import { explainCheck, explainVerdict } from "../../shared/trace/causes/verdict.ts";
 import { finish } from "../../shared/trace/causes/work.ts";
 import { models } from "../../shared/checks/check-model.ts";
@@ -138,7 +139,9 @@ function explainEvent(inquiry: Inquiry, event: RecordedEvent): Explanation[] {
 function list(inquiry: Inquiry, { json }: WhyFlags): void {
   const findings = finish(findingsOf(inquiry));
   for (const { kind, event } of findings) {
-    const { words } = inquiry.tell(event);
+    const lost =
+      kind === "lost write" ? lossesOf(inquiry).filter(({ events }) => events[0] === event.id) : [];
+    const words = [inquiry.tell(event).words, ...lost.map(({ title }) => `${title}.`)].join(" ");
     if (json) printJson({ kind, event: event.id, words });
     else print(`${idAndTime(inquiry.history, event.id)}  ${kind.padEnd(15)}  ${words}`);
   }

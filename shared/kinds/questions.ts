@@ -4,12 +4,12 @@ import { valueQuestions } from "../trace/causes/values.ts";
 import { clusterIn, entryFor } from "../trace/cluster.ts";
 import type { History } from "../trace/history.ts";
 import { programQuestions } from "./program/trace/questions.ts";
-import { explainLostWrite } from "./store/trace/causes/lost-write.ts";
+import { explainStoreRow } from "./store/trace/causes/rows.ts";
 import { findingOf, storeQuestions } from "./store/trace/causes/questions.ts";
 import { explainKnown, systemQuestions } from "./system/trace/questions.ts";
 
 const explainers: Readonly<Record<string, Explainer>> = {
-  store: { questions: storeQuestions, findingOf, explainLostWrite },
+  store: { questions: storeQuestions, findingOf, explainRow: explainStoreRow },
   program: { questions: programQuestions },
   system: { questions: systemQuestions, explainAny: explainKnown },
 };

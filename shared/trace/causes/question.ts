@@ -1,5 +1,6 @@
 /** A question about an event. Its answer is worked out only when somebody asks for it. */
 import type { RecordedEvent } from "../event.ts";
+import type { OutlineRow } from "../outline/types.ts";
 import type { Draft, Explanation, Inquiry } from "./explanation.ts";
 
 export const questionTitles = {
@@ -16,7 +17,6 @@ export const questionTitles = {
   copies: "Who stored the write?",
   election: "Why is there a new leader?",
   crash: "Why did it crash?",
-  repair: "Why was a repair needed?",
   knowledge: "What could the node have known?",
   origin: "Where did the value come from?",
 } as const;
@@ -33,8 +33,8 @@ export interface Explainer {
   readonly questions: (inquiry: Inquiry, event: RecordedEvent) => Question<Draft>[];
   /** Names what an event finds, so that what several nodes report is listed once. By default, only a proof finds something. */
   readonly findingOf?: (inquiry: Inquiry, event: RecordedEvent) => string | null;
-  /** Explains why the write that `began` asked for was gone at `end`. */
-  readonly explainLostWrite?: (inquiry: Inquiry, began: RecordedEvent, end: RecordedEvent) => Draft;
+  /** Explains a row of the outline that says more than its first event does. Null for any other row. */
+  readonly explainRow?: (inquiry: Inquiry, row: OutlineRow) => Draft | null;
   /** Explains a node's event about which there is no question, where its direct causes are not known. */
   readonly explainAny?: (inquiry: Inquiry, event: RecordedEvent) => Draft;
 }

@@ -11,12 +11,13 @@ import { type Draft, type Inquiry, is, withGaps } from "./explanation.ts";
 import { explainFailure } from "./failure.ts";
 import { hindranceOf } from "./hindrance.ts";
 import type { Question } from "./question.ts";
+import { lossesOf, rowQuestions } from "./row-questions.ts";
 import { isProof } from "../proof.ts";
 import { readerOf } from "../../kinds/readers.ts";
 
 /** The most pressing question comes first. A request has the questions of its reply. */
 export const questionsAbout = (inquiry: Inquiry, event: RecordedEvent): Question[] =>
-  questionsOf(inquiry, event).map((question) => ({
+  [...rowQuestions(inquiry, event), ...questionsOf(inquiry, event)].map((question) => ({
     ...question,
     explain: () => withGaps(inquiry.history, inquiry.checked(question.explain())),
   }));
@@ -51,24 +52,33 @@ function explainLoss(inquiry: Inquiry, lost: RecordedEvent): Draft {
   };
 }
 
+/** These are asked where nothing has gone wrong. */
+const ordinary: readonly Question["kind"][] = ["origin", "knowledge", "copies", "waiting request"];
+
 const proofFinding = (_inquiry: Inquiry, event: RecordedEvent) => (isProof(event) ? String(event.id) : null);
 
 /**
- * Conflicts, discarded writes, stale reads, failed requests and suspicions. What several nodes report is listed once.
+ * Conflicts, lost and discarded writes, stale reads, failed requests and suspicions. What several nodes report is listed once.
  * The generator pauses often, with the share of the work that is done.
  */
 export function* findingsOf(inquiry: Inquiry): Generator<number, Question[]> {
   const findings = new Map<string, Question>();
   const events = inquiry.history.all.slice();
   const { findingOf = proofFinding } = explainerOf(inquiry.history);
+  const losses = new Set(lossesOf(inquiry).map((row) => row.events[0]));
+  const answered = new Set(events.filter(({ name }) => name === "reply").map(({ request }) => request));
+  const isOutcome = (event: RecordedEvent) =>
+    ["reply", "request-failed"].includes(event.name) ||
+    (event.name === "request" && !answered.has(event.request)) ||
+    failureOf(event) !== null ||
+    losses.has(event.id);
   for (const [index, event] of events.entries()) {
-    const isOutcome = event.name === "reply" || failureOf(event) !== null;
-    const subject = isOutcome ? String(event.id) : findingOf(inquiry, event);
-    if (subject === null || findings.has(subject)) continue;
+    const subject = isOutcome(event) ? undefined : findingOf(inquiry, event);
+    if (subject === null || findings.has(subject ?? "")) continue;
     yield index / events.length;
     const [question] = questionsAbout(inquiry, event);
-    if (question !== undefined && !["origin", "knowledge", "copies"].includes(question.kind))
-      findings.set(subject, question);
+    if (question !== undefined && !ordinary.includes(question.kind))
+      findings.set(subject ?? String(question.event.id), question);
   }
   return [...findings.values()];
 }

@@ -4,10 +4,13 @@ import { type Claimed, claiming } from "../claims/sentence.ts";
 import type { RecordedEvent } from "../event.ts";
 import { blindSpot } from "../gaps.ts";
 import type { History } from "../history.ts";
+import type { OutlineRow } from "../outline/types.ts";
+import { isReply } from "../requests.ts";
+import { fieldOf, isLab } from "../typed.ts";
 import { eventOf } from "./acts.ts";
 import { claimedCause } from "./cause.ts";
-import type { Inquiry, Sentence } from "./explanation.ts";
-import { obstacleSentences, outageOf } from "./hindrance.ts";
+import { type Draft, type Inquiry, is, type Sentence } from "./explanation.ts";
+import { obstacleSentences, outageOf, stallOf } from "./hindrance.ts";
 
 /** The event from which on the node could not answer. Undefined if it still may, or if its reply may be missing here. */
 export function interruptionOf(history: History, began: RecordedEvent): RecordedEvent | undefined {
@@ -44,4 +47,32 @@ export function describeInterruption(
     }),
   );
   return { answer, sentences };
+}
+
+/** For any kind of node: a request whose client got no answer, even if its node has not recorded it, or answered later. */
+export function explainUnanswered(
+  inquiry: Inquiry,
+  { kind, title, status, at, events: ids }: OutlineRow,
+): Draft | null {
+  const { history } = inquiry;
+  const events = ids.flatMap((id) => history.event(id) ?? []);
+  const [began] = events;
+  if (kind !== "request" || status === "ok" || began === undefined || isReply(began)) return null;
+  const node = began.op === "lab" ? (fieldOf(began, "node") ?? "The node") : began.node;
+  const end = events.find((each) => isLab(each, "request-failed")) ?? interruptionOf(history, began) ?? began;
+  const from = events.find((each) => each.at <= at) ?? end;
+  const faults = [...stallOf(inquiry, node, from, end), ...stallOf(inquiry, node, end, end)];
+  const [cause] = claimedCause(history, faults, began);
+  if (cause === undefined) return null;
+  const outcome = status === "pending" ? "is still waiting" : "got no answer";
+  const late = events
+    .filter((each) => isReply(each) && fieldOf(each, "ok") === true)
+    .map((reply) =>
+      claiming(`${node} carried the request out all the same.`, is(reply, { node, has: { ok: true } })),
+    );
+  return {
+    question: `Why did “${title}” get no answer?`,
+    answer: [claiming(`${cause.text.slice(0, -1)}, so the client ${outcome}.`, ...cause.claims), ...late],
+    sentences: inquiry.inTime([...faults, ...events.map((each) => inquiry.tell(each))]),
+  };
 }

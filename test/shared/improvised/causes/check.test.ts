@@ -22,9 +22,13 @@ beforeAll(async () => {
 });
 
 type Change = (explanation: Explanation) => Partial<Told>;
-const saying = (change: Partial<Explanation>): Change => (explanation) => ({ explanation: { ...explanation, ...change } });
+const saying =
+  (change: Partial<Explanation>): Change =>
+  (explanation) => ({ explanation: { ...explanation, ...change } });
 const citingKill: Change = (explanation) =>
-  saying({ sentences: [{ words: "", events: [events.find(({ name }) => name === "kill")!.id] }] })(explanation);
+  saying({ sentences: [{ words: "", events: [events.find(({ name }) => name === "kill")!.id] }] })(
+    explanation,
+  );
 
 it("the true answers pass", () => expect(judge(events, told, true)).toEqual([]));
 
@@ -33,6 +37,7 @@ it.each<[string, Change]>([
   ["no explanation", () => ({ explanation: null })],
   ["failure not explained", () => ({ explanation: null })],
   ["another answer at its message", () => ({ asked: undefined })],
+  ["another question", () => ({ row: { ...told[0]!.row, kind: "loss" } })],
   ["another key", saying({ question: "Why did the read of lock fail?" })],
   ["no plain answer", saying({ answer: "READ_REPLY was lost." })],
   ["usual speed blamed", saying({ answer: "The message took too long." })],
@@ -43,6 +48,10 @@ it.each<[string, Change]>([
   ["no cause", saying({ answer: "It timed out." })],
   ["planted fault not named", saying({ answer: "It timed out." })],
 ])("finds: %s", (rule, change) => {
-  const falsified = told.map((each) => (each.row.status === "failed" ? { ...each, ...change(each.explanation!) } : each));
-  expect(judge(events, falsified, rule.startsWith("planted")).map((text) => text.split(":")[0])).toContain(rule);
+  const falsified = told.map((each) =>
+    each.row.status === "failed" ? { ...each, ...change(each.explanation!) } : each,
+  );
+  expect(judge(events, falsified, rule.startsWith("planted")).map((text) => text.split(":")[0])).toContain(
+    rule,
+  );
 });

@@ -39,7 +39,7 @@ export function tell(events: Events): Told[] {
 }
 
 const isRowOf = (row: OutlineRow, { began }: Failure) =>
-  row.kind === "request" && row.events.includes(began.id);
+  row.kind === "request" && row.subject.request === began.request;
 
 function citedBy({ sentences }: Explanation, events: Events): Events {
   const ids = new Set(sentences.flatMap((sentence) => sentence.events));
@@ -65,6 +65,14 @@ function* judgeRow({ row, explanation, refuted }: Told, events: Events): Generat
     (!question.includes(key) || cited.some((each) => (each.key ?? key) !== key))
   )
     yield `another key: ${question}`;
+  const topic = { loss: / lost\?$/, "stale read": / miss /, conflict: /conflict| lose / }[row.kind as string];
+  if (topic?.test(question) === false) yield `another question: ${question}`;
+  if (
+    row.status === "failed" &&
+    row.outcome === "no answer" &&
+    !cited.some((each) => faultOf(each)?.named.test(answer))
+  )
+    yield `no cause: ${answer}`;
   if (/[A-Z]{4}|undefined|\bnull\b|does not show|not among these/.test(answer))
     yield `no plain answer: ${answer}`;
   if (answer.includes("took too long") && !hasSlowMessage(events, cited))
@@ -96,7 +104,8 @@ function* judgeFailure(
     if (fault.event.at > (failure.end?.at ?? Infinity)) yield `fault after the failure: ${answer}`;
     if (!touches(fault, failure, cited)) yield `fault elsewhere: ${answer}`;
   }
-  if (isCutOff(failure) && !cited.some(({ name }) => name === "partition" || name === "link")) yield `cut left out: ${answer}`;
+  if (isCutOff(failure) && !cited.some(({ name }) => name === "partition" || name === "link"))
+    yield `cut left out: ${answer}`;
   if (faults.some(({ named }) => named.test(answer))) return;
   if (isPlanted) yield `planted fault not named: ${answer}`;
   else if (!cited.some(isOfRing) || !/ring|leaving|joining/.test(answer)) yield `no cause: ${answer}`;

@@ -76,7 +76,8 @@ export function isCutOff({ began, events, end }: Failure): boolean {
   const answered = (end?.detail?.["answered"] ?? []) as string[];
   const missing = (began.detail!["replicas"] as string[]).filter((owner) => !answered.includes(owner));
   return events.some(
-    ({ detail, node, peer, at }) => detail?.["reason"] === "blocked" && node === answered[0] && missing.includes(peer!) && at < end!.at,
+    ({ detail, node, peer, at }) =>
+      detail?.["reason"] === "blocked" && node === answered[0] && missing.includes(peer!) && at < end!.at,
   );
 }
 

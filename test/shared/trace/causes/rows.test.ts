@@ -27,7 +27,10 @@ function inquiryOf(events: readonly RecordedEvent[]): Inquiry {
 /** The answer in the last row of a kind. */
 function answerOf(lab: DrivenLab, kind: RowKind): string | undefined {
   const inquiry = inquiryOf(lab.recorded());
-  return explainRow(inquiry, outlineOf(inquiry.history).rows.findLast((row) => row.kind === kind)!)?.answer;
+  return explainRow(
+    inquiry,
+    outlineOf(inquiry.history).rows.findLast((row) => row.kind === kind)!,
+  )?.answer;
 }
 
 /** What `lightcone why` answers about each event of a kind that it lists. */
@@ -87,7 +90,9 @@ it("a failure just after a heal names the false belief, and the cut that caused 
   await lab.pass(40_000);
   await lab.call("partition.heal", {});
   await Promise.allSettled([lab.call("data.put", { ...write, w: 3 })]);
-  expect(answerOf(lab, "request")).toMatch(/^node-3 had been cut off\. node-1 wrongly believed that node-3 was dead\./);
+  expect(answerOf(lab, "request")).toMatch(
+    /^node-3 had been cut off\. node-1 wrongly believed that node-3 was dead\./,
+  );
 });
 
 it("a crash names the disk, and the next leader names the crash", async () => {

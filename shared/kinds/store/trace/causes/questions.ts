@@ -15,7 +15,6 @@ import { explainElection } from "./election.ts";
 import { keyStoryOf } from "./key-story.ts";
 import { explainCopy, explainRead } from "./origin.ts";
 import { explainRefusal, explainWaiting } from "./refusal.ts";
-import { explainRepair, isRepair } from "./repair.ts";
 import { explainStaleRead } from "./stale-read.ts";
 import {
   explainStrongOrigin,
@@ -74,7 +73,6 @@ function ownQuestions(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[]
   if (isSuspicion(event)) return ask("suspicion", () => explainSuspicion(inquiry, event));
   if (detailOf(event, "raft-role").role === "leader")
     return ask("election", () => explainElection(inquiry, event));
-  if (isRepair(event)) return ask("repair", () => explainRepair(inquiry, event));
   const strong = strongQuestions(inquiry, event);
   if (strong !== null) return strong;
   if (type !== "local" || key === undefined) return [];

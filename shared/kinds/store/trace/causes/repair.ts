@@ -1,55 +1,74 @@
 /** Explains a repair: why a node lacked what another one then gave it. */
-import type { Key } from "../../../../ids.ts";
+import type { Key, NodeId } from "../../../../ids.ts";
 import { listed } from "../../../../text/listed.ts";
-import { plural } from "../../../../text/phrases.ts";
 import { actsOn } from "../../../../trace/causes/acts.ts";
-import { claimedCause } from "../../../../trace/causes/cause.ts";
-import { type Draft, inOrder, type Inquiry, is, type Sentence } from "../../../../trace/causes/explanation.ts";
+import { claimedCause, nodeList } from "../../../../trace/causes/cause.ts";
+import {
+  type Draft,
+  inOrder,
+  type Inquiry,
+  is,
+  type Sentence,
+} from "../../../../trace/causes/explanation.ts";
 import { claiming } from "../../../../trace/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { detailOf, isLab } from "../../../../trace/typed.ts";
+import type { OutlineRow } from "../../../../trace/outline/types.ts";
+import { unreadinessOf } from "./absence.ts";
 import { flowOf } from "../flow.ts";
 import { keyStoryOf } from "./key-story.ts";
 import { describeMisses } from "./write.ts";
 
-/** So many keys are named, and followed back to their writes. */
-const keysMax = 3;
+/** So many repairs of a row are followed back to their writes. */
+const followedMax = 5;
 
-const keysOf = (event: RecordedEvent) => (detailOf(event, "exchange-ended", "hints-delivered", "handover").keys ?? []) as readonly Key[];
-
-export const isRepair = (event: RecordedEvent): boolean => keysOf(event).length > 0;
-
-export function explainRepair(inquiry: Inquiry, repair: RecordedEvent): Draft {
-  const [{ node }, keys] = [repair, keysOf(repair)];
-  const { peer, more = 0 } = detailOf(repair, "exchange-ended");
-  const [{ target }, { from = "another node" }] = [detailOf(repair, "hints-delivered"), detailOf(repair, "handover")];
-  const what = keys.length > keysMax ? plural(keys.length + more, "key") : listed(keys);
-  const [words, receivers, message] =
-    peer !== undefined
-      ? [`${node} and ${peer} compared their Merkle trees, and repaired ${what}.`, [node, peer], "REPAIR"]
-      : target !== undefined
-        ? [`${node} had kept ${what} for ${target} as a hint, and handed that over.`, [target], "HINTS"]
-        : [`${from} handed ${what} over to ${node}.`, [node], "HANDOVER"];
-  const reasons = keys.slice(0, keysMax).flatMap((key) => {
-    const gain = keyStoryOf(inquiry, key).events.findLast(
-      (each) => each.name === "stored" && each.at <= repair.at && receivers.includes(each.node) && inquiry.triggerOf(each)?.name.startsWith(message),
-    );
-    return gain === undefined ? [] : lackOf(inquiry, key, gain);
+/** `rows`: each is about one key at one node, and its outcome is the way by which the key came. */
+export function explainRepair(inquiry: Inquiry, rows: readonly OutlineRow[]): Draft | null {
+  const repairs = rows.flatMap(({ events, subject: { key }, outcome }) => {
+    const gain = inquiry.history.event(events[0] ?? -1);
+    return gain && key !== null && outcome ? { gain, key, way: outcome } : [];
   });
+  const [first] = repairs;
+  if (first === undefined) return null;
+  const followed = repairs.slice(0, followedMax);
+  const reasons = followed.flatMap(({ gain, key }) =>
+    gain.name === "handover" ? moveBehind(inquiry, gain) : lackOf(inquiry, key, gain),
+  );
+  const what = repairs.every(({ key }) => key === first.key) ? first.key : "these keys";
+  const nodes = nodeList(repairs.map(({ gain }) => gain.node));
+  const got = claiming(
+    `${nodes} got ${what} by ${listed([...new Set(repairs.map(({ way }) => way))])}.`,
+    ...repairs.map(({ gain }) => is(gain, { node: gain.node, name: ["stored", "overtaken", "handover"] })),
+  );
   return {
-    question: `Why did ${what} need a repair?`,
-    answer: [...claimedCause(inquiry.history, reasons, repair, repair.at), claiming(words, is(repair, { has: { keys } }))],
-    sentences: inquiry.inTime([...reasons, inquiry.tell(repair)]),
+    question: `Why did ${nodes} need ${what}?`,
+    answer: [...claimedCause(inquiry.history, reasons, first.gain, first.gain.at), got],
+    sentences: inquiry.inTime([...reasons, ...followed.map(({ gain }) => inquiry.tell(gain))]),
   };
+}
+
+/** Keys are handed over to a node that joins or is refilled, or because another one leaves. */
+function moveBehind(inquiry: Inquiry, handover: RecordedEvent): Sentence[] {
+  const own = unreadinessOf(inquiry, handover.node, handover, handover);
+  const { from } = detailOf(handover, "handover");
+  return own.length > 0 || from === undefined
+    ? own
+    : unreadinessOf(inquiry, from as NodeId, handover, handover);
 }
 
 /** Why a node did not have a version before it stored it at this event. */
 function lackOf(inquiry: Inquiry, key: Key, gain: RecordedEvent): Sentence[] {
   const { history } = inquiry;
-  const began = history.event(keyStoryOf(inquiry, key).past.writes.get(detailOf(gain, "stored").dot ?? "")?.request ?? -1);
+  const began = history.event(
+    keyStoryOf(inquiry, key).past.writes.get(detailOf(gain, "stored").dot ?? "")?.request ?? -1,
+  );
   const flow = began?.request && flowOf(history, began.request);
   if (!flow) return [];
-  const wipe = actsOn(history, gain.node, gain).findLast((act) => isLab(act, "wipe") && act.at > flow.began.at);
-  const reasons = wipe ? [inquiry.tell(wipe, inOrder(flow.began, wipe, gain))] : describeMisses(inquiry, flow, [gain.node], gain).sentences;
-  return [inquiry.tell(flow.began), ...reasons, inquiry.tell(gain)];
+  const wipe = actsOn(history, gain.node, gain).findLast(
+    (act) => isLab(act, "wipe") && act.at > flow.began.at,
+  );
+  const reasons = wipe
+    ? [inquiry.tell(wipe, inOrder(flow.began, wipe, gain))]
+    : describeMisses(inquiry, flow, [gain.node], gain).sentences;
+  return [inquiry.tell(flow.began), ...reasons];
 }

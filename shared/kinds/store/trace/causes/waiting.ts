@@ -4,10 +4,17 @@
  */
 import type { NodeId } from "../../../../ids.ts";
 import { type Inquiry, is, say, type Sentence } from "../../../../trace/causes/explanation.ts";
-import { delayOf, namesFault, obstacleSentences, outageOf, silenceOf, stallOf } from "../../../../trace/causes/hindrance.ts";
+import {
+  delayOf,
+  namesFault,
+  obstacleSentences,
+  outageOf,
+  silenceOf,
+  stallOf,
+} from "../../../../trace/causes/hindrance.ts";
 import { claiming } from "../../../../trace/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import { clusterIn } from "../../../../trace/cluster.ts";
+import { detailOf } from "../../../../trace/typed.ts";
 import { timeOrder } from "../../../../trace/history.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
 import type { Leg, RequestFlow } from "../flow.ts";
@@ -26,7 +33,12 @@ export function obstaclesOf(inquiry: Inquiry, flow: RequestFlow, reply: Recorded
     nodes.flatMap((node) => unreadinessOf(inquiry, node, flow.began, reply));
   const own = unready([flow.node, ...flow.owners]);
   // A request that failed although no answer was missing, or that was refused, has met a ring that others had changed.
-  const isOfRing = own.length === 0 && (found.length === 0 || flow.owners.length < (clusterIn(inquiry.history)?.n ?? 0) || flow.legs.some(({ refused }) => refused !== null));
+  const isOfRing =
+    own.length === 0 &&
+    (found.length === 0 ||
+      flow.owners.length <
+        (detailOf(inquiry.history.lasting[0] ?? inquiry.history.lab[0], "cluster").n ?? 0) ||
+      flow.legs.some(({ refused }) => refused !== null));
   return [...found, ...(isOfRing ? unready(inquiry.history.lanes) : own)];
 }
 
@@ -42,7 +54,9 @@ function waitOf(inquiry: Inquiry, flow: RequestFlow, from: RecordedEvent, to: Re
   );
   // A question may be repeated. Unless the last try was answered, all tries count.
   const tries = Map.groupBy(legs, (leg) => leg.to);
-  const open = [...tries.values()].flatMap((all) => ((all.at(-1)!.answeredAt ?? Infinity) <= to.at ? all.slice(-1) : all));
+  const open = [...tries.values()].flatMap((all) =>
+    (all.at(-1)!.answeredAt ?? Infinity) <= to.at ? all.slice(-1) : all,
+  );
   // A node that forwards asks one owner at a time, and needs no other unless that one is passed over.
   const needsAll = legs.at(-1)?.kind !== "forward" || flow.reply?.error === "unavailable";
   const unasked = needsAll ? flow.owners.filter((owner) => owner !== node && !tries.has(owner)) : [];

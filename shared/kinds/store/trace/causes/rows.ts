@@ -1,0 +1,26 @@
+/** Explains the store's rows of the outline that rest on several events: losses, stale reads and repairs. */
+import type { Draft, Inquiry } from "../../../../trace/causes/explanation.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { OutlineRow } from "../../../../trace/outline/types.ts";
+import { isReply } from "../../../../trace/requests.ts";
+import { keyStoryOf } from "./key-story.ts";
+import { explainLostWrite } from "./lost-write.ts";
+import { explainRepair } from "./repair.ts";
+import { explainStaleRead } from "./stale-read.ts";
+
+export function explainStoreRow(inquiry: Inquiry, row: OutlineRow): Draft | null {
+  const [first, second, third] = row.events.map((id) => inquiry.history.event(id));
+  if (row.kind === "repair") return explainRepair(inquiry, row.rows ?? [row]);
+  if (row.kind === "loss" && first && second) return explainLostWrite(inquiry, second, first);
+  return row.kind === "stale read" && first && third ? explainMiss(inquiry, first, third) : null;
+}
+
+/** `missed`: the request of the write that the read did not see. */
+function explainMiss(inquiry: Inquiry, answer: RecordedEvent, missed: RecordedEvent): Draft | null {
+  if (answer.key === undefined) return null;
+  const story = keyStoryOf(inquiry, answer.key);
+  const read = story.readOf(answer);
+  const write = story.past.writes.values().find(({ request }) => request === missed.id);
+  const reply = story.events.find((each) => isReply(each) && each.request === missed.request);
+  return read && write && reply ? explainStaleRead(inquiry, read, { write, reply }) : null;
+}

@@ -1,0 +1,47 @@
+/** The questions that only the outline can raise: about lost writes, and about requests that the lab saw go unanswered. */
+import { explainerOf } from "../../kinds/questions.ts";
+import { memoise } from "../../memoise.ts";
+import type { RecordedEvent } from "../event.ts";
+import { outlineOf } from "../outline/outline.ts";
+import type { OutlineRow } from "../outline/types.ts";
+import { isLab } from "../typed.ts";
+import type { Draft, Inquiry } from "./explanation.ts";
+import type { Question } from "./question.ts";
+import { explainUnanswered } from "./unanswered.ts";
+
+export const lossesOf = memoise(({ history }: Inquiry): OutlineRow[] =>
+  explainerOf(history).explainRow ? outlineOf(history).rows.filter(({ kind }) => kind === "loss") : [],
+);
+
+/** Those that their node has not recorded, or has answered when nobody waited any more. */
+const abandonedOf = memoise(({ history }: Inquiry): OutlineRow[] => {
+  const notes = new Set(history.lab.filter((each) => isLab(each, "request-failed")).map(({ id }) => id));
+  if (notes.size === 0) return [];
+  return outlineOf(history)
+    .rows.flatMap((row) => row.rows ?? row)
+    .filter(({ events }) => events.some((id) => notes.has(id)))
+    .filter(
+      ({ events, subject }) =>
+        subject.request === null || events.some((id) => history.event(id)?.name === "reply"),
+    );
+});
+
+export function rowQuestions(inquiry: Inquiry, asked: RecordedEvent): Question<Draft>[] {
+  const { history } = inquiry;
+  const losses =
+    asked.type === "local" ? lossesOf(inquiry).filter(({ events }) => events[0] === asked.id) : [];
+  const abandoned = abandonedOf(inquiry).filter(
+    ({ events, subject }) => events.includes(asked.id) || subject.request === asked.request,
+  );
+  return [
+    ...losses.map((row): Question<Draft> => ({
+      kind: "lost write",
+      event: asked,
+      explain: () => explainerOf(history).explainRow!(inquiry, row)!,
+    })),
+    ...abandoned.flatMap((row) => {
+      const [event, draft] = [history.event(row.events[0]!), explainUnanswered(inquiry, row)];
+      return event && draft ? { kind: "failed request" as const, event, explain: () => draft } : [];
+    }),
+  ];
+}
