@@ -3,7 +3,7 @@ import { duration } from "../text/time.ts";
 import { describeDiskFailure, type DiskDetail } from "../faults/describe-disk.ts";
 import type { Fault } from "./faults.ts";
 import { naturalOrder } from "./history.ts";
-import type { ModelPartition } from "./network.ts";
+import { type ModelPartition, smallerSide } from "./network.ts";
 
 /** More nodes than this are counted instead of named. */
 const namedMax = 5;
@@ -80,6 +80,8 @@ function partitionLabel({ kind, groups, cut }: ModelPartition): string {
 export function sidesLabel(partition: ModelPartition): string {
   const { kind, groups } = partition;
   if (kind === "majorities-ring" || kind === "one-way" || groups.length < 2) return partitionLabel(partition);
+  const apart = smallerSide(groups);
+  if (apart !== null) return `${allNodesLabel(apart)} cut off`;
   const bridges = [...new Set(groups.flat().filter((node, place, all) => all.indexOf(node) !== place))];
   const sides = groups
     .map((side) => side.filter((node) => !bridges.includes(node)))

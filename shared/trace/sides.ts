@@ -42,3 +42,23 @@ export function orderLanes(
     .sort((a, b) => rank(a.node) - rank(b.node) || a.index - b.index)
     .map(({ node }) => node);
 }
+
+type Sides = readonly (readonly NodeId[])[];
+
+/**
+ * Sorts the lanes by the sides of the last partition, and keeps those of the one before it together if that is possible.
+ * Otherwise the sides keep the order of their first nodes, so that lanes move only where they must.
+ */
+export function bySides(nodes: readonly NodeId[], partitions: readonly Sides[]): readonly NodeId[] {
+  const [last = [], before = []] = partitions.toReversed();
+  const inOrder = (lanes: readonly NodeId[], sides: Sides) => {
+    const firstOf = (side: readonly NodeId[]) => lanes.findIndex((node) => side.includes(node));
+    return sides.toSorted((a, b) => firstOf(a) - firstOf(b));
+  };
+  const orders = [inOrder(nodes, before), inOrder(nodes, before).toReversed()]
+    .map((sides) => orderLanes(nodes, sides))
+    .map((lanes) => orderLanes(lanes, inOrder(lanes, last)));
+  const borders = (lanes: readonly NodeId[]) =>
+    lanes.slice(1).filter((node, index) => areApart(before, node, lanes[index]!)).length;
+  return orders.find((lanes) => borders(lanes) < before.length) ?? orderLanes(nodes, inOrder(nodes, last));
+}

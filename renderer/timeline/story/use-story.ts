@@ -4,6 +4,7 @@ import { asKey, type Key, type TimeMs } from "../../../shared/ids.ts";
 import { styleOf } from "../../../shared/kinds/stories.ts";
 import { choose } from "../../../shared/pictures/story/choose.ts";
 import type { Chosen } from "../../../shared/pictures/story/chosen.ts";
+import { settledDeaths } from "../../../shared/pictures/story/messages.ts";
 import { scopeOf } from "../../../shared/pictures/story/scope.ts";
 import { storyOf } from "../../../shared/pictures/story/story.ts";
 import type { Story } from "../../../shared/pictures/story/types.ts";
@@ -80,6 +81,7 @@ function signatureOf(history: History, chosen: Chosen): string {
     holdingsOf(history).length,
     history.lanes.length,
     acts?.id,
+    settledDeaths(history),
     hasLater,
     violations.length,
     styleOf(history).revision?.(history),

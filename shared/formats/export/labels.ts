@@ -1,4 +1,5 @@
 import { readerOf } from "../../kinds/readers.ts";
+import { withConsistency } from "../../pictures/story/consistency.ts";
 import { emptyStartLabel } from "../../pictures/story/down-faults.ts";
 import { isForeign } from "../../pictures/story/steps.ts";
 import {
@@ -77,12 +78,14 @@ export function describeInStory(history: History, event: RecordedEvent): string 
     return history.lane(event.node)[0] === event ? "starts" : "restarted";
   const own = event.type === "local" ? (reader.words?.(history, event, lettersMax) ?? null) : null;
   if (own !== null) return shortened(`${event.name === "role" ? "role: " : ""}${own}`, lettersMax);
-  if (isRequest(event)) return requestLabel(event, true, lettersMax);
+  const asked = (request: RecordedEvent) =>
+    withConsistency(history, request, requestLabel(request, true, lettersMax));
+  if (isRequest(event)) return asked(event);
   if (!isReply(event)) {
     const label = emptyStartLabel(history, event) ?? eventLabel(event, lettersMax) ?? beliefLabel(event);
     return label?.trim() ?? (event.name === "raft-role" ? reader.label(event) : null);
   }
-  return `${requestLabel(requestFor(history, event), true, lettersMax)}: ${outcomeLabel(event, lettersMax)}`;
+  return `${asked(requestFor(history, event))}: ${outcomeLabel(event, lettersMax)}`;
 }
 
 /** The request that a reply answers. Without it, the reply names at least the operation and the key. */

@@ -1,17 +1,19 @@
 /** The clients' requests as bars. That of a request which one step takes and answers has no length. */
+import type { RequestId } from "../../ids.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { fieldOf } from "../../trace/typed.ts";
 import type { StoryStyle } from "./style.ts";
-import type { Bar, Fault, Mark, Value } from "./types.ts";
+import type { Bar, Mark, Story, Value } from "./types.ts";
 import { heldAt, type Values } from "./values.ts";
 import { readValues } from "./labels.ts";
 import { quorumLabel } from "./quorum.ts";
 
-/** `endOf`: the end of the node's process after a mark, or the gap in its lane; undefined when there is neither. */
+/** `unanswered`: see unanswered.ts. */
 export function barsOf(
-  marks: readonly Mark[],
+  { marks, faults }: Pick<Story, "marks" | "faults">,
   values: Values,
-  endOf: (mark: Mark) => Fault | undefined,
+  unanswered: ReadonlyMap<RequestId, RecordedEvent>,
   style: StoryStyle,
 ): Bar[] {
   const nameOf = (node: string, request: string | undefined) =>
@@ -23,6 +25,10 @@ export function barsOf(
         .map((reply) => [nameOf(mark.node, requestOf(reply)), { mark, reply }] as const),
     ),
   );
+  const endOf = ({ node, x }: Mark) =>
+    faults.find(
+      (fault) => (fault.kind === "down" || fault.kind === "gap") && fault.node === node && fault.from > x,
+    );
   const known = [...values.changes.values()].flat().flatMap((change) => change.values);
   return marks.flatMap((asked): Bar[] => {
     const { request, label } = asked;
@@ -30,6 +36,13 @@ export function barsOf(
     const answer = replies.get(nameOf(asked.node, request));
     const client = style.clientOf && { client: style.clientOf(asked.lead) };
     const bar = { ...client, request, asked, from: asked.x, value: asked.value, quorum: null };
+    if (unanswered.has(request)) {
+      const end = faults.find(({ event }) => event === unanswered.get(request)!.id) ?? endOf(asked);
+      const text = `${label}: ${(end?.from ?? Infinity) < asked.x ? "too late" : "no answer"}`;
+      return [
+        { ...bar, to: Math.max(asked.x, end?.from ?? asked.x), answered: null, outcome: "failed", text },
+      ];
+    }
     if (answer === undefined) {
       const end = style.look.clientsAtNodes ? undefined : endOf(asked);
       const isDown = end?.kind === "down";

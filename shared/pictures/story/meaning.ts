@@ -1,9 +1,10 @@
 /** What a step means to a reader: its sign, its words, and the event that stands for it. */
 import type { RecordedEvent } from "../../trace/event.ts";
 import { type History, programOrder } from "../../trace/history.ts";
-import { beginsStrong, isReply, isRequest, requestOf } from "../../trace/requests.ts";
+import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { isSketched } from "../../trace/sketched.ts";
 import type { Chosen } from "./chosen.ts";
+import { withConsistency } from "./consistency.ts";
 import { emptyStartLabel } from "./down-faults.ts";
 import type { NodeStep } from "./marks.ts";
 import { isForeign } from "./steps.ts";
@@ -43,7 +44,7 @@ export function plainMeaning(history: History, step: NodeStep, values: Values, c
     return {
       lead: asked,
       kind: asked.op === "get" ? "read" : "write",
-      label: requestMarkLabel(history, asked, values, chosen),
+      label: requestMarkLabel(history, asked, chosen),
       value,
       request,
     };
@@ -65,16 +66,9 @@ export function plainMeaning(history: History, step: NodeStep, values: Values, c
   };
 }
 
-/** The lanes show either the strong or the eventual key of a name. A request for the other one says so. */
-function requestMarkLabel(
-  history: History,
-  request: RecordedEvent,
-  values: Values,
-  { keys }: Chosen,
-): string {
+function requestMarkLabel(history: History, request: RecordedEvent, { keys }: Chosen): string {
   const text = requestLabel(request, keys.length > 1 || request.key !== keys[0], shortenerOf(history));
-  const isOther = request.key === keys[0] && values.isStrong === !beginsStrong(request);
-  return isOther ? `${beginsStrong(request) ? "strong" : "eventual"} ${text}` : text;
+  return withConsistency(history, request, text);
 }
 
 /** A slide has few words: what clients write and are told, and what applications do. */

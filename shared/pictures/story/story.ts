@@ -14,7 +14,7 @@ import { styleOf } from "../../kinds/stories.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { blindSpot } from "../../trace/gaps.ts";
 import { type History, timeOrder } from "../../trace/history.ts";
-import { orderLanes } from "../../trace/sides.ts";
+import { bySides } from "../../trace/sides.ts";
 import { laneName } from "../../trace/sketched.ts";
 import { eventsOfKey } from "../../trace/subjects.ts";
 import { detailOf } from "../../trace/typed.ts";
@@ -32,7 +32,8 @@ import { isForeign } from "./steps.ts";
 import type { Reword } from "./style.ts";
 import type { Moment, TimedFault } from "./timed.ts";
 import { nodeTone } from "./tones.ts";
-import type { Fault, Mark, Story, Stub, Value } from "./types.ts";
+import type { Fault, Story, Stub, Value } from "./types.ts";
+import { unansweredOf } from "./unanswered.ts";
 import { noValues, type Values } from "./values.ts";
 import { spanBarsOf } from "./written.ts";
 import { blindnessOf } from "../../trace/outside.ts";
@@ -67,7 +68,8 @@ export function storyOf(history: History, chosen: Chosen, reword: Reword = (mean
   const { look } = style;
   const [key, values] = [keyOf(history, chosen), laneValuesOf(history, chosen)];
   const steps = stepsOf(history, chosen);
-  const timed = faultsOf(history, chosen, style.faults).filter(({ fault }) => {
+  const unanswered = unansweredOf(history, chosen);
+  const timed = [...faultsOf(history, chosen, style.faults), ...unanswered.signs].filter(({ fault }) => {
     const event = history.event(fault.event);
     return event === undefined || fault.kind === "traitor" || chosen.hides?.(event) !== true;
   });
@@ -75,7 +77,9 @@ export function storyOf(history: History, chosen: Chosen, reword: Reword = (mean
   const sidesAt = style.sidesAt?.(history, chosen) ?? Infinity;
   const order = bySides(
     nodes,
-    timed.filter(({ begin }) => begin.at <= sidesAt),
+    timed.flatMap(({ fault, begin }) =>
+      fault.kind === "partition" && begin.at <= sidesAt ? [fault.groups] : [],
+    ),
   );
   const { byStep, edges, columns } = arrange(history, {
     steps,
@@ -105,10 +109,6 @@ export function storyOf(history: History, chosen: Chosen, reword: Reword = (mean
   });
   for (const { from, events } of stubs) for (const { id } of events) markOf.set(id, from);
 
-  const faultAfter = ({ node, x }: Mark) =>
-    faults.find(
-      (fault) => (fault.kind === "down" || fault.kind === "gap") && fault.node === node && fault.from > x,
-    );
   // A betrayal before a slide's first event has a column too, but its label holds from the far left.
   const placeOfLabel = (event: Pick<RecordedEvent, "id" | "at">) =>
     chosen.newFrom && timeOrder(event, chosen.newFrom) < 0 ? -Infinity : placeInOrder(columns, event);
@@ -128,7 +128,7 @@ export function storyOf(history: History, chosen: Chosen, reword: Reword = (mean
     markOf,
     arrows,
     stubs,
-    bars: barsOf(marks, values, faultAfter, style),
+    bars: barsOf({ marks, faults }, values, unanswered.byRequest, style),
     spans: isForeign(history) ? spanBarsOf(history, marks) : [],
     bands: valueBands(
       values,
@@ -205,19 +205,4 @@ function placed(
     from: mistake?.kind === "failure" ? mistake.x : from,
     to: start && to !== null ? start.x : to,
   };
-}
-
-/**
- * Sorts the lanes by the sides of the latest partition, and within them by those of the one before. The sides keep the
- * order of their first nodes, so that lanes move only where they must.
- */
-function bySides(nodes: readonly NodeId[], timed: readonly TimedFault[]): readonly NodeId[] {
-  const partitions = timed.map(({ fault }) => fault).filter((fault) => fault.kind === "partition");
-  return partitions.slice(-2).reduce((order, { groups }) => {
-    const firstOf = (group: readonly NodeId[]) => order.findIndex((node) => group.includes(node));
-    return orderLanes(
-      order,
-      groups.toSorted((a, b) => firstOf(a) - firstOf(b)),
-    );
-  }, nodes);
 }

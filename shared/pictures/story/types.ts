@@ -180,7 +180,7 @@ export type Fault = Interval & {
         readonly isHealed: boolean;
       }
     | { readonly kind: "down" | "paused" | "node" | "traitor"; readonly node: NodeId }
-    /** What is done at one moment to a node that is down, such as wiping its disk. `from` equals `to`. */
+    /** What happens at one moment at a node that does not run: its disk is wiped, or its client gives up. `from` equals `to`. */
     | { readonly kind: "act"; readonly node: NodeId; readonly note?: string }
     /** A rule that drops, holds or changes messages. */
     | { readonly kind: "rule" }

@@ -3,14 +3,18 @@ import type { NodeId } from "../../../ids.ts";
 import { outside } from "../lanes.ts";
 import { cutBy } from "../network-faults.ts";
 import type { Arrow, Fault, Stub } from "../types.ts";
+import type { Row } from "./rows.ts";
 import type { Point } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 /** A message that is lost without a partition ends this far on its way to the next lane. */
 export const stubShare = 0.55;
 
-/** The heights at which a fault cuts all lanes above from all lanes below, in both directions. */
-export function bordersOf({ rows: { rows }, story }: Sheet, fault: Fault): number[] {
+const middleOf = (upper: Row, lower: Row): number =>
+  (upper.y + (upper.reach ?? 0) + lower.y - (lower.reach ?? 0)) / 2;
+
+/** The heights at which a fault cuts all lanes above from all lanes below, in both directions or, if that is enough, in one. */
+export function bordersOf({ rows: { rows }, story }: Sheet, fault: Fault, isOneWayEnough = false): number[] {
   const cut = new Set(cutBy(fault));
   if (cut.size === 0) return [];
   // A partition does not name a node that has left before it, or that joins later.
@@ -21,24 +25,31 @@ export function bordersOf({ rows: { rows }, story }: Sheet, fault: Fault): numbe
       ({ from, to }) =>
         (from.node === node || to.node === node) && to.x > fault.from && from.x < (fault.to ?? Infinity),
     );
+  const stops = (senders: readonly NodeId[], receivers: readonly NodeId[]) =>
+    senders.every((a) => receivers.every((b) => cut.has(`${a}>${b}`)));
   const lanes = rows.map(({ nodes }) => nodes.filter(isThere));
-  return rows.slice(1).flatMap(({ y }, index) => {
+  return rows.slice(1).flatMap((row, index) => {
     const [above, below] = [lanes.slice(0, index + 1).flat(), lanes.slice(index + 1).flat()];
-    const isBorder =
-      lanes[index]!.length > 0 &&
-      below.length > 0 &&
-      above.every((a) => below.every((b) => cut.has(`${a}>${b}`) && cut.has(`${b}>${a}`)));
-    return isBorder ? (rows[index]!.y + y) / 2 : [];
+    const ways = [stops(above, below), stops(below, above)].filter(Boolean).length;
+    const isBorder = lanes[index]!.length > 0 && below.length > 0 && ways >= (isOneWayEnough ? 1 : 2);
+    return isBorder ? middleOf(rows[index]!, row) : [];
   });
 }
 
 /** The height at which a message from one height to another stops: at the first border of a cut, or before the next lane. */
 export function stopOf(sheet: Sheet, cause: Fault | undefined, from: number, to: number): number {
-  const passed = (cause === undefined ? [] : bordersOf(sheet, cause)).filter(
+  const passed = (cause === undefined ? [] : bordersOf(sheet, cause, cause.kind === "partition")).filter(
     (y) => (y - from) * (y - to) < 0,
   );
   return (
     (to < from ? passed.at(-1) : passed[0]) ?? from + Math.sign(to - from) * sheet.rows.pitch * stubShare
+  );
+}
+
+/** The height of a node's lane, as seen from another node. A hidden lane lies beyond all others. */
+export function heightOf({ rows, story }: Sheet, node: NodeId, from: NodeId): number {
+  return (
+    rows.rowOf.get(node)?.y ?? (story.order.indexOf(node) < story.order.indexOf(from) ? -Infinity : Infinity)
   );
 }
 

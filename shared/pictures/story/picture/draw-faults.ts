@@ -1,8 +1,8 @@
 /** Draws faults where they act: a cut between its sides, a death on its lane. */
 import type { Fault } from "../types.ts";
 import { bordersOf, stubShare } from "./cuts.ts";
-import { beside, either, level, type Places } from "./labels.ts";
-import { around, cross, type Point, zigzag } from "./shapes.ts";
+import { beside, either, level, type Line, type Places } from "./labels.ts";
+import { around, type Box, cross, type Point, zigzag } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 type Partition = Extract<Fault, { kind: "partition" }>;
@@ -78,6 +78,8 @@ function drawPartition(sheet: Sheet, fault: Partition, span: Span): void {
   });
   const borders = bordersOf(sheet, fault);
   for (const y of borders) drawZigzag(sheet, fault, span, y);
+  if (borders.length === 0)
+    for (const y of bordersOf(sheet, fault, true)) drawDots(sheet, fault, span, y, "cut");
   // Without this line, a cut and the one that takes its place would look like one.
   if (
     sheet.sees(fault.from) &&
@@ -93,6 +95,28 @@ function drawPartition(sheet: Sheet, fault: Partition, span: Span): void {
       width: sheet.thin * 0.6,
       target,
     });
+  labelPartition(sheet, fault, { left, right, top, bottom }, borders);
+}
+
+/** The sides in words, on as many lines as the width of the cut demands. */
+function sideLines(sheet: Sheet, { sides }: Partition, width: number): Line[] {
+  const font = sheet.font(0.95);
+  const texts =
+    sheet.frame.measure(sides, font) + sheet.em < width ? [sides] : sides.split(/ (?=\||bridged)/);
+  return texts.map((text) => ({ text, fill: "cut", font }));
+}
+
+function labelPartition(
+  sheet: Sheet,
+  fault: Partition,
+  { left, right, top, bottom }: Box,
+  borders: readonly number[],
+): void {
+  const [{ em, rows }, span] = [sheet, [left, right] as const];
+  const target = { kind: "event", id: fault.event } as const;
+  const others = sheet.story.faults
+    .map((other) => (other.kind === "partition" && other !== fault ? sheet.spanOf(other) : null))
+    .filter((other) => other !== null);
   const atStart: Places = (width, height) =>
     borders.flatMap((y) =>
       [y - em * 0.3 - height, y + em * 0.3].map((top): Point => [left + em * 2.5 - width, top]),
@@ -104,18 +128,21 @@ function drawPartition(sheet: Sheet, fault: Partition, span: Span): void {
     atStart,
     along(span, top + em * 1.8, em),
     along(span, bottom, em),
+    ...rows.rows.map(({ y, reach = sheet.half }) => along(span, y + reach, em)),
   );
   sheet.labels.push({
     lines: [
       { text: fault.text, fill: "cut", font: sheet.font(1.05, 650) },
-      ...(showSides(sheet, fault, borders)
-        ? []
-        : [{ text: fault.sides, fill: "cut", font: sheet.font(0.95) }]),
+      ...(showSides(sheet, fault, borders) ? [] : sideLines(sheet, fault, right - left)),
     ],
     anchor: [Math.min(left + em * 0.5, right), borders[0] ?? top + em],
     span,
     importance: 85,
-    places,
+    // In another cut, the words would be taken for that one's.
+    places: (width, height) =>
+      places(width, height).filter(
+        ([x]) => !others.some(([from, to]) => from < x + width / 2 && x + width / 2 < to),
+      ),
     target,
   });
   if (!fault.isHealed || fault.to === null || !sheet.sees(fault.to)) return;
@@ -189,9 +216,10 @@ function drawTraitor(sheet: Sheet, fault: OfNode, span: Span): void {
 }
 
 function drawOnLane(sheet: Sheet, fault: OfNode, span: Span): void {
-  const { em, layers, half, rows } = sheet;
+  const { em, layers, rows } = sheet;
   const row = rows.rowOf.get(fault.node);
   if (row === undefined) return;
+  const half = Math.max(row.reach ?? 0, sheet.half);
   const target = { kind: "event", id: fault.event } as const;
   const start: Point = [span[0], row.y];
   const say = (fill: string, places: Places) =>
@@ -238,7 +266,7 @@ function sayAlong(sheet: Sheet, { text, event }: Fault, span: Span, y: number, f
 }
 
 /** A dotted line says how long a fault lasts that other messages may pass. */
-function drawSetting(sheet: Sheet, fault: Fault, span: Span, y: number, stroke: string): void {
+function drawDots(sheet: Sheet, fault: Fault, span: Span, y: number, stroke: string): void {
   const points = [
     [span[0], y],
     [span[1], y],
@@ -253,6 +281,10 @@ function drawSetting(sheet: Sheet, fault: Fault, span: Span, y: number, stroke: 
     dash: [1, sheet.em * 0.3],
   });
   sheet.lines.push(points);
+}
+
+function drawSetting(sheet: Sheet, fault: Fault, span: Span, y: number, stroke: string): void {
+  drawDots(sheet, fault, span, y, stroke);
   sayAlong(sheet, fault, span, y, stroke);
 }
 

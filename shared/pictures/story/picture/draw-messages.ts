@@ -1,9 +1,10 @@
 /** Draws the messages of a story: arrows, and those that end before they arrive. */
 import { nodesLabel } from "../../../trace/fault-labels.ts";
+import { detailOf } from "../../../trace/typed.ts";
 import { orphansOf, relationOf, wayBetween } from "../order.ts";
 import type { Arrow, Mark, Stub, Value } from "../types.ts";
 import { errandLabel } from "../labels.ts";
-import { reachOf, stopOf } from "./cuts.ts";
+import { heightOf, reachOf, stopOf } from "./cuts.ts";
 import { keepsHint, radiusOf } from "./draw-marks.ts";
 import { alongside, beside, either, type Label, level, type Line } from "./labels.ts";
 import { around, between, cross, type Point, type Shape } from "./shapes.ts";
@@ -328,14 +329,23 @@ function lossLabel(sheet: Sheet, line: Line, start: Point, end: Point): Label {
   };
 }
 
+/** A lesson has rules only to set its stage, so its slides do not speak of them. */
+function fateOf({ frame }: Sheet, { fate, events }: Stub): string {
+  const isRuled = events.every((event) => detailOf(event, "lost").reason === "rule");
+  if (isRuled && (frame.slide === undefined || frame.paper !== undefined)) return "lost by a rule";
+  return fate === "cut" ? "lost" : fate;
+}
+
 /** A stub ends at the cut that stopped it, or else before the next lane. It never ends on a lane. */
 function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
   const { em, rows, story, frame } = sheet;
   const start = sheet.pointOf(stub.from);
   if (start === null || !sheet.sees(stub.from.x) || stub.fate === "unknown") return;
   const ends = Map.groupBy(
-    stub.receivers.filter((node) => (rows.rowOf.get(node)?.y ?? start[1]) !== start[1]),
-    (node) => stopOf(sheet, stub.cause, start[1], rows.rowOf.get(node)!.y),
+    stub.receivers.filter((node) =>
+      rows.rowOf.has(node) ? rows.rowOf.get(node)!.y !== start[1] : frame.slide === undefined,
+    ),
+    (node) => stopOf(sheet, stub.cause, start[1], heightOf(sheet, node, stub.from.node)),
   );
   for (const [y, receivers] of ends) {
     // On a slide the lanes are far apart, so a stub would lie on an arrow that leaves to the same side.
@@ -373,7 +383,7 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
     const goal = `to ${nodesLabel(receivers.map((node) => story.nameOf(node)))}`;
     // In the window, the dashes say enough about a message of an algorithm that is under way.
     const isPlain = isOpen && matterAlike(sheet) && frame.slide === undefined;
-    const fate = stub.fate === "cut" ? "lost" : stub.fate;
+    const fate = fateOf(sheet, stub);
     const text =
       stub.isNamed === true
         ? stub.label

@@ -69,7 +69,7 @@ export const singleActs: Rule = function* (drawn, { acts, locals }) {
     if (!own.some(({ from, kind }) => Math.abs(timeOf(drawn, from)! - act.at) <= (kind === "down" ? 10 : 0)))
       yield `act missing: ${node} ${words}`;
   }
-  for (const fault of faults.filter((each) => each.kind === "act"))
+  for (const fault of faults.filter((each) => each.kind === "act" && !/no answer|gives up/.test(each.text)))
     if (
       !acts.some(
         (act) =>

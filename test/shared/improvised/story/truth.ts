@@ -33,7 +33,8 @@ export const endOf = (at: number): Moment => ({ at, id: Infinity });
 export const linkWords = { loss: "lossy", latency: "slow", duplicate: "duplicating", reorder: "reordering" };
 export const diskWords = { slow: "slow", full: "full", fail: "every write fails" };
 /** These break nothing, or another event reports their effect. */
-const harmless = /^(cluster|effect|load|pace|node-added|node-started|restart|wipe|request-failed)$/;
+const harmless =
+  /^(cluster|effect|load|pace|node-added|node-started|restart|wipe|request-sent|request-failed|demonstration)$/;
 
 /** A fact reads "cut a>b", "link a>b slow", "down a killed", "paused a", "disk a full" or "rule name". */
 function factsAfter(before: readonly string[], event: RecordedEvent, cut: readonly string[]): string[] {

@@ -110,6 +110,34 @@ function isCount(words: string, asked: RecordedEvent, reply: RecordedEvent, trut
   return count === new Set(answered).size && all === replicas.length && count <= all && !hidesCopies;
 }
 
+const isFailureOf = (act: RecordedEvent, asked: RecordedEvent): boolean =>
+  act.name === "request-failed" &&
+  asked.at >= act.at - Number(fields(act)["ms"]) - 1 &&
+  Object.entries({ node: asked.node, key: asked.key, op: asked.op, value: fields(asked)["value"] }).every(
+    ([name, value]) => fields(act)[name] === value,
+  );
+
+/** Each client that got no answer is drawn, and no other is said to have got none. */
+export const clients: Rule = function* (drawn, { acts }) {
+  const [{ faults, bars }, { key, isStrong }] = [drawn.story, drawn.row.subject];
+  const failed = acts
+    .filter((act) => act.name === "request-failed" && fields(act)["key"] === key)
+    .filter((act) => (fields(act)["consistency"] === "strong") === isStrong);
+  const signs = faults.filter(({ text }) => /no answer|gives up/.test(text));
+  for (const { event, text } of signs)
+    if (!failed.some(({ id }) => id === event)) yield `act invented: ${text}`;
+  for (const act of failed.filter((each) => isInSpan(drawn, each))) {
+    const own = bars.filter(({ asked }) => isFailureOf(act, asked.lead));
+    const isTold =
+      signs.some(({ event }) => event === act.id) || own.some(({ text }) => text.endsWith("no answer"));
+    const isDenied =
+      fields(act)["op"] === "put" &&
+      fields(act)["load"] !== true &&
+      own.some(({ outcome }) => outcome !== "failed");
+    if (!isTold || isDenied) yield `outcome: the client of event ${act.id} got no answer`;
+  }
+};
+
 export const requests: Rule = function* (drawn, truth) {
   const [{ story, row }, end] = [drawn, endOf(spanOf(drawn).to)];
   const isOwn = (event: RecordedEvent) =>
@@ -129,10 +157,16 @@ export const requests: Rule = function* (drawn, truth) {
     const isOver = truth.changes.some(
       ({ event }) => event.id > asked.id && isUpTo(event, end) && truth.isDown(asked.node, event),
     );
+    // The rule about clients judges these.
+    if (
+      /no answer|too late/.test(words) &&
+      truth.acts.some((act) => isUpTo(act, end) && isFailureOf(act, asked))
+    )
+      continue;
     if (reply === undefined ? words !== (isOver ? "no answer" : "under way") : !isOutcome(words, reply))
       yield `outcome: "${words}" for event ${asked.id}`;
-    const count = bar?.quorum ?? /^ok with (.*)/.exec(words)?.[1];
-    if (count !== undefined && !isCount(count, asked, reply!, truth))
+    const count = bar?.quorum ?? null;
+    if (count !== null && (reply === undefined || !isCount(count, asked, reply, truth)))
       yield `number: "${count}" for event ${asked.id}`;
     if (mark === undefined || !isInSight(drawn, { from: mark.x, to: mark.x })) continue;
     const shown = wordsOf([mark, bar?.answered ?? mark].flatMap(({ lead }) => shapesOf(drawn, lead.id)));

@@ -1,0 +1,54 @@
+/**
+ * The requests whose clients got no answer, as the lab has recorded them. A paused node takes a request late or never,
+ * and a node may die between deciding on its answer and sending it. So the node's own events cannot tell.
+ */
+import type { NodeId, RequestId } from "../../ids.ts";
+import { bands } from "../../trace/bands.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
+import type { History } from "../../trace/history.ts";
+import { togetherMs } from "../../trace/network.ts";
+import { isRequest } from "../../trace/requests.ts";
+import { detailOf, fieldOf } from "../../trace/typed.ts";
+import type { Chosen } from "./chosen.ts";
+import { requestLabel, shortenerOf } from "./labels.ts";
+import { actsDuring, type TimedFault } from "./timed.ts";
+
+interface Unanswered {
+  /** A sign for each client that gave up, unless the end of its node's process already ends its bar. */
+  readonly signs: readonly TimedFault[];
+  /** For each of these requests that a node has recorded, the lab's event. */
+  readonly byRequest: ReadonlyMap<RequestId, RecordedEvent>;
+}
+
+/** The clocks of the lab and of a node may differ by so much. */
+const skewMs = 2;
+
+export function unansweredOf(history: History, { keys, isStrong, events, from, to }: Chosen): Unanswered {
+  const [signs, byRequest] = [[] as TimedFault[], new Map<RequestId, RecordedEvent>()];
+  for (const act of actsDuring(history, from, to)) {
+    const { node, op, key: name, value, consistency, error, ms = 0 } = detailOf(act, "request-failed");
+    const key = keys.find((each) => each === name);
+    if (key === undefined || isStrong === (consistency !== "strong")) continue;
+    const pause = bands(history).findLast(
+      (band) => band.kind === "paused" && band.node === node && band.from <= act.at,
+    );
+    const latest = Math.max(
+      act.at,
+      error === "timed_out" ? (pause?.to ?? -Infinity) + togetherMs : -Infinity,
+    );
+    const asked = events
+      .filter((event) => isRequest(event) && event.at >= act.at - ms - skewMs && event.at <= latest)
+      .filter((event) => event.node === node && event.key === key && event.op === op)
+      .find((event) => fieldOf(event, "value") === value && !byRequest.has(event.request!));
+    if (asked !== undefined) byRequest.set(asked.request!, act);
+    if (asked !== undefined && error !== "timed_out") continue;
+    const words = requestLabel(
+      { ...act, key, op: op as RecordedEvent["op"] },
+      keys.length > 1,
+      shortenerOf(history),
+    );
+    const text = asked !== undefined && asked.at < act.at ? "client gives up" : `${words}: no answer`;
+    signs.push({ fault: { kind: "act", event: act.id, node: node as NodeId, text }, begin: act, end: act });
+  }
+  return { signs, byRequest };
+}
