@@ -68,12 +68,13 @@ export function storyOf(history: History, chosen: Chosen, reword: Reword = (mean
   const { look } = style;
   const [key, values] = [keyOf(history, chosen), laneValuesOf(history, chosen)];
   const steps = stepsOf(history, chosen);
+  const nodes = nodesOf(history, chosen);
   const unanswered = unansweredOf(history, chosen);
   const timed = [...faultsOf(history, chosen, style.faults), ...unanswered.signs].filter(({ fault }) => {
+    if ("node" in fault && !nodes.includes(fault.node)) return false;
     const event = history.event(fault.event);
     return event === undefined || fault.kind === "traitor" || chosen.hides?.(event) !== true;
   });
-  const nodes = nodesOf(history, chosen);
   const sidesAt = style.sidesAt?.(history, chosen) ?? Infinity;
   const order = bySides(
     nodes,

@@ -48,6 +48,7 @@ const listsIn = memoise((history: History) => ({
   plot: listOf(history, ({ name }) => isForeign(history) || ofApplication.has(name)),
   elections: listOf(history, isElection),
   doubts: listOf(history, isDoubt),
+  snapshots: listOf(history, (event) => detailOf(event, "raft-log").reason === "snapshot"),
 }));
 
 export const storePlot = (history: History, { take }: Search): Plot => ({
@@ -62,7 +63,7 @@ export function storeContext(
   { keys, isStrong, span, beliefs, take, showsMajorities }: Search,
   told: readonly RecordedEvent[],
 ): RecordedEvent[] {
-  const { plot, elections, doubts } = listsIn(history);
+  const { plot, elections, doubts, snapshots } = listsIn(history);
   // A busy machine makes nodes suspect each other too. That is not a story until somebody has broken something.
   const brokenFrom = history.lab.some(({ name }) => name === "step")
     ? -Infinity
@@ -80,6 +81,8 @@ export function storeContext(
     ...strong.flatMap((event) => eventsOfRequest(history, requestOf(event)!)),
     ...elected,
     ...majorities,
+    // A snapshot names no key, but it brings the value to a node that lacks the log.
+    ...(isStrong === true && keys.length > 0 ? take(snapshots()) : []),
     ...(hasBeliefs ? take(doubts()).filter(({ at }) => at >= brokenFrom) : []),
   ];
 }

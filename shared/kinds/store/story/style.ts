@@ -27,7 +27,12 @@ function arrowOf(send: RecordedEvent, { from, to }: Ends, values: Values, key: s
   const isCarried = to.kind !== "write" && send.op !== "consensus" && to.value !== null;
   const value = isCarried ? to.value : carriedBy(send, values);
   // A repair that changes nothing is not worth a word.
-  return { from, to, value, label: value === null && send.name !== "TELL" ? null : messageLabel(send) };
+  return {
+    from,
+    to,
+    value,
+    label: value === null && !["TELL", "SNAPSHOT"].includes(send.name) ? null : messageLabel(send),
+  };
 }
 
 function stubLabel(history: History, send: RecordedEvent): string | null {

@@ -43,6 +43,7 @@ export const faultsInForce: Rule = function* (drawn, truth) {
     x: columns.findLast((column) => column.at <= at)?.x ?? -1,
   }));
   const removals = truth.acts.filter(({ name }) => name === "node-removed");
+  const gone = removals.filter(({ at }) => at < spanOf(drawn).from).map((act) => fields(act).node);
   const claims = new Map(faults.map((fault) => [fault, claimsOf(fault)]));
   for (const probe of [...probesOf(drawn), ...afterActs]) {
     const facts = new Set(truth.factsAt(probe));
@@ -53,7 +54,8 @@ export const faultsInForce: Rule = function* (drawn, truth) {
     const isVoid = (fact: string) =>
       fact.startsWith("cut") &&
       removals.some((act) => isUpTo(act, probe) && fact.split(/[ >]/).includes(fields(act).node));
-    for (const fact of facts.difference(told)) yield `fault missing: ${fact}`;
+    for (const fact of facts.difference(told))
+      if (!gone.includes(fact.split(" ")[1]!)) yield `fault missing: ${fact}`;
     for (const fact of told.difference(facts)) if (!isVoid(fact)) yield `fault invented: ${fact}`;
   }
 };
@@ -89,17 +91,10 @@ export const singleActs: Rule = function* (drawn, { acts, locals }) {
   }
 };
 
-export const faultShapes: Rule = function* (drawn, { acts }) {
-  const { from } = spanOf(drawn);
-  const gone = acts
-    .filter(({ name, at }) => name === "node-removed" && at < from)
-    .map((act) => fields(act).node);
-  for (const fault of drawn.story.faults) {
-    const isOver =
-      (timeOf(drawn, fault.to) ?? Infinity) < from || ("node" in fault && gone.includes(fault.node));
-    if (!isOver && isInSight(drawn, fault) && shapesOf(drawn, fault.event).length === 0)
+export const faultShapes: Rule = function* (drawn) {
+  for (const fault of drawn.story.faults)
+    if (isInSight(drawn, fault) && shapesOf(drawn, fault.event).length === 0)
       yield `fault without a shape: ${fault.text}`;
-  }
 };
 
 export const heals: Rule = function* (drawn, { acts }) {
