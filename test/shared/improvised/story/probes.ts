@@ -20,11 +20,15 @@ export const shapesOf = ({ picture }: RowPicture, id: number): Shape[] =>
 export const wordsOf = (shapes: readonly Shape[]): string =>
   shapes.flatMap((shape) => (shape.kind === "text" ? shape.text : [])).join(" ");
 
-/** Each mark of the span, and its end. */
+/** Each mark of the span, and its end. The step in which a node stops stands before its cross. */
 export const probesOf = (drawn: RowPicture): (Moment & { readonly x: number })[] => [
   ...drawn.story.marks
     .filter(({ lead }) => isInSpan(drawn, lead))
-    .map(({ x, events }) => ({ ...(events.findLast(({ name }) => name !== "stop") ?? events[0]!), x })),
+    .map(({ x, events }) => ({
+      at: events[0]!.at,
+      id: events.at(-1)!.id - Number(events.at(-1)!.name === "stop"),
+      x,
+    })),
   { ...endOf(spanOf(drawn).to), x: Number.MAX_VALUE },
 ];
 

@@ -25,6 +25,8 @@ interface Copy {
 /** Each change of a copy of the key, and the text of each version. */
 function pastOf({ locals, byRequest }: Truth, { key, isStrong }: Subject) {
   const [copies, texts] = [[] as Copy[], new Map<string, string>()];
+  const writtenBy = (request: string) =>
+    (fields(byRequest.get(request)![0]!)["value"] as string | undefined) ?? "deleted";
   for (const event of key === null ? [] : locals) {
     const [{ name }, detail] = [event, fields(event)];
     const node = detail.node ?? event.node;
@@ -35,7 +37,7 @@ function pastOf({ locals, byRequest }: Truth, { key, isStrong }: Subject) {
       if (name === "raft-log" && detail["reason"] !== "compacted")
         hold([...texts.keys()].filter((index) => Number(index) <= detail.commit).slice(-1));
       if (name !== "raft-apply" || !isOfKey) continue;
-      texts.set(String(detail.index), detail.values[0] ?? "deleted");
+      texts.set(String(detail.index), writtenBy(String(detail["request"])));
       hold([String(detail.index)]);
     } else if (name === "recovered") hold(detail.held.find(([held]) => held === key)?.slice(1) ?? []);
     else if (isOfKey && name === "reaped") hold([]);
@@ -46,10 +48,8 @@ function pastOf({ locals, byRequest }: Truth, { key, isStrong }: Subject) {
       );
     else if (isOfKey && /^(stored|conflict|overtaken)$/.test(name)) {
       hold(detail.dots);
-      const asked = event.request && byRequest.get(event.request)![0]!;
       const dot = String(detail["dot"]);
-      if (asked && !texts.has(dot))
-        texts.set(dot, (fields(asked)["value"] as string | undefined) ?? "deleted");
+      if (event.request !== undefined && !texts.has(dot)) texts.set(dot, writtenBy(event.request));
     }
   }
   return { copies: Map.groupBy(copies, ({ node }) => node), texts };

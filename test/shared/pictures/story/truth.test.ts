@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { relationOf, wayBetween } from "../../../../shared/pictures/story/order.ts";
 import { type Box, overlaps } from "../../../../shared/pictures/story/picture/shapes.ts";
 import type { Mark, Story } from "../../../../shared/pictures/story/types.ts";
-import { valueLabel } from "../../../../shared/pictures/story/labels.ts";
+import { shortenerOf, valueLabel } from "../../../../shared/pictures/story/labels.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
 import { carriesDataIn } from "../../../../shared/trace/data-messages.ts";
 import type { History } from "../../../../shared/trace/history.ts";
@@ -93,7 +93,11 @@ function wrongValues(story: Story, history: History): string[] {
       ];
       const isKnown =
         text === "a value" ||
-        said.some((value) => (value === null ? "deleted" : valueLabel((value as string) ?? null)) === text);
+        said.some(
+          (value) =>
+            (value === null ? "deleted" : valueLabel((value as string) ?? null, shortenerOf(history))) ===
+            text,
+        );
       if (!isKnown) wrong.push(`value ${text} of ${id}`);
     }
   }
@@ -102,12 +106,19 @@ function wrongValues(story: Story, history: History): string[] {
     if (reply === undefined) continue;
     if ((outcome === "ok") !== reply.detail!["ok"]) wrong.push(`outcome of ${request}`);
     const values = (reply.detail!["values"] ?? []) as string[];
-    if (values.length <= 3 && !values.every((value) => text.includes(valueLabel(value))))
+    if (
+      values.length <= 3 &&
+      !values.every((value) => text.includes(valueLabel(value, shortenerOf(history))))
+    )
       wrong.push(`answer of ${request}`);
   }
-  for (const { events, fate, from } of story.stubs)
-    if (events.some(({ type, node }) => node !== from.node || (type === "lost") === (fate === "under way")))
+  for (const { events, fate, from, cause } of story.stubs) {
+    // What dies with a process has no event for its loss.
+    const isLost = ({ type, message }: Mark["lead"]) =>
+      type === "lost" || (cause?.kind === "down" && history.receives(message!).length === 0);
+    if (events.some((event) => event.node !== from.node || isLost(event) === (fate === "under way")))
       wrong.push(`stub at ${from.lead.id}`);
+  }
   return wrong;
 }
 
