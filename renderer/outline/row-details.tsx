@@ -12,7 +12,7 @@ import styles from "./outline.module.css";
 
 export function RowDetails({ row }: { readonly row: OutlineRow }) {
   const history = useLab((state) => state.history);
-  const isRead = useLab(({ loading }) => loading === null);
+  const isRead = useLab(({ loading }) => loading === null && history.event(row.events[0] ?? 0) !== undefined);
   const isLive = useLab(({ mode }) => mode.kind === "live");
   // oxlint-disable-next-line react/exhaustive-deps -- A long session is read in parts, each with a history of its own.
   const explanation = useMemo(() => (isRead ? explainRow(inquiryOf(), row) : null), [row, history, isRead]);

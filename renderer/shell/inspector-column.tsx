@@ -48,11 +48,14 @@ function useParts() {
   const isInCard = isLive && lesson !== null;
   // The outline would give away what a lesson has not shown yet.
   const isHeldBack = isInCard || isUnfolding || (hasSlides && !isOut);
-  const hasOutline = useOutline().rows.length > 0 && !isHeldBack;
+  const { rows, counts } = useOutline();
+  const hasOutline = rows.length > 0 && !isHeldBack;
+  // A lab may start with a load, and its user still needs the welcome.
+  const isUntouched = counts.failed === 0 && rows.every(({ kind }) => kind === "load");
   const isInRow = hasOutline && hasChosenRow;
   const isFree = !hasSelection && !isAsking && !isInRow;
   // The cards are about keys. A kind with an overview introduces itself.
-  const hasCards = isLive && !hasOverview && (isInCard || (isFree && (!hasOutline || isListed || isJoined)));
+  const hasCards = isLive && !hasOverview && (isInCard || (isFree && (isUntouched || isListed || isJoined)));
   // Somebody who comes from a slide asks about its events, and an overview says more than the run does.
   const isRunFirst = run !== null && !hasSlides && Overview === undefined;
   return {

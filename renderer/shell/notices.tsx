@@ -1,6 +1,7 @@
 /** Announces conflicts and the warnings about a program or a server in the top bar. Empty while there are none. */
 import { GitFork } from "lucide-react";
-import { labStore } from "../base/store.ts";
+import { openKey } from "../base/chosen-key.ts";
+import { useSubject } from "../base/subject.ts";
 import { useSteadyModel } from "../base/use-steady-model.ts";
 import { plural } from "../base/format.ts";
 import { WarningsNotice } from "../hosting/overview-parts.tsx";
@@ -8,6 +9,7 @@ import styles from "./notices.module.css";
 
 export function Notices() {
   const { conflicts } = useSteadyModel(500);
+  const { key } = useSubject();
   return (
     <output>
       {conflicts.size > 0 && (
@@ -15,7 +17,9 @@ export function Notices() {
           type="button"
           className={styles["notice"]}
           title="Show the keys"
-          onClick={() => labStore.getState().openView("keys")}
+          onClick={() =>
+            openKey(key !== null && conflicts.has(key) ? key : [...conflicts.keys()].at(-1)!, false)
+          }
         >
           <GitFork aria-hidden />
           {plural(conflicts.size, "conflict")}

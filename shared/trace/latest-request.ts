@@ -1,9 +1,11 @@
 /** The request that the views follow while nobody has chosen a subject, and the subject that an event belongs to. */
 import type { Key, TimeMs } from "../ids.ts";
+import { readerOf } from "../kinds/readers.ts";
 import { memoise } from "../memoise.ts";
 import { listOf } from "./event-list.ts";
 import type { RecordedEvent } from "./event.ts";
 import { type History, lowerBound } from "./history.ts";
+import { modelAt } from "./model.ts";
 import { beginsStrong, isRequest, requestOf } from "./requests.ts";
 import { noSubject, type Subject } from "./subject.ts";
 import { eventsOfKey, eventsOfRequest } from "./subjects.ts";
@@ -58,9 +60,12 @@ export function subjectOfEvent(history: History, event: RecordedEvent): Subject 
   return { key: event.key ?? arrival?.key ?? null, isStrong, request, span: null };
 }
 
-/** A key that is only named is strong if its latest write was, or without a write its latest read. */
+/** A key that is only named is strong if its latest write was. Without a write, its latest read or the settings decide. */
 export function subjectOfKey(history: History, key: Key): Subject {
   const events = eventsOfKey(history, key);
   const latest = events.findLast((event) => arrives(event) && event.op !== "get") ?? events.findLast(arrives);
-  return { ...noSubject, key, isStrong: latest !== undefined && beginsStrong(latest) };
+  const isStrong = latest
+    ? beginsStrong(latest)
+    : readerOf(history).isStrong(modelAt(history, null), key, "");
+  return { ...noSubject, key, isStrong };
 }
