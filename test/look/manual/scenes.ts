@@ -61,10 +61,6 @@ const partition: Scene = {
       await Promise.all(Array.from({ length: 100 }, (_, more) => put(index + more)));
     await writeOnBothSides(page);
     await page.mouse.move(0, 0);
-    await page
-      .getByText(/: written on/)
-      .last()
-      .waitFor({ state: "detached" });
     await sees(page, "Two concurrent writes");
     await take("window");
     await take("timeline", part(page, "timeline"));
@@ -73,6 +69,27 @@ const partition: Scene = {
     await enlarge(page, "keys");
     await page.setViewportSize({ width: 1280, height: 570 });
     await take("conflicts", part(page, "keys"));
+  },
+};
+
+const outline: Scene = {
+  pictures: ["outline"],
+  flags: ["--pace=slow"],
+  size: [1366, 800],
+  async play({ page, lab, take }) {
+    const node = "node-1";
+    await lab.call("data.put", { node, key: "cart", value: "bread", w: 3 });
+    await lab.call("data.put", { node, key: "seat:12A", value: "free", w: 3 });
+    await lab.call("partition.make", { kind: "isolate", node });
+    await lab.call("data.put", { node, key: "cart", value: "milk", w: 1 });
+    await lab.call("data.get", { node, key: "seat:12A" }).catch(() => "It gets no quorum.");
+    await lab.call("node.kill", { node });
+    await lab.call("node.wipe", { node });
+    await lab.call("partition.heal", {});
+    await lab.call("node.restart", { node });
+    await page.locator("[data-kind=loss]").click();
+    await sees(page, /^All \d+ steps/);
+    await take("outline");
   },
 };
 
@@ -392,6 +409,7 @@ const report: Scene = {
 
 export const scenes: readonly Scene[] = [
   partition,
+  outline,
   merkle,
   raft,
   register,

@@ -1,10 +1,12 @@
 /** The checks of an improvised session. Each reads the truth from the plain events and from the user's log. */
+import { check as causes } from "./causes/check.ts";
+import { check as labels } from "./labels/check.ts";
+import { check as outline } from "./outline/check.ts";
+import { check as story } from "./story/check.ts";
+import { check as views } from "./views/check.ts";
 import type { Session } from "./session.ts";
 
 /** Returns what is wrong, each as "rule: details". */
 export type Check = (session: Session) => string[] | Promise<string[]>;
 
-export const checkNames = ["outline", "story", "labels", "views", "causes"] as const;
-
-export const loadCheck = async (name: string): Promise<Check> =>
-  ((await import(`./${name}/check.ts`)) as { check: Check }).check;
+export const checks: Record<string, Check> = { outline, story, labels, views, causes };

@@ -1,14 +1,14 @@
 /** Counts what the checks find in improvised sessions: `node main/node.mjs test/shared/improvised/main.ts 1-50 labels`. */
-import { checkNames, loadCheck } from "./checks.ts";
+import { checks } from "./checks.ts";
 import { improvise } from "./session.ts";
 
 const [range = "1-24", ...names] = process.argv.slice(2);
 const [first = 1, last = first] = range.split("-").map(Number);
-const checks = await Promise.all((names.length > 0 ? names : checkNames).map(loadCheck));
+const chosen = names.length > 0 ? names.map((name) => checks[name]!) : Object.values(checks);
 const findings: { seed: number; text: string }[] = [];
 for (let seed = first; seed <= last; seed++) {
   const session = await improvise(seed);
-  for (const check of checks) for (const text of await check(session)) findings.push({ seed, text });
+  for (const check of chosen) for (const text of await check(session)) findings.push({ seed, text });
 }
 
 const countSeeds = (some: typeof findings) => new Set(some.map(({ seed }) => seed)).size;
