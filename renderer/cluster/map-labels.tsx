@@ -23,6 +23,17 @@ export function MapLabels({ placed, layout }: { readonly placed: PlacedLabels; r
             d={stem(places.get(node)!, radius, label)}
           />
         )}
+        {node !== undefined && label.pieces.length > 1 && (
+          <rect
+            className={styles["frame"]}
+            style={{ stroke: colourOfNode(node).strong }}
+            x={label.x - label.width / 2 - 1}
+            y={label.y - label.height / 2 - 1}
+            width={label.width + 2}
+            height={label.height + 2}
+            rx={em * 0.35}
+          />
+        )}
         <LabelPieces label={label} em={em} />
       </g>
     );

@@ -10,7 +10,7 @@ export function UsualValue({ chip }: { readonly chip: ValueChip }) {
   const { strong, soft } = colourOf(chip.tone);
   return (
     <p className={styles["usual"]}>
-      <b style={{ color: strong, background: soft }}>{chip.text}</b> on all unmarked nodes
+      <b style={{ color: strong, background: soft }}>{chip.text}</b> unless another value is shown
     </p>
   );
 }

@@ -33,12 +33,17 @@ export interface LabelOptions {
   /** True when several keys are shown, so that each row must name its key. */
   readonly namesKeys: boolean;
   readonly showsDoubt: boolean;
+  /** A wide label would stand beside several nodes. */
+  readonly isCrowded: boolean;
   /** Shortens a key or a value so that it differs from all others of the picture. */
   readonly shorten: (text: string, lengthMax: number) => string;
 }
 
 /** The whole label, then ever shorter ones. Empty when there is nothing to say. */
-export function labelForms(facts: NodeFacts, { em, namesKeys, showsDoubt, shorten }: LabelOptions): Label[] {
+export function labelForms(
+  facts: NodeFacts,
+  { em, namesKeys, showsDoubt, isCrowded, shorten }: LabelOptions,
+): Label[] {
   const holds = facts.label === undefined ? facts.holds : [{ key: "", values: [facts.label] }];
   const chips = (lengthMax: number): Row[] =>
     holds.map(({ key, values }) => [
@@ -55,7 +60,7 @@ export function labelForms(facts: NodeFacts, { em, namesKeys, showsDoubt, shorte
   );
   const status = facts.status === "running" ? [] : notes.slice(0, 1);
   const whole = [
-    [...chips(14), ...notes],
+    [...(isCrowded ? stacked(chips(14)) : chips(14)), ...notes],
     [...stacked(chips(10)), ...broken],
     [...chips(6), ...broken],
     [...stacked(chips(6)), ...broken],

@@ -65,7 +65,10 @@ export function placeMapLabels(given: Given): PlacedLabels {
     return {
       beside: { ...place, radius },
       towards: place.outward,
-      forms: labelForms({ ...facts, holds }, { em, namesKeys, shorten, showsDoubt: doubted.has(facts.node) }),
+      forms: labelForms(
+        { ...facts, holds },
+        { em, namesKeys, isCrowded, shorten, showsDoubt: doubted.has(facts.node) },
+      ),
       reaches: isCrowded ? [1, 2.5, 4.5] : [1],
     };
   });

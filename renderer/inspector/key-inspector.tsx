@@ -39,8 +39,8 @@ export function KeyInspector({ name }: { readonly name: string }) {
         <h2>{name}</h2>
         <p>{state?.sentence ?? problem ?? "Reading what happened to it earlier…"}</p>
       </header>
-      {state !== null && state.holdings.length > 0 && <Holdings holdings={state.holdings} />}
       <Namesake name={name} isStrong={isStrong} />
+      {state !== null && state.holdings.length > 0 && <Holdings holdings={state.holdings} />}
       <div className={cx(styles["actions"], parts["pairs"])}>
         {state === null && problem !== null && <Button onClick={retry}>Try again</Button>}
         {isLive && (

@@ -35,7 +35,7 @@ export function keyState(history: History, { copies, owners, isStrong }: ShownKe
 const textOf = (write: Content | undefined): string =>
   write?.op === "delete" ? "deleted" : write?.value === "" ? "(empty)" : (write?.value ?? "a value");
 
-const lengthMax = 24;
+const lengthMax = 48;
 
 /** Names a version so that it differs from the others that a sentence may name. */
 function namerOf(all: KeyCopies): (write: Content | undefined) => string {

@@ -15,7 +15,7 @@ export interface Write {
   /** The name of the version. In the store, it is "node:counter" of the event that wrote it. */
   readonly dot: string;
   readonly op: "put" | "delete";
-  /** The value that the client wrote. Null for a deletion, and when the trace does not have it (a long value). */
+  /** The value that the client wrote, or the digest of a long one. Null for a deletion, and when the trace has neither. */
   readonly value: string | null;
   /** The node that first made it durable, and the time: its coordinator, unless that event is missing. */
   readonly node: NodeId;
@@ -150,6 +150,7 @@ export function writeOf(event: RecordedEvent, dot: string, request: RecordedEven
   const op = event.op === "delete" ? "delete" : "put";
   // A repair has the request id of a read, which did not write this version.
   const own = request?.op === "put" || request?.op === "delete" ? request : undefined;
-  const value = op === "delete" ? null : text(fieldOf(own, "value") ?? fieldOf(event, "value"));
+  const value =
+    op === "delete" ? null : text(fieldOf(own, "value") ?? fieldOf(event, "value") ?? fieldOf(own, "digest"));
   return { dot, op, value, node, at, stored: id, request: own?.id ?? null };
 }

@@ -46,6 +46,14 @@ describe("what a node holds, in a few words", () => {
     expect(chipsOf(a, many, owners)).toMatchObject([{ kind: "count", text: "4 values" }]);
   });
 
+  it("shows the digest of a value that was too long to record", () => {
+    const request = { key: k, op: "put", request: asRequestId("long") } as const;
+    trace.local("B", "request", { ...request, detail: { digest: "Once upon… 3f2a" } });
+    trace.local("B", "stored", { ...request, detail: { dot: "B:8", dots: ["B:8"], siblings: 1 } });
+    const later = dottedCopiesAt(recorded(trace.events).history, k, null, owners);
+    expect(chipsOf(b, later, owners)).toMatchObject([{ text: "Once upon… 3f2a" }]);
+  });
+
   it("shows an empty value as the timeline does", () => {
     write("B", "", ["B:9"]);
     const later = dottedCopiesAt(recorded(trace.events).history, k, null, owners);

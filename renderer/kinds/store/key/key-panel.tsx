@@ -36,8 +36,8 @@ export function KeyPanel() {
   return (
     <div className={styles["panel"]}>
       <KeyTitle keyName={key} />
-      <OneKey model={model} keyName={key} isStrong={isStrong} />
       <Namesake name={key} isStrong={isStrong} />
+      <OneKey model={model} keyName={key} isStrong={isStrong} />
     </div>
   );
 }

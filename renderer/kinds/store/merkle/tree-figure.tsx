@@ -71,7 +71,14 @@ export function TreeFigure(props: {
               className={cx(styles["box"], styles[stemVerdicts[scene.values]], styles[room.box.form])}
               style={{ ...layout.box, height: room.box.height * room.em }}
             >
-              {scene.values === "repaired" && <small className={styles["before"]}>before the repair</small>}
+              {scene.values === "repaired" && (
+                <small
+                  className={styles["before"]}
+                  data-right={(end ?? 0) < layout.box.left + layout.box.width / 2}
+                >
+                  before the repair
+                </small>
+              )}
               <KeyValues box={room.box} relation={scene.values} />
             </div>
           )}

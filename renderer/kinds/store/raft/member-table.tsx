@@ -24,7 +24,9 @@ export interface Shown {
 }
 
 export function MemberTable(props: Shown) {
-  const { members } = props.group;
+  // A large cluster has many learners, which would push its voters out of sight.
+  const votes = ({ name }: RaftMember) => Number(props.group.configuration.voters.includes(name));
+  const members = props.group.members.toSorted((a, b) => votes(b) - votes(a));
   const [head, size] = useSize<HTMLTableCellElement>();
   const columns = columnsOf(
     members,

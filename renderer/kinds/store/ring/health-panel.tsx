@@ -75,7 +75,7 @@ function Short(props: { readonly health: SideHealth; readonly of: number; readon
         <ul className={styles["atRisk"]}>
           {more.slice(0, listedMax).map((key) => (
             <li key={key}>
-              <button type="button" onClick={() => openKey(key)}>
+              <button type="button" onClick={() => openKey(key, false)}>
                 {key}
               </button>
             </li>

@@ -2,7 +2,7 @@
 import type { Key, RequestId, TimeMs } from "../../../../ids.ts";
 import { text } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import type { History } from "../../../../trace/history.ts";
+import { type History, naturalOrder } from "../../../../trace/history.ts";
 import { eventsOfKey, eventsOfRequest } from "../../../../trace/subjects.ts";
 import type { Copy, KeyCopies, Write } from "../../../../trace/versions.ts";
 import { groupOfKey } from "./groups.ts";
@@ -35,7 +35,8 @@ export function strongVersions(history: History, key: Key, at: TimeMs | null): S
     const applied = values[keys.lastIndexOf(key)] ?? null;
     // The event has only the beginning of a long value.
     const put = eventsOfRequest(history, id).find((each) => each.name === "request" && each.op === "put");
-    const value = applied === null ? null : (text(fieldOf(put, "value")) ?? applied);
+    const value =
+      applied === null ? null : (text(fieldOf(put, "value")) ?? fieldOf(put, "digest") ?? applied);
     versions.set(name, {
       nodes: new Set([event.node]),
       index,
@@ -72,6 +73,7 @@ export function strongCopies(
   });
   const newest = [nameOf(versions.at(-1)!)];
   const members = raft.members.filter(({ group }) => group === groupOfKey(raft, key));
+  members.sort((a, b) => naturalOrder(a.node, b.node));
   const copies = members.map((member): Copy => {
     const applied = versionAt(member, versions);
     const own = applied ? [{ dot: nameOf(applied), at: applied.event.at, event: applied.event.id }] : [];

@@ -39,14 +39,11 @@ describe("Raft in the window", () => {
     await form.getByText(/^More/).click();
     await form.getByRole("radio", { name: "If it has no value" }).click();
     await form.getByLabel("Value", { exact: true }).press("Enter");
-    await page
-      .getByText(/committed as entry \d+/)
-      .first()
-      .waitFor();
+    await sees(/Entry \d+, in 3 of 3 logs: put user:1 = ann/);
+    expect(await panel("raft").locator("[aria-current=true]").count()).toBe(3);
     await fillWrite(page, "user:1", "ann");
     await page.keyboard.press("Enter");
-    await form.getByRole("alert").getByText("shows the version that the key has now.").waitFor();
-    await page.keyboard.press("Escape");
+    await panel("inspector").getByText("1 failed").waitFor();
 
     await real.openView("raft");
     await page.getByRole("button", { name: "committed and applied: put user:1 = ann" }).first().click();
