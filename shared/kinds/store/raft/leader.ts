@@ -53,7 +53,8 @@ export class Leader<Command, Chunk> implements Source<Command, Chunk> {
   readonly batch: number;
   readonly followers = new Map<MemberId, Progress<Command, Chunk>>();
   round = 0;
-  readonly #electedAt: TimeMs;
+  /** When it was elected, or when its timers were restarted. */
+  #timedFrom: TimeMs;
   readonly #self: MemberId;
   readonly #settings: RaftSettings;
   readonly #timers: Timers;
@@ -76,7 +77,7 @@ export class Leader<Command, Chunk> implements Source<Command, Chunk> {
     this.#settings = settings;
     this.#timers = timers;
     this.#hasLease = settings.lease;
-    this.#electedAt = this.#quorumHeardAt = fx.now;
+    this.#timedFrom = this.#quorumHeardAt = fx.now;
     this.#heartbeatAt = fx.now + timers.heartbeat;
   }
 
@@ -98,7 +99,7 @@ export class Leader<Command, Chunk> implements Source<Command, Chunk> {
 
   /** True while followers that have not answered may simply not have had the time. */
   get isNew(): boolean {
-    return this.fx.now < this.#electedAt + this.#timers.patience;
+    return this.fx.now < this.#timedFrom + this.#timers.patience;
   }
 
   get hasReads(): boolean {
@@ -245,6 +246,11 @@ export class Leader<Command, Chunk> implements Source<Command, Chunk> {
     return this.log.isConfigurationCommitted && !isVoter(this.log.configuration, this.#self);
   }
 
+  /** Sends heartbeats with the next tick, and gives a quorum the whole time to answer them. */
+  restartTimers(): void {
+    this.#timedFrom = this.#heartbeatAt = this.#quorumHeardAt = this.fx.now;
+  }
+
   get #quorumEndsAt(): TimeMs {
     return this.#settings.checkQuorum ? this.#quorumHeardAt + this.#timers.quorum : Infinity;
   }
@@ -255,7 +261,7 @@ export class Leader<Command, Chunk> implements Source<Command, Chunk> {
 
   #noteQuorum(): void {
     const heardAt = this.#quorumOf(Infinity, (follower) => follower.heardAt);
-    this.#quorumHeardAt = Math.max(this.#electedAt, heardAt);
+    this.#quorumHeardAt = Math.max(this.#timedFrom, heardAt);
   }
 
   #quorumOf(own: number, valueOf: (follower: Progress<Command, Chunk>) => number): number {

@@ -121,6 +121,15 @@ export class Raft<Command, Chunk> {
     else if (this.#fx.now >= this.deadline) this.campaign();
   }
 
+  /** Sets the timers for links with this round trip. Shorter ones start anew, because they may have run out already. */
+  allowFor(roundTrip: TimeMs): void {
+    const before = this.timers.election;
+    this.timers.allowFor(roundTrip);
+    if (this.timers.election >= before) return;
+    this.#timerStart = this.#fx.now;
+    this.#leading?.restartTimers();
+  }
+
   /** Acts as if the election timer had run out. A leader ignores it, and so does a member that has granted a lease. */
   campaign(): void {
     if (this.#role === "leader" || (this.#settings.lease && this.#hearsLeader)) return;

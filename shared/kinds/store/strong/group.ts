@@ -85,7 +85,7 @@ export class Group {
 
   /** Sets the timers for links with this round trip. */
   allowFor(roundTrip: TimeMs): void {
-    this.raft.timers.allowFor(roundTrip);
+    this.raft.allowFor(roundTrip);
     this.#noteRole();
   }
 

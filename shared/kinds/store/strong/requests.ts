@@ -80,6 +80,13 @@ export class Requests {
     this.wake();
   }
 
+  /** No waiting request times out before this moment. */
+  extend(until: TimeMs): void {
+    for (const list of this.#all)
+      for (const { ticket } of list.values()) ticket.until = Math.max(ticket.until, until);
+    this.wake();
+  }
+
   /** Makes a tick due, because requests may be able to go on. */
   wake(): void {
     if (!this.isIdle) this.deadline = this.#options.fx.now;

@@ -204,7 +204,15 @@ export class StrongStore {
   allowFor(roundTrip: TimeMs): void {
     if (roundTrip === this.#roundTrip) return;
     this.#roundTrip = roundTrip;
-    for (const group of this.groups) group.allowFor(roundTrip);
+    this.#placeAt = this.#fx.now;
+    // A request that began at real speed may have to finish on slow links.
+    const until = this.#timeLimit;
+    for (const ticket of this.#early) ticket.until = Math.max(ticket.until, until);
+    if (this.#early.length > 0) this.#bootstrap.want(until);
+    for (const group of this.groups) {
+      group.allowFor(roundTrip);
+      group.requests.extend(until);
+    }
   }
 
   /** Takes no more requests, and hands over each leadership, so that a planned stop needs no election timeout. */

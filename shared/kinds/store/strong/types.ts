@@ -97,7 +97,7 @@ export interface RecoveryRequest extends Pick<StrongRequest, "id" | "done"> {
 /** A request with its place in the node's order of requests, and its time limit. */
 export interface Ticket<Asked extends Operation = Operation> extends StrongRequest<Asked> {
   readonly number: number;
-  readonly until: TimeMs;
+  until: TimeMs;
 }
 
 export interface StrongEffects {

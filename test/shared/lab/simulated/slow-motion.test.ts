@@ -75,6 +75,28 @@ describe("a healthy cluster in slow motion", { timeout: 60_000 }, () => {
     expect(await failures).toEqual([]);
   });
 
+  it.each([1, 40, 45, 51])(
+    "keeps its Raft leader and its strong requests through changes of pace: seed %i",
+    async (seed) => {
+      const [lab, draw] = [new DrivenLab("slow", seed), drawFrom(seed)];
+      const nodes = draw.between(3, 14);
+      await lab.call("cluster.new", { nodes });
+      const failures: unknown[] = [];
+      for (let number = 0; number < 70; number++) {
+        const write = { node: `node-${draw.between(1, nodes)}`, key: `a${number}`, value: "1" };
+        lab
+          .send("data.put", { ...write, consistency: draw.one(["strong", "eventual"]) })
+          .catch((error) => failures.push(error));
+        if (draw.chance(0.12))
+          void lab.send("pace.set", { pace: lab.state().pace === "slow" ? "real" : "slow" });
+        await lab.pass(200);
+      }
+      await lab.pass(18_000);
+      expect(failures).toEqual([]);
+      expect(lab.recorded().findLast(({ name }) => name === "raft-role")?.detail).toMatchObject({ term: 1 });
+    },
+  );
+
   it.each([5, 12])("answers while %i nodes gain one and lose two", async (nodes) => {
     const lab = await started({ nodes });
     for (const change of [
