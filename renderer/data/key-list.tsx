@@ -8,6 +8,7 @@ import { Input } from "../base/ui/field.tsx";
 import { agoText } from "../base/format.ts";
 import styles from "./data.module.css";
 import { showRead } from "./show-read.ts";
+import { useSubject } from "../base/subject.ts";
 
 /** Most rows that are drawn. The filter finds the others. */
 const rowsMax = 200;
@@ -16,7 +17,7 @@ const rowsMax = 200;
 export function KeyList(props: { readonly model: SessionModel; readonly isLive: boolean }) {
   const { model, isLive } = props;
   const [filter, setFilter] = useState("");
-  const selected = useLab((state) => (state.selection?.kind === "key" ? state.selection.key : null));
+  const selected = useSubject().key;
   const isPartial = useLab(({ history }) => isJoined(history));
   const count = model.keys.size;
   const names = useMemo(

@@ -25,7 +25,7 @@ export interface ShownEvent {
 function nameOf(history: History, story: Story | null, mark: Mark | undefined, event: RecordedEvent): string {
   const fault = story?.faults.find((each) => each.event === event.id);
   if (fault !== undefined)
-    return fault.kind === "partition" || fault.kind === "link"
+    return fault.kind === "partition" || fault.kind === "link" || fault.kind === "rule"
       ? fault.text
       : `${story!.nameOf(fault.node)} ${fault.text}`;
   if (mark === undefined || isWritten(event)) return shortName(event, history);

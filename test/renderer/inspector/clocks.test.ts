@@ -16,7 +16,7 @@ it.each(["keep", "lose", "wipe"] as const)(
     await lab.call("node.restart", { node, clock: way === "lose" ? way : "keep" });
     await lab.pass(100);
     const events = lab.recorded();
-    const history = historyOf({ seed: 1, pace: "real", actions: [], events, lab });
+    const history = historyOf({ events });
     const starts = events.filter((event) => event.node === node && event.name === "start");
     const [first, second] = starts.map((start) => restartOf(history, start));
     expect(first).toBeNull();
@@ -26,11 +26,12 @@ it.each(["keep", "lose", "wipe"] as const)(
   },
 );
 
+const namesOn = (a: string, b: string) =>
+  namedApart({ name: "read", title: `${a}: read` }, { name: "read", title: `${b}: read` }).map(
+    ({ name }) => name,
+  );
+
 it("two compared events never have the same name", () => {
-  const namesOn = (a: string, b: string) =>
-    namedApart({ name: "read", title: `${a}: read` }, { name: "read", title: `${b}: read` }).map(
-      ({ name }) => name,
-    );
   expect(namesOn("A", "B")).toEqual(["A: read", "B: read"]);
   expect(namesOn("A", "A")).toEqual(["read (first)", "read (second)"]);
 });
