@@ -102,16 +102,7 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
     return shapesOf(label, box, room, measure);
   };
   const shapes = [...Map.groupBy(sorted, (label) => label.group ?? label).values()].flatMap((group) => {
-    const bestOf = (choices: readonly Label[]) =>
-      choices
-        .flatMap((label) => bestPlace(label, { ...room, taken }, subjects, measure) ?? [])
-        .sort((a, b) => a.cost - b.cost)[0];
-    const whole = bestOf(group);
-    const short =
-      whole?.isClear === true
-        ? undefined
-        : bestOf(group.flatMap((label) => (label.shorter ? { ...label, lines: label.shorter } : [])));
-    const best = short !== undefined && short.cost < (whole?.cost ?? Infinity) ? short : whole;
+    const best = bestOfGroup(group, { ...room, taken }, subjects, measure);
     if (
       best === undefined ||
       (best.label.isOptional === true && best.cost >= (room.crossingCost ?? Infinity) * 2)
@@ -146,6 +137,23 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
     shapes.push(...take({ label, box: found.box }));
   }
   return shapes;
+}
+
+/** The best place of any of these labels. Their shorter forms count only if the whole ones find no clear room. */
+function bestOfGroup(
+  group: readonly Label[],
+  room: Room,
+  subjects: readonly Point[],
+  measure: Measure,
+): Placed | undefined {
+  const bestOf = (choices: readonly Label[]) =>
+    choices
+      .flatMap((label) => bestPlace(label, room, subjects, measure) ?? [])
+      .sort((a, b) => a.cost - b.cost)[0];
+  const whole = bestOf(group);
+  if (whole?.isClear === true) return whole;
+  const short = bestOf(group.flatMap((label) => (label.shorter ? { ...label, lines: label.shorter } : [])));
+  return short !== undefined && short.cost < (whole?.cost ?? Infinity) ? short : whole;
 }
 
 function boundsOf({ span }: Label, width: number, bounds: Box): Box {

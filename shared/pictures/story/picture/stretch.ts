@@ -50,9 +50,10 @@ const apart = (
     })),
   );
 
+const reachOf = ({ from, to, text }: Bar): number => (from === to ? lengthOf(text) / 2 : 0);
+
 /** A bar without length is as wide as its words. It must not seem to overlap the request before or after it. */
 function pillNeeds(bars: readonly Bar[]): Need[] {
-  const reachOf = ({ from, to, text }: Bar) => (from === to ? lengthOf(text) / 2 : 0);
   return bars.slice(1).map((bar, index) => ({
     from: bars[index]!.to ?? Infinity,
     to: bar.from,

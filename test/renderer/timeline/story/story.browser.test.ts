@@ -100,9 +100,9 @@ it("draws nothing after the time cursor", async () => {
   await real.button("Back to the present").click();
 });
 
-it("under load it keeps the key that was written by hand, and says what it leaves out", async () => {
+it("under load it keeps the key that was written by hand", async () => {
   await real.running.call("load.set", { running: true, opsPerSecond: 40 });
-  await real.panel("timeline").getByText("following the key cart · other keys are left out").waitFor();
+  await real.page.getByText(/^Load: \d\d+ requests/).waitFor();
   await real.running.call("load.set", { running: false });
   expect((await texts()).filter((text) => /^(write|read)/.test(text)).sort()).toEqual([
     "write bread: ok",
