@@ -38,7 +38,9 @@ export function nodeTone(node: string, lanes: readonly string[]): NodeTone {
  */
 export function valueTones({ writes, newest, losses }: KeyCopies): (dot: string) => ValueTone {
   const discarded = losses.filter(({ by }) => newest.includes(by)).map(({ dot }) => dot);
-  const loud = [...new Set([...newest, ...discarded])]
+  // The write that replaced all others may have been lost with its disk.
+  const lost = newest.length === 0 ? [...writes.values()].slice(-1).filter(({ op }) => op === "put") : [];
+  const loud = [...new Set([...newest, ...lost.map(({ dot }) => dot), ...discarded])]
     .sort((a, b) => (writes.get(a)?.at ?? 0) - (writes.get(b)?.at ?? 0))
     .slice(-newTones.length);
   return (dot) => (loud.includes(dot) ? newTones[loud.indexOf(dot)]! : "value-old");

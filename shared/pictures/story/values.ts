@@ -104,6 +104,7 @@ export function storedValues(
       return version !== null && copies.writes.has(version) ? valueOf(version) : null;
     },
     at(event) {
+      if (event.name === "handover") return gainedAt(changes.get(event.node) ?? [], event);
       if (event.key !== key) return null;
       const { name, detail } = typed(event);
       if (name === "hint-kept") return detail.dots === undefined ? null : valueOf(String(detail.dots.at(-1)));
@@ -112,6 +113,12 @@ export function storedValues(
       return dot === undefined ? null : valueOf(dot);
     },
   };
+}
+
+/** A handover names no version, so the copies before and after it tell what it brought. */
+function gainedAt(own: readonly Change[], event: RecordedEvent): Value | null {
+  const index = own.findIndex((change) => change.event === event);
+  return own[index]?.values.findLast((value) => own[index - 1]?.values.includes(value) !== true) ?? null;
 }
 
 /** The messages that take a client's value to the replicas. */

@@ -126,6 +126,7 @@ function labelPartition(
     // The lanes of real servers are bands, so between close ones there is room only before the cut.
     level(sheet.story.look.bands === "roles" ? borders.map((y): Point => [left, y]) : [], em * 0.4),
     atStart,
+    () => (borders.length === 0 ? [[left + em * 0.5, top + 2]] : []),
     along(span, top + em * 1.8, em),
     along(span, bottom, em),
     ...rows.rows.map(({ y, reach = sheet.half }) => along(span, y + reach, em)),
