@@ -113,9 +113,10 @@ export function storyOf(history: History, chosen: Chosen, reword: Reword = (mean
   // A betrayal before a slide's first event has a column too, but its label holds from the far left.
   const placeOfLabel = (event: Pick<RecordedEvent, "id" | "at">) =>
     chosen.newFrom && timeOrder(event, chosen.newFrom) < 0 ? -Infinity : placeInOrder(columns, event);
-  const placeOnLane = (at: number, node: NodeId) =>
-    marks.find((mark) => mark.node === node && mark.lead.at === at)?.x ??
-    (at < chosen.from ? -Infinity : placeOf(columns, at));
+  const placeOnLane = (at: number, node: NodeId, turn?: RecordedEvent) =>
+    marks.find(
+      (mark) => mark.node === node && mark.lead.at === at && mark.events.at(-1)!.id >= (turn?.id ?? 0),
+    )?.x ?? (at < chosen.from ? -Infinity : placeOf(columns, at));
   return {
     key,
     look,

@@ -46,12 +46,12 @@ export interface StoryStyle {
   ): Values;
   /** What the lanes show, unless that is the copies of the followed key. */
   values?(history: History, chosen: Chosen): Values;
-  /** `story`: the parts that are known by then. */
+  /** `story`: the parts that are known by then. `turn` tells apart the steps that a node takes at one time. */
   roles?(
     history: History,
     chosen: Chosen,
     story: Pick<Story, "key" | "nodes" | "marks"> & { readonly values: Values },
-    placeOf: (at: TimeMs, node: NodeId) => number,
+    placeOf: (at: TimeMs, node: NodeId, turn?: RecordedEvent) => number,
   ): RoleBand[];
   readonly faults?: OwnFaults;
   /** The lanes are sorted by the sides of the latest partition up to this moment. By default that is the end. */

@@ -82,7 +82,7 @@ export function roleBands(
   key: Key | null,
   nodes: readonly NodeId[],
   span: { readonly from: TimeMs; readonly to: TimeMs },
-  placeOf: (at: TimeMs, node: NodeId) => number,
+  placeOf: (at: TimeMs, node: NodeId, turn?: RecordedEvent) => number,
 ): RoleBand[] {
   return nodes.flatMap((node) => {
     const { spans, hasGroups } = roleSpans(history, node);
@@ -100,8 +100,12 @@ export function roleBands(
         text: `${role}, term ${term}`,
         isLeader: role === "leader",
         turns: [from, to].flatMap((at) => (at === null ? [] : turnsAt(at))),
-        from: placeOf(from, node),
-        to: to === null || to > span.to ? null : placeOf(to, node),
+        from: placeOf(
+          from,
+          node,
+          turnsAt(from).find((turn) => fieldOf(turn, "role") === role),
+        ),
+        to: to === null || to > span.to ? null : placeOf(to, node, turnsAt(to)[0]),
       }));
   });
 }

@@ -31,7 +31,8 @@ function arrowOf(send: RecordedEvent, { from, to }: Ends, values: Values, key: s
     from,
     to,
     value,
-    label: value === null && !["TELL", "SNAPSHOT"].includes(send.name) ? null : messageLabel(send),
+    label:
+      value === null && key !== null && !["TELL", "SNAPSHOT"].includes(send.name) ? null : messageLabel(send),
   };
 }
 

@@ -253,7 +253,11 @@ function drawOnLane(sheet: Sheet, fault: OfNode, span: Span): void {
       target,
     });
     say("warning", either(along(span, box.top + em * 0.2, em), along(span, box.bottom, em)));
-  } else drawSetting(sheet, fault, span, row.y + half + em * 0.15, "warning");
+  } else {
+    // The strip of a role lies under the lane too.
+    const hasRole = sheet.story.roles.some(({ node }) => node === fault.node);
+    drawSetting(sheet, fault, span, row.y + half + em * (hasRole ? 0.6 : 0.15), "warning");
+  }
 }
 
 function sayAlong(sheet: Sheet, { text, event }: Fault, span: Span, y: number, fill: string): void {
