@@ -85,8 +85,14 @@ export function sceneOf(given: Given): Scene {
   const room = { width: right - left, em: size.em, isComplete: given.isComplete };
   const focus = focusOf(given);
   const asked = story.marks.find(({ lead, request }) => isRequest(lead) && request === given.request);
+  const [marked = 0] = given.marked;
   const selected = Math.min(...focus.selected.map(({ x }) => x));
-  const sight = sightOf(story, view, room, view.kind === "span" ? (asked?.x ?? selected) : selected);
+  const sight = sightOf(
+    story,
+    view,
+    room,
+    view.kind === "span" ? (asked ?? focus.selected[0] ?? story.markOf.get(marked))?.x : selected,
+  );
   const picture = pictureOf(story, { ...frame, ...sight, notes: annotations.notes, cursor }, focus);
   return { story, size, room, sight, picture, order, beyond: beyondOf(story, picture) };
 }

@@ -119,9 +119,12 @@ export function StoryStage({
   );
 }
 
-/** Scrolls to the lane of the selected event. Without a selection, the requests at the top come into sight. */
+/** Scrolls to the lane of the selected event or the marked fault. Otherwise the requests at the top come into sight. */
 function useLaneInSight(element: StageProps["element"], scene: Scene | null, selected: number | null): void {
-  const node = scene?.story.markOf.get(selected ?? 0)?.node;
+  const id = useLab(({ marked }) => selected ?? marked.values().next().value);
+  const fault = scene?.story.faults.filter((each) => "node" in each).find(({ event }) => event === id);
+  const mark = scene?.story.markOf.get(id ?? 0);
+  const node = fault?.node ?? (selected !== null || mark?.request === null ? mark?.node : undefined);
   const y = scene?.picture.rows.find(({ nodes }) => node !== undefined && nodes.includes(node))?.y ?? 0;
   const reach = (scene?.size.em ?? 0) * 4;
   useEffect(() => {

@@ -1,28 +1,17 @@
 /** Stacks the bars that are in the window's sight, with their words, in as many rows as they need. */
 import type { Bar } from "../types.ts";
+import type { BlankSheet, LaidBar } from "./rows.ts";
 import type { Font } from "./shapes.ts";
-import type { Sheet } from "./sheet.ts";
-
-export interface LaidBar {
-  readonly row: number;
-  readonly left: number;
-  readonly right: number;
-  /** Where its words begin, if they stand beside it. A bar is never longer than its request took. */
-  readonly beside: number | null;
-}
 
 export const barFont = (em: number): Font => ({ size: em * 1.08, weight: 650 });
 
-export const fitsBar = ({ frame, em }: Pick<Sheet, "frame" | "em">, text: string, width: number): boolean =>
+export const fitsBar = ({ frame, em }: BlankSheet, text: string, width: number): boolean =>
   frame.measure(text, barFont(em)) + em * 0.6 <= width;
 
 export const withQuorum = ({ text, quorum }: Bar): string => (quorum === null ? text : `${text} (${quorum})`);
 
 /** A request that one step takes and answers has no length. Its bar is a pill around its words, above that step. */
-export function spanOfBar(
-  sheet: Omit<Sheet, "rows">,
-  bar: Bar,
-): readonly [left: number, right: number] | null {
+export function spanOfBar(sheet: BlankSheet, bar: Bar): readonly [left: number, right: number] | null {
   if (bar.from !== bar.to) return sheet.spanOf(bar);
   if (!sheet.sees(bar.from)) return null;
   const { em, frame, plot, focus } = sheet;
@@ -37,7 +26,7 @@ export function spanOfBar(
 /** Programs and real servers have many clients at a time. A request without a row has its words at its mark. */
 const workloadRowsMax = 3;
 
-export function layBars(sheet: Omit<Sheet, "rows">): ReadonlyMap<Bar, LaidBar> {
+export function layBars(sheet: BlankSheet): ReadonlyMap<Bar, LaidBar> {
   const { story, em, plot, frame } = sheet;
   const rowsMax = story.look.bands === "copies" ? Infinity : workloadRowsMax;
   const [ends, laid]: [number[], Map<Bar, LaidBar>] = [[], new Map<Bar, LaidBar>()];

@@ -100,8 +100,11 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
   // A proof puts only nodes with the same band on one lane.
   const isProof = sheet.story.look.bands === "reach" && sheet.frame.slide !== undefined;
   if (row === undefined || (row.nodes.length > 1 && !isProof) || span === null) return;
-  const [left, right] = [span[0], Math.max(span[0] + 1, span[1] - (band.to === null ? 0 : 1))];
   const isInWindow = sheet.frame.slide === undefined;
+  const [left, right] = [
+    span[0],
+    Math.max(span[0] + 1, span[1] - (band.to === null ? 0 : isInWindow ? em * 0.2 : 1)),
+  ];
   const values: ReturnType<typeof stripesOf> = isInWindow ? stripesOf(sheet, band) : band.values.slice(-3);
   const stripe = stripeOf(sheet, values.length);
   const fits = stripe >= em * 1.05;

@@ -123,7 +123,7 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
     const { fill, font } = label.lines[0]!;
     const found = nearestRoom(label.anchor!, size, font.size, {
       ...room,
-      bounds: boundsOf(label, size[0] + font.size, room.bounds),
+      bounds: boundsOf(label, size[0] + font.size * 2, room.bounds),
       taken: [...taken, ...(room.bands ?? [])],
       texts,
       leaders,

@@ -1,7 +1,7 @@
 /** The rows of a story's picture from top to bottom: the clients' bars, and below them the lanes. */
-import type { NodeId } from "../../../ids.ts";
+import type { NodeId, RequestId } from "../../../ids.ts";
 import type { Bar, Story, Interval } from "../types.ts";
-import type { LaidBar } from "./bar-rows.ts";
+import type { Box, Measure } from "./shapes.ts";
 
 /** One lane of the picture. Several nodes share a lane when somebody has collapsed them, or when they do nothing. */
 export interface Lane {
@@ -15,6 +15,33 @@ export interface Row extends Lane {
   readonly y: number;
   /** In the window: half the height of its thickest band. */
   readonly reach?: number;
+}
+
+export interface LaidBar {
+  readonly row: number;
+  readonly left: number;
+  readonly right: number;
+  /** Where its words begin, if they stand beside it. A bar is never longer than its request took. */
+  readonly beside: number | null;
+}
+
+/** What a sheet knows before it has rows. */
+export interface BlankSheet {
+  readonly story: Story;
+  readonly frame: {
+    readonly lanes: readonly Lane[];
+    readonly height: number;
+    readonly measure: Measure;
+    readonly air?: number;
+  };
+  readonly focus: { readonly request: RequestId | null };
+  readonly em: number;
+  readonly plot: Box;
+  readonly isSqueezed: boolean;
+  px(x: number): number;
+  placeAt(px: number): number;
+  sees(x: number): boolean;
+  spanOf(part: Interval): readonly [left: number, right: number] | null;
 }
 
 export interface Rows {

@@ -5,10 +5,7 @@
 import type { NodeId } from "../../../ids.ts";
 import type { Bar, Story } from "../types.ts";
 import { layBars } from "./bar-rows.ts";
-import { busyNodes, type Lane, type Rows } from "./rows.ts";
-import type { Sheet } from "./sheet.ts";
-
-type Unlaid = Omit<Sheet, "rows">;
+import { type BlankSheet, busyNodes, type Lane, type Rows } from "./rows.ts";
 
 /** In multiples of the font size. */
 export const heights = { mark: 1.1, band: 1.6, stripe: 1.28, text: 1.65, bar: 1.6, barStep: 1.85 };
@@ -18,7 +15,7 @@ export const stripesMax = 5;
 /** So many lanes are always drawn. */
 const keptMax = 5;
 
-export function rowsOf(sheet: Unlaid): Rows {
+export function rowsOf(sheet: BlankSheet): Rows {
   const { story, em } = sheet;
   const { lanes, height } = sheet.frame;
   const pitchBeside = (height - barsBeside.margins * em) / Math.max(1, lanes.length - 1);
@@ -52,13 +49,13 @@ export function rowsOf(sheet: Unlaid): Rows {
   };
 }
 
-const cutsOf = (sheet: Unlaid) =>
+const cutsOf = (sheet: BlankSheet) =>
   sheet.story.faults
     .filter((fault) => fault.kind === "partition")
     .filter((cut) => sheet.spanOf(cut) !== null);
 
 /** Each side of a cut keeps a lane, so that the cut can be drawn. In a story without a key, a cut concerns all. */
-function idleLanes(sheet: Unlaid): Lane[] {
+function idleLanes(sheet: BlankSheet): Lane[] {
   const busy = busyNodes(sheet.story, {
     from: sheet.placeAt(sheet.plot.left),
     to: sheet.placeAt(sheet.plot.right),
@@ -71,7 +68,7 @@ function idleLanes(sheet: Unlaid): Lane[] {
 }
 
 /** Half the height of each lane, and the least distances from the top to the first lane, and so on to the bottom. */
-function leastOf(sheet: Unlaid, lanes: readonly Lane[]): { reaches: number[]; gaps: number[] } {
+function leastOf(sheet: BlankSheet, lanes: readonly Lane[]): { reaches: number[]; gaps: number[] } {
   const { story, em, frame } = sheet;
   const [bands, cuts] = [story.bands.filter((band) => sheet.spanOf(band) !== null), cutsOf(sheet)];
   const reaches = lanes.map(({ nodes }) => {
@@ -97,7 +94,7 @@ function leastOf(sheet: Unlaid, lanes: readonly Lane[]): { reaches: number[]; ga
 
 /** The room that is left over goes to the narrowest gaps, so that the lanes are as even as they can be. */
 function stacked(
-  sheet: Unlaid,
+  sheet: BlankSheet,
   lanes: readonly Lane[],
   top: number,
 ): Required<Pick<Rows, "rows" | "pitch" | "height">> {

@@ -85,7 +85,8 @@ export function* lookAlikes({ story }: Scene): Generator<string> {
   const meanings = new Map<string, string>();
   for (const { lead, label, value } of story.marks) {
     if (lead.name !== "request" || lead.op !== "put") continue;
-    const [, key = lead.key!, written = ""] = /^write (?:(.*) = )?(.*?)(?:: .*)?$/.exec(label ?? "") ?? [];
+    const [, key = lead.key!, written = ""] =
+      /^(?:strong |eventual )?write (?:(.*) = )?(.*?)(?:: .*)?$/.exec(label ?? "") ?? [];
     if (value !== null && value.text !== written) yield `two texts: "${written}" and "${value.text}"`;
     const pairs = [
       [key, lead.key!],
