@@ -2,12 +2,13 @@
 import { describeDiskFaults } from "../../faults/describe-disk.ts";
 import { describeLink } from "../../faults/describe-network.ts";
 import { chipOf, faultSentence } from "../../faults/table.ts";
+import { memoise } from "../../memoise.ts";
 import { capitalised } from "../../text/phrases.ts";
 import type { RecordedEvent } from "../event.ts";
 import { faultLabel } from "../fault-labels.ts";
 import { labSentence } from "../lab-sentences.ts";
 import { foldNetwork, linkOf, type NetworkState } from "../network.ts";
-import { type DetailOf, fieldOf, typed } from "../typed.ts";
+import { type DetailOf, detailOf, fieldOf, typed } from "../typed.ts";
 import type { RowKind } from "./types.ts";
 
 /** A fault has a name such as "disk node-1". An act ends those with one of its names, or with one as their first word. */
@@ -69,11 +70,18 @@ function processAct(event: RecordedEvent, node: string): Act | null {
   }
 }
 
+const changeOf = memoise((event: RecordedEvent) => {
+  const detail = detailOf(event, "link");
+  return { link: linkOf(detail), how: describeLink(detail.settings ?? {}) || "healed" };
+});
+
 /** Takes the events of links that were changed together. */
-export function linksTitle(changes: readonly DetailOf<"link">[]): string {
-  const hows = new Set(changes.map(({ settings = {} }) => describeLink(settings) || "healed"));
-  const links = [...new Set(changes.map(linkOf))];
-  return faultLabel({ kind: "impaired", links, how: hows.size === 1 ? [...hows][0]! : "changed" });
+export function linksTitle(events: readonly RecordedEvent[]): string {
+  const changes = events.map(changeOf);
+  const hows = new Set(changes.map(({ how }) => how));
+  const links = changes.map(({ link }) => link);
+  const how = hows.size === 1 ? changes[0]!.how : "changed";
+  return links.length > 2 ? `${links.length} links: ${how}` : faultLabel({ kind: "impaired", links, how });
 }
 
 function networkAct(event: RecordedEvent): Act | null {
@@ -90,7 +98,7 @@ function networkAct(event: RecordedEvent): Act | null {
       return fault("Network healed", { ends: detail.rules === true ? ["partition", "rule"] : ["partition"] });
     case "link":
       return fault(
-        linksTitle([detail]),
+        linksTitle([event]),
         replacing(`link ${linkOf(detail)}`, describeLink(detail.settings ?? {}) !== ""),
       );
     case "rule":

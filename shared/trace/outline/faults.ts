@@ -11,8 +11,10 @@ import type { Cell, Journal, Table } from "./journal.ts";
 import type { Loads } from "./loads.ts";
 import { reaching, rowOf, type Rows } from "./rows.ts";
 
-/** The events of one act follow each other within this time. */
-const actMs = 5;
+/** The events of one act follow each other within this time. A real lab writes each of them to its disk. */
+const actMs = { simulated: 0, real: 100 };
+/** A fault that was shorter, such as the kill of a restart, does not say how long it lasted. */
+const briefMs = 100;
 const aftermathMs = 5_000;
 
 interface Listed {
@@ -21,10 +23,22 @@ interface Listed {
   readonly last: RecordedEvent;
 }
 
+/** A heal also ends the faults of links, and a new node takes on those of the others. No act sets a link twice. */
+function isLinkOf({ events }: Listed, link: RecordedEvent, { begins }: Act): boolean {
+  if (isLab(events[0]!, "heal", "partition")) return begins === undefined;
+  const isSame = (other: RecordedEvent) =>
+    (["from", "to"] as const).every((end) => fieldOf(other, end) === fieldOf(link, end));
+  return isLab(events[0]!, "link", "node-added") && !events.some(isSame);
+}
+
+const isKillOf = (powerCut: RecordedEvent, event: RecordedEvent): boolean =>
+  fieldOf(powerCut, "power-cut") === true && detailOf(event, "kill").node === fieldOf(powerCut, "node");
+
 export class Faults {
   readonly #rows: Rows;
   readonly #loads: Loads;
   readonly #first: TimeMs;
+  readonly #actMs: number;
   readonly #count: Cell<number>;
   readonly #latest: Cell<Listed | null>;
   /** By row: the names of its faults that still last. */
@@ -37,9 +51,10 @@ export class Faults {
   /** In a scenario, the faults of a disk outlast the process. */
   readonly #isScenario: Cell<boolean>;
 
-  /** `first` is the time at which the session begins. */
-  constructor(journal: Journal, rows: Rows, loads: Loads, first: TimeMs) {
-    this.#first = first;
+  /** `first` is the session's first event. */
+  constructor(journal: Journal, rows: Rows, loads: Loads, first: RecordedEvent) {
+    this.#first = first.at;
+    this.#actMs = actMs[fieldOf(first, "simulated") ? "simulated" : "real"];
     this.#rows = rows;
     this.#loads = loads;
     this.#count = journal.cell(0);
@@ -126,18 +141,14 @@ export class Faults {
     const latest = this.#latest.value;
     if (latest === null) return null;
     const [first, last] = [latest.events[0]!, latest.last];
-    const isAtOnce = event.seq === last.seq + 1 && event.at - last.at <= actMs;
+    const isAtOnce = event.seq === last.seq + 1 && event.at - last.at <= this.#actMs;
     // A partition that replaces another is recorded after a heal of that one.
     const replaces =
       isAtOnce && isLab(event, "partition") && isLab(last, "heal") && fieldOf(last, "id") !== null;
-    const follows = isLab(event, "link")
-      ? isAtOnce && isLab(first, "link", "heal", "partition", "node-added")
-      : isLab(event, "kill") &&
-        fieldOf(last, "power-cut") &&
-        fieldOf(last, "node") === fieldOf(event, "node");
+    const follows = isLab(event, "link") ? isAtOnce && isLinkOf(latest, event, act) : isKillOf(last, event);
     if (!replaces && !follows) return null;
     const events = replaces ? [event, ...latest.events] : [...latest.events, event];
-    const links = isLab(first, "link") ? linksTitle(events.map((each) => detailOf(each, "link"))) : null;
+    const links = isLab(first, "link") ? linksTitle(events) : null;
     this.#rows.change(latest.id, (row) => ({
       ...reaching(row, event.at),
       title: replaces ? act.title : (links ?? row.title),
@@ -156,7 +167,7 @@ export class Faults {
         this.#growing.delete(id);
         this.#rows.change(id, (row) => ({
           ...reaching(row, at),
-          ...(at - row.at > actMs && { outcome: `for ${duration(at - row.at)}` }),
+          ...(at - row.at > briefMs && { outcome: `for ${duration(at - row.at)}` }),
         }));
       }
     }

@@ -22,16 +22,21 @@ export class Flights {
 
   /** Returns true when the event ends a flight. */
   take(event: RecordedEvent): boolean {
-    const { node, name, type, message, at } = event;
-    if (node === labLane && (name === "pause" || name === "resume" || name === "exited"))
-      this.#resumed.set(
-        fieldOf(event, "node") ?? "",
-        name === "pause" ? Infinity : name === "resume" ? at : 0,
-      );
+    const { node, type, message } = event;
+    if (node === labLane) return this.#takeAct(event);
     if (message === undefined || !this.#isCarrier(event)) return false;
     if (type !== "send") return this.#sends.delete(message) !== undefined;
     this.#sends.set(message, event);
     return false;
+  }
+
+  #takeAct(act: RecordedEvent): boolean {
+    const [{ name, at }, node = ""] = [act, fieldOf(act, "node")];
+    if (name === "pause" || name === "resume") this.#resumed.set(node, name === "pause" ? Infinity : at);
+    if (name !== "exited" && name !== "wipe") return false;
+    this.#resumed.delete(node);
+    this.#sends.deleteIf(({ peer }) => peer === node);
+    return true;
   }
 
   pass(now: TimeMs): void {

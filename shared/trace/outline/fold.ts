@@ -52,7 +52,7 @@ export class OutlineFold {
     const rows = new Rows(journal);
     const loads = new Loads(journal, rows, kind, cluster);
     const requests = new Requests(journal, rows, loads, kind);
-    const faults = new Faults(journal, rows, loads, first.at);
+    const faults = new Faults(journal, rows, loads, first);
     this.#parts = { cluster, journal, rows, requests, faults, findings: new Findings(journal, rows) };
     this.#watchers = [requests, faults, reportWatcher(this.#parts), ...kind.watchers(this.#parts)];
     this.#names = new Set([...kind.names, "stop", "misbehaved"]);

@@ -35,6 +35,8 @@ export const keyValues: RegisterValues = {
 interface Write {
   readonly asked: RecordedEvent | null;
   readonly value: Value;
+  /** It took effect after this time. */
+  readonly from: TimeMs;
   /** When a client first knew that it had taken effect. */
   readonly doneAt: TimeMs;
 }
@@ -44,8 +46,14 @@ interface Register {
   readonly replaced: readonly { readonly value: Value; readonly by: Write }[];
 }
 
-const unwritten: Register = { possible: [{ asked: null, value: null, doneAt: -Infinity }], replaced: [] };
-const unknown: Register = { possible: [{ asked: null, value: undefined, doneAt: Infinity }], replaced: [] };
+const unwritten: Register = {
+  possible: [{ asked: null, value: null, from: -Infinity, doneAt: -Infinity }],
+  replaced: [],
+};
+const unknown: Register = {
+  possible: [{ asked: null, value: undefined, from: -Infinity, doneAt: Infinity }],
+  replaced: [],
+};
 
 export class RegisterReads implements Watcher {
   readonly #parts: Parts;
@@ -78,7 +86,12 @@ export class RegisterReads implements Watcher {
     if (op === "get") {
       if (request.status === "ok") this.#read(key, register, request, event);
     } else if (name === "request") {
-      const write = { asked: event, value: this.#values.written(event), doneAt: Infinity };
+      const value = this.#values.written(event);
+      // A retry with a token may be acknowledged for what its first try did.
+      const mayBeRetry =
+        fieldOf(event, "token") !== undefined &&
+        [...possible, ...replaced].some((each) => each.value === value);
+      const write = { asked: event, value, from: mayBeRetry ? -Infinity : at, doneAt: Infinity };
       this.#set(key, possible.length > writesMax ? unknown : { possible: [...possible, write], replaced });
     } else if (this.#values.hadNoEffect(event))
       this.#set(key, { possible: possible.filter((write) => write !== own), replaced });
@@ -98,7 +111,7 @@ export class RegisterReads implements Watcher {
   #done(key: string, { possible, replaced }: Register, write: Write, doneAt: TimeMs): void {
     if (write.doneAt <= doneAt) return;
     const by = { ...write, doneAt };
-    const older = possible.filter((each) => each.doneAt <= write.asked!.at);
+    const older = possible.filter((each) => each.doneAt <= write.from);
     // The first stays: a node that has lost everything answers that there is no value.
     const kept = replaced.length < writesMax ? replaced : replaced.toSpliced(1, older.length);
     this.#set(key, {

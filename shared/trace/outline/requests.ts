@@ -30,7 +30,9 @@ const followedMs = { answered: 30_000, unanswered: 600_000 };
 /** Beyond this number, a request is followed only until it is over. */
 const followedMax = 1_000;
 /** The clocks of the lab and of a node may differ by so much. */
-const skewMs = 20;
+const skewMs = 100;
+/** The lab records a failure up to so long after it. */
+const lagMs = 2;
 
 export interface Request {
   readonly id: string;
@@ -41,7 +43,7 @@ export interface Request {
   readonly status: RequestStatus;
   /** The node's event, or the lab's while there is none. */
   readonly asked: RecordedEvent;
-  /** The event with which its row began. */
+  /** The event that was recorded first. */
   readonly first: RecordedEvent;
   readonly reply: RecordedEvent | undefined;
   /** The lab's event that says that its client got no answer. */
@@ -129,7 +131,7 @@ export class Requests {
   }
 
   #takeAct(act: RecordedEvent): void {
-    if (isLab(act, "request-sent")) this.#begin(act, act.at);
+    if (isLab(act, "request-sent")) this.#announce(act);
     else if (isLab(act, "request-failed")) this.#giveUp(act);
     else if (isLab(act, "exited", "node-started")) {
       const isAsked = ({ asked }: Request) => nodeAsked(asked) === nodeAsked(act);
@@ -152,6 +154,19 @@ export class Requests {
       .sort((a, b) => a.at - b.at || a.asked.id - b.asked.id);
   }
 
+  /** By the clock of a joined node, the request may have arrived before it was sent. It is recorded later, though. */
+  #announce(act: RecordedEvent): void {
+    const [early] = this.#select(
+      ({ asked, first, at }) =>
+        asked.id > act.id && first === asked && act.at - at < skewMs && areAlike(asked, act),
+      [this.#recorded],
+    );
+    if (early === undefined) return void this.#begin(act, act.at);
+    if (early.parent !== undefined)
+      this.#loads.count(early.parent, early.at, -1, -Number(early.status === "failed"));
+    this.#put({ ...early, first: act, parent: undefined }, early);
+  }
+
   #arrive(asked: RecordedEvent): void {
     const isAwaited = this.#sent.all.size > 0;
     const [sent] = isAwaited ? this.#select((each) => areAlike(each.asked, asked), [this.#sent]) : [];
@@ -166,7 +181,7 @@ export class Requests {
     const sentAt = act.at - ms;
     const alike = this.#select(
       ({ givenUp, at, reply, asked }) =>
-        givenUp === undefined && at >= sentAt - (reply ? 0.01 : skewMs) && areAlike(asked, act),
+        givenUp === undefined && at >= sentAt - (reply ? lagMs : skewMs) && areAlike(asked, act),
     );
     const known = alike.find(({ reply }) => reply === undefined) ?? alike[0] ?? this.#begin(act, sentAt);
     const asked = known.asked.node === labLane ? act : known.asked;

@@ -25,6 +25,7 @@ const answers = async () => [
   sessions.piece(id, 7_000),
   await sessions.ofKey(id, asKey("key-7"), 7_000),
   await sessions.density(id),
+  await sessions.outline(id),
 ];
 
 it("a stored index answers like the one of the recording, and is deleted with its session", async () => {

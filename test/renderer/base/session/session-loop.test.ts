@@ -2,12 +2,13 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { behindText } from "../../../../renderer/base/session/past.ts";
 import type { PageMemory } from "../../../../renderer/base/session/feed.ts";
 import { type SessionLoop, startSessionLoop } from "../../../../renderer/base/session/session-loop.ts";
+import { currentOutline } from "../../../../renderer/base/session/use-outline.ts";
 import type { Files } from "../../../../renderer/base/host/files.ts";
 import { labStore } from "../../../../renderer/base/store.ts";
 import { useToasts } from "../../../../renderer/base/toasts.ts";
 import { useReplay } from "../../../../renderer/session/replay.ts";
 import { LabError } from "../../../../shared/contract/errors.ts";
-import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import { labLane, type RecordedEvent } from "../../../../shared/trace/event.ts";
 import { createFakeLab, eventOf, sessionOf } from "../../fake-lab.ts";
 
 const files: Files = {
@@ -238,6 +239,17 @@ describe("the window's tie to the lab", () => {
       fake.push("live", range(131, 133));
       await loop.settled();
       expect(spanShown()).toEqual([first, 133]);
+    });
+
+    it("has the outline of the whole session", async () => {
+      const { fake, loop } = await start(0, memory);
+      for (let id = 1; id <= 156; id += 13) {
+        const events = [eventOf(id, { node: labLane, op: "lab", name: "note" }), ...range(id + 1, id + 12)];
+        fake.push("live", events);
+        await loop.settled();
+      }
+      await expect.poll(() => labStore.getState().history.isPart).toBe(true);
+      await expect.poll(() => currentOutline().rows, { timeout: 10_000 }).toHaveLength(12);
     });
 
     it("reads an older part when somebody looks at it, and returns to the present", async () => {

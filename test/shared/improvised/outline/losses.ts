@@ -56,7 +56,10 @@ function eventualFate(
     Number(context[writer] ?? 0) >= Number(counter);
   const versions = states.flatMap((state) => state.versions);
   if (versions.some((each) => [dot, first].includes(`${each.dot.node}:${each.dot.counter}`))) return "kept";
-  const later = others.filter((other) => other.stored !== undefined && other.stored.at > stored!.at);
+  const later = others.filter(
+    (other) =>
+      other.stored !== undefined && (other.stored.at - stored!.at || other.stored.id - stored!.id) > 0,
+  );
   if (ofKey.some(({ name, detail }) => name === "discarded" && detail!["dot"] === dot))
     return later.length > 1 ? "either" : "lost";
   if (ofKey.some(({ name, id }) => name === "reaped" && id > stored!.id)) return "either";
@@ -72,8 +75,8 @@ function eventualFate(
     ({ isAcknowledged, stored: own }) =>
       isAcknowledged &&
       ofKey.some(
-        ({ name, node, at }) =>
-          ["stored", "handover"].includes(name) && node === own!.node && at >= stored!.at && at < own!.at,
+        ({ id, name, node, at }) =>
+          ["stored", "handover"].includes(name) && node === own!.node && at >= stored!.at && id < own!.id,
       ),
   )
     ? "either"

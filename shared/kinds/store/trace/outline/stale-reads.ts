@@ -24,11 +24,12 @@ function hasAnsweredWith({ began, later }: Read, node: string, write: Write): bo
   return followed === undefined && heldBy(state, node).join() !== heldBy(began, node).join();
 }
 
-function missedBy(read: Read, reply: RecordedEvent): Write | undefined {
+function missedBy(read: Read, reply: RecordedEvent, now: KeyState): Write | undefined {
   const answered = fieldOf(reply, "answered") ?? [];
   return read.began.writes.findLast((write) => {
     if (!write.acknowledged || write.isDiscarded || answered.length === 0) return false;
     if (answered.some((node) => hasAnsweredWith(read, node, write))) return false;
+    if (now.writes.some(({ asked, isDiscarded }) => asked === write.asked && isDiscarded)) return false;
     const [values = [], value] = [valuesRead(reply), valueAsked(write.asked)];
     return value === null ? values.length > 0 : !values.includes(value);
   });
@@ -45,7 +46,7 @@ export function staleReadWatcher({ journal, requests, findings }: Parts, copies:
       } else if (name === "reply") {
         const [read, known] = [reads.delete(request), requests.of(event)];
         if (read === undefined || known?.status !== "ok") return;
-        const missed = missedBy(read, event);
+        const missed = missedBy(read, event, copies.of(key));
         if (missed !== undefined) findings.staleRead(known, event, missed.asked);
       } else if (type === "send" ? name === "READ" || name === "READ_REPLY" : name === "FORWARD") {
         const [read, state] = [reads.get(request), copies.of(key)];

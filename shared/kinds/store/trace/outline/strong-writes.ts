@@ -50,7 +50,8 @@ export class StrongWrites implements Watcher {
   readonly #sight: Sight;
   /** By node and group. */
   readonly #logs: Table<string, Log>;
-  readonly #entries: Table<string, Entry>;
+  /** The latest one of each key, and by the id of its request each that a rival log has passed over. */
+  readonly #entries: Table<string | number, Entry>;
   readonly #down: Table<string, boolean>;
   readonly #generation: Cell<number>;
 
@@ -99,12 +100,15 @@ export class StrongWrites implements Watcher {
     const [request, log] = [this.#parts.requests.of(reply), this.#logs.get(`${node} ${group}`)];
     if (request?.status !== "ok" || log === undefined || index > log.last) return;
     const [{ charter }, before] = [log, this.#entries.get(key)];
+    if (before === undefined && this.#entries.all.size >= keysMax) return;
     if (
-      before === undefined
-        ? this.#entries.all.size >= keysMax
-        : before.charter === charter && before.index > index
+      before?.charter === charter &&
+      before.index > index &&
+      (holds(log, before) || before.index > log.last)
     )
       return;
+    // A log that lacks the earlier write has not replaced it knowingly.
+    if (before?.isListed === false && !holds(log, before)) this.#entries.set(before.asked.id, before);
     this.#entries.set(key, {
       group,
       charter,
