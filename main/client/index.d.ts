@@ -433,6 +433,7 @@ export type CommandName =
   | "events.density"
   | "events.find"
   | "events.ofKey"
+  | "events.outline"
   | "events.page"
   | "events.piece"
   | "hunt.cancel"
@@ -865,6 +866,8 @@ export type CommandParams = {
    * Returns events with id < before that tell which versions of a key the nodes hold: at most some thousand, the newest.
    */
   "events.ofKey": { session: string; key: string; before: number };
+  /** Returns what happened: requests, faults and what followed. With `since`, only the changes after that revision. */
+  "events.outline": { session: string; since?: number | undefined };
   /** Returns at most `limit` events with id > after, in the order of their ids. */
   "events.page": { session: string; after: number; limit: number };
   /**
@@ -1191,6 +1194,10 @@ export interface CommandResults
   "events.density": {
     /** In the window's own form; null for a session without events. */
     density: unknown;
+  };
+  "events.outline": {
+    /** In the window's own form. */
+    update: unknown;
   };
   "events.find": { /** Null when no event matches. */ found: { id: number; at: number } | null };
 }
@@ -2020,6 +2027,7 @@ export type LabState = {
               | "events.density"
               | "events.find"
               | "events.ofKey"
+              | "events.outline"
               | "events.page"
               | "events.piece"
               | "hunt.cancel"
@@ -2185,6 +2193,7 @@ export type LabState = {
           | "events.density"
           | "events.find"
           | "events.ofKey"
+          | "events.outline"
           | "events.page"
           | "events.piece"
           | "hunt.cancel"

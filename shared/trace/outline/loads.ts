@@ -80,7 +80,7 @@ export class Loads {
     else if (name === "call")
       this.#called.value = [
         ...this.#called.value.slice(-burst.requests),
-        `${detail.node} ${text(detail.request?.["type"])}`,
+        `${detail.node} ${text(detail.request?.["kind"])}`,
       ];
     else if (name === "demonstration") {
       this.#announced.value = detail.keys ?? [];
