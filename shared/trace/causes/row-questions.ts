@@ -4,7 +4,9 @@ import { memoise } from "../../memoise.ts";
 import type { RecordedEvent } from "../event.ts";
 import { outlineOf } from "../outline/outline.ts";
 import type { OutlineRow } from "../outline/types.ts";
-import { isLab } from "../typed.ts";
+import type { History } from "../history.ts";
+import { isReply, isRequest } from "../requests.ts";
+import { fieldOf, isLab } from "../typed.ts";
 import type { Draft, Inquiry } from "./explanation.ts";
 import type { Question } from "./question.ts";
 import { explainUnanswered } from "./unanswered.ts";
@@ -13,6 +15,16 @@ export const lossesOf = memoise(({ history }: Inquiry): OutlineRow[] =>
   explainerOf(history).explainRow ? outlineOf(history).rows.filter(({ kind }) => kind === "loss") : [],
 );
 
+/** Whether the node's own events show the whole failure: it got the request at once, and did not answer, or timed out. */
+function isToldByNode(history: History, { events: ids, at }: OutlineRow): boolean {
+  const events = ids.flatMap((id) => history.event(id) ?? []);
+  const [began, reply] = [events.find(isRequest), events.find(isReply)];
+  return (
+    began !== undefined &&
+    (reply === undefined || (began.at <= at && fieldOf(reply, "error") === "timed_out"))
+  );
+}
+
 /** Those that their node has not recorded, or has answered when nobody waited any more. */
 const abandonedOf = memoise(({ history }: Inquiry): OutlineRow[] => {
   const notes = new Set(history.lab.filter((each) => isLab(each, "request-failed")).map(({ id }) => id));
@@ -20,10 +32,7 @@ const abandonedOf = memoise(({ history }: Inquiry): OutlineRow[] => {
   return outlineOf(history)
     .rows.flatMap((row) => row.rows ?? row)
     .filter(({ events }) => events.some((id) => notes.has(id)))
-    .filter(
-      ({ events, subject }) =>
-        subject.request === null || events.some((id) => history.event(id)?.name === "reply"),
-    );
+    .filter((row) => !isToldByNode(history, row));
 });
 
 export function rowQuestions(inquiry: Inquiry, asked: RecordedEvent): Question<Draft>[] {

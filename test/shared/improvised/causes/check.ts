@@ -73,7 +73,7 @@ function* judgeRow({ row, explanation, refuted }: Told, events: Events): Generat
     !cited.some((each) => faultOf(each)?.named.test(answer))
   )
     yield `no cause: ${answer}`;
-  if (/[A-Z]{4}|undefined|\bnull\b|does not show|not among these/.test(answer))
+  if (/[A-Z]{4}|undefined|\bnull\b|does not show|do not say|not among these/.test(answer))
     yield `no plain answer: ${answer}`;
   if (answer.includes("took too long") && !hasSlowMessage(events, cited))
     yield `usual speed blamed: ${answer}`;

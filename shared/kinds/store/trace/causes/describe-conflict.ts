@@ -57,6 +57,23 @@ export function describeConflict(
   };
 }
 
+/** Null unless the disk of the last write's node was wiped between the writes. */
+export function describeAmnesia(
+  { history }: Inquiry,
+  writes: readonly Write[],
+): { words: Claimed; wipe: RecordedEvent } | null {
+  const [second, first] = writes.toSorted((a, b) => b.at - a.at);
+  const wipe =
+    first &&
+    second &&
+    history.lab.findLast(
+      (act) => detailOf(act, "wipe").node === second.node && first.at < act.at && act.at < second.at,
+    );
+  if (!first || !second || !wipe) return null;
+  const words = `The disk of ${second.node} was wiped between the writes. It then took ${describeVersion(second)} without replacing ${describeVersion(first)}.`;
+  return { words: claiming(words, inOrder({ id: first.stored }, wipe, { id: second.stored })), wipe };
+}
+
 /** That the node of a write had not stored the other one by then. */
 const lacking = (key: string, write: Write, other: Write): Claim => ({
   kind: "none",

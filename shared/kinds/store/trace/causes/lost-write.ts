@@ -1,4 +1,5 @@
 /** Explains the loss of an acknowledged write: why it had so few copies, and what destroyed them. */
+import { listed } from "../../../../text/listed.ts";
 import { actsOn } from "../../../../trace/causes/acts.ts";
 import { nodeList } from "../../../../trace/causes/cause.ts";
 import { type Draft, inOrder, type Inquiry, is } from "../../../../trace/causes/explanation.ts";
@@ -29,14 +30,15 @@ export function explainLostWrite(inquiry: Inquiry, began: RecordedEvent, end: Re
     (each) => detailOf(each, "stored", "hint-kept").dots?.includes(dot) === true && timeOrder(each, end) < 0,
   );
   const firsts = [...Map.groupBy(copies, ({ node }) => node).values()].map(([first]) => first!);
-  const holders = firsts.map(({ node }) => node);
+  // A handover does not name its versions, but the node of the end had a copy in any case.
+  const holders = [...new Set([...firsts.map(({ node }) => node), holderOf(end)])];
   const others = flow.owners.filter((owner) => !holders.includes(owner));
   const misses = describeMisses(inquiry, flow, others, end);
   const { value } = detailOf(began, "request");
   const { answered = [] } = detailOf(reply, "reply");
   const what = value === undefined ? `The ${nounOf(began)} of ${flow.key}` : `${flow.key} = ${value}`;
   const stored = claiming(
-    `${what} was stored ${others.length > 0 ? "only " : ""}on ${nodeList(holders)}${answered.length === 1 ? ", and W was 1" : ""}.`,
+    `${what} was stored ${holders.length < flow.owners.length ? "only " : ""}on ${nodeList(holders)}${answered.length === 1 ? ", and W was 1" : ""}.`,
     ...firsts.map((each) => is(each, { key: flow.key, mentions: [dot] })),
     {
       kind: "none",
@@ -72,10 +74,11 @@ function describeEnd(inquiry: Inquiry, acts: readonly RecordedEvent[], end: Reco
         : `Then the disks of ${nodeList(nodes)} were wiped.`,
       ...claims,
     );
-  const told = all.map((each) =>
-    each.name === "recovered" || each.name === "start"
-      ? `${each.node} restarted without it.`
-      : inquiry.tell(each).words,
-  );
-  return claiming(`Then ${told.join(" ").replace(/^The /, "the ")}`, ...claims);
+  const told = all.map((each) => {
+    const node = holderOf(each);
+    if (isLab(each, "kill", "exited")) return `${node} went down and came back without it`;
+    if (each.name === "recovered" || each.name === "start") return `${node} restarted without it`;
+    return inquiry.tell(each).words.replace(/^The /, "the ").replace(/\.$/, "");
+  });
+  return claiming(`Then ${listed(told)}.`, ...claims);
 }

@@ -10,7 +10,7 @@ import { beginsStrong, isReply, isRequest, requestOf } from "../../../../trace/r
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
 import { pairsOf, proofOf } from "../conflict.ts";
 import { flowOf } from "../flow.ts";
-import { describeConflict } from "./describe-conflict.ts";
+import { describeAmnesia, describeConflict } from "./describe-conflict.ts";
 import { explainElection } from "./election.ts";
 import { keyStoryOf } from "./key-story.ts";
 import { explainCopy, explainRead } from "./origin.ts";
@@ -162,6 +162,16 @@ function explainConflict(inquiry: Inquiry, key: Key, event: RecordedEvent): Draf
     return { question, answer, sentences: [...sentences, inquiry.tell(event)] };
   }
   const requests = dots.flatMap((dot) => history.event(writes.get(dot)?.request ?? 0) ?? []);
+  const amnesia = describeAmnesia(
+    inquiry,
+    dots.flatMap((dot) => writes.get(dot) ?? []),
+  );
+  if (amnesia !== null)
+    return {
+      question,
+      answer: [amnesia.words],
+      sentences: inquiry.inTime([...requests, amnesia.wipe, event].map((each) => inquiry.tell(each))),
+    };
   const answer =
     requests.length < dots.length
       ? "One of the writes is not among these events."

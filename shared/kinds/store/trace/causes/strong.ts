@@ -18,7 +18,7 @@ import {
 } from "../../../../trace/causes/explanation.ts";
 import { obstacleOn, obstacleSentences } from "../../../../trace/causes/hindrance.ts";
 import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
-import { fieldOf } from "../../../../trace/typed.ts";
+import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 import { otherKeyOf } from "./other-key.ts";
 import { nounOf } from "./write.ts";
 
@@ -66,11 +66,18 @@ export function explainStrongWrite(inquiry: Inquiry, began: RecordedEvent, reply
   };
 }
 
-const versionSentence = ({ index, value, event }: StrongVersion, key: Key): Claimed =>
-  claiming(
-    `A client ${value === null ? "deleted the key" : `wrote “${value}”`}, as entry ${formatIndex(index)} of the Raft log.`,
-    is(event, { name: "raft-apply", has: { index }, mentions: [key, ...(value === null ? [] : [value])] }),
+function versionSentence({ index, value, event, request }: StrongVersion, key: Key): Claimed {
+  const words = `A client ${value === null ? "deleted the key" : `wrote “${value}”`}, as entry ${formatIndex(index)} of the Raft log.`;
+  const applied = claiming(words, is(event, { name: "raft-apply", has: { index }, mentions: [key] }));
+  if (value === null) return applied;
+  // The log's events have only the beginning of a long value, and the request may have all of it.
+  return claiming(
+    applied,
+    detailOf(event, "raft-apply").values?.includes(value)
+      ? is(event, { mentions: [value] })
+      : { kind: "count", of: { name: "request", request, mentions: [value] }, least: 1 },
   );
+}
 
 /** `event`: the reply to a read, or the event at which a node applied the write. */
 export function explainStrongOrigin(inquiry: Inquiry, key: Key, event: RecordedEvent): Draft {
@@ -88,7 +95,6 @@ export function explainStrongOrigin(inquiry: Inquiry, key: Key, event: RecordedE
       sentences: [...other.sentences, inquiry.tell(event)],
     };
   }
-  // The log's events have only the beginning of a long value.
   const isWhole = version.value !== null && !version.value.endsWith("…");
   const shown = isWhole && fieldOf(event, "values") !== undefined ? [version.value] : [];
   const flow = strongFlowOf(inquiry.history, version.request);

@@ -60,11 +60,14 @@ function waitOf(inquiry: Inquiry, flow: RequestFlow, from: RecordedEvent, to: Re
   // A node that forwards asks one owner at a time, and needs no other unless that one is passed over.
   const needsAll = legs.at(-1)?.kind !== "forward" || flow.reply?.error === "unavailable";
   const unasked = needsAll ? flow.owners.filter((owner) => owner !== node && !tries.has(owner)) : [];
-  return [
-    ...(flow.reply === null || flow.reply.error === "timed_out" ? stallOf(inquiry, node, from, to) : []),
-    ...open.flatMap((leg) => hindrancesOn(inquiry, flow, leg, to)),
-    ...unasked.flatMap((owner) => avoidanceOf(inquiry, owner, from, to.node === node ? to : from)),
+  const reasons = [
+    flow.reply === null || flow.reply.error === "timed_out" ? stallOf(inquiry, node, from, to) : [],
+    ...open.map((leg) => hindrancesOn(inquiry, flow, leg, to)),
+    ...unasked.map((owner) => avoidanceOf(inquiry, owner, from, to.node === node ? to : from)),
   ];
+  // Beside a fault, an answer that was merely on its way is not to blame.
+  const faulty = reasons.filter((each) => namesFault(inquiry, each));
+  return (faulty.length > 0 ? faulty : reasons).flat();
 }
 
 const answerNames = ["REPLICATE_ACK", "READ_REPLY", "FORWARD_REPLY", "STALE"];
