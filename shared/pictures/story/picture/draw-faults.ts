@@ -114,12 +114,6 @@ function labelPartition(
 ): void {
   const [{ em, rows }, span] = [sheet, [left, right] as const];
   const target = { kind: "event", id: fault.event } as const;
-  // In the window, a cut may go on beyond the edge. Its words keep their lines while it scrolls out of sight.
-  const whole = Math.min(
-    sheet.plot.right - sheet.plot.left,
-    sheet.px(fault.to ?? Infinity) - sheet.px(fault.from),
-  );
-  const room = sheet.frame.slide === undefined ? whole : right - left;
   const others = sheet.story.faults
     .map((other) => (other.kind === "partition" && other !== fault ? sheet.spanOf(other) : null))
     .filter((other) => other !== null);
@@ -140,7 +134,7 @@ function labelPartition(
   sheet.labels.push({
     lines: [
       { text: fault.text, fill: "cut", font: sheet.font(1.05, 650) },
-      ...(showSides(sheet, fault, borders) ? [] : sideLines(sheet, fault, room)),
+      ...(showSides(sheet, fault, borders) ? [] : sideLines(sheet, fault, right - left)),
     ],
     anchor: [Math.min(left + em * 0.5, right), borders[0] ?? top + em],
     span,

@@ -10,7 +10,7 @@ interface Surroundings {
 }
 
 /** In multiples of the font size: the longest leader line, and how much longer one gets to go around a text. */
-const lengths = { most: 16, detour: 8 };
+const lengths = { most: 28, detour: 8 };
 
 const clamp = (value: number, low: number, high: number): number => Math.max(low, Math.min(high, value));
 
