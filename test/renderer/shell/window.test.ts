@@ -72,7 +72,7 @@ describe("the window", () => {
     await openCard("Write a value and follow it");
     await page.keyboard.press("l");
     await page.getByRole("main", { name: "Lecture mode" }).waitFor();
-    expect(await real.live().count()).toBe(0);
+    expect(await real.search().count()).toBe(0);
     await page.keyboard.press("PageDown");
     await page.getByText(/have stored “tea”/).waitFor();
     await page.keyboard.press("b");
@@ -80,7 +80,7 @@ describe("the window", () => {
     await page.keyboard.press("b");
     await page.getByText("B shows the screen again").waitFor({ state: "detached" });
     await page.keyboard.press("Escape");
-    await real.live().waitFor();
+    await real.search().waitFor();
     // What was seen in front of the room is still there.
     await page.getByText(/have stored “tea”/).waitFor();
   });
