@@ -60,7 +60,9 @@ export function explainUnanswered(
   if (kind !== "request" || status === "ok" || began === undefined || isReply(began)) return null;
   const node = began.op === "lab" ? (fieldOf(began, "node") ?? "The node") : began.node;
   const end = events.find((each) => isLab(each, "request-failed")) ?? interruptionOf(history, began) ?? began;
-  const from = events.find((each) => each.at <= at) ?? history.lab.findLast((each) => each.at <= at) ?? end;
+  const sentAt = Math.min(at, end.at - (fieldOf(end, "ms") ?? 0));
+  const from =
+    events.find((each) => each.at <= sentAt) ?? history.lab.findLast((each) => each.at <= sentAt) ?? end;
   const faults = [...stallOf(inquiry, node, from, end), ...stallOf(inquiry, node, end, end)];
   const [cause] = claimedCause(history, faults, began);
   if (cause === undefined) return null;

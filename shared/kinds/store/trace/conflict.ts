@@ -128,7 +128,9 @@ export function questionOf(
 }
 
 /** Whether the trace has the event that wrote the version, and not only a copy of it on another node. */
-const isOrigin = ({ dot, node }: Write) => partsOf(dot)[0] === node;
+const isOrigin = ({ dot, node }: Write) =>
+  // A node that has lost its memory writes under its name with a suffix.
+  partsOf(dot)[0].split("._")[0] === node;
 
 /** Why `write` had not seen `other`; null when it had. */
 function blindnessOf(

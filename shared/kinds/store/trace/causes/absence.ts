@@ -117,6 +117,9 @@ const moveStates = {
   rebuild: "still being refilled",
 } as const;
 
+const isOver = (move: RecordedEvent): boolean =>
+  ["done", "given up"].includes(detailOf(move, "move").phase ?? "done");
+
 /** Why a node had no settled place on the ring at some time between two events. */
 export function unreadinessOf(
   inquiry: Inquiry,
@@ -127,8 +130,6 @@ export function unreadinessOf(
   const { history } = inquiry;
   const departure = departureOf(inquiry, node, from, to);
   if (departure.length > 0) return departure;
-  const isOver = (move: RecordedEvent) =>
-    ["done", "given up"].includes(detailOf(move, "move").phase ?? "done");
   const move = history
     .lane(node)
     .findLast(

@@ -36,7 +36,7 @@ export function explainLostWrite(inquiry: Inquiry, began: RecordedEvent, end: Re
   const misses = describeMisses(inquiry, flow, others, end);
   const { value } = detailOf(began, "request");
   const { answered = [] } = detailOf(reply, "reply");
-  const what = value === undefined ? `The ${nounOf(began)} of ${flow.key}` : `${flow.key} = ${value}`;
+  const what = typeof value !== "string" ? `The ${nounOf(began)} of ${flow.key}` : `${flow.key} = ${value}`;
   const stored = claiming(
     `${what} was stored ${holders.length < flow.owners.length ? "only " : ""}on ${nodeList(holders)}${answered.length === 1 ? ", and W was 1" : ""}.`,
     ...firsts.map((each) => is(each, { key: flow.key, mentions: [dot] })),

@@ -68,6 +68,16 @@ function silencesOf(inquiry: Inquiry, { steps, decided }: StrongFlow, reply: Rec
   );
 }
 
+const votersIn = (event: RecordedEvent | undefined): readonly string[] =>
+  detailOf(event, "raft-log", "raft-append").members?.voters ?? [];
+
+/** The last leader that a node knew before an event, and all later ones. */
+function leadersSince(past: readonly RecordedEvent[], event: RecordedEvent): NodeId[] {
+  const known = past.filter((each) => detailOf(each, "raft-role").leader != null);
+  const first = known.findLastIndex(({ at }) => at < event.at);
+  return known.slice(Math.max(0, first)).map((each) => nodeOfMember(detailOf(each, "raft-role").leader!));
+}
+
 /** Sets of faults that may have blocked the request, the most direct one first. */
 function* blockersOf(
   inquiry: Inquiry,
@@ -76,17 +86,7 @@ function* blockersOf(
   reply: RecordedEvent,
 ): Generator<Sentence[]> {
   const [{ history }, { node }] = [inquiry, reply];
-  const known = past.filter((each) => detailOf(each, "raft-role").leader != null);
-  const leaders = known
-    .slice(
-      Math.max(
-        0,
-        known.findLastIndex(({ at }) => at < began.at),
-      ),
-    )
-    .map((each) => nodeOfMember(detailOf(each, "raft-role").leader!));
-  const votersIn = (event: RecordedEvent | undefined) =>
-    detailOf(event, "raft-log", "raft-append").members?.voters ?? [];
+  const leaders = leadersSince(past, began);
   const members = votersIn(past.findLast((each) => each.at <= began.at && votersIn(each).length > 0)).map(
     nodeOfMember,
   );
