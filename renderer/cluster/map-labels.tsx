@@ -34,7 +34,7 @@ export function MapLabels({ placed, layout }: { readonly placed: PlacedLabels; r
             rx={em * 0.35}
           />
         )}
-        <LabelPieces label={label} em={em} />
+        <LabelPieces label={label} />
       </g>
     );
   });
@@ -49,7 +49,8 @@ function stem(from: Point, radius: number, label: Box): string {
   return pathOf({ from: between({ from, to }, radius / distance(from, to)), to });
 }
 
-function LabelPieces({ label, em }: { readonly label: Label & Point; readonly em: number }) {
+function LabelPieces({ label }: { readonly label: Label & Point }) {
+  const { em } = label;
   return (
     <g className={styles["label"]} transform={`translate(${label.x},${label.y})`} fontSize={em * labelEms}>
       {label.pieces.map(({ x, y, width, height, text, look }, index) =>

@@ -19,6 +19,7 @@ interface Piece extends Extent {
 
 export interface Label extends Extent {
   readonly pieces: readonly Piece[];
+  readonly em: number;
   /** True when it leaves out a value or a note. */
   readonly isPartial?: boolean;
 }
@@ -27,6 +28,8 @@ type Row = readonly Pick<Piece, "text" | "look">[];
 
 /** The size of a label's type, in em. */
 export const labelEms = 0.92;
+/** In pixels. A large picture takes smaller type before it leaves anything out. */
+const emMin = 12;
 
 export interface LabelOptions {
   readonly em: number;
@@ -66,9 +69,11 @@ export function labelForms(
     [...stacked(chips(6)), ...broken],
   ];
   const partial = [[...chips(6), ...status], [...chips(0), ...status], status];
-  return [...whole, ...partial]
-    .filter((rows) => rows.length > 0)
-    .map((rows) => ({ ...labelOf(rows, em), isPartial: partial.includes(rows) }));
+  const formsOf = (all: readonly (readonly Row[])[], size: number) =>
+    all
+      .filter((rows) => rows.length > 0)
+      .map((rows) => ({ ...labelOf(rows, size), isPartial: all === partial }));
+  return [...formsOf(whole, em), ...(em > emMin ? formsOf(whole, emMin) : []), ...formsOf(partial, em)];
 }
 
 /** The status comes first. */
@@ -115,5 +120,5 @@ export function labelOf(rows: readonly Row[], em: number): Label {
     }
     top += row.height + gap / 2;
   }
-  return { pieces, width: Math.max(...sized.map((row) => row.width)), height };
+  return { pieces, em, width: Math.max(...sized.map((row) => row.width)), height };
 }

@@ -88,7 +88,12 @@ function judgeDiff(diff: SeenDiff | null, given: Given, owners: readonly string[
   ];
 }
 
-const carriers = { hint: /HINTS/, comparison: /REPAIR/, "read repair": /REPLICATE/, handover: /HANDOVER/ };
+const carriers = {
+  hint: /HINTS/,
+  comparison: /REPAIR/,
+  "read repair": /REPLICATE|READ_REPLY/,
+  handover: /HANDOVER/,
+};
 
 /** Returns whether a sentence of the Merkle diff is true. An unknown one with a number is not. */
 function readerOf(diff: SeenDiff, { truth, events, subject, at }: Given): (sentence: string) => boolean {
