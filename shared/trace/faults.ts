@@ -130,7 +130,7 @@ class Periods {
 
   take(event: RecordedEvent): void {
     const state = this.#state;
-    if (this.all.at(-1)?.from === this.#last && isReplacement(this.#last!, event)) this.all.pop();
+    if (this.all.at(-1)?.from === this.#last && isReplacement(this.#last, event)) this.all.pop();
     this.#last = event;
     state.take(event);
     const faults = state.describe();

@@ -23,7 +23,7 @@ const eventsMax = 400;
 const bandsMax = 60;
 const askedMax = 80;
 /** Of a span, so many times as much is chosen. The rest of a still longer one comes into the story as it is scrolled. */
-const spanFactor = 4;
+const spanFactor = 10;
 
 /** The bounds of the story. They narrow with each list that is too long to be taken whole. */
 class Bounds {

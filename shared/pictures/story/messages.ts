@@ -47,6 +47,11 @@ const afterlifeMs = 2_000;
 export const settledDeaths = (history: History): number =>
   bands(history).filter(({ kind, from }) => kind === "down" && from <= history.last - afterlifeMs).length;
 
+const ends =
+  (...nodes: string[]) =>
+  (fault: Fault) =>
+    fault.kind === "down" && nodes.includes(fault.node);
+
 /** Null for a message that has arrived. */
 function endingOf(
   history: History,
@@ -66,10 +71,6 @@ function endingOf(
     return first && { cause: first.fault };
   };
   const cuts = (fault: Fault) => cutBy(fault).includes(`${node}>${peer}`);
-  const ends =
-    (...nodes: string[]) =>
-    (fault: Fault) =>
-      fault.kind === "down" && nodes.includes(fault.node);
   if (isHeld(send) && !isLost && (arrival === undefined || chosen.hides?.(arrival) === true))
     return { event: send, fate: "held", ...met(send.at, cuts) };
   if (arrival !== undefined) return null;

@@ -19,6 +19,8 @@ export const cutBy = (fault: Fault): readonly string[] =>
 const isNear = (a: TimeMs | null, b: TimeMs | null) =>
   a === b || Math.abs((a ?? Infinity) - (b ?? Infinity)) < togetherMs;
 
+const linkIn = (act: RecordedEvent) => linkOf(detailOf(act, "link"));
+
 const endsCut = (history: History) => (act: RecordedEvent) =>
   isLab(act, "heal", "partition") && !isReplacement(act, history.event(act.id + 1));
 
@@ -26,7 +28,6 @@ const endsCut = (history: History) => (act: RecordedEvent) =>
 export function partitionFaults(history: History, band: PartitionBand, until: TimeMs): TimedFault[] {
   const { begin, end } = momentsOf(history, band, until, endsCut(history));
   const ending = history.event(end?.id ?? 0);
-  const linkIn = (act: RecordedEvent) => linkOf(detailOf(act, "link"));
   const openings = [...new Set(Object.values(band.opened))]
     .filter((at) => at <= until && !isNear(at, band.to))
     .flatMap((at) => actsDuring(history, at, at).filter((act) => band.opened[linkIn(act)] === at));
@@ -66,7 +67,7 @@ export function linkFault(history: History, alike: readonly LinkBand[], until: T
   const [first, links] = [alike[0]!, alike.map(({ link }) => link)];
   const [node, peer] = first.link.split(">") as [NodeId, NodeId];
   const [{ event, isBlocked }, text] = [first, `${linksLabel(links)} ${howOf(first)}`];
-  const ends = (act: RecordedEvent) => isLab(act, "heal") || linkOf(detailOf(act, "link")) === first.link;
+  const ends = (act: RecordedEvent) => isLab(act, "heal") || linkIn(act) === first.link;
   return {
     fault: { kind: "link", event, text, node, peer, links, isBlocked },
     ...momentsOf(history, first, until, ends),

@@ -7,7 +7,8 @@ import { bands } from "../../trace/bands.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { History } from "../../trace/history.ts";
 import { togetherMs } from "../../trace/network.ts";
-import { isRequest } from "../../trace/requests.ts";
+import { isReply, isRequest } from "../../trace/requests.ts";
+import { eventsOfRequest } from "../../trace/subjects.ts";
 import { detailOf, fieldOf } from "../../trace/typed.ts";
 import type { Chosen } from "./chosen.ts";
 import { requestLabel, shortenerOf } from "./labels.ts";
@@ -20,8 +21,8 @@ interface Unanswered {
   readonly byRequest: ReadonlyMap<RequestId, RecordedEvent>;
 }
 
-/** The clocks of the lab and of a node may differ by so much. */
-const skewMs = 2;
+/** The lab records a failure a moment after it, and its clock may differ from that of a node. */
+const skewMs = 20;
 
 export function unansweredOf(history: History, { keys, isStrong, events, from, to }: Chosen): Unanswered {
   const [signs, byRequest] = [[] as TimedFault[], new Map<RequestId, RecordedEvent>()];
@@ -36,10 +37,15 @@ export function unansweredOf(history: History, { keys, isStrong, events, from, t
       act.at,
       error === "timed_out" ? (pause?.to ?? -Infinity) + togetherMs : -Infinity,
     );
-    const asked = events
+    const alike = events
       .filter((event) => isRequest(event) && event.at >= act.at - ms - skewMs && event.at <= latest)
       .filter((event) => event.node === node && event.key === key && event.op === op)
-      .find((event) => fieldOf(event, "value") === value && !byRequest.has(event.request!));
+      .filter((event) => fieldOf(event, "value") === value && !byRequest.has(event.request!));
+    const asked =
+      alike.find(
+        ({ request }) =>
+          !eventsOfRequest(history, request!).some((event) => isReply(event) && event.at < act.at),
+      ) ?? alike[0];
     if (asked !== undefined) byRequest.set(asked.request!, act);
     if (asked !== undefined && error !== "timed_out") continue;
     const words = requestLabel(

@@ -13,7 +13,7 @@ import {
   spanOf,
   wordsOf,
 } from "./probes.ts";
-import { diskWords, endOf, fields, isUpTo, linkWords } from "./truth.ts";
+import { diskWords, endOf, fields, isUpTo, linkWords, turnMs } from "./truth.ts";
 
 /** What a fault tells its reader, as facts of truth.ts. */
 function claimsOf(fault: Fault): string[] {
@@ -68,10 +68,14 @@ export const singleActs: Rule = function* (drawn, { acts, locals }) {
     const [words, { node }] = [actWords[act.name], fields(act)];
     const own = faults.filter((fault) => "node" in fault && fault.node === node && fault.text === words);
     // A node that leaves has one cross for its end and for its removal, which the lab records at its next turn.
-    if (!own.some(({ from, kind }) => Math.abs(timeOf(drawn, from)! - act.at) <= (kind === "down" ? 10 : 0)))
+    if (
+      !own.some(({ from, kind }) => Math.abs(timeOf(drawn, from)! - act.at) <= (kind === "down" ? turnMs : 0))
+    )
       yield `act missing: ${node} ${words}`;
   }
-  for (const fault of faults.filter((each) => each.kind === "act" && !/no answer|gives up/.test(each.text)))
+  for (const fault of faults
+    .filter((each) => each.kind === "act")
+    .filter((each) => !/no answer|gives up/.test(each.text)))
     if (
       !acts.some(
         (act) =>

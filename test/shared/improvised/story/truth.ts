@@ -30,23 +30,27 @@ export const fields = ({ detail = {} }: RecordedEvent) => detail as unknown as F
 export const isUpTo = (a: Moment, b: Moment): boolean => a.at < b.at || (a.at === b.at && a.id <= b.id);
 export const endOf = (at: number): Moment => ({ at, id: Infinity });
 
+/** The simulated lab records what it has awaited at its next turn, which comes within this time. */
+export const turnMs = 10;
+
 export const linkWords = { loss: "lossy", latency: "slow", duplicate: "duplicating", reorder: "reordering" };
 export const diskWords = { slow: "slow", full: "full", fail: "every write fails" };
 /** These break nothing, or another event reports their effect. */
 const harmless =
   /^(cluster|effect|load|pace|node-added|node-started|restart|wipe|request-sent|request-failed|demonstration)$/;
 
+const wordsIn = (words: object, given: object, what: string) =>
+  Object.entries(words).flatMap(([name, word]) => (name in given ? `${what} ${word}` : []));
+
 /** A fact reads "cut a>b", "link a>b slow", "down a killed", "paused a", "disk a full" or "rule name". */
 function factsAfter(before: readonly string[], event: RecordedEvent, cut: readonly string[]): string[] {
   const detail = fields(event);
-  const { node = event.node, settings } = detail;
+  const [node, { settings }] = [event.node === "lab" ? detail.node : event.node, detail];
   const without = (pattern: string) => before.filter((fact) => !new RegExp(`^(${pattern})( |$)`).test(fact));
   const down = (how: string) =>
     before.some((fact) => fact.startsWith(`down ${node} `))
       ? [...before]
       : [...without(`(paused|disk|stopping) ${node}`), `down ${node} ${how}`];
-  const wordsIn = (words: object, given: object, what: string) =>
-    Object.entries(words).flatMap(([name, word]) => (name in given ? `${what} ${word}` : []));
   if (event.node !== "lab") return event.name === "start" ? without(`down ${node}`) : down("stopped");
   switch (event.name) {
     case "kill":

@@ -12,7 +12,7 @@ import {
   spanOf,
   wordsOf,
 } from "./probes.ts";
-import { endOf, fields, isUpTo, type Truth } from "./truth.ts";
+import { turnMs, endOf, fields, isUpTo, type Truth } from "./truth.ts";
 
 interface Copy {
   readonly event: RecordedEvent;
@@ -112,7 +112,7 @@ function isCount(words: string, asked: RecordedEvent, reply: RecordedEvent, trut
 
 const isFailureOf = (act: RecordedEvent, asked: RecordedEvent): boolean =>
   act.name === "request-failed" &&
-  asked.at >= act.at - Number(fields(act)["ms"]) - 1 &&
+  asked.at >= act.at - Number(fields(act)["ms"]) - turnMs &&
   Object.entries({ node: asked.node, key: asked.key, op: asked.op, value: fields(asked)["value"] }).every(
     ([name, value]) => fields(act)[name] === value,
   );
