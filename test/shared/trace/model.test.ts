@@ -83,6 +83,7 @@ describe("the model at a moment", () => {
     const calm = modelAt(history, at["calm"]!);
     expect(calm.cluster).toMatchObject({ name: "demo", kind: "store" });
     expect(calm.replication).toEqual({
+      founders: ["node-1", "node-2", "node-3"],
       n: 3,
       r: 2,
       w: 2,

@@ -119,8 +119,8 @@ describe("the differences between replicas", () => {
       const op = number % 3 === 0 ? "get" : "put";
       watched.lab.call(nodes[number % 5]!, { op, key: `key-${number % 23}`, value: `v${number}` });
       watched.lab.run(30);
-      const { diff, exchange, mended } = watched.focus({ before: { pair: pair("A", "C"), key: null } });
-      expect([diff.pair.join(), diff.differing, exchange, mended]).toEqual(["A,C", [], null, null]);
+      const { diff, exchange, repair } = watched.focus({ before: pair("A", "C") });
+      expect([diff.pair.join(), diff.differing, exchange, repair]).toEqual(["A,C", [], null, null]);
       underWay += diff.underWay;
     }
     expect(underWay).toBeGreaterThan(20);
