@@ -50,9 +50,9 @@ export function labSentence(event: RecordedEvent, isSimulated: boolean): string 
         `The lab sent ${node} the request ${JSON.stringify(detail.request ?? {})}.`
       );
     case "request-sent":
-      return `The lab asked ${node} to ${detail.op} ${detail.key}.`;
+      return `The lab asked ${node} to ${detail.op ?? "use"} ${detail.key ?? "a key"}.`;
     case "request-failed":
-      return `The lab asked ${node} to ${detail.op} ${detail.key}, and got ${detail.ms === undefined ? "an error" : "no answer"}.`;
+      return `The lab asked ${node} to ${detail.op ?? "use"} ${detail.key ?? "a key"}, and got ${detail.ms === undefined ? "an error" : "no answer"}.`;
     case "demonstration":
       return `The lab began to write keys of its own: ${detail.text ?? "a demonstration"}.`;
     case "step":

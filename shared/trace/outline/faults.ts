@@ -41,6 +41,8 @@ export class Faults {
   readonly #actMs: number;
   readonly #count: Cell<number>;
   readonly #latest: Cell<Listed | null>;
+  /** The row of the latest partition. */
+  readonly #partition: Cell<string>;
   /** By row: the names of its faults that still last. */
   readonly #lasting: Table<string, readonly string[]>;
   /** By row: the time up to which its span grows. */
@@ -59,6 +61,7 @@ export class Faults {
     this.#loads = loads;
     this.#count = journal.cell(0);
     this.#latest = journal.cell<Listed | null>(null);
+    this.#partition = journal.cell("");
     this.#lasting = journal.table();
     this.#growing = journal.table();
     this.#founders = journal.table();
@@ -84,8 +87,11 @@ export class Faults {
     if (isLab(event, "connected", "node-started")) return this.#started(event, node);
     if (isLab(event, "exited") && !this.#isScenario.value) this.#end([`disk ${node}`], event.at);
     if (isLab(event, "exited", "disconnected") && this.#isForeseen(event, node)) return;
+    if (isLab(event, "heal") && !this.#isHealing(event)) return;
     const act = actOf(event);
-    if (act !== null) this.add(event, act);
+    if (act === null) return;
+    if (isLab(event, "partition")) this.#cut(event, act);
+    else this.add(event, act);
   }
 
   pass(now: TimeMs): void {
@@ -102,6 +108,21 @@ export class Faults {
     const { id } = (this.#latest.value = listed);
     if (act.begins !== undefined) this.#lasting.set(id, [...(this.#lasting.get(id) ?? []), act.begins]);
     return id;
+  }
+
+  /** A partition that gives way to another may go on in it, so it does not say how long it lasted. */
+  #cut(event: RecordedEvent, act: Act): void {
+    const [before, latest] = [this.#partition.value, this.#latest.value?.id];
+    const wasCut = this.#lasting.all.has(before);
+    const id = (this.#partition.value = this.add(event, act));
+    if (wasCut || id === latest) this.#rows.change(before, ({ outcome: _, ...row }) => row);
+  }
+
+  /** The links that it heals apart from a partition have events of their own. */
+  #isHealing(heal: RecordedEvent): boolean {
+    const { id, rules } = detailOf(heal, "heal");
+    const isEnded = (name: string) => name === "partition" || (rules === true && name.startsWith("rule "));
+    return id !== null || this.#lasting.all.values().some((names) => names.some(isEnded));
   }
 
   #isDown(node: string): boolean {

@@ -32,7 +32,7 @@ const followedMax = 1_000;
 /** The clocks of the lab and of a node may differ by so much. */
 const skewMs = 100;
 /** The lab records a failure up to so long after it. */
-const lagMs = 2;
+const lagMs = 20;
 
 export interface Request {
   readonly id: string;
@@ -183,10 +183,15 @@ export class Requests {
       ({ givenUp, at, reply, asked }) =>
         givenUp === undefined && at >= sentAt - (reply ? lagMs : skewMs) && areAlike(asked, act),
     );
-    const known = alike.find(({ reply }) => reply === undefined) ?? alike[0] ?? this.#begin(act, sentAt);
+    const offset = ({ at }: Request) => Math.abs(at - sentAt);
+    alike.sort((a, b) => offset(a) - offset(b));
+    // A reply that is recorded may have waited for a slow disk until the client gave up.
+    const isTimedOut = fieldOf(act, "error") === "timed_out";
+    const fits = (each: Request) => each.reply === undefined || (isTimedOut && offset(each) <= lagMs);
+    const known = alike.find(fits) ?? alike.find(({ at }) => at >= sentAt) ?? this.#begin(act, sentAt);
     const asked = known.asked.node === labLane ? act : known.asked;
     this.#put({ ...known, asked, givenUp: act, to: act.at, status: "failed" }, known);
-    if (fieldOf(act, "error") !== "timed_out") this.#sent.delete(known.id);
+    if (!isTimedOut) this.#sent.delete(known.id);
   }
 
   /** A node that has recorded the request has recorded its refusal too. */

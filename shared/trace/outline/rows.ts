@@ -46,7 +46,7 @@ export function reaching(row: OutlineRow, at: TimeMs): OutlineRow {
   return { ...row, subject: { ...row.subject, span: { from: Math.min(from, at), to: Math.max(to, at) } } };
 }
 
-export const draftOf = (row: OutlineRow, parent?: string): Draft => ({
+const draftOf = (row: OutlineRow, parent?: string): Draft => ({
   quota: parent === undefined ? row.kind : `folded ${row.kind}`,
   parent,
   word: () => row,

@@ -47,7 +47,7 @@ export interface OutlineRow {
   readonly failed?: number;
 }
 
-export interface OutlineCounts {
+interface OutlineCounts {
   readonly requests: number;
   readonly failed: number;
   readonly losses: number;

@@ -9,6 +9,9 @@ import { recorded, TraceBuilder } from "./events.ts";
 const ofLab: { readonly [Name in keyof LabEventDetails]: Detail } = {
   cluster: { nodes: ["A", "B"] },
   "node-added": { node: "A" },
+  "request-sent": { node: "node-1", op: "get", key: "k" },
+  "request-failed": { node: "node-1", op: "get", key: "k", ms: 5, error: "unreachable" },
+  demonstration: { text: "Make node-1 and node-2 differ", keys: ["demo-1"] },
   "node-removed": { node: "A" },
   "node-started": { node: "A" },
   connected: { node: "A" },

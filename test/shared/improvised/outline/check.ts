@@ -8,9 +8,10 @@ import { faultProblems } from "./faults.ts";
 import { lossProblems } from "./losses.ts";
 import { readProblems, requestProblems } from "./requests.ts";
 
+const failedIn = (some: readonly OutlineRow[]) => some.filter(({ status }) => status === "failed").length;
+
 function* countProblems({ counts, buckets = [] }: Outline, rows: readonly OutlineRow[]): Generator<string> {
   const ofKind = (kind: string, some = rows) => some.filter((row) => row.kind === kind).length;
-  const failedIn = (some: readonly OutlineRow[]) => some.filter(({ status }) => status === "failed").length;
   const listed = {
     requests: ofKind("request"),
     failed: failedIn(rows),

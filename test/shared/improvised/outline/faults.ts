@@ -24,9 +24,13 @@ const titles: Record<string, RegExp> = {
 export function* faultProblems({ events, actions }: Session, rows: readonly OutlineRow[]): Generator<string> {
   const faults = rows.filter(({ kind }) => kind === "fault" || kind === "membership");
   const begun = actions[0]!.after;
+  let hasRules = false;
   for (const { id, node, name, detail } of events.slice(begun)) {
     if (node !== "lab" || !(name in titles) || detail?.["expected"] === true) continue;
-    if (faults.filter((row) => row.events.includes(id)).length !== 1)
+    const healsNothing =
+      name === "heal" && detail!["id"] === null && !(hasRules && detail!["rules"] === true);
+    hasRules = name === "rule" || (hasRules && name !== "end-rule" && detail!["rules"] !== true);
+    if (faults.filter((row) => row.events.includes(id)).length !== (healsNothing ? 0 : 1))
       yield `fault not listed once: ${name} ${id}`;
   }
   for (const { title, events: ids } of faults) {

@@ -94,6 +94,8 @@ function strongFate({ asked, reply }: Write, others: readonly Write[], disks: Ta
   return isReplaced || asked.op === "delete" ? "either" : "lost";
 }
 
+const isStrong = ({ asked }: Write) => asked.detail!["consistency"] === "strong";
+
 export function* lossProblems(session: Session, top: readonly OutlineRow[]): Generator<string> {
   const [disks, losses] = [disksOf(session), top.filter(({ kind }) => kind === "loss")];
   // The outcomes of rows are checked against the answers elsewhere.
@@ -116,7 +118,6 @@ export function* lossProblems(session: Session, top: readonly OutlineRow[]): Gen
       ];
     },
   );
-  const isStrong = ({ asked }: Write) => asked.detail!["consistency"] === "strong";
   const acknowledged = writes.filter(({ isAcknowledged }) => isAcknowledged);
   for (const write of acknowledged) {
     const { id, key } = write.asked;

@@ -94,6 +94,19 @@ it("keeps “no answer” when a paused node answers after its client has given 
   ]);
 });
 
+it("tells no end of a fault that has not ended", async () => {
+  const { lab } = await started();
+  await lab.call("partition.heal", { all: true });
+  for (const node of ["node-1", "node-2"]) {
+    await lab.call("partition.make", { kind: "isolate", node });
+    await lab.pass(1_000);
+  }
+  expect(outlineOf(History.of(lab.recorded())).rows.map(({ outcome }) => outcome)).toEqual([
+    undefined,
+    undefined,
+  ]);
+});
+
 it("names the condition of a compare-and-set", async () => {
   const { lab, lines } = await started();
   await lab.call("data.put", { ...write, consistency: "strong", if: { value: "free" } }).catch(() => null);
