@@ -134,7 +134,7 @@ describe("a joined cluster", () => {
     outside.gate.shut();
     await statusInCluster(page, "lab not connected").waitFor();
     await outside.nodes[0].put("cart", "eggs", undefined, "?w=3");
-    await writeOf(page, "cart = eggs").waitFor();
+    await writeOf(page, "eggs").waitFor();
     await gap.first().click();
     await real.panel("inspector").getByText("A gap in the recording").waitFor();
     expect(

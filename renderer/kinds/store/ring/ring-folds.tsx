@@ -9,7 +9,7 @@ import type { SessionModel } from "../../../../shared/trace/model.ts";
 import type { Replication } from "../../../../shared/kinds/store/trace/fold.ts";
 import { ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
 import { shownNodes } from "../../../base/nodes.ts";
-import { labStore, useLab } from "../../../base/store.ts";
+import { labStore, useLab, select } from "../../../base/store.ts";
 import { Button } from "../../../base/ui/button.tsx";
 import { InputField, SelectField } from "../../../base/ui/field.tsx";
 import { Fold } from "../../../base/ui/fold.tsx";
@@ -92,6 +92,7 @@ function KeyField({ seen, onPreview }: FoldsProps) {
           onPreview(null);
         }}
         onBlur={() => setEmptied(false)}
+        onKeyDown={(event) => event.key === "Enter" && key !== null && select({ kind: "key", key })}
       />
       <datalist id={list}>
         {seen.slice(0, offeredKeysMax).map((known) => (
