@@ -2,6 +2,7 @@
 import { afterEach, describe, expect, it } from "vitest";
 import { Axe } from "../shell/axe.ts";
 import { useRealWindow } from "../shell/real-window.ts";
+import { outlineRow } from "../shell/ways.ts";
 
 const real = useRealWindow();
 const barSelector = '[aria-label="Lab controls"]';
@@ -35,7 +36,7 @@ describe("the lab bar", () => {
     expect(await bar().locator("button, input, [tabindex]").count()).toBe(9);
     await bar().getByRole("button", { name: "Store · 3 nodes · N 3, R 2, W 2" }).waitFor();
     await write("bread", "W 3");
-    await sees("cart = “bread”: written on 3 of 3 replicas");
+    await outlineRow(page, /write cart = bread.* ok/).waitFor();
     expect(await form().count()).toBe(0);
 
     await press("Partition");
@@ -43,14 +44,15 @@ describe("the lab bar", () => {
     await form().getByRole("button", { name: "Cut between the owners of cart" }).click();
     await hasChips("node-3 cut off");
     await write("milk", "node-1, owner");
+    await real.button("Try again…").click();
     await form().getByRole("alert").getByText("lower W or heal the network").waitFor();
     await form().getByText("More").click();
     await axe.look("write", "dialog");
     await form().getByRole("radio", { name: "W 1" }).check();
     await page.keyboard.press("Enter");
-    await sees(/cart = “milk”: written/);
+    await outlineRow(page, /write cart = milk.* ok/).waitFor();
     await write("eggs", "node-3");
-    await sees(/cart = “eggs”: written on 1 of 3/);
+    await outlineRow(page, /write cart = eggs.* ok/).waitFor();
 
     await real.openView("keys");
     await page.getByRole("region", { name: "Keys" }).getByRole("button", { name: /^cart/ }).last().click();

@@ -203,7 +203,7 @@ describe("the window", () => {
     await offer.waitFor({ state: "detached" });
     await page.getByLabel("Moment shown").press("Home");
     await offer.waitFor();
-    await time.getByRole("button", { name: "Back to the present" }).click();
+    await panel("timeline").getByRole("button", { name: "Back to the present" }).click();
     await offer.waitFor({ state: "detached" });
     await time.getByText("live").waitFor();
   });
