@@ -59,7 +59,9 @@ export function laneValuesOf(history: History, chosen: Chosen): Values {
   const key = keyOf(history, chosen);
   return (
     styleOf(history).values?.(history, chosen) ??
-    (key === null ? noValues : valuesOf(history, key, chosen.until, chosen.newFrom, chosen.isStrong))
+    (key === null
+      ? { ...noValues, shorten: shortenerOf(history) }
+      : valuesOf(history, key, chosen.until, chosen.newFrom, chosen.isStrong))
   );
 }
 

@@ -110,7 +110,7 @@ function wrongValues(story: Story, history: History): string[] {
       values.length <= 3 &&
       !values.every((value) => text.includes(valueLabel(value, shortenerOf(history))))
     )
-      wrong.push(`answer of ${request}`);
+      wrong.push(`answer of ${request}: ${text} for ${values.join()}`);
   }
   for (const { events, fate, from, cause } of story.stubs) {
     // What dies with a process has no event for its loss.
@@ -164,6 +164,8 @@ function wrongPlaces(story: Story, selected: readonly Mark[]): string[] {
         : [],
     ),
     ...crosses
+      // A leader line and the line between two cuts have the same colour, but they are not the diagonal of a square.
+      .filter(({ left, right, top, bottom }) => Math.abs(right - left - (bottom - top)) < 1e-6)
       .filter(({ top, bottom }) => rows.some(({ y }) => top <= y && y <= bottom))
       .map(() => "a cross on a lane"),
   ];
