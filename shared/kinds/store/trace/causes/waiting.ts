@@ -97,7 +97,7 @@ function hindrancesOn(inquiry: Inquiry, flow: RequestFlow, leg: Leg, needed: Rec
     );
     return [...silence, ...waitOf(inquiry, flow, arrived, inTime(answer?.id ?? null) ?? needed)];
   }
-  if (silence.length === 0 || namesFault(inquiry, silence)) return silence;
+  if (silence.length === 0 || flow.reply === null || namesFault(inquiry, silence)) return silence;
   return [...silence, ...reasonsToGiveUp(inquiry, leg, sent, needed)];
 }
 
@@ -106,5 +106,11 @@ function reasonsToGiveUp(inquiry: Inquiry, leg: Leg, sent: RecordedEvent, needed
   const outage = outageOf(inquiry.history, leg.to, sent, needed);
   if (outage?.fault.kind === "down") return obstacleSentences(inquiry, outage);
   if (leg.lostReason === "unreachable") return lastOutageOf(inquiry, leg.to, sent);
-  return needed.node === sent.node ? avoidanceOf(inquiry, leg.to, sent, needed) : [];
+  if (needed.node !== sent.node) return [];
+  const belief = avoidanceOf(inquiry, leg.to, sent, needed);
+  if (belief.length > 0) return belief;
+  // Behind a cut, a connection to a process that has ended breaks only when it is used again.
+  const heard = inquiry.before(needed).find(({ type, peer }) => type === "receive" && peer === leg.to);
+  const ended = heard && outageOf(inquiry.history, leg.to, heard, sent);
+  return ended?.fault.kind === "down" ? obstacleSentences(inquiry, ended) : [];
 }
