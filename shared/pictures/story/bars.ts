@@ -25,6 +25,8 @@ export function barsOf(
         .map((reply) => [nameOf(mark.node, requestOf(reply)), { mark, reply }] as const),
     ),
   );
+  // Nobody has written the value of a set, and a new value may change the short form of another. So all come first.
+  for (const { reply } of replies.values()) readValues(reply, values.shorten);
   const endOf = ({ node, x }: Mark) =>
     faults.find(
       (fault) => (fault.kind === "down" || fault.kind === "gap") && fault.node === node && fault.from > x,
