@@ -9,6 +9,8 @@ export function quorumLabel(request: RecordedEvent, reply: RecordedEvent): strin
   // Only the leader knows who has a strong write. The reply of another node names just the two of them.
   if (beginsStrong(request)) return ok === true && request.op !== "get" ? "committed" : null;
   if (owners.length === 0 || answered.length === 0) return null;
+  // The key may have got more owners while the request was under way.
+  const count = answered.length > owners.length ? answered.length : `${answered.length} of ${owners.length}`;
   // A failed write may have copies whose acknowledgements were lost.
-  return `${answered.length} of ${owners.length} ${ok === true ? "copies" : "answered"}`;
+  return `${count} ${ok === true ? "copies" : "answered"}`;
 }

@@ -101,13 +101,17 @@ function isOutcome(words: string, reply: RecordedEvent): boolean {
 function isCount(words: string, asked: RecordedEvent, reply: RecordedEvent, truth: Truth): boolean {
   const [{ ok, answered }, { consistency, replicas }] = [fields(reply), fields(asked)];
   if (consistency === "strong") return words === "committed" && ok === true && asked.op !== "get";
-  const [count, all = replicas.length] = words.match(/\d+/g)!.map(Number);
+  const [count, all] = words.match(/\d+/g)!.map(Number);
   const stored = truth.byRequest
     .get(asked.request)!
     .filter((event) => event.name === "stored" && isUpTo(event, reply));
   // Whoever reads "no quorum (1 of 3 copies)" believes that no second node has the write.
   const hidesCopies = ok !== true && words.includes("cop") && stored.length > count!;
-  return count === new Set(answered).size && all === replicas.length && count <= all && !hidesCopies;
+  return (
+    count === new Set(answered).size &&
+    (all === undefined || (all === replicas.length && count <= all)) &&
+    !hidesCopies
+  );
 }
 
 const isFailureOf = (act: RecordedEvent, asked: RecordedEvent): boolean =>
