@@ -254,13 +254,16 @@ function nodeActions(node: string, lab: Lab): readonly Action[] {
       group: "end",
       keywords: "delete data",
       isDanger: true,
-      problem: hasProcess ? `${node} is ${status}: stop or kill it before its data is deleted.` : null,
+      problem: null,
       ask: {
         title: `Wipe the disk of ${node}?`,
-        text: `${kindOf(lab).wiping ?? "Its data, its log and its clock are deleted"}. This cannot be undone; the other nodes keep their copies.`,
+        text: `${hasProcess ? `${node} is killed first. ` : ""}${kindOf(lab).wiping ?? "Its data, its log and its clock are deleted"}. This cannot be undone; the other nodes keep their copies.`,
         confirm: "Wipe the disk",
       },
-      calls: [{ command: "node.wipe", params: { node } }],
+      calls: [
+        ...(hasProcess ? [{ command: "node.kill", params: { node } } as const] : []),
+        { command: "node.wipe", params: { node } },
+      ],
     },
     {
       id: "node.remove",

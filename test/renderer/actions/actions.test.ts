@@ -90,7 +90,9 @@ describe("the keys", () => {
 describe("what can be done to a node", () => {
   it("depends on how it is", () => {
     expect(labels(node1, withStatus("running"))).toContain("Pause");
-    expect(labels(node1, withStatus("running"))).not.toContain("Wipe its disk…");
+    const wipe = actionsFor(node1, withStatus("running")).find(({ id }) => id === "node.wipe")!;
+    expect(wipe.calls.map(({ command }) => command)).toEqual(["node.kill", "node.wipe"]);
+    expect(wipe.ask?.text).toContain("node-1 is killed first.");
     expect(labels(node1, withStatus("paused"))).toContain("Resume");
     expect(labels(node1, withStatus("killed"))).toEqual([
       "Start",
@@ -222,7 +224,7 @@ it("takes from the cluster's kind whether connections can be reset, and what a w
   const servers = { ...plain, cluster: { features: ["system"] } } as unknown as Lab;
   expect(ofNode(plain, "fault.reset").problem).toMatch(/^Only real servers/);
   expect(ofNode(servers, "fault.reset").problem).toBeNull();
-  expect(ofNode(servers, "node.wipe").ask?.text).toMatch(/^All is gone\. /);
+  expect(ofNode(servers, "node.wipe").ask?.text).toMatch(/^node-2 is killed first\. All is gone\. /);
 });
 
 it.each(["isolate", "halves", "bridge", "one-way", "majorities-ring"] as const)(
