@@ -136,6 +136,12 @@ function KeyAndValue({ isWrite }: { readonly isWrite: boolean }) {
   );
 }
 
+function throughHint(node: string | null, owners: readonly string[]): string | undefined {
+  if (node === null) return "No node is running. Restart one first.";
+  if (owners.length === 0 || owners.includes(node)) return undefined;
+  return `${node} does not own this key. It forwards the request to an owner that it believes alive.`;
+}
+
 function Through(props: {
   readonly nodes: readonly ShownNode[];
   readonly node: string | null;
@@ -146,7 +152,7 @@ function Through(props: {
     <Picker
       label="Through node"
       type="radio"
-      hint={props.node === null ? "No node is running. Restart one first." : undefined}
+      hint={throughHint(props.node, props.owners)}
       options={props.nodes.map((each) => {
         const { node, status } = each;
         const notes = [
@@ -246,12 +252,13 @@ function modeHint(mode: WriteMode, key: string, context: Readonly<Record<string,
 const conditions: readonly { readonly name: Condition; readonly label: string }[] = [
   { name: "always", label: "Always" },
   { name: "unchanged", label: "If unchanged" },
-  { name: "absent", label: "If it has no value" },
+  { name: "absent", label: "If absent" },
+  { name: "equal", label: "If it is…" },
 ];
 
 /** The condition of a strong write: compare-and-set. */
 function StrongFields() {
-  const { key, condition, operations } = useData();
+  const { key, condition, expected, operations } = useData();
   const version = expectedVersion(condition, operations, key);
   return (
     <div className={styles["seen"]}>
@@ -262,6 +269,13 @@ function StrongFields() {
         value={condition}
         onChange={(next) => useData.setState({ condition: next })}
       />
+      {condition === "equal" && (
+        <InputField
+          label="Expected"
+          value={expected}
+          onValue={(next) => useData.setState({ expected: next })}
+        />
+      )}
       <p className={styles["hint"]}>
         {version === undefined
           ? "A strong write goes through the leader, and needs a majority of the voters."

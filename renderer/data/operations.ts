@@ -23,7 +23,7 @@ export interface Asked {
 }
 
 /** When a strong write is carried out. */
-export type Condition = "always" | "unchanged" | "absent";
+export type Condition = "always" | "unchanged" | "absent" | "equal";
 
 /** The form of a request, and all requests with their answers. They are kept while the form is closed. */
 interface DataStore {
@@ -34,6 +34,8 @@ interface DataStore {
   readonly value: string;
   readonly mode: WriteMode;
   readonly condition: Condition;
+  /** The value that the condition "equal" asks for. */
+  readonly expected: string;
   /** For empty fields, the cluster's settings apply. */
   readonly quorum: { readonly n: string; readonly r: string; readonly w: string };
   readonly asked: Asked;
@@ -54,6 +56,7 @@ export const useData = create<DataStore>()(() => ({
   value: "",
   mode: "coordinator",
   condition: "always",
+  expected: "",
   quorum: usualQuorum,
   asked: { sloppy: "", consistency: "", forward: true, token: "" },
   chosenFor: null,
@@ -82,13 +85,13 @@ export function contextOf(operations: readonly Operation[], key: string): Operat
   return operations.find(({ answer }) => answer?.key === key && answer.raft === undefined)?.answer ?? null;
 }
 
-/** The version that a compare-and-set expects; undefined for a write without a condition. */
+/** The version that a compare-and-set expects; undefined for other writes. */
 export function expectedVersion(
   condition: Condition,
   operations: readonly Operation[],
   key: string,
 ): number | undefined {
-  if (condition === "always") return undefined;
+  if (condition === "always" || condition === "equal") return undefined;
   const seen = operations.find(({ answer }) => answer?.key === key && answer.raft !== undefined)?.answer
     ?.raft;
   return condition === "absent" ? 0 : (seen?.version ?? 0);
@@ -152,7 +155,7 @@ const withoutChoice = ({ asked }: DataStore): Partial<DataStore> => ({
 
 /** The settings of the form that apply. A write with a context replaces siblings, which only eventual keys have. */
 function settingsFor(op: DataOperation, key: string, hasContext: boolean) {
-  const { quorum, asked: chosen, condition, operations } = useData.getState();
+  const { quorum, asked: chosen, condition, expected, operations } = useData.getState();
   if (!isSupported({ needs: ["ring"] })) return {};
   const { consistency, isStrong } = consistencyOf(key);
   const asked = { ...chosen, consistency };
@@ -163,6 +166,7 @@ function settingsFor(op: DataOperation, key: string, hasContext: boolean) {
     ...askedFor({ ...asked, sloppy: "" }, op, operations),
     ...(!asked.forward && { forward: false }),
     ...(version !== undefined && { if: { version } }),
+    ...(op !== "get" && condition === "equal" && { if: { value: expected } }),
   };
 }
 
