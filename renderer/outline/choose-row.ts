@@ -1,5 +1,6 @@
 /** What a click or a key does to a row of the outline. */
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
+import { isRequest } from "../../shared/trace/requests.ts";
 import { labStore, selectedId } from "../base/store.ts";
 import { chooseSubject } from "../base/subject.ts";
 
@@ -9,10 +10,16 @@ export function chooseRow({ id, subject, status, events }: OutlineRow): void {
   chooseSubject({ ...subject, ...(status === "pending" && { span: null }), row: id }, events);
 }
 
+/** A request is compared by its arrival, and not by its answer. */
+function eventOf({ kind, events }: OutlineRow): number | undefined {
+  const held = events.flatMap((id) => labStore.getState().history.event(id) ?? []);
+  return (held.find((event) => kind === "request" && isRequest(event)) ?? held[0])?.id;
+}
+
 /** Compares the row's event with the selected one, or else with that of the chosen row. They may be of different keys. */
 export function compareRow(row: OutlineRow, chosen: OutlineRow | undefined): void {
   const state = labStore.getState();
-  const [anchor, id] = [state.anchor ?? selectedId(state) ?? chosen?.events[0], row.events[0]];
+  const [anchor, id] = [state.anchor ?? selectedId(state) ?? (chosen && eventOf(chosen)), eventOf(row)];
   if (anchor === undefined || id === undefined) return chooseRow(row);
   labStore.setState({ anchor, selection: { kind: "event", id }, marked: new Set() });
 }

@@ -1,10 +1,9 @@
 /** The panel "What happened": the outline of the session, under the counts that filter it. */
-import { useEffect, useState } from "react";
+import { useState } from "react";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
 import { groupedCount } from "../base/format.ts";
 import { useOutline } from "../base/session/use-outline.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
-import { useData } from "../data/operations.ts";
 import type { Unfolding } from "./lines.ts";
 import { OutlineTree } from "./outline-tree.tsx";
 import styles from "./outline.module.css";
@@ -26,14 +25,6 @@ export function OutlinePanel({ isBrief }: { readonly isBrief: boolean }) {
   const { rows, counts, leftOut = 0 } = useOutline();
   const unlisted = rows.reduce((sum, row) => sum + (row.leftOut ?? 0), leftOut);
   const [unfolding, setUnfolding] = useState(() => filtered("all"));
-  // No filter hides the answer to a request that the user sends.
-  useEffect(
-    () =>
-      useData.subscribe((now, before) => {
-        if (now.operations[0]?.number !== before.operations[0]?.number) setUnfolding(filtered("all"));
-      }),
-    [],
-  );
   const labels = {
     all: "All",
     failed: `${groupedCount(counts.failed)} failed`,

@@ -1,7 +1,7 @@
 /** Keeps the chosen row of the outline in sight, or else the newest. It rests once the user has scrolled away from it. */
 import { type RefObject, useLayoutEffect, useRef } from "react";
 
-const slackPx = 4;
+const slackPx = 16;
 
 /** Returns the ref of the tree, whose parent scrolls. */
 export function useScrolling(chosen: string | null): RefObject<HTMLDivElement | null> {
@@ -17,14 +17,15 @@ export function useScrolling(chosen: string | null): RefObject<HTMLDivElement | 
       return Math.min(top - room.top, Math.max(0, bottom - room.bottom));
     };
     let isFollowing = true;
-    let ownTop = scroller.scrollTop;
+    // The browser scrolls too when a size changes, and reports that before the change.
+    const sizes = () => `${list.offsetHeight} ${scroller.clientHeight}`;
+    let known = "";
     const onScroll = () => {
-      if (scroller.scrollTop !== ownTop) isFollowing = Math.abs(distance()) < slackPx;
-      ownTop = scroller.scrollTop;
+      if (sizes() === known) isFollowing = Math.abs(distance()) < slackPx;
     };
     const observer = new ResizeObserver(() => {
       if (isFollowing) scroller.scrollTop += distance();
-      ownTop = scroller.scrollTop;
+      known = sizes();
     });
     for (const element of [list, scroller]) observer.observe(element);
     scroller.addEventListener("scroll", onScroll);

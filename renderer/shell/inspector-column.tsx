@@ -9,6 +9,7 @@ import { labStore, type LabStore, select, useLab } from "../base/store.ts";
 import { IconButton } from "../base/ui/button.tsx";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
 import { WhyPanel } from "../causes/why-panel.tsx";
+import { useData } from "../data/operations.ts";
 import { Inspector } from "../inspector/inspector.tsx";
 import { Cards } from "../lessons/cards.tsx";
 import { useProgress } from "../lessons/progress.ts";
@@ -80,10 +81,12 @@ function Details({ children }: { readonly children: ReactNode }) {
 export function InspectorColumn() {
   const { hasOutline, isAsking, hasCards, hasSelection, hasInspector, run, isRunFirst } = useParts();
   const session = useLab((state) => state.session);
+  // With each request that the user sends, the outline drops its filter and shows its end.
+  const sent = useData(({ operations }) => operations[0]?.number);
   const hasDetails = isAsking || hasCards || hasInspector || run !== null;
   return (
     <aside className={styles["column"]} aria-label="Inspector" data-part="inspector">
-      {hasOutline && <OutlinePanel key={session} isBrief={hasDetails} />}
+      {hasOutline && <OutlinePanel key={`${session} ${sent}`} isBrief={hasDetails} />}
       {hasDetails && (
         <Details>
           {isAsking && (

@@ -18,7 +18,8 @@ import { findCommand, registerCommands, runCommand, type WindowCommand } from ".
 import { LabBar } from "../controls/lab-bar.tsx";
 import { InspectorColumn } from "./inspector-column.tsx";
 import { useFeature } from "../base/features.ts";
-import { KeyChoice } from "../timeline/subject-title.tsx";
+import { KeyChoice, useSpanText } from "../timeline/subject-title.tsx";
+import { BackToPresent } from "../session/transport.tsx";
 
 /** Makes the type so large that people in the last row can read it, on any projector. */
 function useLargeType(): void {
@@ -118,15 +119,19 @@ function LabLecture() {
   const isInCard = useProgress(({ lesson }) => lesson !== null) && !isRecorded;
   const about = useShownStory((shown) => shown.about);
   const world = useLab(isSimulated) ? "Simulated cluster" : null;
+  const span = useSpanText();
   const hasKeys = useFeature("keys");
   const hasInspector = useInspectorOpen();
   return (
     <main className={styles["lecture"]} data-panel={panel} data-card={isInCard} aria-label="Lecture mode">
       <header className={styles["head"]}>
         {hasKeys && !isInCard && <KeyChoice />}
-        {!isRecorded && <span className={styles["about"]}>{[world, about].filter(Boolean).join(" · ")}</span>}
+        {!isRecorded && (
+          <span className={styles["about"]}>{[world, span, about].filter(Boolean).join(" · ")}</span>
+        )}
         {!isInCard && (
           <span className={styles["outline"]}>
+            <BackToPresent />{" "}
             <Button aria-expanded={hasInspector} onClick={() => runCommand("panel.inspector")}>
               What happened
             </Button>

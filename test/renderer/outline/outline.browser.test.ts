@@ -104,6 +104,21 @@ it("the keyboard chooses rows and keys", async () => {
   expect(axe.found).toEqual([]);
 });
 
+it("the newest row stays in sight while explanations open and close above it", async () => {
+  await real.page.setViewportSize({ width: 1280, height: 600 });
+  for (const number of [1, 2, 3, 4, 5, 6]) {
+    await put("long", `${"many words ".repeat(number * 2)}no. ${number}`);
+    await row(`no. ${number}`).locator("[data-details]").waitFor();
+    const hiddenPx = () =>
+      real.page
+        .getByRole("tree")
+        .evaluate(
+          (tree) => tree.getBoundingClientRect().bottom - tree.parentElement!.getBoundingClientRect().bottom,
+        );
+    await expect.poll(hiddenPx).toBeLessThan(2);
+  }
+});
+
 it("the failures of a load are counted, red in the strip, and explained beside their own key", async () => {
   await real.running.call("partition.make", { kind: "isolate", node: "node-3" });
   await startLoad();
@@ -118,6 +133,17 @@ it("the failures of a load are counted, red in the strip, and explained beside t
   await real.page.getByRole("button", { name: /^All \d+ steps/ }).click();
   await panel("why").getByRole("heading", { name: key }).waitFor();
   expect(await subject()).toBe(`key ${key}`);
+});
+
+it("a compare-and-set with another value fails, and its row says so", async () => {
+  await real.running.call("data.put", { node: "node-1", key: "grade", value: "A", consistency: "strong" });
+  await row(/write grade = A.* ok/).waitFor();
+  const form = await fillWrite(real.page, "grade", "C");
+  await form.getByText(/^More/).click();
+  await form.getByText("If it is…").click();
+  await form.getByLabel("Expected").fill("B");
+  await real.page.keyboard.press("Enter");
+  await row(/write grade = C if .*B.*compare failed/).waitFor();
 });
 
 it("a lost write is listed without a read, and its picture has the wiped disk", async () => {

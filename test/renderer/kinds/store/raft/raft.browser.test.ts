@@ -37,7 +37,7 @@ describe("Raft in the window", () => {
 
     const form = await fillWrite(page, "user:1", "ann");
     await form.getByText(/^More/).click();
-    await form.getByRole("radio", { name: "If it has no value" }).click();
+    await form.getByRole("radio", { name: "If absent" }).click();
     await form.getByLabel("Value", { exact: true }).press("Enter");
     await sees(/Entry \d+, in 3 of 3 logs: put user:1 = ann/);
     expect(await panel("raft").locator("[aria-current=true]").count()).toBe(3);
