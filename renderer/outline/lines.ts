@@ -23,14 +23,14 @@ interface Placed {
   readonly level: number;
 }
 
-export interface RowLine extends Placed {
+interface RowLine extends Placed {
   readonly row: OutlineRow;
   /** Undefined for a row that holds no others. */
   readonly isOpen: boolean | undefined;
 }
 
 /** Stands for the earlier rows of a long list. */
-export interface EarlierLine extends Placed {
+interface EarlierLine extends Placed {
   readonly earlier: number;
 }
 

@@ -43,7 +43,7 @@ interface Period {
   readonly ofNodes: readonly NodeFault[];
 }
 
-export interface NodeFault {
+interface NodeFault {
   readonly node: string;
   /** "disk", "clock", or an outgoing link: "link to node-4". */
   readonly part: string;
@@ -79,7 +79,7 @@ function periodAt(history: History, moment: Moment): Period | undefined {
   return periods[lowerBound(periods, ({ from }) => timeOrder(from, moment) <= 0) - 1];
 }
 
-export function faultsOfNode(history: History, node: string, moment: Moment): NodeFault[] {
+function faultsOfNode(history: History, node: string, moment: Moment): NodeFault[] {
   return periodAt(history, moment)?.ofNodes.filter((fault) => fault.node === node) ?? [];
 }
 

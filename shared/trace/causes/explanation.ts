@@ -25,7 +25,7 @@ export interface Sentence {
 }
 
 /** "A wrongly believed that " B was "dead". Nodes in the same state are named together. */
-export interface Aftermath {
+interface Aftermath {
   readonly opening?: string;
   readonly node: string;
   readonly state: string;

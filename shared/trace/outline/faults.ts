@@ -115,7 +115,7 @@ export class Faults {
     const [before, latest] = [this.#partition.value, this.#latest.value?.id];
     const wasCut = this.#lasting.all.has(before);
     const id = (this.#partition.value = this.add(event, act));
-    if (wasCut || id === latest) this.#rows.change(before, ({ outcome: _, ...row }) => row);
+    if (wasCut || id === latest) this.#rows.change(before, ({ outcome: _length, ...row }) => row);
   }
 
   /** The links that it heals apart from a partition have events of their own. */

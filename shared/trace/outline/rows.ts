@@ -151,8 +151,12 @@ const listing = (rows: readonly OutlineRow[], size: number) => ({
   ...(size > rows.length && { leftOut: size - rows.length }),
 });
 
+/** A row of many has the span of all, and the key of the first that failed, or else of the first that has one. */
 function covering({ subject }: OutlineRow, rows: readonly OutlineRow[]): Subject {
   const spans = [subject.span!, ...rows.map((row) => row.subject.span!)];
   const from = Math.min(...spans.map((span) => span.from));
-  return { ...subject, span: { from, to: Math.max(...spans.map((span) => span.to)) } };
+  const keyed = rows.filter((row) => row.subject.key !== null);
+  const first = keyed.find(({ status }) => status === "failed") ?? keyed[0];
+  const { key, isStrong } = subject.key === null && first !== undefined ? first.subject : subject;
+  return { ...subject, key, isStrong, span: { from, to: Math.max(...spans.map((span) => span.to)) } };
 }

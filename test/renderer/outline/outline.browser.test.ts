@@ -19,10 +19,11 @@ async function startLoad() {
   onTestFinished(async () => void (await real.running.call("load.set", { running: false })));
 }
 
+const loadCount = async () => Number(/(\d+) requests?/.exec(await row("Load").innerText())![1]);
+
 async function untilLoadGoesOn() {
-  const count = async () => Number(/(\d+) requests?/.exec(await row("Load").innerText())![1]);
-  const before = await count();
-  await expect.poll(count).toBeGreaterThan(before + 20);
+  const before = await loadCount();
+  await expect.poll(loadCount).toBeGreaterThan(before + 20);
 }
 
 it("the welcome gives way to the outline, and the views follow the requests of another client", async () => {

@@ -42,7 +42,7 @@ function presented(given: Given): Scene {
 }
 
 /** The picture of each row and the latest one of each key. Every third is also drawn for a lecture room. */
-export function scenesOf(session: Session): { name: string; scene: Scene; subject: Subject }[] {
+function scenesOf(session: Session): { name: string; scene: Scene; subject: Subject }[] {
   const ofRows = picturesOf(session);
   const byKey = new Map(ofRows.map(({ row }) => [`latest ${row.subject.key} ${row.subject.isStrong}`, row]));
   const ofKeys = [...byKey].map(([id, row]) =>

@@ -18,7 +18,7 @@ export function boxOf(shape: Shape): Box {
 }
 
 /** Whether two boxes come nearer to each other than so many pixels. */
-export const areNear = (a: Box, b: Box, gap: number): boolean =>
+const areNear = (a: Box, b: Box, gap: number): boolean =>
   Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom) < gap;
 
 /** Marks, crosses, arrowheads and zigzags. Other lines may pass behind a text, which has a halo for that. */
