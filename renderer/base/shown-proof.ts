@@ -32,6 +32,7 @@ export function showProof(): void {
   labStore.setState({
     detail: "story",
     search: "",
+    subject: null,
     selection: null,
     anchor: null,
     isAsking: false,
@@ -80,6 +81,7 @@ export function watchProofs(): () => void {
     const { mode, history, loading, session, cursor } = state;
     if (mode !== before.mode) useProof.setState({ proved: null, isShown: false });
     else if (isAtMoment(state) && cursor !== before.cursor) leaveProof();
+    else if (state.subject?.row != null) leaveProof();
     const isRead =
       mode.kind === "recorded" && session === mode.session.id && loading === null && history.size > 0;
     if (!isRead || opened === mode || kindIn(history).hosting === undefined) return;

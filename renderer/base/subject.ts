@@ -56,3 +56,11 @@ export function followRequest(key: string): void {
   chooseKey(hasBusyClients(history) ? key : null);
   showPresent();
 }
+
+/** Clears the selection and the chosen row, so that the inspector describes the cluster. The views keep their subject. */
+export function showOverview(): void {
+  const { openPlace, openInspector, subject } = labStore.getState();
+  openPlace("lab");
+  openInspector(false);
+  labStore.setState({ ...nothingSelected(), subject: subject && { ...subject, row: null } });
+}

@@ -7,7 +7,8 @@ import { registerCommands, runCommand } from "../base/commands.ts";
 import { useFeature } from "../base/features.ts";
 import { useRefusal } from "../base/joined.ts";
 import { liveKind } from "../base/kind-views.ts";
-import { isSimulated, labStore, useLab } from "../base/store.ts";
+import { isSimulated, useLab } from "../base/store.ts";
+import { showOverview } from "../base/subject.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Popover } from "../base/ui/popover.tsx";
 import { ProblemTip } from "../base/ui/refusal.tsx";
@@ -79,19 +80,13 @@ function SimulatedSign() {
   );
 }
 
-/** With nothing selected, the inspector describes the joined cluster. */
-function showAbout(): void {
-  labStore.getState().select(null);
-  labStore.setState(({ hidden }) => ({ isAsking: false, hidden: { ...hidden, inspector: false } }));
-}
-
 /** Says that the nodes are not the lab's own, and where they are. */
 function JoinedSign() {
   const address = useLab(({ lab }) => lab?.joined?.addresses[0]);
   if (address === undefined) return null;
   return (
     <Tooltip text="The lab did not start these nodes. Click to see what it may do with them.">
-      <button type="button" className={styles["sign"]} onClick={showAbout}>
+      <button type="button" className={styles["sign"]} onClick={showOverview}>
         Joined {address}
       </button>
     </Tooltip>

@@ -60,6 +60,7 @@ export async function ask(node: string, request: Request): Promise<Answer> {
   if (selection?.kind === "event") select(null);
   mark([]);
   follow(true);
+  labStore.setState({ subject: null });
   try {
     const { result, sent = request } = await connection!.call("node.call", { node, request });
     const answer = result === null ? (request.kind === "get" ? "nothing" : "ok") : shortJson(result);

@@ -5,7 +5,8 @@ import type { ProgramState } from "../../shared/contract/state.ts";
 import { runCommand } from "../base/commands.ts";
 import { groupedCount, plural } from "../base/format.ts";
 import { liveKind } from "../base/kind-views.ts";
-import { labStore, useLab } from "../base/store.ts";
+import { useLab } from "../base/store.ts";
+import { showOverview } from "../base/subject.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Section } from "../base/ui/event-parts.tsx";
 import inspector from "../base/ui/inspector.module.css";
@@ -63,13 +64,6 @@ export function Warnings({ misbehaviours }: Pick<ProgramState, "misbehaviours">)
       </ul>
     </Section>
   );
-}
-
-function showOverview(): void {
-  const { openPlace, select, hidden, togglePanel } = labStore.getState();
-  openPlace("lab");
-  select(null);
-  if (hidden.inspector) togglePanel("inspector");
 }
 
 /** For the top bar, so that warnings stay in sight while something is selected. */

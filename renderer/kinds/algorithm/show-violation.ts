@@ -11,7 +11,7 @@ export function showViolation({ proof, at, isAtEnd }: Failure): void {
   const times = proof.flatMap((id) => history.event(id)?.at ?? []);
   // The page holds another part of a long session.
   if (times.length === 0 && proof.length > 0) return void showEvent(proof[0]!);
-  labStore.setState({ unfolding: false, search: "" });
+  labStore.setState({ unfolding: false, search: "", subject: null });
   select(null);
   mark(proof);
   setCursor(isAtEnd ? null : at);

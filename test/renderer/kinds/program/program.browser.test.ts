@@ -43,7 +43,10 @@ describe("a program in the window", () => {
     await real.command("Echo at n0");
     await real.command("Echo at n1");
     await panel("inspector").getByText("2 times").waitFor();
-    await button("1 warning").waitFor();
+    await real.page.getByRole("treeitem").first().click();
+    await panel("inspector").getByText("2 times").waitFor({ state: "detached" });
+    await button("1 warning").click();
+    await panel("inspector").getByText("2 times").waitFor();
 
     edit(`${echoing} on("who", (_, request) => reply(request, { name: node.id }));`);
     await inBar("Start again").click();

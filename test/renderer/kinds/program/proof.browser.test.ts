@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, it, onTestFinished } from "vitest";
 import { launchBrowser } from "../../../browser.ts";
+import { outlineRow } from "../../shell/ways.ts";
 import { labelOf, pictureOf } from "../../timeline/story/by-hand.ts";
 import { lostValueFile } from "./lost-value.ts";
 
@@ -48,5 +49,12 @@ it("opens at the proof, explains a step with its log, and leads to the whole run
   await pictureOf(page).getByText("network cut").waitFor();
   await button("Show the proof").click();
   await labelOf(page, "17 for n2 dropped, never sent again").waitFor();
+
+  // The second time, the cursor is at the row already.
+  for (let round = 0; round < 2; round++) {
+    await outlineRow(page, "broadcast 16").click();
+    await button("Show the proof").click();
+    await page.getByLabel("Why the run failed").waitFor();
+  }
   expect(complaints).toEqual([]);
 });

@@ -36,6 +36,17 @@ it("shows a dropped file without running it, and gives the Lab its cluster back"
   expect(real.complaints).toEqual([]);
 });
 
+it("leaves its low inspector to the states until the outline is asked for", async () => {
+  await real.command("Algorithm: Paxos");
+  await new AlgorithmPlace(real.page).trace();
+  const height = () => real.panel("outline").evaluate((outline) => outline.clientHeight);
+  expect(await height()).toBe(0);
+  await real.button("View and help").click();
+  await real.page.getByRole("menuitem", { name: "What happened" }).click();
+  await real.page.getByRole("treeitem").last().click();
+  await expect.poll(height).toBeGreaterThan(200);
+});
+
 it("hunts a bug that only a search finds soon, opens its steps by hand, and sees it cured", async () => {
   const place = new AlgorithmPlace(real.page);
   const { file, path } = publishedIn("tuning").find((each) => each.file === "raft-double-count.js")!;
