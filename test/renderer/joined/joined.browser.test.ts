@@ -160,7 +160,7 @@ describe("a joined cluster", () => {
   });
 
   it("does not call writes possible when the lab reaches no node", async () => {
-    await real.page.reload();
+    await real.page.getByRole("button", { name: /^Joined/ }).click();
     await sees("Possible. They change real data.");
     await Promise.all(outside.nodes.map((node) => node.signal("SIGKILL")));
     await sees("Not possible until the lab reaches a node.");
