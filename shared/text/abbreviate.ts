@@ -14,19 +14,50 @@ const branchPoints = (letters: readonly string[], others: readonly string[]): nu
 /** The letters at these places, with an ellipsis for each run that is left out. */
 const keptOf = (letters: readonly string[], kept: ReadonlySet<number>): string =>
   letters.reduce(
-    (text, letter, place) => text + (kept.has(place) ? letter : kept.has(place - 1) ? "…" : ""),
+    (text, letter, place) =>
+      text + (kept.has(place) ? letter : place === 0 || kept.has(place - 1) ? "…" : ""),
     "",
   );
 
 const isInWord = (letter = ""): boolean => /[\p{L}\p{N}_-]/u.test(letter);
 
-/** At most `most` letters of the name: its beginning, and the places where it differs from the others. */
+/** The places from the beginning of a word up to this one. */
+function wordUpTo(letters: readonly string[], place: number): number[] {
+  const from = letters.slice(0, place).findLastIndex((letter) => !isInWord(letter)) + 1;
+  return Array.from({ length: place - from + 1 }, (_, index) => from + index);
+}
+
+/** The words that differ, and then as many whole words of the beginning as fit. Null when the differences do not fit. */
+function byWords(letters: readonly string[], points: readonly number[], room: number): string | null {
+  const kept = points.flatMap((place) => wordUpTo(letters, place));
+  const fits = (more: readonly number[]): boolean =>
+    Array.from(keptOf(letters, new Set([...kept, ...more]))).length <= room;
+  // The first letters tell the name from the others, so it only loses its end.
+  if (points.every((place) => place < room - 1 && wordUpTo(letters, place)[0] === 0) || !fits([]))
+    return null;
+  for (const point of points.toReversed())
+    for (let place = point + 1; isInWord(letters[place]) && fits([place]); place++) kept.push(place);
+  // A beginning such as that of JSON says nothing.
+  const beginning = isInWord(letters[0]) ? [...letters.slice(0, room).keys()] : [];
+  const last = beginning.findLastIndex(
+    (place) =>
+      isInWord(letters[place]) && !isInWord(letters[place + 1]) && fits(beginning.slice(0, place + 1)),
+  );
+  return keptOf(letters, new Set([...kept, ...beginning.slice(0, last + 1)]));
+}
+
+/** At most `most` letters of the name: the places where it differs from the others, and its beginning. */
 export function abbreviate(name: string, others: readonly string[], most: number): string {
   const letters = Array.from(name);
   const room = Math.max(5, most);
   if (letters.length <= room) return name;
+  const points = branchPoints(letters, others);
+  return byWords(letters, points, room) ?? byLetters(letters, points, room);
+}
+
+function byLetters(letters: readonly string[], points: readonly number[], room: number): string {
   // The most similar name matters most.
-  const places = [...new Set([0, ...branchPoints(letters, others).toReversed()])];
+  const places = [...new Set([0, ...points.toReversed()])];
   const kept = new Set<number>();
   const isLeftOut = (place: number): boolean => place >= 0 && place < letters.length && !kept.has(place);
   let length = 1;

@@ -8,10 +8,18 @@ test("a text that is like no other loses its end", () => {
 });
 
 test("texts that begin alike keep the part that differs", () => {
-  expect(short(["seat:12A", "seat:12B"], 7)).toEqual(["sea…12A", "sea…12B"]);
+  expect(short(["seat:12A", "seat:12B"], 7)).toEqual(["…12A", "…12B"]);
 });
 
 test("different texts stay different, however little room there is", () => {
   const texts = Array.from({ length: 64 }, (_, n) => n.toString(2).replaceAll(/./g, "aaaaaa$&"));
   expect(new Set(short([...texts, "aaaa…", "aaaaaa"], 5)).size).toBe(66);
+});
+
+test("the common beginning goes before the word that differs is cut", () => {
+  const orders = ["paid", "packed", "cancelled"].map((status) =>
+    JSON.stringify({ customer: 8812, total: 4990, status }),
+  );
+  expect(short(orders, 18)).toEqual(["…paid…", "…packed…", "…cancelled…"]);
+  expect(short(orders, 7)).toEqual(["…paid…", "…packe…", "…cance…"]);
 });

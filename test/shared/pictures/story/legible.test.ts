@@ -13,7 +13,7 @@ const wordsOf = ({ picture }: Scene): string[] => textsIn(picture.layers.flat())
 
 test("siblings that begin alike keep what differs, and the earliest of many are counted", () => {
   expect(wordsOf(sceneWith(long))).toEqual(
-    expect.arrayContaining(["4 more siblings", "reserved… number 5", "reserved… number 8"]),
+    expect.arrayContaining(["4 more siblings", "reserved for…5", "reserved for…8"]),
   );
 });
 
