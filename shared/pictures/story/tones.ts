@@ -36,11 +36,18 @@ export function nodeTone(node: string, lanes: readonly string[]): NodeTone {
  * writes, and so have the versions that last-write-wins discarded for them. Replaced versions are grey, and so are
  * the earlier ones where there are more versions than colours.
  */
-export function valueTones({ writes, newest, losses }: KeyCopies): (dot: string) => ValueTone {
+export function valueTones({ writes, newest, losses, copies }: KeyCopies): (dot: string) => ValueTone {
   const discarded = losses.filter(({ by }) => newest.includes(by)).map(({ dot }) => dot);
   // The write that replaced all others may have been lost with its disk.
   const lost = newest.length === 0 ? [...writes.values()].slice(-1).filter(({ op }) => op === "put") : [];
-  const loud = [...new Set([...newest, ...lost.map(({ dot }) => dot), ...discarded])]
+  const held = copies.map(({ versions }) => versions.map(({ dot }) => dot));
+  // Then the latest version that a node still holds counts again, with its siblings.
+  const latest =
+    lost.length === 0
+      ? undefined
+      : [...writes.keys()].findLast((dot) => held.some((dots) => dots.includes(dot)));
+  const survivors = held.filter((dots) => dots.some((dot) => dot === latest)).flat();
+  const loud = [...new Set([...newest, ...survivors, ...lost.map(({ dot }) => dot), ...discarded])]
     .sort((a, b) => (writes.get(a)?.at ?? 0) - (writes.get(b)?.at ?? 0))
     .slice(-newTones.length);
   return (dot) => (loud.includes(dot) ? newTones[loud.indexOf(dot)]! : "value-old");
