@@ -1,5 +1,6 @@
 /** The line under a story. It tells what is out of sight, and a click brings that into sight. */
 import { type RefObject, useEffect, useState } from "react";
+import { reachesBelow } from "../../../shared/pictures/story/picture/beyond.ts";
 import { listed } from "../../../shared/text/listed.ts";
 import { plural } from "../../../shared/text/phrases.ts";
 import { naturalOrder } from "../../../shared/trace/history.ts";
@@ -51,7 +52,7 @@ export function StoryFoot({ scene, stage, element }: FootProps) {
         <Sign onClick={unfold} text={`Zoom in for ${plural(folded.length, "more label")}`} />
       )}
       {top > 0 && <Sign onClick={() => scroll(-1)} text="↑ more above" />}
-      {plot.bottom - top - height > 2 && (
+      {reachesBelow(picture, top + height) && (
         <Sign onClick={() => scroll(1)} text={`↓ ${below === 0 ? "more" : plural(below, "lane")} below`} />
       )}
       {beyond?.later != null && <Sign onClick={() => pan(1)} text={`${beyond.later} later →`} />}

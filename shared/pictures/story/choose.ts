@@ -114,6 +114,7 @@ export function choose(history: History, scope: Scope): Chosen {
     ...plot,
     keys,
     isStrong,
+    isThorough: scope.isThorough,
     showsOrders: span !== null,
     events,
     asked: new Set(asked.map(({ id }) => id)),

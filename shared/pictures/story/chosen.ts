@@ -28,6 +28,8 @@ export interface Scope {
   readonly beliefs?: boolean;
   /** Draws all answers that make a majority of Raft, and not only the last. On a slide, its author chooses them. */
   readonly showsMajorities?: boolean;
+  /** Draws each hint, and what began each election. A slide has no room for them. */
+  readonly isThorough?: boolean;
   /** Leaves out the rounds that an algorithm only repeats, and the like of programs. */
   readonly thinsRepeats?: boolean;
   /** Chooses from the whole session, and not only a few screens around one moment. */
@@ -45,6 +47,7 @@ export interface Chosen {
   readonly keys: readonly Key[];
   /** See `Scope`. */
   readonly isStrong?: boolean | undefined;
+  readonly isThorough?: boolean | undefined;
   /** Whether rules for messages and orders to stop are drawn. A lesson has them only to set its stage. */
   readonly showsOrders?: boolean;
   /** In the order of time. */

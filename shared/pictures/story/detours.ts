@@ -13,7 +13,11 @@ const isHint = (event: RecordedEvent) =>
   event.name === "hint-kept" || fieldOf(event, "hintFor") !== undefined;
 
 /** `events` are in the order of time. */
-export function withoutDetours(history: History, events: readonly RecordedEvent[]): readonly RecordedEvent[] {
+export function withoutDetours(
+  history: History,
+  events: readonly RecordedEvent[],
+  keepsHints = false,
+): readonly RecordedEvent[] {
   const lostOf = ({ type, message }: RecordedEvent) =>
     type === "send" && message !== undefined ? history.lost(message) : undefined;
   const cutOff = new Set(
@@ -44,8 +48,9 @@ export function withoutDetours(history: History, events: readonly RecordedEvent[
     const { answered = [] } = detailOf(eventsOfRequest(history, request).find(isReply), "reply");
     if (answered.includes(holder ?? "") && type !== "local") return true;
     if (isAck || lostOf(event) !== undefined) return false;
-    // Where a cross at the cut says that an owner lacks the write, its hint matters only when it is delivered.
+    // Where a cross at the cut says that an owner lacks the write, a slide needs its hint only when it is delivered.
     return (
+      keepsHints ||
       !cutOff.has(request) ||
       delivered.has(`${holder}>${fieldOf(event, "hintFor") ?? detailOf(event, "hint-kept").target}`)
     );

@@ -4,6 +4,7 @@ import { Abbreviations } from "../../text/abbreviate.ts";
 import { listed } from "../../text/listed.ts";
 import { text } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
+import { nodesLabel } from "../../trace/fault-labels.ts";
 import { Following, type History } from "../../trace/history.ts";
 import { isRequest } from "../../trace/requests.ts";
 import { detailOf, fieldOf, typed } from "../../trace/typed.ts";
@@ -128,6 +129,12 @@ export function eventLabel(event: RecordedEvent, most?: Fit): string | null {
     default:
       return null;
   }
+}
+
+/** Names all owners for which a step keeps a hint; null when it keeps none. */
+export function hintsLabel(events: readonly RecordedEvent[]): string | null {
+  const owners = [...new Set(events.flatMap((event) => detailOf(event, "hint-kept").target ?? []))];
+  return owners.length === 0 ? null : `${owners.length === 1 ? "hint" : "hints"} for ${nodesLabel(owners)}`;
 }
 
 /** The words for a change of belief; null for another event. */

@@ -28,7 +28,7 @@ function partOf(
 
 export function stepsOf(
   history: History,
-  { events, asked, kept, from, hides, apart }: Chosen,
+  { events, asked, kept, from, hides, apart, isThorough }: Chosen,
 ): readonly NodeStep[] {
   const byEvent = new Map<number, NodeStep>();
   const add = (event: RecordedEvent): NodeStep => {
@@ -40,7 +40,7 @@ export function stepsOf(
     if (!step.chosen.includes(event)) step.chosen.push(event);
     return step;
   };
-  const direct = new Set(withoutDetours(history, events));
+  const direct = new Set(withoutDetours(history, events, isThorough));
   for (const event of events) if (direct.has(event) || asked.has(event.id) || kept?.has(event.id)) add(event);
   // A step that a message began is drawn with that message, unless it is gossip.
   for (const {

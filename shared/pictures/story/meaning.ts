@@ -13,6 +13,7 @@ import type { Values } from "./values.ts";
 import {
   beliefLabel,
   eventLabel,
+  hintsLabel,
   nameLabel,
   outcomeLabel,
   requestLabel,
@@ -57,7 +58,7 @@ export function plainMeaning(history: History, step: NodeStep, values: Values, c
     kind: kinds[said?.name ?? ""] ?? "step",
     label:
       said !== undefined
-        ? (emptyStartLabel(history, said) ?? labelOf(said, values.shorten))
+        ? (emptyStartLabel(history, said) ?? hintsLabel(own) ?? labelOf(said, values.shorten))
         : pointedAt?.op === "membership"
           ? nameLabel(pointedAt)
           : null,

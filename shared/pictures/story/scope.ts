@@ -12,6 +12,7 @@ export function scopeOf(history: History, { key, isStrong, request, span }: Subj
     isStrong,
     span,
     showsMajorities: true,
+    isThorough: true,
     thinsRepeats: true,
   };
 }

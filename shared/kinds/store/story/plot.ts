@@ -10,6 +10,7 @@ import { isWritten } from "../../../trace/imported.ts";
 import { beginsStrong, requestOf } from "../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../trace/subjects.ts";
 import { detailOf } from "../../../trace/typed.ts";
+import { campaignOf } from "./campaigns.ts";
 import { awaitedMessages, winningVotes } from "./majorities.ts";
 
 const ofApplication: ReadonlySet<string> = new Set([
@@ -60,7 +61,7 @@ export const isTold = (event: RecordedEvent): boolean =>
 
 export function storeContext(
   history: History,
-  { keys, isStrong, span, beliefs, take, showsMajorities }: Search,
+  { keys, isStrong, span, beliefs, take, showsMajorities, isThorough }: Search,
   told: readonly RecordedEvent[],
 ): RecordedEvent[] {
   const { plot, elections, doubts, snapshots } = listsIn(history);
@@ -80,6 +81,7 @@ export function storeContext(
   return [
     ...strong.flatMap((event) => eventsOfRequest(history, requestOf(event)!)),
     ...elected,
+    ...(isThorough === true ? elected.flatMap((event) => campaignOf(history, event)) : []),
     ...majorities,
     // A snapshot names no key, but it brings the value to a node that lacks the log.
     ...(isStrong === true && keys.length > 0 ? take(snapshots()) : []),

@@ -8,6 +8,7 @@ import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { isWritten } from "../../../trace/imported.ts";
 import { isReply } from "../../../trace/requests.ts";
+import { campaignLabel } from "./campaigns.ts";
 import { isTold, storeContext, storePlot } from "./plot.ts";
 import { isOfStrongKey, isUsedAsStrong, roleBands, strongValues } from "./raft.ts";
 import { raftStates } from "./states.ts";
@@ -47,6 +48,12 @@ export const storeStyle: StoryStyle = {
   plot: storePlot,
   tells: isTold,
   context: storeContext,
+  meaning(history, step, values, chosen) {
+    const meaning = plainStyle.meaning(history, step, values, chosen);
+    return chosen.isThorough === true
+      ? { ...meaning, label: meaning.label ?? campaignLabel(step.chosen) }
+      : meaning;
+  },
   isOfStrongKey,
   copies: (history, key, until, newFrom, isStrong = isUsedAsStrong(history, key)) => ({
     ...(isStrong ? strongValues : storedValues)(history, key, until, newFrom),

@@ -10,18 +10,15 @@ export const fitsBar = ({ frame, em }: BlankSheet, text: string, width: number):
 
 export const withQuorum = ({ text, quorum }: Bar): string => (quorum === null ? text : `${text} (${quorum})`);
 
-/** A request that one step takes and answers has no length. Its bar is a pill around its words, above that step. */
+/** A request that one step takes and answers has no length. Its bar is a tick above that step. */
 export function spanOfBar(sheet: BlankSheet, bar: Bar): readonly [left: number, right: number] | null {
   if (bar.from !== bar.to) return sheet.spanOf(bar);
-  if (!sheet.sees(bar.from)) return null;
-  const { em, frame, plot, focus } = sheet;
-  const text = bar.request === focus.request ? withQuorum(bar) : bar.text;
-  const width = sheet.isSqueezed
-    ? em / 2
-    : Math.min(plot.right - plot.left, frame.measure(text, barFont(em)) + em);
-  const left = Math.max(plot.left, Math.min(sheet.px(bar.from) - width / 2, plot.right - width));
-  return [left, left + width];
+  const [x, reach] = [sheet.px(bar.from), sheet.em / 4];
+  return sheet.sees(bar.from) ? [x - reach, x + reach] : null;
 }
+
+export const wordsBeside = ({ focus }: BlankSheet, bar: Bar): string =>
+  bar.request === focus.request ? withQuorum(bar) : bar.text;
 
 /** Programs and real servers have many clients at a time. A request without a row has its words at its mark. */
 const workloadRowsMax = 3;
@@ -36,7 +33,7 @@ export function layBars(sheet: BlankSheet): ReadonlyMap<Bar, LaidBar> {
     const [left, right] = span;
     const isBeside =
       !sheet.isSqueezed && !story.look.clientsAtNodes && !fitsBar(sheet, bar.text, right - left);
-    const room = isBeside ? frame.measure(bar.text, barFont(em)) + em * 0.8 : 0;
+    const room = isBeside ? frame.measure(wordsBeside(sheet, bar), barFont(em)) + em * 0.8 : 0;
     // Behind the bar, or else before it, or else across its end.
     const start = right + room <= plot.right ? right : Math.max(plot.left, left - room);
     const free = ends.findIndex((end) => end < Math.min(left, start));

@@ -1,8 +1,9 @@
-/** Says how much of a story lies beyond the left and the right edge of its picture. */
+/** Says how much of a story lies beyond the edges of its picture. */
 import { plural } from "../../../text/phrases.ts";
 import { isRequest } from "../../../trace/requests.ts";
 import type { Story } from "../types.ts";
 import type { Picture } from "./picture.ts";
+import { baselineOf } from "./shapes.ts";
 
 /** "2 requests, 1 fault", "3 steps" or "more". Null when there is nothing. */
 export interface Beyond {
@@ -30,3 +31,8 @@ export const beyondOf = (story: Story, { px, plot }: Picture): Beyond => ({
   earlier: wordsOf(story, (x) => Number.isFinite(x) && px(x) < plot.left, story.hasEarlier),
   later: wordsOf(story, (x) => px(x) > plot.right, story.hasLater),
 });
+
+/** Whether a lane or a text lies below this height. The margin under the last lane does not count. */
+export const reachesBelow = ({ rows, layers }: Picture, y: number): boolean =>
+  rows.some((row) => row.y > y) ||
+  layers.some((layer) => layer.some((shape) => shape.kind === "text" && baselineOf(shape) > y));

@@ -1,7 +1,7 @@
 /** Draws the clients' requests as bars above the lanes, each with its outcome inside. */
 import { isRequest } from "../../../trace/requests.ts";
 import type { Bar } from "../types.ts";
-import { barFont, fitsBar, spanOfBar, withQuorum } from "./bar-rows.ts";
+import { barFont, fitsBar, spanOfBar, withQuorum, wordsBeside } from "./bar-rows.ts";
 import { drawClients } from "./draw-clients.ts";
 import { beside, either, level } from "./labels.ts";
 import type { Box, Target } from "./shapes.ts";
@@ -78,7 +78,9 @@ function nameRequest(
 ): void {
   const [{ em, frame, rows }, { left, right }, y] = [sheet, box, (box.top + box.bottom) / 2];
   const [font, full] = [barFont(em), withQuorum(bar)];
-  const text = isAsked && fitsBar(sheet, full, right - left) ? full : bar.text;
+  const outside = rows.bars?.get(bar)?.beside ?? null;
+  const inside = isAsked && fitsBar(sheet, full, right - left) ? full : bar.text;
+  const text = outside === null ? inside : wordsBeside(sheet, bar);
   if (!saysAll(sheet, bar)) {
     const anchor = [(left + right) / 2, y] as const;
     const places = level([anchor], (right - left) / 2 + em * 0.4);
@@ -92,7 +94,7 @@ function nameRequest(
     });
     return;
   }
-  const [width, outside] = [frame.measure(text, font), rows.bars!.get(bar)!.beside];
+  const width = frame.measure(text, font);
   const x = outside ?? (left + right - width) / 2;
   sheet.layers.marks.push({
     kind: "text",

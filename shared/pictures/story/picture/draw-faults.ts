@@ -48,7 +48,9 @@ function drawZigzag(sheet: Sheet, { event }: Fault, [left, right]: Span, y: numb
     width: thin * 1.35,
     target,
   });
-  sheet.taken.push({ left, right, top: y - em * 0.22, bottom: y + em * 0.22 });
+  const box = { left, right, top: y - em * 0.22, bottom: y + em * 0.22 };
+  sheet.taken.push(box);
+  sheet.cuts.push(box);
 }
 
 /** Whether the borders show all that the partition cuts between the lanes that are drawn. */

@@ -155,6 +155,7 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
       ],
       importance: band.to === null || discarded.includes(id) ? 70 : tone === "value-old" ? 25 : 45,
       anchor: anchorOf(sheet, band, span, top + stripe / 2),
+      fences: sheet.fencesOf(band.node),
       isOnBand: true,
       ...(target && { target }),
       places: isInWindow
@@ -200,6 +201,7 @@ function drawRole(sheet: Sheet, role: RoleBand): void {
       },
     ],
     anchor: anchorOf(sheet, role, span, y),
+    fences: sheet.fencesOf(role.node),
     importance: role.isLeader ? 72 : 20,
     places: isInBand ? either(within, below) : below,
     ...(isInBand && { halo: null }),

@@ -1,6 +1,6 @@
 /** Draws the marks of a story with their labels, and the clocks of the selected ones. */
 import { detailOf } from "../../../trace/typed.ts";
-import { inLines } from "../labels.ts";
+import { hintsLabel, inLines } from "../labels.ts";
 import { shownClock } from "../numbering.ts";
 import type { Mark } from "../types.ts";
 import { saysAll } from "./draw-bars.ts";
@@ -132,6 +132,7 @@ export function drawMarks(sheet: Sheet): void {
       places,
       target,
       anchor: centre,
+      fences: sheet.fencesOf(mark.node),
       // The sentence of a mistake is wider than the room between two marks.
       ...(noteLines(mark).length < 2 && { about: centre }),
     });
@@ -256,7 +257,7 @@ function linesOf(sheet: Sheet, mark: Mark, fill: string): Line[] {
   const bar = own === null ? answer : story.bars.find(({ asked }) => asked === mark);
   const hasBar = bar !== undefined && sheet.rows.barY.has(bar);
   const words = own ?? (isSelected || (focus.marked.has(mark) && !hasBar) ? (answer?.text ?? null) : null);
-  const text = bar !== undefined && saysAll(sheet, bar) ? null : words;
+  const text = bar !== undefined && saysAll(sheet, bar) ? hintsLabel(mark.events) : words;
   const font = isSelected
     ? sheet.font(1.3, 700)
     : isLoud(sheet, mark)

@@ -41,6 +41,8 @@ export interface Label {
   readonly anchor?: Point | undefined;
   /** With a leader line it stays between these pixels, as far as its width allows. */
   readonly span?: readonly [left: number, right: number];
+  /** Its leader line crosses none of these. */
+  readonly fences?: readonly Box[];
   /** The start of the arrow that it names. It keeps away from other arrows, so that it is not taken for theirs. */
   readonly along?: Point;
   /** True when it is left out rather than put on a line, or near an arrow other than that of `along`. */
@@ -125,6 +127,7 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
       ...room,
       bounds: boundsOf(label, size[0] + font.size * 2, room.bounds),
       taken: [...taken, ...(room.bands ?? [])],
+      fences: label.fences ?? [],
       texts,
       leaders,
     });

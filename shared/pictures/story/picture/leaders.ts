@@ -4,6 +4,7 @@ import { around, type Box, contains, crosses, overlaps, type Point, type Segment
 interface Surroundings {
   readonly bounds: Box;
   readonly taken: readonly Box[];
+  readonly fences: readonly Box[];
   /** The other labels and their leader lines. The new ones keep clear of them where they can. */
   readonly texts: readonly Box[];
   readonly leaders: readonly Segment[];
@@ -19,7 +20,7 @@ export function nearestRoom(
   anchor: Point,
   [width, height]: readonly [number, number],
   em: number,
-  { bounds, taken, texts, leaders }: Surroundings,
+  { bounds, taken, fences, texts, leaders }: Surroundings,
 ): { readonly box: Box; readonly leader: Segment } | null {
   const [[x, y], reach] = [anchor, around(anchor, lengths.most * em + width)];
   const near = [around(anchor, em * 0.6), ...taken.filter((box) => overlaps(box, reach))];
@@ -38,6 +39,7 @@ export function nearestRoom(
       const leader: Segment = [[clamp(x, left, box.right), clamp(y, top, box.bottom)], anchor];
       const length = Math.hypot(leader[0][0] - x, leader[0][1] - y);
       if (length >= least || !contains(bounds, box) || level.some((other) => overlaps(box, other))) continue;
+      if (fences.some((fence) => crosses(leader, fence))) continue;
       const crossings =
         texts.filter((text) => crosses(leader, text)).length +
         leaders.filter((other) => crosses(other, box)).length;

@@ -120,6 +120,8 @@ export class Sheet {
   readonly taken: Box[] = [];
   /** The bands of the window. Only their own words stand on them. */
   readonly bands: Box[] = [];
+  /** The zigzags of cuts. */
+  readonly cuts: Box[] = [];
   readonly lines: (readonly [Point, Point])[] = [];
   /** The line of each message that is drawn. */
   readonly ways: { readonly part: Arrow | Stub; readonly points: readonly Point[] }[] = [];
@@ -174,6 +176,12 @@ export class Sheet {
       Math.min(this.plot.right, this.px(to ?? Infinity)),
     ];
     return left < right ? [left, right] : null;
+  }
+
+  /** The cuts and the other lanes. Beyond them, words about this node would be taken for those of another. */
+  fencesOf(node: NodeId): Box[] {
+    const others = this.rows.rows.filter(({ nodes }) => !nodes.includes(node));
+    return [...this.cuts, ...others.map(({ y }) => ({ ...this.plot, top: y, bottom: y }))];
   }
 
   sees(x: number): boolean {

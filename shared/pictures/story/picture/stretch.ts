@@ -50,16 +50,14 @@ const apart = (
     })),
   );
 
-const reachOf = ({ from, to, text }: Bar): number => (from === to ? lengthOf(text) / 2 : 0);
-
-/** A bar without length is as wide as its words. It must not seem to overlap the request before or after it. */
-function pillNeeds(bars: readonly Bar[]): Need[] {
-  return bars.slice(1).map((bar, index) => ({
-    from: bars[index]!.to ?? Infinity,
-    to: bar.from,
-    length: reachOf(bars[index]!) + reachOf(bar),
-  }));
-}
+/** The words of a bar without length stand between it and the next request. */
+const tickNeeds = (bars: readonly Bar[]): Need[] =>
+  bars.flatMap(({ from, to, text, quorum }, index) => {
+    const next = bars[index + 1]?.from ?? null;
+    // The latest request also tells its quorum.
+    const words = next === null ? text + (quorum ?? "") : text;
+    return from === to ? { from, to: next, length: lengthOf(words) + 1 } : [];
+  });
 
 function needsOf({ marks, bars, bands, roles, faults, stubs, look }: Story): Need[] {
   if (hasWordBands(look)) return [];
@@ -79,7 +77,7 @@ function needsOf({ marks, bars, bands, roles, faults, stubs, look }: Story): Nee
     ...faults
       .filter((fault) => fault.kind === "partition")
       .map(({ from, to, sides }) => ({ from, to, length: lengthOf(sides) * 0.85 })),
-    ...pillNeeds(bars),
+    ...tickNeeds(bars),
     ...bands.map((band) => bandNeed(band, lanes.get(band.node) ?? [])),
     ...apart(onLanes.sort((a, b) => a.x - b.x)),
     ...apart(losses.map(({ from: { node, x } }) => ({ node, x, text: `to ${node}: lost` }))),

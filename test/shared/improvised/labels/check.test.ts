@@ -56,6 +56,18 @@ const falsified: Record<string, Scene> = {
   },
   "wrong text": relabelled("write free"),
   "request out of sight": scrolled,
+  "bar too long": scrolled,
+  "role astray": changed(cut, () => [
+    {
+      kind: "path",
+      points: [
+        [0, 0],
+        [0, 330],
+      ],
+      stroke: "consensus",
+      opacity: 0.7,
+    },
+  ]),
   "no sign": scrolled,
   "lane left out": withPicture({ rows: scene.picture.rows.slice(1) }),
   "label folded": withPicture({ folded: [{ text: "healed", anchor: [0, 0] }] }),

@@ -6,7 +6,7 @@ import { type Given, type Scene, sceneOf, typeSizeOf } from "../../../../rendere
 import type { Subject } from "../../../../shared/trace/subject.ts";
 import { historyOf, pictureOfRow, picturesOf } from "../picture.ts";
 import type { Session } from "../session.ts";
-import { coveredTexts } from "./geometry.ts";
+import { coveredTexts, strayedRoles, widenedBars } from "./geometry.ts";
 import { isInSight, lookAlikes, missingWords, unreadBands } from "./words.ts";
 
 function* unannounced(scene: Scene, { request, span }: Subject): Generator<string> {
@@ -27,6 +27,8 @@ function* unannounced(scene: Scene, { request, span }: Subject): Generator<strin
 
 export const flawsOf = (scene: Scene, subject: Subject): string[] => [
   ...coveredTexts(scene),
+  ...widenedBars(scene),
+  ...strayedRoles(scene),
   ...missingWords(scene),
   ...unreadBands(scene),
   ...lookAlikes(scene),

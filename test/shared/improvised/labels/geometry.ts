@@ -66,3 +66,33 @@ export function pointsAt({ picture }: Scene, text: Text, part: Box, gap: number)
     areNear(box, part, gap) || picture.layers.some((layer) => layer.includes(text) && layer.some(isLeader))
   );
 }
+
+/** A bar that is longer than its request seems to overlap what came before or after it. */
+export function* widenedBars({ story, picture, size }: Scene): Generator<string> {
+  const boxes = picture.layers.flat().filter((shape) => shape.kind === "box");
+  for (const { from, to, asked, answered, text } of story.bars) {
+    const { id } = (answered ?? asked).lead;
+    const [left, right] = [picture.px(from) - size.em / 3, picture.px(to ?? Infinity) + size.em / 3];
+    const own = boxes.filter(({ target }) => target?.kind === "event" && target.id === id);
+    if (own.length > 0 && own.every(({ box }) => box.left < left || box.right > right))
+      yield `bar too long: "${text}"`;
+  }
+}
+
+/** The words of a role that stand beyond a cut or another lane are taken for those of another node. */
+export function* strayedRoles({ picture }: Scene): Generator<string> {
+  const paths = picture.layers.flat().filter((shape) => shape.kind === "path");
+  const cuts = paths.filter(({ stroke, points }) => stroke === "cut" && points.length > 2).map(boxOf);
+  for (const line of paths.filter(({ stroke, opacity }) => stroke === "consensus" && opacity !== undefined)) {
+    const box = boxOf(line);
+    const own = picture.rows.findLast(({ y }) => y < line.points.at(-1)![1]);
+    if (
+      cuts.some(
+        (cut) => cut.left < box.left && box.right < cut.right && box.top < cut.top && cut.bottom < box.bottom,
+      )
+    )
+      yield "role astray: beyond a cut";
+    if (picture.rows.some((row) => row !== own && box.top < row.y && row.y < box.bottom))
+      yield "role astray: beyond a lane";
+  }
+}

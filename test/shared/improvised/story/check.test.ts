@@ -43,6 +43,11 @@ const lies: Readonly<Record<string, Lie>> = {
   restart: changed("marks", { label: "joins" }),
   "fault without a shape": redrawn(() => []),
   "outcome without a shape": redrawn(() => []),
+  "hint missing": redrawn(() => []),
+  "election without a cause": ({ story, ...drawn }) => ({
+    ...drawn,
+    story: { ...story, markOf: new Map([...story.markOf].filter(([, { label }]) => label === null)) },
+  }),
   "sides untold": redrawn(() => []),
   healed: redrawn((shape) => (shape.kind === "text" ? { ...shape, text: "healed" } : shape)),
   "false zigzag": redrawn((shape) => moved(shape, [0, -60])),

@@ -177,3 +177,27 @@ export const requests: Rule = function* (drawn, truth) {
     if (!shown.includes(words)) yield `outcome without a shape: "${words}" for event ${asked.id}`;
   }
 };
+
+export const hints: Rule = function* (drawn, { locals }) {
+  const { key, isStrong } = drawn.row.subject;
+  for (const hint of locals) {
+    if (hint.name !== "hint-kept" || hint.key !== key || isStrong || !isInSpan(drawn, hint)) continue;
+    const [mark, owner] = [drawn.story.markOf.get(hint.id), String(fields(hint)["target"])];
+    const isSeen = mark !== undefined && isInSight(drawn, { from: mark.x, to: mark.x });
+    if (mark !== undefined && !isSeen) continue;
+    const words = isSeen ? wordsOf(shapesOf(drawn, mark.lead.id)) : "";
+    if (!new RegExp(String.raw`hints? for node[-s\d, ]*\b${owner.slice("node-".length)}\b`).test(words))
+      yield `hint missing: "${words}" for event ${hint.id}`;
+  }
+};
+
+export const elections: Rule = function* (drawn, { locals }) {
+  const turns = locals.filter(({ name }) => name === "raft-role");
+  for (const turn of turns.filter(
+    (each) => fields(each)["role"] === "candidate" && drawn.story.markOf.has(each.id),
+  )) {
+    const first = turns.findLast(({ node, id }) => node === turn.node && id < turn.id);
+    if (first === undefined || fields(first)["role"] !== "pre-candidate" || !isInSpan(drawn, first)) continue;
+    if (drawn.story.markOf.get(first.id)?.label == null) yield `election without a cause: event ${turn.id}`;
+  }
+};
