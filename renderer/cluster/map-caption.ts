@@ -8,6 +8,9 @@ import { fitted, textWidth } from "./labels.ts";
 import { wordedLinksMax } from "./place-map-labels.ts";
 import type { ShownLink } from "./shown-links.ts";
 
+/** Both margins of the line, as in the style sheet. */
+const marginEms = 1.25;
+
 /** What does not fit is left out, because the picture shows sides and faults too. */
 export function mapCaption(
   keys: readonly ShownKey[],
@@ -22,13 +25,12 @@ export function mapCaption(
   );
   const lead = `${isWritten ? capitalised(kind) : `No ${kind}`} of `;
   const names = keys.map(({ key }) => key).join(", ");
-  // The estimate is for semibold type, and this line is regular.
-  const size = em * 0.94;
+  const room = width - marginEms * em;
   const parts = [
-    keys.length > 0 ? lead + fitted(names, width - em - textWidth(lead, size), size) : null,
+    keys.length > 0 ? lead + fitted(names, room - textWidth(lead, em), em) : null,
     describeSides(sides),
     faults > wordedLinksMax ? `${plural(faults, "link")} with faults` : null,
   ].filter((part) => part !== null);
-  while (parts.length > 1 && textWidth(parts.join(" · "), size) > width - em) parts.pop();
+  while (parts.length > 1 && textWidth(parts.join(" · "), em) > room) parts.pop();
   return parts.join(" · ");
 }

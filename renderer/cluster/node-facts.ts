@@ -5,7 +5,7 @@ import type { NodeMarks } from "../base/kind-views.ts";
 import { type ShownNode, shownNodes, mayRun } from "../base/nodes.ts";
 import type { ShownKey } from "../base/shown-key.ts";
 import { type Doubt, doubtsAbout, doubtText } from "./beliefs.ts";
-import { type ValueChip, chipsOf } from "./value-chips.ts";
+import { type ValueChip, byOwners, chipsOf } from "./value-chips.ts";
 import type { MapLayout } from "./map-layout.ts";
 
 export interface NodeFacts extends ShownNode, NodeMarks {
@@ -35,11 +35,13 @@ export function factsOf(
 
 /** "node-1, running, suspected by 2 of 4, cart: milk" */
 export function describeNode(facts: NodeFacts): string {
-  const holds = facts.holds.map(({ key, values }) => {
-    const keptFor = values[0]?.keptFor;
-    const texts = values.map(({ text }) => text).join(" and ");
-    return `${key}: ${texts}${keptFor === undefined ? "" : ` kept for ${keptFor.join(" and ")}`}`;
-  });
+  const holds = facts.holds.flatMap(({ key, values }) =>
+    byOwners(values).map((group) => {
+      const keptFor = group[0]?.keptFor;
+      const texts = group.map(({ text }) => text).join(" and ");
+      return `${key}: ${texts}${keptFor === undefined ? "" : ` kept for ${keptFor.join(" and ")}`}`;
+    }),
+  );
   return [
     facts.node,
     facts.status,

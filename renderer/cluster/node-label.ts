@@ -3,7 +3,7 @@ import { nodesLabel } from "../../shared/trace/fault-labels.ts";
 import { isDown } from "../../shared/trace/processes.ts";
 import { shortName } from "../base/nodes.ts";
 import { doubtText } from "./beliefs.ts";
-import type { ValueChip } from "./value-chips.ts";
+import { byOwners, type ValueChip } from "./value-chips.ts";
 import { clipped, type Extent, textWidth } from "./labels.ts";
 import type { NodeFacts } from "./node-facts.ts";
 
@@ -48,25 +48,33 @@ export function labelForms(
   { em, namesKeys, showsDoubt, isCrowded, shorten }: LabelOptions,
 ): Label[] {
   const holds = facts.label === undefined ? facts.holds : [{ key: "", values: [facts.label] }];
+  const groups = holds.flatMap(({ key, values }) =>
+    byOwners(values).map((group) => ({ key, values: group })),
+  );
   const chips = (lengthMax: number): Row[] =>
-    holds.map(({ key, values }) => [
+    groups.map(({ key, values }) => [
       ...(namesKeys ? [{ text: shorten(key, Math.max(4, lengthMax)), look: "plain" as const }] : []),
       ...values.map((look) => ({
         text: lengthMax === 0 ? "" : look.kind === "value" ? shorten(look.text, lengthMax) : look.text,
         look,
       })),
     ]);
-  const stacked = (rows: readonly Row[]) => (namesKeys ? rows : rows.flat().map((piece) => [piece]));
+  const withOwners = (lengthMax: number, isStacked: boolean, lead = "for"): Row[] =>
+    chips(lengthMax).flatMap((row, index): Row[] => {
+      const { keptFor } = groups[index]!.values[0]!;
+      const rows = isStacked && !namesKeys ? row.map((piece) => [piece]) : [row];
+      return keptFor ? [...rows, [{ text: `${lead} ${nodesLabel(keptFor)}`, look: "plain" }]] : rows;
+    });
   const notes = notesOn(facts, showsDoubt);
   const broken = notes.flatMap(([note]) =>
     note!.text.split(/ (?=by |for |the lab)/).map((text): Row => [{ text, look: note!.look }]),
   );
   const status = facts.status === "running" ? [] : notes.slice(0, 1);
   const whole = [
-    [...(isCrowded ? stacked(chips(14)) : chips(14)), ...notes],
-    [...stacked(chips(10)), ...broken],
-    [...chips(6), ...broken],
-    [...stacked(chips(6)), ...broken],
+    [...withOwners(14, isCrowded, "hint for"), ...notes],
+    [...withOwners(10, true), ...broken],
+    [...withOwners(6, false), ...broken],
+    [...withOwners(6, true), ...broken],
   ];
   const partial = [[...chips(6), ...status], [...chips(0), ...status], status];
   const formsOf = (all: readonly (readonly Row[])[], size: number) =>
@@ -86,8 +94,6 @@ function notesOn(facts: NodeFacts, showsDoubt: boolean): Row[] {
   else if (status !== "running") note(status, status === "starting" ? "plain" : "down");
   if (status === "leave failed") note("keep its folder", "down");
   if (!/^node-\d+$/.test(node) && shortName(node) !== node) note(clipped(node, 16), "plain");
-  const keptFor = [...new Set(facts.holds.flatMap(({ values }) => values[0]?.keptFor ?? []))];
-  if (keptFor.length > 0) note(`kept for ${nodesLabel(keptFor)}`, "plain");
   note(leads, "plain");
   for (const warning of facts.warnings ?? []) note(warning, "warning");
   if (facts.isTraitor === true) note("traitor", "down");

@@ -31,16 +31,11 @@ export function useCopies(model: SessionModel, keys: readonly NamedKey[]): reado
   const history = useLab((state) => state.history);
   const cursor = useLab((state) => state.cursor);
   const [, redraw] = useReducer((count: number) => count + 1, 0);
-  // In a partition, the first screen shows the two sides. Hints stay out of it, as they do in the story.
-  const isPlain =
-    useLab(({ detail, view }) => detail === "story" && view === null) && model.partition !== null;
   useKeyPast(keys.map(({ key }) => key));
   const found = keys.map((named) => ({ named, ...cachedCopies(history, named.key, cursor) }));
   const waitMs = Math.max(0, ...found.map((each) => each.waitMs));
   useEffect(() => (waitMs > 0 ? scheduleInWindow(waitMs, redraw) : undefined), [waitMs]);
-  return found.map(({ named, copies }) =>
-    shownKey(history, model, cursor, named, isPlain ? { ...copies, hints: [] } : copies),
-  );
+  return found.map(({ named, copies }) => shownKey(history, model, cursor, named, copies));
 }
 
 interface Kept {

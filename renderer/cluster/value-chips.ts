@@ -9,7 +9,7 @@ export interface ValueChip {
   readonly kind: "value" | "count" | "deleted" | "nothing";
   readonly text: string;
   readonly tone: ValueTone;
-  /** Of a hint: the owners that could not be reached, for which this node keeps the version. */
+  /** Of a hint: the owners for which this node keeps the version. */
   readonly keptFor?: readonly string[];
 }
 
@@ -32,13 +32,28 @@ export function chipsOf(node: NodeId, copies: KeyCopies, owners: readonly NodeId
   );
   if (dots.length === 0) return owners.includes(node) && writes.size > 0 ? [nothing] : [];
   const toneOf = valueTones(copies);
-  const kept = hints.length > 0 && { keptFor: hints.map(({ target }) => target) };
+  const kept = (some: readonly string[]) =>
+    hints.length > 0 && {
+      keptFor: hints
+        .filter((hint) => hint.dots.some((dot) => some.includes(dot)))
+        .map(({ target }) => target),
+    };
   if (dots.length > listedMax)
-    return [{ kind: "count", text: `${dots.length} values`, tone: toneOf(dots.at(-1)!), ...kept }];
+    return [{ kind: "count", text: `${dots.length} values`, tone: toneOf(dots.at(-1)!), ...kept(dots) }];
   return dots.map((dot): ValueChip => {
     const write = contentOf(copies, dot);
     return write?.op === "delete"
-      ? { kind: "deleted", text: "deleted", tone: toneOf(dot), ...kept }
-      : { kind: "value", text: valueLabel(write?.value ?? null, Infinity), tone: toneOf(dot), ...kept };
+      ? { kind: "deleted", text: "deleted", tone: toneOf(dot), ...kept([dot]) }
+      : {
+          kind: "value",
+          text: valueLabel(write?.value ?? null, Infinity),
+          tone: toneOf(dot),
+          ...kept([dot]),
+        };
   });
 }
+
+/** The chips in groups that are kept for the same owners. A node's own versions are one group. */
+export const byOwners = (chips: readonly ValueChip[]): ValueChip[][] => [
+  ...Map.groupBy(chips, ({ keptFor }) => keptFor?.join()).values(),
+];

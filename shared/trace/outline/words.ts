@@ -38,7 +38,8 @@ export function assignmentOf(asked: RecordedEvent): string {
   return `${keyAsked(asked) ?? "a key"}${value === null ? "" : ` = ${visible(value)}`}`;
 }
 
-function conditionOf(asked: RecordedEvent): string {
+/** " if it is absent". Empty unless the request is a compare-and-set. */
+export function conditionOf(asked: RecordedEvent): string {
   const { value, version } = fieldOf(asked, "if") ?? {};
   if (value === null || version === 0) return " if it is absent";
   if (value !== undefined) return ` if it is ${valueText(value)}`;
@@ -51,7 +52,9 @@ export function keyTitle(asked: RecordedEvent): string {
     isRecord(options) && name in options ? `${name.toUpperCase()} ${valueText(options[name])}` : [],
   );
   const act = `${verbs.get(op) ?? op} ${assignmentOf(asked)}${conditionOf(asked)}`;
-  return [act, ...(isStrongAsked(asked) ? ["strong"] : quorums)].join(", ");
+  const counting =
+    isRecord(options) && "sloppy" in options ? [options["sloppy"] === true ? "sloppy" : "strict"] : [];
+  return [act, ...(isStrongAsked(asked) ? ["strong"] : [...quorums, ...counting])].join(", ");
 }
 
 /** Undefined unless the reply lists what was read. An import may list numbers. */

@@ -28,15 +28,18 @@ export function KeyValues({
 }) {
   const [left, right] = box.sides as [Side, Side];
   const isRepair = relation === "travels" || relation === "repaired";
-  const [toRight, toLeft] = [left.gives, right.gives];
+  const [toRight, toLeft] = [left, right].map(
+    ({ gives, isSource }) => gives && (isSource || relation === "travels"),
+  );
+  const sign = isRepair ? "differs" : relation;
   const Arrow = toRight === toLeft ? MoveHorizontal : toRight ? MoveRight : MoveLeft;
   return (
     <>
       <b className={styles["key"]} title={box.key}>
         {box.title}
       </b>
-      <Values side={left} isReplaced={relation === "repaired" && toLeft && left.isOutdated} />
-      {isRepair ? (
+      <Values side={left} isReplaced={relation === "repaired" && right.gives && left.isOutdated} />
+      {isRepair && (toRight || toLeft) ? (
         <span
           className={cx(
             styles["arrow"],
@@ -48,11 +51,11 @@ export function KeyValues({
         </span>
       ) : (
         <span className={styles["relation"]}>
-          <span aria-hidden>{signs[relation]}</span>
-          <Aloud>{spoken[relation]}</Aloud>
+          <span aria-hidden>{signs[sign]}</span>
+          <Aloud>{spoken[sign]}</Aloud>
         </span>
       )}
-      <Values side={right} isReplaced={relation === "repaired" && toRight && right.isOutdated} />
+      <Values side={right} isReplaced={relation === "repaired" && left.gives && right.isOutdated} />
     </>
   );
 }

@@ -26,6 +26,8 @@ export interface Side {
   readonly values: readonly Value[];
   /** Whether it has a newest version that the other lacks. */
   readonly gives: boolean;
+  /** Whether the next change of the other came from this node, and not from a third. */
+  readonly isSource: boolean;
   /** Whether it has only versions that were replaced. */
   readonly isOutdated: boolean;
 }
@@ -65,6 +67,7 @@ export function comparedIn(
       node: diff.pair[side]!,
       values: valuesOf(dots, now),
       gives: newest?.some((dot) => both[1 - side]?.includes(dot) !== true) === true,
+      isSource: ledgerOf(history).changeAfter(key, diff.pair[1 - side]!, at)?.from === diff.pair[side],
       isOutdated: newest?.length === 0,
     };
   });

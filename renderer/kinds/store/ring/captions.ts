@@ -107,17 +107,18 @@ function changeSentence(topic: ChangeTopic): string {
     : `${node} leaves, and its ${what} go to ${whom}`;
 }
 
-/** Which owners do not run, and who stands in. Null when there is nothing to say. */
-function troubleOf({ steps }: KeyTopic, down: RingSubject["down"]): string | null {
+/** Which owners do not run, and who holds hints. Null when there is nothing to say. */
+function troubleOf({ steps, hints }: KeyTopic, down: RingSubject["down"], isBrief = false): string | null {
   const absent = ownersOn(steps).filter((node) => down.has(node));
-  const fallbacks = steps.filter(({ role }) => role === "stand-in").map(({ node }) => node);
+  const holders = [...new Set(hints.map(({ holder }) => holder))];
+  const targets = [...new Set(hints.map(({ target }) => target))];
+  const held = `${nodesLabel(holders)} ${holders.length === 1 ? "holds" : "hold"} ${hints.length === 1 ? "a hint" : "hints"}`;
   const parts = [
     absent.length === 1 && `Owner ${absent[0]} is ${down.get(absent[0]!)!.replace(/.*failed/, "down")}`,
     absent.length > 1 && `Owners down: ${nodesLabel(absent)}`,
-    fallbacks.length > 0 &&
-      `${nodesLabel(fallbacks)} ${fallbacks.length === 1 ? "stands" : "stand"} in${absent.length > 0 ? "" : " for an owner out of reach"}`,
+    hints.length > 0 && `${held} for ${nodesLabel(targets)}`,
   ].filter((part) => part !== false);
-  return parts.length === 0 ? null : parts.join("; ");
+  return parts.length === 0 ? null : parts.slice(isBrief ? -1 : 0).join("; ");
 }
 
 function sharesSentence({ shares }: RingSubject): string {
@@ -134,7 +135,8 @@ export function captionOf(subject: RingSubject, isMagnified: boolean): string {
     return isMagnified ? "A piece of the ring, magnified" : "A key belongs to the next nodes clockwise";
   if (active !== null) return `${active} is first owner of ${percent(shares.get(active) ?? 0)} of the ring`;
   if (topic.kind === "strong") return "The crown is the leader of a Raft group";
-  return troubleOf(topic, down) ?? `The walk from the key, ${isMagnified ? "magnified" : "clockwise"}`;
+  // The line has room for one part, and the picture marks the owners that are down.
+  return troubleOf(topic, down, true) ?? `The walk from the key, ${isMagnified ? "magnified" : "clockwise"}`;
 }
 
 /** The two sentences above the large ring, which screen readers get for the small one too. */

@@ -42,7 +42,7 @@ export function KeyWalk(props: {
               <li className={cx(styles["step"], isOwner ? styles["isOwner"] : styles["passed"])}>
                 {isOwner && <b>{owners.indexOf(step.node) + 1}.</b>} {step.node}
                 {isOwner && isHalted(status) && <span className={styles["dead"]}>✕ {status}</span>}
-                {step.role === "stand-in" && <span> stands in</span>}
+                {step.role === "stand-in" && <span> holds a hint</span>}
                 {step.role === "passed" && <span> passed over{count > 1 && ` ${count} times`}</span>}
               </li>
             </Fragment>

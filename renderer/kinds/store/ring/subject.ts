@@ -26,6 +26,7 @@ export interface KeyTopic {
   readonly others?: readonly string[];
   readonly position: number;
   readonly steps: readonly WalkStep[];
+  readonly hints: readonly { readonly holder: string; readonly target: string }[];
 }
 
 export interface ChangeTopic {
@@ -89,7 +90,14 @@ export function keyTopic(
   const fallbacks = hints.map(({ holder }) => holder).filter((holder) => ring.nodes.includes(holder));
   const position = ring.position(key);
   const others = keys.filter((other) => other.startsWith(key.slice(0, 4))).slice(0, 50);
-  return { kind: "key", key, others, position, steps: walk(ring.points, position, cluster.n, fallbacks) };
+  return {
+    kind: "key",
+    key,
+    others,
+    position,
+    hints,
+    steps: walk(ring.points, position, cluster.n, fallbacks),
+  };
 }
 
 /** Null for the only node. `positions` are those of the stored keys. */

@@ -100,7 +100,7 @@ export function walkNotes(
     { text: abbreviate(key, others, 14), shorter: abbreviate(key, others, 7), tone: "key", beside },
     ...along.discs.flatMap((disc): Note[] => {
       if (disc.look === "down") return [{ text: down.get(disc.node) ?? "", tone: "down", beside: disc }];
-      return disc.look === "stand-in" ? [{ text: "stand-in", tone: "plain", beside: disc }] : [];
+      return disc.look === "stand-in" ? [{ text: "hint", tone: "plain", beside: disc }] : [];
     }),
   ];
 }

@@ -46,9 +46,12 @@ function judgeHolding({ view, node, at, values, keptFor }: Holding, { truth, sub
   const own = truth.dots(node, key, at);
   const hints = own.length > 0 || keptFor === undefined ? [] : truth.hints(node, key, at);
   const real = truth.values(key, [...own, ...hints.flatMap(({ dots }) => dots)]);
-  const targets = hints.map(({ target }) => target);
+  const isCounted = values.join() === `${real.length} values`;
+  const targets = hints.flatMap(({ target, dots }) =>
+    (isCounted ? values : truth.values(key, dots)).map((value) => `${value} for ${target}`),
+  );
   return [
-    ...(values.join() === `${real.length} values` ? [] : same(`value: ${view}, ${node}`, values, real)),
+    ...(isCounted ? [] : same(`value: ${view}, ${node}`, values, real)),
     ...same(`hint: ${view}, ${node}`, keptFor ?? [], targets),
   ];
 }

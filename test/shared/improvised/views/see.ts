@@ -84,7 +84,7 @@ export function see(history: History, subject: Subject, at: number): Seen {
           node,
           at,
           values: withoutNothing(textsOf(chips)),
-          keptFor: chips[0]?.keptFor ?? [],
+          keptFor: chips.flatMap(({ text, keptFor = [] }) => keptFor.map((owner) => `${text} for ${owner}`)),
         };
       }),
       ...inspected.map(({ node, values }) => ({ view: "inspector", node, at, values: textsOf(values) })),

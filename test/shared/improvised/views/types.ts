@@ -6,7 +6,7 @@ export interface Holding {
   readonly node: string;
   readonly at: number;
   readonly values: readonly string[];
-  /** Absent in a view without hints. */
+  /** Each as "value for owner". Absent in a view without hints. */
   readonly keptFor?: readonly string[];
 }
 

@@ -33,6 +33,8 @@ export interface Change {
   readonly event: RecordedEvent;
   readonly key: Key;
   readonly by: Carrier;
+  /** The node whose message brought it, where that is known. */
+  readonly from?: NodeId | undefined;
   /** Undefined for a handover until somebody asks, because its event does not name versions. */
   held: StoredDots | undefined;
 }
@@ -153,6 +155,11 @@ export class Ledger {
     return changes?.[countUntil(changes, at) - 1];
   }
 
+  changeAfter(key: Key, node: NodeId, at: TimeMs): Change | undefined {
+    const changes = this.#entries.get(key)?.changes.get(node);
+    return changes?.[countUntil(changes, at)];
+  }
+
   /** Whether a write of the key is known to have failed to reach the node between two times. */
   hasMissed(key: Key, node: NodeId, from: TimeMs, to: TimeMs): boolean {
     const times = this.#entries.get(key)?.missed?.get(node) ?? [];
@@ -266,7 +273,8 @@ export class Ledger {
     const dots = fieldOf(event, "dots") ?? (isSingle ? [dot ?? []].flat() : null);
     const isForgotten = !this.#hasTombstones && event.op === "delete" && isSingle;
     const held = isForgotten ? "" : dots === null ? undefined : joinedDots(dots);
-    const change = { event, key, by: carrierOf(event, this.#received.get(event.node)), held };
+    const received = this.#received.get(event.node);
+    const change = { event, key, by: carrierOf(event, received), from: received?.peer, held };
     this.#change(change);
     if (change.by !== "write" && change.by !== "other") insertSorted(this.#mends, change, inTime);
   }

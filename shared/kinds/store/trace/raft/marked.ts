@@ -1,5 +1,8 @@
 /** The entries of the Raft logs that a subject is about: those of its write, or else of its key's newest version. */
 import type { TimeMs } from "../../../../ids.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import { conditionOf } from "../../../../trace/outline/words.ts";
+import { isRequest } from "../../../../trace/requests.ts";
 import type { History } from "../../../../trace/history.ts";
 import type { Subject } from "../../../../trace/subject.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
@@ -23,13 +26,25 @@ export function markedEntries(
   const isWrite = request !== null && eventsOfRequest(history, request).every(({ op }) => op !== "get");
   const write = isWrite ? request : strongVersions(history, key, at).at(-1)?.request;
   const found = new Map<string, MarkedEntry>();
-  for (const event of write === undefined ? [] : eventsOfRequest(history, write)) {
-    if (at !== null && event.at > at) break;
+  const events = (write === undefined ? [] : eventsOfRequest(history, write)).filter(
+    (event) => at === null || event.at <= at,
+  );
+  const comparison = describeComparison(events);
+  for (const event of events) {
     const { index: first = 0, entries = [] } = detailOf(event, "raft-append");
     for (const [offset, { term = 0, text = "", request: own }] of entries.entries())
-      if (own === write) found.set(`${first + offset} ${term}`, { index: first + offset, term, text });
+      if (own === write)
+        found.set(`${first + offset} ${term}`, { index: first + offset, term, text: text + comparison });
   }
   return [...found.values()];
+}
+
+/** The text of an entry lacks the condition of a compare-and-set. One that fails is committed, and changes no key. */
+function describeComparison(events: readonly RecordedEvent[]): string {
+  const began = events.find(isRequest);
+  const condition = began === undefined ? "" : conditionOf(began);
+  const hasFailed = events.some((event) => detailOf(event, "reply").error === "compare_failed");
+  return condition !== "" && hasFailed ? `${condition}. The compare failed, so nothing changed.` : condition;
 }
 
 /** Another leader may have put another entry at the same index. */

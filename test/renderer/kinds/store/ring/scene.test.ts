@@ -31,7 +31,14 @@ function subjectOf(ring: Ring, topic: RingSubject["topic"], dots: readonly numbe
 
 function walking(ring: Ring, key: string, n: number, standIns: readonly string[] = []): RingSubject {
   const position = ring.position(asKey(key));
-  return subjectOf(ring, { kind: "key", key, position, steps: walk(ring.points, position, n, standIns) });
+  const hints = standIns.map((holder) => ({ holder, target: "node-2" }));
+  return subjectOf(ring, {
+    kind: "key",
+    key,
+    position,
+    hints,
+    steps: walk(ring.points, position, n, standIns),
+  });
 }
 
 function changing(
@@ -109,8 +116,8 @@ describe("the picture of the ring", () => {
       "node-1 full",
       "node-3 stand-in",
     ]);
-    expect(notes.map(({ text }) => text)).toEqual(["cart", "killed", "stand-in"]);
-    expect(captionOf(subject, true)).toBe("Owner node-2 is killed; node-3 stands in");
+    expect(notes.map(({ text }) => text)).toEqual(["cart", "killed", "hint"]);
+    expect(captionOf(subject, true)).toBe("node-3 holds a hint for node-2");
   });
 
   it("says in the small lens whose arc a joining node has taken", () => {
