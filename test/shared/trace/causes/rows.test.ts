@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { markedEntries } from "../../../../shared/kinds/store/trace/raft/marked.ts";
 import { eventsIn, Inquiry } from "../../../../shared/trace/causes/explanation.ts";
 import { findingsOf, questionsAbout } from "../../../../shared/trace/causes/questions.ts";
 import { explainRow } from "../../../../shared/trace/causes/rows.ts";
@@ -13,9 +14,9 @@ import { recorded } from "../events.ts";
 const node = "node-1";
 const write = { node, key: "seat", value: "sold" };
 
-async function started(): Promise<DrivenLab> {
+async function started(nodes = 3): Promise<DrivenLab> {
   const lab = new DrivenLab("slow");
-  await lab.call("cluster.new", { nodes: 3, preset: "lab" });
+  await lab.call("cluster.new", { nodes, preset: "lab" });
   return lab;
 }
 
@@ -121,4 +122,69 @@ it("a part of a session links only to events that it has", async () => {
     const ids = rows.flatMap((row) => eventsIn(explainRow(inquiry, row)?.sentences ?? []));
     expect(new Set(ids.map((id) => inquiry.history.event(id) !== undefined))).toEqual(new Set([true]));
   }
+});
+
+/** Among five nodes, its owners are nodes 3, 2 and 4. */
+const order = { node: "node-2", key: "order:2026:10492", value: "paid" };
+const strong = { ...write, consistency: "strong" } as const;
+
+it("a strict write gives up early, counts no hint, and is read all the same", async () => {
+  const lab = await started(5);
+  await lab.call("node.kill", { node: "node-4" });
+  await Promise.allSettled([lab.call("data.put", { ...order, w: 3, sloppy: false })]);
+  await lab.pass(3_000);
+  expect(answerOf(lab, "request")).toContain(
+    "W 3 could no longer be reached, so node-2 gave up without waiting for node-3. The hint on node-1 does not count in a strict quorum.",
+  );
+  expect(outlineOf(recorded(lab.recorded()).history).rows.at(-1)?.title).toContain("W 3, strict");
+  await lab.call("data.get", { node, key: order.key });
+  expect(answerOf(lab, "request")).toContain("This write had failed");
+});
+
+it("a write that was forwarded across a fresh cut names the owner in reach", async () => {
+  const lab = await started(5);
+  await lab.call("partition.make", {
+    kind: "custom",
+    groups: [
+      [node, "node-2", "node-3"],
+      ["node-4", "node-5"],
+    ],
+  });
+  await Promise.allSettled([lab.call("data.put", { ...order, node: "node-5" })]);
+  expect(answerOf(lab, "request")).toMatch(
+    /node-5 is not an owner.* did not know of the cut yet, and could have reached the owner node-4/,
+  );
+});
+
+it("a failed compare names both values, and its entry says that it changed nothing", async () => {
+  const lab = await started();
+  await lab.call("data.put", strong);
+  await Promise.allSettled([lab.call("data.put", { ...strong, value: "mine", if: { value: "free" } })]);
+  expect(answerOf(lab, "request")).toBe(
+    "The client expected “free”, but the key had “sold”, so nothing changed.",
+  );
+  const { history } = recorded(lab.recorded());
+  expect(markedEntries(history, outlineOf(history).rows.at(-1)!.subject, null)[0]?.text).toMatch(
+    /mine if it is .?free.*nothing changed/,
+  );
+});
+
+it("a strong write says when a new leader has overwritten its entry", async () => {
+  const lab = await started();
+  await lab.call("data.put", strong);
+  await lab.call("partition.make", { kind: "isolate", node });
+  await Promise.allSettled([lab.call("data.put", strong)]);
+  await lab.pass(30_000);
+  expect(answerOf(lab, "request")).not.toContain("overwrote");
+  await lab.call("partition.heal", {});
+  await lab.pass(20_000);
+  expect(answerOf(lab, "request")).toContain("A new leader later overwrote its entry on node-1");
+});
+
+it("a load divides its failures by outcome", async () => {
+  const lab = await started(2);
+  await lab.call("node.kill", { node });
+  await lab.call("load.set", { running: true, opsPerSecond: 2 });
+  await lab.pass(5_000);
+  expect(answerOf(lab, "load")).toMatch(/^\d+ failed: \d+ with “no quorum”.* Choose one/);
 });

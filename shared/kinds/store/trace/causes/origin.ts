@@ -19,6 +19,7 @@ import {
 } from "../../../../trace/causes/explanation.ts";
 import { isJoined } from "../../../../trace/cluster.ts";
 import { keyStoryOf, type Read } from "./key-story.ts";
+import { describeFailedWrite } from "./failed-write.ts";
 import { otherKeyOf } from "./other-key.ts";
 import type { Claim } from "../../../../trace/claims/claim.ts";
 import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
@@ -73,6 +74,14 @@ export function explainRead(inquiry: Inquiry, { flow, reply, answers }: Read): D
   });
   const other =
     held.size > 0 ? { answer: [], sentences: [] } : otherKeyOf(inquiry, flow.key, reply, "eventual");
+  const failures = writes.flatMap((write) =>
+    describeFailedWrite(
+      inquiry,
+      inquiry.history.event(write.request ?? 0)?.request,
+      reply,
+      writes.length > 1 ? describeVersion(write) : undefined,
+    ),
+  );
   const readers = answers.map(({ node }) => node);
   const answered = claiming(
     `${listed(readers)} answered the read.`,
@@ -90,7 +99,7 @@ export function explainRead(inquiry: Inquiry, { flow, reply, answers }: Read): D
     answer:
       writes.length === 0
         ? [...other.answer, nothing]
-        : [...describeWriters(writes, flow.key, reply), answered],
+        : [...describeWriters(writes, flow.key, reply), ...failures, answered],
     sentences: [...other.sentences, ...ways, inquiry.tell(reply)],
   };
 }

@@ -8,11 +8,13 @@ import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { beginsStrong, isReply, requestOf } from "../../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
-import { detailOf, fieldOf } from "../../../../trace/typed.ts";
+import { fieldOf } from "../../../../trace/typed.ts";
 import { flowOf } from "../flow.ts";
 import { strongFlowOf } from "../raft/flow.ts";
 import { unreadinessOf } from "./absence.ts";
 import { strongObstaclesOf } from "./majority.ts";
+import { describeShortfall } from "./shortfall.ts";
+import { describeFailedCompare, overwritesOf } from "./strong-failure.ts";
 import { comparedVersion } from "./strong.ts";
 import { obstaclesOf } from "./waiting.ts";
 import { nounOf, storesOf } from "./write.ts";
@@ -101,53 +103,18 @@ function describeError(
 ): { answer: Claimed[]; sentences: Sentence[] } {
   const error = fieldOf(reply, "error") ?? "unknown";
   const obstacles = reasonsFor(inquiry, error, began, reply);
+  const details =
+    describeShortfall(inquiry, began, reply) ?? describeFailedCompare(inquiry.history, began, reply);
   const meaning =
-    describeShortfall(inquiry, began, reply) ??
-    (beginsStrong(began) ? strongMeanings : meanings).get(error) ??
-    `It was refused with the error ${error}.`;
+    (beginsStrong(began) ? strongMeanings : meanings).get(error) ?? `It was refused with the error ${error}.`;
   return {
     answer: [
       ...claimedCause(inquiry.history, obstacles, reply, began.at),
       ...describeFounding(inquiry, began, reply),
-      claiming(meaning, is(reply, { has: { ok: false } })),
+      ...(details ?? [meaning]).map((each) => claiming(each, is(reply, { has: { ok: false } }))),
     ],
     sentences: [...obstacles, inquiry.tell(reply)],
   };
-}
-
-/** Who answered an eventual request that had too few answers. */
-function describeShortfall(
-  { history }: Inquiry,
-  began: RecordedEvent,
-  reply: RecordedEvent,
-): Claimed | undefined {
-  const { answered = [], error } = detailOf(reply, "reply");
-  const flow = began.request && flowOf(history, began.request);
-  if (!flow || (error !== "quorum_not_met" && error !== "timed_out")) return undefined;
-  if (answered.length > 0) {
-    const letter = began.op === "get" ? "r" : "w";
-    const wanted = detailOf(began, "request").options?.[letter];
-    const quorum =
-      typeof wanted === "number" && wanted > answered.length
-        ? `but ${letter.toUpperCase()} was ${wanted}`
-        : "which was not a quorum";
-    return claiming(
-      `Only ${nodeList(answered)} answered${error === "timed_out" ? " in time" : ""}, ${quorum}.`,
-      is(reply, { has: { answered } }),
-    );
-  }
-  const forward = flow.legs.findLast(({ kind }) => kind === "forward");
-  if (
-    error !== "timed_out" ||
-    forward === undefined ||
-    forward.refused !== null ||
-    (forward.answeredAt ?? Infinity) <= reply.at
-  )
-    return undefined;
-  return claiming(
-    `${forward.from} forwarded the ${nounOf(began)} to ${forward.to}, and got no answer in time.`,
-    is({ id: forward.sent }, { name: "FORWARD", node: forward.from, peer: forward.to }),
-  );
 }
 
 function reasonsFor(inquiry: Inquiry, error: string, began: RecordedEvent, reply: RecordedEvent): Sentence[] {
@@ -175,6 +142,12 @@ function remainsOf(
       summary: [claiming(words, is(applied, { name: "raft-apply", mentions: [request!] }))],
       events: [applied],
     };
+  }
+  const overwrites = overwritesOf(history, began);
+  if (overwrites.length > 0) {
+    const words = `A new leader later overwrote its entry on ${nodeList([...new Set(overwrites.map(({ node }) => node))])}, so it had no effect.`;
+    const claims = overwrites.map((event) => is(event, { name: "raft-append" }));
+    return { summary: [claiming(words, ...claims)], events: overwrites };
   }
   const events = storesOf(all);
   const words = `${nodeList(events.map(({ node }) => node))} stored the ${nounOf(began)} all the same, so later reads may see it.`;

@@ -19,6 +19,7 @@ import {
 import { obstacleOn, obstacleSentences } from "../../../../trace/causes/hindrance.ts";
 import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";
+import { describeFailedWrite } from "./failed-write.ts";
 import { otherKeyOf } from "./other-key.ts";
 import { nounOf } from "./write.ts";
 
@@ -102,7 +103,10 @@ export function explainStrongOrigin(inquiry: Inquiry, key: Key, event: RecordedE
   const before = way.filter((each) => each !== undefined && each.at <= event.at);
   return {
     question,
-    answer: [claiming(versionSentence(version, key), is(event, { mentions: shown }))],
+    answer: [
+      claiming(versionSentence(version, key), is(event, { mentions: shown })),
+      ...describeFailedWrite(inquiry, version.request, event),
+    ],
     sentences: distinct(tellAll(inquiry, flow?.began, ...before, event)),
   };
 }

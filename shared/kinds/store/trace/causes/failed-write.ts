@@ -1,0 +1,32 @@
+/** Says of a version that a read returned that its write had failed. */
+import type { RequestId } from "../../../../ids.ts";
+import { type Inquiry, is } from "../../../../trace/causes/explanation.ts";
+import { interruptionOf } from "../../../../trace/causes/unanswered.ts";
+import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import { isReply, isRequest } from "../../../../trace/requests.ts";
+import { eventsOfRequest } from "../../../../trace/subjects.ts";
+import { fieldOf } from "../../../../trace/typed.ts";
+import { nounOf } from "./write.ts";
+
+/** `version` tells it from the others, if the read found several. */
+export function describeFailedWrite(
+  { history }: Inquiry,
+  request: RequestId | undefined,
+  read: RecordedEvent,
+  version?: string,
+): Claimed[] {
+  const events = request === undefined ? [] : eventsOfRequest(history, request);
+  const [began, reply] = [events.find(isRequest), events.find(isReply)];
+  if (began === undefined || (reply !== undefined && fieldOf(reply, "ok") !== false)) return [];
+  const end = reply ?? interruptionOf(history, began);
+  if (end === undefined || end.at > read.at) return [];
+  return [
+    claiming(
+      `${version === undefined ? `This ${nounOf(began)}` : `The write of ${version}`} had failed, but took effect all the same.`,
+      reply
+        ? is(reply, { has: { ok: false } })
+        : { kind: "none", of: { node: began.node, name: "reply", request }, after: began.id, before: end.id },
+    ),
+  ];
+}

@@ -1,0 +1,115 @@
+/** Says how an eventual request fell short: who answered, who was not waited for, and where it was forwarded. */
+import { nodeList } from "../../../../trace/causes/cause.ts";
+import { type Inquiry, is } from "../../../../trace/causes/explanation.ts";
+import { obstacleOn, outageOf } from "../../../../trace/causes/hindrance.ts";
+import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
+import { firstOfLab, isJoined } from "../../../../trace/cluster.ts";
+import type { RecordedEvent } from "../../../../trace/event.ts";
+import type { History } from "../../../../trace/history.ts";
+import { detailOf, isLab } from "../../../../trace/typed.ts";
+import { flowOf, type Leg, type RequestFlow } from "../flow.ts";
+import { avoidanceOf } from "./absence.ts";
+import { nounOf } from "./write.ts";
+
+/** Undefined when there is no more to say than what the error means. */
+export function describeShortfall(
+  inquiry: Inquiry,
+  began: RecordedEvent,
+  reply: RecordedEvent,
+): Claimed[] | undefined {
+  const { history } = inquiry;
+  const { error } = detailOf(reply, "reply");
+  const flow = began.request && flowOf(history, began.request);
+  if (!flow || (error !== "quorum_not_met" && error !== "timed_out")) return undefined;
+  const answers = describeAnswers(history, flow, reply);
+  if (answers !== undefined) return [answers, ...describeHints(history, flow)];
+  const forward = flow.legs.findLast(({ kind }) => kind === "forward");
+  const isUnanswered = forward?.refused === null && (forward.answeredAt ?? Infinity) > reply.at;
+  return error === "timed_out" && isUnanswered ? describeForward(inquiry, flow, forward) : undefined;
+}
+
+function describeAnswers(history: History, flow: RequestFlow, reply: RecordedEvent): Claimed | undefined {
+  const { answered = [], error } = detailOf(reply, "reply");
+  const letter = flow.op === "get" ? "R" : "W";
+  const wanted = detailOf(flow.began, "request").options?.[letter.toLowerCase()];
+  const isNamed = typeof wanted === "number" && wanted > answered.length;
+  const open =
+    error === "quorum_not_met"
+      ? openLegs(history, flow, flow.decided ?? reply).filter(({ to }) => !answered.includes(to))
+      : [];
+  if (open.length > 0)
+    return claiming(
+      `${isNamed ? `${letter} ${wanted}` : "The quorum"} could no longer be reached, so ${flow.coordinator} gave up without waiting for ${nodeList([...new Set(open.map(({ to }) => to))])}.`,
+      is(reply, { has: { error: "quorum_not_met" } }),
+      ...open.map(({ sent, from, to }) => is({ id: sent }, { node: from, peer: to })),
+    );
+  if (answered.length === 0) return undefined;
+  return claiming(
+    `Only ${nodeList(answered)} answered${error === "timed_out" ? " in time" : ""}, ${isNamed ? `but ${letter} was ${wanted}` : "which was not a quorum"}.`,
+    is(reply, { has: { answered } }),
+  );
+}
+
+/** The questions whose answers could still have come and counted when the coordinator decided. */
+const openLegs = (history: History, flow: RequestFlow, decided: RecordedEvent): Leg[] =>
+  flow.legs
+    .filter(
+      ({ kind }) =>
+        kind === "copy" || kind === "read" || (kind === "hint" && isStrict(history, flow) === false),
+    )
+    .filter(
+      ({ from, sentAt, inTime, refused }) =>
+        from === flow.coordinator && sentAt <= decided.at && !inTime && refused === null,
+    )
+    .filter(
+      ({ to, answered, lost }) =>
+        answered !== null || (lost === null && outageOf(history, to, decided, decided) === undefined),
+    );
+
+/** Null when it is not known: scenarios and joined nodes may not record a request's options. */
+function isStrict(history: History, { began }: RequestFlow): boolean | null {
+  const asked = detailOf(began, "request").options?.["sloppy"];
+  if (asked !== undefined) return asked === false;
+  if (isJoined(history) || history.lab.some((act) => isLab(act, "step"))) return null;
+  return detailOf(firstOfLab(history), "cluster").replication?.["sloppy"] !== true;
+}
+
+function describeHints(history: History, flow: RequestFlow): Claimed[] {
+  const hints = flow.hints.filter(({ holder }) => !flow.owners.includes(holder));
+  if (hints.length === 0 || isStrict(history, flow) !== true) return [];
+  const holders = nodeList([...new Set(hints.map(({ holder }) => holder))]);
+  return [
+    claiming(
+      `${hints.length === 1 ? `The hint on ${holders} does` : `The hints on ${holders} do`} not count in a strict quorum.`,
+      ...hints.map(({ event, holder }) => is({ id: event }, { name: "hint-kept", node: holder })),
+    ),
+  ];
+}
+
+function describeForward(
+  inquiry: Inquiry,
+  { began, owners, legs }: RequestFlow,
+  { from, to, sent, lostReason }: Leg,
+): Claimed[] {
+  const { history } = inquiry;
+  const send = history.event(sent)!;
+  const forwarded = claiming(
+    `${from}${owners.includes(from) ? "" : " is not an owner, so it"} forwarded the ${nounOf(began)} to ${to}, and got no answer in time.`,
+    is(send, { name: "FORWARD", node: from, peer: to }),
+  );
+  const between = (sender: string, receiver: string, fate?: string) =>
+    obstacleOn(history, { sender, receiver, from: send, to: send, fate });
+  const cut = lostReason === "blocked" ? between(from, to, lostReason) : undefined;
+  if (cut === undefined || avoidanceOf(inquiry, to, send, send).length > 0) return [forwarded];
+  const reachable = owners
+    .filter((owner) => owner !== from && !legs.some((leg) => leg.to === owner))
+    .filter(
+      (owner) => !between(from, owner) && !between(owner, from) && !outageOf(history, owner, send, send),
+    );
+  const instead =
+    reachable.length === 0
+      ? ""
+      : `, and could have reached the ${reachable.length === 1 ? "owner" : "owners"} ${nodeList(reachable)}`;
+  const fault = cut.event.name === "partition" ? "cut" : "blocked link";
+  return [forwarded, claiming(`${from} did not know of the ${fault} yet${instead}.`, ...cut.claims)];
+}
