@@ -300,10 +300,12 @@ describe("data", () => {
     await fail(false);
     await fill("a", "1");
     await send();
+    await fill("a", "1");
     await page.getByText("Answers (1)").click();
     await page.getByText("It may have happened, or may still happen.").first().waitFor();
     await fail(true);
     await send();
+    await fill("a", "1");
     await page.getByText("Answers (2)").click();
     await page.getByText("It certainly had no effect").first().waitFor();
   });
