@@ -57,7 +57,7 @@ describe("the window for everybody", () => {
     await real.command("Three things to try");
     await page.getByText("Write a value and follow it").click();
     await button("Write drink = tea").click();
-    await page.getByText(/each hold a copy/).waitFor();
+    await page.getByText(/have stored “tea”/).waitFor();
     await axe.look("a card", '[data-part="inspector"]');
     await page.keyboard.press("l");
     await page.getByRole("main", { name: "Lecture mode" }).waitFor();

@@ -20,6 +20,6 @@ it("a storm stays among the warnings, because it ends no node", async () => {
   }
   await tell("n0", "handlers.gossip()");
   await button("1 warning").waitFor();
-  await panel("inspector").getByText("A storm of messages").waitFor();
+  await panel("details").getByText("A storm of messages").waitFor();
   expect(complaints).toEqual([]);
 });
