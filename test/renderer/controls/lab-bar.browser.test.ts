@@ -11,7 +11,6 @@ const press = (name: string) => bar().getByRole("button", { name, exact: true })
 const choose = (name: string) => real.page.getByRole("menuitem", { name }).last().click();
 const form = () => real.page.getByRole("dialog");
 const inspector = () => real.panel("inspector").getByRole("article");
-const sees = (text: string | RegExp) => real.page.getByText(text).first().waitFor();
 const chips = () => bar().getByRole("listitem").allTextContents();
 const hasChips = (...labels: string[]) => expect.poll(chips).toEqual(labels);
 const statusOf = async (node: string) => (await real.running.node(node)).status;
