@@ -226,7 +226,7 @@ const firstHunt: Scene = {
   async play({ page, take }) {
     await dropFile(page, "session.lightcone", huntedSession("first-hunt.md", / hunt /));
     await sees(page, "Recorded session");
-    await labelOf(page, "read: nothing").first().click();
+    await pictureOf(page).getByText("read: nothing").first().click();
     await page.keyboard.press("y");
     await sees(page, "The two quorums have no replica in common.");
     await take("first-hunt");
