@@ -1,17 +1,22 @@
 /** The style of the store's stories. Imports and sketches have it too, because they name no kind. */
+import { memoise } from "../../../memoise.ts";
 import { messageLabel, readValues } from "../../../pictures/story/labels.ts";
 import { type Ends, plainStyle, type StoryStyle } from "../../../pictures/story/style.ts";
 import type { Arrow } from "../../../pictures/story/types.ts";
 import { carriedBy, heldAt, storedValues, type Values } from "../../../pictures/story/values.ts";
 import { writtenMessageLabel } from "../../../pictures/story/written.ts";
+import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { isWritten } from "../../../trace/imported.ts";
 import { isReply } from "../../../trace/requests.ts";
+import { changesRole } from "../trace/raft/role-spans.ts";
 import { campaignLabel } from "./campaigns.ts";
 import { isTold, storeContext, storePlot } from "./plot.ts";
 import { isOfStrongKey, isUsedAsStrong, roleBands, strongValues } from "./raft.ts";
 import { raftStates } from "./states.ts";
+
+const roleChanges = memoise((history: History) => listOf(history, changesRole));
 
 function arrowOf(send: RecordedEvent, { from, to }: Ends, values: Values, key: string | null): Arrow {
   if (send.name === "READ_REPLY" && send.key === key && values.isStrong !== true) {
@@ -70,4 +75,6 @@ export const storeStyle: StoryStyle = {
   messageWords: (send, history) => ({ label: stubLabel(history, send) }),
   arrow: arrowOf,
   states: raftStates,
+  // A leader steps down without a mark.
+  revision: (history) => roleChanges(history)().length,
 };
