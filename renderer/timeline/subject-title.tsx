@@ -70,10 +70,8 @@ export function KeyChoice() {
   );
 }
 
-/** "2:58 to 4:31", or nothing without a chosen span. */
-export function useSpanText(): string {
-  return useLab(({ subject, history }) => {
-    const ends = subject?.span ? [subject.span.from, subject.span.to] : [];
-    return [...new Set(ends.map((at) => minutesText(at - history.first)))].join(" to ");
-  });
-}
+/** The moment that the views show of a chosen span, or nothing. The picture may begin before the span does. */
+export const useSpanText = (): string =>
+  useLab(({ subject, cursor, history }) =>
+    subject?.span && cursor !== null ? `the cluster at ${minutesText(cursor - history.first)}` : "",
+  );
