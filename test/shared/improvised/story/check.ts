@@ -1,11 +1,11 @@
 /** Checks that the picture of each row of the outline is true. */
 import type { Check } from "../checks.ts";
 import { picturesOf, type RowPicture } from "../picture.ts";
-import * as faults from "./faults.ts";
+import { faultRules } from "./faults.ts";
 import { Truth } from "./truth.ts";
-import * as values from "./values.ts";
+import { valueRules } from "./values.ts";
 
-const rules = Object.values({ ...faults, ...values });
+const rules = [...faultRules, ...valueRules];
 
 export const flawsOf = (drawn: RowPicture, truth: Truth): string[] =>
   rules.flatMap((rule) => [...new Set(rule(drawn, truth))]).map((flaw) => `${flaw} (${drawn.row.id})`);

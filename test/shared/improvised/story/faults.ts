@@ -35,7 +35,7 @@ function claimsOf(fault: Fault): string[] {
 const timeOf = ({ story }: RowPicture, x: number | null) =>
   story.columns.find((column) => column.x === x)?.at;
 
-export const faultsInForce: Rule = function* (drawn, truth) {
+const faultsInForce: Rule = function* (drawn, truth) {
   const { columns, faults } = drawn.story;
   const times = truth.changes.filter(({ event }) => isInSpan(drawn, event)).map(({ event }) => event.at);
   const afterActs = [...new Set([spanOf(drawn).from, ...times])].map((at) => ({
@@ -62,7 +62,7 @@ export const faultsInForce: Rule = function* (drawn, truth) {
 
 const actWords: Readonly<Record<string, string>> = { wipe: "disk wiped", "node-removed": "removed" };
 
-export const singleActs: Rule = function* (drawn, { acts, locals }) {
+const singleActs: Rule = function* (drawn, { acts, locals }) {
   const { faults, marks } = drawn.story;
   for (const act of acts.filter((each) => each.name in actWords && isInSpan(drawn, each))) {
     const [words, { node }] = [actWords[act.name], fields(act)];
@@ -95,13 +95,13 @@ export const singleActs: Rule = function* (drawn, { acts, locals }) {
   }
 };
 
-export const faultShapes: Rule = function* (drawn) {
+const faultShapes: Rule = function* (drawn) {
   for (const fault of drawn.story.faults)
     if (isInSight(drawn, fault) && shapesOf(drawn, fault.event).length === 0)
       yield `fault without a shape: ${fault.text}`;
 };
 
-export const heals: Rule = function* (drawn, { acts }) {
+const heals: Rule = function* (drawn, { acts }) {
   const said = drawn.picture.layers
     .flat()
     .filter((shape) => shape.kind === "text" && shape.text === "healed");
@@ -120,7 +120,7 @@ const zigzagsOf = (drawn: RowPicture, id: number) =>
     return { left: first[0], right: shape.points.at(-1)![0], y: (first[1] + second[1]) / 2 };
   });
 
-export const zigzags: Rule = function* (drawn) {
+const zigzags: Rule = function* (drawn) {
   const segments = drawn.picture.ways
     .filter(({ part }) => "to" in part)
     .flatMap(({ points }) => points.slice(1).map((end, index) => [points[index]!, end] as const));
@@ -133,7 +133,7 @@ export const zigzags: Rule = function* (drawn) {
 };
 
 /** A zigzag lies only between nodes that are apart. Where zigzags do not tell all of a cut, words do. */
-export const sides: Rule = function* (drawn) {
+const sides: Rule = function* (drawn) {
   for (const fault of drawn.story.faults) {
     if (fault.kind !== "partition" || !isInSight(drawn, fault)) continue;
     const lines = zigzagsOf(drawn, fault.event);
@@ -151,7 +151,7 @@ export const sides: Rule = function* (drawn) {
   }
 };
 
-export const causesFirst: Rule = function* (drawn, truth) {
+const causesFirst: Rule = function* (drawn, truth) {
   for (const { part, points } of drawn.picture.ways) {
     if (!isInSpan(drawn, part.from.lead)) continue;
     if ("to" in part) {
@@ -190,3 +190,5 @@ export const causesFirst: Rule = function* (drawn, truth) {
     }
   }
 };
+
+export const faultRules = [faultsInForce, singleActs, faultShapes, heals, zigzags, sides, causesFirst];

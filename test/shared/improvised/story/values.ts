@@ -55,7 +55,7 @@ function pastOf({ locals, byRequest }: Truth, { key, isStrong }: Subject) {
   return { copies: Map.groupBy(copies, ({ node }) => node), texts };
 }
 
-export const bands: Rule = function* (drawn, truth) {
+const bands: Rule = function* (drawn, truth) {
   const { story, row } = drawn;
   const { copies, texts } = pastOf(truth, row.subject);
   const probes = probesOf(drawn);
@@ -77,7 +77,7 @@ export const bands: Rule = function* (drawn, truth) {
   }
 };
 
-export const roles: Rule = function* (drawn, truth) {
+const roles: Rule = function* (drawn, truth) {
   const turns = truth.locals.filter(({ name }) => name === "raft-role" || name === "start");
   for (const probe of probesOf(drawn))
     for (const { node, text } of drawn.story.roles.filter((role) => covers(role, probe.x))) {
@@ -122,7 +122,7 @@ const isFailureOf = (act: RecordedEvent, asked: RecordedEvent): boolean =>
   );
 
 /** Each client that got no answer is drawn, and no other is said to have got none. */
-export const clients: Rule = function* (drawn, { acts }) {
+const clients: Rule = function* (drawn, { acts }) {
   const [{ faults, bars }, { key, isStrong }] = [drawn.story, drawn.row.subject];
   const failed = acts
     .filter((act) => act.name === "request-failed" && fields(act)["key"] === key)
@@ -142,7 +142,7 @@ export const clients: Rule = function* (drawn, { acts }) {
   }
 };
 
-export const requests: Rule = function* (drawn, truth) {
+const requests: Rule = function* (drawn, truth) {
   const [{ story, row }, end] = [drawn, endOf(spanOf(drawn).to)];
   const isOwn = (event: RecordedEvent) =>
     event.key === row.subject.key && (fields(event)["consistency"] === "strong") === row.subject.isStrong;
@@ -178,7 +178,7 @@ export const requests: Rule = function* (drawn, truth) {
   }
 };
 
-export const hints: Rule = function* (drawn, { locals }) {
+const hints: Rule = function* (drawn, { locals }) {
   const { key, isStrong } = drawn.row.subject;
   for (const hint of locals) {
     if (hint.name !== "hint-kept" || hint.key !== key || isStrong || !isInSpan(drawn, hint)) continue;
@@ -191,7 +191,7 @@ export const hints: Rule = function* (drawn, { locals }) {
   }
 };
 
-export const elections: Rule = function* (drawn, { locals }) {
+const elections: Rule = function* (drawn, { locals }) {
   const turns = locals.filter(({ name }) => name === "raft-role");
   for (const turn of turns.filter(
     (each) => fields(each)["role"] === "candidate" && drawn.story.markOf.has(each.id),
@@ -201,3 +201,5 @@ export const elections: Rule = function* (drawn, { locals }) {
     if (drawn.story.markOf.get(first.id)?.label == null) yield `election without a cause: event ${turn.id}`;
   }
 };
+
+export const valueRules = [bands, roles, clients, requests, hints, elections];
