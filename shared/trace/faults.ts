@@ -79,10 +79,6 @@ function periodAt(history: History, moment: Moment): Period | undefined {
   return periods[lowerBound(periods, ({ from }) => timeOrder(from, moment) <= 0) - 1];
 }
 
-function faultsOfNode(history: History, node: string, moment: Moment): NodeFault[] {
-  return periodAt(history, moment)?.ofNodes.filter((fault) => fault.node === node) ?? [];
-}
-
 /** The faults at the moment `from`, if there are any, and each change of them until `to`. */
 export function faultsDuring(history: History, from: TimeMs, to: TimeMs): Period[] {
   const worded = periodsIn(history).filter(
