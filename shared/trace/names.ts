@@ -334,7 +334,7 @@ export const labEvents = {
   },
   note: { text },
 };
-/** The lab's events about its own requests. They are no acts on the cluster. */
+/** The lab's events about its own requests. They do not act on the cluster. */
 export const requestNotes = ["request-sent", "request-failed", "demonstration"] as const;
 export type LabEventDetails = WrittenDetails<typeof labEvents>;
 

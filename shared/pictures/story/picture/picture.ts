@@ -42,7 +42,7 @@ export interface Picture {
   readonly omissions: number;
 }
 
-/** More leader lines than this are no help to a reader. */
+/** More leader lines than this do not help a reader. */
 const leadersMax = 40;
 const airMax = 4;
 
