@@ -448,7 +448,6 @@ export type CommandName =
   | "load.set"
   | "merkle.compare"
   | "merkle.differ"
-  | "merkle.holdHints"
   | "node.add"
   | "node.call"
   | "node.kill"
@@ -934,8 +933,6 @@ export type CommandParams = {
    * it writes some first. All its keys begin with "demo-".
    */
   "merkle.differ": { from: string; to: string };
-  /** Drops every delivery of hints, so that comparisons do the repairs. `rule.end` with "hold back hints" ends it. */
-  "merkle.holdHints": Record<string, never>;
   "node.add": Record<string, never>;
   /**
    * Sends a request that the node's kind defines, such as `{ kind: "state", key: "x" }` to a register. A program
@@ -1171,7 +1168,6 @@ export interface CommandResults
   "merkle.compare": { exchange: string | null };
   /** The key that differs now. */
   "merkle.differ": { key: string };
-  "merkle.holdHints": Record<string, never>;
   "load.set": Record<string, never>;
   "pace.set": Record<string, never>;
   note: Record<string, never>;
@@ -2042,7 +2038,6 @@ export type LabState = {
               | "load.set"
               | "merkle.compare"
               | "merkle.differ"
-              | "merkle.holdHints"
               | "node.add"
               | "node.call"
               | "node.kill"
@@ -2208,7 +2203,6 @@ export type LabState = {
           | "load.set"
           | "merkle.compare"
           | "merkle.differ"
-          | "merkle.holdHints"
           | "node.add"
           | "node.call"
           | "node.kill"

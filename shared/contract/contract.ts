@@ -253,8 +253,6 @@ export const commandSchemas = {
    * it writes some first. All its keys begin with "demo-".
    */
   "merkle.differ": z.object(linkPair),
-  /** Drops every delivery of hints, so that comparisons do the repairs. `rule.end` with "hold back hints" ends it. */
-  "merkle.holdHints": empty,
   "load.set": z.object({ running: z.boolean(), opsPerSecond: loadRate.optional() }),
   /**
    * Sets slow motion or real speed for the running cluster and all later ones. Resolves when every node has changed its
@@ -416,7 +414,6 @@ export interface CommandResults
   "merkle.compare": { exchange: string | null };
   /** The key that differs now. */
   "merkle.differ": { key: string };
-  "merkle.holdHints": Record<string, never>;
   "load.set": Record<string, never>;
   "pace.set": Record<string, never>;
   note: Record<string, never>;

@@ -21,7 +21,6 @@ const indirectUses: Readonly<Partial<Record<Use, FaultFamily>>> = {
   "isolate-leader": "link",
   "pace.set": "link",
   "merkle.differ": "link",
-  "merkle.holdHints": "link",
 };
 
 /** The commands that need each access. */

@@ -4,8 +4,6 @@ import type { Focus } from "../../../../shared/kinds/store/trace/divergence/focu
 import type { Pair } from "../../../../shared/kinds/store/trace/divergence/placement.ts";
 import type { TimeMs } from "../../../../shared/ids.ts";
 import { type MerkleExchange, exchangesAt } from "../../../../shared/kinds/store/trace/exchange.ts";
-import { holdingHints } from "../../../../shared/kinds/store/trace/divergence/kept-apart.ts";
-import { standingFaults } from "../../../../shared/trace/faults.ts";
 import { openKey } from "../../../base/chosen-key.ts";
 import { labStore, useLab } from "../../../base/store.ts";
 import { Button } from "../../../base/ui/button.tsx";
@@ -79,24 +77,7 @@ function PairForm({ focus, choice, onChoose }: Props) {
         checked={choice.pair === null && choice.exchange === null}
         onChange={(isOn) => (isOn ? onChoose(noChoice) : choose([from, to]))}
       />
-      {isLive && <HoldHints />}
     </section>
-  );
-}
-
-function HoldHints() {
-  const { name } = holdingHints;
-  const isHeld = useLab(({ history }) =>
-    standingFaults(history, null).some((fault) => fault.kind === "rule" && fault.name === name),
-  );
-  const { run } = labStore.getState();
-  if (useRefusal("merkle.holdHints") !== null) return null;
-  return (
-    <Toggle
-      label="Hold back hints, so that trees repair"
-      checked={isHeld}
-      onChange={(isOn) => void (isOn ? run("merkle.holdHints", {}) : run("rule.end", { name }))}
-    />
   );
 }
 

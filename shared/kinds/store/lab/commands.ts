@@ -3,7 +3,7 @@ import { LabError } from "../../../contract/errors.ts";
 import type { Handlers } from "../../../contract/handlers.ts";
 import type { LabCluster } from "../../../lab/cluster.ts";
 import { runningNode } from "../../../lab/node-checks.ts";
-import { allowComparison, holdHints, makeDiffer } from "./differ.ts";
+import { allowComparison, makeDiffer } from "./differ.ts";
 import { raftHandlers } from "./raft-commands.ts";
 import type { StoreCluster } from "./types.ts";
 
@@ -23,6 +23,5 @@ export function storeHandlers(
       return cluster().backend.compare(asker, peer);
     },
     "merkle.differ": ({ from, to }) => makeDiffer(cluster(), from, to),
-    "merkle.holdHints": () => holdHints(cluster()),
   } satisfies Partial<Handlers>;
 }

@@ -6,7 +6,7 @@
  * rules then keep the nodes' own comparisons away from that owner until somebody asks for one.
  */
 import { LabError } from "../../../contract/errors.ts";
-import { keepingApart, keptApartName, holdingHints } from "../trace/divergence/kept-apart.ts";
+import { keepingApart, keptApartName } from "../trace/divergence/kept-apart.ts";
 import { asKey, asNodeId } from "../../../ids.ts";
 import { sendRequest } from "../../../lab/requests.ts";
 import { leafMax } from "../merkle/tree.ts";
@@ -48,20 +48,6 @@ export async function makeDiffer(cluster: StoreCluster, from: string, to: string
   } finally {
     busy.delete(cluster);
   }
-}
-
-/** Leaves the repair of missed writes to comparisons. The hints stay, and are delivered when the rule ends. */
-export async function holdHints({ network, supervisor, undo }: StoreCluster): Promise<void> {
-  const stands = () => network.rulesNamed(holdingHints.name).length > 0;
-  if (stands()) return;
-  network.addRule(holdingHints);
-  undo.push({
-    label: "Deliver hints again",
-    now: "hints are delivered again",
-    stands,
-    undo: () => network.endRule(holdingHints.name),
-  });
-  await supervisor.fence();
 }
 
 /** Ends the rules of `makeDiffer` if they keep comparisons away from one of these nodes. */

@@ -10,9 +10,6 @@ import { detailOf } from "../../../../trace/typed.ts";
 
 export const keptApartName = "keep the difference";
 
-/** Hints would repair the keys that a node has missed before any comparison does. */
-export const holdingHints = { do: "drop", message: "HINTS", name: "hold back hints" } as const;
-
 /** No comparison reaches the node or leaves it, and no read repair of the key reaches it. */
 export const keepingApart = (node: NodeId, key: string) =>
   [
