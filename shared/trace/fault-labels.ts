@@ -19,6 +19,9 @@ function allNodesLabel(nodes: readonly string[]): string {
   return `nodes ${sorted.map((node) => node.slice("node-".length)).join(", ")}`;
 }
 
+/** A request fails, and a process crashes. */
+export const statusLabel = (status: string): string => (status === "failed" ? "crashed" : status);
+
 /** "nodes 4, 5 cut off", "node-2 killed", "node-2 → node-4 blocked". */
 export function faultLabel(fault: Fault): string {
   switch (fault.kind) {
@@ -29,7 +32,7 @@ export function faultLabel(fault: Fault): string {
     case "impaired":
       return `${linksLabel(fault.links)}: ${fault.how}`;
     case "process":
-      return `${fault.node} ${fault.status}`;
+      return `${fault.node} ${statusLabel(fault.status)}`;
     case "disk":
       return `${fault.node}: ${diskLabel(fault.setting)}`;
     case "rule":
@@ -54,7 +57,6 @@ export function linksOf(fault: Fault): readonly string[] {
 export const concerns = (fault: Fault, node: string): boolean =>
   "node" in fault ? fault.node === node : linksOf(fault).some((link) => link.split(">").includes(node));
 
-/** The larger side counts as the cluster, or else that of the first node. The other one is cut off from it. */
 function partitionLabel({ kind, groups, cut }: ModelPartition): string {
   if (kind === "majorities-ring") return "each node sees another majority";
   const sides = groups.filter((side) => side.length > 0);
@@ -65,14 +67,9 @@ function partitionLabel({ kind, groups, cut }: ModelPartition): string {
   if (all.length === 2) return `${linksLabel(cut)} cut`;
   const bridges = [...new Set(all.filter((node, place) => all.indexOf(node) !== place))];
   if (bridges.length > 0) return `cut, bridged by ${nodesLabel(bridges)}`;
-  if (sides.length > 2) return `cut into ${sides.length} sides`;
-  const second = rest[0]!;
-  const isFirstKept =
-    first.length === second.length
-      ? first.includes(all.toSorted(naturalOrder)[0]!)
-      : first.length > second.length;
-  const apart = isFirstKept ? second : first;
-  const isWhole = cut.length >= 2 * first.length * second.length;
+  const apart = smallerSide(sides);
+  if (apart === null) return `cut into ${sides.length} sides`;
+  const isWhole = cut.length >= 2 * apart.length * (all.length - apart.length);
   return `${nodesLabel(apart)} ${isWhole ? "" : "partly "}cut off`;
 }
 

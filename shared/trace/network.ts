@@ -6,6 +6,7 @@
  */
 import type { NodeId } from "../ids.ts";
 import type { RecordedEvent } from "./event.ts";
+import { naturalOrder } from "./history.ts";
 import { type DetailOf, typed } from "./typed.ts";
 
 export interface NetworkState {
@@ -40,12 +41,13 @@ export function foldNetwork(network: NetworkState, event: RecordedEvent): void {
 export const linkOf = ({ from = "", to = "" }: DetailOf<"link">) => `${from}>${to}`;
 
 /**
- * The nodes that a partition into two separate sides has cut off from the rest. Of equal sides, it is that of `near`.
- * Null for any other partition, and for two nodes: neither of them is the rest.
+ * The nodes that a partition into two separate sides has cut off from the rest. Of equal sides, that of the first
+ * node is the rest. Null for any other partition, and for two nodes: neither of them is the rest.
  */
-export function smallerSide(groups: readonly (readonly string[])[], near = ""): readonly string[] | null {
+export function smallerSide(groups: readonly (readonly string[])[]): readonly string[] | null {
+  const [first = ""] = groups.flat().sort(naturalOrder);
   const [one, other] = groups.toSorted(
-    (a, b) => a.length - b.length || Number(b.includes(near)) - Number(a.includes(near)),
+    (a, b) => a.length - b.length || Number(a.includes(first)) - Number(b.includes(first)),
   );
   if (one === undefined || other === undefined || groups.length > 2 || other.length === 1) return null;
   return one.length === 0 || one.some((node) => other.includes(node)) ? null : one;

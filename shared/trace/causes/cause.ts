@@ -156,7 +156,7 @@ function partitionClause(fault: Band, asked: string, told: readonly Told[]): str
   if (fault.kind !== "partition") return null;
   const nodes = fault.groups.flat();
   if (nodes.length === 2) return `the link between ${listed(nodes.toSorted(naturalOrder))} was cut`;
-  const side = smallerSide(fault.groups, asked);
+  const side = fault.shape === "one-way" ? (fault.groups[0] ?? null) : smallerSide(fault.groups);
   if (side !== null && side.length <= nodesNamedMax)
     return were(side, fault.shape === "one-way" ? "cut off in one direction" : "cut off");
   const others = fault.cut.map((link) => link.split(">")).filter((ends) => ends.includes(asked));

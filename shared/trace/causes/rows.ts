@@ -11,6 +11,7 @@ import { explainUnanswered } from "./unanswered.ts";
 /** The questions that fit a row, where its event may have others too. */
 const fitting: Partial<Record<RowKind, readonly Question["kind"][]>> = {
   fault: ["crash"],
+  conflict: ["conflict", "discarded write"],
   "stale read": ["stale read"],
   loss: [],
   load: [],

@@ -7,6 +7,7 @@ import { finish } from "../../../../shared/trace/causes/work.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import type { RowKind } from "../../../../shared/trace/outline/types.ts";
+import { plant } from "../../improvised/causes/planted.ts";
 import { improvise } from "../../improvised/session.ts";
 import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
 import { recorded } from "../events.ts";
@@ -114,6 +115,13 @@ it("a repair names the fault for which the write was missed", async () => {
   expect(answerOf(lab, "repair")).toMatch(/^node-3 had been killed\./);
 });
 
+it("a conflict that a failed read has found is explained as a conflict", async () => {
+  const { lab } = await plant(541);
+  const inquiry = inquiryOf(lab.recorded());
+  const row = outlineOf(inquiry.history).rows.find(({ title }) => title === "Conflict in seat:21A")!;
+  expect(explainRow(inquiry, row)?.question).toContain("conflict");
+});
+
 it("a part of a session links only to events that it has", async () => {
   const { events } = await improvise(8);
   const { rows } = outlineOf(recorded(events).history);
@@ -141,6 +149,33 @@ it("a strict write gives up early, counts no hint, and is read all the same", as
   expect(answerOf(lab, "request")).toContain("This write had failed");
 });
 
+it("a hint that was made after the time-out is not among the reasons", async () => {
+  const lab = await started(5);
+  await lab.call("node.pause", { node: "node-4" });
+  await Promise.allSettled([lab.call("data.put", { ...order, w: 3, sloppy: false })]);
+  await lab.pass(3_000);
+  expect(lab.recorded().map(({ name }) => name)).toContain("hint-kept");
+  expect(answerOf(lab, "request")).toContain("in time");
+  expect(answerOf(lab, "request")).not.toContain("strict");
+});
+
+it.each([node, "node-4"])(
+  "of two equal sides, a failure at %s names the one in the cut's row",
+  async (asked) => {
+    const lab = await started(4);
+    await lab.call("partition.make", {
+      kind: "custom",
+      groups: [
+        [node, "node-2"],
+        ["node-3", "node-4"],
+      ],
+    });
+    await Promise.allSettled([lab.call("data.put", { ...write, node: asked, w: 3 })]);
+    expect(outlineOf(recorded(lab.recorded()).history).rows[0]!.title).toBe("Nodes 3, 4 cut off");
+    expect(answerOf(lab, "request")).toMatch(/^node-3 and node-4 were cut off/);
+  },
+);
+
 it("a write that was forwarded across a fresh cut names the owner in reach", async () => {
   const lab = await started(5);
   await lab.call("partition.make", {
@@ -152,7 +187,7 @@ it("a write that was forwarded across a fresh cut names the owner in reach", asy
   });
   await Promise.allSettled([lab.call("data.put", { ...order, node: "node-5" })]);
   expect(answerOf(lab, "request")).toMatch(
-    /node-5 is not an owner.* did not know of the cut yet, and could have reached the owner node-4/,
+    /node-5 is not an owner.* did not yet believe that node-3 was dead, and could have reached the owner node-4/,
   );
 });
 

@@ -22,7 +22,7 @@ export function describeShortfall(
   const flow = began.request && flowOf(history, began.request);
   if (!flow || (error !== "quorum_not_met" && error !== "timed_out")) return undefined;
   const answers = describeAnswers(history, flow, reply);
-  if (answers !== undefined) return [answers, ...describeHints(history, flow)];
+  if (answers !== undefined) return [answers, ...describeHints(history, flow, reply)];
   const forward = flow.legs.findLast(({ kind }) => kind === "forward");
   const isUnanswered = forward?.refused === null && (forward.answeredAt ?? Infinity) > reply.at;
   return error === "timed_out" && isUnanswered ? describeForward(inquiry, flow, forward) : undefined;
@@ -74,8 +74,12 @@ function isStrict(history: History, { began }: RequestFlow): boolean | null {
   return detailOf(firstOfLab(history), "cluster").replication?.["sloppy"] !== true;
 }
 
-function describeHints(history: History, flow: RequestFlow): Claimed[] {
-  const hints = flow.hints.filter(({ holder }) => !flow.owners.includes(holder));
+/** A hint that was made after the time had run out would not have counted in any quorum. */
+function describeHints(history: History, flow: RequestFlow, reply: RecordedEvent): Claimed[] {
+  const deadline = flow.reply?.error === "timed_out" ? (flow.decided ?? reply).at : Infinity;
+  const hints = flow.hints.filter(
+    ({ holder, event }) => !flow.owners.includes(holder) && history.event(event)!.at < deadline,
+  );
   if (hints.length === 0 || isStrict(history, flow) !== true) return [];
   const holders = nodeList([...new Set(hints.map(({ holder }) => holder))]);
   return [
@@ -110,6 +114,5 @@ function describeForward(
     reachable.length === 0
       ? ""
       : `, and could have reached the ${reachable.length === 1 ? "owner" : "owners"} ${nodeList(reachable)}`;
-  const fault = cut.event.name === "partition" ? "cut" : "blocked link";
-  return [forwarded, claiming(`${from} did not know of the ${fault} yet${instead}.`, ...cut.claims)];
+  return [forwarded, claiming(`${from} did not yet believe that ${to} was dead${instead}.`, ...cut.claims)];
 }
