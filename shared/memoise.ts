@@ -27,7 +27,10 @@ export function oncePer<From extends object, Result>(make: (from: From) => Resul
   };
 }
 
-/** A cache of up to `max` results. Results never change, so the whole process shares them. */
+/**
+ * A cache of up to `max` results. Results never change, so the whole process shares them. It may be emptied at any
+ * call, so no behaviour may depend on whether two results are the same object.
+ */
 export class Cache<Result extends object | string | number> {
   readonly #max: number;
   readonly #results = new Map<string, Result>();

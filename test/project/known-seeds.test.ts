@@ -5,8 +5,9 @@
  */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { nativeHasher } from "../../main/scenario/native-hasher.ts";
+import { Cache } from "../../shared/memoise.ts";
 import { parseScenario } from "../../shared/scenario/parse.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";
 import { hasNoHistory, rewrittenFiles } from "./history.ts";
@@ -57,6 +58,12 @@ it("known seeds give the traces that are recorded for this version", () => {
   if (process.env["UPDATE"] && !existsSync(path)) writeFileSync(path, `${JSON.stringify(now, null, 2)}\n`);
   expect(existsSync(path), `No traces are recorded for ${version}: ${advice}`).toBe(true);
   expect(now, `A seed gives another trace, so ${version} must be raised: ${advice}`).toEqual(read(path));
+});
+
+it("a trace does not depend on what earlier runs have left in the caches", () => {
+  const alwaysEmpty = vi.spyOn(Cache.prototype, "of").mockImplementation((_name, compute) => compute());
+  onTestFinished(() => alwaysEmpty.mockRestore());
+  expect(hashes()).toEqual(read(join(folder, `${version}.json`)));
 });
 
 it("known seeds give the traces of 0.4.0 where no check asks for final reads", () => {

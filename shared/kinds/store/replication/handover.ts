@@ -173,7 +173,8 @@ export class Handover implements ReplicationPart {
       const rings = placements.rings(record);
       const known = this.#streams.get(mover);
       const isSame = known?.record.version === record.version && known.isWhole === isWhole;
-      if (isSame && known.before === rings.before && known.after === rings.after) continue;
+      if (isSame && known.before.name === rings.before.name && known.after.name === rings.after.name)
+        continue;
       const search = this.#options.store.all.keys();
       this.#streams.set(mover, { ...rings, record, isWhole, search, queues: new Map() });
     }
