@@ -6,6 +6,9 @@ export interface TimeSpan {
   readonly to: TimeMs;
 }
 
+/** The last moment before an event of this time. */
+export const justBefore = (at: TimeMs): TimeMs => at - 0.001;
+
 export interface Subject {
   /** Null when it is not about a key, as a fault or an election is. */
   readonly key: Key | null;

@@ -1,15 +1,18 @@
 /**
  * The rows of faults and of the lab's other acts. One act is one row, also when it is recorded as many events. The span
- * of a fault reaches to its end. That of any other act, and of a fault that still lasts, has the first seconds after it.
+ * of a fault reaches to its last moment, so that the views show it in force. That of any other act, and of a fault that
+ * still lasts, has the first seconds after it.
  */
 import type { TimeMs } from "../../ids.ts";
 import { duration } from "../../text/time.ts";
 import { labLane, type RecordedEvent } from "../event.ts";
+import { justBefore } from "../subject.ts";
 import { detailOf, fieldOf, isLab } from "../typed.ts";
 import { type Act, actOf, linksTitle } from "./acts.ts";
 import type { Cell, Journal, Table } from "./journal.ts";
 import type { Loads } from "./loads.ts";
 import { reaching, rowOf, type Rows } from "./rows.ts";
+import type { OutlineRow } from "./types.ts";
 
 /** The events of one act follow each other within this time. A real lab writes each of them to its disk. */
 const actMs = { simulated: 0, real: 100 };
@@ -34,6 +37,12 @@ function isLinkOf({ events }: Listed, link: RecordedEvent, { begins }: Act): boo
 const isKillOf = (powerCut: RecordedEvent, event: RecordedEvent): boolean =>
   fieldOf(powerCut, "power-cut") === true && detailOf(event, "kill").node === fieldOf(powerCut, "node");
 
+const endedAt = (row: OutlineRow, at: TimeMs): OutlineRow => ({
+  ...row,
+  subject: { ...row.subject, span: { from: row.at, to: Math.max(row.at, justBefore(at)) } },
+  ...(at - row.at > briefMs && { outcome: `for ${duration(at - row.at)}` }),
+});
+
 export class Faults {
   readonly #rows: Rows;
   readonly #loads: Loads;
@@ -45,6 +54,8 @@ export class Faults {
   readonly #partition: Cell<string>;
   /** By row: the names of its faults that still last. */
   readonly #lasting: Table<string, readonly string[]>;
+  /** By row: when those faults began. */
+  readonly #begun: Table<string, TimeMs>;
   /** By row: the time up to which its span grows. */
   readonly #growing: Table<string, TimeMs>;
   /** The first nodes of the cluster, until they are added. */
@@ -63,6 +74,7 @@ export class Faults {
     this.#latest = journal.cell<Listed | null>(null);
     this.#partition = journal.cell("");
     this.#lasting = journal.table();
+    this.#begun = journal.table();
     this.#growing = journal.table();
     this.#founders = journal.table();
     this.#lives = journal.table();
@@ -71,6 +83,19 @@ export class Faults {
 
   get count(): number {
     return this.#count.value;
+  }
+
+  /** The beginning of the latest fault that still lasts at a node or on its links. */
+  since(node: string): TimeMs | undefined {
+    const concerns = (name: string) => name === "partition" || name.split(/[ >]/).includes(node);
+    const times = [...this.#lasting.all].flatMap(([id, names]) =>
+      names.some(concerns) ? this.#begun.get(id)! : [],
+    );
+    return times.length === 0 ? undefined : Math.max(...times);
+  }
+
+  isDown(node: string): boolean {
+    return this.#lasting.all.values().some((names) => names.includes(`down ${node}`));
   }
 
   take(event: RecordedEvent): void {
@@ -85,7 +110,11 @@ export class Faults {
     if (isLab(event, "step")) this.#isScenario.value = true;
     if (isLab(event, "node-added") && this.#founders.delete(node)) return;
     if (isLab(event, "connected", "node-started")) return this.#started(event, node);
-    if (isLab(event, "exited") && !this.#isScenario.value) this.#end([`disk ${node}`], event.at);
+    if (isLab(event, "exited") && !this.#isScenario.value)
+      this.#end([`disk ${node}`], (row) => ({
+        ...reaching(row, event.at),
+        outcome: "until the node went down",
+      }));
     if (isLab(event, "exited", "disconnected") && this.#isForeseen(event, node)) return;
     if (isLab(event, "heal") && !this.#isHealing(event)) return;
     const act = actOf(event);
@@ -103,10 +132,12 @@ export class Faults {
 
   /** Returns the id of its row. */
   add(event: RecordedEvent, act: Act): string {
-    if (act.ends !== undefined) this.#end(act.ends, event.at);
+    if (act.ends !== undefined) this.#end(act.ends, (row) => endedAt(row, event.at));
     const listed = this.#joined(event, act) ?? this.#listed(event, act);
     const { id } = (this.#latest.value = listed);
-    if (act.begins !== undefined) this.#lasting.set(id, [...(this.#lasting.get(id) ?? []), act.begins]);
+    if (act.begins === undefined) return id;
+    this.#lasting.set(id, [...(this.#lasting.get(id) ?? []), act.begins]);
+    this.#begun.set(id, listed.events[0]!.at);
     return id;
   }
 
@@ -125,14 +156,10 @@ export class Faults {
     return id !== null || this.#lasting.all.values().some((names) => names.some(isEnded));
   }
 
-  #isDown(node: string): boolean {
-    return this.#lasting.all.values().some((names) => names.includes(`down ${node}`));
-  }
-
   /** Whether the end of a process has its row already, or needs none because the lab closes. */
   #isForeseen(event: RecordedEvent, node: string): boolean {
     const { expected, code } = detailOf(event, "exited");
-    return this.#isDown(node) || (expected === true && code !== 1);
+    return this.isDown(node) || (expected === true && code !== 1);
   }
 
   /** Somebody else restarts the nodes of a joined cluster. */
@@ -178,7 +205,7 @@ export class Faults {
     return { id: latest.id, events, last: event };
   }
 
-  #end(ended: readonly string[], at: TimeMs): void {
+  #end(ended: readonly string[], close: (row: OutlineRow) => OutlineRow): void {
     for (const [id, names] of this.#lasting.all) {
       const left = names.filter((name) => !ended.includes(name) && !ended.includes(name.split(" ")[0]!));
       if (left.length === names.length) continue;
@@ -186,10 +213,8 @@ export class Faults {
       else {
         this.#lasting.delete(id);
         this.#growing.delete(id);
-        this.#rows.change(id, (row) => ({
-          ...reaching(row, at),
-          ...(at - row.at > briefMs && { outcome: `for ${duration(at - row.at)}` }),
-        }));
+        this.#begun.delete(id);
+        this.#rows.change(id, close);
       }
     }
   }

@@ -1,5 +1,5 @@
 /** The rows for failures that an event reports by itself: in an imported log, or of a process that misbehaves. */
-import { failureOf } from "../imported.ts";
+import { endsSpan, failureOf } from "../imported.ts";
 import { isMisbehaviour } from "../misbehaviour.ts";
 import { detailOf } from "../typed.ts";
 import { writtenText } from "../written.ts";
@@ -13,7 +13,8 @@ export function reportWatcher({ journal, rows, requests, faults }: Parts): Watch
       if (event.op !== "internal") return;
       const failure = failureOf(event);
       if (failure !== null) {
-        const row = rowOf("request", event, `${writtenText(event)}, at ${event.node}`);
+        const name = endsSpan(event) ? writtenText(event).replace(/^end of /, "") : writtenText(event);
+        const row = rowOf("request", event, `${name}, at ${event.node}`);
         rows.add({ ...row, status: "failed", outcome: failure || "failed" });
         for (const what of ["requests", "failed"] as const) requests.buckets.count(what, event.at, 1);
       } else if (isMisbehaviour(event)) {

@@ -13,7 +13,7 @@ import { outcomeText, requestText } from "./words.ts";
 
 /** A recording has no larger set whole. */
 const elementsMax = 5_000;
-/** The span of a new leader begins so long before it. */
+/** The span of a new leader begins at the fault of the last one, or else so long before it. */
 const electionMs = 3_000;
 
 const valueOf = (event: RecordedEvent, value: Json | undefined) =>
@@ -47,10 +47,11 @@ function setWatcher({ journal, requests, findings }: Parts): Watcher {
   };
 }
 
-function leaderWatcher({ journal, rows, cluster }: Parts): Watcher {
+function leaderWatcher({ journal, rows, faults, cluster }: Parts): Watcher {
   const system = History.of([cluster!]);
   const roles = journal.table<string, string>();
-  const ledParts = journal.table<string, true>();
+  /** By part, its latest leader. */
+  const leaders = journal.table<string, string>();
   return {
     take(event) {
       const [{ node, at }, { role }] = [event, detailOf(event, "role")];
@@ -61,9 +62,10 @@ function leaderWatcher({ journal, rows, cluster }: Parts): Watcher {
       if (!leadersIn(system, node).includes(role)) return;
       const part = partNameIn(system, node);
       const row = rowOf("leader", event, `${node} is the new ${role}`);
-      if (ledParts.get(part) && !isFirst && !rows.isEmpty)
-        rows.add(reaching(row, Math.max(cluster!.at, at - electionMs)));
-      ledParts.set(part, true);
+      const last = leaders.get(part);
+      if (last !== undefined && !isFirst && !rows.isEmpty)
+        rows.add(reaching(row, faults.since(last) ?? Math.max(cluster!.at, at - electionMs)));
+      leaders.set(part, node);
     },
   };
 }

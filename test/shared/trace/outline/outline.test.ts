@@ -4,7 +4,10 @@ import { recordingOf } from "../../../../main/scenario/recorded-lesson.ts";
 import type { CommandParams } from "../../../../shared/contract/contract.ts";
 import { replay } from "../../../../shared/formats/recorded-lesson/replay.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import { faultLabel } from "../../../../shared/trace/fault-labels.ts";
+import { standingFaults } from "../../../../shared/trace/faults.ts";
 import { History } from "../../../../shared/trace/history.ts";
+import { spanDetail } from "../../../../shared/trace/imported.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
 import { played } from "../causes/played.ts";
@@ -105,6 +108,42 @@ it("tells no end of a fault that has not ended", async () => {
     undefined,
     undefined,
   ]);
+});
+
+it.each(["node.kill", "node.pause", "partition.make"] as const)(
+  "begins the span of a new leader at %s",
+  async (fault) => {
+    const { lab } = await started();
+    await lab.call("data.put", { ...write, consistency: "strong" });
+    await lab.pass(10_000);
+    await lab.call(fault, { node: "node-1", ...(fault === "partition.make" && { kind: "isolate" }) });
+    await lab.pass(30_000);
+    const [, struck, elected] = outlineOf(History.of(lab.recorded())).rows;
+    expect(elected).toMatchObject({ kind: "leader", subject: { span: { from: struck!.at } } });
+  },
+);
+
+it("says what ended a full disk, and ends the span of the crash while the node is down", async () => {
+  const { lab } = await started();
+  await lab.call("disk.fault", { node: "node-2", fault: { kind: "full" } });
+  await lab.call("data.put", write);
+  await lab.pass(10_000);
+  await lab.call("node.restart", { node: "node-2" });
+  const history = History.of(lab.recorded());
+  const [full, crash, restart] = outlineOf(history).rows.filter(({ kind }) => kind === "fault");
+  const { to } = crash!.subject.span!;
+  expect(full!.outcome).toBe("until the node went down");
+  expect(to).toBeLessThan(restart!.at);
+  expect(standingFaults(history, to).map(faultLabel)).toEqual([crash!.title]);
+});
+
+it("names a failed span, and not its end", () => {
+  const trace = new TraceBuilder();
+  trace.local("shop", "end of call bank", {
+    op: "internal",
+    detail: { error: "refused", [spanDetail.edge]: "end" },
+  });
+  expect(linesOf(trace.events)).toEqual(["call bank, at shop → refused"]);
 });
 
 it("names the condition of a compare-and-set", async () => {

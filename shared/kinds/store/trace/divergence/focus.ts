@@ -11,7 +11,8 @@ import { type MerkleExchange, exchangesAt, foundIn, type ExchangeMessage } from 
 import type { History } from "../../../../trace/history.ts";
 import type { SessionModel } from "../../../../trace/model.ts";
 import { type Difference, type PairDiff, Survey, surveyAt } from "./differences.ts";
-import { type Change, justBefore, ledgerOf } from "./ledger.ts";
+import { justBefore } from "../../../../trace/subject.ts";
+import { type Change, ledgerOf } from "./ledger.ts";
 import {
   isOwnedBy,
   isSamePair,

@@ -23,6 +23,7 @@ import {
 } from "../../../../trace/history.ts";
 import { holderOf, isEmptying, listsAllKeys } from "../../../../trace/holdings.ts";
 import { packedIn } from "../../../../trace/state.ts";
+import { justBefore } from "../../../../trace/subject.ts";
 import { detailOf, fieldOf, typed } from "../../../../trace/typed.ts";
 import type { Carrier } from "../../../../trace/versions.ts";
 
@@ -343,9 +344,6 @@ export class Ledger {
     if (at > this.last) this.last = at;
   }
 }
-
-/** The last moment before an event of this time. */
-export const justBefore = (at: TimeMs): TimeMs => at - 0.001;
 
 function listIn<Name, Item>(lists: Map<Name, Item[]>, name: Name): Item[] {
   let list = lists.get(name);

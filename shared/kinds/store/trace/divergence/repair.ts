@@ -6,7 +6,8 @@ import type { TimeMs } from "../../../../ids.ts";
 import type { History } from "../../../../trace/history.ts";
 import type { Carrier } from "../../../../trace/versions.ts";
 import { type PairDiff, Survey, surveyAt } from "./differences.ts";
-import { type Change, justBefore, ledgerOf } from "./ledger.ts";
+import { justBefore } from "../../../../trace/subject.ts";
+import { type Change, ledgerOf } from "./ledger.ts";
 import { isOwnedBy, type Pair } from "./placement.ts";
 
 export interface Repair {
