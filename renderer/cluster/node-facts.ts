@@ -1,5 +1,6 @@
 /** Everything that the cluster picture says about a node, for the eye and for screen readers. */
 import { readerFor } from "../../shared/kinds/readers.ts";
+import { statusLabel } from "../../shared/trace/fault-labels.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import type { NodeMarks } from "../base/kind-views.ts";
 import { type ShownNode, shownNodes, mayRun } from "../base/nodes.ts";
@@ -26,6 +27,8 @@ export function factsOf(
     ...shown,
     doubt: doubtsAbout(model, shown.node),
     leads: shown.status === "unreachable" ? null : readerFor(model.cluster).describeLead(model, shown.node),
+    ...(["running", "paused"].includes(shown.status) &&
+      readerFor(model.cluster).isStaleLeader(model, shown.node) && { warnings: ["stale leader"] }),
     diskFaults: diskFaults.get(shown.node) ?? [],
     holds: keys
       .map(({ key, copies, owners }) => ({ key, values: chipsOf(shown.node, copies, owners) }))
@@ -44,7 +47,7 @@ export function describeNode(facts: NodeFacts): string {
   );
   return [
     facts.node,
-    facts.status,
+    statusLabel(facts.status),
     facts.failure,
     facts.clockLost ? "without the clock it had" : null,
     facts.label?.text ?? null,

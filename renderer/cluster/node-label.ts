@@ -1,5 +1,5 @@
 /** The label beside a node: its values as chips, and what is unusual about it in words. */
-import { nodesLabel } from "../../shared/trace/fault-labels.ts";
+import { nodesLabel, statusLabel } from "../../shared/trace/fault-labels.ts";
 import { isDown } from "../../shared/trace/processes.ts";
 import { shortName } from "../base/nodes.ts";
 import { doubtText } from "./beliefs.ts";
@@ -49,7 +49,7 @@ export function labelForms(
 ): Label[] {
   const holds = facts.label === undefined ? facts.holds : [{ key: "", values: [facts.label] }];
   const groups = holds.flatMap(({ key, values }) =>
-    byOwners(values).map((group) => ({ key, values: group })),
+    byOwners(values).map((group) => ({ key, values: group, isRepeated: repeatsOwn(group, values) })),
   );
   const chips = (lengthMax: number): Row[] =>
     groups.map(({ key, values }) => [
@@ -62,6 +62,7 @@ export function labelForms(
   const withOwners = (lengthMax: number, isStacked: boolean, lead = "for"): Row[] =>
     chips(lengthMax).flatMap((row, index): Row[] => {
       const { keptFor } = groups[index]!.values[0]!;
+      if (groups[index]!.isRepeated) return [[{ text: `+ ${lead} ${nodesLabel(keptFor!)}`, look: "plain" }]];
       const rows = isStacked && !namesKeys ? row.map((piece) => [piece]) : [row];
       return keptFor ? [...rows, [{ text: `${lead} ${nodesLabel(keptFor)}`, look: "plain" }]] : rows;
     });
@@ -84,6 +85,14 @@ export function labelForms(
   return [...formsOf(whole, em), ...(em > emMin ? formsOf(whole, emMin) : []), ...formsOf(partial, em)];
 }
 
+/** Whether the chips are hints with just the values that the node has itself. Those are not drawn twice. */
+function repeatsOwn(group: readonly ValueChip[], all: readonly ValueChip[]): boolean {
+  const own = all.filter(({ keptFor }) => keptFor === undefined);
+  const isSame = (chip: ValueChip, index: number) =>
+    chip.keptFor !== undefined && chip.text === own[index]!.text;
+  return group.length === own.length && group.every(isSame);
+}
+
 /** The status comes first. */
 function notesOn(facts: NodeFacts, showsDoubt: boolean): Row[] {
   const { node, status, leads } = facts;
@@ -91,7 +100,7 @@ function notesOn(facts: NodeFacts, showsDoubt: boolean): Row[] {
   const note = (text: string | null, look: NoteTone) => text !== null && notes.push([{ text, look }]);
   if (status === "paused") note(status, "warning");
   else if (status === "unreachable") note("lab not connected", "plain");
-  else if (status !== "running") note(status, status === "starting" ? "plain" : "down");
+  else if (status !== "running") note(statusLabel(status), status === "starting" ? "plain" : "down");
   if (status === "leave failed") note("keep its folder", "down");
   if (!/^node-\d+$/.test(node) && shortName(node) !== node) note(clipped(node, 16), "plain");
   note(leads, "plain");

@@ -25,12 +25,23 @@ export function chipsOf(node: NodeId, copies: KeyCopies, owners: readonly NodeId
   const isExpected = copy !== undefined || owners.includes(node);
   if (isExpected && copies.unknownAt?.includes(node) === true) return [{ ...nothing, text: "not known" }];
   const own = copy?.versions.map(({ dot }) => dot) ?? [];
-  // Versions that a node keeps for others are shown only when it has none of its own.
-  const hints = own.length > 0 ? [] : copies.hints.filter(({ holder }) => holder === node);
-  const dots = [...new Set([...own, ...hints.flatMap((hint) => hint.dots)])].sort(
-    (a, b) => (writes.get(a)?.at ?? 0) - (writes.get(b)?.at ?? 0),
-  );
-  if (dots.length === 0) return owners.includes(node) && writes.size > 0 ? [nothing] : [];
+  const hints = copies.hints.filter(({ holder }) => holder === node);
+  const chips = [
+    ...versionChips(copies, own, []),
+    ...versionChips(
+      copies,
+      hints.flatMap(({ dots }) => dots),
+      hints,
+    ),
+  ];
+  return chips.length === 0 && owners.includes(node) && writes.size > 0 ? [nothing] : chips;
+}
+
+/** `hints` is empty for a node's own versions. */
+function versionChips(copies: KeyCopies, held: readonly string[], hints: KeyCopies["hints"]): ValueChip[] {
+  const timeOf = (dot: string) => copies.writes.get(dot)?.at ?? 0;
+  const dots = [...new Set(held)].sort((a, b) => timeOf(a) - timeOf(b));
+  if (dots.length === 0) return [];
   const toneOf = valueTones(copies);
   const kept = (some: readonly string[]) =>
     hints.length > 0 && {

@@ -80,6 +80,8 @@ export interface TraceReader {
   leaderOf(model: SessionModel, key: Key): { readonly node: NodeId; readonly term: number } | null;
   /** "leader" or "leads groups 0, 2"; null for a node that leads nothing. */
   describeLead(model: SessionModel, node: NodeId): string | null;
+  /** Whether it has not learnt yet that another node has replaced it as leader. */
+  isStaleLeader(model: SessionModel, node: NodeId): boolean;
   /** The settings that a person needs to know first. */
   describeSettings(model: SessionModel): string[];
   /** Brings the indexes up to date that only this kind has. */
@@ -113,6 +115,7 @@ export const plainReader: TraceReader = {
   carrierOf: () => "other",
   leaderOf: () => null,
   describeLead: () => null,
+  isStaleLeader: () => false,
   // Those that are switched off, and the links.
   describeSettings: ({ cluster }) =>
     Object.entries(cluster?.settings ?? {}).flatMap(([name, is]) =>

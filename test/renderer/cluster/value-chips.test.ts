@@ -35,6 +35,14 @@ describe("what a node holds, in a few words", () => {
     expect(chipsOf(d, { ...copies, hints: [] }, owners)).toEqual([]);
   });
 
+  it("has the hints of an owner after its own versions", () => {
+    const hints = copies.hints.map((hint) => ({ ...hint, holder: c }));
+    expect(chipsOf(c, { ...copies, hints }, owners)).toMatchObject([
+      { text: "blue" },
+      { text: "red", keptFor: ["B"] },
+    ]);
+  });
+
   it("names siblings side by side, a deletion as one, and counts more than three", () => {
     write("A", "green", ["A:1", "A:2"]);
     write("C", null, ["C:2"]);

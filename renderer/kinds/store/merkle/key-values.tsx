@@ -15,7 +15,7 @@ import { useKeyPast } from "../../../base/use-key-past.ts";
 import { signs } from "./describe.ts";
 import type { Scene } from "./scene.ts";
 import styles from "./tree.module.css";
-import { type Compared, comparedIn, type Side, type ValueBox } from "./value-box.ts";
+import { arrowHeads, type Compared, comparedIn, type Side, type ValueBox } from "./value-box.ts";
 
 const spoken = { equal: "equals", differs: "differs from", open: "against", unknown: "against" } as const;
 
@@ -28,9 +28,7 @@ export function KeyValues({
 }) {
   const [left, right] = box.sides as [Side, Side];
   const isRepair = relation === "travels" || relation === "repaired";
-  const [toRight, toLeft] = [left, right].map(
-    ({ gives, isSource }) => gives && (isSource || relation === "travels"),
-  );
+  const [toRight, toLeft] = arrowHeads(box.sides, relation === "travels");
   const sign = isRepair ? "differs" : relation;
   const Arrow = toRight === toLeft ? MoveHorizontal : toRight ? MoveRight : MoveLeft;
   return (

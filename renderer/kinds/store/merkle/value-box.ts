@@ -74,6 +74,15 @@ export function comparedIn(
   return { key, sides, recent: recentValues(now) };
 }
 
+/** For each side, whether the arrow leads from it to the other. A repair that only third nodes made has no arrow. */
+export function arrowHeads(
+  sides: readonly Pick<Side, "gives" | "isSource">[],
+  isUnderWay: boolean,
+): boolean[] {
+  const hasArrow = isUnderWay || sides.some(({ gives, isSource }) => gives && isSource);
+  return sides.map(({ gives }) => gives && hasArrow);
+}
+
 const plain = (text: string): Value[] => [{ id: "", whole: text, text, tone: "value-old" }];
 
 function valuesOf(dots: readonly string[] | null, copies: KeyCopies): Value[] {

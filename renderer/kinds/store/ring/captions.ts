@@ -1,5 +1,6 @@
 /** The words of the ring: in its middle, below it and above it. */
 import { groupedCount, plural } from "../../../base/format.ts";
+import { shortName } from "../../../base/nodes.ts";
 import { nodesLabel } from "../../../../shared/trace/fault-labels.ts";
 import { ownersOn } from "../../../../shared/kinds/store/ring/arcs.ts";
 import { abbreviate } from "../../../../shared/text/abbreviate.ts";
@@ -107,16 +108,28 @@ function changeSentence(topic: ChangeTopic): string {
     : `${node} leaves, and its ${what} go to ${whom}`;
 }
 
+/** So many pairs of a holder and an owner fit below the small ring. */
+const pairsMax = 3;
+
+/** "node-4 holds a hint for node-1", or "Hints: on 1 for 5, on 4 for 1". */
+function describeHints(hints: KeyTopic["hints"], isBrief: boolean): string {
+  const held = [...Map.groupBy(hints, ({ holder }) => holder)].map(
+    ([holder, own]) =>
+      `${holder} holds ${own.length === 1 ? "a hint" : "hints"} for ${nodesLabel(own.map(({ target }) => target))}`,
+  );
+  if (!isBrief || held.length === 1) return held.join("; ");
+  if (hints.length > pairsMax) return `${held.length} nodes hold ${hints.length} hints`;
+  return `Hints: ${hints.map(({ holder, target }) => `on ${shortName(holder)} for ${shortName(target)}`).join(", ")}`;
+}
+
 /** Which owners do not run, and who holds hints. Null when there is nothing to say. */
 function troubleOf({ steps, hints }: KeyTopic, down: RingSubject["down"], isBrief = false): string | null {
   const absent = ownersOn(steps).filter((node) => down.has(node));
-  const holders = [...new Set(hints.map(({ holder }) => holder))];
-  const targets = [...new Set(hints.map(({ target }) => target))];
-  const held = `${nodesLabel(holders)} ${holders.length === 1 ? "holds" : "hold"} ${hints.length === 1 ? "a hint" : "hints"}`;
   const parts = [
-    absent.length === 1 && `Owner ${absent[0]} is ${down.get(absent[0]!)!.replace(/.*failed/, "down")}`,
+    absent.length === 1 &&
+      `Owner ${absent[0]} is ${down.get(absent[0]!)!.replace(/.*failed|crashed/, "down")}`,
     absent.length > 1 && `Owners down: ${nodesLabel(absent)}`,
-    hints.length > 0 && `${held} for ${nodesLabel(targets)}`,
+    hints.length > 0 && describeHints(hints, isBrief),
   ].filter((part) => part !== false);
   return parts.length === 0 ? null : parts.slice(isBrief ? -1 : 0).join("; ");
 }

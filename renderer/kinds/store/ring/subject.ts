@@ -1,4 +1,5 @@
 /** What the ring is about at the moment: its nodes, the walk from a key, or a join or leave. */
+import { statusLabel } from "../../../../shared/trace/fault-labels.ts";
 import type { Ring } from "../../../../shared/kinds/store/ring/ring.ts";
 import type { RingChange } from "./change.ts";
 import {
@@ -149,7 +150,7 @@ export function ringSubject(
     ring,
     topic,
     shares,
-    down: new Map(halted.map(({ node, status }) => [node, status])),
+    down: new Map(halted.map(({ node, status }) => [node, statusLabel(status)])),
     active: active !== null && shares.has(active) ? active : null,
     dots: topic.kind === "change" ? topic.keys.drawn : dots,
     leaders: groups.map(({ number, leader }) => ({

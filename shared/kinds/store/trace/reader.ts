@@ -7,7 +7,7 @@ import { importedMessage } from "../../../trace/imported.ts";
 import { dottedVersionsAt } from "./copies.ts";
 import { ledgerOf } from "./divergence/ledger.ts";
 import { isStrongIn, ringOwners } from "./owners.ts";
-import { describeLedGroups, groupOfKey, groupsOf } from "./raft/groups.ts";
+import { describeLedGroups, groupOfKey, groupsOf, isStaleLeaderIn } from "./raft/groups.ts";
 import { strongCopies, strongVersions } from "./raft/versions.ts";
 import { storeSentence } from "./sentences.ts";
 import { detailOf } from "../../../trace/typed.ts";
@@ -63,6 +63,7 @@ export const storeReader: TraceReader = {
   leaderOf: (model, key) =>
     groupsOf(model).find(({ number }) => number === groupOfKey(model.raft, key))?.leader ?? null,
   describeLead: (model, node) => describeLedGroups(groupsOf(model), node),
+  isStaleLeader: (model, node) => groupsOf(model).some((group) => isStaleLeaderIn(group, node)),
   describeSettings({ replication }) {
     if (replication === null) return [];
     const { n, r, w } = replication;

@@ -44,11 +44,19 @@ function judgeHolding({ view, node, at, values, keptFor }: Holding, { truth, sub
   const key = subject.key ?? "";
   if (subject.isStrong) return same(`value: ${view}, ${node}`, values, truth.strongValues(node, key, at));
   const own = truth.dots(node, key, at);
-  const hints = own.length > 0 || keptFor === undefined ? [] : truth.hints(node, key, at);
-  const real = truth.values(key, [...own, ...hints.flatMap(({ dots }) => dots)]);
+  const hints = keptFor === undefined ? [] : truth.hints(node, key, at);
+  const real = truth.values(key, own);
+  const count = `${
+    truth.values(
+      key,
+      hints.flatMap(({ dots }) => dots),
+    ).length
+  } values`;
   const isCounted = values.join() === `${real.length} values`;
   const targets = hints.flatMap(({ target, dots }) =>
-    (isCounted ? values : truth.values(key, dots)).map((value) => `${value} for ${target}`),
+    (keptFor?.[0]?.startsWith(`${count} for `) ? [count] : truth.values(key, dots)).map(
+      (value) => `${value} for ${target}`,
+    ),
   );
   return [
     ...(isCounted ? [] : same(`value: ${view}, ${node}`, values, real)),

@@ -83,7 +83,7 @@ export function see(history: History, subject: Subject, at: number): Seen {
           view: "map",
           node,
           at,
-          values: withoutNothing(textsOf(chips)),
+          values: withoutNothing(textsOf(chips.filter(({ keptFor }) => keptFor === undefined))),
           keptFor: chips.flatMap(({ text, keptFor = [] }) => keptFor.map((owner) => `${text} for ${owner}`)),
         };
       }),
@@ -110,7 +110,7 @@ function drawMaps(model: SessionModel, nodes: readonly NodeFacts[], keys: readon
   const sides = sidesOf(names, blockedPairs(settings));
   const usual = usualValue(nodes)?.text;
   const wordsOf = ({ node, status, leads, holds }: NodeFacts) =>
-    [status, leads ?? [], textsOf(holds[0]?.values ?? [])]
+    [status === "failed" ? "crashed" : status, leads ?? [], textsOf(holds[0]?.values ?? [])]
       .flat()
       .filter((text) => text !== "running" && text !== usual)
       .map((text) => `${node} ${text}`);

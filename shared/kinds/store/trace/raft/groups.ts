@@ -50,3 +50,9 @@ export function describeLedGroups(groups: readonly RaftGroup[], node: string): s
   if (led.length === 0) return null;
   return groups.length === 1 ? "leader" : `leads ${led.length === 1 ? "group" : "groups"} ${led.join(", ")}`;
 }
+
+/** Whether the node believes that it leads, although another one leads a later term. */
+export const isStaleLeaderIn = ({ members, leader }: RaftGroup, node: string): boolean =>
+  members.some(
+    (member) => member.node === node && member.role === "leader" && member.term < (leader?.term ?? 0),
+  );

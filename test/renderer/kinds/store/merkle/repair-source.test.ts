@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { comparedIn } from "../../../../../renderer/kinds/store/merkle/value-box.ts";
+import { arrowHeads, comparedIn } from "../../../../../renderer/kinds/store/merkle/value-box.ts";
 import { asKey } from "../../../../../shared/ids.ts";
 import { dottedCopiesAt } from "../../../../../shared/kinds/store/trace/copies.ts";
 import { focusAt } from "../../../../../shared/kinds/store/trace/divergence/focus.ts";
@@ -28,4 +28,9 @@ it("an owner is not the source of a repair that a third node's hint has made", a
     gives: true,
     isSource: false,
   });
+});
+
+it("the arrow has two heads when both have gained, also if a third node brought one value", () => {
+  const sides = [true, false].map((isSource) => ({ gives: true, isSource }));
+  expect(arrowHeads(sides, false)).toEqual([true, true]);
 });

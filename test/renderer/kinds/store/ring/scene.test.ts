@@ -145,3 +145,14 @@ describe("the picture of the ring", () => {
     expect(headlineOf(subject)[0]).toBe("E joins, and takes keys from C only.");
   });
 });
+
+it("pairs each holder of a hint with its owner", () => {
+  const plain = walking(numbered(5, 8), "lunch", 3);
+  const hints = [
+    { holder: "node-1", target: "node-5" },
+    { holder: "node-4", target: "node-1" },
+  ];
+  const subject = { ...plain, topic: { ...plain.topic, hints } };
+  expect(captionOf(subject, true)).toBe("Hints: on 1 for 5, on 4 for 1");
+  expect(headlineOf(subject)[1]).toBe("node-1 holds a hint for node-5; node-4 holds a hint for node-1.");
+});
