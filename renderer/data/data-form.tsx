@@ -1,4 +1,7 @@
 /** The form of a write or a read: what most requests need is in sight, and the rest is folded. */
+import { asKey } from "../../shared/ids.ts";
+import { readerFor } from "../../shared/kinds/readers.ts";
+import { statusLabel } from "../../shared/trace/fault-labels.ts";
 import { standingFaults } from "../../shared/trace/faults.ts";
 import { modelAt, type SessionModel } from "../../shared/trace/model.ts";
 import { useNodeColours } from "../base/colours.ts";
@@ -19,7 +22,7 @@ import styles from "./data-form.module.css";
 import { kindNote } from "./key-kind.ts";
 import { useRefusal } from "../base/joined.ts";
 import {
-  changedCount,
+  changedSettings,
   type Condition,
   consistencyOf,
   contextFor,
@@ -46,7 +49,8 @@ export function DataForm({ form }: { readonly form: FormName }) {
   const node = nodeFor(chosen, nodes, owners);
   const isWrite = form === "put";
   const context = strong || !hasDots ? {} : contextFor(mode, operations, key);
-  const changed = useData(changedCount);
+  const changed = useData((state) => changedSettings(state, isWrite).join(", "));
+  const leader = strong ? readerFor(model.cluster).leaderOf(model, asKey(key))?.node : undefined;
   const isReady = key !== "" && node !== null;
   const refusal = useRefusal(`data.${form}`, node ?? undefined);
   const deleting = isWrite && (
@@ -65,7 +69,7 @@ export function DataForm({ form }: { readonly form: FormName }) {
     >
       <KeyAndValue isWrite={isWrite} />
       {hasRing && note !== null && <output className={styles["hint"]}>{note}</output>}
-      <Through nodes={nodes} node={node} owners={owners} />
+      <Through nodes={nodes} node={node} owners={owners} leader={leader} />
       {!strong && replication !== null && <QuorumPicker name={isWrite ? "w" : "r"} of={replication} />}
       <LastFailure form={form} hasQuorum={hasRing && !strong} />
       <Button type="submit" variant="primary" disabled={!isReady} problem={refusal}>
@@ -74,12 +78,12 @@ export function DataForm({ form }: { readonly form: FormName }) {
       </Button>
       {!isWrite && node !== null && <LastRead node={node} />}
       {hasRing ? (
-        <Fold title={changed === 0 ? "More" : `More (${changed} changed)`}>
+        <Fold title={changed === "" ? "More" : `More (${changed})`}>
           {isWrite && (strong ? <StrongFields /> : hasDots && <Replaces />)}
           {isWrite && !strong && asked.token !== "" && replication !== null && (
             <QuorumPicker name="r" of={replication} />
           )}
-          <MoreFields isStrong={strong} nodes={nodes.length} />
+          <MoreFields isStrong={strong} model={model} />
           {deleting}
         </Fold>
       ) : (
@@ -146,6 +150,7 @@ function Through(props: {
   readonly nodes: readonly ShownNode[];
   readonly node: string | null;
   readonly owners: readonly string[];
+  readonly leader: string | undefined;
 }) {
   const colourOf = useNodeColours();
   return (
@@ -156,7 +161,8 @@ function Through(props: {
       options={props.nodes.map((each) => {
         const { node, status } = each;
         const notes = [
-          ...(status === "running" ? [] : [status]),
+          ...(status === "running" ? [] : [statusLabel(status)]),
+          ...(node === props.leader ? ["leader"] : []),
           ...(props.owners.includes(node) ? ["owner"] : []),
         ];
         return {

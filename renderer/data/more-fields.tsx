@@ -1,17 +1,43 @@
+import { readerFor } from "../../shared/kinds/readers.ts";
+import { firstOfLab, isJoined } from "../../shared/trace/cluster.ts";
+import type { History } from "../../shared/trace/history.ts";
+import type { SessionModel } from "../../shared/trace/model.ts";
+import { detailOf } from "../../shared/trace/typed.ts";
+import { shownNodes } from "../base/nodes.ts";
+import { useLab } from "../base/store.ts";
 import { InputField, SelectField } from "../base/ui/field.tsx";
 import styles from "./data-form.module.css";
 import { type Asked, consistencyOf, useData } from "./operations.ts";
+
+/** The option that leaves a setting to the cluster. */
+const Default = ({ is }: { readonly is: string | number | undefined }) => (
+  <option value="">{is === undefined ? "as the cluster" : `${is} (default)`}</option>
+);
+
+/** A joined cluster may not have told it. */
+function quorumOf(history: History): "sloppy" | "strict" | undefined {
+  const { sloppy, hints } = detailOf(firstOfLab(history), "cluster").replication ?? {};
+  if (sloppy === undefined && isJoined(history)) return undefined;
+  return sloppy === true && hints !== false ? "sloppy" : "strict";
+}
 
 /**
  * Settings of a request that are rarely needed: its number of replicas, its consistency, and the token that prevents a
  * retry from being carried out twice.
  */
-export function MoreFields({ isStrong, nodes }: { readonly isStrong: boolean; readonly nodes: number }) {
+export function MoreFields({
+  isStrong,
+  model,
+}: {
+  readonly isStrong: boolean;
+  readonly model: SessionModel;
+}) {
   const { asked, key } = useData();
+  const usualQuorum = useLab(({ history }) => quorumOf(history));
   const set = (part: Partial<Asked>) => useData.setState({ asked: { ...asked, ...part } });
   return (
     <div className={styles["pair"]}>
-      {!isStrong && <ReplicasField nodes={nodes} />}
+      {!isStrong && <ReplicasField model={model} />}
       {isStrong ? (
         <SelectField
           label="A follower"
@@ -29,7 +55,7 @@ export function MoreFields({ isStrong, nodes }: { readonly isStrong: boolean; re
           value={asked.sloppy}
           onValue={(sloppy) => set({ sloppy })}
         >
-          <option value="">as the cluster</option>
+          <Default is={usualQuorum} />
           <option value="sloppy">sloppy</option>
           <option value="strict">strict</option>
         </SelectField>
@@ -44,7 +70,7 @@ export function MoreFields({ isStrong, nodes }: { readonly isStrong: boolean; re
         value={consistencyOf(key).consistency}
         onValue={(consistency) => useData.setState({ asked: { ...asked, consistency }, chosenFor: key })}
       >
-        <option value="">as the cluster</option>
+        <Default is={readerFor(model.cluster).isStrong(model, key, "") ? "strong" : "eventual"} />
         <option value="eventual">eventual</option>
         <option value="causal">causal</option>
         <option value="strong">strong</option>
@@ -62,7 +88,7 @@ export function MoreFields({ isStrong, nodes }: { readonly isStrong: boolean; re
   );
 }
 
-function ReplicasField({ nodes }: { readonly nodes: number }) {
+function ReplicasField({ model }: { readonly model: SessionModel }) {
   const quorum = useData((state) => state.quorum);
   return (
     <SelectField
@@ -71,8 +97,8 @@ function ReplicasField({ nodes }: { readonly nodes: number }) {
       value={quorum.n}
       onValue={(next) => useData.setState({ quorum: { ...quorum, n: next } })}
     >
-      <option value="">as the cluster</option>
-      {Array.from({ length: Math.max(nodes, Number(quorum.n)) }, (_, index) => (
+      <Default is={model.replication?.n} />
+      {Array.from({ length: Math.max(shownNodes(model).length, Number(quorum.n)) }, (_, index) => (
         <option key={index}>{index + 1}</option>
       ))}
     </SelectField>

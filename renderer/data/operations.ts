@@ -72,12 +72,20 @@ labStore.subscribe(({ lab }, before) => {
     useData.setState({ operations: [], quorum: usualQuorum });
 });
 
-/** How many of the folded settings differ from the usual ones. They apply although they are out of sight. */
-export function changedCount({ mode, condition, quorum, asked }: DataStore): number {
-  const usual = useData.getInitialState();
-  const before = [usual.mode, usual.condition, usual.quorum.n, ...Object.values(usual.asked)];
-  return [mode, condition, quorum.n, ...Object.values(asked)].filter((each, place) => each !== before[place])
-    .length;
+/** Names the folded settings that were changed and apply to this request, because they are out of sight. */
+export function changedSettings(
+  { key, mode, condition, quorum, asked }: DataStore,
+  isWrite: boolean,
+): string[] {
+  const { consistency, isStrong } = consistencyOf(key);
+  const ofKind = isStrong
+    ? [isWrite && condition !== "always" && `if ${condition}`, !asked.forward && "not forwarded"]
+    : [
+        isWrite && { coordinator: "", read: "replaces what I read", blind: "blind" }[mode],
+        quorum.n && `N ${quorum.n}`,
+        asked.sloppy,
+      ];
+  return [consistency, ...ofKind, isWrite && asked.token && "token"].flatMap((name) => name || []);
 }
 
 /** The newest answer with a context for a key. A client would send this context back. */
