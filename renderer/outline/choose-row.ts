@@ -1,13 +1,21 @@
 /** What a click or a key does to a row of the outline. */
+import type { TimeMs } from "../../shared/ids.ts";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
 import { isRequest } from "../../shared/trace/requests.ts";
-import { labStore, selectedId } from "../base/store.ts";
+import { currentOutline } from "../base/session/use-outline.ts";
+import { type LabStore, labStore, selectedId } from "../base/store.ts";
 import { chooseSubject } from "../base/subject.ts";
+import { findRow } from "./lines.ts";
 
 /** A request that is under way is watched as it goes on. */
 export function chooseRow({ id, subject, status, events }: OutlineRow): void {
   if (status === "pending") labStore.getState().showPresent();
   chooseSubject({ ...subject, ...(status === "pending" && { span: null }), row: id }, events);
+}
+
+/** The time of the chosen row, until the user moves the cursor away from the end of its span. */
+export function chosenMoment({ subject, cursor }: LabStore): TimeMs | undefined {
+  return subject?.span?.to === cursor ? findRow(currentOutline().rows, subject.row ?? "")?.at : undefined;
 }
 
 /** A request is compared by its arrival, and not by its answer. */
@@ -21,5 +29,10 @@ export function compareRow(row: OutlineRow, chosen: OutlineRow | undefined): voi
   const state = labStore.getState();
   const [anchor, id] = [state.anchor ?? selectedId(state) ?? (chosen && eventOf(chosen)), eventOf(row)];
   if (anchor === undefined || id === undefined) return chooseRow(row);
-  labStore.setState({ anchor, selection: { kind: "event", id }, marked: new Set() });
+  const times = [row, chosen]
+    .flatMap((each) => (each?.subject.span ? [each.subject.span.from, each.subject.span.to] : []))
+    .concat(state.history.event(anchor)?.at ?? []);
+  const span = { from: Math.min(...times), to: Math.max(...times) };
+  chooseSubject({ ...(chosen ?? row).subject, span, row: (chosen ?? row).id }, []);
+  labStore.setState({ anchor, selection: { kind: "event", id } });
 }

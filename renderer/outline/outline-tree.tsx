@@ -2,7 +2,7 @@
 import { type KeyboardEvent, type MouseEvent, useMemo, useState } from "react";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
 import { plural } from "../base/format.ts";
-import { useLab } from "../base/store.ts";
+import { selectedId, useLab } from "../base/store.ts";
 import { chooseRow, compareRow } from "./choose-row.ts";
 import { findRow, type Line, linesOf, type Unfolding } from "./lines.ts";
 import styles from "./outline.module.css";
@@ -41,11 +41,21 @@ function useAnswered(rows: readonly OutlineRow[]): string | undefined {
   return isFollowing && latest?.kind === "request" && latest.status !== "pending" ? latest.id : undefined;
 }
 
+/** The id of the second row of a comparison, while its event is compared. */
+function useCompared(): [string | null, (row: OutlineRow) => void] {
+  const [row, setRow] = useState<OutlineRow | null>(null);
+  const id = useLab((state) =>
+    state.anchor !== null && row?.events.includes(selectedId(state) ?? 0) ? row.id : null,
+  );
+  return [id, setRow];
+}
+
 export function OutlineTree({ rows, unfolding, setUnfolding, isBrief }: Props) {
   const chosen = useLab(({ subject }) => subject?.row ?? null);
   const lines = useMemo(() => linesOf(rows, unfolding, chosen), [rows, unfolding, chosen]);
   const [focused, setFocused] = useState<string | null>(null);
-  const tree = useScrolling(chosen);
+  const [compared, setCompared] = useCompared();
+  const tree = useScrolling(compared ?? chosen);
   const stop = lines.find(({ id }) => id === (focused ?? chosen)) ?? lines.at(-1);
   const answered = useAnswered(rows);
   const { opened, pages } = unfolding;
@@ -58,7 +68,10 @@ export function OutlineTree({ rows, unfolding, setUnfolding, isBrief }: Props) {
         ...unfolding,
         pages: new Map(pages).set(line.id, (pages.get(line.id) ?? 1) + 1),
       });
-    if (shiftKey) return compareRow(line.row, findRow(rows, chosen ?? ""));
+    if (shiftKey) {
+      setCompared(line.row);
+      return compareRow(line.row, findRow(rows, chosen ?? ""));
+    }
     if (line.isOpen !== undefined) open(line.id, !line.isOpen);
     chooseRow(line.row);
   };
@@ -80,7 +93,12 @@ export function OutlineTree({ rows, unfolding, setUnfolding, isBrief }: Props) {
 
   return (
     <div className={styles["scroller"]}>
-      <div ref={tree} role="tree" aria-label="Requests, faults and what followed">
+      <div
+        ref={tree}
+        role="tree"
+        aria-multiselectable={compared !== null}
+        aria-label="Requests, faults and what followed"
+      >
         {lines.map((line, index) => (
           <div
             key={line.id}
@@ -88,7 +106,8 @@ export function OutlineTree({ rows, unfolding, setUnfolding, isBrief }: Props) {
             className={styles["line"]}
             tabIndex={line === stop ? 0 : -1}
             aria-level={line.level}
-            aria-selected={line.id === chosen}
+            aria-selected={line.id === chosen || line.id === compared}
+            data-row={line.id}
             {...("row" in line && {
               "aria-expanded": line.isOpen,
               "data-kind": line.row.kind,

@@ -11,7 +11,8 @@ export function useScrolling(chosen: string | null): RefObject<HTMLDivElement | 
     const scroller = list.parentElement!;
     /** How far the row is below or above what is in sight. Of a row that is too tall, the top counts. */
     const distance = () => {
-      const row = chosen === null ? list.lastElementChild : list.querySelector("[aria-selected=true]");
+      const row =
+        chosen === null ? list.lastElementChild : list.querySelector(`[data-row="${CSS.escape(chosen)}"]`);
       const room = scroller.getBoundingClientRect();
       const { top, bottom } = row?.getBoundingClientRect() ?? room;
       return Math.min(top - room.top, Math.max(0, bottom - room.bottom));

@@ -5,6 +5,7 @@ import { elapsed } from "../../shared/text/time.ts";
 import { annotate, redoEdit, useAnnotations } from "../base/session/annotations.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { isGoingOn, type LabStore, labStore, selectedEvent } from "../base/store.ts";
+import { chosenMoment } from "../outline/choose-row.ts";
 import { shownTimeline } from "./shown.ts";
 
 type NoteAnchor = Pick<Note, "at" | "event">;
@@ -14,13 +15,13 @@ export const useDraft = create<Note>()(() => ({ id: "", at: 0, text: "" }));
 
 const allNotes = (): readonly Note[] => useAnnotations.getState().notes;
 
-/** The selected event, or else the time cursor, the present, or the middle of the view. */
+/** The selected event, or else the chosen row, the time cursor, the present, or the middle of the view. */
 function placeOf(state: LabStore): NoteAnchor {
   const { cursor, following, history } = state;
   const event = selectedEvent(state);
   if (event !== undefined) return { at: event.at, event: event.id };
   const span = following && isGoingOn(state) ? undefined : shownTimeline.current?.shownSpan();
-  return { at: cursor ?? (span == null ? history.last : (span.from + span.to) / 2) };
+  return { at: chosenMoment(state) ?? cursor ?? (span == null ? history.last : (span.from + span.to) / 2) };
 }
 
 /** The note at this place, or a new one. */

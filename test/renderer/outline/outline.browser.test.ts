@@ -105,6 +105,44 @@ it("the keyboard chooses rows and keys", async () => {
   expect(axe.found).toEqual([]);
 });
 
+it("two compared rows are both marked, and the span holds both", async () => {
+  await put("room", "A101");
+  await put("room", "B202");
+  await row(/B202.* ok/).click();
+  await expect.poll(moment).not.toBe("now");
+  const end = await moment();
+  await row("write room = A101").click();
+  await row("write room = B202").click({ modifiers: ["Shift"] });
+  await expect.poll(() => real.page.getByRole("treeitem", { selected: true }).count()).toBe(2);
+  await expect.poll(moment).toBe(end);
+});
+
+it("a note on a fault's row stands at the fault", async () => {
+  const { running, page } = real;
+  await running.call("node.pause", { node: "node-3" });
+  await row("node-3 paused").waitFor();
+  await running.call("node.resume", { node: "node-3" });
+  await row("node-3 resumed").waitFor();
+  await row("node-3 paused").click();
+  await page.keyboard.press("Shift+M");
+  const session = (await running.state()).session.id;
+  const { at } = (await running.recorded()).findLast(({ name }) => name === "pause")!;
+  await expect.poll(() => running.call("annotations.get", { session })).toMatchObject({ notes: [{ at }] });
+});
+
+it("the form says what the cluster's settings are, what differs from them, and who leads", async () => {
+  await real.running.call("data.put", { node: "node-1", key: "lock", value: "a", consistency: "strong" });
+  const form = await fillWrite(real.page, "plain", "b");
+  await form.getByText(/^More/).click();
+  await form.getByLabel("Quorum").selectOption("sloppy");
+  await form.getByText("More (sloppy)").waitFor();
+  await form.getByLabel("Quorum").selectOption({ label: "strict (default)" });
+  await form.getByLabel("Key", { exact: true }).fill("lock");
+  await form.getByRole("radio", { name: /, leader/ }).waitFor({ state: "attached" });
+  await form.getByText(/^More/).click();
+  await real.page.keyboard.press("Escape");
+});
+
 it("the newest row stays in sight while explanations open and close above it", async () => {
   await real.page.setViewportSize({ width: 1280, height: 600 });
   for (const number of [1, 2, 3, 4, 5, 6]) {
