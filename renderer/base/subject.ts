@@ -3,7 +3,7 @@
  * key of the latest request. A choice stays until the user makes another one, or sends a request.
  */
 import { useShallow } from "zustand/react/shallow";
-import { asKey } from "../../shared/ids.ts";
+import { asKey, type TimeMs } from "../../shared/ids.ts";
 import {
   hasBusyClients,
   latestRequest,
@@ -12,6 +12,7 @@ import {
 } from "../../shared/trace/latest-request.ts";
 import { noSubject, type Subject } from "../../shared/trace/subject.ts";
 import { usePointed } from "./pointed.ts";
+import { currentOutline } from "./session/use-outline.ts";
 import { type ChosenSubject, labStore, type LabStore, selectedEvent, useLab } from "./store.ts";
 
 /** `taught`: the keys that a lesson is about. Requests of other keys are then not followed. */
@@ -30,6 +31,13 @@ export function subjectOf(state: LabStore, taught = usePointed.getState().keys):
 export function useSubject(): Subject {
   const taught = usePointed(({ keys }) => keys);
   return useLab(useShallow((state) => subjectOf(state, taught)));
+}
+
+/** The time of the chosen row, until the user moves the cursor away from the end of its span. */
+export function chosenMoment({ subject, cursor }: LabStore): TimeMs | undefined {
+  if (subject?.span?.to !== cursor) return undefined;
+  const rows = currentOutline().rows.flatMap((row) => [row, ...(row.rows ?? [])]);
+  return rows.find(({ id }) => id === subject.row)?.at;
 }
 
 const nothingSelected = () => ({ selection: null, anchor: null, marked: new Set<number>(), isAsking: false });

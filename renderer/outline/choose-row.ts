@@ -1,21 +1,13 @@
 /** What a click or a key does to a row of the outline. */
-import type { TimeMs } from "../../shared/ids.ts";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
 import { isRequest } from "../../shared/trace/requests.ts";
-import { currentOutline } from "../base/session/use-outline.ts";
-import { type LabStore, labStore, selectedId } from "../base/store.ts";
+import { labStore, selectedId } from "../base/store.ts";
 import { chooseSubject } from "../base/subject.ts";
-import { findRow } from "./lines.ts";
 
 /** A request that is under way is watched as it goes on. */
 export function chooseRow({ id, subject, status, events }: OutlineRow): void {
   if (status === "pending") labStore.getState().showPresent();
   chooseSubject({ ...subject, ...(status === "pending" && { span: null }), row: id }, events);
-}
-
-/** The time of the chosen row, until the user moves the cursor away from the end of its span. */
-export function chosenMoment({ subject, cursor }: LabStore): TimeMs | undefined {
-  return subject?.span?.to === cursor ? findRow(currentOutline().rows, subject.row ?? "")?.at : undefined;
 }
 
 /** A request is compared by its arrival, and not by its answer. */

@@ -5,7 +5,7 @@ import { elapsed } from "../../shared/text/time.ts";
 import { annotate, redoEdit, useAnnotations } from "../base/session/annotations.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { isGoingOn, type LabStore, labStore, selectedEvent } from "../base/store.ts";
-import { chosenMoment } from "../outline/choose-row.ts";
+import { chosenMoment } from "../base/subject.ts";
 import { shownTimeline } from "./shown.ts";
 
 type NoteAnchor = Pick<Note, "at" | "event">;
