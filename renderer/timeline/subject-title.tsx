@@ -9,6 +9,7 @@ import { labStore, useLab } from "../base/store.ts";
 import { chooseKey, useSubject } from "../base/subject.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Popover } from "../base/ui/popover.tsx";
+import { useShownStory } from "./story/shown-story.ts";
 import styles from "./subject-title.module.css";
 
 const listedMax = 100;
@@ -70,8 +71,14 @@ export function KeyChoice() {
   );
 }
 
-/** The moment that the views show of a chosen span, or nothing. The picture may begin before the span does. */
-export const useSpanText = (): string =>
-  useLab(({ subject, cursor, history }) =>
-    subject?.span && cursor !== null ? `the cluster at ${minutesText(cursor - history.first)}` : "",
+/** While a span is chosen: the time that the story has in sight, which may be more or less than that span. */
+export function useSpanText(): string {
+  const first = useLab(({ subject, cursor, history }) =>
+    subject?.span && cursor !== null ? history.first : null,
   );
+  return useShownStory(({ span }) =>
+    first === null || span === null
+      ? ""
+      : [...new Set([span.from, span.to].map((at) => minutesText(at - first)))].join(" to "),
+  );
+}

@@ -7,7 +7,13 @@ import { type Picture, pictureOf } from "../../../shared/pictures/story/picture/
 import type { Lane } from "../../../shared/pictures/story/picture/rows.ts";
 import type { Measure } from "../../../shared/pictures/story/picture/shapes.ts";
 import { type Focus, plotOf } from "../../../shared/pictures/story/picture/sheet.ts";
-import { type Room, type Sight, sightOf, type View } from "../../../shared/pictures/story/picture/view.ts";
+import {
+  cutsSpan,
+  type Room,
+  type Sight,
+  sightOf,
+  type View,
+} from "../../../shared/pictures/story/picture/view.ts";
 import type { Story } from "../../../shared/pictures/story/types.ts";
 import { lettersWide } from "../../../shared/text/abbreviate.ts";
 import { isRequest } from "../../../shared/trace/requests.ts";
@@ -30,6 +36,8 @@ export interface Given {
   readonly story: Story;
   readonly view: View;
   readonly size: Size;
+  /** The type shrinks as far as this, if that brings all of a span into sight. */
+  readonly emMin?: number;
   readonly measure: Measure;
   readonly annotations: Pick<Annotations, "lanes" | "notes">;
   /** Ids of the selected events, and of those that are marked. */
@@ -72,17 +80,27 @@ export function importTypeSizeOf({ width, height }: Size, story: Story, least: n
 /** The height of the line under the picture, in multiples of the font size. */
 export const footHeight = 1.5;
 
+function roomOf({ size, measure, isComplete }: Given, lanes: readonly Lane[], em: number): Room {
+  const { left, right } = plotOf({ ...size, em, measure, lanes });
+  return { width: right - left, em, isComplete };
+}
+
+function fittingRoom(given: Given, lanes: readonly Lane[]): Room {
+  const { story, view, size, emMin = size.em } = given;
+  for (let { em } = size; em >= emMin; em--) {
+    const room = roomOf(given, lanes, em);
+    if (!cutsSpan(story, view, room)) return room;
+  }
+  return roomOf(given, lanes, size.em);
+}
+
 export function sceneOf(given: Given): Scene {
-  const { story, view, size, measure, annotations, cursor } = given;
+  const { story, view, measure, annotations, cursor } = given;
   const order = arranged(story.order, annotations.lanes);
-  const frame = {
-    ...size,
-    height: size.height - footHeight * size.em,
-    measure,
-    lanes: lanesOf(story, order, annotations.lanes),
-  };
-  const { left, right } = plotOf(frame);
-  const room = { width: right - left, em: size.em, isComplete: given.isComplete };
+  const lanes = lanesOf(story, order, annotations.lanes);
+  const room = fittingRoom(given, lanes);
+  const size = { ...given.size, em: room.em };
+  const frame = { ...size, height: size.height - footHeight * size.em, measure, lanes };
   const focus = focusOf(given);
   const asked = story.marks.find(({ lead, request }) => isRequest(lead) && request === given.request);
   const [marked = 0] = given.marked;
@@ -123,6 +141,15 @@ function focusOf({ story, selected: ids, marked, request, hasCones, guessedCones
     guessedCones,
     next,
   };
+}
+
+/** The height of the lane that took a request, if one must scroll to see it. */
+export function hiddenLaneOf({ story, picture, size }: Scene, request: RequestId | null): number | undefined {
+  const asked = story.marks.find((mark) => isRequest(mark.lead) && mark.request === request);
+  const row = asked && picture.rows.find(({ nodes }) => nodes.includes(asked.node));
+  return row !== undefined && row.y + (row.reach ?? 0) > size.height - footHeight * size.em
+    ? row.y
+    : undefined;
 }
 
 /** The moment at so many pixels from the left edge of the picture. */

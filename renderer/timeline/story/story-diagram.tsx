@@ -102,6 +102,7 @@ export function StoryDiagram(level: LevelProps) {
       story,
       view: isByHand && view.kind === "latest" ? growing : view,
       size,
+      emMin: tokens.size,
       measure,
       annotations,
       selected: ids,

@@ -12,17 +12,19 @@ import { styleOf } from "../../../shared/kinds/stories.ts";
 import { summaryOf } from "../../../shared/pictures/story/summary.ts";
 import type { Story } from "../../../shared/pictures/story/types.ts";
 import { walkSentence } from "../../../shared/trace/causes/walk.ts";
+import { hasBusyClients } from "../../../shared/trace/latest-request.ts";
 import { sentenceOf } from "../../../shared/trace/sentences.ts";
 import { describeTime } from "../../../shared/trace/times.ts";
 import { useFeature } from "../../base/features.ts";
 import { shownKind } from "../../base/kind-views.ts";
 import { useByHand } from "../../base/pointed.ts";
 import { isGoingOn, selectedId, useLab } from "../../base/store.ts";
+import { useSubject } from "../../base/subject.ts";
 import { Aloud } from "../../base/ui/aloud.tsx";
 import type { LevelProps } from "../event-diagram.tsx";
 import { handleOf, type Stage } from "./controls.ts";
 import { attachGestures } from "./gestures.ts";
-import { footHeight, type Scene, spanOf } from "./scene.ts";
+import { footHeight, hiddenLaneOf, type Scene, spanOf } from "./scene.ts";
 import { Shapes } from "./shapes.tsx";
 import { noStory, useShownStory } from "./shown-story.ts";
 import { StoryFoot } from "./story-foot.tsx";
@@ -119,13 +121,18 @@ export function StoryStage({
   );
 }
 
-/** Scrolls to the lane of the selected event or the marked fault. Otherwise the requests at the top come into sight. */
+/** Scrolls to the lane of the selected event, the marked fault or the subject's request, or else to the top. */
 function useLaneInSight(element: StageProps["element"], scene: Scene | null, selected: number | null): void {
   const id = useLab(({ marked }) => selected ?? marked.values().next().value);
   const fault = scene?.story.faults.filter((each) => "node" in each).find(({ event }) => event === id);
   const mark = scene?.story.markOf.get(id ?? 0);
   const node = fault?.node ?? (selected !== null || mark?.request === null ? mark?.node : undefined);
-  const y = scene?.picture.rows.find(({ nodes }) => node !== undefined && nodes.includes(node))?.y ?? 0;
+  const { request, span } = useSubject();
+  // The picture would jump with each request of busy clients.
+  const isSteady = useLab(({ history }) => span !== null || !hasBusyClients(history));
+  const asked = scene !== null && isSteady ? hiddenLaneOf(scene, request) : undefined;
+  const y =
+    scene?.picture.rows.find(({ nodes }) => node !== undefined && nodes.includes(node))?.y ?? asked ?? 0;
   const reach = (scene?.size.em ?? 0) * 4;
   useEffect(() => {
     const { scrollTop, clientHeight } = element.current!;

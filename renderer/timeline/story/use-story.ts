@@ -1,12 +1,16 @@
-/** Builds the story of the open session, and builds it again when something of it has changed. */
-import { useEffect, useMemo, useReducer, useRef } from "react";
+/**
+ * Builds the story of the open session, and builds it again when something of it has changed.
+ *
+ * A cheap signature notices most changes at once. A story that was kept for its signature is soon built anew and
+ * compared, so a change that the signature misses is only late.
+ */
+import { useEffect, useEffectEvent, useMemo, useReducer, useRef } from "react";
 import { asKey, type Key, type TimeMs } from "../../../shared/ids.ts";
 import { styleOf } from "../../../shared/kinds/stories.ts";
 import { choose } from "../../../shared/pictures/story/choose.ts";
 import type { Chosen } from "../../../shared/pictures/story/chosen.ts";
-import { settledDeaths } from "../../../shared/pictures/story/messages.ts";
 import { scopeOf } from "../../../shared/pictures/story/scope.ts";
-import { storyOf } from "../../../shared/pictures/story/story.ts";
+import { isSameStory, storyOf } from "../../../shared/pictures/story/story.ts";
 import type { Story } from "../../../shared/pictures/story/types.ts";
 import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
 import type { History } from "../../../shared/trace/history.ts";
@@ -26,11 +30,14 @@ const heldMs = 2_000;
 /** A key with thousands of writes takes longer than this. A rest then leaves the page time for everything else. */
 const slowMs = 10;
 const restFactor = 10;
+/** The rest between two comparisons: at least so long, and so many times as long as the last one took. */
+const checkRest = { ms: 500, factor: 100 };
 
 interface Built {
   readonly history: History;
-  /** Differs whenever the story does. */
   readonly signature: string;
+  /** False when only the signature says that the story is up to date. */
+  readonly isChecked: boolean;
   readonly story: Story;
   readonly about: string;
   readonly isHurried: boolean;
@@ -81,7 +88,6 @@ function signatureOf(history: History, chosen: Chosen): string {
     holdingsOf(history).length,
     history.lanes.length,
     acts?.id,
-    settledDeaths(history),
     hasLater,
     violations.length,
     styleOf(history).revision?.(history),
@@ -136,45 +142,63 @@ export function useStory(
   useLab((state) => `${askedOf(state).slice(0, 3).join()} ${state.marked.size} ${untilOf(state)}`);
 
   const build = useMemo(
-    () => (): Built => {
-      const state = labStore.getState();
-      const { history } = state;
-      const scope = scopeOf(history, subject);
-      const also = [...askedOf(state), ...(matches.size <= 12 ? matches : [])].filter(
-        (id) => history.event(id)?.node !== labLane,
-      );
-      const all = choose(history, {
-        ...scope,
-        keys: [...new Set([...scope.keys, ...otherKeys(state, pointed)])],
-        traces: tracesOf(state, trace),
-        until: untilOf(state),
-        around,
-        also,
-        ...(pointed.show?.panel === "members" && { beliefs: true }),
-      });
-      // The cluster picture has the bytes that wait now. A second figure here would never be quite the same.
-      const chosen: Chosen = { ...(hidesOwn ? withoutOwnSteps(history, all) : all), countsHeld: "ended" };
-      const signature = `${JSON.stringify(scope)} ${signatureOf(history, chosen)}`;
-      const before = built.current;
-      const isSame = before?.history === history && before.signature === signature;
-      const story = isSame ? before.story : storyOf(history, chosen);
-      const hurried = isHurried(story, state);
-      const about = aboutOf(history, chosen, hurried);
-      return { history, signature, story, isHurried: hurried, about };
-    },
+    () =>
+      (mustCheck = false): Built => {
+        const state = labStore.getState();
+        const { history } = state;
+        const scope = scopeOf(history, subject);
+        const also = [...askedOf(state), ...(matches.size <= 12 ? matches : [])].filter(
+          (id) => history.event(id)?.node !== labLane,
+        );
+        const all = choose(history, {
+          ...scope,
+          keys: [...new Set([...scope.keys, ...otherKeys(state, pointed)])],
+          traces: tracesOf(state, trace),
+          until: untilOf(state),
+          around,
+          also,
+          ...(pointed.show?.panel === "members" && { beliefs: true }),
+        });
+        // The cluster picture has the bytes that wait now. A second figure here would never be quite the same.
+        const chosen: Chosen = { ...(hidesOwn ? withoutOwnSteps(history, all) : all), countsHeld: "ended" };
+        const signature = `${JSON.stringify(scope)} ${signatureOf(history, chosen)}`;
+        const before = built.current;
+        const isSame = before?.history === history && before.signature === signature;
+        const isChecked = mustCheck || !isSame;
+        const fresh = isChecked ? storyOf(history, chosen) : before.story;
+        const story = isSame && isSameStory(before.story, fresh) ? before.story : fresh;
+        const hurried = isHurried(story, state);
+        const about = aboutOf(history, chosen, hurried);
+        return { history, signature, isChecked, story, isHurried: hurried, about };
+      },
     [subject, trace, pointed, around, matches, hidesOwn],
   );
+
+  /** Returns the milliseconds that it took. */
+  const refresh = useEffectEvent((mustCheck: boolean): number => {
+    const [start, before, next] = [performance.now(), built.current, build(mustCheck)];
+    built.current = next;
+    if (next.story !== before?.story || next.about !== before.about) redraw();
+    return performance.now() - start;
+  });
+
+  useEffect(() => {
+    const check = () => {
+      const tookMs = built.current!.isChecked || built.current!.isHurried ? 0 : refresh(true);
+      timer = setTimeout(check, Math.max(checkRest.ms, tookMs * checkRest.factor));
+    };
+    let timer = setTimeout(check, checkRest.ms);
+    return () => clearTimeout(timer);
+  }, []);
 
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | null = null;
     const look = () => {
       timer = null;
-      const [start, before, next] = [performance.now(), built.current, build()];
-      const tookMs = performance.now() - start;
-      built.current = next;
-      if (next.story !== before?.story || next.about !== before.about) redraw();
-      if (next.isHurried || tookMs > slowMs)
-        timer = setTimeout(look, Math.max(next.isHurried ? heldMs : 0, tookMs * restFactor));
+      // A picture that is held is compared only when its time is up.
+      const tookMs = refresh(built.current!.isHurried);
+      const restMs = built.current!.isHurried ? heldMs : 0;
+      if (restMs > 0 || tookMs > slowMs) timer = setTimeout(look, Math.max(restMs, tookMs * restFactor));
     };
     const unsubscribe = labStore.subscribe((now, before) => {
       if (now.historyVersion !== before.historyVersion && timer === null) look();

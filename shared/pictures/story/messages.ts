@@ -1,7 +1,6 @@
 /** The arrows between the marks of a story, and the messages that did not arrive. */
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { styleOf } from "../../kinds/stories.ts";
-import { bands } from "../../trace/bands.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { hiddenEnd } from "../../trace/gaps.ts";
 import { type History, naturalOrder, timeOrder } from "../../trace/history.ts";
@@ -42,10 +41,6 @@ type Ending = Pick<Stub, "fate" | "cause"> & { readonly event: RecordedEvent };
 
 /** A message has arrived by this time after the death of its sender, or it never will. */
 const afterlifeMs = 2_000;
-
-/** Grows when time alone shows that more messages have died with a process. */
-export const settledDeaths = (history: History): number =>
-  bands(history).filter(({ kind, from }) => kind === "down" && from <= history.last - afterlifeMs).length;
 
 const ends =
   (...nodes: string[]) =>

@@ -11,6 +11,7 @@
 import { lacksMessages } from "../../trace/highlights.ts";
 import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { styleOf } from "../../kinds/stories.ts";
+import { isSameJson } from "../../text/canonical.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { blindSpot } from "../../trace/gaps.ts";
 import { type History, timeOrder } from "../../trace/history.ts";
@@ -115,10 +116,15 @@ export function storyOf(history: History, chosen: Chosen, reword: Reword = (mean
   // A betrayal before a slide's first event has a column too, but its label holds from the far left.
   const placeOfLabel = (event: Pick<RecordedEvent, "id" | "at">) =>
     chosen.newFrom && timeOrder(event, chosen.newFrom) < 0 ? -Infinity : placeInOrder(columns, event);
+  // A fault that still lasts has a column before the first chosen event.
+  const drawnFrom = Math.min(
+    chosen.from,
+    chosen.isThorough === true ? (columns[0]?.at ?? Infinity) : Infinity,
+  );
   const placeOnLane = (at: number, node: NodeId, turn?: RecordedEvent) =>
     marks.find(
       (mark) => mark.node === node && mark.lead.at === at && mark.events.at(-1)!.id >= (turn?.id ?? 0),
-    )?.x ?? (at < chosen.from ? -Infinity : placeOf(columns, at));
+    )?.x ?? (at < drawnFrom ? -Infinity : placeOf(columns, at));
   return {
     key,
     look,
@@ -147,8 +153,8 @@ export function storyOf(history: History, chosen: Chosen, reword: Reword = (mean
             ? -Infinity
             : placeOf(columns, at)),
     ),
-    roles: (style.roles?.(history, chosen, { key, nodes, marks, values }, placeOnLane) ?? []).map((role) =>
-      untilGap(untilCrash(role, faults), faults),
+    roles: (style.roles?.(history, chosen, { key, nodes, marks, columns, values }, placeOnLane) ?? []).map(
+      (role) => untilGap(untilCrash(role, faults), faults),
     ),
     faults,
     breaches: (chosen.violations ?? []).flatMap((violation) => violation.breachOf(markOf)),
@@ -157,6 +163,15 @@ export function storyOf(history: History, chosen: Chosen, reword: Reword = (mean
     hasLater: chosen.hasLater,
   };
 }
+
+const asJson = (story: Story): Record<keyof Story, unknown> => ({
+  ...story,
+  nameOf: story.nodes.map(story.nameOf),
+  tones: [...story.tones],
+  markOf: [...story.markOf.keys()],
+});
+
+export const isSameStory = (a: Story, b: Story): boolean => a === b || isSameJson(asJson(a), asJson(b));
 
 /** A wiped disk says so if it had a version that no other node has ever had, not even as a hint. */
 function withLoss(fault: Fault, { changes, isStrong }: Values, ofKey: readonly RecordedEvent[]): Fault {

@@ -50,7 +50,7 @@ export interface StoryStyle {
   roles?(
     history: History,
     chosen: Chosen,
-    story: Pick<Story, "key" | "nodes" | "marks"> & { readonly values: Values },
+    story: Pick<Story, "key" | "nodes" | "marks" | "columns"> & { readonly values: Values },
     placeOf: (at: TimeMs, node: NodeId, turn?: RecordedEvent) => number,
   ): RoleBand[];
   readonly faults?: OwnFaults;
@@ -90,7 +90,7 @@ export interface StoryStyle {
   leadUp?(history: History, proof: readonly number[]): LeadUp;
 
   // The window.
-  /** Changes whenever the story does without a new chosen event. */
+  /** When this changes, the story is built again at once, even without a new chosen event. */
   revision?(history: History): number;
   /** What the story follows and leaves out, unless that is a key. `pace` says how often it changes, if that is seldom. */
   about?(history: History, chosen: Chosen, pace: readonly string[]): readonly string[] | null;

@@ -1,10 +1,11 @@
-/** The beginnings of elections. A node becomes a candidate only after a pre-vote, so that is where the reason stands. */
+/** How a lead begins and ends. A node becomes a candidate only after a pre-vote, so that is where the reason stands. */
 import { withOtherEnds } from "../../../pictures/story/chosen.ts";
 import { sendOf } from "../../../pictures/story/marks.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
+import { roleSpans } from "../trace/raft/role-spans.ts";
 
 const beginsCampaign = (event: RecordedEvent): boolean =>
   detailOf(event, "raft-role").role === "pre-candidate";
@@ -19,8 +20,21 @@ export function campaignOf(history: History, candidacy: RecordedEvent): Recorded
   return [...stepOf(history, question).filter(beginsCampaign), ...withOtherEnds(history, question)];
 }
 
+export const isFollowing = (event: RecordedEvent): boolean =>
+  detailOf(event, "raft-role").role === "follower";
+
+export const stepsDown = (history: History, event: RecordedEvent): boolean =>
+  isFollowing(event) &&
+  roleSpans(history, event.node).spans.some(
+    ({ role, group, to }) => role === "leader" && to === event.at && group === fieldOf(event, "group"),
+  ) &&
+  // In the simulator, a leader may be killed and start as a follower at one time.
+  stepOf(history, event)[0]!.name !== "start";
+
 /** A new group holds its first election without waiting for a timer. */
-export function campaignLabel(events: readonly RecordedEvent[]): string | null {
+export function campaignLabel(history: History, events: readonly RecordedEvent[]): string | null {
+  if (events.some((event) => stepsDown(history, event))) return "steps down";
+  if (events.some(({ name, type }) => name === "PRE_VOTE" && type === "receive")) return "pre-vote";
   const began = events.find(beginsCampaign);
   if (began === undefined) return null;
   return fieldOf(began, "term") === 0 ? "first election" : "election timeout";

@@ -10,7 +10,7 @@ import { isWritten } from "../../../trace/imported.ts";
 import { beginsStrong, requestOf } from "../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../trace/subjects.ts";
 import { detailOf } from "../../../trace/typed.ts";
-import { campaignOf } from "./campaigns.ts";
+import { campaignOf, isFollowing, stepsDown } from "./campaigns.ts";
 import { awaitedMessages, winningVotes } from "./majorities.ts";
 
 const ofApplication: ReadonlySet<string> = new Set([
@@ -48,6 +48,7 @@ function isDoubt(event: RecordedEvent): boolean {
 const listsIn = memoise((history: History) => ({
   plot: listOf(history, ({ name }) => isForeign(history) || ofApplication.has(name)),
   elections: listOf(history, isElection),
+  followings: listOf(history, isFollowing),
   doubts: listOf(history, isDoubt),
   snapshots: listOf(history, (event) => detailOf(event, "raft-log").reason === "snapshot"),
 }));
@@ -64,7 +65,7 @@ export function storeContext(
   { keys, isStrong, span, beliefs, take, showsMajorities, isThorough }: Search,
   told: readonly RecordedEvent[],
 ): RecordedEvent[] {
-  const { plot, elections, doubts, snapshots } = listsIn(history);
+  const { plot, elections, followings, doubts, snapshots } = listsIn(history);
   // A busy machine makes nodes suspect each other too. That is not a story until somebody has broken something.
   const brokenFrom = history.lab.some(({ name }) => name === "step")
     ? -Infinity
@@ -82,6 +83,9 @@ export function storeContext(
     ...strong.flatMap((event) => eventsOfRequest(history, requestOf(event)!)),
     ...elected,
     ...(isThorough === true ? elected.flatMap((event) => campaignOf(history, event)) : []),
+    ...(isThorough === true && isAboutRaft
+      ? take(followings()).filter((event) => stepsDown(history, event))
+      : []),
     ...majorities,
     // A snapshot names no key, but it brings the value to a node that lacks the log.
     ...(isStrong === true && keys.length > 0 ? take(snapshots()) : []),

@@ -76,12 +76,12 @@ export function strongValues(
   return { changes, written, at };
 }
 
-/** The leaders and candidates of the key's Raft group, or of the first group. */
+/** The leaders and candidates of the key's Raft group, or of the first group: in a span, and at some `earlier` moments. */
 export function roleBands(
   history: History,
   key: Key | null,
   nodes: readonly NodeId[],
-  span: { readonly from: TimeMs; readonly to: TimeMs },
+  span: { readonly from: TimeMs; readonly to: TimeMs; readonly earlier: readonly TimeMs[] },
   placeOf: (at: TimeMs, node: NodeId, turn?: RecordedEvent) => number,
 ): RoleBand[] {
   return nodes.flatMap((node) => {
@@ -94,7 +94,11 @@ export function roleBands(
         .filter((event) => changesRole(event) && fieldOf(event, "group") === group);
     return spans
       .filter(({ group: its, role }) => its === group && role !== "pre-candidate")
-      .filter(({ from, to }) => from <= span.to && (to ?? Infinity) > span.from)
+      .filter(
+        ({ from, to }) =>
+          from <= span.to &&
+          (to === null || to > span.from || span.earlier.some((at) => from < at && at <= to)),
+      )
       .map(({ role, term, from, to }) => ({
         node,
         text: `${role}, term ${term}`,

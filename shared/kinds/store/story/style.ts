@@ -1,22 +1,17 @@
 /** The style of the store's stories. Imports and sketches have it too, because they name no kind. */
-import { memoise } from "../../../memoise.ts";
 import { messageLabel, readValues } from "../../../pictures/story/labels.ts";
 import { type Ends, plainStyle, type StoryStyle } from "../../../pictures/story/style.ts";
 import type { Arrow } from "../../../pictures/story/types.ts";
 import { carriedBy, heldAt, storedValues, type Values } from "../../../pictures/story/values.ts";
 import { writtenMessageLabel } from "../../../pictures/story/written.ts";
-import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { History } from "../../../trace/history.ts";
 import { isWritten } from "../../../trace/imported.ts";
 import { isReply } from "../../../trace/requests.ts";
-import { changesRole } from "../trace/raft/role-spans.ts";
 import { campaignLabel } from "./campaigns.ts";
 import { isTold, storeContext, storePlot } from "./plot.ts";
 import { isOfStrongKey, isUsedAsStrong, roleBands, strongValues } from "./raft.ts";
 import { raftStates } from "./states.ts";
-
-const roleChanges = memoise((history: History) => listOf(history, changesRole));
 
 function arrowOf(send: RecordedEvent, { from, to }: Ends, values: Values, key: string | null): Arrow {
   if (send.name === "READ_REPLY" && send.key === key && values.isStrong !== true) {
@@ -56,7 +51,7 @@ export const storeStyle: StoryStyle = {
   meaning(history, step, values, chosen) {
     const meaning = plainStyle.meaning(history, step, values, chosen);
     return chosen.isThorough === true
-      ? { ...meaning, label: meaning.label ?? campaignLabel(step.chosen) }
+      ? { ...meaning, label: meaning.label ?? campaignLabel(history, step.chosen) }
       : meaning;
   },
   isOfStrongKey,
@@ -64,17 +59,17 @@ export const storeStyle: StoryStyle = {
     ...(isStrong ? strongValues : storedValues)(history, key, until, newFrom),
     isStrong,
   }),
-  roles(history, chosen, { key, nodes, marks, values }, placeOf) {
+  roles(history, chosen, { key, nodes, marks, columns, values }, placeOf) {
     if (key !== null && chosen.isStrong === false) return [];
     const isAboutRaft =
       values.isStrong === true ||
       chosen.isStrong === true ||
       marks.some(({ events }) => events.some(({ op }) => op === "consensus"));
-    return isAboutRaft ? roleBands(history, key, nodes, chosen, placeOf) : [];
+    const earlier =
+      chosen.isThorough === true ? columns.map(({ at }) => at).filter((at) => at <= chosen.from) : [];
+    return isAboutRaft ? roleBands(history, key, nodes, { ...chosen, earlier }, placeOf) : [];
   },
   messageWords: (send, history) => ({ label: stubLabel(history, send) }),
   arrow: arrowOf,
   states: raftStates,
-  // A leader steps down without a mark.
-  revision: (history) => roleChanges(history)().length,
 };

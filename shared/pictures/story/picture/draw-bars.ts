@@ -19,6 +19,10 @@ export function saysAll(sheet: Sheet, bar: Bar): boolean {
   return laid !== undefined && (laid.beside !== null || fitsBar(sheet, bar.text, laid.right - laid.left));
 }
 
+/** What a click on a bar selects. One step may answer several requests, and it stands for only one of them. */
+const eventOf = ({ request, asked, answered }: Bar): number =>
+  (answered !== null && (answered.lead.request ?? request) === request ? answered : asked).lead.id;
+
 export function drawBars(sheet: Sheet): void {
   const { em, rows, layers, thin, focus } = sheet;
   if (focus.slide !== undefined) return drawClients(sheet);
@@ -35,7 +39,7 @@ export function drawBars(sheet: Sheet): void {
       bar.asked === sheet.story.marks.findLast(({ lead }) => isRequest(lead));
     const [strong, soft] = coloursOf(bar, isAsked);
     const box = { left, right, top: y - rows.barHeight / 2, bottom: y + rows.barHeight / 2 };
-    const target = { kind: "event", id: (bar.answered ?? bar.asked).lead.id } as const;
+    const target = { kind: "event", id: eventOf(bar) } as const;
     layers.bands.push({
       kind: "box",
       box,

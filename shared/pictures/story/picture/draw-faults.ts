@@ -266,6 +266,7 @@ function sayAlong(sheet: Sheet, { text, event }: Fault, span: Span, y: number, f
   sheet.labels.push({
     lines: [{ text, fill, font: sheet.font(1.05, 650) }],
     anchor: [span[0], y],
+    span,
     importance: 84,
     places: along(span, y, sheet.em),
     target: { kind: "event", id: event },

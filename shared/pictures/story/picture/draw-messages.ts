@@ -4,7 +4,7 @@ import { detailOf } from "../../../trace/typed.ts";
 import { orphansOf, relationOf, wayBetween } from "../order.ts";
 import type { Arrow, Mark, Stub, Value } from "../types.ts";
 import { errandLabel } from "../labels.ts";
-import { heightOf, reachOf, stopOf } from "./cuts.ts";
+import { clearOfArrows, heightOf, reachOf, stopOf } from "./cuts.ts";
 import { keepsHint, radiusOf } from "./draw-marks.ts";
 import { alongside, beside, either, type Label, level, type Line } from "./labels.ts";
 import { around, between, cross, type Point, type Shape } from "./shapes.ts";
@@ -361,13 +361,14 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
       !isOpen &&
       story.stubs.some(({ from, fate }) => from === stub.from && fate === "under way");
     const lean = isOpen ? (isBeside ? 0.5 : 0.95) : isBeside || isBesideOpen ? 0.15 : 0.95;
-    const end: Point = [
+    const aim: Point = [
       Math.max(
         reachOf(sheet, stub),
         start[0] + Math.min(em * (frame.slide === undefined ? 3.6 : 2.6), frame.unit * lean),
       ),
       y,
     ];
+    const end = isOpen ? aim : clearOfArrows(sheet, stub, aim);
     const target = { kind: "event", id: stub.events[0]!.id } as const;
     drawLine(sheet, [start, end], pen, isOpen ? [em * 0.3, em * 0.3] : undefined);
     sheet.ways.push({ part: stub, points: [start, end] });

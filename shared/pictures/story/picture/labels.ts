@@ -114,10 +114,13 @@ export function placeLabels(labels: readonly Label[], room: Room, measure: Measu
       else room.onLeftOut?.(group[0]!);
       return [];
     }
-    const { label, box } = best;
+    const { label } = best;
+    const box = best.isClear
+      ? best.box
+      : (slidClear(best, { ...room, taken }, subjects, measure) ?? best).box;
     if (avoidedBy(label, room).some((line) => crosses(line, box)) && label.isOptional !== true)
       room.onCrossing?.();
-    return take(best);
+    return take({ label, box });
   });
   const leaders: Segment[] = [];
   for (const { halo: _, ...label } of strays) {
@@ -157,6 +160,29 @@ function bestOfGroup(
   if (whole?.isClear === true) return whole;
   const short = bestOf(group.flatMap((label) => (label.shorter ? { ...label, lines: label.shorter } : [])));
   return short !== undefined && short.cost < (whole?.cost ?? Infinity) ? short : whole;
+}
+
+/** In multiples of the font size. */
+const shifts = [0, 0.4, -0.4, 0.8, -0.8];
+
+/** In the window, a label on a line takes any of its places that is clear, or that a small move sideways makes clear. */
+function slidClear(
+  { label }: Placed,
+  room: Room,
+  subjects: readonly Point[],
+  measure: Measure,
+): Placed | null {
+  if (
+    (room.leadersMax ?? 0) === 0 ||
+    label.anchor === undefined ||
+    label.isOnBand === true ||
+    label.span !== undefined
+  )
+    return null;
+  const { size } = label.lines[0]!.font;
+  const places: Places = (width, height) =>
+    label.places(width, height).flatMap(([x, y]) => shifts.map((shift): Point => [x + shift * size, y]));
+  return bestPlace({ ...label, places, needsClearRoom: true }, room, subjects, measure);
 }
 
 function boundsOf({ span }: Label, width: number, bounds: Box): Box {

@@ -49,7 +49,7 @@ const airMax = 4;
 /** In the window, the lanes move apart until each label has room. */
 export function pictureOf(story: Story, frame: Frame, focus: Focus): Picture {
   const sheet = new Sheet(story, frame, focus);
-  const [picture, air] = [drawn(sheet), (frame.air ?? 1) + 1];
+  const [picture, air] = [drawn(sheet), (frame.air ?? 0) + 1];
   const isFinal = picture.folded.length === 0 || sheet.isSqueezed || air > airMax;
   return isFinal ? picture : pictureOf(story, { ...frame, air }, focus);
 }

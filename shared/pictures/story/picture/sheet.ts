@@ -55,7 +55,7 @@ export interface Frame {
   readonly left: number;
   readonly unit: number;
   readonly measure: Measure;
-  /** In the window: how many lines of text fit between two lanes at least. By default one. */
+  /** In the window: how many lines of text fit between two lanes at least. By default one, or less if that saves scrolling. */
   readonly air?: number;
   readonly notes?: readonly {
     readonly id: string;

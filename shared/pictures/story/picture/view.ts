@@ -126,6 +126,24 @@ function placesOf({ columns }: Story, from: TimeMs, to: TimeMs): readonly [numbe
     : [first.x, end.x];
 }
 
+/** The same on the stretched axis, with the room that the story needs at its ends. */
+function stretchedSpan(
+  story: Story,
+  span: { readonly from: TimeMs; readonly to: TimeMs },
+): readonly [number, number] {
+  const [{ at, first, last }, [begin, end]] = [stretchOf(story), placesOf(story, span.from, span.to)];
+  return [
+    begin === story.columns[0]?.x ? first : at(begin),
+    end === story.columns.at(-1)?.x ? last : at(end),
+  ];
+}
+
+/** Whether the view asks for a span that is too long to be read at once. */
+export const cutsSpan = (story: Story, view: View, room: Room): boolean =>
+  view.kind === "span" &&
+  view.from < view.to &&
+  fitting(...stretchedSpan(story, view), room) < readableZoom * room.em;
+
 /** A span takes this share of the width, which leaves room for the values before it. */
 const spanShare = 0.68;
 
@@ -144,7 +162,7 @@ function spanSight(from: number, to: number, room: Room, kept: number): Sight {
 
 /** `kept`: the place in the story that should stay in sight. */
 export function sightOf(story: Story, view: View, room: Room, kept = Infinity): Sight {
-  const [{ em, width }, { at, first, last }] = [room, stretchOf(story)];
+  const [{ em, width }, { at }] = [room, stretchOf(story)];
   if (view.kind === "held") {
     const x =
       story.columns.find(({ id }) => id === view.column.id)?.x ?? placeOf(story.columns, view.column.at);
@@ -153,10 +171,9 @@ export function sightOf(story: Story, view: View, room: Room, kept = Infinity): 
   if (view.kind === "around") return sightAround(story, at(story.markOf.get(view.id)?.x ?? 0), room);
   if (view.kind === "growing") return growingSight(story, room);
   if (view.kind === "latest") return latestSight(story, room, kept);
-  const [begin, end] = placesOf(story, view.from, view.to);
-  const [from, to] = [at(begin), end === story.columns.at(-1)?.x ? last : at(end)];
-  if (view.kind === "span" && view.from < view.to)
-    return spanSight(begin === story.columns[0]?.x ? first : from, to, room, at(kept));
+  const [start, to] = stretchedSpan(story, view);
+  if (view.kind === "span" && view.from < view.to) return spanSight(start, to, room, at(kept));
+  const from = at(placesOf(story, view.from, view.to)[0]);
   const usual = latestSight(story, room, kept);
   if (from >= usual.left + em / usual.unit && !story.hasLater) return usual;
   const least = view.kind === "span" ? readableZoom : zooms.least;

@@ -15,6 +15,11 @@ export const stripesMax = 5;
 /** So many lanes are always drawn. */
 const keptMax = 5;
 
+/** In multiples of the font size: what the room for a line of text can spare. */
+const slack = 0.12;
+
+const sumOf = (gaps: readonly number[]): number => gaps.reduce((sum, gap) => sum + gap, 0);
+
 export function rowsOf(sheet: BlankSheet): Rows {
   const { story, em } = sheet;
   const { lanes, height } = sheet.frame;
@@ -27,16 +32,13 @@ export function rowsOf(sheet: BlankSheet): Rows {
   const barY = new Map(
     [...bars].map(([bar, { row }]) => [bar, (0.3 + row * heights.barStep + heights.bar / 2) * em]),
   );
-  const all = stacked(sheet, lanes, top);
-  const idle = all.height > height && lanes.length > keptMax ? idleLanes(sheet) : [];
-  const stack =
-    idle.length === 0
-      ? all
-      : stacked(
-          sheet,
-          lanes.filter((lane) => !idle.includes(lane)),
-          top,
-        );
+  const idle =
+    sumOf(leastOf(sheet, lanes).gaps) > height - top && lanes.length > keptMax ? idleLanes(sheet) : [];
+  const stack = stacked(
+    sheet,
+    lanes.filter((lane) => !idle.includes(lane)),
+    top,
+  );
   const rowOf = new Map(stack.rows.flatMap((row) => row.nodes.map((node) => [node, row] as const)));
   return {
     ...stack,
@@ -92,20 +94,31 @@ function leastOf(sheet: BlankSheet, lanes: readonly Lane[]): { reaches: number[]
   return { reaches, gaps };
 }
 
+/** Lanes that nearly fit are made to fit: each gap gives its slack, and the margin below the last lane gives the rest. */
+function tightened({ em, frame, story }: BlankSheet, gaps: number[], room: number): number[] {
+  const excess = Math.ceil(sumOf(gaps) - room);
+  const each = Math.min(slack * em, excess / gaps.length);
+  const rest = excess - each * gaps.length;
+  if (frame.air !== undefined || story.columns.length === 0 || excess <= 0 || rest + each > heights.text * em)
+    return gaps;
+  return gaps.map((gap, index) => gap - each - (index === gaps.length - 1 ? rest : 0));
+}
+
 /** The room that is left over goes to the narrowest gaps, so that the lanes are as even as they can be. */
 function stacked(
   sheet: BlankSheet,
   lanes: readonly Lane[],
   top: number,
 ): Required<Pick<Rows, "rows" | "pitch" | "height">> {
-  const [{ story, em, frame }, { reaches, gaps }] = [sheet, leastOf(sheet, lanes)];
+  const [{ story, em, frame }, { reaches, gaps: least }] = [sheet, leastOf(sheet, lanes)];
+  const gaps = tightened(sheet, least, frame.height - top);
   // A label of two lines needs room above the first lane and below the last one.
   const margin = story.breaches.length > 0 ? { share: 1, most: 5.5 * em } : { share: 0.85, most: 4.45 * em };
   const gapsAt = (pitch: number) =>
     gaps.map((gap, index) =>
       Math.max(gap, index % lanes.length === 0 ? Math.min(margin.most, pitch * margin.share) : pitch),
     );
-  const heightAt = (pitch: number) => gapsAt(pitch).reduce((sum, gap) => sum + gap, top);
+  const heightAt = (pitch: number) => top + sumOf(gapsAt(pitch));
   let even = (story.look.isStepwise ? pitches.mostStepwise : pitches.most) * em;
   while (even > 0 && heightAt(even) > frame.height) even -= 1;
   const [widened, height] = [gapsAt(even), Math.max(frame.height, heightAt(even))];

@@ -40,7 +40,7 @@ function presented(given: Given): Scene {
   const box = { width: 1055, height: 656, em: 18 };
   const size = { ...box, em: typeSizeOf(box, given.story.nodes.length, box.em, true) };
   const selected = given.story.marks.slice(-1).map(({ lead }) => lead.id);
-  return sceneOf({ ...given, size, selected, isComplete: true });
+  return sceneOf({ ...given, size, emMin: box.em, selected, isComplete: true });
 }
 
 /** The picture of each row and the latest one of each key. Every third is also drawn for a lecture room. */

@@ -70,12 +70,13 @@ export function pointsAt({ picture }: Scene, text: Text, part: Box, gap: number)
 /** A bar that is longer than its request seems to overlap what came before or after it. */
 export function* widenedBars({ story, picture, size }: Scene): Generator<string> {
   const boxes = picture.layers.flat().filter((shape) => shape.kind === "box");
-  for (const { from, to, asked, answered, text } of story.bars) {
-    const { id } = (answered ?? asked).lead;
+  for (const { from, to, asked, answered, request, text } of story.bars) {
+    const ids = [asked, answered ?? asked].flatMap(({ lead }) =>
+      (lead.request ?? request) === request ? lead.id : [],
+    );
     const [left, right] = [picture.px(from) - size.em / 3, picture.px(to ?? Infinity) + size.em / 3];
-    const own = boxes.filter(({ target }) => target?.kind === "event" && target.id === id);
-    if (own.length > 0 && own.every(({ box }) => box.left < left || box.right > right))
-      yield `bar too long: "${text}"`;
+    const own = boxes.filter(({ target }) => target?.kind === "event" && ids.includes(target.id));
+    if (own.some(({ box }) => box.left < left || box.right > right)) yield `bar too long: "${text}"`;
   }
 }
 
