@@ -9,7 +9,7 @@ import { labStore, useLab } from "../base/store.ts";
 import { chooseKey, useSubject } from "../base/subject.ts";
 import { Button } from "../base/ui/button.tsx";
 import { Popover } from "../base/ui/popover.tsx";
-import { useShownStory } from "./story/shown-story.ts";
+import { drawnTimes, useShownStory } from "./story/shown-story.ts";
 import styles from "./subject-title.module.css";
 
 const listedMax = 100;
@@ -76,9 +76,7 @@ export function useSpanText(): string {
   const first = useLab(({ subject, cursor, history }) =>
     subject?.span && cursor !== null ? history.first : null,
   );
-  return useShownStory(({ span }) =>
-    first === null || span === null
-      ? ""
-      : [...new Set([span.from, span.to].map((at) => minutesText(at - first)))].join(" to "),
+  return useShownStory((shown) =>
+    first === null ? "" : [...new Set(drawnTimes(shown).map((at) => minutesText(at - first)))].join(" to "),
   );
 }

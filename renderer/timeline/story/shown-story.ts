@@ -14,6 +14,12 @@ interface ShownStory {
   readonly hasCones: boolean;
 }
 
+/** The times of the first and the last thing in sight. The margins do not count: they may stand for minutes. */
+export function drawnTimes({ story, span }: Pick<ShownStory, "story" | "span">): TimeMs[] {
+  const seen = story?.columns.filter(({ at }) => span !== null && span.from <= at && at <= span.to) ?? [];
+  return [...seen.slice(0, 1), ...seen.slice(-1)].map(({ at }) => at);
+}
+
 export const noStory: ShownStory = { story: null, about: "", span: null, hasCones: false };
 
 export const useShownStory = create<ShownStory>()(() => noStory);

@@ -207,7 +207,7 @@ export function useStory(
       unsubscribe();
       if (timer !== null) clearTimeout(timer);
     };
-  }, [build]);
+  }, []);
 
   // oxlint-disable-next-line react/refs
   return (built.current = build());

@@ -1,6 +1,7 @@
 /** The pictures of seven nodes whose first leader is killed, and whose second one is cut off. */
 import { expect, test } from "vitest";
-import { hiddenLaneOf, sceneOf } from "../../../../renderer/timeline/story/scene.ts";
+import { hiddenLaneOf, sceneOf, spanOf } from "../../../../renderer/timeline/story/scene.ts";
+import { drawnTimes } from "../../../../renderer/timeline/story/shown-story.ts";
 import { drawFrom } from "../../../../shared/draw.ts";
 import { isSameStory } from "../../../../shared/pictures/story/story.ts";
 import { detailOf } from "../../../../shared/trace/typed.ts";
@@ -29,7 +30,8 @@ const second = lastWin();
 void faults.isolate(user, second.node);
 await write(second.node, "bob");
 const pictures = picturesOf({ seed: 1, events: lab.recorded() });
-const election = pictures.find(({ row }) => row.events.includes(second.id))!.story;
+const failover = pictures.find(({ row }) => row.events.includes(second.id))!;
+const election = failover.story;
 
 test("the old leader leads up to its kill", () => {
   const kill = election.faults.find(({ kind }) => kind === "down")!;
@@ -37,6 +39,11 @@ test("the old leader leads up to its kill", () => {
     isLeader: true,
     to: kill.from,
   });
+});
+
+test("the title's times run from the kill to the win", () => {
+  const kill = lab.recorded().find(({ name }) => name === "kill")!;
+  expect(drawnTimes({ story: election, span: spanOf(failover) })).toEqual([kill.at, second.at]);
 });
 
 test("a pre-vote has a label", () => expect(election.marks.map(({ label }) => label)).toContain("pre-vote"));
