@@ -17,7 +17,7 @@ import { type PairedRun, pairs } from "../../shared/trace/compare/pairs.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";
-import { History } from "../../shared/trace/history.ts";
+import { EventLog } from "../../shared/trace/event-log.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { nativeHasher } from "../scenario/native-hasher.ts";
 import { Library } from "../studio/library.ts";
@@ -39,7 +39,7 @@ interface CompareFlags {
 
 interface Run {
   readonly title: string;
-  readonly history: History;
+  readonly eventLog: EventLog;
 }
 
 export function compareCommand(version: string): Command {
@@ -70,20 +70,20 @@ export function compareCommand(version: string): Command {
 }
 
 const withRun = (file: string, use: (run: Run) => void) =>
-  withRecorded(sessionPath(file), (history, name) => use({ history, title: `${file}: ${name}` }));
+  withRecorded(sessionPath(file), (eventLog, name) => use({ eventLog, title: `${file}: ${name}` }));
 
 function simulated({ title, scenario: id, seed }: PairedRun, version: string): Run {
   const { scenario } = new Library([shippedScenarios]).load(id);
   const buggify = takesRarePaths(scenario);
-  const history = History.of(
+  const eventLog = EventLog.of(
     simulate({ scenario, seed, version, buggify, hasher: nativeHasher() }).record.events,
   );
-  return { title, history };
+  return { title, eventLog };
 }
 
 function report(runs: Both<Run>, flags: CompareFlags): void {
   const comparison = finish(
-    compareRuns({ left: runs.left.history, right: runs.right.history }, flags.background),
+    compareRuns({ left: runs.left.eventLog, right: runs.right.eventLog }, flags.background),
   );
   const wanted = comparison.differences.filter(({ kind }) => kind === (flags.kind ?? kind));
   const differences = wanted.slice(0, flags.limit);
@@ -94,8 +94,8 @@ function report(runs: Both<Run>, flags: CompareFlags): void {
     return printJson({ settings, joined, counts: Object.fromEntries(counts), differences, more });
   print(...headOf(runs, comparison));
   for (const [step, rows] of Map.groupBy(differences, (row) => row.step)) {
-    const [event] = sides.flatMap((side) => runs[side].history.lab.filter(isStep)[step - 1] ?? []);
-    print("", ...(event === undefined ? [] : [sentenceOf(event, runs.left.history)]));
+    const [event] = sides.flatMap((side) => runs[side].eventLog.lab.filter(isStep)[step - 1] ?? []);
+    print("", ...(event === undefined ? [] : [sentenceOf(event, runs.left.eventLog)]));
     for (const row of rows) print(...linesOf(runs, row));
   }
   if (more > 0) print("", `${more} more: raise --limit, or choose a --kind.`);
@@ -117,6 +117,6 @@ const linesOf = (runs: Both<Run>, row: Row): string[] => [
     const event = row[side];
     return event === null
       ? []
-      : `  ${side === "left" ? "<" : ">"} ${String(event.id).padStart(6)}  ${sentenceOf(event, runs[side].history)}`;
+      : `  ${side === "left" ? "<" : ">"} ${String(event.id).padStart(6)}  ${sentenceOf(event, runs[side].eventLog)}`;
   }),
 ];

@@ -123,7 +123,7 @@ async function run(file: string, flags: ExportFlags, version: string, work: Work
     }
     const isSlides =
       (format === "html" || isPictureFormat(format)) && diagramOption(flags, part) === undefined;
-    const historyOf = async () => (await readPart(session, {}, true, work.report)).history;
+    const historyOf = async () => (await readPart(session, {}, true, work.report)).eventLog;
     if (isSlides) notes.push(...(await lessonWarnings(session.source, historyOf)));
     work.clear();
     for (const note of new Set(notes)) tell(note);

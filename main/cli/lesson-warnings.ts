@@ -5,7 +5,7 @@ import type { Source } from "../../shared/contract/source.ts";
 import { hasSlides } from "../../shared/scenario/has-slides.ts";
 import { parseScenario } from "../../shared/scenario/parse.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { readText } from "../files/text.ts";
 import { shippedScenarios } from "./scenario-path.ts";
 
@@ -18,7 +18,7 @@ function isShipped({ file, text }: Source): boolean {
 /** Empty unless the source is somebody's own lesson, whose run went as it expects. */
 export async function lessonWarnings(
   source: Source | null,
-  historyOf: () => History | Promise<History>,
+  historyOf: () => EventLog | Promise<EventLog>,
 ): Promise<string[]> {
   if (source?.kind !== "scenario" || !source.holds || !/caption|proof/.test(source.text)) return [];
   try {

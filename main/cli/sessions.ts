@@ -9,7 +9,7 @@ import type { SessionInfo } from "../../shared/contract/state.ts";
 import { format } from "../../shared/clock/vector-clock.ts";
 import { Causality } from "../../shared/trace/causality.ts";
 import { operations, type RecordedEvent } from "../../shared/trace/event.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { lineOf } from "../../shared/text/escape.ts";
 import { defaultDataDir } from "../lab/data-dir.ts";
 import { Sessions } from "../sessions/sessions.ts";
@@ -115,22 +115,22 @@ export function eventsCommand(): Command {
     .addHelpText("after", queryLines.join("\n"))
     .action(
       refusing((file: string, flags: EventFlags) =>
-        withRecorded(sessionPath(file), (history) => printHistory(history, flags)),
+        withRecorded(sessionPath(file), (eventLog) => printHistory(eventLog, flags)),
       ),
     );
 }
 
-function printHistory(history: History, flags: EventFlags): void {
-  const causality = new Causality(history);
-  const { isMatch, problem } = queryOf(termsOf(flags.filter ?? ""), { history, order: causality });
+function printHistory(eventLog: EventLog, flags: EventFlags): void {
+  const causality = new Causality(eventLog);
+  const { isMatch, problem } = queryOf(termsOf(flags.filter ?? ""), { eventLog, order: causality });
   if (problem !== null) throw new LabError("bad_input", problem);
   const describe = flags.sentences
-    ? (event: RecordedEvent) => walkSentence(event, history, causality)
-    : eventFormatter(history);
+    ? (event: RecordedEvent) => walkSentence(event, eventLog, causality)
+    : eventFormatter(eventLog);
   let printed = 0;
-  for (const event of history.all) {
+  for (const event of eventLog.all) {
     if (printed >= flags.limit) return;
-    if (!isWanted(history, event, flags) || !isMatch(event)) continue;
+    if (!isWanted(eventLog, event, flags) || !isMatch(event)) continue;
     const mismatch = event.clock === null ? null : causality.mismatch(event.id);
     if (flags.mismatches && mismatch === null) continue;
     if (flags.json) printJson({ ...event, ...(mismatch && { mismatch: mismatch.sentence }) });
@@ -139,9 +139,9 @@ function printHistory(history: History, flags: EventFlags): void {
   }
 }
 
-function isWanted(history: History, event: RecordedEvent, flags: EventFlags): boolean {
+function isWanted(eventLog: EventLog, event: RecordedEvent, flags: EventFlags): boolean {
   if (!flags.membership && event.op === "membership") return false;
-  if (flags.node !== undefined && !isInLane(history, event, flags.node)) return false;
+  if (flags.node !== undefined && !isInLane(eventLog, event, flags.node)) return false;
   if (flags.request !== undefined && !isOfRequest(event, flags.request)) return false;
   if (flags.op !== undefined && event.op !== flags.op) return false;
   return flags.key === undefined || event.key === flags.key;
@@ -154,10 +154,10 @@ function describePeer(event: RecordedEvent, peer: string): string {
 }
 
 /** Formats events as lines. The columns are as wide as the longest number, time and node name of the session need. */
-function eventFormatter(history: History): (event: RecordedEvent) => string {
-  const { first, last, lanes, size } = history;
-  const nameOf = (node: string) => laneName(history, node);
-  const reader = readerOf(history);
+function eventFormatter(eventLog: EventLog): (event: RecordedEvent) => string {
+  const { first, last, lanes, size } = eventLog;
+  const nameOf = (node: string) => laneName(eventLog, node);
+  const reader = readerOf(eventLog);
   const since = (at: number) => `+${((at - first) / 1000).toFixed(3)} s`;
   const idWidth = Math.max(7, String(size).length);
   const timeWidth = Math.max(12, since(last).length);
@@ -169,7 +169,7 @@ function eventFormatter(history: History): (event: RecordedEvent) => string {
     const key = event.key === undefined ? "" : ` ${event.key}`;
     const clock = event.clock === null ? "" : ` ${format(event.clock, lanes)}`;
     const detail = event.detail === undefined ? "" : ` ${reader.detailText(event)}`;
-    const time = (isTimed(history, event) ? since(at) : "").padStart(timeWidth);
+    const time = (isTimed(eventLog, event) ? since(at) : "").padStart(timeWidth);
     const lane = nameOf(node) + " ".repeat(Math.max(0, nodeWidth - lettersWide(nameOf(node))));
     const prefix = `${String(id).padStart(idWidth)} ${time}  ${lane}`;
     return `${prefix} ${type} ${name}${key}${peer}${clock}${detail}`;

@@ -10,7 +10,7 @@ import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import type { ExpectationResult } from "../../shared/scenario/run.types.ts";
 import { firstDifference } from "../../shared/simulation/canonical.ts";
 import type { SimulationResult } from "../../shared/simulation/types.ts";
-import { History } from "../../shared/trace/history.ts";
+import { EventLog } from "../../shared/trace/event-log.ts";
 import { playingOf, writeScenario } from "../kinds/playing.ts";
 import { readRunFolder, simulatedRun } from "../scenario/run-folder.ts";
 import type { Watcher } from "../scenario/simulated-run.ts";
@@ -115,7 +115,7 @@ async function runSimulation(
       ...trace,
     );
   const source = sourceOfRun({ file, text, seed }, verdict);
-  for (const warning of await lessonWarnings(source, () => History.of(result.record.events))) tell(warning);
+  for (const warning of await lessonWarnings(source, () => EventLog.of(result.record.events))) tell(warning);
   return differences.length > 0 ? exitCodes.violated : exitCodes[verdict.verdict];
 }
 

@@ -17,7 +17,7 @@ import { carriesDataIn } from "../../shared/trace/data-messages.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import { faultsAt } from "../../shared/trace/faults.ts";
 import { describeGaps, gapsDuring } from "../../shared/trace/gaps.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { isProof } from "../../shared/trace/proof.ts";
 import { queryOf, termsOf } from "../../shared/trace/query.ts";
 import { describeTime } from "../../shared/trace/times.ts";
@@ -64,21 +64,22 @@ export function whyCommand(): Command {
           throw new LabError("bad_input", "A verdict is about the whole run: leave out the event.");
         const path = sessionPath(file);
         const named = [event, other].filter((words) => words !== undefined);
-        withRecorded(path, (history) =>
-          answer(new Inquiry(history, new Causality(history)), path, named, flags),
+        withRecorded(path, (eventLog) =>
+          answer(new Inquiry(eventLog, new Causality(eventLog)), path, named, flags),
         );
       }),
     );
 }
 
 function answer(inquiry: Inquiry, path: string, named: readonly string[], flags: WhyFlags): void {
-  const { history } = inquiry;
+  const { eventLog } = inquiry;
   const [event, other] = named.map((words) => eventNamed(inquiry, words));
-  const failures = history.lab.filter(isProof);
+  const failures = eventLog.lab.filter(isProof);
   const show = (explanations: readonly Explanation[], faults?: readonly string[]) => {
     if (flags.json) return explanations.forEach((explanation) => printJson({ ...explanation, faults }));
-    print(...explanations.flatMap((explanation) => linesOf(history, explanation)));
-    if (faults !== undefined && !isForeign(history)) print(`Faults in force: ${faults.join("; ") || "none"}`);
+    print(...explanations.flatMap((explanation) => linesOf(eventLog, explanation)));
+    if (faults !== undefined && !isForeign(eventLog))
+      print(`Faults in force: ${faults.join("; ") || "none"}`);
   };
   if (flags.verdict) show(resultsBeside(path).map((result) => explainVerdict(inquiry, result)));
   else if (flags.model !== undefined) {
@@ -88,36 +89,36 @@ function answer(inquiry: Inquiry, path: string, named: readonly string[], flags:
   } else if (event === undefined && failures.length > 0)
     show(failures.flatMap((failure) => explainEvent(inquiry, failure)));
   else if (event === undefined) list(inquiry, flags);
-  else if (other === undefined) show(explainEvent(inquiry, event), faultsAt(history, event));
+  else if (other === undefined) show(explainEvent(inquiry, event), faultsAt(eventLog, event));
   else
     show([
       explainPath(
         inquiry,
         event,
         other,
-        flags.dataOnly ? new Causality(history, carriesDataIn(history)) : null,
+        flags.dataOnly ? new Causality(eventLog, carriesDataIn(eventLog)) : null,
       ),
     ]);
 }
 
-function eventNamed({ history, causality }: Inquiry, words: string): RecordedEvent {
+function eventNamed({ eventLog, causality }: Inquiry, words: string): RecordedEvent {
   const query = /^\d+$/.test(words) ? `event:${words}` : words;
-  const { isMatch, problem } = queryOf(termsOf(query), { history, order: causality });
-  const event = history.all.find(isMatch);
+  const { isMatch, problem } = queryOf(termsOf(query), { eventLog, order: causality });
+  const event = eventLog.all.find(isMatch);
   if (event !== undefined) return event;
   throw new LabError(
     "bad_input",
-    problem ?? `None of the ${history.size} events matches “${words}”: "lightcone events" lists them.`,
+    problem ?? `None of the ${eventLog.size} events matches “${words}”: "lightcone events" lists them.`,
   );
 }
 
 function explainEvent(inquiry: Inquiry, event: RecordedEvent): Explanation[] {
   const questions = questionsAbout(inquiry, event);
   if (questions.length > 0) return questions.map(({ explain }) => explain());
-  const own = event.node === labLane ? undefined : explainerOf(inquiry.history).explainAny?.(inquiry, event);
+  const own = event.node === labLane ? undefined : explainerOf(inquiry.eventLog).explainAny?.(inquiry, event);
   if (own !== undefined) return [inquiry.checked(own)];
-  const causes = inquiry.causality.causes(event.id).map((id) => inquiry.history.event(id)!);
-  const guesses = guessesBefore(inquiry.history, event);
+  const causes = inquiry.causality.causes(event.id).map((id) => inquiry.eventLog.event(id)!);
+  const guesses = guessesBefore(inquiry.eventLog, event);
   const named = causes.map(({ id }) =>
     guesses.some(({ events }) => events[0] === id)
       ? `Event ${id}, by a guess of the import.`
@@ -125,7 +126,7 @@ function explainEvent(inquiry: Inquiry, event: RecordedEvent): Explanation[] {
   );
   return [
     withGaps(
-      inquiry.history,
+      inquiry.eventLog,
       inquiry.checked({
         question: `What came directly before event ${event.id}?`,
         answer: causes.length === 0 ? "No recorded event." : named.join(" "),
@@ -143,12 +144,12 @@ function list(inquiry: Inquiry, { json }: WhyFlags): void {
       kind === "lost write" ? lossesOf(inquiry).filter(({ events }) => events[0] === event.id) : [];
     const words = [inquiry.tell(event).words, ...lost.map(({ title }) => `${title}.`)].join(" ");
     if (json) printJson({ kind, event: event.id, words });
-    else print(`${idAndTime(inquiry.history, event.id)}  ${kind.padEnd(15)}  ${words}`);
+    else print(`${idAndTime(inquiry.eventLog, event.id)}  ${kind.padEnd(15)}  ${words}`);
   }
   if (findings.length === 0)
     tell("No conflict, discarded write, stale read, failed request or suspicion was found.");
   else if (!json) tell("Add the number of an event to have it explained.");
-  const gaps = gapsDuring(inquiry.history);
+  const gaps = gapsDuring(inquiry.eventLog);
   if (gaps.length > 0) tell(`This list is limited by ${describeGaps(gaps)} in the recording.`);
 }
 
@@ -173,15 +174,15 @@ function resultsBeside(session: string): z.infer<typeof resultsSchema>["results"
   );
 }
 
-function idAndTime(history: History, id: number | undefined): string {
-  const event = history.event(id ?? 0);
-  const time = event === undefined ? "" : describeTime(history, event);
+function idAndTime(eventLog: EventLog, id: number | undefined): string {
+  const event = eventLog.event(id ?? 0);
+  const time = event === undefined ? "" : describeTime(eventLog, event);
   return `${String(id ?? "").padStart(7)} ${time.padStart(9)}`;
 }
 
-const linesOf = (history: History, explanation: Explanation): string[] => [
+const linesOf = (eventLog: EventLog, explanation: Explanation): string[] => [
   explanation.question,
   explanation.answer,
-  ...explanation.sentences.map(({ words, events }) => `${idAndTime(history, events.at(-1))}  ${words}`),
+  ...explanation.sentences.map(({ words, events }) => `${idAndTime(eventLog, events.at(-1))}  ${words}`),
   "",
 ];

@@ -11,7 +11,7 @@ import Database from "better-sqlite3";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { Key, TimeMs } from "../../shared/ids.ts";
 import type { Density } from "../../shared/trace/density.ts";
-import type { Keyframe, Opening } from "../../shared/trace/history.ts";
+import type { Keyframe, Opening } from "../../shared/trace/event-log.ts";
 import type { Keyframes } from "../../shared/trace/keyframes.ts";
 import { type OutlineUpdate, outlineVersion } from "../../shared/trace/outline/revisions.ts";
 import { stateVersion } from "../../shared/trace/state.ts";

@@ -19,7 +19,7 @@ export async function findIn(
   const terms = query ? termsOf(text) : plainTermsOf(text);
   if (terms.length === 0) return null;
   const eventOf = (id: number) => fileOf().events([id])[0];
-  const { isMatch, problem } = queryOf(terms, { history: { first: eventOf(1)?.at ?? 0, event: eventOf } });
+  const { isMatch, problem } = queryOf(terms, { eventLog: { first: eventOf(1)?.at ?? 0, event: eventOf } });
   if (problem !== null) throw new LabError("bad_input", problem);
   const words = requiredWords(terms);
   for (const [first, last] of chunksOf(from, fileOf().last, backward, chunkSize)) {

@@ -76,9 +76,9 @@ async function deckOfSession(session: SessionFile, report: Report): Promise<Deck
       "bad_input",
       "This session has no slides: export a lesson, a sketch, or the whole run of a scenario with captions.",
     );
-  const { history } = await readPart(session, {}, true, report);
+  const { eventLog } = await readPart(session, {}, true, report);
   await report({ words: "Making the slides", share: null });
-  const deck = deckOf(source, history, source.holds ? playChanges(source) : []);
+  const deck = deckOf(source, eventLog, source.holds ? playChanges(source) : []);
   if (deck === null)
     throw new LabError(
       "bad_input",

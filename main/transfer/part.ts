@@ -29,14 +29,14 @@ export function readPart(
 /** Makes a session of a part. Its events get new numbers, and notes and view follow them. */
 export function asRecording(
   session: SessionFile,
-  { history, isWanted }: Chosen,
+  { eventLog, isWanted }: Chosen,
   view: PageView,
 ): { readonly recording: WholeSession; readonly view: PageView } {
-  const wanted = history.all.filter(isWanted);
+  const wanted = eventLog.all.filter(isWanted);
   const start = wanted.reduce((least, { at }) => Math.min(least, at), Infinity);
   const end = wanted.reduce((most, { at }) => Math.max(most, at), start);
-  const events = history.all.filter(
-    (event) => event.at === history.first || isWanted(event) || (isSetting(event) && event.at <= end),
+  const events = eventLog.all.filter(
+    (event) => event.at === eventLog.first || isWanted(event) || (isSetting(event) && event.at <= end),
   );
   const isWhole = events.length === session.last;
   const ids = new Map<number | undefined, number>(events.map(({ id }, index) => [id, index + 1]));
@@ -56,7 +56,7 @@ export function asRecording(
       source: isWhole ? session.source : null,
     },
     view: {
-      ...(!isWhole && { from: start - history.first, to: end - history.first }),
+      ...(!isWhole && { from: start - eventLog.first, to: end - eventLog.first }),
       ...view,
       event: ids.get(view.event),
       marked: view.marked && renumbered(view.marked),

@@ -13,9 +13,11 @@ import { type Action, actionsFor, type Call, type Lab, refusalOfCalls, type Targ
 export const noLab: Lab = { nodes: [], links: [] };
 
 /** What decides which actions are possible now. Only the events tell of the faults of disks. */
-export function labOf({ lab, history }: Pick<LabStore, "lab" | "history">): Lab {
+export function labOf({ lab, eventLog }: Pick<LabStore, "lab" | "eventLog">): Lab {
   if (lab === null) return noLab;
-  const disks = standingFaults(history, null).flatMap((fault) => (fault.kind === "disk" ? [fault.node] : []));
+  const disks = standingFaults(eventLog, null).flatMap((fault) =>
+    fault.kind === "disk" ? [fault.node] : [],
+  );
   return { ...lab, brokenDisks: [...new Set(disks)] };
 }
 

@@ -11,13 +11,13 @@ import styles from "./fault-chip.module.css";
 /** With the cursor in the past, a fault that is shown may be over by now. */
 function endingNow(label: string, state: LabStore): Ending | null {
   if (state.mode.kind !== "live") return null;
-  const fault = standingFaults(state.history, null).find((each) => faultLabel(each) === label);
+  const fault = standingFaults(state.eventLog, null).find((each) => faultLabel(each) === label);
   return fault === undefined ? null : endingOf(fault, labOf(state));
 }
 
 function FaultChip({ label }: { readonly label: string }) {
   // The ending is worked out again only when one of these changes, not for every event.
-  useLab(({ history }) => standingFaults(history, null));
+  useLab(({ eventLog }) => standingFaults(eventLog, null));
   useLab((state) => state.mode);
   useLab((state) => state.lab);
   const ending = endingNow(label, labStore.getState());

@@ -9,10 +9,10 @@ import type { MenuEntry, MenuItem } from "../base/ui/menu.tsx";
 type Part = Omit<MenuItem, "label"> | { readonly entries: readonly MenuEntry[] };
 
 export function forEachNode(partOf: (node: NodeState) => Part): MenuEntry[] {
-  const { lab, history } = labStore.getState();
+  const { lab, eventLog } = labStore.getState();
   return (lab?.nodes ?? []).map((node) => ({
     label: node.status === "running" ? node.id : `${node.id} (${node.status})`,
-    colour: colourOf(nodeTone(node.id, history.lanes)).strong,
+    colour: colourOf(nodeTone(node.id, eventLog.lanes)).strong,
     ...partOf(node),
   }));
 }

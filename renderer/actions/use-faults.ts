@@ -8,13 +8,13 @@ import { faultsInForce } from "./disk-faults.ts";
 
 const isStop = (fault: Fault): boolean => fault.kind === "process" && fault.status === "stopped";
 
-const isOver = ({ mode, history, cursor }: LabStore): boolean =>
+const isOver = ({ mode, eventLog, cursor }: LabStore): boolean =>
   mode.kind === "recorded" &&
-  ![...modelAt(history, cursor).nodes.values()].some(({ status }) => status === "running");
+  ![...modelAt(eventLog, cursor).nodes.values()].some(({ status }) => status === "running");
 
 /** The view is drawn again only when the faults change. */
 export function useFaults(): readonly Fault[] {
-  const faults = useLab(({ history, cursor }) => standingFaults(history, cursor));
+  const faults = useLab(({ eventLog, cursor }) => standingFaults(eventLog, cursor));
   // A recording ends with the stop of all its nodes, which is not a fault.
   const hasEnded = useLab((state) => faults.some(isStop) && isOver(state));
   return useMemo(() => (hasEnded ? faults.filter((fault) => !isStop(fault)) : faults), [faults, hasEnded]);
@@ -22,4 +22,4 @@ export function useFaults(): readonly Fault[] {
 
 /** The active faults of each node's disk at the moment of the cursor. */
 export const useDiskFaults = (model: SessionModel): ReadonlyMap<string, readonly string[]> =>
-  useAtCursor(({ history, cursor }) => faultsInForce(history.lab, cursor), [model]);
+  useAtCursor(({ eventLog, cursor }) => faultsInForce(eventLog.lab, cursor), [model]);

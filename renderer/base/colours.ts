@@ -15,6 +15,6 @@ export const colourOf = (tone: NodeTone | ValueTone): Colour => ({
 });
 
 export function useNodeColours(): (node: string) => Colour {
-  const lanes = useLab((state) => state.history.lanes);
+  const lanes = useLab((state) => state.eventLog.lanes);
   return (node) => colourOf(nodeTone(node, lanes));
 }

@@ -10,10 +10,10 @@ export interface Needing {
 }
 
 /** Of a live cluster, the lab's state is known before its first event. */
-export const featuresOf = ({ mode, lab, history }: LabStore): readonly Feature[] =>
+export const featuresOf = ({ mode, lab, eventLog }: LabStore): readonly Feature[] =>
   mode.kind === "live" && lab !== null
     ? (lab.cluster.features ?? defaultCluster.features)
-    : clusterIn(history).features;
+    : clusterIn(eventLog).features;
 
 export const isSupported = ({ needs = [] }: Needing, state = labStore.getState()): boolean =>
   missingFeature(featuresOf(state), needs) === undefined;

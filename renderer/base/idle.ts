@@ -23,7 +23,7 @@ export async function drawn(): Promise<void> {
 
 export function exposeIdle(loop: { settled(): Promise<void> }): void {
   const hook: LightconeHook = {
-    events: () => labStore.getState().history.all,
+    events: () => labStore.getState().eventLog.all,
     lab: () => labStore.getState().lab,
     async idle() {
       await loop.settled();

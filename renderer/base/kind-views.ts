@@ -13,7 +13,7 @@ import type { Mark } from "../../shared/pictures/story/types.ts";
 import type { Explanation } from "../../shared/trace/causes/explanation.ts";
 import { clusterIn, defaultCluster } from "../../shared/trace/cluster.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import type { Proof } from "../../shared/trace/proof.ts";
 import type { Subject } from "../../shared/trace/subject.ts";
@@ -47,7 +47,7 @@ interface Additions<Own extends string> {
   readonly menuBar?: (node: string | null) => readonly Spot[];
   readonly nodeMenu?: (node: string) => MenuEntry[];
   /** Undefined leaves the request to the general way, which lists its messages. Null shows no way. */
-  readonly requestWay?: (history: History, request: RequestId) => Way | null | undefined;
+  readonly requestWay?: (eventLog: EventLog, request: RequestId) => Way | null | undefined;
   readonly dialogs?: Partial<Record<NonNullable<Overlay>, ComponentType>>;
   /** It stands below the top bar. */
   readonly Banner?: ComponentType;
@@ -66,11 +66,11 @@ interface Parts<Own extends string> {
   /** Its own facts, and general ones that it knows better. */
   readonly factsOf?: (
     model: SessionModel,
-    history: History,
+    eventLog: EventLog,
     subject: Subject,
   ) => Record<Own, boolean> & Partial<Facts>;
   /** The name of the cluster in the lab's bar, in place of the kind's. */
-  readonly nameIn?: (history: History) => string | null;
+  readonly nameIn?: (eventLog: EventLog) => string | null;
   /** The inspector while nothing is selected. With either, the cards about keys are absent. */
   readonly Overview?: ComponentType;
   readonly LiveOverview?: ComponentType;
@@ -139,7 +139,7 @@ export interface KindPlace extends Place {
   /** Shows a file that somebody drops or chooses. Resolves to false when none is for it, and rejects with a sentence. */
   readonly openFiles: (files: readonly File[]) => Promise<boolean>;
   /** The function that opens the code of a lesson's run. Null unless the lesson is about one of the examples. */
-  readonly openerOf: (history: History, lesson: LessonRun) => (() => void) | null;
+  readonly openerOf: (eventLog: EventLog, lesson: LessonRun) => (() => void) | null;
 }
 
 export interface LessonRun {
@@ -174,22 +174,22 @@ interface ClusterChoice {
 /** In the inspector of a node. */
 interface NodeParts {
   /** Says how the node is. Null leaves that to the general sentence for its status. */
-  readonly sentence?: (node: NodeId, model: SessionModel, history: History) => string | null;
+  readonly sentence?: (node: NodeId, model: SessionModel, eventLog: EventLog) => string | null;
   /** It stands above the node's buttons, and `Facts` below its faults. */
   readonly State?: ComponentType<{ readonly node: NodeId }>;
   readonly Facts?: ComponentType<{ readonly node: NodeId }>;
 }
 
 export interface EventProps {
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly event: RecordedEvent;
 }
 
 /** In the inspector of an event. */
 interface EventParts {
   /** The name and the sentence of the event as a mark of the story, where it stands for its whole step. */
-  readonly markName: (event: RecordedEvent, history: History, mark: Mark) => string;
-  readonly markSentence?: (history: History, event: RecordedEvent) => string | undefined;
+  readonly markName: (event: RecordedEvent, eventLog: EventLog, mark: Mark) => string;
+  readonly markSentence?: (eventLog: EventLog, event: RecordedEvent) => string | undefined;
   readonly Facts: ComponentType<EventProps>;
   /** The clock of an event is shown only beside that of a second one. */
   readonly hidesClock?: boolean;
@@ -220,7 +220,7 @@ export interface NodeMarks {
 export type Held = ReadonlyMap<string, number>;
 
 export interface MapMoment {
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly at: TimeMs;
   /** The end of the selected step, or else the time cursor. Null means the present. */
   readonly upTo: RecordedEvent | TimeMs | null;
@@ -276,7 +276,7 @@ export interface Hosting {
     readonly start: (lab: LabState, params: CommandParams<"cluster.new">) => Promise<boolean>;
   };
   /** Tells a proof in other sentences than those that were recorded with it. */
-  readonly explainProof?: (history: History, proof: Proof) => Explanation | null;
+  readonly explainProof?: (eventLog: EventLog, proof: Proof) => Explanation | null;
 }
 
 /** The shell fills it from kinds/index.ts. The kinds use the floors below the shell, so those cannot import the index. */
@@ -287,7 +287,7 @@ const plain: Partial<KindViews> = {};
 export const kindWith = (features: readonly Feature[]): Partial<KindViews> =>
   kinds.find(({ feature }) => features.includes(feature)) ?? plain;
 
-export const kindIn = (history: History): Partial<KindViews> => kindWith(clusterIn(history).features);
+export const kindIn = (eventLog: EventLog): Partial<KindViews> => kindWith(clusterIn(eventLog).features);
 
 /** The kind that is shown. Of a live cluster, it is known before the first event. */
 export const shownKind = (state: LabStore): Partial<KindViews> => kindWith(featuresOf(state));

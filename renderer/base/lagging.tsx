@@ -34,7 +34,7 @@ export function Lagging({ children }: { readonly children: ReactNode }) {
         now.selection !== before.selection && now.selection !== null && now.selection.kind !== "event";
       if (isChosen || now.session !== before.session) return copy();
       // The timeline needs more than one frame to show another part.
-      if (now.history !== before.history) restsUntil = performance.now() + restMs;
+      if (now.eventLog !== before.eventLog) restsUntil = performance.now() + restMs;
       if (isWaiting) return;
       isWaiting = true;
       beforeNextFrame(() => setTimeout(copyWhenRested));

@@ -1,6 +1,6 @@
 /** The way of a request as the inspector shows it: a sentence, and one line for each of its parts. */
 import type { TimeMs } from "../../shared/ids.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import type { Flow, FlowStep } from "../../shared/trace/requests.ts";
 import { detailOf } from "../../shared/trace/typed.ts";
 import { duration } from "./format.ts";
@@ -36,22 +36,22 @@ export function describeOutcome({ began, reply }: Flow): string {
     : `Failed after ${after}: ${error.replaceAll("_", " ")}.`;
 }
 
-export function wayOfSteps(history: History, flow: Flow, label: string, summary: string): Way {
+export function wayOfSteps(eventLog: EventLog, flow: Flow, label: string, summary: string): Way {
   const client: FlowStep = { label: `client to ${flow.began.node}`, first: flow.began, last: flow.reply };
   const lines = [client, ...flow.steps].map((step) => {
     const { label, first, last = first } = step;
-    const fate = { ...fateOf(history, step), ...(step === client && { said: "" }) };
+    const fate = { ...fateOf(eventLog, step), ...(step === client && { said: "" }) };
     return { label, ...fate, from: first.at, to: last.at, events: [first.id, last.id] };
   });
   return { label, summary, lines, end: Math.max(...lines.map(({ to }) => to)) };
 }
 
-function fateOf(history: History, { first, last, isLate }: FlowStep): Fate {
+function fateOf(eventLog: EventLog, { first, last, isLate }: FlowStep): Fate {
   if (last !== undefined) {
     const said = last === first ? "✓" : `✓ ${duration(last.at - first.at)}`;
     return isLate === true ? { fate: "late", said: `${said}, not needed` } : { fate: "counted", said };
   }
-  const lost = first.message === undefined ? undefined : history.lost(first.message);
+  const lost = first.message === undefined ? undefined : eventLog.lost(first.message);
   if (lost === undefined) return { fate: "waiting", said: "… no answer came" };
   return { fate: "lost", said: `✕ lost: ${detailOf(lost, "lost").reason ?? "no reason given"}` };
 }

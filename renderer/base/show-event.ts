@@ -10,7 +10,7 @@ export async function showEvent(id: number, at?: TimeMs): Promise<void> {
   forget();
   const { run, search, select, session, setCursor } = labStore.getState();
   const go = (): boolean => {
-    if (labStore.getState().history.event(id) === undefined) return false;
+    if (labStore.getState().eventLog.event(id) === undefined) return false;
     forget();
     labStore.setState({ unfolding: false });
     select({ kind: "event", id });
@@ -32,8 +32,8 @@ export async function showEvent(id: number, at?: TimeMs): Promise<void> {
  * would hide every one of them does it change: the story draws all marked events, but "messages" draws no gossip.
  */
 export function showEvents(ids: readonly number[]): void {
-  const { history, detail } = labStore.getState();
-  const onLanes = ids.flatMap((id) => history.event(id) ?? []).filter(({ op }) => op !== "lab");
+  const { eventLog, detail } = labStore.getState();
+  const onLanes = ids.flatMap((id) => eventLog.event(id) ?? []).filter(({ op }) => op !== "lab");
   const isAllGossip = onLanes.length > 0 && onLanes.every(({ op }) => op === "membership");
   labStore.setState({
     search: "",

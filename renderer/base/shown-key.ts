@@ -1,7 +1,7 @@
 /** A key as the views show it: who should hold it, and who holds which versions. */
 import type { Key, NodeId, TimeMs } from "../../shared/ids.ts";
 import { readerOf } from "../../shared/kinds/readers.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { copiesAt } from "../../shared/trace/key-copies.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import type { KeyCopies } from "../../shared/trace/versions.ts";
@@ -24,23 +24,23 @@ const noCopies: KeyCopies = { writes: new Map(), copies: [], newest: [], hints: 
 
 /** `known`: the copies of an eventual key, if the caller has them already. */
 export function shownKey(
-  history: History,
+  eventLog: EventLog,
   model: SessionModel,
   at: TimeMs | null,
   { key, isStrong }: NamedKey,
   known?: KeyCopies,
 ): ShownKey {
-  const reader = readerOf(history);
+  const reader = readerOf(eventLog);
   const nodes = shownNodes(model).map(({ node }) => node);
   if (isStrong)
     return {
       key,
       isStrong,
       owners: nodes,
-      copies: reader.strongCopiesAt(history, model, key, at) ?? noCopies,
+      copies: reader.strongCopiesAt(eventLog, model, key, at) ?? noCopies,
     };
   const owners = reader.ownersOf(model, nodes, key);
-  return { key, isStrong, owners, copies: known ?? copiesAt(history, key, at, owners) };
+  return { key, isStrong, owners, copies: known ?? copiesAt(eventLog, key, at, owners) };
 }
 
 const recentMax = 8;

@@ -1,6 +1,6 @@
 /** The proof of a program's failure, and whether the timeline shows it instead of the whole run. */
 import { create } from "zustand";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { type Proof, proofsIn } from "../../shared/trace/proof.ts";
 import { kindIn } from "./kind-views.ts";
 import { readProof } from "./session/read-proof.ts";
@@ -10,7 +10,7 @@ import { labStore, type LabStore, useLab } from "./store.ts";
 export interface Proved {
   readonly proof: Proof;
   /** It has the events of the proof, also when the page holds another part of a long session. */
-  readonly history: History;
+  readonly eventLog: EventLog;
 }
 
 /** `proved` is null in a session without a proof. */
@@ -51,18 +51,18 @@ export function showWholeRun(): void {
   if (step !== undefined) requestAnimationFrame(() => void showEvent(step.event));
 }
 
-async function provedIn({ history, connection, mode }: LabStore): Promise<Proved | null> {
-  if (history.isPart && mode.kind === "recorded" && connection !== null)
-    return readProof(connection, mode.session, kindIn(history).streams !== undefined);
-  const [proof] = proofsIn(history);
-  return proof === undefined ? null : { proof, history };
+async function provedIn({ eventLog, connection, mode }: LabStore): Promise<Proved | null> {
+  if (eventLog.isPart && mode.kind === "recorded" && connection !== null)
+    return readProof(connection, mode.session, kindIn(eventLog).streams !== undefined);
+  const [proof] = proofsIn(eventLog);
+  return proof === undefined ? null : { proof, eventLog };
 }
 
-const canBeDrawn = ({ proof, history }: Proved): boolean =>
-  proof.steps.some(({ event }) => history.event(event) !== undefined);
+const canBeDrawn = ({ proof, eventLog }: Proved): boolean =>
+  proof.steps.some(({ event }) => eventLog.event(event) !== undefined);
 
 /** Whether somebody has moved the time cursor. In a part of a long session it is always set. */
-const isAtMoment = ({ cursor, history }: LabStore): boolean => cursor !== null && !history.isPart;
+const isAtMoment = ({ cursor, eventLog }: LabStore): boolean => cursor !== null && !eventLog.isPart;
 
 async function open(state: LabStore): Promise<void> {
   const proved = await provedIn(state);
@@ -78,13 +78,13 @@ async function open(state: LabStore): Promise<void> {
 export function watchProofs(): () => void {
   let opened: LabStore["mode"] | null = null;
   const look = (state: LabStore, before: LabStore) => {
-    const { mode, history, loading, session, cursor } = state;
+    const { mode, eventLog, loading, session, cursor } = state;
     if (mode !== before.mode) useProof.setState({ proved: null, isShown: false });
     else if (isAtMoment(state) && cursor !== before.cursor) leaveProof();
     else if (state.subject?.row != null) leaveProof();
     const isRead =
-      mode.kind === "recorded" && session === mode.session.id && loading === null && history.size > 0;
-    if (!isRead || opened === mode || kindIn(history).hosting === undefined) return;
+      mode.kind === "recorded" && session === mode.session.id && loading === null && eventLog.size > 0;
+    if (!isRead || opened === mode || kindIn(eventLog).hosting === undefined) return;
     opened = mode;
     void open(state);
   };

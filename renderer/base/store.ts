@@ -14,7 +14,7 @@ import { messageOf } from "../../shared/text/phrases.ts";
 import { Causality } from "../../shared/trace/causality.ts";
 import { isSimulatedLab } from "../../shared/trace/cluster.ts";
 import { carriesDataIn } from "../../shared/trace/data-messages.ts";
-import { History, type Opening } from "../../shared/trace/history.ts";
+import { EventLog, type Opening } from "../../shared/trace/event-log.ts";
 import { subjectOfKey } from "../../shared/trace/latest-request.ts";
 import type { Subject } from "../../shared/trace/subject.ts";
 import type { Files } from "./host/files.ts";
@@ -85,7 +85,7 @@ export interface LabStore extends Prefs {
    * The events, or of a long session a part of them. The object grows in place, so draw again when `historyVersion`
    * changes. Each session has a new object, and each part of it too.
    */
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly causality: Causality;
   /** The causal order by messages that carry data. */
   readonly dataCausality: Causality;
@@ -183,18 +183,18 @@ export const selectedId = ({ selection }: Pick<LabStore, "selection">): number |
   selection?.kind === "event" ? selection.id : null;
 
 /** Undefined also when the page does not hold the event. */
-export const selectedEvent = ({ history, selection }: Pick<LabStore, "history" | "selection">) =>
-  selection?.kind === "event" ? history.event(selection.id) : undefined;
+export const selectedEvent = ({ eventLog, selection }: Pick<LabStore, "eventLog" | "selection">) =>
+  selection?.kind === "event" ? eventLog.event(selection.id) : undefined;
 
 /** Gossip and probes are shown only at the finest level of detail. */
 export const showsMembership = ({ detail }: Pick<LabStore, "detail">): boolean => detail === "everything";
 
 export const emptyHistory = (opening: Opening | null = null) => {
-  const history = new History(opening);
+  const eventLog = new EventLog(opening);
   return {
-    history,
-    causality: new Causality(history),
-    dataCausality: new Causality(history, carriesDataIn(history)),
+    eventLog,
+    causality: new Causality(eventLog),
+    dataCausality: new Causality(eventLog, carriesDataIn(eventLog)),
     historyVersion: 0,
     clocksFrom: null as TimeMs | null,
   };
@@ -215,8 +215,8 @@ const timelinePlace = ({ place, session }: LabStore): PlaceName =>
   isKindPlace(place) && isPageRun(session) ? place : "lab";
 
 /** True when the cluster that is shown is the simulated one of the site, live or recorded. */
-export const isSimulated = ({ isSite, mode, history }: LabStore): boolean =>
-  (isSite && mode.kind === "live") || isSimulatedLab(history);
+export const isSimulated = ({ isSite, mode, eventLog }: LabStore): boolean =>
+  (isSite && mode.kind === "live") || isSimulatedLab(eventLog);
 
 /** Leaves the span of the chosen subject, with its marks and its explanation. Its key stays. */
 function withoutSpan({ subject }: LabStore): Partial<LabStore> {
@@ -226,14 +226,14 @@ function withoutSpan({ subject }: LabStore): Partial<LabStore> {
 }
 
 /** A selected key is the subject. */
-function withKey({ subject, history }: LabStore, key: string): Partial<LabStore> {
+function withKey({ subject, eventLog }: LabStore, key: string): Partial<LabStore> {
   if (subject?.key === key) return {};
-  return { subject: { ...subjectOfKey(history, asKey(key)), row: null }, marked: new Set() };
+  return { subject: { ...subjectOfKey(eventLog, asKey(key)), row: null }, marked: new Set() };
 }
 
-const stopped = ({ following, history, stoppedAt }: LabStore): Partial<LabStore> => ({
+const stopped = ({ following, eventLog, stoppedAt }: LabStore): Partial<LabStore> => ({
   following: false,
-  stoppedAt: following ? history.last : stoppedAt,
+  stoppedAt: following ? eventLog.last : stoppedAt,
 });
 
 /** The window's state. Components read it with {@link useLab}. */
@@ -293,12 +293,12 @@ export const labStore = createStore<LabStore>()((set, get) => ({
     if (span && (wanted === null || wanted < span.from || wanted > span.to)) set(withoutSpan);
     // The cursor moves when its part arrives. Showing another moment first would only delay that.
     if (wanted !== null && get().lookAt(wanted, wanted) && get().cursor !== null) return;
-    const { history } = get();
+    const { eventLog } = get();
     // Until the events of that moment are here, the cursor stays at the nearest known one.
     const cursor =
       wanted === null
         ? null
-        : Math.min(Math.max(wanted, history.knownFrom ?? -Infinity), history.wholeTo ?? Infinity);
+        : Math.min(Math.max(wanted, eventLog.knownFrom ?? -Infinity), eventLog.wholeTo ?? Infinity);
     set({ cursor, following: cursor === null });
   },
   // Following the present removes the cursor.

@@ -17,15 +17,15 @@ import { type ChosenSubject, labStore, type LabStore, selectedEvent, useLab } fr
 
 /** `taught`: the keys that a lesson is about. Requests of other keys are then not followed. */
 export function subjectOf(state: LabStore, taught = usePointed.getState().keys): Subject {
-  const { history, subject, cursor, following, stoppedAt } = state;
+  const { eventLog, subject, cursor, following, stoppedAt } = state;
   const event = selectedEvent(state);
-  const selected = event === undefined ? noSubject : subjectOfEvent(history, event);
+  const selected = event === undefined ? noSubject : subjectOfEvent(eventLog, event);
   if (selected.key !== null) return { ...selected, span: subject?.span ?? null };
   if (subject !== null) return subject;
-  const request = latestRequest(history, cursor ?? (following ? history.last : stoppedAt));
-  const latest = request === undefined ? noSubject : subjectOfEvent(history, request);
+  const request = latestRequest(eventLog, cursor ?? (following ? eventLog.last : stoppedAt));
+  const latest = request === undefined ? noSubject : subjectOfEvent(eventLog, request);
   const isTaught = taught.length === 0 || taught.some((key) => key === latest.key);
-  return isTaught ? latest : subjectOfKey(history, asKey(taught[0]!));
+  return isTaught ? latest : subjectOfKey(eventLog, asKey(taught[0]!));
 }
 
 export function useSubject(): Subject {
@@ -44,7 +44,7 @@ const nothingSelected = () => ({ selection: null, anchor: null, marked: new Set<
 
 /** Shows another key at the same moment. Null follows the latest request again. */
 export function chooseKey(key: string | null, isStrong?: boolean): void {
-  const named = key === null ? null : subjectOfKey(labStore.getState().history, asKey(key));
+  const named = key === null ? null : subjectOfKey(labStore.getState().eventLog, asKey(key));
   const subject = named && { ...named, isStrong: isStrong ?? named.isStrong, row: null };
   labStore.setState({ ...nothingSelected(), subject });
 }
@@ -60,8 +60,8 @@ export function chooseSubject(subject: ChosenSubject, marked: readonly number[])
 
 /** Follows a request that the user sends. Among the requests of busy clients, its key must be held to be seen. */
 export function followRequest(key: string): void {
-  const { history, showPresent } = labStore.getState();
-  chooseKey(hasBusyClients(history) ? key : null);
+  const { eventLog, showPresent } = labStore.getState();
+  chooseKey(hasBusyClients(eventLog) ? key : null);
   showPresent();
 }
 

@@ -8,7 +8,7 @@ const everyMs = 30_000;
 /** The number of events over the whole session, while the page holds only a part of it. */
 export function useDensity(): Density | null {
   const session = useLab((state) => state.session);
-  const isPart = useLab(({ connected, history }) => connected === "open" && history.isPart);
+  const isPart = useLab(({ connected, eventLog }) => connected === "open" && eventLog.isPart);
   const [density, setDensity] = useState<Density | null>(null);
   useEffect(() => {
     if (!isPart || session === null) return;

@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
 import { asKey } from "../../shared/ids.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { isKeyComplete, addEarlierEvents } from "../../shared/trace/subjects.ts";
 import { labStore, useLab } from "./store.ts";
 
@@ -15,7 +15,7 @@ interface KeyPast {
 
 /** Reads what happened to these keys before the events that the page holds. */
 export function useKeyPast(keys: readonly string[]): KeyPast {
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const isOpen = useLab((state) => state.connected === "open");
   const [outcome, setOutcome] = useState<{ readonly problem: string | null } | null>(null);
   const [attempt, setAttempt] = useState(0);
@@ -23,9 +23,9 @@ export function useKeyPast(keys: readonly string[]): KeyPast {
   useEffect(() => {
     if (!isOpen) return;
     let isOver = false;
-    const unknown = names.split("\n").filter((key) => key !== "" && !isKeyComplete(history, asKey(key)));
+    const unknown = names.split("\n").filter((key) => key !== "" && !isKeyComplete(eventLog, asKey(key)));
     const read = async () => {
-      const problem = await Promise.all(unknown.map((key) => readPast(history, key))).then(
+      const problem = await Promise.all(unknown.map((key) => readPast(eventLog, key))).then(
         () => null,
         messageOf,
       );
@@ -38,18 +38,18 @@ export function useKeyPast(keys: readonly string[]): KeyPast {
     };
     // A new attempt must read again.
     // oxlint-disable-next-line react/exhaustive-effect-dependencies
-  }, [history, isOpen, names, attempt]);
+  }, [eventLog, isOpen, names, attempt]);
   return {
-    isKnown: keys.every((key) => isKeyComplete(history, asKey(key))),
+    isKnown: keys.every((key) => isKeyComplete(eventLog, asKey(key))),
     problem: isOpen ? (outcome?.problem ?? null) : "There is no connection to the lab.",
     retry: () => setAttempt(attempt + 1),
   };
 }
 
-async function readPast(history: History, key: string): Promise<void> {
+async function readPast(eventLog: EventLog, key: string): Promise<void> {
   const { connection, session } = labStore.getState();
-  const [oldest] = history.all;
+  const [oldest] = eventLog.all;
   if (session === null || oldest === undefined) return;
   const answer = await connection?.call("events.ofKey", { session, key, before: oldest.id });
-  if (answer !== undefined) addEarlierEvents(history, asKey(key), answer.events);
+  if (answer !== undefined) addEarlierEvents(eventLog, asKey(key), answer.events);
 }

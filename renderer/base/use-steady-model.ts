@@ -16,7 +16,7 @@ export function useSteadyModel(everyMs = 100): SessionModel {
       redraw();
     };
     const unsubscribe = store.subscribe((state, before) => {
-      if (state.cursor !== before.cursor || state.history !== before.history) redraw();
+      if (state.cursor !== before.cursor || state.eventLog !== before.eventLog) redraw();
       else if (state.historyVersion !== before.historyVersion && timer === null)
         timer = setTimeout(fire, everyMs);
     });
@@ -26,8 +26,8 @@ export function useSteadyModel(everyMs = 100): SessionModel {
       if (timer !== null) clearTimeout(timer);
     };
   }, [everyMs, store]);
-  const { history, cursor } = store.getState();
-  const model = modelAt(history, cursor);
+  const { eventLog, cursor } = store.getState();
+  const model = modelAt(eventLog, cursor);
   // The present of a live cluster goes on without events, and so do the ages that views show.
   const silentMs = useLab((state) =>
     state.mode.kind === "live" && state.cursor === null ? 1_000 * state.silentSeconds : 0,
@@ -37,10 +37,10 @@ export function useSteadyModel(everyMs = 100): SessionModel {
 
 /** What `read` finds at the cursor. It reads again when one of `given` changes; the model does with each event. */
 export function useAtCursor<Found>(
-  read: (moment: Pick<LabStore, "history" | "cursor">) => Found,
+  read: (moment: Pick<LabStore, "eventLog" | "cursor">) => Found,
   given: readonly [SessionModel, ...unknown[]],
 ): Found {
-  const [history, cursor] = [useLab((state) => state.history), useLab((state) => state.cursor)];
+  const [eventLog, cursor] = [useLab((state) => state.eventLog), useLab((state) => state.cursor)];
   // oxlint-disable-next-line react/exhaustive-deps
-  return useMemo(() => read({ history, cursor }), [history, cursor, ...given]);
+  return useMemo(() => read({ eventLog, cursor }), [eventLog, cursor, ...given]);
 }

@@ -5,7 +5,7 @@ import { momentOf } from "../../shared/trace/causes/moment.ts";
 import { explainPath } from "../../shared/trace/causes/path.ts";
 import type { Question } from "../../shared/trace/causes/question.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { timeOrder } from "../../shared/trace/history.ts";
+import { timeOrder } from "../../shared/trace/event-log.ts";
 import { subjectOfEvent } from "../../shared/trace/latest-request.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { showEvents } from "../base/show-event.ts";
@@ -23,8 +23,8 @@ export function shownExplanation(): Explanation | null {
   return state.isAsking && state.session === session ? explanation : null;
 }
 
-export const inquiryOf = ({ history, causality }: LabStore = labStore.getState()): Inquiry =>
-  new Inquiry(history, causality);
+export const inquiryOf = ({ eventLog, causality }: LabStore = labStore.getState()): Inquiry =>
+  new Inquiry(eventLog, causality);
 
 /** Opens the panel, and changes nothing else. */
 export function openExplanation(explanation: Explanation): void {
@@ -45,14 +45,14 @@ export function showSteps(explanation: Explanation): void {
  * dim the evidence.
  */
 export function showExplanation(explanation: Explanation, about?: RecordedEvent): void {
-  const { history, setCursor } = labStore.getState();
+  const { eventLog, setCursor } = labStore.getState();
   const proof = eventsIn(explanation.sentences);
-  const events = proof.flatMap((id) => history.event(id) ?? []).sort(timeOrder);
+  const events = proof.flatMap((id) => eventLog.event(id) ?? []).sort(timeOrder);
   if (events.length > 0) {
     const explained = about ?? events.findLast(({ key }) => key !== undefined) ?? events[0]!;
     const span = { from: events[0]!.at, to: events.at(-1)!.at };
-    chooseSubject({ ...subjectOfEvent(history, explained), span, row: null }, proof);
-    setCursor(momentOf(history, proof));
+    chooseSubject({ ...subjectOfEvent(eventLog, explained), span, row: null }, proof);
+    setCursor(momentOf(eventLog, proof));
   }
   showSteps(explanation);
 }
@@ -63,7 +63,7 @@ export const askQuestion = ({ explain, event }: Question): void => showExplanati
 labStore.subscribe((state, before) => {
   const explanation = state.selection === before.selection ? null : shownExplanation();
   const key = explanation && selectedEvent(state)?.key;
-  if (key && !eventsIn(explanation.sentences).some((id) => state.history.event(id)?.key === key))
+  if (key && !eventsIn(explanation.sentences).some((id) => state.eventLog.event(id)?.key === key))
     state.closeWhy();
 });
 
@@ -85,7 +85,7 @@ export const causeCommands: readonly WindowCommand[] = [
     keywords: "shortest concurrent happened before between",
     enabled: (state) => selectedEvent(state) !== undefined,
     run(state) {
-      const from = state.history.event(state.anchor ?? 0);
+      const from = state.eventLog.event(state.anchor ?? 0);
       const order = state.causes === "data" ? state.dataCausality : null;
       if (from === undefined)
         showToast({ level: "info", text: "First select the event at which the path begins, and press E." });

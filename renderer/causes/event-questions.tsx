@@ -14,7 +14,7 @@ import styles from "./causes.module.css";
 export function EventQuestions({ event }: { readonly event: RecordedEvent }) {
   const anchor = useLab((state) => state.anchor);
   // The questions change only while the event's own request goes on.
-  const progress = useLab(({ history }) => event.request && eventsOfRequest(history, event.request).length);
+  const progress = useLab(({ eventLog }) => event.request && eventsOfRequest(eventLog, event.request).length);
   // oxlint-disable-next-line react/exhaustive-deps
   const questions = useMemo(() => questionsAbout(inquiryOf(), event), [event, progress]);
   if (event.node === labLane) return null;

@@ -82,10 +82,10 @@ function Chain({ sentences }: { readonly sentences: readonly Sentence[] }) {
 }
 
 async function copy({ question, answer, sentences }: Explanation): Promise<void> {
-  const { history } = labStore.getState();
+  const { eventLog } = labStore.getState();
   const lines = sentences.map(({ words, events }, index) => {
-    const event = history.event(events.at(-1) ?? 0);
-    return `${index + 1}. ${words}${event ? ` (${[`event ${event.id}`, describeTime(history, event)].filter(Boolean).join(", ")})` : ""}`;
+    const event = eventLog.event(events.at(-1) ?? 0);
+    return `${index + 1}. ${words}${event ? ` (${[`event ${event.id}`, describeTime(eventLog, event)].filter(Boolean).join(", ")})` : ""}`;
   });
   try {
     await navigator.clipboard.writeText([question, answer, "", ...lines].join("\n"));
@@ -100,10 +100,10 @@ async function copy({ question, answer, sentences }: Explanation): Promise<void>
 
 function Line(props: { readonly id: number | undefined; readonly children: ReactNode }) {
   const { id } = props;
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const isSelected = useLab(({ selection }) => selection?.kind === "event" && selection.id === id);
   const coloursOf = useNodeColours();
-  const event = history.event(id ?? 0);
+  const event = eventLog.event(id ?? 0);
   const colour = event === undefined || event.node === labLane ? undefined : coloursOf(event.node).strong;
   const parts = (
     <>
@@ -112,7 +112,7 @@ function Line(props: { readonly id: number | undefined; readonly children: React
         {props.children}{" "}
         {id !== undefined && (
           <span className={styles["time"]}>
-            {event === undefined ? "earlier" : describeTime(history, event)}
+            {event === undefined ? "earlier" : describeTime(eventLog, event)}
           </span>
         )}
       </span>

@@ -42,9 +42,9 @@ export function ClusterMap({ isLarge = false }: { readonly isLarge?: boolean }) 
   const [box, size] = useSize<HTMLDivElement>();
   const present = useSteadyModel();
   // The map shows the same moment as the kind's own views.
-  const { history, upTo } = useMoment();
+  const { eventLog, upTo } = useMoment();
   const isAtStep = typeof upTo === "object" && upTo !== null;
-  const model = isAtStep ? modelAt(history, upTo.at) : present;
+  const model = isAtStep ? modelAt(eventLog, upTo.at) : present;
   const hasNodes = shownNodes(model).length > 0;
   return (
     <div ref={box} className={styles["map"]}>
@@ -71,10 +71,10 @@ function Picture(props: { readonly whole: Size; readonly model: SessionModel; re
   const [entries, setEntries] = useState<readonly MenuEntry[]>([]);
   const [dialog, setDialog] = useState<{ readonly from: string; readonly to: string } | null>(null);
   const copies = useCopies(model, useShownKeys());
-  const { history, upTo } = useMoment();
+  const { eventLog, upTo } = useMoment();
   const held = useHeld(model.at);
-  const { map } = kindIn(history);
-  const marksOf = map?.marksAt({ history, at: model.at, upTo, held });
+  const { map } = kindIn(eventLog);
+  const marksOf = map?.marksAt({ eventLog, at: model.at, upTo, held });
   const nodes = factsOf(model, copies, useDiskFaults(model)).map((facts) => ({
     ...facts,
     ...marksOf?.(facts),

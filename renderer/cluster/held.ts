@@ -8,7 +8,7 @@ import { labStore, useLab } from "../base/store.ts";
 export function useHeld(at: TimeMs): Held {
   useLab((state) => liveKind(state).streams && state.lab?.links);
   const state = labStore.getState();
-  return kindIn(state.history).streams?.heldAt(state, at) ?? new Map();
+  return kindIn(state.eventLog).streams?.heldAt(state, at) ?? new Map();
 }
 
 type Choice = (from: string, to: string) => boolean;

@@ -136,7 +136,7 @@ function Cell(props: CellProps) {
         –
       </td>
     );
-  const counts = tallyOf(labStore.getState().history).on(from, to, props.at);
+  const counts = tallyOf(labStore.getState().eventLog).on(from, to, props.at);
   const said = describeLink(from, to, settings, counts);
   const inside = (
     <>

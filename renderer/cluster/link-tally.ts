@@ -4,7 +4,7 @@
  */
 import { memoise } from "../../shared/memoise.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { Following, type History, insertSorted, joined, lowerBound } from "../../shared/trace/history.ts";
+import { Following, type EventLog, insertSorted, joined, lowerBound } from "../../shared/trace/event-log.ts";
 import { detailOf } from "../../shared/trace/typed.ts";
 import { pairName } from "../base/nodes.ts";
 
@@ -31,8 +31,8 @@ class LinkTally {
   readonly #following: Following;
   #pairs = new Map<string, Times>();
 
-  constructor(history: History) {
-    this.#following = new Following(history, {
+  constructor(eventLog: EventLog) {
+    this.#following = new Following(eventLog, {
       again: () => this.#pairs.clear(),
       earlier: (events) => this.#countEarlier(events),
       later: (event) => this.#count(event),
@@ -75,4 +75,4 @@ class LinkTally {
   }
 }
 
-export const tallyOf = memoise((history: History) => new LinkTally(history));
+export const tallyOf = memoise((eventLog: EventLog) => new LinkTally(eventLog));

@@ -38,7 +38,7 @@ export function Members() {
   const nodes = shownNodes(model);
   const diskFaults = useDiskFaults(model);
   const news = useNews(model);
-  const areProcesses = useLab((state) => !isSimulated(state) && !isJoined(state.history));
+  const areProcesses = useLab((state) => !isSimulated(state) && !isJoined(state.eventLog));
   if (nodes.length === 0 || model.beliefs.size === 0)
     return (
       <EmptyState icon={Eye} title="What each node believes of the others appears here">
@@ -121,7 +121,7 @@ const describeObserver = (observer: ShownNode) =>
 
 function describeNoBelief({ status }: ShownNode): string {
   if (isDown(status)) return "nothing";
-  return isJoined(labStore.getState().history) ? "not known" : "never heard of it";
+  return isJoined(labStore.getState().eventLog) ? "not known" : "never heard of it";
 }
 
 function NodeName({ node }: { readonly node: string }) {

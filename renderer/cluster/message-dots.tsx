@@ -1,6 +1,6 @@
 import { useEffect, useRef } from "react";
 import type { EventOperation, RecordedEvent } from "../../shared/trace/event.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { isSupported } from "../base/features.ts";
 import { isGoingOn, labStore, type LabStore, showsMembership } from "../base/store.ts";
 import { traceCross } from "../base/ui/glyphs.ts";
@@ -24,7 +24,7 @@ interface Dot {
 const flightMs = 480;
 const dotsMax = 48;
 
-const newestIn = (history: History) => history.all.at(-1)?.id ?? 0;
+const newestIn = (eventLog: EventLog) => eventLog.all.at(-1)?.id ?? 0;
 
 const mayMove = () => !window.matchMedia("(prefers-reduced-motion: reduce)").matches;
 
@@ -38,7 +38,7 @@ export function MessageDots({ layout, size }: { readonly layout: MapLayout; read
     element.height = size.height * scale;
     const context = element.getContext("2d")!;
     let dots: Dot[] = [];
-    let seen = newestIn(labStore.getState().history);
+    let seen = newestIn(labStore.getState().eventLog);
     let frame = 0;
 
     function draw(now: number) {
@@ -52,13 +52,13 @@ export function MessageDots({ layout, size }: { readonly layout: MapLayout; read
     }
 
     const unsubscribe = labStore.subscribe((state, before) => {
-      if (state.history !== before.history) seen = 0;
-      if (state.historyVersion === before.historyVersion && state.history === before.history) return;
-      const { history } = state;
+      if (state.eventLog !== before.eventLog) seen = 0;
+      if (state.historyVersion === before.historyVersion && state.eventLog === before.eventLog) return;
+      const { eventLog } = state;
       const isNow = isGoingOn(state) && state.cursor === null && state.loading === null;
-      const newest = isNow && mayMove() ? history.all.slice(-400) : [];
+      const newest = isNow && mayMove() ? eventLog.all.slice(-400) : [];
       const fresh = newest.filter(({ id }) => id > seen);
-      seen = newestIn(history);
+      seen = newestIn(eventLog);
       const start = performance.now();
       for (const event of fresh) {
         const dot = isShown(event, state) ? dotOf(event, start) : null;

@@ -1,6 +1,6 @@
 import { ChartNoAxesColumn } from "lucide-react";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { useFeature } from "../base/features.ts";
 import { plural } from "../base/format.ts";
 import { labStore } from "../base/store.ts";
@@ -20,8 +20,8 @@ const windowMs = 30_000;
 export function Statistics() {
   const model = useSteadyModel(500);
   const [hasKeys, hasSiblings] = [useFeature("keys"), useFeature("dots")];
-  const { history } = labStore.getState();
-  if (history.size === 0)
+  const { eventLog } = labStore.getState();
+  if (eventLog.size === 0)
     return (
       <EmptyState
         icon={ChartNoAxesColumn}
@@ -31,8 +31,8 @@ export function Statistics() {
       </EmptyState>
     );
   const to = Math.floor(model.at / 1000) * 1000;
-  const from = Math.max(to - windowMs, Math.floor(history.first / 1000) * 1000);
-  const rates = ratesOf(eventsBetween(history, from, to), from, to);
+  const from = Math.max(to - windowMs, Math.floor(eventLog.first / 1000) * 1000);
+  const rates = ratesOf(eventsBetween(eventLog, from, to), from, to);
   return (
     <ScrollPart className={styles["panel"]} label="Statistics">
       <p className={styles["span"]}>
@@ -51,10 +51,10 @@ export function Statistics() {
   );
 }
 
-function* eventsBetween(history: History, from: number, to: number): Generator<RecordedEvent> {
-  for (const node of [labLane, ...history.lanes]) {
-    const [start, end] = history.span(node, from, to);
-    const lane = history.lane(node);
+function* eventsBetween(eventLog: EventLog, from: number, to: number): Generator<RecordedEvent> {
+  for (const node of [labLane, ...eventLog.lanes]) {
+    const [start, end] = eventLog.span(node, from, to);
+    const lane = eventLog.lane(node);
     for (let index = start; index < end; index++) yield lane[index]!;
   }
 }

@@ -2,7 +2,7 @@
 import { useEffect, useReducer } from "react";
 import { asKey, type TimeMs } from "../../shared/ids.ts";
 import { gapsDuring } from "../../shared/trace/gaps.ts";
-import { type History, lowerBound } from "../../shared/trace/history.ts";
+import { type EventLog, lowerBound } from "../../shared/trace/event-log.ts";
 import { copiesAt } from "../../shared/trace/key-copies.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { eventsOfKey, holdingsOf } from "../../shared/trace/subjects.ts";
@@ -17,25 +17,25 @@ import { type NamedKey, type ShownKey, shownKey } from "../base/shown-key.ts";
 
 /** The subject's key, or all keys of a lesson if it is one of them. */
 export function useShownKeys(): readonly NamedKey[] {
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const taught = usePointed(({ keys }) => keys).map(asKey);
   const subject = useSubject();
   return (subject.key === null || taught.includes(subject.key) ? taught : [subject.key]).map((key) => ({
     key,
-    isStrong: (key === subject.key ? subject : subjectOfKey(history, key)).isStrong,
+    isStrong: (key === subject.key ? subject : subjectOfKey(eventLog, key)).isStrong,
   }));
 }
 
 /** The versions of these keys at the cursor. */
 export function useCopies(model: SessionModel, keys: readonly NamedKey[]): readonly ShownKey[] {
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const cursor = useLab((state) => state.cursor);
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   useKeyPast(keys.map(({ key }) => key));
-  const found = keys.map((named) => ({ named, ...cachedCopies(history, named.key, cursor) }));
+  const found = keys.map((named) => ({ named, ...cachedCopies(eventLog, named.key, cursor) }));
   const waitMs = Math.max(0, ...found.map((each) => each.waitMs));
   useEffect(() => (waitMs > 0 ? scheduleInWindow(waitMs, redraw) : undefined), [waitMs]);
-  return found.map(({ named, copies }) => shownKey(history, model, cursor, named, copies));
+  return found.map(({ named, copies }) => shownKey(eventLog, model, cursor, named, copies));
 }
 
 interface Kept {
@@ -46,7 +46,7 @@ interface Kept {
 }
 
 const keptMax = 8;
-const kept = new WeakMap<History, Map<string, Kept>>();
+const kept = new WeakMap<EventLog, Map<string, Kept>>();
 /** A fold of more events than this is followed by a rest of {@link restFactor} times as long as it took. */
 const manyEvents = 1_000;
 const restFactor = 20;
@@ -56,25 +56,25 @@ const restFactor = 20;
  * cursor, and never takes more than a twentieth of the time. `waitMs` is how long an outdated answer has to do.
  */
 function cachedCopies(
-  history: History,
+  eventLog: EventLog,
   name: string,
   cursor: TimeMs | null,
 ): { copies: KeyCopies; waitMs: number } {
   const key = asKey(name);
-  const stamp = [eventsOfKey(history, key), holdingsOf(history)]
+  const stamp = [eventsOfKey(eventLog, key), holdingsOf(eventLog)]
     .map((events) => lowerBound(events, ({ at }) => cursor === null || at <= cursor))
-    .concat(gapsDuring(history, -Infinity, cursor ?? Infinity).map(({ event }) => event))
+    .concat(gapsDuring(eventLog, -Infinity, cursor ?? Infinity).map(({ event }) => event))
     .join();
-  const known = kept.get(history) ?? new Map<string, Kept>();
-  kept.set(history, known);
+  const known = kept.get(eventLog) ?? new Map<string, Kept>();
+  kept.set(eventLog, known);
   const before = known.get(name);
   const start = performance.now();
   if (before?.stamp === stamp) return { copies: before.copies, waitMs: 0 };
   if (before !== undefined && start < before.restsUntil)
     return { copies: before.copies, waitMs: before.restsUntil - start };
-  const copies = copiesAt(history, key, cursor);
+  const copies = copiesAt(eventLog, key, cursor);
   const tookMs = performance.now() - start;
-  const isLong = eventsOfKey(history, key).length > manyEvents;
+  const isLong = eventsOfKey(eventLog, key).length > manyEvents;
   if (known.size >= keptMax) known.clear();
   known.set(name, { stamp, copies, restsUntil: isLong ? start + tookMs * restFactor : 0 });
   return { copies, waitMs: 0 };

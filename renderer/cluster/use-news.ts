@@ -13,7 +13,10 @@ export interface Spread extends News {
 /** How far the news has spread that a lesson is about. Null when no lesson is about news. */
 export function useNews(model: SessionModel): Spread | null {
   const about = usePointed(({ show }) => show?.about ?? null);
-  const news = useAtCursor(({ history, cursor }) => about && newsOf(history, about, cursor), [model, about]);
+  const news = useAtCursor(
+    ({ eventLog, cursor }) => about && newsOf(eventLog, about, cursor),
+    [model, about],
+  );
   const listeners = shownNodes(model).filter(({ node, status }) => status === "running" && node !== about);
   return news && { ...news, of: listeners.length };
 }

@@ -10,7 +10,7 @@ import {
 } from "../../shared/trace/compare/comparison.ts";
 import type { Pair, PairedRun } from "../../shared/trace/compare/pairs.ts";
 import { Causality } from "../../shared/trace/causality.ts";
-import { History } from "../../shared/trace/history.ts";
+import { EventLog } from "../../shared/trace/event-log.ts";
 import { inSlices } from "../base/slices.ts";
 import { callAgreed } from "../base/allow-code.ts";
 import { labStore } from "../base/store.ts";
@@ -23,7 +23,7 @@ interface Recording {
 }
 
 interface Run extends Recording {
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly causality: Causality;
   readonly dataOrder: Causality;
 }
@@ -87,7 +87,7 @@ export async function compare(
   };
   try {
     const runs = { left: await runOf(sources.left, tell), right: await runOf(sources.right, tell) };
-    const work = compareRuns({ left: runs.left.history, right: runs.right.history }, hasBackground);
+    const work = compareRuns({ left: runs.left.eventLog, right: runs.right.eventLog }, hasBackground);
     const comparison = await inSlices(work, signal, (share) => tell({ label: "Comparing…", share }));
     if (comparison === null) return;
     const kind = sources.opensWith ?? null;
@@ -105,7 +105,7 @@ export async function compare(
 }
 
 async function runOf(source: Source, tell: (progress: Comparing["progress"]) => void): Promise<Run> {
-  if ("history" in source) return source;
+  if ("eventLog" in source) return source;
   const { title } = source;
   const connection = labStore.getState().connection!;
   tell({ label: `${"session" in source ? "Opening" : "Simulating"} “${title}”…` });
@@ -121,17 +121,17 @@ async function runOf(source: Source, tell: (progress: Comparing["progress"]) => 
     throw new Error(
       `“${title}” has more than ${groupedCount(eventsMax)} events: compare it with the command “lightcone compare”.`,
     );
-  const history = new History();
+  const eventLog = new EventLog();
   for (let after = 0; after < size; after += pageLimit) {
     tell({ label: `Reading “${title}”…`, share: after / size });
-    history.append((await connection.call("events.page", { session, after, limit: pageLimit })).events);
+    eventLog.append((await connection.call("events.page", { session, after, limit: pageLimit })).events);
   }
   return {
     title,
     session,
-    history,
-    causality: new Causality(history),
-    dataOrder: new Causality(history, carriesDataIn(history)),
+    eventLog,
+    causality: new Causality(eventLog),
+    dataOrder: new Causality(eventLog, carriesDataIn(eventLog)),
   };
 }
 

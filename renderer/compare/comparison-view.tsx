@@ -62,7 +62,7 @@ function Walker({ shown: { comparison, runs } }: { readonly shown: Shown }) {
   const choose = (next: DifferenceKind | null) =>
     useComparing.setState({ kind: next, row: walkedOf(comparison, next)[0] ?? null });
   const sentences = sides.map(
-    (side) => `${runs[side].title}: ${row?.[side] ? sentenceOf(row[side], runs[side].history) : "nothing."}`,
+    (side) => `${runs[side].title}: ${row?.[side] ? sentenceOf(row[side], runs[side].eventLog) : "nothing."}`,
   );
   return (
     <div className={styles["bar"]}>

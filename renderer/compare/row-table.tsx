@@ -81,14 +81,14 @@ function Cell(props: {
   const { shown, row, side } = props;
   const event = row[side];
   if (event === null) return null;
-  const sentences = sides.map((each) => row[each] && sentenceOf(row[each], shown.runs[each].history));
+  const sentences = sides.map((each) => row[each] && sentenceOf(row[each], shown.runs[each].eventLog));
   // The sentence about an answer has all that the client was told.
   const values = row.kind === "answers" && sentences[0] !== sentences[1] ? [] : valuesOf(row.changes, side);
   return (
     <button type="button" tabIndex={props.isChosen ? 0 : -1} onClick={() => choose(row)}>
       <Sign op={event.op} />
       <span>
-        {sentenceOf(event, shown.runs[side].history)}
+        {sentenceOf(event, shown.runs[side].eventLog)}
         {values.length > 0 && <code>{values.join(", ")}</code>}
       </span>
       {row.how !== "same" && <small>{row.how.startsWith("only") ? "only here" : row.how}</small>}

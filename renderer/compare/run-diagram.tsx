@@ -17,7 +17,7 @@ const ignore = () => undefined;
 /** The timeline of one run. Events that differ have a ring, and the view follows the chosen row. */
 export function RunDiagram({ shown, side }: { readonly shown: Shown; readonly side: Side }) {
   const { comparison, hasBackground } = shown;
-  const { title, session, history, causality, dataOrder } = shown.runs[side];
+  const { title, session, eventLog, causality, dataOrder } = shown.runs[side];
   const { row, kind } = useComparing();
   const handle = useRef<TimelineHandle>(null);
   const tokens = useTokens();
@@ -58,7 +58,7 @@ export function RunDiagram({ shown, side }: { readonly shown: Shown; readonly si
         <Diagram
           ref={handle}
           session={session}
-          history={history}
+          eventLog={eventLog}
           causality={causality}
           cones={membership ? causality : dataOrder}
           tokens={tokens}

@@ -37,7 +37,7 @@ export function ClusterMenu() {
       {link !== null && (
         <LinkDialog
           {...link}
-          settings={settingsOf(modelAt(labStore.getState().history, null))}
+          settings={settingsOf(modelAt(labStore.getState().eventLog, null))}
           onClose={close}
         />
       )}

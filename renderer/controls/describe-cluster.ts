@@ -10,9 +10,9 @@ import { useLab } from "../base/store.ts";
 /** "Store · 5 nodes · N 3, R 2, W 2" at the cursor; null when the session has no cluster. */
 export function useClusterText(): string | null {
   const model = useSteadyModel(500);
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   if (model.cluster === null) return null;
-  const kind = kindIn(history).nameIn?.(history) ?? capitalised(model.cluster.kind);
+  const kind = kindIn(eventLog).nameIn?.(eventLog) ?? capitalised(model.cluster.kind);
   const settings = readerFor(model.cluster).describeSettings(model);
   return [kind, plural(shownNodes(model).length, "node"), ...settings].join(" · ");
 }

@@ -88,8 +88,8 @@ export function NodeButton({ id }: { readonly id: keyof typeof labels }) {
 const network = { kind: "network" } as const;
 
 export function HealButton() {
-  const hasBrokenDisk = useLab(({ history }) =>
-    standingFaults(history, null).some(({ kind }) => kind === "disk"),
+  const hasBrokenDisk = useLab(({ eventLog }) =>
+    standingFaults(eventLog, null).some(({ kind }) => kind === "disk"),
   );
   useLab((state) => state.lab);
   const noFaults = useRefusal("partition.make");

@@ -150,7 +150,7 @@ function Replicas({ answer }: { readonly answer: DataAnswer }) {
 }
 
 function showRequest(operation: Operation): void {
-  const { history, select } = labStore.getState();
-  const event = requestEventOf(history, operation);
+  const { eventLog, select } = labStore.getState();
+  const event = requestEventOf(eventLog, operation);
   select(event === undefined ? { kind: "key", key: operation.key } : { kind: "event", id: event });
 }

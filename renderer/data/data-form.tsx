@@ -37,12 +37,12 @@ import { useKeyPast } from "../base/use-key-past.ts";
 export function DataForm({ form }: { readonly form: FormName }) {
   useSteadyModel(250);
   // A request goes to the cluster as it is now, wherever the cursor is.
-  const model = modelAt(labStore.getState().history, null);
+  const model = modelAt(labStore.getState().eventLog, null);
   const { node: chosen, key, value, mode, asked, quorum, operations } = useData();
   useKeyPast([key]);
   const nodes = shownNodes(model);
   const strong = consistencyOf(key).isStrong;
-  const note = kindNote(labStore.getState().history, key, strong);
+  const note = kindNote(labStore.getState().eventLog, key, strong);
   const [hasRing, hasDots] = [useFeature("ring"), useFeature("dots")];
   const replication = withReplicas(model.replication, quorum.n);
   const owners = useOwners({ ...model, replication }, key === "" || strong || !hasRing ? null : key);
@@ -203,7 +203,7 @@ function QuorumPicker({ name, of }: { readonly name: "r" | "w"; readonly of: Rep
 function LastFailure(props: { readonly form: FormName; readonly hasQuorum: boolean }) {
   const last = useData(({ operations }) => operations.find(({ op }) => formOf(op) === props.form));
   const key = useData((state) => state.key);
-  const faults = useLab(({ history }) => standingFaults(history, null));
+  const faults = useLab(({ eventLog }) => standingFaults(eventLog, null));
   if (last?.failure == null || last.key !== key) return null;
   const { failure } = last;
   const help = remedy(last, failure, faults, !props.hasQuorum);

@@ -35,8 +35,8 @@ import { cx } from "../base/ui/cx.ts";
 const scanMax = 40_000;
 const everyMs = 120;
 
-export function EventLog() {
-  const isEmpty = useLab((state) => state.history.size === 0);
+export function EventLogView() {
+  const isEmpty = useLab((state) => state.eventLog.size === 0);
   if (isEmpty)
     return (
       <EmptyState icon={ListTree} title="Every event appears here, in the order it was recorded">
@@ -88,18 +88,18 @@ function Log() {
 }
 
 const useLaneNames = (): readonly string[] =>
-  useLab(useShallow(({ history }) => history.lanes.map((node) => laneName(history, node))));
+  useLab(useShallow(({ eventLog }) => eventLog.lanes.map((node) => laneName(eventLog, node))));
 
 /** Filters the session's events as they arrive, without blocking a frame. */
 function useFilter(terms: FilterTerms): EventFilter {
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const membership = useLab(showsMembership);
   const text = useLab((state) => state.search);
   const cones = useLab(conesOf);
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const filter = useMemo(
-    () => new EventFilter({ ...terms, text, membership }, history, cones),
-    [terms, text, membership, history, cones],
+    () => new EventFilter({ ...terms, text, membership }, eventLog, cones),
+    [terms, text, membership, eventLog, cones],
   );
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | null = null;
@@ -131,9 +131,9 @@ function FilterBar(props: {
   readonly onFollow: ((follows: boolean) => void) | null;
 }) {
   const { terms, onChange, onFollow } = props;
-  const lanes = useLab((state) => state.history.lanes);
+  const lanes = useLab((state) => state.eventLog.lanes);
   const [isImport, names] = [useLab(isImported), useLaneNames()];
-  const isPart = useLab(({ history, loading }) => loading === null && history.isPart);
+  const isPart = useLab(({ eventLog, loading }) => loading === null && eventLog.isPart);
   const search = useLab((state) => state.search);
   const isPage = useLab((state) => state.isPage);
   const operations = useOperations();

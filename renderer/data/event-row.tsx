@@ -40,10 +40,10 @@ export function EventRow(props: {
   readonly onKeyDown: (stroke: KeyboardEvent, id: number) => void;
 }) {
   const { event, isSelected } = props;
-  const { history, causality, select } = labStore.getState();
-  const { causes, effects } = neighboursOf(event, history, causality);
+  const { eventLog, causality, select } = labStore.getState();
+  const { causes, effects } = neighboursOf(event, eventLog, causality);
   const [lane, isOwn, isFailure] = [
-    laneName(history, event.node),
+    laneName(eventLog, event.node),
     isWritten(event),
     failureOf(event) !== null,
   ];
@@ -60,7 +60,7 @@ export function EventRow(props: {
       style={{ height: props.height }}
     >
       <td className={styles["number"]}>{event.id}</td>
-      <td className={styles["number"]}>{describeTime(history, event)}</td>
+      <td className={styles["number"]}>{describeTime(eventLog, event)}</td>
       <td className={styles["node"]} title={lane}>
         {abbreviate(lane, props.lanes, laneLettersMax)}
       </td>
@@ -74,7 +74,7 @@ export function EventRow(props: {
           onKeyDown={(stroke) => props.onKeyDown(stroke, event.id)}
         >
           {isFailure ? <FailedSign /> : !isOwn && <Sign op={event.op} />}{" "}
-          {isOwn ? writtenHappening(event, history) : event.name}
+          {isOwn ? writtenHappening(event, eventLog) : event.name}
         </button>
       </td>
       <td>
@@ -83,7 +83,7 @@ export function EventRow(props: {
             guess
           </span>
         )}
-        {isOwn ? writtenRemarks(event, history) : sentenceOf(event, history)}
+        {isOwn ? writtenRemarks(event, eventLog) : sentenceOf(event, eventLog)}
       </td>
       <td className={styles["number"]}>{causes.join(", ")}</td>
       <td className={styles["number"]}>{effects.join(", ")}</td>

@@ -1,7 +1,7 @@
 import { useMemo, useState } from "react";
 import { isJoined } from "../../shared/trace/cluster.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
-import { naturalOrder } from "../../shared/trace/history.ts";
+import { naturalOrder } from "../../shared/trace/event-log.ts";
 import { select, useLab } from "../base/store.ts";
 import { cx } from "../base/ui/cx.ts";
 import { Input } from "../base/ui/field.tsx";
@@ -18,7 +18,7 @@ export function KeyList(props: { readonly model: SessionModel; readonly isLive: 
   const { model, isLive } = props;
   const [filter, setFilter] = useState("");
   const selected = useSubject().key;
-  const isPartial = useLab(({ history }) => isJoined(history));
+  const isPartial = useLab(({ eventLog }) => isJoined(eventLog));
   const count = model.keys.size;
   const names = useMemo(
     () => [...model.keys.keys()].filter((key) => key.includes(filter)).sort(naturalOrder),

@@ -1,6 +1,6 @@
 import { readerFor } from "../../shared/kinds/readers.ts";
 import { firstOfLab, isJoined } from "../../shared/trace/cluster.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
 import { detailOf } from "../../shared/trace/typed.ts";
 import { shownNodes } from "../base/nodes.ts";
@@ -15,9 +15,9 @@ const Default = ({ is }: { readonly is: string | number | undefined }) => (
 );
 
 /** A joined cluster may not have told it. */
-function quorumOf(history: History): "sloppy" | "strict" | undefined {
-  const { sloppy, hints } = detailOf(firstOfLab(history), "cluster").replication ?? {};
-  if (sloppy === undefined && isJoined(history)) return undefined;
+function quorumOf(eventLog: EventLog): "sloppy" | "strict" | undefined {
+  const { sloppy, hints } = detailOf(firstOfLab(eventLog), "cluster").replication ?? {};
+  if (sloppy === undefined && isJoined(eventLog)) return undefined;
   return sloppy === true && hints !== false ? "sloppy" : "strict";
 }
 
@@ -33,7 +33,7 @@ export function MoreFields({
   readonly model: SessionModel;
 }) {
   const { asked, key } = useData();
-  const usualQuorum = useLab(({ history }) => quorumOf(history));
+  const usualQuorum = useLab(({ eventLog }) => quorumOf(eventLog));
   const set = (part: Partial<Asked>) => useData.setState({ asked: { ...asked, ...part } });
   return (
     <div className={styles["pair"]}>

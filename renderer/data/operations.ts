@@ -3,7 +3,7 @@ import type { CommandParams, DataAnswer } from "../../shared/contract/contract.t
 import { LabError } from "../../shared/contract/errors.ts";
 import type { DataOperation } from "../../shared/node/types.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
-import { type History, lowerBound } from "../../shared/trace/history.ts";
+import { type EventLog, lowerBound } from "../../shared/trace/event-log.ts";
 import { keyAsked, nodeAsked, opAsked } from "../../shared/trace/outline/words.ts";
 import { isLab } from "../../shared/trace/typed.ts";
 import { readerFor } from "../../shared/kinds/readers.ts";
@@ -146,10 +146,10 @@ function askedFor(
 /** The consistency of a request: what was just chosen for this key, or else one that fits the kind of the key. */
 export function consistencyOf(key: string): { consistency: Asked["consistency"]; isStrong: boolean } {
   const { asked, chosenFor } = useData.getState();
-  const { history } = labStore.getState();
-  const model = modelAt(history, null);
+  const { eventLog } = labStore.getState();
+  const model = modelAt(eventLog, null);
   const isStrong = (consistency: string) => readerFor(model.cluster).isStrong(model, key, consistency);
-  const kind = chosenFor === key ? null : kindOfKey(history, key);
+  const kind = chosenFor === key ? null : kindOfKey(eventLog, key);
   const consistency =
     kind === null || isStrong(kind) === isStrong(asked.consistency) ? asked.consistency : kind;
   return { consistency, isStrong: isStrong(consistency) };
@@ -185,7 +185,7 @@ export async function ask(
   key: string,
   write: { readonly value?: string; readonly context?: Context } = {},
 ): Promise<Operation | null> {
-  const { connection, history, lab } = labStore.getState();
+  const { connection, eventLog, lab } = labStore.getState();
   if (connection === null) return null;
   const number = ++lastNumber;
   const first: Operation = {
@@ -194,7 +194,7 @@ export async function ask(
     node,
     key,
     value: write.value ?? null,
-    after: history.all.at(-1)?.id ?? 0,
+    after: eventLog.all.at(-1)?.id ?? 0,
     answer: null,
     failure: null,
   };
@@ -224,8 +224,8 @@ export const runningOf = (running: readonly { readonly node: string }[], chosen:
   (running.find(({ node }) => node === chosen) ?? running[0])?.node ?? null;
 
 /** The first event of a request, which is the lab's if the node was paused. Undefined until it has arrived. */
-export function requestEventOf(history: History, operation: Operation): number | undefined {
-  const { all } = history;
+export function requestEventOf(eventLog: EventLog, operation: Operation): number | undefined {
+  const { all } = eventLog;
   for (let index = lowerBound(all, (event) => event.id <= operation.after); index < all.length; index++) {
     const event = all[index]!;
     if (event.name !== "request" && !isLab(event, "request-sent", "request-failed")) continue;

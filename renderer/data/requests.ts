@@ -55,7 +55,7 @@ export function followUpOf({
 /** The outline tells of each request that a node has taken. Others, such as one with a bad quorum, need a message. */
 function reportRefusal(operation: Operation): void {
   const { key, failure } = operation;
-  if (failure === null || requestEventOf(labStore.getState().history, operation) !== undefined) return;
+  if (failure === null || requestEventOf(labStore.getState().eventLog, operation) !== undefined) return;
   showToast({ level: "error", text: `${key}: ${failure.message}`, action: followUpOf(operation)! });
 }
 

@@ -6,8 +6,8 @@ import { ask, runningOf, useData } from "./operations.ts";
 import { openRequest } from "./requests.ts";
 
 export function showRead(key: string): void {
-  const { history, select } = labStore.getState();
-  const running = shownNodes(modelAt(history, null)).filter(({ status }) => status === "running");
+  const { eventLog, select } = labStore.getState();
+  const running = shownNodes(modelAt(eventLog, null)).filter(({ status }) => status === "running");
   const node = runningOf(running, useData.getState().node);
   select({ kind: "key", key });
   if (node !== null) void ask("get", node, key);

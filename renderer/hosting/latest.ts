@@ -4,13 +4,13 @@ import { memoise } from "../../shared/memoise.ts";
 import { operationOf } from "../../shared/trace/clients.ts";
 import { listOf } from "../../shared/trace/event-list.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { type History, lowerBound } from "../../shared/trace/history.ts";
+import { type EventLog, lowerBound } from "../../shared/trace/event-log.ts";
 import { detailOf, isLocal } from "../../shared/trace/typed.ts";
 import { linesOf } from "../../shared/trace/words.ts";
 
-const logsIn = memoise((history: History) => listOf(history, (event) => isLocal(event, "log")));
-const requestsIn = memoise((history: History) =>
-  listOf(history, (event) => isLocal(event, "request") && event.op !== "internal"),
+const logsIn = memoise((eventLog: EventLog) => listOf(eventLog, (event) => isLocal(event, "log")));
+const requestsIn = memoise((eventLog: EventLog) =>
+  listOf(eventLog, (event) => isLocal(event, "request") && event.op !== "internal"),
 );
 
 /** The last `count` events of the list up to the cursor, the newest first. With a node, only those on its lane. */
@@ -35,7 +35,7 @@ interface LogLine {
 
 /** The oldest first, as in a terminal. */
 export function latestLines(
-  history: History,
+  eventLog: EventLog,
   node: string | undefined,
   cursor: TimeMs | null,
   count: number,
@@ -46,13 +46,13 @@ export function latestLines(
     if (more > 0) lines.push(`(${more} more not recorded)`);
     return lines.map((line, index) => ({ key: `${event.id} ${index}`, event, text: line }));
   };
-  return latest(logsIn(history)(), cursor, count, node).toReversed().flatMap(shownOf).slice(-count);
+  return latest(logsIn(eventLog)(), cursor, count, node).toReversed().flatMap(shownOf).slice(-count);
 }
 
 /** The newest first. Those of `init` and the set-up are left out. `reply` is undefined while the client waits. */
-export function latestExchanges(history: History, cursor: TimeMs | null, count: number) {
-  return latest(requestsIn(history)(), cursor, count).map((request) => {
-    const { reply } = operationOf(history, request);
+export function latestExchanges(eventLog: EventLog, cursor: TimeMs | null, count: number) {
+  return latest(requestsIn(eventLog)(), cursor, count).map((request) => {
+    const { reply } = operationOf(eventLog, request);
     return { request, reply: reply !== undefined && reply.at <= (cursor ?? Infinity) ? reply : undefined };
   });
 }

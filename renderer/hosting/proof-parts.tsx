@@ -15,14 +15,14 @@ import styles from "./proof.module.css";
 export function ProofHeadline() {
   const [{ proved }, isShown] = [useProof(), useShownProof() !== null];
   if (proved === null) return null;
-  const { proof, history } = proved;
+  const { proof, eventLog } = proved;
   return (
     <section className={styles["headline"]} aria-label="Why the run failed" data-large={isShown}>
       <p>{proof.headline}</p>
       {isShown ? (
         <Button onClick={showWholeRun}>Show the whole run</Button>
       ) : (
-        proof.steps.some(({ event }) => history.event(event)) && (
+        proof.steps.some(({ event }) => eventLog.event(event)) && (
           <Button onClick={showProof}>Show the proof</Button>
         )
       )}
@@ -31,7 +31,7 @@ export function ProofHeadline() {
 }
 
 function go(id: number): void {
-  if (labStore.getState().history.event(id) === undefined) void showEvent(id);
+  if (labStore.getState().eventLog.event(id) === undefined) void showEvent(id);
   else selectEvent(id);
 }
 
@@ -41,15 +41,15 @@ const sentencesOf = ({ text, headline }: Proved["proof"]): string[] =>
     .split(/(?<=\.)\s+(?=[A-Z]|n?\d)/)
     .filter((sentence, index, all) => index > 0 || all.length === 1 || sentence !== `${headline}.`);
 
-export function ProofOverview({ proof, history }: Proved) {
+export function ProofOverview({ proof, eventLog }: Proved) {
   const told = useMemo(
-    () => kindIn(history).hosting?.explainProof?.(history, proof) ?? null,
-    [history, proof],
+    () => kindIn(eventLog).hosting?.explainProof?.(eventLog, proof) ?? null,
+    [eventLog, proof],
   );
   const ids =
     told?.sentences.flatMap(({ events }) => events.slice(-1)) ?? proof.steps.map(({ event }) => event);
   const steps = ids.flatMap((id) => {
-    const [event, role] = [history.event(id), proof.steps.find((step) => step.event === id)?.role];
+    const [event, role] = [eventLog.event(id), proof.steps.find((step) => step.event === id)?.role];
     return event === undefined ? [] : [{ event, role }];
   });
   return (
@@ -67,8 +67,8 @@ export function ProofOverview({ proof, history }: Proved) {
           <ol className={styles["steps"]}>
             {steps.map(({ event, role }, index) => (
               <li key={index} data-role={role}>
-                <span className={inspector["quiet"]}>{elapsed(event.at - history.first, 1)}</span>
-                <Link onClick={() => go(event.id)}>{sentenceOf(event, history)}</Link>
+                <span className={inspector["quiet"]}>{elapsed(event.at - eventLog.first, 1)}</span>
+                <Link onClick={() => go(event.id)}>{sentenceOf(event, eventLog)}</Link>
               </li>
             ))}
           </ol>

@@ -32,7 +32,7 @@ function Row(props: {
   readonly children: ReactNode;
 }) {
   const { event, isLarge } = props;
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const colourOf = useNodeColours();
   return (
     <li>
@@ -43,7 +43,7 @@ function Row(props: {
         tabIndex={isLarge ? 0 : -1}
         onClick={() => selectEvent(event.id)}
       >
-        {isLarge && <time>{describeTime(history, event)}</time>}
+        {isLarge && <time>{describeTime(eventLog, event)}</time>}
         <i style={{ background: colourOf(event.node).strong }} />
         <b>{event.node}</b>
         {props.children}
@@ -63,7 +63,7 @@ export function RequestsView({ isLarge = false }: ViewProps) {
   const box = useScrollFocus<HTMLDivElement>();
   const { requestText, answerText } = useKind().hosting ?? {};
   const exchanges = useAtCursor(
-    ({ history, cursor }) => latestExchanges(history, cursor, rowsOf(isLarge)),
+    ({ eventLog, cursor }) => latestExchanges(eventLog, cursor, rowsOf(isLarge)),
     [useSteadyModel(everyMs), isLarge],
   );
   return (
@@ -101,7 +101,7 @@ export function OutputView({ isLarge = false, whileEmpty }: ViewProps & { readon
   const box = useScrollFocus<HTMLDivElement>();
   const node = useSelectedNode();
   const lines = useAtCursor(
-    ({ history, cursor }) => latestLines(history, node, cursor, rowsOf(isLarge)),
+    ({ eventLog, cursor }) => latestLines(eventLog, node, cursor, rowsOf(isLarge)),
     [useSteadyModel(everyMs), isLarge, node],
   );
   return (
@@ -158,7 +158,7 @@ const linesOfNode = 8;
 /** For the inspector of a node. */
 export function LatestOutput({ title, node }: { readonly title: string; readonly node: NodeId }) {
   const lines = useAtCursor(
-    ({ history, cursor }) => latestLines(history, node, cursor, linesOfNode),
+    ({ eventLog, cursor }) => latestLines(eventLog, node, cursor, linesOfNode),
     [useSteadyModel(everyMs), node],
   );
   return (

@@ -28,8 +28,8 @@ function headingOf(name: string, all: readonly string[]): string {
 
 /** An entry stands out where it is ahead of the other event's. */
 export function ClockTable({ events, story, children }: Props) {
-  const history = useLab((state) => state.history);
-  const lanes = useLab((state) => state.history.lanes);
+  const eventLog = useLab((state) => state.eventLog);
+  const lanes = useLab((state) => state.eventLog.lanes);
   const colourOfNode = useNodeColours();
   const scrolled = useScrollFocus<HTMLDivElement>();
   const marks = events.flatMap(({ mark }) => mark ?? []);
@@ -55,13 +55,13 @@ export function ClockTable({ events, story, children }: Props) {
                 <th
                   key={node}
                   scope="col"
-                  aria-label={laneName(history, node)}
-                  title={laneName(history, node)}
+                  aria-label={laneName(eventLog, node)}
+                  title={laneName(eventLog, node)}
                 >
                   <span style={{ background: colourOfNode(node).strong }}>
                     {headingOf(
-                      laneName(history, node),
-                      nodes.map((other) => laneName(history, other)),
+                      laneName(eventLog, node),
+                      nodes.map((other) => laneName(eventLog, other)),
                     )}
                   </span>
                 </th>

@@ -23,13 +23,13 @@ export function EventList({
   readonly title: string;
   readonly events: readonly RecordedEvent[];
 }) {
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   return (
     <Fold title={`${title} (${events.length})`}>
       <ul className={styles["links"]}>
         {events.slice(0, listedMax).map((event) => (
           <li key={event.id}>
-            <Link onClick={() => open(event)}>{sentenceOf(event, history)}</Link>
+            <Link onClick={() => open(event)}>{sentenceOf(event, eventLog)}</Link>
           </li>
         ))}
       </ul>

@@ -4,7 +4,7 @@ import { describePair } from "../../shared/trace/causes/pair.ts";
 import { ownCounter, showsOwnCounters } from "../../shared/pictures/story/numbering.ts";
 import { relationOf } from "../../shared/pictures/story/order.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { timeOrder } from "../../shared/trace/history.ts";
+import { timeOrder } from "../../shared/trace/event-log.ts";
 import { laneName } from "../../shared/trace/sketched.ts";
 import { eventsOfRequest } from "../../shared/trace/subjects.ts";
 import { isTimed, describeTime } from "../../shared/trace/times.ts";
@@ -23,7 +23,7 @@ import { EventList } from "./event-list.tsx";
 import { namedApart, shownEvent } from "./shown-event.ts";
 
 export function EventPair({ one, other }: { readonly one: RecordedEvent; readonly other: RecordedEvent }) {
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const causality = useLab((state) => state.causality);
   const cones = useLab(conesOf);
   const cursor = useLab((state) => state.cursor);
@@ -32,7 +32,7 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
   const story = useShownStory((shown) => shown.story);
   const hasCones = useShownStory((shown) => shown.hasCones);
   const [first, last] = timeOrder(one, other) <= 0 ? [one, other] : [other, one];
-  const [a, b] = [shownEvent(history, story, first), shownEvent(history, story, last)];
+  const [a, b] = [shownEvent(eventLog, story, first), shownEvent(eventLog, story, last)];
   const marks = a.mark !== undefined && b.mark !== undefined ? ([a.mark, b.mark] as const) : null;
   const relation = marks === null ? cones.relation(first.id, last.id) : relationOf(...marks);
   const isSetBack =
@@ -47,10 +47,10 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
         sentence: `${first.node} lost its clock between the two. Whoever compares their clocks takes the later event for the older one.`,
         caveat: null,
       }
-    : describePair(history, causality, [a, b], relation, cursor);
+    : describePair(eventLog, causality, [a, b], relation, cursor);
   const requests = [...new Set([first.request, last.request])].filter((request) => request !== undefined);
   const lost = requests
-    .flatMap((request) => eventsOfRequest(history, request))
+    .flatMap((request) => eventsOfRequest(eventLog, request))
     .filter(({ type, id }) => type === "lost" && (story?.markOf.has(id) ?? true));
   return (
     <article className={styles["inspector"]} aria-label="Two selected events">
@@ -70,7 +70,7 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
           {caveat}
         </ClockTable>
       )}
-      {!readerOf(history).seesInside && caveat !== null && <p className={styles["quiet"]}>{caveat}</p>}
+      {!readerOf(eventLog).seesInside && caveat !== null && <p className={styles["quiet"]}>{caveat}</p>}
       <div className={styles["actions"]}>
         {canHeal && partition !== null && (
           <Button variant="primary" onClick={() => runCommand("fault.heal")}>
@@ -89,10 +89,10 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
         <dl className={styles["facts"]}>
           {namedApart(a, b).map(({ event, name }) => (
             <Fact key={event.id} name={name}>
-              {[laneName(history, event.node), describeTime(history, event)].filter(Boolean).join(", ")}
+              {[laneName(eventLog, event.node), describeTime(eventLog, event)].filter(Boolean).join(", ")}
             </Fact>
           ))}
-          {isTimed(history, first, last) && <Fact name="Between them">{duration(last.at - first.at)}</Fact>}
+          {isTimed(eventLog, first, last) && <Fact name="Between them">{duration(last.at - first.at)}</Fact>}
         </dl>
         {relation === "concurrent" && (
           <Button onClick={() => runCommand("path.to")}>Why is there no path?</Button>

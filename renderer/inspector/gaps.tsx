@@ -10,8 +10,8 @@ import styles from "../base/ui/inspector.module.css";
 const listedMax = 5;
 
 export function Gaps({ node, until }: { readonly node: string; readonly until: TimeMs }) {
-  const history = useLab((state) => state.history);
-  const gaps = gapsDuring(history, -Infinity, until).filter((gap) => gap.node === node && gap.to !== null);
+  const eventLog = useLab((state) => state.eventLog);
+  const gaps = gapsDuring(eventLog, -Infinity, until).filter((gap) => gap.node === node && gap.to !== null);
   if (gaps.length === 0) return null;
   return (
     <Section
@@ -22,7 +22,7 @@ export function Gaps({ node, until }: { readonly node: string; readonly until: T
       <ul className={styles["links"]}>
         {gaps.slice(-listedMax).map((gap) => (
           <li key={gap.event}>
-            <Link onClick={() => selectEvent(gap.event)}>{elapsed(gap.from - history.first, 100)}</Link>{" "}
+            <Link onClick={() => selectEvent(gap.event)}>{elapsed(gap.from - eventLog.first, 100)}</Link>{" "}
             {gapSentence(gap)}
           </li>
         ))}
@@ -32,8 +32,8 @@ export function Gaps({ node, until }: { readonly node: string; readonly until: T
 }
 
 export function SelectedGap({ gap }: { readonly gap: Gap }) {
-  const history = useLab((state) => state.history);
-  const { reason } = detailOf(history.event(gap.disconnected ?? 0), "disconnected");
+  const eventLog = useLab((state) => state.eventLog);
+  const { reason } = detailOf(eventLog.event(gap.disconnected ?? 0), "disconnected");
   return (
     <article className={styles["inspector"]} aria-label="Selected gap">
       <header>
@@ -45,8 +45,8 @@ export function SelectedGap({ gap }: { readonly gap: Gap }) {
         cones and explanations use only what is recorded.
       </p>
       <dl className={styles["facts"]}>
-        <Fact name="From">{elapsed(gap.from - history.first, 100)}</Fact>
-        <Fact name="Until">{gap.to === null ? "now" : elapsed(gap.to - history.first, 100)}</Fact>
+        <Fact name="From">{elapsed(gap.from - eventLog.first, 100)}</Fact>
+        <Fact name="Until">{gap.to === null ? "now" : elapsed(gap.to - eventLog.first, 100)}</Fact>
         {reason !== undefined && <Fact name="Reason">{reason}</Fact>}
       </dl>
     </article>

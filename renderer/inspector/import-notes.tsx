@@ -8,14 +8,16 @@ import styles from "../base/ui/inspector.module.css";
 import { duration, plural, timeOfDay } from "../base/format.ts";
 
 export function ImportNotes({ event }: { readonly event: RecordedEvent }) {
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const causality = useLab((state) => state.causality);
   const { past, future } = useMemo(
-    () => guessedInCone(history, causality, event),
-    [history, causality, event],
+    () => guessedInCone(eventLog, causality, event),
+    [eventLog, causality, event],
   );
   const ofSent =
-    event.type === "send" ? history.receives(event.message!).flatMap((end) => guessedMessage(end) ?? []) : [];
+    event.type === "send"
+      ? eventLog.receives(event.message!).flatMap((end) => guessedMessage(end) ?? [])
+      : [];
   const written = writtenAt(event);
   const sides = [
     ...(past ? [`${plural(past, "event")} in its past`] : []),

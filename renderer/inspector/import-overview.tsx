@@ -3,7 +3,7 @@ import { useState } from "react";
 import { explainFailure } from "../../shared/trace/causes/failure.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { failuresIn, guessedIn, lacksMessages } from "../../shared/trace/highlights.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { failureOf, guessesOf } from "../../shared/trace/imported.ts";
 import { laneName } from "../../shared/trace/sketched.ts";
 import { hasTimes } from "../../shared/trace/times.ts";
@@ -25,17 +25,21 @@ const listedMax = 3;
 const tracesMax = 40;
 
 export function ImportOverview() {
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const trace = useFollowedTrace();
   useImportVersion();
-  const failures = trace?.events.filter((event) => failureOf(event) !== null) ?? failuresIn(history);
-  const guessed = trace?.events.filter((event) => guessesOf(event).length > 0) ?? guessedIn(history);
+  const failures = trace?.events.filter((event) => failureOf(event) !== null) ?? failuresIn(eventLog);
+  const guessed = trace?.events.filter((event) => guessesOf(event).length > 0) ?? guessedIn(eventLog);
   return (
     <article className={frame["inspector"]} aria-label="The imported session">
-      {trace === null ? <WholeHeader history={history} /> : <TraceHeader history={history} trace={trace} />}
-      <Failures events={failures} history={history} />
+      {trace === null ? (
+        <WholeHeader eventLog={eventLog} />
+      ) : (
+        <TraceHeader eventLog={eventLog} trace={trace} />
+      )}
+      <Failures events={failures} eventLog={eventLog} />
       <Guesses events={guessed} />
-      {tracesOf(history).length > 1 && <Traces all={tracesOf(history)} followed={trace} />}
+      {tracesOf(eventLog).length > 1 && <Traces all={tracesOf(eventLog)} followed={trace} />}
       <p className={frame["quiet"]}>
         Click an event to see what it could have known. Shift+click another one to compare.
       </p>
@@ -46,19 +50,19 @@ export function ImportOverview() {
 const processes = (count: number): string =>
   `${groupedCount(count)} ${count === 1 ? "process" : "processes"}`;
 
-function WholeHeader({ history }: { readonly history: History }) {
-  const { length } = tracesOf(history);
+function WholeHeader({ eventLog }: { readonly eventLog: EventLog }) {
+  const { length } = tracesOf(eventLog);
   return (
     <header>
       <h2>
-        {length === 0 ? plural(history.size, "event") : plural(length, "trace")} of{" "}
-        {processes(history.lanes.length)}
+        {length === 0 ? plural(eventLog.size, "event") : plural(length, "trace")} of{" "}
+        {processes(eventLog.lanes.length)}
       </h2>
       <p>
-        {hasTimes(history)
-          ? `They cover ${duration(history.last - history.first)}.`
+        {hasTimes(eventLog)
+          ? `They cover ${duration(eventLog.last - eventLog.first)}.`
           : "The file has no times, so the picture shows only their order."}{" "}
-        {lacksMessages(history)
+        {lacksMessages(eventLog)
           ? "The log has no messages, so its arrows are inferred from request ids and times."
           : "Two events are concurrent if no arrows lead from one to the other."}
       </p>
@@ -66,8 +70,8 @@ function WholeHeader({ history }: { readonly history: History }) {
   );
 }
 
-function TraceHeader({ history, trace }: { readonly history: History; readonly trace: Trace }) {
-  const spans = spansOf(history, trace);
+function TraceHeader({ eventLog, trace }: { readonly eventLog: EventLog; readonly trace: Trace }) {
+  const spans = spansOf(eventLog, trace);
   const { end } = spans[0]!;
   const failed = end !== null && failureOf(end) !== null ? end : null;
   const lanes = new Set(spans.map(({ node }) => node)).size;
@@ -88,10 +92,10 @@ function TraceHeader({ history, trace }: { readonly history: History; readonly t
 
 function Failures({
   events,
-  history,
+  eventLog,
 }: {
   readonly events: readonly RecordedEvent[];
-  readonly history: History;
+  readonly eventLog: EventLog;
 }) {
   if (events.length === 0) return null;
   return (
@@ -99,8 +103,8 @@ function Failures({
       <ul className={styles["events"]}>
         {events.slice(0, listedMax).map((event) => (
           <li key={event.id}>
-            <div className={frame["quiet"]}>{laneName(history, event.node)}</div>
-            <Link onClick={() => void showEvent(event.id)}>{writtenHappening(event, history)}</Link>
+            <div className={frame["quiet"]}>{laneName(eventLog, event.node)}</div>
+            <Link onClick={() => void showEvent(event.id)}>{writtenHappening(event, eventLog)}</Link>
           </li>
         ))}
       </ul>

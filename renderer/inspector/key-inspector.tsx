@@ -28,9 +28,9 @@ export function KeyInspector({ name }: { readonly name: string }) {
   const { isStrong } = useSubject();
   const { isKnown, problem, retry } = useKeyPast([name]);
   const state = useMemo(() => {
-    const { history, cursor } = labStore.getState();
+    const { eventLog, cursor } = labStore.getState();
     return isKnown
-      ? keyState(history, shownKey(history, model, cursor, { key: asKey(name), isStrong }))
+      ? keyState(eventLog, shownKey(eventLog, model, cursor, { key: asKey(name), isStrong }))
       : null;
   }, [model, name, isStrong, isKnown]);
   return (
@@ -58,9 +58,9 @@ export function KeyInspector({ name }: { readonly name: string }) {
       </div>
       <Fold title="Latest events">
         <LatestEvents
-          eventsOf={(history) => eventsOfKey(history, asKey(name))}
+          eventsOf={(eventLog) => eventsOfKey(eventLog, asKey(name))}
           isWanted={(event) =>
-            event.key === name && subjectOfEvent(labStore.getState().history, event).isStrong === isStrong
+            event.key === name && subjectOfEvent(labStore.getState().eventLog, event).isStrong === isStrong
           }
         />
       </Fold>

@@ -3,7 +3,7 @@ import { whyApart } from "../../shared/trace/causes/apart.ts";
 import type { NodeId } from "../../shared/ids.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
 import { listed } from "../../shared/text/listed.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { type Content, contentOf, type KeyCopies } from "../../shared/trace/versions.ts";
 import { abbreviateAll } from "../../shared/text/abbreviate.ts";
 import type { ShownKey } from "../base/shown-key.ts";
@@ -20,7 +20,7 @@ export interface KeyState {
   readonly isConflict: boolean;
 }
 
-export function keyState(history: History, { copies, owners, isStrong }: ShownKey): KeyState {
+export function keyState(eventLog: EventLog, { copies, owners, isStrong }: ShownKey): KeyState {
   const toneOf = valueTones(copies);
   const holdings = copies.copies.map(({ node, versions, isUnknown }) => ({
     node,
@@ -28,7 +28,7 @@ export function keyState(history: History, { copies, owners, isStrong }: ShownKe
     note:
       isUnknown === true ? "not known" : owners.length === 0 || owners.includes(node) ? null : "not an owner",
   }));
-  const sentence = isStrong ? strongSentence(copies) : sentenceOf(history, copies, owners);
+  const sentence = isStrong ? strongSentence(copies) : sentenceOf(eventLog, copies, owners);
   return { sentence, holdings, isConflict: copies.newest.length > 1 };
 }
 
@@ -57,7 +57,7 @@ function strongSentence(all: KeyCopies): string {
   return `A strong key: Raft orders its writes. ${state}.`;
 }
 
-function sentenceOf(history: History, all: KeyCopies, owners: readonly NodeId[]): string {
+function sentenceOf(eventLog: EventLog, all: KeyCopies, owners: readonly NodeId[]): string {
   const { newest, writes, copies, losses } = all;
   const named = namerOf(all);
   const unknown = copies.flatMap(({ node, isUnknown }) => (isUnknown === true ? node : []));
@@ -70,8 +70,8 @@ function sentenceOf(history: History, all: KeyCopies, owners: readonly NodeId[])
     return writes.size === 0 ? "It has not been written yet." : "No replica holds it any more.";
   if (newest.length > 1) {
     const concurrent = [...writes.values()].filter(({ dot }) => newest.includes(dot));
-    const [a, b] = concurrent.map(({ stored }) => history.event(stored));
-    const cause = a === undefined || b === undefined ? null : whyApart(history, a, b);
+    const [a, b] = concurrent.map(({ stored }) => eventLog.event(stored));
+    const cause = a === undefined || b === undefined ? null : whyApart(eventLog, a, b);
     if (concurrent.length !== 2)
       return `It has ${newest.length} concurrent versions: none of their writes had seen the others.`;
     const why =

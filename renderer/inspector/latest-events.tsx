@@ -1,6 +1,6 @@
 /** The newest events of a node or a key before the cursor. */
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
 import { describeTime } from "../../shared/trace/times.ts";
 import { labStore } from "../base/store.ts";
@@ -12,11 +12,11 @@ const shownMax = 30;
 
 /** It is drawn with its inspector, which follows the history and the cursor. */
 export function LatestEvents(props: {
-  readonly eventsOf: (history: History) => readonly RecordedEvent[];
+  readonly eventsOf: (eventLog: EventLog) => readonly RecordedEvent[];
   readonly isWanted: (event: RecordedEvent) => boolean;
 }) {
-  const { history, cursor, select } = labStore.getState();
-  const events = props.eventsOf(history);
+  const { eventLog, cursor, select } = labStore.getState();
+  const events = props.eventsOf(eventLog);
   const shown: RecordedEvent[] = [];
   for (let index = events.length - 1; index >= 0 && shown.length < shownMax; index--) {
     const event = events[index]!;
@@ -28,9 +28,9 @@ export function LatestEvents(props: {
       {shown.map((event) => (
         <li key={event.id}>
           <Link onClick={() => select({ kind: "event", id: event.id })}>
-            <Sign op={event.op} /> {describeTime(history, event) || `event ${event.id}`}
+            <Sign op={event.op} /> {describeTime(eventLog, event) || `event ${event.id}`}
           </Link>{" "}
-          <span className={styles["quiet"]}>{sentenceOf(event, history)}</span>
+          <span className={styles["quiet"]}>{sentenceOf(event, eventLog)}</span>
         </li>
       ))}
     </ul>

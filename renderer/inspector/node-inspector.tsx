@@ -39,11 +39,11 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
   const { sentence, State, Facts } = useKind().node ?? {};
   const hasGossip = useLab(showsMembership);
   const hasFiles = useLab(
-    (state) => !isSimulated(state) && !isJoined(state.history) && isSupported({ needs: ["storage"] }, state),
+    (state) => !isSimulated(state) && !isJoined(state.eventLog) && isSupported({ needs: ["storage"] }, state),
   );
-  const name = useLab(({ history }) => laneName(history, node));
+  const name = useLab(({ eventLog }) => laneName(eventLog, node));
   const known = model.nodes.get(node);
-  const own = sentence?.(node, model, labStore.getState().history) ?? null;
+  const own = sentence?.(node, model, labStore.getState().eventLog) ?? null;
   const held = heldSize(useHeld(model.at), (...ends) => ends.includes(node));
   const failure = known?.failure ?? live?.error;
   const opinions = opinionsOf(node, model);
@@ -88,7 +88,7 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
       )}
       <Fold title="Latest events">
         <LatestEvents
-          eventsOf={(history) => history.lane(node)}
+          eventsOf={(eventLog) => eventLog.lane(node)}
           isWanted={({ op }) => hasGossip || op !== "membership"}
         />
       </Fold>
@@ -104,7 +104,7 @@ export function NodeInspector({ node }: { readonly node: NodeId }) {
 /** An imported log has processes, but says nothing of their states. */
 function unknownSentence(node: NodeId, { cluster }: SessionModel): string {
   if (cluster !== null) return "Nothing is known of it at this moment.";
-  return `A process of this log, with ${groupedCount(labStore.getState().history.lane(node).length)} events.`;
+  return `A process of this log, with ${groupedCount(labStore.getState().eventLog.lane(node).length)} events.`;
 }
 
 function Actions({ node }: { readonly node: string }) {
@@ -192,12 +192,12 @@ function Opinions({ opinions, now }: { readonly opinions: readonly Opinion[]; re
 function Details({ node, address, pid }: ModelNode) {
   const isProcess = !useLab(isSimulated);
   const hasAddress = useFeature("host");
-  const isOwn = useLab(({ history }) => !isJoined(history));
+  const isOwn = useLab(({ eventLog }) => !isJoined(eventLog));
   return (
     <dl className={styles["facts"]}>
       {isProcess && hasAddress && <Fact name="Address">{address === "" ? "not known yet" : address}</Fact>}
       {isProcess && isOwn && <Fact name="Process">{pid ?? "none"}</Fact>}
-      <Fact name="Events">{groupedCount(labStore.getState().history.lane(node).length)}</Fact>
+      <Fact name="Events">{groupedCount(labStore.getState().eventLog.lane(node).length)}</Fact>
     </dl>
   );
 }

@@ -2,7 +2,7 @@
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import { loadsClock } from "../../shared/pictures/story/numbering.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { detailOf } from "../../shared/trace/typed.ts";
 
 export interface Restart {
@@ -13,9 +13,9 @@ export interface Restart {
 }
 
 /** Null unless the event is the start of a node that has run before. */
-export function restartOf(history: History, start: RecordedEvent): Restart | null {
+export function restartOf(eventLog: EventLog, start: RecordedEvent): Restart | null {
   if (!loadsClock(start)) return null;
-  const lane = history.lane(start.node);
+  const lane = eventLog.lane(start.node);
   const before = lane.findLast(({ life, clock }) => life < start.life && clock !== null)?.clock ?? null;
   if (before === null && detailOf(start, "start").clock === "new") return null;
   return { before, after: start.clock!, sentence: sentenceOf(start, before) };

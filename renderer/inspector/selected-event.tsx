@@ -38,44 +38,44 @@ function useRedrawAfterStory(): void {
 
 export function SelectedEvent({ id }: { readonly id: number }) {
   useRedrawAfterStory();
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const anchor = useLab((state) => state.anchor);
   useSteadyModel(250);
-  const [event, other] = [history.event(id), history.event(anchor ?? 0)];
+  const [event, other] = [eventLog.event(id), eventLog.event(anchor ?? 0)];
   if (event === undefined) return <EmptyState title="This event is not in the session" />;
-  const gap = gapOf(history, event);
+  const gap = gapOf(eventLog, event);
   if (gap !== undefined) return <SelectedGap gap={gap} />;
   const isPair = other !== undefined && other !== event && other.node !== labLane && event.node !== labLane;
   return isPair ? <EventPair one={other} other={event} /> : <OneEvent event={event} />;
 }
 
 function OneEvent({ event }: { readonly event: RecordedEvent }) {
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const causality = useLab((state) => state.causality);
   const cones = useLab(conesOf);
   const story = useShownStory((shown) => shown.story);
-  const shown = shownEvent(history, story, event);
-  const { markSentence, Facts, hidesClock } = kindIn(history).event ?? {};
-  const restart = hidesClock ? null : restartOf(history, shown.mark?.lead ?? event);
-  const isOpaque = isWritten(event) || !readerOf(history).seesInside;
+  const shown = shownEvent(eventLog, story, event);
+  const { markSentence, Facts, hidesClock } = kindIn(eventLog).event ?? {};
+  const restart = hidesClock ? null : restartOf(eventLog, shown.mark?.lead ?? event);
+  const isOpaque = isWritten(event) || !readerOf(eventLog).seesInside;
   const request = isOpaque ? undefined : requestOf(event);
   return (
     <article className={styles["inspector"]} aria-label="Selected event">
       <EventHeader
         event={event}
-        history={history}
+        eventLog={eventLog}
         causality={causality}
         title={story === null ? undefined : shown.title}
-        sentence={story === null ? undefined : markSentence?.(history, event)}
+        sentence={story === null ? undefined : markSentence?.(eventLog, event)}
       />
-      {Facts && <Facts history={history} event={event} />}
+      {Facts && <Facts eventLog={eventLog} event={event} />}
       {isWritten(event) && <ImportNotes event={event} />}
       {restart !== null && <StoredClock {...restart} />}
       {restart === null && shown.clock !== null && !hidesClock && (
         <ClockTable events={[shown]} story={story}>
           For each node, the number of its {story === null ? "events" : "marks"} that lead here. Shift+click
           another one to compare.
-          {conesWithGaps(history, event).includes("past") && " What lies in a gap is not counted."}
+          {conesWithGaps(eventLog, event).includes("past") && " What lies in a gap is not counted."}
         </ClockTable>
       )}
       <EventQuestions event={event} />
@@ -84,13 +84,13 @@ function OneEvent({ event }: { readonly event: RecordedEvent }) {
       )}
       {request !== undefined && (
         <Fold title="The way of its request">
-          <RequestFlowSection history={history} request={request} selected={event.id} />
+          <RequestFlowSection eventLog={eventLog} request={request} selected={event.id} />
         </Fold>
       )}
       <Fold title="Details">
         <EventDetails
           event={event}
-          history={history}
+          eventLog={eventLog}
           causality={causality}
           cones={cones}
           hidesClock={restart !== null}

@@ -1,6 +1,6 @@
 /** The messages that a step sent, as a part of the inspector. */
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { messageText } from "../../shared/trace/words.ts";
 import { selectEvent } from "../base/store.ts";
 import { Fact, Link, Section } from "../base/ui/event-parts.tsx";
@@ -10,11 +10,11 @@ const rowsMax = 40;
 
 /** Each leads to its arrival or its loss. */
 export function Sent({
-  history,
+  eventLog,
   sends,
   wordsOf = messageText,
 }: {
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly sends: readonly RecordedEvent[];
   readonly wordsOf?: typeof messageText;
 }) {
@@ -23,7 +23,7 @@ export function Sent({
     <Section title="Sent">
       <dl className={styles["fields"]}>
         {sends.slice(0, rowsMax).map((send) => {
-          const end = history.receives(send.message!)[0] ?? history.lost(send.message!);
+          const end = eventLog.receives(send.message!)[0] ?? eventLog.lost(send.message!);
           const words = wordsOf(send, 120);
           return (
             <Fact key={send.id} name={`to ${send.peer ?? "a node"}`}>

@@ -4,7 +4,7 @@ import { readerOf } from "../../shared/kinds/readers.ts";
 import type { ValueTone } from "../../shared/pictures/story/tones.ts";
 import type { Mark, Story } from "../../shared/pictures/story/types.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { isWritten } from "../../shared/trace/imported.ts";
 import { laneName } from "../../shared/trace/sketched.ts";
 import { kindIn } from "../base/kind-views.ts";
@@ -22,15 +22,20 @@ export interface ShownEvent {
   readonly clock: VectorClock | null;
 }
 
-function nameOf(history: History, story: Story | null, mark: Mark | undefined, event: RecordedEvent): string {
+function nameOf(
+  eventLog: EventLog,
+  story: Story | null,
+  mark: Mark | undefined,
+  event: RecordedEvent,
+): string {
   const fault = story?.faults.find((each) => each.event === event.id);
   if (fault !== undefined)
     return fault.kind === "partition" || fault.kind === "link" || fault.kind === "rule"
       ? fault.text
       : `${story!.nameOf(fault.node)} ${fault.text}`;
-  if (mark === undefined || isWritten(event)) return shortName(event, history);
+  if (mark === undefined || isWritten(event)) return shortName(event, eventLog);
   if (event.type === "lost") return "message lost";
-  const own = kindIn(history).event?.markName(event, history, mark);
+  const own = kindIn(eventLog).event?.markName(event, eventLog, mark);
   if (own !== undefined) return own;
   const answer = story?.bars.find(({ answered }) => answered === mark)?.text;
   const otherwise =
@@ -42,11 +47,11 @@ function nameOf(history: History, story: Story | null, mark: Mark | undefined, e
   return mark.label ?? answer ?? otherwise;
 }
 
-export function shownEvent(history: History, story: Story | null, event: RecordedEvent): ShownEvent {
+export function shownEvent(eventLog: EventLog, story: Story | null, event: RecordedEvent): ShownEvent {
   const mark = story?.markOf.get(event.id);
-  const name = nameOf(history, story, mark, event);
-  const lane = laneName(history, event.node);
-  const isCounted = event.node !== labLane && event.type !== "lost" && readerOf(history).seesInside;
+  const name = nameOf(eventLog, story, mark, event);
+  const lane = laneName(eventLog, event.node);
+  const isCounted = event.node !== labLane && event.type !== "lost" && readerOf(eventLog).seesInside;
   return {
     event,
     mark,

@@ -5,8 +5,8 @@ import styles from "./clock-table.module.css";
 import type { Restart } from "./restart.ts";
 
 export function StoredClock({ before, after, sentence }: Restart) {
-  const history = useLab((state) => state.history);
-  const nodes = history.lanes.filter((node) => node in { ...before, ...after });
+  const eventLog = useLab((state) => state.eventLog);
+  const nodes = eventLog.lanes.filter((node) => node in { ...before, ...after });
   return (
     <section className={styles["stored"]}>
       <h3>Its stored vector clock</h3>
@@ -21,7 +21,7 @@ export function StoredClock({ before, after, sentence }: Restart) {
         <tbody>
           {nodes.map((node) => (
             <tr key={node} data-changed={before?.[node] !== after[node]}>
-              <th scope="row">{laneName(history, node)}</th>
+              <th scope="row">{laneName(eventLog, node)}</th>
               {before !== null && <td>{before[node] ?? 0}</td>}
               <td>{after[node] ?? 0}</td>
             </tr>

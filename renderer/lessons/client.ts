@@ -4,7 +4,7 @@ import { type Guide, newestEvent, runningNodes, underWayMs } from "./guide.ts";
 import type { Asked, Written } from "./outcomes.ts";
 
 /** The id of the newest event. All later events have higher ids. */
-export const here = (guide: Guide): number => guide.history().all.at(-1)?.id ?? 0;
+export const here = (guide: Guide): number => guide.eventLog().all.at(-1)?.id ?? 0;
 
 /** The first of these nodes that runs, or else any that does. */
 export function someNode(guide: Guide, preferred: readonly string[]): string {
@@ -23,7 +23,7 @@ async function follow(
   const since = here(guide);
   const find = () =>
     newestEvent(
-      guide.history().all,
+      guide.eventLog().all,
       (each) => each.id > since && each.name === "request" && each.key === key && each.node === node,
     );
   const answer = await send().catch(async (error: unknown) => {

@@ -3,7 +3,7 @@ import type { NodeStatus } from "../../shared/contract/state.ts";
 import { asKey, asNodeId } from "../../shared/ids.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { readerFor } from "../../shared/kinds/readers.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { modelAt } from "../../shared/trace/model.ts";
 import { isReply } from "../../shared/trace/requests.ts";
 import { eventsOfRequest } from "../../shared/trace/subjects.ts";
@@ -19,7 +19,7 @@ export interface Guide {
   until<Found>(what: string, pick: (state: LabStore) => Found | null | undefined): Promise<Found>;
   /** Waits until something is so, but not for ever: the card then tells that it did not happen. */
   patiently(isSo: (state: LabStore) => boolean, withinMs?: number): Promise<void>;
-  history(): History;
+  eventLog(): EventLog;
   /**
    * All events that a client's request caused, when none of its messages is under way any more. After some seconds,
    * returns those that are known.
@@ -60,30 +60,30 @@ export const guide: Guide = {
   async patiently(isSo, withinMs = waitMs) {
     await untilFound((state) => isSo(state) || null, withinMs).catch(() => false);
   },
-  history: () => labStore.getState().history,
+  eventLog: () => labStore.getState().eventLog,
   async outcomeOf({ request }) {
     if (request === undefined) return [];
-    const isOver = ({ history }: LabStore) => {
-      const events = eventsOfRequest(history, request);
+    const isOver = ({ eventLog }: LabStore) => {
+      const events = eventsOfRequest(eventLog, request);
       const hasEnded = ({ type, message }: RecordedEvent) =>
-        type !== "send" || history.receives(message!).length > 0 || history.lost(message!) !== undefined;
+        type !== "send" || eventLog.receives(message!).length > 0 || eventLog.lost(message!) !== undefined;
       return events.some(isReply) && events.every(hasEnded);
     };
     await guide.patiently(isOver, underWayMs);
-    return eventsOfRequest(labStore.getState().history, request);
+    return eventsOfRequest(labStore.getState().eventLog, request);
   },
   ownersOf(key) {
     const nodes = guide.lab().nodes.map(({ id }) => asNodeId(id));
-    const model = modelAt(labStore.getState().history, null);
+    const model = modelAt(labStore.getState().eventLog, null);
     const owners = readerFor(model.cluster).ownersOf(model, nodes, asKey(key));
     return owners.filter((node) => runningNodes(guide.lab()).includes(node));
   },
   hasLeader(key) {
-    const model = modelAt(guide.history(), null);
+    const model = modelAt(guide.eventLog(), null);
     return guide.leaderOf(key) !== null || readerFor(model.cluster).isStrong(model, key, "");
   },
   leaderOf(key) {
-    const model = modelAt(guide.history(), null);
+    const model = modelAt(guide.eventLog(), null);
     return readerFor(model.cluster).leaderOf(model, asKey(key))?.node ?? null;
   },
   areConcurrent: (one, other) => conesOf(labStore.getState()).relation(one.id, other.id) === "concurrent",

@@ -2,7 +2,7 @@
 import { listed } from "../../shared/text/listed.ts";
 import type { CommandName } from "../../shared/contract/contract.ts";
 import { asNodeId, type NodeId } from "../../shared/ids.ts";
-import { naturalOrder } from "../../shared/trace/history.ts";
+import { naturalOrder } from "../../shared/trace/event-log.ts";
 import { modelAt } from "../../shared/trace/model.ts";
 import { isSupported, type Needing } from "../base/features.ts";
 import { refusalOf } from "../base/joined.ts";
@@ -66,7 +66,7 @@ const follow: Lesson = {
           const node = someNode(guide, guide.ownersOf(key).slice(1).sort(naturalOrder));
           written = await write(guide, { node, key, value: "tea" });
           guide.show();
-          return { text: describeWrite(guide.history(), written) };
+          return { text: describeWrite(guide.eventLog(), written) };
         },
       },
       {
@@ -130,7 +130,7 @@ const cut: Lesson = {
           writes = [noon, six];
           guide.show(noon.request, six.request);
           const areConcurrent = guide.areConcurrent(noon.request, six.request);
-          return { text: describeSplitWrites(guide.history(), writes, areConcurrent) };
+          return { text: describeSplitWrites(guide.eventLog(), writes, areConcurrent) };
         },
       },
       {
@@ -143,7 +143,7 @@ const cut: Lesson = {
           const owners = guide.ownersOf(key);
           const asked = await read(guide, { node: someNode(guide, sides[0]), key, r: owners.length });
           guide.show(...writes.map(({ request }) => request));
-          return { text: describeReunion(guide.history(), asked, { writes, owners, since }) };
+          return { text: describeReunion(guide.eventLog(), asked, { writes, owners, since }) };
         },
       },
     ];
@@ -152,9 +152,9 @@ const cut: Lesson = {
 
 /** Right after a heal or a start, an owner may still be thought dead, and a read would miss its version. */
 const untilAllAlive = (guide: Guide) =>
-  guide.patiently(({ history }) => {
+  guide.patiently(({ eventLog }) => {
     if (!isSupported({ needs: ["membership"] })) return true;
-    const { beliefs } = modelAt(history, null);
+    const { beliefs } = modelAt(eventLog, null);
     const nodes = runningNodes(guide.lab()).map(asNodeId);
     const isAlive = (observer: NodeId, node: NodeId) =>
       observer === node || beliefs.get(observer)?.get(node)?.status === "alive";
@@ -166,7 +166,7 @@ async function killNode(guide: Guide, node: string): Promise<void> {
     throw new Error("This needs a second running node. Start or add one in the menu of the cluster.");
   await guide.call("node.kill", { node });
   await guide.until(`${node} to be gone`, (state) => {
-    const isRecorded = modelAt(state.history, null).nodes.get(asNodeId(node))?.status === "killed";
+    const isRecorded = modelAt(state.eventLog, null).nodes.get(asNodeId(node))?.status === "killed";
     return (isRecorded && statusOf(state, node) === "killed") || null;
   });
 }
@@ -179,7 +179,7 @@ async function restartNode(guide: Guide, node: string): Promise<void> {
     await guide.until(`${node} to run`, (state) =>
       statusOf(state, node) === "running"
         ? newestEvent(
-            state.history.all,
+            state.eventLog.all,
             (each) => each.id > since && each.node === node && each.name === "start",
           )
         : null,
@@ -203,7 +203,7 @@ const kill: Lesson = {
     const asked = { key, ...(hasLeader && { consistency: "strong" as const }) };
     let [victim, killedAt] = ["", 0];
     let written: Written;
-    const holders = () => holdersOf(guide.history(), key, written.value).map(({ node }): string => node);
+    const holders = () => holdersOf(guide.eventLog(), key, written.value).map(({ node }): string => node);
     /** Followers apply an entry only when they hear that it is committed. */
     const untilApplied = () =>
       guide.patiently(
@@ -218,7 +218,7 @@ const kill: Lesson = {
       written = await write(guide, { ...asked, node, value });
       await untilApplied();
       guide.show();
-      return { text: describeWrite(guide.history(), written) };
+      return { text: describeWrite(guide.eventLog(), written) };
     }
     const killLeader: LessonStep = {
       action: "Kill the leader",
@@ -231,7 +231,7 @@ const kill: Lesson = {
         const isMajority = running * 2 > guide.lab().nodes.length;
         await guide.patiently(() => guide.leaderOf(key) !== null, isMajority ? electionMsMax : undefined);
         guide.show();
-        return { text: describeElection(guide.history(), victim, key, running) };
+        return { text: describeElection(guide.eventLog(), victim, key, running) };
       },
     };
     const killReplica: LessonStep = {
@@ -242,7 +242,7 @@ const kill: Lesson = {
         await killNode(guide, victim);
         killedAt = here(guide);
         guide.show();
-        return { text: describeSurvivors(guide.history(), victim, written) };
+        return { text: describeSurvivors(guide.eventLog(), victim, written) };
       },
     };
     return [
@@ -263,10 +263,10 @@ const kill: Lesson = {
         async perform() {
           await restartNode(guide, victim);
           await untilApplied();
-          await guide.patiently(({ history }) => !hasHints(history, key), underWayMs);
+          await guide.patiently(({ eventLog }) => !hasHints(eventLog, key), underWayMs);
           const answer = await read(guide, { ...asked, node: victim });
           guide.show();
-          return { text: describeReturn(guide.history(), answer, written, killedAt) };
+          return { text: describeReturn(guide.eventLog(), answer, written, killedAt) };
         },
       },
     ];

@@ -8,7 +8,7 @@ import { readerOf } from "../../shared/kinds/readers.ts";
 import { outcomeLabel } from "../../shared/pictures/story/labels.ts";
 import { listed } from "../../shared/text/listed.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { type History, naturalOrder } from "../../shared/trace/history.ts";
+import { type EventLog, naturalOrder } from "../../shared/trace/event-log.ts";
 import { modelAt } from "../../shared/trace/model.ts";
 import { eventsOfRequest } from "../../shared/trace/subjects.ts";
 import { fieldOf } from "../../shared/trace/typed.ts";
@@ -34,15 +34,15 @@ const quoted = (values: readonly string[]) => listed(values.map((value) => `“$
 const joined = (...sentences: readonly (string | false)[]) => sentences.filter(Boolean).join(" ");
 const valuesOf = ({ shown, values }: DataAnswer) => shown ?? values.map(({ value }) => value);
 
-function copiesNow(history: History, name: string): KeyCopies {
-  const [reader, key] = [readerOf(history), asKey(name)];
-  const strong = reader.strongCopiesAt(history, modelAt(history, null), key, null);
-  return strong ?? copiesOf(reader.versionsAt(history, key, null), []);
+function copiesNow(eventLog: EventLog, name: string): KeyCopies {
+  const [reader, key] = [readerOf(eventLog), asKey(name)];
+  const strong = reader.strongCopiesAt(eventLog, modelAt(eventLog, null), key, null);
+  return strong ?? copiesOf(reader.versionsAt(eventLog, key, null), []);
 }
 
 /** The nodes that hold the value now, each with the event at which it got it. */
-export function holdersOf(history: History, key: string, value: string) {
-  const all = copiesNow(history, key);
+export function holdersOf(eventLog: EventLog, key: string, value: string) {
+  const all = copiesNow(eventLog, key);
   return all.copies.flatMap(({ node, versions }) =>
     versions.filter(({ dot }) => contentOf(all, dot)?.value === value).map(({ event }) => ({ node, event })),
   );
@@ -51,11 +51,12 @@ export function holdersOf(history: History, key: string, value: string) {
 const describeFailure = ({ request, reply }: Asked, what: string) =>
   `The ${what} at ${request.node} failed: ${reply === request ? "no answer came" : outcomeLabel(reply)}.`;
 
-export const hasHints = (history: History, key: string): boolean => copiesNow(history, key).hints.length > 0;
+export const hasHints = (eventLog: EventLog, key: string): boolean =>
+  copiesNow(eventLog, key).hints.length > 0;
 
 /** Who keeps a hint at present. */
-function describeHints(history: History, key: string): string | false {
-  const { hints } = copiesNow(history, key);
+function describeHints(eventLog: EventLog, key: string): string | false {
+  const { hints } = copiesNow(eventLog, key);
   const holders = [...new Set(hints.map(({ holder }) => holder))];
   return (
     hints.length > 0 &&
@@ -64,9 +65,9 @@ function describeHints(history: History, key: string): string | false {
 }
 
 /** Unless the answer names them: the coordinator, and those whose last round of answers had reached it. */
-function confirmersOf(history: History, { request, reply, answer }: Written): readonly string[] {
+function confirmersOf(eventLog: EventLog, { request, reply, answer }: Written): readonly string[] {
   if (answer !== null && answer.successful.length > 0) return answer.successful;
-  const heard = eventsOfRequest(history, request.request!).filter(
+  const heard = eventsOfRequest(eventLog, request.request!).filter(
     ({ node, type, seq }) => node === request.node && type === "receive" && seq < reply.seq,
   );
   return [
@@ -75,9 +76,9 @@ function confirmersOf(history: History, { request, reply, answer }: Written): re
   ];
 }
 
-export function describeWrite(history: History, written: Written): string {
+export function describeWrite(eventLog: EventLog, written: Written): string {
   const { key, value, request, reply, answer } = written;
-  const holders = holdersOf(history, key, value).map(({ node }) => node);
+  const holders = holdersOf(eventLog, key, value).map(({ node }) => node);
   const held =
     holders.length > 0 &&
     `${named(holders)} ${holders.length === 1 ? "has" : "have"} stored ${quoted([value])}.`;
@@ -85,14 +86,14 @@ export function describeWrite(history: History, written: Written): string {
     return joined(
       describeFailure(written, "write"),
       held && `All the same, ${held}`,
-      describeHints(history, key),
+      describeHints(eventLog, key),
     );
   const after = reply === request ? "" : ` after ${duration(reply.at - request.at)}`;
   const confirmed =
     answer.raft === undefined
-      ? `${named(confirmersOf(history, written))} had confirmed it`
+      ? `${named(confirmersOf(eventLog, written))} had confirmed it`
       : `the leader of term ${answer.raft.term} had committed it`;
-  return joined(held, `The client had its answer${after}, when ${confirmed}.`, describeHints(history, key));
+  return joined(held, `The client had its answer${after}, when ${confirmed}.`, describeHints(eventLog, key));
 }
 
 function describeAnswer(read: Asked): string {
@@ -112,7 +113,7 @@ export function describeRead(read: Asked, { value }: Written): string {
 
 /** Two writes on the two sides of a cut. */
 export function describeSplitWrites(
-  history: History,
+  eventLog: EventLog,
   writes: readonly Written[],
   areConcurrent: boolean,
 ): string {
@@ -123,7 +124,7 @@ export function describeSplitWrites(
     areConcurrent
       ? "No chain of arrows leads from one write to the other."
       : "The cut did not hold: a chain of arrows leads from one write to the other.",
-    describeHints(history, writes[0]!.key),
+    describeHints(eventLog, writes[0]!.key),
   );
 }
 
@@ -138,22 +139,22 @@ const carriers: Readonly<Record<Carrier, string>> = {
 
 /** What brought these values to the nodes that got them after the event `since`, and who still lacked one. */
 function describeRepairs(
-  history: History,
+  eventLog: EventLog,
   read: Asked,
   values: readonly string[],
   nodes: readonly string[],
   since: number,
 ): string {
   const key = asKey(read.key);
-  const reader = readerOf(history);
+  const reader = readerOf(eventLog);
   const carrierOf = (gain: RecordedEvent): Carrier =>
-    gain.request === read.request.request ? "read repair" : reader.carrierOf(history, key, gain);
+    gain.request === read.request.request ? "read repair" : reader.carrierOf(eventLog, key, gain);
   const held = values.flatMap((value) =>
-    holdersOf(history, key, value).map(({ node, event }) => ({
+    holdersOf(eventLog, key, value).map(({ node, event }) => ({
       node,
       value,
       event,
-      by: carrierOf(history.event(event)!),
+      by: carrierOf(eventLog.event(event)!),
     })),
   );
   // The version of a strong key has the event of the node that applied it first.
@@ -178,24 +179,24 @@ function describeRepairs(
 
 /** The read after a heal. `since` is the last event before the heal. */
 export function describeReunion(
-  history: History,
+  eventLog: EventLog,
   read: Asked,
   { writes, owners, since }: { writes: readonly Written[]; owners: readonly string[]; since: number },
 ): string {
   const values = writes.map(({ value }) => value);
-  const discarded = copiesNow(history, read.key).losses.flatMap(({ value }) => value ?? []);
+  const discarded = copiesNow(eventLog, read.key).losses.flatMap(({ value }) => value ?? []);
   const kept = values.filter((value) => read.answer?.values.some((each) => each.value === value));
   return joined(
     describeAnswer(read),
     writes.every(({ answer }) => answer !== null) && "Both writes had succeeded, with W = 1.",
     kept.length === values.length && "Neither client knew of the other's value, so both are kept.",
     discarded.length > 0 && `The last write wins here, so ${quoted(discarded)} was thrown away.`,
-    describeRepairs(history, read, kept, owners, since),
+    describeRepairs(eventLog, read, kept, owners, since),
   );
 }
 
-export function describeSurvivors(history: History, killed: string, { key, value }: Written): string {
-  const others = holdersOf(history, key, value).flatMap(({ node }) => (node === killed ? [] : node));
+export function describeSurvivors(eventLog: EventLog, killed: string, { key, value }: Written): string {
+  const others = holdersOf(eventLog, key, value).flatMap(({ node }) => (node === killed ? [] : node));
   return joined(
     `${killed} is dead: its lane ends.`,
     others.length === 0
@@ -205,23 +206,23 @@ export function describeSurvivors(history: History, killed: string, { key, value
 }
 
 /** What followed the kill of a leader. */
-export function describeElection(history: History, killed: string, key: string, running: number): string {
-  const reader = readerOf(history);
-  const leader = reader.leaderOf(modelAt(history, null), asKey(key));
+export function describeElection(eventLog: EventLog, killed: string, key: string, running: number): string {
+  const reader = readerOf(eventLog);
+  const leader = reader.leaderOf(modelAt(eventLog, null), asKey(key));
   const dead = `${killed} is dead: its lane ends.`;
   if (leader === null)
     return `${dead} Nobody was elected. That takes a majority of the voters, and ${plural(running, "node")} ${running === 1 ? "is" : "are"} left.`;
-  const kill = history.lab.findLast((act) => act.name === "kill" && fieldOf(act, "node") === killed);
-  const won = reader.roles(history, leader.node).findLast(({ isLeader }) => isLeader);
+  const kill = eventLog.lab.findLast((act) => act.name === "kill" && fieldOf(act, "node") === killed);
+  const won = reader.roles(eventLog, leader.node).findLast(({ isLeader }) => isLeader);
   const after = kill && won && won.from > kill.at ? ` after ${duration(won.from - kill.at)}` : "";
   return `${dead} The others elected ${leader.node}${after}. It leads term ${leader.term}.`;
 }
 
 /** The read at a node that has started again. `since` is the last event before it was down. */
-export function describeReturn(history: History, read: Asked, missed: Written, since: number): string {
-  const isStored = holdersOf(history, missed.key, missed.value).length > 0;
+export function describeReturn(eventLog: EventLog, read: Asked, missed: Written, since: number): string {
+  const isStored = holdersOf(eventLog, missed.key, missed.value).length > 0;
   return joined(
     describeAnswer(read),
-    isStored && describeRepairs(history, read, [missed.value], [read.request.node], since),
+    isStored && describeRepairs(eventLog, read, [missed.value], [read.request.node], since),
   );
 }

@@ -46,7 +46,7 @@ const aloneOf = (key: string) => ({ keys: [key], only: key });
 
 /** Returns the name, with a number behind it when it was used before. */
 function unused(name: string): string {
-  const { keys } = modelAt(labStore.getState().history, null);
+  const { keys } = modelAt(labStore.getState().eventLog, null);
   for (let number = 1; ; number++) {
     const key = number === 1 ? name : `${name}-${number}`;
     if (!keys.has(asKey(key))) return key;

@@ -12,7 +12,7 @@ export function chooseRow({ id, subject, status, events }: OutlineRow): void {
 
 /** A request is compared by its arrival, and not by its answer. */
 function eventOf({ kind, events }: OutlineRow): number | undefined {
-  const held = events.flatMap((id) => labStore.getState().history.event(id) ?? []);
+  const held = events.flatMap((id) => labStore.getState().eventLog.event(id) ?? []);
   return (held.find((event) => kind === "request" && isRequest(event)) ?? held[0])?.id;
 }
 
@@ -23,7 +23,7 @@ export function compareRow(row: OutlineRow, chosen: OutlineRow | undefined): voi
   if (anchor === undefined || id === undefined) return chooseRow(row);
   const times = [row, chosen]
     .flatMap((each) => (each?.subject.span ? [each.subject.span.from, each.subject.span.to] : []))
-    .concat(state.history.event(anchor)?.at ?? []);
+    .concat(state.eventLog.event(anchor)?.at ?? []);
   const span = { from: Math.min(...times), to: Math.max(...times) };
   chooseSubject({ ...(chosen ?? row).subject, span, row: (chosen ?? row).id }, []);
   labStore.setState({ anchor, selection: { kind: "event", id } });

@@ -11,14 +11,16 @@ import { followUpOf } from "../data/requests.ts";
 import styles from "./outline.module.css";
 
 export function RowDetails({ row }: { readonly row: OutlineRow }) {
-  const history = useLab((state) => state.history);
-  const isRead = useLab(({ loading }) => loading === null && history.event(row.events[0] ?? 0) !== undefined);
+  const eventLog = useLab((state) => state.eventLog);
+  const isRead = useLab(
+    ({ loading }) => loading === null && eventLog.event(row.events[0] ?? 0) !== undefined,
+  );
   const isLive = useLab(({ mode }) => mode.kind === "live");
   // oxlint-disable-next-line react/exhaustive-deps -- A long session is read in parts, each with a history of its own.
-  const explanation = useMemo(() => (isRead ? explainRow(inquiryOf(), row) : null), [row, history, isRead]);
+  const explanation = useMemo(() => (isRead ? explainRow(inquiryOf(), row) : null), [row, eventLog, isRead]);
   const sent = useData(({ operations }) =>
     operations.find(
-      (each) => each.key === row.subject.key && row.events.includes(requestEventOf(history, each) ?? 0),
+      (each) => each.key === row.subject.key && row.events.includes(requestEventOf(eventLog, each) ?? 0),
     ),
   );
   const followUp = isLive && row.kind === "request" && sent !== undefined ? followUpOf(sent) : null;

@@ -14,7 +14,7 @@ export const RowHead = memo(({ row }: { readonly row: OutlineRow }) => {
   return (
     <div className={styles["head"]}>
       {useHasTimes() && (
-        <span className={styles["time"]}>{minutesText(at - labStore.getState().history.first)} </span>
+        <span className={styles["time"]}>{minutesText(at - labStore.getState().eventLog.first)} </span>
       )}
       <span className={styles["words"]}>
         <span className={styles["title"]}>

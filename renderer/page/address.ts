@@ -69,7 +69,7 @@ function chooseOpening(source: Source | null): void {
 const opened = (): Promise<void> =>
   new Promise((resolve) => {
     const check = () => {
-      const { loading, history: events } = labStore.getState();
+      const { loading, eventLog: events } = labStore.getState();
       if (loading !== null || events.size === 0) return;
       if (isOnSlides() && useSlides.getState().recorded === null) return;
       for (const stop of stops) stop();

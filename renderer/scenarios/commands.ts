@@ -6,7 +6,7 @@ import { showNeighbourStep } from "./steps.ts";
 import { beginIn } from "./studio.ts";
 
 /** Only in the lab, so that a clicker does not lead there from another place. */
-const hasSteps = ({ history, place }: LabStore) => place === "lab" && stepsOf(history).length > 0;
+const hasSteps = ({ eventLog, place }: LabStore) => place === "lab" && stepsOf(eventLog).length > 0;
 
 export const scenarioCommands: readonly WindowCommand[] = [
   {
@@ -53,6 +53,6 @@ export const scenarioCommands: readonly WindowCommand[] = [
     keys: ["Home"],
     keywords: "first start rewind",
     recorded: true,
-    run: (state) => state.setCursor(state.history.first),
+    run: (state) => state.setCursor(state.eventLog.first),
   },
 ];

@@ -31,19 +31,19 @@ export async function openFromStart(id: string, whenRead: () => void): Promise<b
   const session = await run("session.open", { session: id });
   if (session === undefined) return false;
   openRecorded(session);
-  const { history } = labStore.getState();
+  const { eventLog } = labStore.getState();
   forget = labStore.subscribe((state) => {
-    if (state.history === history && state.loading !== null) return;
+    if (state.eventLog === eventLog && state.loading !== null) return;
     forget();
-    if (state.history === history) whenRead();
+    if (state.eventLog === eventLog) whenRead();
   });
   return true;
 }
 
 /** Marks these events, selects one of them, and moves the cursor and the view there. */
 export function pointAt(events: readonly number[], selected: number): void {
-  const { history, select, setCursor, mark } = labStore.getState();
-  const event = history.event(selected);
+  const { eventLog, select, setCursor, mark } = labStore.getState();
+  const event = eventLog.event(selected);
   if (event === undefined) return;
   labStore.setState({ unfolding: false });
   mark(events);

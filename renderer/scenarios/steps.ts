@@ -20,26 +20,26 @@ export function showBeside(show: Show | null, keys: readonly string[] = []): voi
 }
 
 export function showStep({ event, next, show }: RecordedStep): void {
-  const { history, select, setCursor, showSpan, mark } = labStore.getState();
-  const last = next === undefined ? history.last : neighbourMoment(history, next.at, -1, true);
+  const { eventLog, select, setCursor, showSpan, mark } = labStore.getState();
+  const last = next === undefined ? eventLog.last : neighbourMoment(eventLog, next.at, -1, true);
   const end = Math.max(event.at, last ?? event.at);
   useReplay.setState({ playing: false });
   labStore.setState({ unfolding: true, subject: null });
   mark([]);
   select({ kind: "event", id: event.id });
   // The step before stays in view, because its events are often the causes.
-  showSpan(stepsOf(history).findLast((step) => step.event.at < event.at)?.event.at ?? event.at, end);
+  showSpan(stepsOf(eventLog).findLast((step) => step.event.at < event.at)?.event.at ?? event.at, end);
   setCursor(end);
-  showBeside(show, keysAt(history, end));
+  showBeside(show, keysAt(eventLog, end));
 }
 
 /** Shows the last moment before the first step, which gives nothing away. */
 export function showBeginning(): void {
-  const { history, select, setCursor } = labStore.getState();
-  const at = stepsOf(history)[0]?.event.at ?? history.first;
+  const { eventLog, select, setCursor } = labStore.getState();
+  const at = stepsOf(eventLog)[0]?.event.at ?? eventLog.first;
   labStore.setState({ unfolding: true });
   select(null);
-  setCursor(neighbourMoment(history, at, -1, true) ?? history.first);
+  setCursor(neighbourMoment(eventLog, at, -1, true) ?? eventLog.first);
   showBeside(null);
 }
 
@@ -57,7 +57,7 @@ function presentStep(steps: readonly RecordedStep[], state: LabStore): number {
 /** Behind the last step comes the end of the recording. */
 export function showNeighbourStep(direction: 1 | -1): void {
   const state = labStore.getState();
-  const steps = stepsOf(state.history);
+  const steps = stepsOf(state.eventLog);
   const step = steps[presentStep(steps, state) + direction];
   if (step !== undefined) return showStep(step);
   if (direction === -1) return showBeginning();

@@ -118,7 +118,7 @@ export function openRun(session: string): void {
     const run = runOf(state);
     if (run?.verdict?.verdict === "violated" && showFirstFailure()) return;
     if (run?.predict != null) showBeginning();
-    else state.showSpan(state.history.first, state.history.last);
+    else state.showSpan(state.eventLog.first, state.eventLog.last);
   });
 }
 
@@ -134,8 +134,8 @@ export function reveal(run: ScenarioRunState): void {
 export function watchRuns(): () => void {
   return labStore.subscribe((now, before) => {
     if (now.lab !== before.lab) openAwaited();
-    if (now.history !== before.history) showBeside(null);
-    const reachedEnd = now.cursor === null && before.cursor !== null && now.history === before.history;
+    if (now.eventLog !== before.eventLog) showBeside(null);
+    const reachedEnd = now.cursor === null && before.cursor !== null && now.eventLog === before.eventLog;
     const run = runOf(now);
     if (reachedEnd && now.mode.kind === "recorded" && run !== null && run.session === now.mode.session.id)
       reveal(run);

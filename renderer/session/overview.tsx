@@ -6,7 +6,7 @@ import { bands } from "../../shared/trace/bands.ts";
 import { clusterIn } from "../../shared/trace/cluster.ts";
 import { countBetween, type Density } from "../../shared/trace/density.ts";
 import { failuresIn } from "../../shared/trace/highlights.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import type { Outline } from "../../shared/trace/outline/types.ts";
 import type { TimeSpan } from "../../shared/trace/subject.ts";
 import { useAnnotations } from "../base/session/annotations.ts";
@@ -37,15 +37,15 @@ function countRequests({ buckets = [] }: Outline, first: TimeMs, stepMs: number)
 }
 
 /** For sessions whose nodes take no requests. `density` is given while the page holds only a part of the events. */
-function countEvents(history: History, density: Density | null, stepMs: number): Column[] {
+function countEvents(eventLog: EventLog, density: Density | null, stepMs: number): Column[] {
   return Array.from({ length: columns }, (_, index) => {
-    const from = history.first + index * stepMs;
+    const from = eventLog.first + index * stepMs;
     const ofLanes =
       density === null
-        ? history.lanes.map((node) =>
-            history.span(node, from, from + stepMs).reduce((start, end) => end - start),
+        ? eventLog.lanes.map((node) =>
+            eventLog.span(node, from, from + stepMs).reduce((start, end) => end - start),
           )
-        : countBetween(density, history.lanes, from, from + stepMs).map(([, count]) => count);
+        : countBetween(density, eventLog.lanes, from, from + stepMs).map(([, count]) => count);
     return { all: ofLanes.reduce((sum, count) => sum + count, 0), failed: 0 };
   });
 }
@@ -59,34 +59,36 @@ function ticksOf(counts: readonly Column[], part: keyof Column): string {
 }
 
 export function Overview({ inSight }: { readonly inSight: TimeSpan | null }) {
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const end = useLab((state) =>
-    state.mode.kind === "live" ? Math.ceil(state.history.last / strideMs) * strideMs : state.history.last,
+    state.mode.kind === "live" ? Math.ceil(state.eventLog.last / strideMs) * strideMs : state.eventLog.last,
   );
   const isReading = useLab((state) => state.loading !== null);
   const isFollowing = useLab((state) => state.following);
   const notes = useAnnotations((state) => state.notes);
   const density = useDensity();
-  const length = Math.max(end - history.first, 1e-3);
+  const length = Math.max(end - eventLog.first, 1e-3);
   const outline = useOutline();
   const counts = useMemo(() => {
     const hasRequests =
-      !isForeign(history) && (outline.counts.requests > 0 || clusterIn(history).features.includes("keys"));
+      !isForeign(eventLog) && (outline.counts.requests > 0 || clusterIn(eventLog).features.includes("keys"));
     return hasRequests
-      ? countRequests(outline, history.first, length / columns)
-      : countEvents(history, density, length / columns);
+      ? countRequests(outline, eventLog.first, length / columns)
+      : countEvents(eventLog, density, length / columns);
     // oxlint-disable-next-line react/exhaustive-deps
-  }, [history, outline, density, length, isReading]);
-  const xOf = (at: TimeMs) => Math.min(100, Math.max(0, (100 * (at - history.first)) / length));
+  }, [eventLog, outline, density, length, isReading]);
+  const xOf = (at: TimeMs) => Math.min(100, Math.max(0, (100 * (at - eventLog.first)) / length));
   const pathOf = (kinds: readonly string[], top: number) =>
-    bands(history)
+    bands(eventLog)
       .filter(({ kind }) => kinds.includes(kind))
       .map(
         ({ from, to }) =>
           `M${xOf(from)} ${top}H${Math.max(xOf(from) + 0.2, xOf(to ?? end))}V10H${xOf(from)}Z`,
       )
       .join("");
-  const failed = new Set(failuresIn(history).map(({ at }) => Math.min(99, Math.max(1, Math.round(xOf(at))))));
+  const failed = new Set(
+    failuresIn(eventLog).map(({ at }) => Math.min(99, Math.max(1, Math.round(xOf(at))))),
+  );
   const left = inSight === null ? 0 : Math.min(99, xOf(inSight.from));
   return (
     <>
@@ -108,7 +110,7 @@ export function Overview({ inSight }: { readonly inSight: TimeSpan | null }) {
           className={styles["sight"]}
           style={{
             left: `${left}%`,
-            width: `${Math.max(1, (isFollowing && !isForeign(history) ? 100 : xOf(inSight.to)) - left)}%`,
+            width: `${Math.max(1, (isFollowing && !isForeign(eventLog) ? 100 : xOf(inSight.to)) - left)}%`,
           }}
         />
       )}

@@ -6,8 +6,8 @@ import { chooseSubject } from "../base/subject.ts";
 
 const storageKey = "lightcone.subject.1";
 
-function keptOf({ session, history, subject, cursor, selection, anchor, marked }: LabStore) {
-  return { session, first: history.first, subject, cursor, selection, anchor, marked: [...marked] };
+function keptOf({ session, eventLog, subject, cursor, selection, anchor, marked }: LabStore) {
+  return { session, first: eventLog.first, subject, cursor, selection, anchor, marked: [...marked] };
 }
 
 /** Must be called once. */
@@ -21,8 +21,8 @@ export function keepSubjectOverReloads(): void {
   // A link says itself what it shows.
   const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
   if (!kept || navigation?.type !== "reload") return;
-  const stop = labStore.subscribe(({ session, history, loading, setCursor }) => {
-    if (session !== kept.session || history.size === 0 || history.first !== kept.first || loading !== null)
+  const stop = labStore.subscribe(({ session, eventLog, loading, setCursor }) => {
+    if (session !== kept.session || eventLog.size === 0 || eventLog.first !== kept.first || loading !== null)
       return;
     stop();
     const { subject, marked, cursor, selection, anchor } = kept;

@@ -1,7 +1,7 @@
 import { create } from "zustand";
 import type { TimeMs } from "../../shared/ids.ts";
 import { labLane, type TraceEvent } from "../../shared/trace/event.ts";
-import { type History, lowerBound } from "../../shared/trace/history.ts";
+import { type EventLog, lowerBound } from "../../shared/trace/event-log.ts";
 import { scaleOf } from "../../shared/trace/waits.ts";
 import { isImported } from "../base/session/imported.ts";
 import { labStore, type LabStore, showsMembership } from "../base/store.ts";
@@ -25,8 +25,8 @@ export const useReplay = create<Replay>()((set, get) => ({
     const playing = !get().playing;
     set({ playing });
     if (!playing) return;
-    const { history, cursor, setCursor } = labStore.getState();
-    if (cursor === null || cursor >= history.last) setCursor(history.first);
+    const { eventLog, cursor, setCursor } = labStore.getState();
+    if (cursor === null || cursor >= eventLog.last) setCursor(eventLog.first);
     requestAnimationFrame((now) => play(now));
   },
 }));
@@ -34,7 +34,7 @@ export const useReplay = create<Replay>()((set, get) => ({
 /** The idle time of an import passes as fast as it is drawn. */
 function later(state: LabStore, cursor: TimeMs, ms: number): TimeMs {
   if (!isImported(state) || state.loading !== null) return cursor + ms;
-  const scale = scaleOf(state.history);
+  const scale = scaleOf(state.eventLog);
   return scale.timeAt(scale.placeOf(cursor) + ms);
 }
 
@@ -42,7 +42,7 @@ function play(before: number): void {
   requestAnimationFrame((now) => {
     const { playing, speed } = useReplay.getState();
     const state = labStore.getState();
-    const { history, cursor, setCursor } = state;
+    const { eventLog, cursor, setCursor } = state;
     if (!playing || cursor === null) {
       useReplay.setState({ playing: false });
       return;
@@ -50,7 +50,7 @@ function play(before: number): void {
     // A step now would cancel the jump to a part of the session that is still being read.
     if (useComingPart.getState().cancel !== null) return play(now);
     const next = later(state, cursor, (now - before) * speed);
-    if (next >= history.last) {
+    if (next >= eventLog.last) {
       setCursor(null);
       useReplay.setState({ playing: false });
       return;
@@ -62,15 +62,15 @@ function play(before: number): void {
 
 /** The moment of the next (or previous) visible event, starting at `from`. Null when there is no such event. */
 export function neighbourMoment(
-  history: History,
+  eventLog: EventLog,
   from: TimeMs,
   direction: 1 | -1,
   membershipShown: boolean,
 ): TimeMs | null {
   const isShown = (event: TraceEvent) => membershipShown || event.op !== "membership";
   let best: TimeMs | null = null;
-  for (const lane of [labLane, ...history.lanes]) {
-    const events = history.lane(lane);
+  for (const lane of [labLane, ...eventLog.lanes]) {
+    const events = eventLog.lane(lane);
     let index =
       direction === 1
         ? lowerBound(events, (event) => event.at <= from)
@@ -83,12 +83,12 @@ export function neighbourMoment(
 }
 
 export function step(direction: 1 | -1): void {
-  const { history, cursor, setCursor, detail } = labStore.getState();
+  const { eventLog, cursor, setCursor, detail } = labStore.getState();
   useReplay.setState({ playing: false });
-  const from = cursor ?? (direction === -1 ? history.last + 1 : history.last);
-  const moment = neighbourMoment(history, from, direction, showsMembership({ detail }));
+  const from = cursor ?? (direction === -1 ? eventLog.last + 1 : eventLog.last);
+  const moment = neighbourMoment(eventLog, from, direction, showsMembership({ detail }));
   // Beyond the events that the window holds, the next part is read.
-  const edge = direction === 1 ? history.wholeTo : history.wholeFrom;
+  const edge = direction === 1 ? eventLog.wholeTo : eventLog.wholeFrom;
   if (moment !== null) setCursor(moment);
   else if (edge !== null) setCursor(edge + direction);
   else if (direction === 1) setCursor(null);

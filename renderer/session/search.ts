@@ -42,9 +42,9 @@ let forget = () => {};
 export function selectMatch(direction: 1 | -1): void {
   forget();
   if (goToMatch(direction)) return;
-  const { history, search, selection } = labStore.getState();
+  const { eventLog, search, selection } = labStore.getState();
   forget = labStore.subscribe((state) => {
-    const isWanted = state.history === history && state.search === search && state.selection === selection;
+    const isWanted = state.eventLog === eventLog && state.search === search && state.selection === selection;
     if (isWanted && state.loading !== null) return;
     forget();
     if (isWanted) goToMatch(direction);
@@ -53,11 +53,11 @@ export function selectMatch(direction: 1 | -1): void {
 
 /** Returns false when the next match is not known yet, because the session is still being read. */
 function goToMatch(direction: 1 | -1): boolean {
-  const { history, loading, search, select, selection } = labStore.getState();
+  const { eventLog, loading, search, select, selection } = labStore.getState();
   const from = selection?.kind === "event" ? selection.id : null;
-  const found = nextMatch(history.all, search, from, direction, scopeOf(labStore.getState()));
+  const found = nextMatch(eventLog.all, search, from, direction, scopeOf(labStore.getState()));
   const isNear = found !== null && (from === null || (found.id - from) * direction > 0);
-  if (loading === null && history.isPart && !isNear && !isCausal(search)) {
+  if (loading === null && eventLog.isPart && !isNear && !isCausal(search)) {
     void goToDistantMatch(direction, from);
     return true;
   }
@@ -73,9 +73,9 @@ function goToMatch(direction: 1 | -1): boolean {
 
 /** Asks the lab for a match in the part of the session that the page does not hold, and goes there. */
 async function goToDistantMatch(direction: 1 | -1, from: number | null): Promise<void> {
-  const { history, run, search, session } = labStore.getState();
+  const { eventLog, run, search, session } = labStore.getState();
   const backward = direction === -1;
-  const start = from ?? (backward ? (history.all[0]?.id ?? 1) : 0);
+  const start = from ?? (backward ? (eventLog.all[0]?.id ?? 1) : 0);
   const answer = await run("events.find", {
     session: session!,
     text: search,

@@ -17,13 +17,13 @@ import styles from "./transport.module.css";
  */
 export function Transport({ overview }: { readonly overview: ReactNode }) {
   const hasOverview = overview !== null;
-  const empty = useLab((state) => state.history.size === 0);
+  const empty = useLab((state) => state.eventLog.size === 0);
   const isAtEnd = useLab((state) => state.cursor === null);
   const isLive = useLab(isGoingOn);
   const { playing, speed, toggle, setSpeed } = useReplay();
   const hasTimes = useHasTimes();
   const hasSteps = useLab(
-    ({ mode, history }) => mode.kind === "recorded" && history.lab.some(({ name }) => name === "step"),
+    ({ mode, eventLog }) => mode.kind === "recorded" && eventLog.lab.some(({ name }) => name === "step"),
   );
   const isPresent = isLive && isAtEnd;
   const { follow, setCursor } = labStore.getState();
@@ -48,7 +48,7 @@ export function Transport({ overview }: { readonly overview: ReactNode }) {
           label="Jump to the start"
           keys={isLive ? undefined : "Home"}
           disabled={empty}
-          onClick={() => setCursor(labStore.getState().history.first)}
+          onClick={() => setCursor(labStore.getState().eventLog.first)}
         />
         <IconButton icon={StepBack} label="One event back" disabled={empty} onClick={() => step(-1)} />
         <IconButton
@@ -121,8 +121,10 @@ function RequestCount() {
 
 function Moment() {
   const text = useLab((state) => {
-    const { cursor, history } = state;
-    return cursor === null && isGoingOn(state) ? null : elapsed((cursor ?? history.last) - history.first, 1);
+    const { cursor, eventLog } = state;
+    return cursor === null && isGoingOn(state)
+      ? null
+      : elapsed((cursor ?? eventLog.last) - eventLog.first, 1);
   });
   const present = useLab(isSimulated) ? "simulated" : "live";
   return (
@@ -134,10 +136,10 @@ function Moment() {
 
 /** It changes in every frame, and the buttons beside it do not. */
 function Slider() {
-  const first = useLab(({ history }) => history.first);
-  const last = useLab(({ history }) => history.last);
+  const first = useLab(({ eventLog }) => eventLog.first);
+  const last = useLab(({ eventLog }) => eventLog.last);
   const cursor = useLab((state) => state.cursor);
-  const empty = useLab(({ history }) => history.size === 0);
+  const empty = useLab(({ eventLog }) => eventLog.size === 0);
   const isLive = useLab(isGoingOn);
   return (
     <input

@@ -25,9 +25,9 @@ const editor = { className: styles["form"], onClose: closeOverlay, submitLabel: 
 
 export function NoteDialog() {
   const note = useDraft();
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const [isKnown] = useState(() => useAnnotations.getState().notes.some(({ id }) => id === note.id));
-  const event = history.event(note.event ?? 0);
+  const event = eventLog.event(note.event ?? 0);
   const save = () =>
     finish(isKnown ? "edit a note" : "add a note", { note: { ...note, text: note.text.trim() } });
   return (
@@ -44,7 +44,9 @@ export function NoteDialog() {
       }
     >
       <Field
-        label={event === undefined ? `At ${elapsed(note.at - history.first, 1)}` : sentenceOf(event, history)}
+        label={
+          event === undefined ? `At ${elapsed(note.at - eventLog.first, 1)}` : sentenceOf(event, eventLog)
+        }
         hint="The note is saved in the session. Without text, it is a bookmark. Shift+Enter begins a new line."
       >
         {(control) => (
@@ -68,7 +70,7 @@ export function NoteDialog() {
 
 /** Edits the group of the selected lane, or makes a new one. */
 export function GroupDialog() {
-  const all = useLab((state) => state.history.lanes);
+  const all = useLab((state) => state.eventLog.lanes);
   const [{ lanes }] = useState(useAnnotations.getState);
   const selected = useLab(selectedLane);
   const known = selected === null ? null : groupOf(lanes, selected);

@@ -14,8 +14,8 @@ export type Contents = Facts & Readonly<Record<string, boolean | undefined>>;
 
 /** Of the whole session, whatever the cursor. Only the usual views follow the subject. */
 export function contentsOf(state: LabStore): Contents {
-  const { history, mode, isPage, isSite } = state;
-  const model = modelAt(history, null);
+  const { eventLog, mode, isPage, isSite } = state;
+  const model = modelAt(eventLog, null);
   const cluster = mode.kind === "live" || model.cluster !== null;
   const has = Object.fromEntries(
     Object.keys(featureNames).map((feature) => [
@@ -32,7 +32,7 @@ export function contentsOf(state: LabStore): Contents {
     lacksRing: cluster && !has.ring,
     lacksKeys: cluster && !has.keys,
     foreign: cluster && isAble(featuresOf(state), "foreign"),
-    ...shownKind(state).factsOf?.(model, history, subjectOf(state)),
+    ...shownKind(state).factsOf?.(model, eventLog, subjectOf(state)),
   };
 }
 
@@ -52,10 +52,11 @@ export function useContents(): Contents {
     const unsubscribe = labStore.subscribe((state, before) => {
       const isRead = state.loading === null && before.loading !== null;
       // A session that is being opened is empty at first. The views of the one before stay until it has events.
-      if (state.history.size === 0 && state.loading !== null) return;
-      const isOtherPart = state.session === before.session && state.history.isPart && before.history.size > 0;
+      if (state.eventLog.size === 0 && state.loading !== null) return;
+      const isOtherPart =
+        state.session === before.session && state.eventLog.isPart && before.eventLog.size > 0;
       const isOtherSubject = state.subject !== before.subject || state.selection !== before.selection;
-      if (isOtherSubject || ((state.history !== before.history || isRead) && !isOtherPart)) update();
+      if (isOtherSubject || ((state.eventLog !== before.eventLog || isRead) && !isOtherPart)) update();
       else if (isRead || state.cursor !== before.cursor || state.historyVersion !== before.historyVersion)
         timer ??= setTimeout(update, updateEveryMs);
     });

@@ -4,7 +4,7 @@ import { ClusterMap } from "../cluster/cluster-map.tsx";
 import { LinkMatrix } from "../cluster/link-matrix.tsx";
 import { Members } from "../cluster/members.tsx";
 import { Statistics } from "../cluster/statistics.tsx";
-import { EventLog } from "../data/event-log.tsx";
+import { EventLogView } from "../data/event-log.tsx";
 import { SqlPanel } from "../sql/sql-panel.tsx";
 import { StoragePanel } from "../storage/storage-panel.tsx";
 import type { Contents } from "./contents.ts";
@@ -17,7 +17,7 @@ const events: View = {
   keywords: "list table",
   usual: { when: "lacksKeys", rank: 6 },
   parts: [
-    { id: "log", title: "Log", named: "the log of events", keywords: "list table", Content: EventLog },
+    { id: "log", title: "Log", named: "the log of events", keywords: "list table", Content: EventLogView },
     {
       id: "sql",
       title: "SQL",

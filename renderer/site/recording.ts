@@ -136,8 +136,8 @@ export class Recording {
     const events = this.#events;
     const terms = query === true ? termsOf(text) : plainTermsOf(text);
     if (terms.length === 0) return { found: null };
-    const history = { first: this.#beganAt ?? events[0]?.at ?? 0, event: (id: number) => this.event(id) };
-    const { isMatch, problem } = queryOf(terms, { history });
+    const eventLog = { first: this.#beganAt ?? events[0]?.at ?? 0, event: (id: number) => this.event(id) };
+    const { isMatch, problem } = queryOf(terms, { eventLog });
     if (problem !== null) throw new LabError("bad_input", problem);
     const event =
       backward === true

@@ -56,7 +56,7 @@ export async function withReady(work: (ready: Ready) => unknown): Promise<void> 
 const deckOf = ({ text, name }: Ready) => sketchDeck({ text, file: `${name}.sketch` });
 
 export function present(ready: Ready): void {
-  openDeck({ deck: deckOf(ready), history: ready.run.history, present: true });
+  openDeck({ deck: deckOf(ready), eventLog: ready.run.eventLog, present: true });
 }
 
 export const saveAllSlides = (ready: Ready, format: PictureFormatName): Promise<boolean> =>

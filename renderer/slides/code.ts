@@ -5,9 +5,9 @@ import { useSlides } from "./store.ts";
 
 /** The function that opens the code. Null when the slides have none. */
 export function codeOfLesson({ own, recorded } = useSlides.getState()): (() => void) | null {
-  if (own !== null || recorded?.history === undefined || labStore.getState().isPage) return null;
-  const { history, source, deck } = recorded;
+  if (own !== null || recorded?.eventLog === undefined || labStore.getState().isPage) return null;
+  const { eventLog, source, deck } = recorded;
   if (source.kind !== "scenario") return null;
   const lesson = { name: deck.title, scenario: source.text, seed: source.seed };
-  return kindIn(history).place?.openerOf(history, lesson) ?? null;
+  return kindIn(eventLog).place?.openerOf(eventLog, lesson) ?? null;
 }

@@ -6,7 +6,7 @@ import type { ChangedRun } from "../../shared/pictures/slides/lesson-deck.ts";
 import type { Deck } from "../../shared/pictures/slides/types.ts";
 import { hasSlides } from "../../shared/scenario/has-slides.ts";
 import { parseScenario } from "../../shared/scenario/parse.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 
 /**
  * Whether a recording opens with its deck. A default deck opens only for the lab's last run, and a run that has failed
@@ -20,9 +20,9 @@ export function opensWithDeck({ kind, text, file, holds }: Source, isLastRun: bo
 }
 
 /** The slides that the author has written, or else the default deck. Null when the recording has neither. */
-export function deckFor(source: Source, history: History, changes: readonly ChangedRun[]): Deck | null {
-  const written = deckOf(source, history, changes);
-  if (written !== null || history.isPart) return written;
+export function deckFor(source: Source, eventLog: EventLog, changes: readonly ChangedRun[]): Deck | null {
+  const written = deckOf(source, eventLog, changes);
+  if (written !== null || eventLog.isPart) return written;
   const scenario = parseScenario(source.text, source.file);
-  return hasDefaultDeck(scenario) ? defaultDeck(scenario, source, history) : null;
+  return hasDefaultDeck(scenario) ? defaultDeck(scenario, source, eventLog) : null;
 }

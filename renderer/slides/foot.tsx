@@ -15,11 +15,11 @@ function EventLinks() {
   const { selected, drawn } = state;
   const played = playedOf(state);
   const slide = state.isAtEnd ? undefined : played?.deck.slides[state.slide];
-  const history = played?.history;
+  const eventLog = played?.eventLog;
   const ids =
     slide === undefined ? [] : [...new Set([...slide.events, ...(selected === null ? [] : [selected])])];
-  const events = ids.flatMap((id) => history?.event(id) ?? []);
-  if (history === undefined || events.length === 0) {
+  const events = ids.flatMap((id) => eventLog?.event(id) ?? []);
+  if (eventLog === undefined || events.length === 0) {
     const isChoice = slide?.kind === "question" && played!.deck.choices.length > 0;
     const canClick = slide !== undefined && drawn.length > 0;
     const hint = isChoice
@@ -35,11 +35,11 @@ function EventLinks() {
         <li key={event.id}>
           <button
             type="button"
-            title={sentenceOf(event, history)}
+            title={sentenceOf(event, eventLog)}
             aria-pressed={event.id === selected}
             onClick={() => showEvent(event.id)}
           >
-            {sentenceOf(event, history)}
+            {sentenceOf(event, eventLog)}
           </button>
         </li>
       ))}

@@ -1,6 +1,6 @@
 /** The ways into the player and out of it. A recording with slides needs none of them: see recording.ts. */
 import type { Deck } from "../../shared/pictures/slides/types.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import type { WhatIf } from "../../shared/scenario/schema/what-if.ts";
 import { labStore } from "../base/store.ts";
 import { startRun, useStudio } from "../scenarios/studio.ts";
@@ -17,7 +17,7 @@ interface Opening {
 export interface OpenedDeck extends Opening {
   readonly deck: Deck;
   /** The events that the deck was made from, so that the player can put them into words. */
-  readonly history?: History | undefined;
+  readonly eventLog?: EventLog | undefined;
   readonly onClose?: (() => void) | undefined;
 }
 
@@ -26,11 +26,11 @@ function show(present: boolean | undefined): void {
 }
 
 /** Plays a deck that has no session. The place below it keeps its state, and is shown again afterwards. */
-export function openDeck({ deck, history, onClose, slide = 0, present }: OpenedDeck): void {
+export function openDeck({ deck, eventLog, onClose, slide = 0, present }: OpenedDeck): void {
   useSlides.setState({
     ...atStart,
     slide: within(deck, slide),
-    own: { deck, history, onClose },
+    own: { deck, eventLog, onClose },
     lesson: null,
     path: null,
   });

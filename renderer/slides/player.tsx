@@ -26,9 +26,9 @@ function spoken(state: Slides): string {
   const played = playedOf(state);
   if (played === null) return "";
   if (state.isAtEnd) return "This is the end.";
-  const { history } = played;
-  const event = history?.event(state.selected ?? 0);
-  if (event !== undefined) return sentenceOf(event, history!);
+  const { eventLog } = played;
+  const event = eventLog?.event(state.selected ?? 0);
+  if (event !== undefined) return sentenceOf(event, eventLog!);
   const { deck, slide } = onStage(state)!;
   return describeSlide(deck, slide, state.chosen);
 }

@@ -26,11 +26,11 @@ type Decks = typeof import("./decks.ts");
 const loadDecks = (): Promise<Decks> => import("./decks.ts");
 
 function makeDeck({ deckFor }: Decks, source: Source, changes: readonly ChangedRun[]): Deck | null {
-  const { history } = labStore.getState();
-  const deck = deckFor(source, history, changes);
+  const { eventLog } = labStore.getState();
+  const deck = deckFor(source, eventLog, changes);
   if (deck === null) return null;
   useSlides.setState(({ own, slide, isExplained }) => ({
-    recorded: { deck, history, source },
+    recorded: { deck, eventLog, source },
     // The verdict of a default deck names a single expectation, so all of them stand beside it.
     ...(own === null && { slide: within(deck, slide), isExplained: isExplained || deck.isDefault === true }),
   }));

@@ -58,7 +58,7 @@ export function Stage() {
           chosen={chosen}
           selected={selected}
           onDrawn={keepDrawn}
-          {...(canAsk(state) && { nodes: state.recorded!.history!.lanes, onHandle: ask })}
+          {...(canAsk(state) && { nodes: state.recorded!.eventLog!.lanes, onHandle: ask })}
         />
       )}
       <WhatIfMenu />

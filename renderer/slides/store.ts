@@ -4,7 +4,7 @@ import type { Source } from "../../shared/contract/source.ts";
 import type { Deck, Handle } from "../../shared/pictures/slides/types.ts";
 import type { WhatIfDeck } from "../../shared/pictures/slides/what-if/deck.ts";
 import type { WhatIf } from "../../shared/scenario/schema/what-if.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 
 /** Lessons that the clicker goes through, one after the other. */
 export interface Path {
@@ -16,7 +16,7 @@ export interface Path {
 export interface Played {
   readonly deck: Deck;
   /** The events that the deck was made from. Without them, events are not put into words. */
-  readonly history?: History | undefined;
+  readonly eventLog?: EventLog | undefined;
 }
 
 /** "What if?" on the present slide. */

@@ -1,7 +1,7 @@
 import { HardDrive } from "lucide-react";
 import { asNodeId } from "../../shared/ids.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { fieldOf } from "../../shared/trace/typed.ts";
 import { select, selectEvent, useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
@@ -21,7 +21,7 @@ const done = new Set(["disk", "damage", "disk-copy", "old-disk", "wipe", "kill",
 /** For a recorded session: what the trace says about a node's disk, up to the time cursor. */
 export function RecordedStorage() {
   const model = useSteadyModel(250);
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const cursor = useLab((state) => state.cursor);
   const nodes = shownNodes(model).map(({ node }) => node);
   const node = useChosenNode(nodes);
@@ -31,8 +31,8 @@ export function RecordedStorage() {
         No node had started by this moment of the recording.
       </EmptyState>
     );
-  const events = storageEvents(history, node, cursor);
-  const faults = faultsInForce(history.lab, cursor).get(node) ?? [];
+  const events = storageEvents(eventLog, node, cursor);
+  const faults = faultsInForce(eventLog.lab, cursor).get(node) ?? [];
   return (
     <div className={styles["panel"]}>
       <div className={styles["bar"]}>
@@ -51,8 +51,8 @@ export function RecordedStorage() {
         {events.map((event) => (
           <li key={event.id}>
             <button type="button" onClick={() => selectEvent(event.id)}>
-              <span className={styles["hint"]}>{elapsed(event.at - history.first, 1)}</span>{" "}
-              {sentenceOf(event, history)}
+              <span className={styles["hint"]}>{elapsed(event.at - eventLog.first, 1)}</span>{" "}
+              {sentenceOf(event, eventLog)}
             </button>
           </li>
         ))}
@@ -65,12 +65,12 @@ export function RecordedStorage() {
 const listedMax = 200;
 
 /** Newest first. */
-function storageEvents(history: History, node: string, cursor: number | null): RecordedEvent[] {
+function storageEvents(eventLog: EventLog, node: string, cursor: number | null): RecordedEvent[] {
   const isWanted = ({ at }: RecordedEvent) => cursor === null || at <= cursor;
-  const reports = history
+  const reports = eventLog
     .lane(asNodeId(node))
     .filter((event) => event.type === "local" && own.has(event.name) && isWanted(event));
-  const acts = history.lab.filter(
+  const acts = eventLog.lab.filter(
     (event) => done.has(event.name) && fieldOf(event, "node") === node && isWanted(event),
   );
   return [...reports, ...acts].sort((a, b) => b.at - a.at || b.id - a.id).slice(0, listedMax);

@@ -2,7 +2,7 @@
 import type { NodeId, TimeMs } from "../../shared/ids.ts";
 import { none } from "../../shared/lists.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
-import { Following, type History } from "../../shared/trace/history.ts";
+import { Following, type EventLog } from "../../shared/trace/event-log.ts";
 import type { MemberStatus } from "../../shared/trace/names.ts";
 import { isDown, turnOf } from "../../shared/trace/processes.ts";
 import { detailOf } from "../../shared/trace/typed.ts";
@@ -14,16 +14,16 @@ export interface BeliefChange {
 }
 
 export class BeliefIndex {
-  readonly #history: History;
+  readonly #eventLog: EventLog;
   readonly #following: Following;
   /** Changes by "about observer". */
   #changes = new Map<string, BeliefChange[]>();
   /** For each observer, the times at which its processes ended, in the order in which the events arrived. */
   #ends = new Map<NodeId, TimeMs[]>();
 
-  constructor(history: History) {
-    this.#history = history;
-    this.#following = new Following(history, {
+  constructor(eventLog: EventLog) {
+    this.#eventLog = eventLog;
+    this.#following = new Following(eventLog, {
       again: () => this.#begin(),
       earlier: (events) => events.forEach((event) => this.#takeOnce(event)),
       later: (event) => this.#takeOnce(event),
@@ -40,11 +40,11 @@ export class BeliefIndex {
   #begin(): void {
     this.#changes.clear();
     this.#ends.clear();
-    for (const event of this.#history.lasting) this.#take(event);
+    for (const event of this.#eventLog.lasting) this.#take(event);
   }
 
   #takeOnce(event: RecordedEvent): void {
-    if (!this.#history.isLasting(event)) this.#take(event);
+    if (!this.#eventLog.isLasting(event)) this.#take(event);
   }
 
   #take(event: RecordedEvent): void {

@@ -13,9 +13,9 @@ export function ConeKey() {
   const setCauses = useLab((state) => state.setCauses);
   const hasChoice = useLab(hasGossip);
   const guessed = useGuessedCones(useLab(selectedId));
-  const hasGaps = useLab(({ history }) => gapsDuring(history).length > 0 || lacksMessages(history));
-  const caveat = useLab(({ history }) => (readerOf(history).seesInside ? null : coneCaveat(history)));
-  const isBlind = useLab(({ history }) => !readerOf(history).seesInside && blindnessOf(history) !== null);
+  const hasGaps = useLab(({ eventLog }) => gapsDuring(eventLog).length > 0 || lacksMessages(eventLog));
+  const caveat = useLab(({ eventLog }) => (readerOf(eventLog).seesInside ? null : coneCaveat(eventLog)));
+  const isBlind = useLab(({ eventLog }) => !readerOf(eventLog).seesInside && blindnessOf(eventLog) !== null);
   if (caveat !== null)
     return (
       <div className={styles["coneKey"]} title={caveat}>

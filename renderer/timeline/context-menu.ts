@@ -11,13 +11,13 @@ import type { TimelineTarget } from "./types.ts";
 const run = (id: string) => () => void runCommand(id);
 
 export function entriesFor(at: TimelineTarget | null): readonly MenuEntry[] {
-  const { history, mode, following, cursor, clocksFrom, detail, select, setCursor, countClocksFrom } =
+  const { eventLog, mode, following, cursor, clocksFrom, detail, select, setCursor, countClocksFrom } =
     labStore.getState();
   const isStory = detail === "story";
   const moment: MenuEntry[] =
     at?.kind === "time" ? [{ label: "Show the lab at this moment", run: () => setCursor(at.at) }] : [];
   if (at?.kind === "event") {
-    const event = history.event(at.id);
+    const event = eventLog.event(at.id);
     if (event !== undefined)
       moment.push({ label: "Show the lab at this moment", run: () => setCursor(event.at) });
     const key = event?.key;
@@ -39,7 +39,7 @@ export function entriesFor(at: TimelineTarget | null): readonly MenuEntry[] {
         ? [...nodeMenu(at.node), { label: "Lane", entries: laneEntries() }]
         : laneEntries()),
     );
-  const from = at?.kind === "time" ? at.at : at?.kind === "event" ? history.event(at.id)?.at : undefined;
+  const from = at?.kind === "time" ? at.at : at?.kind === "event" ? eventLog.event(at.id)?.at : undefined;
   if (from !== undefined) {
     const place = { at: from, ...(at?.kind === "event" && { event: at.id }) };
     moment.push(

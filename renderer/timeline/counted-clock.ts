@@ -8,12 +8,12 @@ import type { TimeMs } from "../../shared/ids.ts";
 import { styleOf } from "../../shared/kinds/stories.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import { type History, lowerBound } from "../../shared/trace/history.ts";
+import { type EventLog, lowerBound } from "../../shared/trace/event-log.ts";
 import { isWritten } from "../../shared/trace/imported.ts";
 import type { Tracks } from "./lanes/tracks.ts";
 
 export interface Counting {
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly cones: Causality;
   readonly tracks: Tracks;
   /** The moment from which steps are counted. Null means from the first request of a client, and all of an import or an algorithm. */
@@ -22,10 +22,10 @@ export interface Counting {
 
 /** Returns null while too little of the past has been read to count. */
 export function countedClock(event: RecordedEvent, counting: Counting): VectorClock | null {
-  const { cones, tracks, clocksFrom, history } = counting;
-  if (history.wholeFrom !== null && (clocksFrom ?? 0) < history.wholeFrom) return null;
+  const { cones, tracks, clocksFrom, eventLog } = counting;
+  if (eventLog.wholeFrom !== null && (clocksFrom ?? 0) < eventLog.wholeFrom) return null;
   const since =
-    clocksFrom ?? (isWritten(event) || styleOf(history).look.isStepwise ? -Infinity : tracks.firstRequestAt);
+    clocksFrom ?? (isWritten(event) || styleOf(eventLog).look.isStepwise ? -Infinity : tracks.firstRequestAt);
   const clock: Record<string, number> = {};
   for (const [node, { lastPast }] of cones.cone(event.id)) {
     const track = tracks.of(node);

@@ -1,7 +1,7 @@
 import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from "react";
 import { noAnnotations } from "../../shared/contract/annotations.ts";
 import type { TimeMs } from "../../shared/ids.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { evenScale } from "../../shared/trace/waits.ts";
 import { useFeature } from "../base/features.ts";
 import { selectedId, selectedEvent } from "../base/store.ts";
@@ -50,7 +50,7 @@ export function Diagram({ ref, ...props }: DiagramProps) {
   const engine = useRef<Engine | null>(null);
   const latest = useRef<Given>(props);
   const hover = useRef<ShowHover>(null);
-  const isEmpty = useIsEmpty(props.history);
+  const isEmpty = useIsEmpty(props.eventLog);
 
   useLayoutEffect(() => {
     // On another axis, the event under the pointer is at another place.
@@ -90,7 +90,7 @@ export function Diagram({ ref, ...props }: DiagramProps) {
 
   useImperativeHandle(ref, () => handleOf(engine, latest, overlay), []);
 
-  const { history, causality, live } = props;
+  const { eventLog, causality, live } = props;
   const selected = selectedEvent(props);
   return (
     <div ref={root} className={styles["timeline"]} data-idle="false">
@@ -104,7 +104,7 @@ export function Diagram({ ref, ...props }: DiagramProps) {
           className={styles["hands"]}
           tabIndex={0}
           aria-roledescription="space-time diagram"
-          aria-label={`Timeline of ${history.lanes.length} nodes. Arrow keys go along a lane and between lanes, brackets along causes.`}
+          aria-label={`Timeline of ${eventLog.lanes.length} nodes. Arrow keys go along a lane and between lanes, brackets along causes.`}
         />
         {isEmpty && <Empty live={live} waitsFor={props.waitsFor ?? null} />}
         {live && !props.follow && !isEmpty && (
@@ -114,13 +114,13 @@ export function Diagram({ ref, ...props }: DiagramProps) {
         )}
         <Tooltip
           ref={hover}
-          history={history}
+          eventLog={eventLog}
           causality={causality}
           countedOf={(event) => engine.current?.countedClock(event) ?? null}
         />
       </div>
       <div className={styles["announced"]} aria-live="polite">
-        <Aloud>{selected === undefined ? "" : walkSentence(selected, history, causality)}</Aloud>
+        <Aloud>{selected === undefined ? "" : walkSentence(selected, eventLog, causality)}</Aloud>
         <Aloud>{measureOf(inputOf(props)) ?? ""}</Aloud>
       </div>
     </div>
@@ -131,11 +131,11 @@ export function Diagram({ ref, ...props }: DiagramProps) {
 type Given = Omit<DiagramProps, "ref">;
 
 function inputOf(props: Given): EngineInput {
-  const { history, causality, tokens, live, follow, axis, filter, selection, cursor, matches } = props;
+  const { eventLog, causality, tokens, live, follow, axis, filter, selection, cursor, matches } = props;
   return {
     session: props.session ?? null,
     density: props.density ?? null,
-    history,
+    eventLog,
     causality,
     cones: props.cones ?? causality,
     clocksFrom: props.clocksFrom ?? null,
@@ -271,17 +271,17 @@ function onKey(key: string, engine: Engine, props: Given): boolean {
 }
 
 /** True until the first event is there. Checks once per frame. */
-function useIsEmpty(history: History): boolean {
-  const [isEmpty, setEmpty] = useState(history.size === 0);
+function useIsEmpty(eventLog: EventLog): boolean {
+  const [isEmpty, setEmpty] = useState(eventLog.size === 0);
   useEffect(() => {
     let frame = 0;
     const look = () => {
-      setEmpty(history.size === 0);
-      if (history.size === 0) frame = requestAnimationFrame(look);
+      setEmpty(eventLog.size === 0);
+      if (eventLog.size === 0) frame = requestAnimationFrame(look);
     };
     look();
     return () => cancelAnimationFrame(frame);
-  }, [history]);
+  }, [eventLog]);
   return isEmpty;
 }
 

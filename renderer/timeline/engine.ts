@@ -99,9 +99,9 @@ export class Engine {
     this.#sheets = sheets;
     this.#watcher = watcher;
     this.#input = input;
-    this.tracks = new Tracks(input.history, input.causality);
+    this.tracks = new Tracks(input.eventLog, input.causality);
     this.tracks.scale = input.scale;
-    this.#beliefs = new BeliefIndex(input.history);
+    this.#beliefs = new BeliefIndex(input.eventLog);
     this.camera = new Camera(this, (follow) => watcher.onFollowChange(follow));
     this.resize();
     const loop = (time: number) => {
@@ -117,7 +117,7 @@ export class Engine {
   }
 
   nameOf(node: string): string {
-    return laneName(this.#input.history, node);
+    return laneName(this.#input.eventLog, node);
   }
 
   set(input: EngineInput): void {
@@ -125,12 +125,12 @@ export class Engine {
     if (shallow(input, before)) return;
     this.#minimap.isStale = true;
     this.#input = input;
-    if (input.history !== before.history || input.causality !== before.causality) {
+    if (input.eventLog !== before.eventLog || input.causality !== before.causality) {
       const isSameSession = input.session !== null && input.session === before.session;
       // On the axis of time, and where the present is followed, the view holds for all parts of the session.
       if (isSameSession && before.axis !== 1 && !input.follow) this.camera.leaveAxis(before.axis);
-      this.tracks = new Tracks(input.history, input.causality);
-      this.#beliefs = new BeliefIndex(input.history);
+      this.tracks = new Tracks(input.eventLog, input.causality);
+      this.#beliefs = new BeliefIndex(input.eventLog);
       this.#warned.clear();
       if (!isSameSession) this.camera.forget();
       this.#span = null;
@@ -228,13 +228,13 @@ export class Engine {
   }
 
   #tick(time: number): void {
-    const { history, filter, axis, live } = this.#input;
+    const { eventLog, filter, axis, live } = this.#input;
     if (window.devicePixelRatio !== this.#dpr) this.resize();
     if (this.tracks.sync(filter, axis)) this.#isStale = this.#minimap.isStale = true;
     // Earlier events may change whether a clock counts as wrong.
-    if (history.earlier !== this.#seenEarlier) this.#warned.clear();
-    this.#seenEarlier = history.earlier;
-    if (history.size > 0) this.camera.advance(time);
+    if (eventLog.earlier !== this.#seenEarlier) this.#warned.clear();
+    this.#seenEarlier = eventLog.earlier;
+    if (eventLog.size > 0) this.camera.advance(time);
     if (Math.abs(this.#nowX - this.#paintedNowX) >= 0.5) this.#isOverlayStale = true;
     const wasPainted = this.#paintedAt === this.#tickedAt;
     if (wasPainted) this.#thinning.take(time - this.#tickedAt);
@@ -275,8 +275,8 @@ export class Engine {
 
   /** Position of the line for the present; 0 when there is no such line. */
   get #nowX(): number {
-    const { axis, history, live } = this.#input;
-    if (!live || axis !== 1 || history.size === 0) return 0;
+    const { axis, eventLog, live } = this.#input;
+    if (!live || axis !== 1 || eventLog.size === 0) return 0;
     return this.#px(this.camera.limits.to);
   }
 
@@ -298,7 +298,7 @@ export class Engine {
   }
 
   #paint(ctx: CanvasRenderingContext2D, thinning: number): void {
-    const { annotations, axis, cones, history, matches, selection, tokens } = this.#input;
+    const { annotations, axis, cones, eventLog, matches, selection, tokens } = this.#input;
     this.#isStale = false;
     const { base } = this.#sheets;
     const [width, height] = [base.width / this.#dpr, base.height / this.#dpr];
@@ -318,7 +318,7 @@ export class Engine {
     };
     this.scene = sceneOf({
       ...shared,
-      history,
+      eventLog,
       causality: cones,
       matches,
       thinning,
@@ -329,7 +329,7 @@ export class Engine {
     const ticks = ticksOf(
       this.camera.view,
       axis,
-      history.first,
+      eventLog.first,
       count,
       this.#input.scale,
       this.tracks.aligned,
@@ -339,7 +339,7 @@ export class Engine {
       ctx,
       tokens,
       scene: this.scene,
-      history,
+      eventLog,
       beliefs: this.#beliefs,
       ends: this.#ends(),
       ticks,
@@ -358,7 +358,7 @@ export class Engine {
   }
 
   get #bands(): readonly Band[] {
-    const all = bands(this.#input.history);
+    const all = bands(this.#input.eventLog);
     return this.#isUnfolding ? bandsUntil(all, this.#end) : all;
   }
 
@@ -371,13 +371,13 @@ export class Engine {
   }
 
   #placeOf({ at, event: id = 0 }: Pick<Note, "at" | "event">): number {
-    const event = this.#input.history.event(id);
+    const event = this.#input.eventLog.event(id);
     return event === undefined || event.node === labLane ? this.camera.placeOf(at) : this.tracks.xOf(event);
   }
 
   /** Where a moment or an event is drawn. `y` is null unless it is on a lane in sight. */
   #pointOf(what: Pick<Note, "at" | "event">): { x: number; y: number | null } {
-    const event = this.#input.history.event(what.event ?? 0);
+    const event = this.#input.eventLog.event(what.event ?? 0);
     const row = this.layout.byNode.get(event?.node ?? "");
     // The sign of an event may stand beside its true place.
     const mark = event && this.scene.marks.find(({ track, start }) => track.events[start] === event);
@@ -387,17 +387,17 @@ export class Engine {
   /** The last moment that is drawn. */
   get #end(): TimeMs {
     const end = this.#isUnfolding ? this.#input.cursor! : this.camera.now;
-    return Math.min(end, this.#input.history.wholeTo ?? end);
+    return Math.min(end, this.#input.eventLog.wholeTo ?? end);
   }
 
   /** The nodes with a lane. A node without events before the end has none. */
   get #lanes(): readonly NodeId[] {
-    const { history } = this.#input;
-    const startOf = (node: NodeId) => history.lane(node)[0]?.at ?? history.last;
+    const { eventLog } = this.#input;
+    const startOf = (node: NodeId) => eventLog.lane(node)[0]?.at ?? eventLog.last;
     // As in the story, callers stand above those that they call.
-    if (tracesOf(history).length > 0) return history.lanes.toSorted((a, b) => startOf(a) - startOf(b));
-    if (!this.#isUnfolding) return history.lanes;
-    return history.lanes.filter((node) => history.lane(node)[0]!.at <= this.#end);
+    if (tracesOf(eventLog).length > 0) return eventLog.lanes.toSorted((a, b) => startOf(a) - startOf(b));
+    if (!this.#isUnfolding) return eventLog.lanes;
+    return eventLog.lanes.filter((node) => eventLog.lane(node)[0]!.at <= this.#end);
   }
 
   get #isUnfolding(): boolean {
@@ -430,7 +430,7 @@ export class Engine {
   }
 
   #paintMinimap(time: number, isMoving: boolean): void {
-    const { annotations, history, matches, tokens } = this.#input;
+    const { annotations, eventLog, matches, tokens } = this.#input;
     const { minimap } = this.#sheets;
     const ctx = this.#pen(minimap);
     const [width, height] = [minimap.width / this.#dpr, minimap.height / this.#dpr];
@@ -438,7 +438,7 @@ export class Engine {
     const whole = { from, to: Math.max(to, from + 1) };
     const { tracks } = this;
     const { view } = this.camera;
-    const shared = { ctx, width, height, tokens, history, tracks, matches, whole, view };
+    const shared = { ctx, width, height, tokens, eventLog, tracks, matches, whole, view };
     const notes = annotations.notes.map((note) => this.#placeOf(note));
     this.#minimap.paint(
       { ...shared, notes, bands: this.#bands, now: this.#end, unread: this.#unread() },
@@ -474,12 +474,12 @@ export class Engine {
 
   #paintOverlay(ctx: CanvasRenderingContext2D): void {
     this.#isOverlayStale = false;
-    const { cursor, history, tokens } = this.#input;
+    const { cursor, eventLog, tokens } = this.#input;
     this.#paintedNowX = this.#nowX;
     if (!shallow(this.#hoveredIn, this.#position)) this.#hover = null;
-    const anchor = history.event(this.#input.anchor ?? 0);
+    const anchor = eventLog.event(this.#input.anchor ?? 0);
     const measured = anchor === undefined ? [] : [anchor, selectedEvent(this.#input) ?? anchor];
-    const [lane] = history.lanes;
+    const [lane] = eventLog.lanes;
     const cursorX = cursor === null || lane === undefined ? null : this.tracks.xOfTime(lane, cursor);
     const span = this.#span;
     paintOverlay({
@@ -495,7 +495,7 @@ export class Engine {
       cursor:
         cursorX === null || cursor === null
           ? null
-          : { x: this.#px(cursorX), text: elapsed(cursor - history.first, 1), isEnd: this.#isUnfolding },
+          : { x: this.#px(cursorX), text: elapsed(cursor - eventLog.first, 1), isEnd: this.#isUnfolding },
       span:
         span === null ? null : { x1: this.#px(span[0]), x2: this.#px(span[1]), text: this.#spanText(span) },
       ruler: {
@@ -537,9 +537,9 @@ export class Engine {
   #isWarned(event: RecordedEvent): boolean {
     const known = this.#warned.get(event);
     if (known !== undefined) return known;
-    const { causality, history } = this.#input;
+    const { causality, eventLog } = this.#input;
     const isWarned = causality.mismatch(event.id) !== null;
-    if (event.type === "receive" && event.message !== undefined && history.send(event.message) === undefined)
+    if (event.type === "receive" && event.message !== undefined && eventLog.send(event.message) === undefined)
       return isWarned;
     if (this.#warned.size > 100_000) this.#warned.clear();
     this.#warned.set(event, isWarned);

@@ -29,7 +29,7 @@ export interface LevelProps {
 
 /** The store without what changes in every frame. The engine watches the events by itself. */
 function steadyPart({ historyVersion: _version, lab: _lab, loading: _loading, ...state }: LabStore) {
-  return { ...state, lanes: state.history.lanes };
+  return { ...state, lanes: state.eventLog.lanes };
 }
 
 /**
@@ -43,11 +43,11 @@ function useUnread() {
   const look = useCallback(() => {
     if (looked.current === null) return;
     const { from, to } = looked.current;
-    const { following, history, loading, lookAt } = labStore.getState();
+    const { following, eventLog, loading, lookAt } = labStore.getState();
     if (!following) lookAt(from, to);
-    const { wholeFrom, wholeTo } = history;
+    const { wholeFrom, wholeTo } = eventLog;
     const isOutside = (wholeFrom !== null && from < wholeFrom) || (wholeTo !== null && to > wholeTo);
-    setUnread(loading === null && isOutside && to > history.first);
+    setUnread(loading === null && isOutside && to > eventLog.first);
   }, []);
   useEffect(look, [look, isReading]);
   const onLook = useCallback(
@@ -62,7 +62,7 @@ function useUnread() {
 
 export function EventDiagram(props: LevelProps) {
   const state = useLab(useShallow(steadyPart));
-  const { history, selection } = state;
+  const { eventLog, selection } = state;
   const annotations = useAnnotations();
   const membership = useLab(showsMembership);
   const isHappening = useLab(isGoingOn);
@@ -79,7 +79,7 @@ export function EventDiagram(props: LevelProps) {
       <Diagram
         {...props}
         session={state.session}
-        history={history}
+        eventLog={eventLog}
         density={density}
         causality={state.causality}
         cones={cones}
@@ -107,7 +107,7 @@ export function EventDiagram(props: LevelProps) {
         </p>
       )}
       <Legend />
-      {selection?.kind === "event" && history.event(selection.id)?.node !== labLane && <ConeKey />}
+      {selection?.kind === "event" && eventLog.event(selection.id)?.node !== labLane && <ConeKey />}
     </>
   );
 }

@@ -3,7 +3,7 @@ import { lacksMessages } from "../../shared/trace/highlights.ts";
 import { readerOf } from "../../shared/kinds/readers.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { coneCaveat } from "../../shared/trace/outside.ts";
 import { reasonOf } from "../../shared/trace/words.ts";
 import { ClockLabel } from "./clock-label.tsx";
@@ -22,7 +22,7 @@ import { FailedSign } from "../base/ui/failed-sign.tsx";
 
 interface EventInspectorProps {
   readonly event: RecordedEvent;
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly causality: Causality;
   /** The order that the timeline uses for the light cone. When absent, the order by all messages. */
   readonly cones?: Causality;
@@ -35,13 +35,13 @@ interface EventInspectorProps {
 
 /** The name of an event and its sentence. `title` replaces the recorded name. */
 export function EventHeader(
-  props: Pick<EventInspectorProps, "event" | "history" | "causality"> & {
+  props: Pick<EventInspectorProps, "event" | "eventLog" | "causality"> & {
     readonly title?: string | undefined;
     /** Replaces the event's own sentence. */
     readonly sentence?: string | undefined;
   },
 ) {
-  const { event, history, title } = props;
+  const { event, eventLog, title } = props;
   const mismatch = event.clock === null ? null : props.causality.mismatch(event.id);
   return (
     <header>
@@ -49,9 +49,9 @@ export function EventHeader(
         {failureOf(event) !== null && <FailedSign />}
         {title ?? (
           <>
-            <Sign op={event.op} size="1.05em" /> {shortName(event, history)}
+            <Sign op={event.op} size="1.05em" /> {shortName(event, eventLog)}
             <span className={styles["type"]}>
-              {!readerOf(history).seesInside
+              {!readerOf(eventLog).seesInside
                 ? event.type.replace("receive", "delivered")
                 : event.op === event.name || isWritten(event)
                   ? event.type
@@ -60,7 +60,7 @@ export function EventHeader(
           </>
         )}
       </h2>
-      <p>{props.sentence ?? sentenceOf(event, history)}</p>
+      <p>{props.sentence ?? sentenceOf(event, eventLog)}</p>
       {mismatch !== null && <p className={styles["warning"]}>{mismatch.sentence}</p>}
     </header>
   );
@@ -68,8 +68,8 @@ export function EventHeader(
 
 /** Everything that is recorded about one event: its place, the node's own clock, its causes and its effects. */
 export function EventDetails(props: EventInspectorProps) {
-  const { event, history, onSelectKey, onSelectNode } = props;
-  const faults = faultsAt(history, event);
+  const { event, eventLog, onSelectKey, onSelectNode } = props;
+  const faults = faultsAt(eventLog, event);
   const details = Object.entries(event.detail ?? {}).filter(
     ([name]) => !isImportNote(name) || (name === "for" && !isWritten(event)),
   );
@@ -82,12 +82,12 @@ export function EventDetails(props: EventInspectorProps) {
           {inLab ? (
             "the lab"
           ) : (
-            <Link onClick={() => onSelectNode(event.node)}>{laneName(history, event.node)}</Link>
+            <Link onClick={() => onSelectNode(event.node)}>{laneName(eventLog, event.node)}</Link>
           )}
         </Fact>
-        {isTimed(history, event) && (
+        {isTimed(eventLog, event) && (
           <Fact name="Time">
-            {elapsed(event.at - history.first, 0.001)}{" "}
+            {elapsed(event.at - eventLog.first, 0.001)}{" "}
             <span className={styles["quiet"]}>{timeOfDay(event.at)}</span>
           </Fact>
         )}
@@ -101,12 +101,12 @@ export function EventDetails(props: EventInspectorProps) {
         {!inLab && (
           <Fact name="Place">
             number {groupedCount(event.seq)} of its node since{" "}
-            {livesOf(history, event) === 1 ? "its first start" : `start ${livesOf(history, event)}`}
+            {livesOf(eventLog, event) === 1 ? "its first start" : `start ${livesOf(eventLog, event)}`}
           </Fact>
         )}
         {event.key !== undefined && (
           <Fact name="Key">
-            {readerOf(history).seesInside ? (
+            {readerOf(eventLog).seesInside ? (
               <Link onClick={() => onSelectKey(event.key!)}>{event.key}</Link>
             ) : (
               event.key
@@ -142,7 +142,7 @@ function Relations(props: EventInspectorProps) {
   const { event, causality } = props;
   const counts = (props.cones ?? causality).counts(event.id);
   // The lab cannot see what has caused an event of a real server.
-  const { seesInside } = readerOf(props.history);
+  const { seesInside } = readerOf(props.eventLog);
   return (
     <>
       {seesInside && (
@@ -166,13 +166,13 @@ function Relations(props: EventInspectorProps) {
           </li>
           <li data-side="concurrent">
             <b>{counts.concurrent.toLocaleString("en")}</b>{" "}
-            {lacksMessages(props.history)
+            {lacksMessages(props.eventLog)
               ? "in no known order: the log has no messages"
               : "concurrent: neither could have known the other"}
           </li>
         </ul>
-        {!seesInside && <p className={styles["quiet"]}>{coneCaveat(props.history)}</p>}
-        {conesWithGaps(props.history, event).length > 0 && (
+        {!seesInside && <p className={styles["quiet"]}>{coneCaveat(props.eventLog)}</p>}
+        {conesWithGaps(props.eventLog, event).length > 0 && (
           <p className={styles["quiet"]}>
             A gap limits these numbers: it may hide messages that order more events.
           </p>
@@ -188,9 +188,9 @@ const shownCharsMax = 2_000;
 const shortened = (text: string) =>
   text.length > shownCharsMax ? `${text.slice(0, shownCharsMax)} … (${text.length} characters)` : text;
 
-function Clocks({ event, history, causality }: EventInspectorProps) {
+function Clocks({ event, eventLog, causality }: EventInspectorProps) {
   if (event.clock === null) {
-    if (event.op === "lab" || isWritten(event) || !readerOf(history).seesInside) return null;
+    if (event.op === "lab" || isWritten(event) || !readerOf(eventLog).seesInside) return null;
     return (
       <Section title="The node's own clock">
         <p className={styles["quiet"]}>
@@ -201,7 +201,7 @@ function Clocks({ event, history, causality }: EventInspectorProps) {
       </Section>
     );
   }
-  const lane = history.lane(event.node);
+  const lane = eventLog.lane(event.node);
   const before = lane[lane.indexOf(event) - 1]?.clock ?? null;
   const truth = causality.truth(event.id);
   const mismatch = causality.mismatch(event.id);
@@ -209,16 +209,16 @@ function Clocks({ event, history, causality }: EventInspectorProps) {
   return (
     <Section title="The node's own clock">
       <p className={styles["clock"]}>
-        <ClockLabel clock={event.clock} before={before} lanes={history.lanes} />
+        <ClockLabel clock={event.clock} before={before} lanes={eventLog.lanes} />
       </p>
       <p className={styles["quiet"]}>
-        in the order {history.lanes.map((node) => laneName(history, node)).join(", ")}; bold is what this
+        in the order {eventLog.lanes.map((node) => laneName(eventLog, node)).join(", ")}; bold is what this
         event changed
       </p>
       {differs && (
         <>
           <p className={styles["clock"]}>
-            <ClockLabel clock={truth} before={null} lanes={history.lanes} />
+            <ClockLabel clock={truth} before={null} lanes={eventLog.lanes} />
           </p>
           <p className={styles["quiet"]}>
             {mismatch === null
@@ -231,14 +231,15 @@ function Clocks({ event, history, causality }: EventInspectorProps) {
   );
 }
 
-function Message({ event, history, onSelectEvent }: EventInspectorProps) {
+function Message({ event, eventLog, onSelectEvent }: EventInspectorProps) {
   if (event.message === undefined) return null;
-  const send = history.send(event.message);
-  const receives = history.receives(event.message);
-  const lost = history.lost(event.message);
-  const hidden = hiddenEnd(history, event);
-  const [arrived, at] = readerOf(history).seesInside ? ["Received", "by"] : ["Delivered", "to"];
-  const time = (end: RecordedEvent) => (isTimed(history, end) ? elapsed(end.at - history.first, 0.001) : "");
+  const send = eventLog.send(event.message);
+  const receives = eventLog.receives(event.message);
+  const lost = eventLog.lost(event.message);
+  const hidden = hiddenEnd(eventLog, event);
+  const [arrived, at] = readerOf(eventLog).seesInside ? ["Received", "by"] : ["Delivered", "to"];
+  const time = (end: RecordedEvent) =>
+    isTimed(eventLog, end) ? elapsed(end.at - eventLog.first, 0.001) : "";
   return (
     <Section title="Message">
       <dl className={styles["facts"]}>
@@ -252,17 +253,17 @@ function Message({ event, history, onSelectEvent }: EventInspectorProps) {
             (hidden ?? "not recorded")
           ) : (
             <Link onClick={() => onSelectEvent(send.id)}>
-              {time(send)} by {laneName(history, send.node)}
+              {time(send)} by {laneName(eventLog, send.node)}
             </Link>
           )}
         </Fact>
         {receives.map((receive, index) => (
           <Fact key={receive.id} name={index === 0 ? arrived : "Again"}>
             <Link onClick={() => onSelectEvent(receive.id)}>
-              {time(receive)} {at} {laneName(history, receive.node)}
+              {time(receive)} {at} {laneName(eventLog, receive.node)}
             </Link>
             {send !== undefined &&
-              isTimed(history, send, receive) &&
+              isTimed(eventLog, send, receive) &&
               ` after ${duration(receive.at - send.at)}`}
           </Fact>
         ))}
@@ -285,8 +286,8 @@ interface LinksProps extends EventInspectorProps {
   readonly empty: string;
 }
 
-function Links({ title, ids, empty, event, history, onSelectEvent }: LinksProps) {
-  const events = ids.map((id) => history.event(id)).filter((found) => found !== undefined);
+function Links({ title, ids, empty, event, eventLog, onSelectEvent }: LinksProps) {
+  const events = ids.map((id) => eventLog.event(id)).filter((found) => found !== undefined);
   return (
     <Section title={title}>
       {events.length === 0 && <p className={styles["quiet"]}>{empty}</p>}
@@ -294,9 +295,9 @@ function Links({ title, ids, empty, event, history, onSelectEvent }: LinksProps)
         {events.map((other) => (
           <li key={other.id}>
             <Link onClick={() => onSelectEvent(other.id)}>
-              <Sign op={other.op} /> {laneName(history, other.node)} {shortName(other, history)}
+              <Sign op={other.op} /> {laneName(eventLog, other.node)} {shortName(other, eventLog)}
             </Link>{" "}
-            {isTimed(history, event, other) && (
+            {isTimed(eventLog, event, other) && (
               <span className={styles["quiet"]}>{distance(event, other)}</span>
             )}
           </li>
@@ -313,10 +314,10 @@ function distance(event: RecordedEvent, other: RecordedEvent): string {
 }
 
 /** The number of the life of its node that the event belongs to, from 1. */
-function livesOf(history: History, event: RecordedEvent): number {
+function livesOf(eventLog: EventLog, event: RecordedEvent): number {
   let count = 0;
   let life: number | null = null;
-  for (const other of history.lane(event.node)) {
+  for (const other of eventLog.lane(event.node)) {
     if (other.life !== life) count += 1;
     life = other.life;
     if (other.life === event.life) break;

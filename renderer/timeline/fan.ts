@@ -6,7 +6,7 @@
  * would seem to arrive before it was sent; in that case they stay one mark.
  */
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import type { Cluster } from "./clusters.ts";
 import type { Track } from "./lanes/tracks.ts";
 
@@ -16,7 +16,7 @@ export interface Fanned extends Cluster {
 }
 
 interface Room {
-  readonly history: History;
+  readonly eventLog: EventLog;
   /** Radius of a mark in px. */
   readonly radius: number;
   /** The largest distance in px between an event and its true place. */
@@ -29,7 +29,7 @@ export const fanMaxMs = 1.5;
 export function fanOut(
   clusters: readonly Cluster[],
   track: Track,
-  { history, radius, reach }: Room,
+  { eventLog, radius, reach }: Room,
   pxOfEvent: (event: RecordedEvent) => number,
 ): readonly Fanned[] {
   const step = radius * 2.6;
@@ -43,7 +43,7 @@ export function fanOut(
     const fits = events.length > 1 && end - cluster.x1 <= reach && cluster.x2 <= end && end + step * 2 < next;
     if (
       !fits ||
-      !events.every((event, index) => arrivesAfter(event, places[index]!, history, pxOfEvent, step))
+      !events.every((event, index) => arrivesAfter(event, places[index]!, eventLog, pxOfEvent, step))
     ) {
       fanned.push({ ...cluster, isFanned: false });
       return;
@@ -59,10 +59,10 @@ export function fanOut(
 function arrivesAfter(
   event: RecordedEvent,
   x: number,
-  history: History,
+  eventLog: EventLog,
   pxOfEvent: (event: RecordedEvent) => number,
   step: number,
 ): boolean {
   if (event.type !== "send" || event.message === undefined) return true;
-  return history.receives(event.message).every((receive) => pxOfEvent(receive) > x + step);
+  return eventLog.receives(event.message).every((receive) => pxOfEvent(receive) > x + step);
 }

@@ -6,7 +6,7 @@ import { detailOf, fieldOf, typed } from "../../shared/trace/typed.ts";
 import { stepText } from "../base/format.ts";
 import { faultFlag } from "../../shared/faults/table.ts";
 import { smallerSide } from "../../shared/trace/network.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { requestNotes } from "../../shared/trace/names.ts";
 import type { Layout } from "./lanes/layout.ts";
 import type { Tracks } from "./lanes/tracks.ts";
@@ -23,7 +23,7 @@ export interface Flag {
 
 /** The part of a session that is in sight, and where it is drawn. */
 export interface Stretch {
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly tracks: Tracks;
   readonly bands: readonly Band[];
   readonly layout: Layout;
@@ -46,14 +46,14 @@ const unflagged = new Set([
 
 /** The visible actions of the lab. The end of a process has a flag only when nobody ended it on purpose. */
 export function flagsOf(input: Stretch): Flag[] {
-  const { bands, history, now, radius, tracks, view } = input;
+  const { bands, eventLog, now, radius, tracks, view } = input;
   const from = tracks.timeAt(view.from);
   const to = Math.min(now, tracks.timeAt(view.to));
-  const [lane] = history.lanes;
+  const [lane] = eventLog.lanes;
   const flags: Flag[] = [];
-  const [start, end] = history.span(labLane, from, to);
+  const [start, end] = eventLog.span(labLane, from, to);
   for (let index = start; index < end; index++) {
-    const event = history.lab[index]!;
+    const event = eventLog.lab[index]!;
     if (unflagged.has(event.name)) continue;
     if (event.name === "exited" && detailOf(event, "exited").expected !== false) continue;
     const node = (fieldOf(event, "node") as NodeId | undefined) ?? lane;

@@ -17,7 +17,7 @@ const meanings: Readonly<Record<EventOperation, string>> = {
   lab: "what you did",
 };
 
-const useSeesInside = (): boolean => useLab(({ history }) => readerOf(history).seesInside);
+const useSeesInside = (): boolean => useLab(({ eventLog }) => readerOf(eventLog).seesInside);
 
 /** The meanings of the signs. */
 export function Signs() {
@@ -40,7 +40,7 @@ export function Signs() {
 
 function OfCluster() {
   const [hasRaft, hasBeliefs] = [useFeature("raft"), useFeature("membership")];
-  const hasGaps = useLab(({ history }) => isJoined(history));
+  const hasGaps = useLab(({ eventLog }) => isJoined(eventLog));
   return (
     <>
       <dt>✕ to node-4</dt>

@@ -7,15 +7,15 @@ import { isTimed } from "../../shared/trace/times.ts";
 import type { EngineInput } from "./types.ts";
 
 /** "12 ms · concurrent", for the anchor and the selected event. Null unless these are two events. */
-export function measureOf({ anchor, causality, cones, history, selection }: EngineInput): string | null {
-  const from = history.event(anchor ?? 0);
-  const to = selection?.kind === "event" ? history.event(selection.id) : undefined;
+export function measureOf({ anchor, causality, cones, eventLog, selection }: EngineInput): string | null {
+  const from = eventLog.event(anchor ?? 0);
+  const to = selection?.kind === "event" ? eventLog.event(selection.id) : undefined;
   if (from === undefined || to === undefined || from === to) return null;
   const isApart = (order: Causality) => order.relation(from.id, to.id) === "concurrent";
   const [first, last] = causality.relation(from.id, to.id) === "after" ? [to, from] : [from, to];
-  const isGuessed = surestWay(history, causality, first, last)?.some(({ guess }) => guess !== null) === true;
+  const isGuessed = surestWay(eventLog, causality, first, last)?.some(({ guess }) => guess !== null) === true;
   const order =
-    isApart(cones) && gapsBetween(history, from, to).length > 0
+    isApart(cones) && gapsBetween(eventLog, from, to).length > 0
       ? "order not known: a gap lies between"
       : isApart(causality)
         ? "concurrent"
@@ -24,5 +24,5 @@ export function measureOf({ anchor, causality, cones, history, selection }: Engi
           : isGuessed
             ? "ordered only by a guess"
             : "causally ordered";
-  return isTimed(history, from, to) ? `${duration(Math.abs(to.at - from.at))} · ${order}` : order;
+  return isTimed(eventLog, from, to) ? `${duration(Math.abs(to.at - from.at))} · ${order}` : order;
 }

@@ -23,12 +23,12 @@ export function TimelineMenu() {
   // The titles of the entries depend on these.
   const [nodes, isStory] = useLab(
     useShallow(
-      ({ history, detail, selection, loading }) =>
-        [history.lanes, detail === "story", selection, loading === null] as const,
+      ({ eventLog, detail, selection, loading }) =>
+        [eventLog.lanes, detail === "story", selection, loading === null] as const,
     ),
   );
   const shown = nodes.map((node) => ({
-    label: laneName(labStore.getState().history, node),
+    label: laneName(labStore.getState().eventLog, node),
     checked: !lanes.hidden.includes(node),
     run: () => toggleHidden(node),
   }));

@@ -17,16 +17,16 @@ const allNotes = (): readonly Note[] => useAnnotations.getState().notes;
 
 /** The selected event, or else the chosen row, the time cursor, the present, or the middle of the view. */
 function placeOf(state: LabStore): NoteAnchor {
-  const { cursor, following, history } = state;
+  const { cursor, following, eventLog } = state;
   const event = selectedEvent(state);
   if (event !== undefined) return { at: event.at, event: event.id };
   const span = following && isGoingOn(state) ? undefined : shownTimeline.current?.shownSpan();
-  return { at: chosenMoment(state) ?? cursor ?? (span == null ? history.last : (span.from + span.to) / 2) };
+  return { at: chosenMoment(state) ?? cursor ?? (span == null ? eventLog.last : (span.from + span.to) / 2) };
 }
 
 /** The note at this place, or a new one. */
 function noteAt(place: NoteAnchor): Note {
-  const { first, last } = labStore.getState().history;
+  const { first, last } = labStore.getState().eventLog;
   const at = Math.min(Math.max(place.at, first), last);
   const known = allNotes().find((note) => note.at === at && note.event === place.event);
   return known ?? { ...place, at, id: Math.random().toString(36).slice(2), text: "" };
@@ -47,9 +47,9 @@ export function toggleBookmark(place: NoteAnchor): void {
 }
 
 export function goToNote({ at, event }: Note): void {
-  const { cursor, history, select, setCursor } = labStore.getState();
+  const { cursor, eventLog, select, setCursor } = labStore.getState();
   // The cursor makes the window read a part of the session that it does not hold.
-  if (event === undefined || cursor !== null || !history.holds(at)) setCursor(at);
+  if (event === undefined || cursor !== null || !eventLog.holds(at)) setCursor(at);
   select(event === undefined ? null : { kind: "event", id: event });
   shownTimeline.current?.revealMoment(at);
 }
@@ -57,7 +57,7 @@ export function goToNote({ at, event }: Note): void {
 /** The time and the first words of a note, for lists. */
 export function noteTitle({ at, text }: Note): string {
   const start = text.length > 48 ? `${text.slice(0, 47).toWellFormed()}…` : text;
-  return `${elapsed(at - labStore.getState().history.first, 1)} · ${start || "Bookmark"}`;
+  return `${elapsed(at - labStore.getState().eventLog.first, 1)} · ${start || "Bookmark"}`;
 }
 
 function step(state: LabStore, by: 1 | -1): void {
@@ -69,7 +69,7 @@ function step(state: LabStore, by: 1 | -1): void {
 }
 
 const group = "Lanes and notes";
-const hasEvents = ({ history }: LabStore): boolean => history.size > 0;
+const hasEvents = ({ eventLog }: LabStore): boolean => eventLog.size > 0;
 const hasNotes = (): boolean => allNotes().length > 0;
 
 export const noteCommands: readonly WindowCommand[] = [

@@ -1,5 +1,5 @@
 import type { RequestId } from "../../shared/ids.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { messageFlowOf } from "../../shared/trace/requests.ts";
 import { kinds } from "../base/kind-views.ts";
 import { describeOutcome, type Way, wayOfSteps } from "../base/request-way.ts";
@@ -8,20 +8,20 @@ import { cx } from "../base/ui/cx.ts";
 import { Section } from "../base/ui/event-parts.tsx";
 import styles from "./request-flow.module.css";
 
-function wayOf(history: History, request: RequestId): Way | null {
-  const own = kinds.map((each) => each.requestWay?.(history, request)).find((way) => way !== undefined);
+function wayOf(eventLog: EventLog, request: RequestId): Way | null {
+  const own = kinds.map((each) => each.requestWay?.(eventLog, request)).find((way) => way !== undefined);
   if (own !== undefined) return own;
-  const flow = messageFlowOf(history, request);
-  return flow && wayOfSteps(history, flow, "Its messages", describeOutcome(flow));
+  const flow = messageFlowOf(eventLog, request);
+  return flow && wayOfSteps(eventLog, flow, "Its messages", describeOutcome(flow));
 }
 
 /** A request and its parts: one line for each node that was asked, on a common time scale. */
 export function RequestFlowSection(props: {
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly request: RequestId;
   readonly selected: number;
 }) {
-  const way = wayOf(props.history, props.request);
+  const way = wayOf(props.eventLog, props.request);
   if (way === null) return null;
   const start = way.lines[0]!.from;
   const length = Math.max(way.end - start, 1e-3);

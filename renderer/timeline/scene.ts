@@ -2,7 +2,7 @@
 import type { NodeId } from "../../shared/ids.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
 import { labLane, type EventOperation, type RecordedEvent } from "../../shared/trace/event.ts";
-import { programOrder } from "../../shared/trace/history.ts";
+import { programOrder } from "../../shared/trace/event-log.ts";
 import { detailOf } from "../../shared/trace/typed.ts";
 import { type Cluster, type Column, columnPx, foldChains, leadingOp, lodOf } from "./clusters.ts";
 import { fanMaxMs, fanOut } from "./fan.ts";
@@ -205,8 +205,8 @@ export function standingOf(
 }
 
 function coneOf(input: SceneInput): Scene["cone"] {
-  const { causality, history, selection, tracks } = input;
-  const event = selection?.kind === "event" ? history.event(selection.id) : undefined;
+  const { causality, eventLog, selection, tracks } = input;
+  const event = selection?.kind === "event" ? eventLog.event(selection.id) : undefined;
   // No message leads to or from the lab's own actions, so they have no light cone.
   if (event === undefined || event.node === labLane) return null;
   const px = (event: RecordedEvent | null) => (event === null ? null : pxAt(input, tracks.xOf(event)));
@@ -241,37 +241,37 @@ function gatherArrows(context: ArrowContext): void {
 }
 
 function gatherMarked(context: ArrowContext): void {
-  const { history, matches } = context;
+  const { eventLog, matches } = context;
   for (const id of matches) {
-    const event = history.event(id);
+    const event = eventLog.event(id);
     if (event?.type !== "receive" || event.message === undefined) continue;
-    if (matches.has(history.send(event.message)?.id ?? 0)) pushArrival(context, event, false);
+    if (matches.has(eventLog.send(event.message)?.id ?? 0)) pushArrival(context, event, false);
   }
 }
 
 /** Adds the messages of the selected event, even if there are too many to draw all. */
 function gatherSelected(context: ArrowContext): void {
-  const { selection, history } = context;
-  const event = selection?.kind === "event" ? history.event(selection.id) : undefined;
+  const { selection, eventLog } = context;
+  const event = selection?.kind === "event" ? eventLog.event(selection.id) : undefined;
   if (event?.message === undefined) return;
-  for (const receive of history.receives(event.message)) pushArrival(context, receive, true);
-  const send = history.send(event.message);
+  for (const receive of eventLog.receives(event.message)) pushArrival(context, receive, true);
+  const send = eventLog.send(event.message);
   if (send !== undefined) pushSend(context, send, true);
 }
 
 function pushArrival(context: ArrowContext, receive: RecordedEvent, isSelected: boolean): void {
-  const send = receive.message === undefined ? undefined : context.history.send(receive.message);
+  const send = receive.message === undefined ? undefined : context.eventLog.send(receive.message);
   if (send === undefined) return;
-  const isAgain = context.history.receives(receive.message!)[0] !== receive;
+  const isAgain = context.eventLog.receives(receive.message!)[0] !== receive;
   push(context, send, receive, isAgain ? "again" : "arrived", isSelected);
 }
 
 /** Draws the arrow of a sent message if no receive in sight draws it. */
 function pushSend(context: ArrowContext, send: RecordedEvent, isSelected: boolean): void {
-  const { history, tracks, view, now, layout } = context;
+  const { eventLog, tracks, view, now, layout } = context;
   if (send.message === undefined) return;
-  const receives = history.receives(send.message);
-  const lost = history.lost(send.message);
+  const receives = eventLog.receives(send.message);
+  const lost = eventLog.lost(send.message);
   if (lost !== undefined) push(context, send, lost, "lost", isSelected);
   if (isSelected) return;
   for (const receive of receives)

@@ -18,8 +18,8 @@ const nameOf = ({ key, isStrong }: Subject): string =>
   key === null ? "no key" : `${isStrong ? "strong key" : "key"} ${key}`;
 
 function KeyList({ onDone }: { readonly onDone: () => void }) {
-  const { history } = labStore.getState();
-  const keys = useMemo(() => usedKeys(history), [history]);
+  const { eventLog } = labStore.getState();
+  const keys = useMemo(() => usedKeys(eventLog), [eventLog]);
   const [typed, setTyped] = useState("");
   const isTyped = ({ key }: Subject) => Number(key === typed);
   const found = keys
@@ -73,8 +73,8 @@ export function KeyChoice() {
 
 /** While a span is chosen: the time that the story has in sight, which may be more or less than that span. */
 export function useSpanText(): string {
-  const first = useLab(({ subject, cursor, history }) =>
-    subject?.span && cursor !== null ? history.first : null,
+  const first = useLab(({ subject, cursor, eventLog }) =>
+    subject?.span && cursor !== null ? eventLog.first : null,
   );
   return useShownStory((shown) =>
     first === null ? "" : [...new Set(drawnTimes(shown).map((at) => minutesText(at - first)))].join(" to "),

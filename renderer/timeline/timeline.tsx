@@ -79,8 +79,8 @@ function useTraceInSight(): void {
 }
 
 export function Timeline() {
-  const history = useLab((state) => state.history);
-  const lanes = useLab((state) => state.history.lanes);
+  const eventLog = useLab((state) => state.eventLog);
+  const lanes = useLab((state) => state.eventLog.lanes);
   const isStory = useLab((state) => state.detail === "story");
   const search = useLab((state) => state.search);
   const marked = useLab((state) => state.marked);
@@ -88,7 +88,7 @@ export function Timeline() {
   const selected = useLab(selectedId);
   const waitsFor = useLab(waitsForOf);
   const annotations = useAnnotations();
-  const found = useMatches(history, search);
+  const found = useMatches(eventLog, search);
   const [entries, setEntries] = useState<readonly MenuEntry[]>([]);
   const proved = useShownProof();
   useSamePlace();
@@ -97,7 +97,7 @@ export function Timeline() {
   // A selected event must be visible, whether it was selected here or in another panel.
   useEffect(() => {
     if (selected === null) return;
-    const { anchor: from, history: events, detail } = labStore.getState();
+    const { anchor: from, eventLog: events, detail } = labStore.getState();
     const at = events.event(selected)?.at;
     // While measuring, the zoom stays, so that both ends of the ruler stay in view.
     if (from === null || at === undefined || detail === "story") handle.current?.showSelected(selected);

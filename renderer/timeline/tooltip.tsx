@@ -2,7 +2,7 @@ import { type Ref, useImperativeHandle, useState } from "react";
 import type { VectorClock } from "../../shared/clock/vector-clock.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { Fact } from "../base/ui/event-parts.tsx";
 import { ClockLabel } from "./clock-label.tsx";
 import { mixOf } from "./clusters.ts";
@@ -27,22 +27,22 @@ export interface ShowHover {
 
 interface TooltipProps {
   readonly ref: Ref<ShowHover>;
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly causality: Causality;
   readonly countedOf: (event: RecordedEvent) => VectorClock | null;
 }
 
 /** Describes the event under the pointer: a sentence and its two clocks, the node's own one and the true one. */
-export function Tooltip({ ref, history, causality, countedOf }: TooltipProps) {
+export function Tooltip({ ref, eventLog, causality, countedOf }: TooltipProps) {
   const [hover, setHover] = useState<Hover | null>(null);
   useImperativeHandle(ref, () => ({ show: setHover }), []);
   if (hover === null) return null;
   const { hit, x, y, width } = hover;
   const event = eventUnder(hit, x, null);
-  if (event === null || history.event(event.id) === undefined) return null;
+  if (event === null || eventLog.event(event.id) === undefined) return null;
   const mark = hit?.kind === "mark" ? hit.mark : null;
   const count = mark === null ? 1 : mark.end - mark.start;
-  const lane = history.lane(event.node);
+  const lane = eventLog.lane(event.node);
   const before = lane[lane.indexOf(event) - 1]?.clock ?? null;
   const mismatch = causality.mismatch(event.id);
   const counted = countedOf(event);
@@ -58,25 +58,25 @@ export function Tooltip({ ref, history, causality, countedOf }: TooltipProps) {
           ))}
         </p>
       )}
-      <p>{sentenceOf(event, history)}</p>
+      <p>{sentenceOf(event, eventLog)}</p>
       <dl className={styles["clocks"]}>
-        {isTimed(history, event) && (
+        {isTimed(eventLog, event) && (
           <>
             <dt>at</dt>
-            <dd className={styles["clock"]}>{elapsed(event.at - history.first, 1)}</dd>
+            <dd className={styles["clock"]}>{elapsed(event.at - eventLog.first, 1)}</dd>
           </>
         )}
         {event.clock !== null && (
           <>
             {counted !== null && (
               <Fact name="clock">
-                <ClockLabel clock={counted} before={null} lanes={history.lanes} />
+                <ClockLabel clock={counted} before={null} lanes={eventLog.lanes} />
                 <br />
                 steps of each node that it could have known
               </Fact>
             )}
             <Fact name="node’s own">
-              <ClockLabel clock={event.clock} before={before} lanes={history.lanes} />
+              <ClockLabel clock={event.clock} before={before} lanes={eventLog.lanes} />
             </Fact>
           </>
         )}

@@ -16,7 +16,7 @@ import { Button, IconButton } from "../base/ui/button.tsx";
 import { groupedCount } from "../base/format.ts";
 import styles from "./timeline.module.css";
 
-const hasTraces = (state: LabStore): boolean => isImported(state) && tracesOf(state.history).length > 1;
+const hasTraces = (state: LabStore): boolean => isImported(state) && tracesOf(state.eventLog).length > 1;
 
 const stepping = (id: string, title: string, key: string, step: 1 | -1): WindowCommand => ({
   id: `trace.${id}`,
@@ -43,12 +43,12 @@ export const traceCommands: readonly WindowCommand[] = [
 
 export function TraceSteps() {
   const followed = useFollowedTrace();
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   useImportVersion();
-  const all = tracesOf(history);
+  const all = tracesOf(eventLog);
   if (all.length < 2) return null;
   const [previous, next] = ([-1, 1] as const).map((step) => traceBeside(labStore.getState(), step));
-  const count = `${groupedCount(all.length)}${history.isPart ? " here" : ""}`;
+  const count = `${groupedCount(all.length)}${eventLog.isPart ? " here" : ""}`;
   return (
     <div className={styles["traces"]}>
       <IconButton

@@ -4,7 +4,7 @@ import type { TimeMs } from "../../shared/ids.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
 import type { Density } from "../../shared/trace/density.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import type { Scale } from "../../shared/trace/waits.ts";
 import type { Selection } from "../base/store.ts";
 import type { TimelineTokens } from "./paint/tokens.ts";
@@ -82,7 +82,7 @@ export interface EngineInput {
   /** Id of the session. Another part of the same session keeps the view. */
   readonly session: string | null;
   /** The events. The object grows in place, and the timeline watches its version. */
-  readonly history: History;
+  readonly eventLog: EventLog;
   /** The number of events over time, for the parts that are not here. */
   readonly density: Density | null;
   readonly causality: Causality;

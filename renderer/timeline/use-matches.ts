@@ -1,5 +1,5 @@
 import { useEffect, useState } from "react";
-import type { History } from "../../shared/trace/history.ts";
+import type { EventLog } from "../../shared/trace/event-log.ts";
 import { everything } from "../../shared/trace/matcher.ts";
 import { EventFilter } from "../base/session/event-filter.ts";
 import { conesOf, useLab } from "../base/store.ts";
@@ -12,12 +12,12 @@ const nothing: ReadonlySet<number> = new Set();
  * Ids of the events that match the search. A long history is searched over many frames, and new events when they
  * arrive.
  */
-export function useMatches(history: History, search: string): ReadonlySet<number> {
+export function useMatches(eventLog: EventLog, search: string): ReadonlySet<number> {
   const [found, setFound] = useState<{ search: string; matches: ReadonlySet<number> } | null>(null);
   const cones = useLab(conesOf);
   useEffect(() => {
     if (search.trim() === "") return undefined;
-    const filter = new EventFilter({ ...everything, text: search }, history, cones);
+    const filter = new EventFilter({ ...everything, text: search }, eventLog, cones);
     let [count, frame] = [-1, 0];
     const look = () => {
       frame = requestAnimationFrame(look);
@@ -28,6 +28,6 @@ export function useMatches(history: History, search: string): ReadonlySet<number
     };
     look();
     return () => cancelAnimationFrame(frame);
-  }, [history, search, cones]);
+  }, [eventLog, search, cones]);
   return search.trim() === "" || found?.search !== search ? nothing : found.matches;
 }

@@ -14,7 +14,7 @@ import { savePicture } from "./picture.ts";
 import { saveScenario } from "./scenario.ts";
 import { hasRecordedSlides } from "./slides.ts";
 
-const hasEventsInFront = (state: LabStore) => isSessionInFront(state) && state.history.size > 0;
+const hasEventsInFront = (state: LabStore) => isSessionInFront(state) && state.eventLog.size > 0;
 
 const exporting = (id: string, title: string, format: FormatName, isSlides = false): WindowCommand => ({
   id,

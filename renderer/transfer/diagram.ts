@@ -20,7 +20,7 @@ import { useProof } from "../base/shown-proof.ts";
 
 /** The visible time, and of its keys those that the story is about. */
 function sourceOf(story: Story, span: TimeRange = { from: -Infinity, to: Infinity }): DiagramSource {
-  const { history, cursor } = labStore.getState();
+  const { eventLog, cursor } = labStore.getState();
   const { notes, lanes } = useAnnotations.getState();
   const keys = new Set(story.marks.flatMap(({ lead }) => lead.key ?? []));
   const isAtStart = !story.hasEarlier && span.from <= (story.columns[0]?.at ?? Infinity);
@@ -29,20 +29,20 @@ function sourceOf(story: Story, span: TimeRange = { from: -Infinity, to: Infinit
     isAtStart ? null : span.from,
     isAtEnd ? cursor && Math.max(cursor, story.columns.at(-1)?.at ?? cursor) : span.to,
   ];
-  const hasOthers = history.all.some(({ key }) => key !== undefined && !keys.has(key));
+  const hasOthers = eventLog.all.some(({ key }) => key !== undefined && !keys.has(key));
   const part: SessionPart = {
-    ...(from !== null && { from: from - history.first }),
-    ...(to !== null && { to: to - history.first }),
+    ...(from !== null && { from: from - eventLog.first }),
+    ...(to !== null && { to: to - eventLog.first }),
     ...(hasOthers && keys.size > 0 && { key: [...keys].join(", ") }),
   };
-  const common = { history, title: sessionName(), notes };
+  const common = { eventLog, title: sessionName(), notes };
   const { proved, isShown } = useProof.getState();
   if (proved !== null && isShown) {
     const ids = new Set(story.marks.map(({ lead }) => lead.id));
     for (const { event } of proved.proof.steps) ids.add(event);
     return {
       ...common,
-      history: proved.history,
+      eventLog: proved.eventLog,
       part: { events: [...ids] },
       isWanted: ({ id }) => ids.has(id),
     };

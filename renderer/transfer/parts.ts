@@ -18,20 +18,20 @@ export interface NamedPart {
 function matchesOf(state: LabStore): SessionPart {
   if (!isCausal(state.search)) return { filter: state.search };
   const { isMatch } = queryOf(termsOf(state.search), scopeOf(state));
-  return { events: state.history.all.filter(isMatch).map(({ id }) => id) };
+  return { events: state.eventLog.all.filter(isMatch).map(({ id }) => id) };
 }
 
 /** The most specific part comes first, and the whole session last. */
 export function partsOf(state: LabStore, rows?: readonly number[]): NamedPart[] {
-  const { history, selection, marked, search } = state;
+  const { eventLog, selection, marked, search } = state;
   const parts: NamedPart[] = [];
   const add = (label: string, part: SessionPart) => parts.push({ label, part });
   const addSpan = (label: string, span?: { readonly from: number; readonly to: number } | null) => {
     if (span == null) return;
-    const [from, to] = [Math.max(0, span.from - history.first), span.to - history.first];
+    const [from, to] = [Math.max(0, span.from - eventLog.first), span.to - eventLog.first];
     add(`${label}, ${elapsed(from, 1)} to ${elapsed(to, 1)}`, { from, to });
   };
-  const event = selection?.kind === "event" ? history.event(selection.id) : undefined;
+  const event = selection?.kind === "event" ? eventLog.event(selection.id) : undefined;
   const key = selection?.kind === "key" ? selection.key : event?.key;
   if (rows !== undefined) add(`The table, ${plural(rows.length, "row")}`, { events: [...rows] });
   addSpan("The selected time", shownTimeline.current?.chosenSpan());
@@ -42,7 +42,7 @@ export function partsOf(state: LabStore, rows?: readonly number[]): NamedPart[] 
   else if (event?.request !== undefined) add("The request of the selected event", { request: event.request });
   if (key !== undefined) add(`The key ${key}`, { key });
   if (selection?.kind === "node")
-    add(`The node ${laneName(history, selection.node)}`, { node: selection.node });
+    add(`The node ${laneName(eventLog, selection.node)}`, { node: selection.node });
   addSpan("The visible time", shownTimeline.current?.shownSpan());
   add("The whole session", {});
   return parts;

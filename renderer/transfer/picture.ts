@@ -21,16 +21,16 @@ const captionLinesMax = 6;
 const types = { svg: "image/svg+xml", png: "image/png" };
 
 function captionOf(timeline: TimelineHandle): string[] {
-  const { history, unfolding, cursor } = labStore.getState();
+  const { eventLog, unfolding, cursor } = labStore.getState();
   const span = timeline.shownSpan();
   if (span === null) return [];
   const lines = faultsDuring(
-    history,
+    eventLog,
     span.from,
     Math.min(span.to, (unfolding ? cursor : null) ?? span.to),
   ).map(
     ({ from, faults }) =>
-      `Faults from ${elapsed(from.at - history.first, 1)}: ${faults.join("; ") || "none"}`,
+      `Faults from ${elapsed(from.at - eventLog.first, 1)}: ${faults.join("; ") || "none"}`,
   );
   if (lines.length <= captionLinesMax) return lines;
   return [

@@ -36,11 +36,11 @@ export const hasRecordedSlides = (): boolean => useSlides.getState().recorded !=
 
 /** Saves the slides of the open recording, which must have some. */
 export function saveRecordedSlides(format: PictureFormatName, options: SlideOptions): Promise<boolean> {
-  const { deck, source, history } = useSlides.getState().recorded!;
+  const { deck, source, eventLog } = useSlides.getState().recorded!;
   const withChanges = async () => {
     const { deckFor } = await import("../slides/decks.ts");
     const { playChanges } = await import("../../shared/pictures/slides/changes.ts");
-    return deckFor(source, history!, playChanges(source))!;
+    return deckFor(source, eventLog!, playChanges(source))!;
   };
   // The player simulates the changes behind the first slides, and may not have them yet.
   const isWhole = deck.slides.every((slide) => slide.kind !== "change" || slide.panels().length > 0);

@@ -17,7 +17,7 @@ export function shownView({
   search,
   axis,
   detail,
-  history,
+  eventLog,
 }: LabStore): PageView {
   const span = shownTimeline.current?.shownSpan() ?? null;
   const why = shownExplanation();
@@ -25,8 +25,8 @@ export function shownView({
     ...(selection?.kind === "event" && { event: selection.id }),
     ...(selection?.kind === "node" && { node: selection.node }),
     ...(subject?.key != null && { key: subject.key }),
-    ...(cursor !== null && { at: cursor - history.first }),
-    ...(span !== null && { from: span.from - history.first, to: span.to - history.first }),
+    ...(cursor !== null && { at: cursor - eventLog.first }),
+    ...(span !== null && { from: span.from - eventLog.first, to: span.to - eventLog.first }),
     marked: [...marked],
     search,
     axis,
@@ -39,9 +39,9 @@ export function shownView({
 }
 
 export function showView(view: PageView): void {
-  const { history, setCursor, showSpan } = labStore.getState();
+  const { eventLog, setCursor, showSpan } = labStore.getState();
   const { at, node, key, marked, search = "", axis = 1, membership = false } = view;
-  const event = history.event(view.event ?? 0);
+  const event = eventLog.event(view.event ?? 0);
   if (view.event !== undefined && event === undefined)
     showToast({ level: "warning", text: `This session has no event ${view.event}.` });
   let selection: Selection | null = null;
@@ -58,8 +58,8 @@ export function showView(view: PageView): void {
       event?.op === "membership" ? "everything" : (view.detail ?? (membership ? "everything" : "story")),
   });
   if (view.why !== undefined) openExplanation(view.why);
-  setCursor(at === undefined ? null : Math.min(history.first + at, history.last));
+  setCursor(at === undefined ? null : Math.min(eventLog.first + at, eventLog.last));
   const around = event === undefined ? (at ?? Number.NaN) : Number.NaN;
   const { from = around - aroundMs, to = around + aroundMs } = view;
-  if (from < to) showSpan(history.first + from, history.first + to);
+  if (from < to) showSpan(eventLog.first + from, eventLog.first + to);
 }

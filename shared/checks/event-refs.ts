@@ -1,7 +1,7 @@
 /** References from a history to the events of its session. */
 import type { NodeId } from "../ids.ts";
 import type { RecordedEvent } from "../trace/event.ts";
-import type { History } from "../trace/history.ts";
+import type { EventLog } from "../trace/event-log.ts";
 import type { EventRef } from "./types.ts";
 
 /** Only the three fields that name an event. */
@@ -10,5 +10,5 @@ export const refOf = ({ node, life, seq }: EventRef): EventRef => ({ node, life,
 /** A key for a Map, which is the same for an event and for its reference. */
 export const refKey = ({ node, life, seq }: EventRef): string => `${node} ${life} ${seq}`;
 
-export const eventAt = (history: History, { node, life, seq }: EventRef): RecordedEvent | undefined =>
-  history.lane(node as NodeId).find((event) => event.life === life && event.seq === seq);
+export const eventAt = (eventLog: EventLog, { node, life, seq }: EventRef): RecordedEvent | undefined =>
+  eventLog.lane(node as NodeId).find((event) => event.life === life && event.seq === seq);

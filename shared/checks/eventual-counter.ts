@@ -9,7 +9,7 @@
  * Source: Kingsbury, Maelstrom's workloads `g-counter` and `pn-counter`, which have the same checker.
  */
 import { asSentence, plural } from "../text/phrases.ts";
-import { lowerBound } from "../trace/history.ts";
+import { lowerBound } from "../trace/event-log.ts";
 import { saysMore, unjudgedAnswers } from "./acknowledgements.ts";
 import { blamed, did, verdictsOf, withNotes } from "./describe.ts";
 import { amountIn, type Fraction, Unit } from "./exact.ts";

@@ -1,5 +1,5 @@
 /** The faults of a run or a session, from the events of the lab: when each was in force, and which messages it stopped. */
-import type { Fault, History as Operations } from "./types.ts";
+import type { Fault, History } from "./types.ts";
 import { describeAnswerLoss } from "../faults/answers.ts";
 import { faultEvent } from "../faults/table.ts";
 import type { TimeMs } from "../ids.ts";
@@ -8,7 +8,7 @@ import { listed } from "../text/listed.ts";
 import { type Band, bands } from "../trace/bands.ts";
 import { detailOf, fieldOf } from "../trace/typed.ts";
 import { labLane, type RecordedEvent, type TraceEvent } from "../trace/event.ts";
-import { History, lowerBound } from "../trace/history.ts";
+import { EventLog, lowerBound } from "../trace/event-log.ts";
 import { blindnessOf, isBlindSpot, isHeld, isLostAnswer } from "../trace/outside.ts";
 
 /** One fault, from its beginning to its end. Times are those of the run's calls. */
@@ -77,7 +77,7 @@ export function faultsIn(record: Run): FaultCase[] {
     if (event.node === labLane ? event.at <= end : isBlindSpot(event)) ofLab.push(event);
     else if (isStopped(event)) stopped.push(event);
   }
-  const history = History.of(withoutUsualLinks(ofLab, start));
+  const eventLog = EventLog.of(withoutUsualLinks(ofLab, start));
   const caseOf = (
     event: RecordedEvent,
     to: TimeMs,
@@ -88,10 +88,10 @@ export function faultsIn(record: Run): FaultCase[] {
     from: event.at - start,
     to: to - start,
     stopped: stopped.filter((each) => each.at >= event.at && each.at <= to && stops(rest, event, each)),
-    isPartial: blindnessOf(history, event.at, to) !== null,
+    isPartial: blindnessOf(eventLog, event.at, to) !== null,
   });
-  const lasting = together(bands(history)).flatMap((group) => {
-    const event = history.event(group[0]!.event)!;
+  const lasting = together(bands(eventLog)).flatMap((group) => {
+    const event = eventLog.event(group[0]!.event)!;
     const named = describe(group, event);
     return named === null ? [] : caseOf(event, Math.max(...group.map(({ to }) => to ?? Infinity)), named);
   });
@@ -281,7 +281,7 @@ export class SessionFaults {
   }
 
   /** `from`: the time of the events at which the first operation began. */
-  among(operations: Operations, from: TimeMs): Fault[] {
+  among(operations: History, from: TimeMs): Fault[] {
     const calls = operations.map(({ invoked, returned, invokedNs, returnedNs }) => ({
       invoked,
       returned,

@@ -16,7 +16,7 @@
  * causality).
  */
 import { asSentence, plural } from "../text/phrases.ts";
-import { lowerBound } from "../trace/history.ts";
+import { lowerBound } from "../trace/event-log.ts";
 import { type Access, type Accesses, accessesOf } from "./accesses.ts";
 import { abridged, along, blameAlong, foundIn, judgeCausal, minimal, unlimited } from "./causal.ts";
 import { CausalOrder, pathBetween } from "./causal-order.ts";

@@ -5,7 +5,7 @@
  * lack an element that was removed. A wrong answer is a loss only if the set has had time to settle. Otherwise the node
  * may be stale, which leaves the verdict open, because nothing shows that it ever caught up.
  */
-import { lowerBound } from "../trace/history.ts";
+import { lowerBound } from "../trace/event-log.ts";
 import { replicaOf } from "./describe.ts";
 import type { Tick } from "./in-time.ts";
 import type { Element, SetElements } from "./set-elements.ts";

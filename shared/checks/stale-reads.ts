@@ -2,7 +2,7 @@
  * Finds reads that return something older than a given write. Session guarantees and causal consistency both depend on
  * this question.
  */
-import { lowerBound } from "../trace/history.ts";
+import { lowerBound } from "../trace/event-log.ts";
 import type { Access, Accesses } from "./accesses.ts";
 import type { CausalOrder } from "./causal-order.ts";
 import type { Tick } from "./in-time.ts";

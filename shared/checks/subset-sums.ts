@@ -8,7 +8,7 @@
 import { greatestDivisor } from "./exact.ts";
 import { LimitReached, type Tick } from "./in-time.ts";
 import type { Limits } from "./types.ts";
-import { lowerBound } from "../trace/history.ts";
+import { lowerBound } from "../trace/event-log.ts";
 
 /** The whole numbers from the first to the second. */
 type Range = [from: bigint, to: bigint];

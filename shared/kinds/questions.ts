@@ -2,7 +2,7 @@
 import type { Explainer } from "../trace/causes/question.ts";
 import { valueQuestions } from "../trace/causes/values.ts";
 import { clusterIn, entryFor } from "../trace/cluster.ts";
-import type { History } from "../trace/history.ts";
+import type { EventLog } from "../trace/event-log.ts";
 import { programQuestions } from "./program/trace/questions.ts";
 import { explainStoreRow } from "./store/trace/causes/rows.ts";
 import { findingOf, storeQuestions } from "./store/trace/causes/questions.ts";
@@ -15,5 +15,5 @@ const explainers: Readonly<Record<string, Explainer>> = {
 };
 const plainExplainer: Explainer = { questions: valueQuestions };
 
-export const explainerOf = (history: History): Explainer =>
-  entryFor(explainers, clusterIn(history)) ?? plainExplainer;
+export const explainerOf = (eventLog: EventLog): Explainer =>
+  entryFor(explainers, clusterIn(eventLog)) ?? plainExplainer;

@@ -1,6 +1,6 @@
 /** The reader of each kind's events. */
 import { type Cluster, clusterIn, defaultCluster, entryFor } from "../trace/cluster.ts";
-import type { History } from "../trace/history.ts";
+import type { EventLog } from "../trace/event-log.ts";
 import { plainReader, type TraceReader } from "../trace/reader.ts";
 import { algorithmReader } from "./algorithm/trace/reader.ts";
 import { programReader } from "./program/trace/reader.ts";
@@ -18,4 +18,4 @@ const readers = {
 export const readerFor = (cluster: Cluster | null): TraceReader =>
   entryFor(readers, cluster ?? defaultCluster) ?? plainReader;
 
-export const readerOf = (history: History): TraceReader => readerFor(clusterIn(history));
+export const readerOf = (eventLog: EventLog): TraceReader => readerFor(clusterIn(eventLog));

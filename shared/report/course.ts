@@ -2,7 +2,7 @@
 import { answered, asked } from "../checks/describe.ts";
 import type { Fault, History, Operation } from "../checks/types.ts";
 import { labLane, type RecordedEvent } from "../trace/event.ts";
-import { naturalOrder, timeOrder } from "../trace/history.ts";
+import { naturalOrder, timeOrder } from "../trace/event-log.ts";
 import { hasTimes } from "./timing.ts";
 import type { Band, Bar, Course } from "./types.ts";
 

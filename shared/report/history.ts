@@ -1,7 +1,7 @@
 /** Makes the report of a history that was checked against a model. */
 import { evidenceRows } from "../checks/evidence/lines.ts";
 import type { Fault, History, Verdict } from "../checks/types.ts";
-import { lowerBound } from "../trace/history.ts";
+import { lowerBound } from "../trace/event-log.ts";
 import { bandOf, courseOfHistory } from "./course.ts";
 import { hasTimes, timingOf } from "./timing.ts";
 import type { Again, Band, Report, ReportPage } from "./types.ts";

@@ -2,12 +2,12 @@
 import { refKey } from "../checks/event-refs.ts";
 import { evidenceRows } from "../checks/evidence/lines.ts";
 import { faultsIn, startOf } from "../checks/recorded-faults.ts";
-import type { History as Operations } from "../checks/types.ts";
+import type { History } from "../checks/types.ts";
 import type { ExpectationResult, RunRecord, RunVerdict } from "../scenario/run.types.ts";
 import { proofIn, showsFailure } from "../scenario/verdict-events.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import { excerptOf } from "../trace/excerpt.ts";
-import { History } from "../trace/history.ts";
+import { EventLog } from "../trace/event-log.ts";
 import { sentenceOf } from "../trace/sentences.ts";
 import { bandOf, courseOfEvents, courseOfHistory } from "./course.ts";
 import { timingOf } from "./timing.ts";
@@ -32,7 +32,7 @@ function clockOf(record: RunRecord): { first: number; readyMs: number } {
   return { first, readyMs: startOf(record) - first };
 }
 
-const later = (operations: Operations, ms: number): Operations =>
+const later = (operations: History, ms: number): History =>
   operations.map((operation) => ({
     ...operation,
     invokedNs: operation.invokedNs + ms * 1e6,
@@ -82,7 +82,7 @@ function reasonsOf({ verdict, results, broken, reachedEnd }: RunVerdict): string
 interface Judged {
   readonly record: RunRecord;
   /** All operations of the run. */
-  readonly history: Operations;
+  readonly history: History;
 }
 
 export function runReport(
@@ -130,7 +130,7 @@ export function runPage(
     bandOf({ name, from: from + readyMs, to: to + readyMs }),
   );
   const needed = proof.length === 0 ? [] : mayShorten ? excerptOf(events, proof) : events;
-  let trace: History | undefined;
+  let trace: EventLog | undefined;
   const course =
     history.length > 0
       ? courseOfHistory(
@@ -140,17 +140,13 @@ export function runPage(
           isVirtual,
         )
       : courseOfEvents(events, proof, { start: first, faults, isVirtual }, (event) =>
-          sentenceOf(event, (trace ??= History.of(events))),
+          sentenceOf(event, (trace ??= EventLog.of(events))),
         );
   return { ...report, course, events: needed.length > eventsMax ? [] : needed };
 }
 
 /** The operations whose request or reply is one of these events. */
-function operationsAt(
-  ids: readonly number[],
-  history: Operations,
-  events: readonly RecordedEvent[],
-): Operations {
+function operationsAt(ids: readonly number[], history: History, events: readonly RecordedEvent[]): History {
   if (ids.length === 0) return [];
   const wanted = new Set(ids);
   const refs = new Set(events.filter(({ id }) => wanted.has(id)).map(refKey));

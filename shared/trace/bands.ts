@@ -12,7 +12,7 @@ import type { Mutable } from "../mutable.ts";
 import type { NodeId, TimeMs } from "../ids.ts";
 import { isSameJson } from "../text/canonical.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
-import { Following, type History, insertSorted, timeOrder } from "./history.ts";
+import { Following, type EventLog, insertSorted, timeOrder } from "./event-log.ts";
 import {
   foldNetwork,
   isOfNetwork,
@@ -82,23 +82,23 @@ export const isTurn = (event: RecordedEvent) =>
   turnOf(event, () => undefined) !== null ||
   (event.node === labLane && (isOfNetwork(event) || event.name === "gap"));
 
-const followerOf = memoise((history: History) => {
+const followerOf = memoise((eventLog: EventLog) => {
   let turns: RecordedEvent[] = [];
   let folded: readonly Band[] | null = null;
   const again = () => {
-    turns = history.lasting.filter(isTurn).sort(timeOrder);
+    turns = eventLog.lasting.filter(isTurn).sort(timeOrder);
     folded = null;
   };
   const later = (event: RecordedEvent) => {
-    if (!isTurn(event) || history.isLasting(event)) return;
+    if (!isTurn(event) || eventLog.isLasting(event)) return;
     insertSorted(turns, event, timeOrder);
     folded = null;
   };
-  const following = new Following(history, { again, later });
+  const following = new Following(eventLog, { again, later });
   again();
   return () => {
     following.catchUp();
-    return (folded ??= new Fold(history).over(turns));
+    return (folded ??= new Fold(eventLog).over(turns));
   };
 });
 
@@ -110,7 +110,7 @@ const silenceMsMax = 10_000;
 
 /** Follows the state of network and processes, and begins and ends bands where that changes. */
 class Fold {
-  readonly #history: History;
+  readonly #eventLog: EventLog;
   readonly #bands: Band[] = [];
   readonly #network: NetworkState = { partition: null, links: new Map() };
   readonly #statuses = new Map<NodeId, ModelNodeStatus>();
@@ -126,8 +126,8 @@ class Fold {
   /** When the lab connected to each node, if no gap was reported since. */
   readonly #connectedAt = new Map<NodeId, TimeMs>();
 
-  constructor(history: History) {
-    this.#history = history;
+  constructor(eventLog: EventLog) {
+    this.#eventLog = eventLog;
   }
 
   over(turns: readonly RecordedEvent[]): readonly Band[] {
@@ -182,8 +182,8 @@ class Fold {
 
   /** The gap begins after the last event that arrived, and not when the lab noticed. */
   #openGap(node: NodeId, { id, at }: RecordedEvent): Of<"gap"> {
-    const [start, end] = this.#history.span(node, at - silenceMsMax, at);
-    const from = start < end ? this.#history.lane(node)[end - 1]!.at : at;
+    const [start, end] = this.#eventLog.span(node, at - silenceMsMax, at);
+    const from = start < end ? this.#eventLog.lane(node)[end - 1]!.at : at;
     return { kind: "gap", node, from, to: null, event: id, cause: "lost", disconnected: id, events: null };
   }
 
@@ -275,7 +275,7 @@ class Fold {
 }
 
 /** Every band of the session, in the order in which they began. The same array until a band is added or ends. */
-export const bands = (history: History): readonly Band[] => followerOf(history)();
+export const bands = (eventLog: EventLog): readonly Band[] => followerOf(eventLog)();
 
 /** The bands as they were at a moment: nothing in them tells of what happened later. */
 export const bandsUntil = (all: readonly Band[], at: TimeMs): readonly Band[] =>

@@ -15,7 +15,7 @@
  */
 import type { NodeId } from "../ids.ts";
 import type { RecordedEvent } from "./event.ts";
-import { Following, type History, insertSorted, joined, lowerBound, programOrder } from "./history.ts";
+import { Following, type EventLog, insertSorted, joined, lowerBound, programOrder } from "./event-log.ts";
 import { isCut } from "./mismatch.ts";
 
 /** Place of the first event that was added to a lane. A 0 in a row means that the past has no event of that lane. */
@@ -87,7 +87,7 @@ export interface LanePosition {
 }
 
 export class CausalRows {
-  readonly #history: History;
+  readonly #eventLog: EventLog;
   readonly #following: Following;
   readonly #isCause: (receive: RecordedEvent) => boolean;
   lanes: readonly Lane[] = [];
@@ -100,10 +100,10 @@ export class CausalRows {
   #places = new Int32Array(1_024);
 
   /** `isCause` decides by the receive event which messages count. */
-  constructor(history: History, isCause: (receive: RecordedEvent) => boolean) {
-    this.#history = history;
+  constructor(eventLog: EventLog, isCause: (receive: RecordedEvent) => boolean) {
+    this.#eventLog = eventLog;
     this.#isCause = isCause;
-    this.#following = new Following(history, {
+    this.#following = new Following(eventLog, {
       again: () => this.#clear(),
       earlier: (events) => this.#putBefore(events),
       later: (event) => this.#take(event),
@@ -155,7 +155,7 @@ export class CausalRows {
 
   /** Doubling repeats the table, so each id still finds its entry. */
   #fitPlaces(): void {
-    while (this.#places.length < this.#history.size) {
+    while (this.#places.length < this.#eventLog.size) {
       const places = new Int32Array(2 * this.#places.length);
       places.set(this.#places);
       places.set(this.#places, this.#places.length);
@@ -166,7 +166,7 @@ export class CausalRows {
   sendOf(event: RecordedEvent): RecordedEvent | undefined {
     if (event.message === undefined || (event.type !== "receive" && event.type !== "lost")) return undefined;
     if (event.type === "receive" && !this.#isCause(event)) return undefined;
-    return this.#history.send(event.message);
+    return this.#eventLog.send(event.message);
   }
 
   /** Length of the longest chain of causes that ends here. */
@@ -199,7 +199,7 @@ export class CausalRows {
   #clear(): void {
     this.lanes = [];
     this.#byNode.clear();
-    for (const event of this.#history.lasting) if (isCut(event)) this.#laneOf(event.node).cuts.push(event);
+    for (const event of this.#eventLog.lasting) if (isCut(event)) this.#laneOf(event.node).cuts.push(event);
   }
 
   #laneOf(node: NodeId): Lane {
@@ -221,7 +221,7 @@ export class CausalRows {
   #take(event: RecordedEvent): void {
     if (event.type === "lost") return;
     const lane = this.#laneOf(event.node);
-    if (isCut(event) && !this.#history.isLasting(event)) lane.cuts.push(event);
+    if (isCut(event) && !this.#eventLog.isLasting(event)) lane.cuts.push(event);
     const position = insertSorted(lane.chain, event, programOrder);
     this.#notePlace(lane, position);
     spoilFrom(lane, position);
@@ -248,7 +248,7 @@ export class CausalRows {
 
   #receives(event: RecordedEvent): readonly LanePosition[] {
     if (event.type !== "send" || event.message === undefined) return [];
-    const places = this.#history.receives(event.message).map((receive) => this.place(receive));
+    const places = this.#eventLog.receives(event.message).map((receive) => this.place(receive));
     return places.filter((place) => place !== null);
   }
 
@@ -309,7 +309,7 @@ export class CausalRows {
     for (const event of events) {
       if (event.type === "lost") continue;
       const lane = this.#laneOf(event.node);
-      if (isCut(event) && !this.#history.isLasting(event)) lane.cuts.push(event);
+      if (isCut(event) && !this.#eventLog.isLasting(event)) lane.cuts.push(event);
       const piece = pieces.get(lane);
       if (piece === undefined) pieces.set(lane, [event]);
       else insertSorted(piece, event, programOrder);
@@ -329,7 +329,7 @@ export class CausalRows {
 
   /** Carries new entries in the rows of a piece along every edge, until nothing changes any more. */
   #spread(events: readonly RecordedEvent[], pieces: ReadonlyMap<Lane, readonly RecordedEvent[]>): void {
-    const { all } = this.#history;
+    const { all } = this.#eventLog;
     const learners = new Set<number>();
     for (const [{ chain }, { length }] of pieces) if (length < chain.length) learners.add(chain[length]!.id);
     for (const event of events)

@@ -15,7 +15,7 @@ import type { NodeId } from "../ids.ts";
 import { CausalRows, type LanePosition } from "./causal-rows.ts";
 import { isJoined } from "./cluster.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
-import { type History, lowerBound, programOrder } from "./history.ts";
+import { type EventLog, lowerBound, programOrder } from "./event-log.ts";
 import { behind, type Mismatch, reused, withoutAbsent, withoutPruned } from "./mismatch.ts";
 
 export type Relation = "before" | "after" | "concurrent" | "same";
@@ -40,7 +40,7 @@ interface Viewpoint {
 const standingsMax = 10_000;
 
 export class Causality {
-  readonly #history: History;
+  readonly #eventLog: EventLog;
   readonly #rows: CausalRows;
   readonly #standings = new Map<number, Viewpoint>();
   #version = -1;
@@ -49,9 +49,9 @@ export class Causality {
    * `isCause` decides by the receive event which messages count; by default all. If some are left out, the order is
    * incomplete.
    */
-  constructor(history: History, isCause: (receive: RecordedEvent) => boolean = () => true) {
-    this.#history = history;
-    this.#rows = new CausalRows(history, isCause);
+  constructor(eventLog: EventLog, isCause: (receive: RecordedEvent) => boolean = () => true) {
+    this.#eventLog = eventLog;
+    this.#rows = new CausalRows(eventLog, isCause);
   }
 
   /** How `a` stands to `b`. Throws RangeError for an id that is not in the history. */
@@ -107,8 +107,8 @@ export class Causality {
     const next = this.#beside(event, 1);
     const effects = next === undefined ? [] : [next.id];
     if (event.type === "send" && event.message !== undefined) {
-      for (const receive of this.#history.receives(event.message)) effects.push(receive.id);
-      const lost = this.#history.lost(event.message);
+      for (const receive of this.#eventLog.receives(event.message)) effects.push(receive.id);
+      const lost = this.#eventLog.lost(event.message);
       if (lost !== undefined) effects.push(lost.id);
     }
     return effects;
@@ -172,7 +172,7 @@ export class Causality {
     if (counter <= highest) return reused(event, counter, highest);
     for (const cause of [lane.chain[position - 1], this.#rows.sendOf(event)]) {
       if (cause?.clock == null || descends(event.clock, cause.clock)) continue;
-      const expected = isJoined(this.#history)
+      const expected = isJoined(this.#eventLog)
         ? withoutAbsent(cause.clock, event.clock)
         : withoutPruned(cause.clock, event, lane.cuts);
       if (descends(event.clock, expected)) continue;
@@ -184,7 +184,7 @@ export class Causality {
   /** The neighbour in program order. It is found without the rows, so a table of events need not wait for them. */
   #beside(event: RecordedEvent, step: 1 | -1): RecordedEvent | undefined {
     if (event.type === "lost") return undefined;
-    const lane = this.#history.lane(event.node);
+    const lane = this.#eventLog.lane(event.node);
     let position = lowerBound(lane, (other) => programOrder(other, event) < 0) + step;
     while (lane[position]?.type === "lost") position += step;
     return lane[position];
@@ -220,15 +220,15 @@ export class Causality {
   }
 
   #event(id: number): RecordedEvent {
-    const event = this.#history.event(id);
+    const event = this.#eventLog.event(id);
     if (event === undefined)
-      throw new RangeError(`no event ${id} among ${this.#history.size} in the history`);
+      throw new RangeError(`no event ${id} among ${this.#eventLog.size} in the history`);
     return event;
   }
 
   /** Processes new events now, so that a later query need not wait. */
   catchUp(): void {
-    const { version } = this.#history;
+    const { version } = this.#eventLog;
     if (version === this.#version) return;
     this.#standings.clear();
     this.#rows.catchUp();

@@ -1,6 +1,6 @@
 /** The operations of clients whose requests and replies are recorded as events of their own. */
 import type { RecordedEvent } from "./event.ts";
-import type { History } from "./history.ts";
+import type { EventLog } from "./event-log.ts";
 import { isReply, isRequest } from "./requests.ts";
 import { eventsOfRequest } from "./subjects.ts";
 import { fieldOf } from "./typed.ts";
@@ -9,10 +9,10 @@ export const clientOf = (event: RecordedEvent): string => fieldOf(event, "client
 
 /** The request and the reply of the operation that one of them belongs to, as far as they are recorded. */
 export function operationOf(
-  history: History,
+  eventLog: EventLog,
   event: RecordedEvent,
 ): Partial<Record<"asked" | "reply", RecordedEvent>> {
-  const events = event.request === undefined ? [event] : eventsOfRequest(history, event.request);
+  const events = event.request === undefined ? [event] : eventsOfRequest(eventLog, event.request);
   const [asked, reply] = [events.find(isRequest), events.find(isReply)];
   return { ...(asked && { asked }), ...(reply && { reply }) };
 }

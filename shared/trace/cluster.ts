@@ -2,7 +2,7 @@
 import { memoise } from "../memoise.ts";
 import { type Feature, featureNames } from "../node/features.ts";
 import { type Detail, labLane, type RecordedEvent, type TraceEvent } from "./event.ts";
-import type { History } from "./history.ts";
+import type { EventLog } from "./event-log.ts";
 import { detailOf } from "./typed.ts";
 
 export interface Cluster {
@@ -42,22 +42,22 @@ export const clusterOf = memoise((event: TraceEvent): Cluster => {
 });
 
 /** The lab's first event, which says how the session was made. A history that lacks its beginning keeps it too. */
-export const firstOfLab = ({ lab, lasting }: History): RecordedEvent | undefined => lasting[0] ?? lab[0];
+export const firstOfLab = ({ lab, lasting }: EventLog): RecordedEvent | undefined => lasting[0] ?? lab[0];
 
 /** It needs no fold, and is also known of a history that lacks the beginning of its session. */
-export function clusterIn(history: History): Cluster {
-  const first = firstOfLab(history);
+export function clusterIn(eventLog: EventLog): Cluster {
+  const first = firstOfLab(eventLog);
   return first !== undefined && startsCluster(first) ? clusterOf(first) : defaultCluster;
 }
 
 /** Whether the lab did not start the nodes, but joined them. The recording may then have gaps (gaps.ts). */
-export function isJoined(history: History): boolean {
-  const first = firstOfLab(history);
+export function isJoined(eventLog: EventLog): boolean {
+  const first = firstOfLab(eventLog);
   return first?.node === labLane && detailOf(first, "cluster").joined !== undefined;
 }
 
 /** Whether somebody worked on the cluster by hand in the simulator. It then has no processes or files. */
-export const isSimulatedLab = ({ lab }: History): boolean => detailOf(lab[0], "cluster").simulated === true;
+export const isSimulatedLab = ({ lab }: EventLog): boolean => detailOf(lab[0], "cluster").simulated === true;
 
 export const isStore = ({ kind }: Cluster): boolean => kind === defaultCluster.kind;
 
@@ -70,8 +70,8 @@ export function entryFor<Entry>(index: Readonly<Record<string, Entry>>, cluster:
 }
 
 /** The nodes in the order of the algorithm's file or scenario, which may put a coordinator first. */
-export function inOwnOrder<Node extends string>(history: History, nodes: readonly Node[]): Node[] {
-  const named = detailOf(firstOfLab(history), "cluster", "sketch").nodes ?? [];
+export function inOwnOrder<Node extends string>(eventLog: EventLog, nodes: readonly Node[]): Node[] {
+  const named = detailOf(firstOfLab(eventLog), "cluster", "sketch").nodes ?? [];
   const rank = (node: string) => (named.includes(node) ? named.indexOf(node) : named.length);
   return nodes.toSorted((a, b) => rank(a) - rank(b));
 }

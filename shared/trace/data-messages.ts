@@ -4,11 +4,11 @@
  * nothing.
  */
 import type { RecordedEvent } from "./event.ts";
-import type { History } from "./history.ts";
+import type { EventLog } from "./event-log.ts";
 import { readerOf } from "../kinds/readers.ts";
 
 /** Takes an end of a message. The kind is looked up each time, because a live history begins empty. */
 export const carriesDataIn =
-  (history: History) =>
+  (eventLog: EventLog) =>
   (end: RecordedEvent): boolean =>
-    readerOf(history).carriesData(end);
+    readerOf(eventLog).carriesData(end);

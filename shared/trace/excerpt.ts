@@ -2,7 +2,7 @@
 import type { TimeMs } from "../ids.ts";
 import { type Detail, labLane, type RecordedEvent } from "./event.ts";
 import { clusterOf, startsCluster } from "./cluster.ts";
-import { timeOrder } from "./history.ts";
+import { timeOrder } from "./event-log.ts";
 import { readerFor } from "../kinds/readers.ts";
 import { fieldOf } from "./typed.ts";
 

@@ -2,7 +2,7 @@
 import { duration } from "../text/time.ts";
 import { describeDiskFailure, type DiskDetail } from "../faults/describe-disk.ts";
 import type { Fault } from "./faults.ts";
-import { naturalOrder } from "./history.ts";
+import { naturalOrder } from "./event-log.ts";
 import { type ModelPartition, smallerSide } from "./network.ts";
 
 /** More nodes than this are counted instead of named. */

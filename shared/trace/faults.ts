@@ -14,7 +14,7 @@ import { memoise } from "../memoise.ts";
 import { duration } from "../text/time.ts";
 import { isTurn } from "./bands.ts";
 import { type Detail, labLane, type RecordedEvent } from "./event.ts";
-import { Following, type History, lowerBound, timeOrder } from "./history.ts";
+import { Following, type EventLog, lowerBound, timeOrder } from "./event-log.ts";
 import { foldNetwork, isReplacement, type ModelPartition, type NetworkState } from "./network.ts";
 import { isDown, type ModelNodeStatus, turnOf } from "./processes.ts";
 import { type DetailOf, typed } from "./typed.ts";
@@ -60,28 +60,28 @@ export const changesFaults = (event: RecordedEvent): boolean =>
   (event.node === labLane && (acts.has(event.name) || faultEvent(event.name)?.chip !== undefined));
 
 /** One phrase for each fault, including one that the event itself begins. The same array until the faults change. */
-export function faultsAt(history: History, moment: Moment): readonly string[] {
-  return periodAt(history, moment)?.faults ?? none;
+export function faultsAt(eventLog: EventLog, moment: Moment): readonly string[] {
+  return periodAt(eventLog, moment)?.faults ?? none;
 }
 
 /** The faults in force at a time; null means the end of the history. The same array until the faults change. */
-export function standingFaults(history: History, at: TimeMs | null): readonly Fault[] {
-  const period = at === null ? periodsIn(history).at(-1) : periodAt(history, { at, id: Infinity });
+export function standingFaults(eventLog: EventLog, at: TimeMs | null): readonly Fault[] {
+  const period = at === null ? periodsIn(eventLog).at(-1) : periodAt(eventLog, { at, id: Infinity });
   return period?.standing ?? none;
 }
 
 /** The faults in force at an event, including one that it begins. */
-export const standingAt = (history: History, moment: Moment): readonly Fault[] =>
-  periodAt(history, moment)?.standing ?? none;
+export const standingAt = (eventLog: EventLog, moment: Moment): readonly Fault[] =>
+  periodAt(eventLog, moment)?.standing ?? none;
 
-function periodAt(history: History, moment: Moment): Period | undefined {
-  const periods = periodsIn(history);
+function periodAt(eventLog: EventLog, moment: Moment): Period | undefined {
+  const periods = periodsIn(eventLog);
   return periods[lowerBound(periods, ({ from }) => timeOrder(from, moment) <= 0) - 1];
 }
 
 /** The faults at the moment `from`, if there are any, and each change of them until `to`. */
-export function faultsDuring(history: History, from: TimeMs, to: TimeMs): Period[] {
-  const worded = periodsIn(history).filter(
+export function faultsDuring(eventLog: EventLog, from: TimeMs, to: TimeMs): Period[] {
+  const worded = periodsIn(eventLog).filter(
     ({ faults }, index, all) => faults.join() !== (all[index - 1]?.faults ?? none).join(),
   );
   return worded.filter((period, index, all) => {
@@ -92,10 +92,10 @@ export function faultsDuring(history: History, from: TimeMs, to: TimeMs): Period
 
 const followerOf = memoise(follow);
 /** Each change of the faults, in the order of time. */
-export const periodsIn = (history: History): readonly Period[] => followerOf(history)();
+export const periodsIn = (eventLog: EventLog): readonly Period[] => followerOf(eventLog)();
 
-function follow(history: History): () => readonly Period[] {
-  const changes = new Map(history.lasting.filter(changesFaults).map((event) => [event.id, event]));
+function follow(eventLog: EventLog): () => readonly Period[] {
+  const changes = new Map(eventLog.lasting.filter(changesFaults).map((event) => [event.id, event]));
   let folded: Periods | null = null;
   const later = (event: RecordedEvent) => {
     if (!changesFaults(event)) return;
@@ -103,7 +103,7 @@ function follow(history: History): () => readonly Period[] {
     if (folded?.isBefore(event) === true) folded.take(event);
     else folded = null;
   };
-  const following = new Following(history, { later });
+  const following = new Following(eventLog, { later });
   return () => {
     following.catchUp();
     return (folded ??= new Periods([...changes.values()].sort(timeOrder))).all;

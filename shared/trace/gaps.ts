@@ -16,7 +16,7 @@ import { duration } from "../text/time.ts";
 import { type Band, bands } from "./bands.ts";
 import { isJoined } from "./cluster.ts";
 import type { RecordedEvent } from "./event.ts";
-import type { History } from "./history.ts";
+import type { EventLog } from "./event-log.ts";
 import { detailOf } from "./typed.ts";
 
 export type Gap = Extract<Band, { readonly kind: "gap" }>;
@@ -27,27 +27,27 @@ const gapsAmong = memoise((all: readonly Band[]): readonly Gap[] =>
 
 /** The gaps of all lanes that overlap a time, in the order in which they began. */
 export const gapsDuring = (
-  history: History,
+  eventLog: EventLog,
   from: TimeMs = -Infinity,
   to: TimeMs = Infinity,
-): readonly Gap[] => gapsAmong(bands(history)).filter((gap) => gap.from < to && (gap.to ?? Infinity) > from);
+): readonly Gap[] => gapsAmong(bands(eventLog)).filter((gap) => gap.from < to && (gap.to ?? Infinity) > from);
 
 /** The gap that one of the lab's events begins or reports. */
-export const gapOf = (history: History, { id }: RecordedEvent): Gap | undefined =>
-  gapsDuring(history).find(({ event, disconnected }) => event === id || disconnected === id);
+export const gapOf = (eventLog: EventLog, { id }: RecordedEvent): Gap | undefined =>
+  gapsDuring(eventLog).find(({ event, disconnected }) => event === id || disconnected === id);
 
 /** When the lab first heard the node. It hears the nodes that it starts itself from their beginning. */
-function heardFrom(history: History, node: string): TimeMs {
-  if (!isJoined(history)) return -Infinity;
+function heardFrom(eventLog: EventLog, node: string): TimeMs {
+  if (!isJoined(eventLog)) return -Infinity;
   const isFirst = (event: RecordedEvent) => detailOf(event, "connected").node === node;
-  const connected = history.lasting.find(isFirst) ?? history.lab.find(isFirst);
-  return Math.min(connected?.at ?? Infinity, history.lane(node as NodeId)[0]?.at ?? Infinity);
+  const connected = eventLog.lasting.find(isFirst) ?? eventLog.lab.find(isFirst);
+  return Math.min(connected?.at ?? Infinity, eventLog.lane(node as NodeId)[0]?.at ?? Infinity);
 }
 
 /** Why the recording may lack events of a node between two times; null when it has them all. */
-export function blindSpot(history: History, node: string, from: TimeMs, to: TimeMs): Gap | "before" | null {
-  const gap = gapsDuring(history, from, to).find((each) => each.node === node);
-  return gap ?? (from < heardFrom(history, node) ? "before" : null);
+export function blindSpot(eventLog: EventLog, node: string, from: TimeMs, to: TimeMs): Gap | "before" | null {
+  const gap = gapsDuring(eventLog, from, to).find((each) => each.node === node);
+  return gap ?? (from < heardFrom(eventLog, node) ? "before" : null);
 }
 
 /** A message is taken to be under way for at most this long. */
@@ -57,12 +57,12 @@ const flightMs = 2_000;
  * Why the recording lacks the other end of a send or a receive: "in a gap of node-2". Null when it has that end or the
  * loss of the message, and when no gap explains it.
  */
-export function hiddenEnd(history: History, { type, message, peer, at }: RecordedEvent): string | null {
-  if (message === undefined || peer === undefined || !isJoined(history)) return null;
+export function hiddenEnd(eventLog: EventLog, { type, message, peer, at }: RecordedEvent): string | null {
+  if (message === undefined || peer === undefined || !isJoined(eventLog)) return null;
   const isSend = type === "send";
-  const other = isSend ? (history.receives(message)[0] ?? history.lost(message)) : history.send(message);
+  const other = isSend ? (eventLog.receives(message)[0] ?? eventLog.lost(message)) : eventLog.send(message);
   if (other !== undefined) return null;
-  const spot = blindSpot(history, peer, isSend ? at : at - flightMs, isSend ? at + flightMs : at);
+  const spot = blindSpot(eventLog, peer, isSend ? at : at - flightMs, isSend ? at + flightMs : at);
   if (spot === null) return null;
   return spot === "before" ? `before the lab heard ${peer}` : `in a gap of ${peer}`;
 }
@@ -96,11 +96,11 @@ export const describeGaps = (gaps: readonly Pick<Gap, "node">[]): string =>
   `${gaps.length === 1 ? "a gap" : `${gaps.length} gaps`} of ${listed([...new Set(gaps.map(({ node }) => node))])}`;
 
 /** The gaps that may hide a chain of messages between two events. */
-export const gapsBetween = (history: History, a: RecordedEvent, b: RecordedEvent): readonly Gap[] =>
-  gapsDuring(history, Math.min(a.at, b.at), Math.max(a.at, b.at));
+export const gapsBetween = (eventLog: EventLog, a: RecordedEvent, b: RecordedEvent): readonly Gap[] =>
+  gapsDuring(eventLog, Math.min(a.at, b.at), Math.max(a.at, b.at));
 
 /** The cones of an event that may reach further than the recording shows. */
-export const conesWithGaps = (history: History, { at }: RecordedEvent): readonly ("past" | "future")[] => [
-  ...(gapsDuring(history, -Infinity, at).length > 0 ? ["past" as const] : []),
-  ...(gapsDuring(history, at, Infinity).length > 0 ? ["future" as const] : []),
+export const conesWithGaps = (eventLog: EventLog, { at }: RecordedEvent): readonly ("past" | "future")[] => [
+  ...(gapsDuring(eventLog, -Infinity, at).length > 0 ? ["past" as const] : []),
+  ...(gapsDuring(eventLog, at, Infinity).length > 0 ? ["future" as const] : []),
 ];

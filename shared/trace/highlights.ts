@@ -2,29 +2,29 @@
 import { memoise } from "../memoise.ts";
 import { listOf } from "./event-list.ts";
 import type { RecordedEvent } from "./event.ts";
-import type { History } from "./history.ts";
+import type { EventLog } from "./event-log.ts";
 import { failureOf, guessedMessage, guessedOrder, inferredOrder, guessesOf } from "./imported.ts";
 import { type Trace, tracesOf } from "./traces.ts";
 
-const listsOf = memoise((history: History) => ({
-  failures: listOf(history, (event) => failureOf(event) !== null),
-  guessed: listOf(history, (event) => guessesOf(event).length > 0),
+const listsOf = memoise((eventLog: EventLog) => ({
+  failures: listOf(eventLog, (event) => failureOf(event) !== null),
+  guessed: listOf(eventLog, (event) => guessesOf(event).length > 0),
 }));
 
 /** In the order of time. A recording of the lab has none, and is not searched. */
-export const failuresIn = (history: History): readonly RecordedEvent[] =>
-  history.lab.length > 0 ? [] : listsOf(history).failures();
+export const failuresIn = (eventLog: EventLog): readonly RecordedEvent[] =>
+  eventLog.lab.length > 0 ? [] : listsOf(eventLog).failures();
 
-export const guessedIn = (history: History): readonly RecordedEvent[] =>
-  history.lab.length > 0 ? [] : listsOf(history).guessed();
+export const guessedIn = (eventLog: EventLog): readonly RecordedEvent[] =>
+  eventLog.lab.length > 0 ? [] : listsOf(eventLog).guessed();
 
 /** Whether any order of the session rests on a guess. */
-export const hasGuessedOrder = (history: History): boolean =>
-  guessedIn(history).some((event) => (guessedMessage(event) ?? guessedOrder(event)) !== null);
+export const hasGuessedOrder = (eventLog: EventLog): boolean =>
+  guessedIn(eventLog).some((event) => (guessedMessage(event) ?? guessedOrder(event)) !== null);
 
 /** Whether the session comes from a log without messages. Events that no arrows connect may then still be ordered. */
-export const lacksMessages = (history: History): boolean =>
-  guessedIn(history).some((event) =>
+export const lacksMessages = (eventLog: EventLog): boolean =>
+  guessedIn(eventLog).some((event) =>
     (guessedMessage(event) ?? guessedOrder(event))?.startsWith(inferredOrder),
   );
 
@@ -37,9 +37,9 @@ const rank = ({ messages, failures }: Trace): number => messages + Math.sign(fai
  * The trace that a session opens with: the first one with messages and a failure, or else the one with the most
  * messages. Null when all events are shown together.
  */
-export function firstTrace(history: History): Trace | null {
-  const all = tracesOf(history);
-  const fit = all.length > 1 && all.length <= together.tracesMax && history.size <= together.eventsMax;
+export function firstTrace(eventLog: EventLog): Trace | null {
+  const all = tracesOf(eventLog);
+  const fit = all.length > 1 && all.length <= together.tracesMax && eventLog.size <= together.eventsMax;
   if (all.length === 0 || fit) return null;
   return (
     all.find(({ messages, failures }) => messages > 0 && failures > 0) ??

@@ -3,22 +3,22 @@ import type { Key, NodeId, TimeMs } from "../ids.ts";
 import { readerOf } from "../kinds/readers.ts";
 import { isJoined } from "./cluster.ts";
 import { blindSpot } from "./gaps.ts";
-import type { History } from "./history.ts";
+import type { EventLog } from "./event-log.ts";
 import { copiesOf, type Copy, type KeyCopies } from "./versions.ts";
 
 /** `owners` are the nodes that should have the key at that moment. */
 export function copiesAt(
-  history: History,
+  eventLog: EventLog,
   key: Key,
   at: TimeMs | null,
   owners: readonly NodeId[] = [],
 ): KeyCopies {
-  const versions = readerOf(history).versionsAt(history, key, at);
+  const versions = readerOf(eventLog).versionsAt(eventLog, key, at);
   const all = copiesOf(versions, owners);
-  if (!isJoined(history)) return all;
-  const unknownAt = history.lanes.filter((node) => {
+  if (!isJoined(eventLog)) return all;
+  const unknownAt = eventLog.lanes.filter((node) => {
     const since = versions.stored.get(node)?.at(-1)?.event.at ?? -Infinity;
-    return blindSpot(history, node, since, at ?? Infinity) !== null;
+    return blindSpot(eventLog, node, since, at ?? Infinity) !== null;
   });
   const copies = all.copies.map((copy): Copy =>
     unknownAt.includes(copy.node) ? { node: copy.node, versions: [], missing: [], isUnknown: true } : copy,

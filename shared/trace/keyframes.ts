@@ -10,7 +10,7 @@ import type { NodeId, TimeMs } from "../ids.ts";
 import { startsCluster } from "./cluster.ts";
 import { labLane, type EventOperation, type RecordedEvent } from "./event.ts";
 import { changesFaults } from "./faults.ts";
-import { insertSorted, type Keyframe, lowerBound, type Opening, timeOrder } from "./history.ts";
+import { insertSorted, type Keyframe, lowerBound, type Opening, timeOrder } from "./event-log.ts";
 import { copyOf, emptyState, fold, lastingSubjectOf, pack, type State } from "./state.ts";
 import { isCut } from "./mismatch.ts";
 import { isBlindSpot } from "./outside.ts";

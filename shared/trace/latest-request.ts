@@ -4,7 +4,7 @@ import { readerOf } from "../kinds/readers.ts";
 import { memoise } from "../memoise.ts";
 import { listOf } from "./event-list.ts";
 import type { RecordedEvent } from "./event.ts";
-import { type History, lowerBound } from "./history.ts";
+import { type EventLog, lowerBound } from "./event-log.ts";
 import { modelAt } from "./model.ts";
 import { beginsStrong, isRequest, requestOf } from "./requests.ts";
 import { noSubject, type Subject } from "./subject.ts";
@@ -14,9 +14,9 @@ import { detailOf } from "./typed.ts";
 const arrives = ({ name, type, key }: RecordedEvent): boolean =>
   name === "request" && type === "local" && key !== undefined;
 
-const allRequests = memoise((history: History) => listOf(history, arrives));
-const ownRequests = memoise((history: History) =>
-  listOf(history, (event) => arrives(event) && detailOf(event, "request").load !== true),
+const allRequests = memoise((eventLog: EventLog) => listOf(eventLog, arrives));
+const ownRequests = memoise((eventLog: EventLog) =>
+  listOf(eventLog, (event) => arrives(event) && detailOf(event, "request").load !== true),
 );
 
 /** Nobody can follow this many requests within `holdMs`. */
@@ -34,38 +34,38 @@ function isBusy(requests: readonly RecordedEvent[], at: TimeMs): boolean {
 }
 
 /** True while clients other than the load send more requests than anybody can follow. */
-export const hasBusyClients = (history: History): boolean => isBusy(ownRequests(history)(), history.last);
+export const hasBusyClients = (eventLog: EventLog): boolean => isBusy(ownRequests(eventLog)(), eventLog.last);
 
 /** The load counts only until somebody else has sent a request. */
-export function latestRequest(history: History, at: TimeMs): RecordedEvent | undefined {
-  const own = ownRequests(history)();
-  const requests = countUntil(own, at) > 0 ? own : allRequests(history)();
+export function latestRequest(eventLog: EventLog, at: TimeMs): RecordedEvent | undefined {
+  const own = ownRequests(eventLog)();
+  const requests = countUntil(own, at) > 0 ? own : allRequests(eventLog)();
   const latest = requests[countUntil(requests, at) - 1];
   if (latest === undefined || !isBusy(requests, at)) return latest;
   return requests[countUntil(requests, latest.at - (latest.at % holdMs)) - 1] ?? requests[0];
 }
 
 /** The keys of all requests, the latest first. Those that only the load has used come last. */
-export function usedKeys(history: History): Subject[] {
-  const requests = [...allRequests(history)(), ...ownRequests(history)()].toReversed();
+export function usedKeys(eventLog: EventLog): Subject[] {
+  const requests = [...allRequests(eventLog)(), ...ownRequests(eventLog)()].toReversed();
   const byKey = Map.groupBy(requests, (event) => `${beginsStrong(event)} ${event.key}`);
-  return [...byKey.values()].map(([latest]) => ({ ...subjectOfEvent(history, latest!), request: null }));
+  return [...byKey.values()].map(([latest]) => ({ ...subjectOfEvent(eventLog, latest!), request: null }));
 }
 
 /** The key and the request of an event, as far as it has them. */
-export function subjectOfEvent(history: History, event: RecordedEvent): Subject {
+export function subjectOfEvent(eventLog: EventLog, event: RecordedEvent): Subject {
   const request = requestOf(event) ?? null;
-  const arrival = request === null ? undefined : eventsOfRequest(history, request).find(isRequest);
+  const arrival = request === null ? undefined : eventsOfRequest(eventLog, request).find(isRequest);
   const isStrong = event.op === "consensus" || beginsStrong(arrival ?? event);
   return { key: event.key ?? arrival?.key ?? null, isStrong, request, span: null };
 }
 
 /** A key that is only named is strong if its latest write was. Without a write, its latest read or the settings decide. */
-export function subjectOfKey(history: History, key: Key): Subject {
-  const events = eventsOfKey(history, key);
+export function subjectOfKey(eventLog: EventLog, key: Key): Subject {
+  const events = eventsOfKey(eventLog, key);
   const latest = events.findLast((event) => arrives(event) && event.op !== "get") ?? events.findLast(arrives);
   const isStrong = latest
     ? beginsStrong(latest)
-    : readerOf(history).isStrong(modelAt(history, null), key, "");
+    : readerOf(eventLog).isStrong(modelAt(eventLog, null), key, "");
   return { ...noSubject, key, isStrong };
 }

@@ -1,13 +1,13 @@
 /** Decides whether an event is what somebody searches for. */
 import type { EventOperation, RecordedEvent } from "./event.ts";
-import type { History } from "./history.ts";
+import type { EventLog } from "./event-log.ts";
 import { hostOf, traceOf } from "./imported.ts";
 import { queryOf, type QueryScope, termsOf } from "./query.ts";
 import { laneName } from "./sketched.ts";
 
 /** `lane` is the id of a node, or the name that a sketch or an imported file has for it. */
-export const isInLane = (history: History, event: RecordedEvent, lane: string): boolean =>
-  event.node === lane || (hostOf(event) ?? laneName(history, event.node)) === lane;
+export const isInLane = (eventLog: EventLog, event: RecordedEvent, lane: string): boolean =>
+  event.node === lane || (hostOf(event) ?? laneName(eventLog, event.node)) === lane;
 
 /** `id` is that of a request or of a trace. A file may write the latter in capitals, but the import does not. */
 export const isOfRequest = (event: RecordedEvent, id: string): boolean =>

@@ -11,7 +11,7 @@
 import type { VectorClock } from "../clock/vector-clock.ts";
 import type { NodeId } from "../ids.ts";
 import type { RecordedEvent } from "./event.ts";
-import { programOrder } from "./history.ts";
+import { programOrder } from "./event-log.ts";
 import { detailOf } from "./typed.ts";
 
 /** How a node's clock contradicts the truth. `sentence` is for people. */

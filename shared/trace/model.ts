@@ -16,7 +16,7 @@ import type { NodeId, TimeMs } from "../ids.ts";
 import { memoise } from "../memoise.ts";
 import type { DataOperation } from "../node/types.ts";
 import type { RecordedEvent } from "./event.ts";
-import { Following, type History, insertSorted, joined, lowerBound, timeOrder } from "./history.ts";
+import { Following, type EventLog, insertSorted, joined, lowerBound, timeOrder } from "./event-log.ts";
 import { type ModelNode, type OperationCounts, rateWindowMs } from "./fold.ts";
 import {
   copyOf,
@@ -44,7 +44,7 @@ interface Checkpoint {
 
 /** All events of a history in the order of time, with copies of the folded state. */
 class Folding {
-  readonly #history: History;
+  readonly #eventLog: EventLog;
   readonly #following: Following;
   #order: RecordedEvent[] = [];
   /** Copies made here, and those that came with pieces of the past. */
@@ -55,9 +55,9 @@ class Folding {
   #tip: Checkpoint | null = null;
   #last: { version: number; at: TimeMs | null; model: SessionModel } | null = null;
 
-  constructor(history: History) {
-    this.#history = history;
-    this.#following = new Following(history, {
+  constructor(eventLog: EventLog) {
+    this.#eventLog = eventLog;
+    this.#following = new Following(eventLog, {
       again: () => this.#forget(),
       earlier: (events) => this.#putBefore(events),
       later: (event) => this.#take(event),
@@ -65,15 +65,15 @@ class Folding {
   }
 
   modelAt(at: TimeMs | null): SessionModel {
-    const history = this.#history;
-    if (this.#last?.version === history.version && this.#last.at === at) return this.#last.model;
+    const eventLog = this.#eventLog;
+    if (this.#last?.version === eventLog.version && this.#last.at === at) return this.#last.model;
     this.#following.catchUp();
     this.#takeKeyframes();
     this.#advance(this.#order.length - unsettled);
-    const time = at ?? history.last;
+    const time = at ?? eventLog.last;
     const end = at === null ? this.#order.length : lowerBound(this.#order, (event) => event.at <= time);
-    const model = seal(this.#stateAfter(end), time, history.lanes);
-    this.#last = { version: history.version, at, model };
+    const model = seal(this.#stateAfter(end), time, eventLog.lanes);
+    this.#last = { version: eventLog.version, at, model };
     return model;
   }
 
@@ -102,7 +102,7 @@ class Folding {
   }
 
   #takeKeyframes(): void {
-    const { keyframes } = this.#history;
+    const { keyframes } = this.#eventLog;
     // States that were folded without the first keyframe began with nothing.
     if (this.#keyframes === 0 && keyframes.length > 0) [this.#checkpoints, this.#tip] = [[], null];
     for (const keyframe of keyframes.slice(this.#keyframes)) {
@@ -114,7 +114,7 @@ class Folding {
   }
 
   get #isWhole(): boolean {
-    return this.#history.wholeFrom === null;
+    return this.#eventLog.wholeFrom === null;
   }
 
   /** A private copy of the newest checkpoint at or before `end`; of the first one if none is that early. */
@@ -167,7 +167,8 @@ function seal(state: State, at: TimeMs, lanes: readonly NodeId[]): SessionModel 
   return modelOf(state, common);
 }
 
-const foldingOf = memoise((history: History) => new Folding(history));
+const foldingOf = memoise((eventLog: EventLog) => new Folding(eventLog));
 
 /** The model at a moment; null for the end of the history, which is now while it is live. */
-export const modelAt = (history: History, at: TimeMs | null): SessionModel => foldingOf(history).modelAt(at);
+export const modelAt = (eventLog: EventLog, at: TimeMs | null): SessionModel =>
+  foldingOf(eventLog).modelAt(at);

@@ -6,7 +6,7 @@
  */
 import type { NodeId } from "../ids.ts";
 import type { RecordedEvent } from "./event.ts";
-import { naturalOrder } from "./history.ts";
+import { naturalOrder } from "./event-log.ts";
 import { type DetailOf, typed } from "./typed.ts";
 
 export interface NetworkState {

@@ -9,7 +9,7 @@
 import type { NodeId, TimeMs } from "../ids.ts";
 import type { RecordedEvent } from "./event.ts";
 import type { Belief } from "./fold.ts";
-import type { History } from "./history.ts";
+import type { EventLog } from "./event-log.ts";
 import type { MemberStatus } from "./names.ts";
 import { isRestated } from "./present.ts";
 import { eventsOfMember } from "./subjects.ts";
@@ -35,8 +35,8 @@ const compare = (a: Claim, b: Claim) =>
   a.incarnation - b.incarnation || severity[a.status] - severity[b.status];
 
 /** Returns null while no node has said anything about the member, and when the news spread unrecorded. */
-export function newsOf(history: History, about: NodeId, at: TimeMs | null): News | null {
-  const changes = eventsOfMember(history, about).filter(
+export function newsOf(eventLog: EventLog, about: NodeId, at: TimeMs | null): News | null {
+  const changes = eventsOfMember(eventLog, about).filter(
     (event) => event.node !== about && (at === null || event.at <= at),
   );
   let newest: Claim | null = null;

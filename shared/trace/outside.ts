@@ -7,7 +7,7 @@ import { memoise } from "../memoise.ts";
 import { bands } from "./bands.ts";
 import { listOf } from "./event-list.ts";
 import type { RecordedEvent, TraceEvent } from "./event.ts";
-import { type History, timeOrder } from "./history.ts";
+import { type EventLog, timeOrder } from "./event-log.ts";
 import { detailOf, fieldOf, isLocal } from "./typed.ts";
 
 export const isHeartbeat = ({ op, message }: RecordedEvent): boolean =>
@@ -32,11 +32,11 @@ export const isLostAnswer = (event: TraceEvent): boolean => isLocal(event, "answ
 /** Returns the events of one kind in the order of time, with those from before the part that is held. */
 export function lastingList(
   isWanted: (event: RecordedEvent) => boolean,
-): (history: History) => readonly RecordedEvent[] {
-  const listIn = memoise((history: History) => listOf(history, isWanted));
-  return (history) => {
-    const earlier = history.lasting.filter((event) => isWanted(event) && !history.event(event.id));
-    const own = listIn(history)();
+): (eventLog: EventLog) => readonly RecordedEvent[] {
+  const listIn = memoise((eventLog: EventLog) => listOf(eventLog, isWanted));
+  return (eventLog) => {
+    const earlier = eventLog.lasting.filter((event) => isWanted(event) && !eventLog.event(event.id));
+    const own = listIn(eventLog)();
     return earlier.length === 0 ? own : [...earlier, ...own].sort(timeOrder);
   };
 }
@@ -60,24 +60,24 @@ const lookUpMs = 1_000;
 const blindSpotsIn = lastingList(isBlindSpot);
 
 /** The lab stops the bytes of an unknown sender while any link into their target is cut. */
-const stopsUnknown = (history: History, from: TimeMs, to: TimeMs): boolean =>
-  bands(history).some(
+const stopsUnknown = (eventLog: EventLog, from: TimeMs, to: TimeMs): boolean =>
+  bands(eventLog).some(
     (band) =>
       band.kind === "partition" &&
       band.from <= from &&
       to <= (band.to ?? Infinity) &&
-      history.lanes.every((node) => band.cut.some((link) => link.endsWith(`>${node}`))),
+      eventLog.lanes.every((node) => band.cut.some((link) => link.endsWith(`>${node}`))),
   );
 
 /**
  * Why the recorded bytes between two moments may not be all, as a clause; null when they are. A bypass counts for the
  * whole session, because the lab finds it late and reports it once. An unknown sender counts from its first bytes on.
  */
-export function blindnessOf(history: History, from = -Infinity, to = Infinity): string | null {
-  const all = blindSpotsIn(history);
+export function blindnessOf(eventLog: EventLog, from = -Infinity, to = Infinity): string | null {
+  const all = blindSpotsIn(eventLog);
   const found = all.find((event, index) => {
     if (detailOf(event, "misbehaved").kind === "bypass") return true;
-    if (event.name === "misbehaved") return event.at <= to + lookUpMs && !stopsUnknown(history, from, to);
+    if (event.name === "misbehaved") return event.at <= to + lookUpMs && !stopsUnknown(eventLog, from, to);
     const { what } = detailOf(event, "limited");
     const end = all.slice(index).find((each) => fieldOf(each, "isOver") && fieldOf(each, "what") === what);
     return event !== end && event.at <= to && (end?.at ?? Infinity) >= from;
@@ -86,12 +86,12 @@ export function blindnessOf(history: History, from = -Infinity, to = Infinity): 
 }
 
 /** Whether a page has left out operations before this moment. A recording has them all. */
-export const lacksOperations = (history: History, until: TimeMs): boolean =>
-  blindSpotsIn(history).some((each) => each.at <= until && detailOf(each, "limited").what === "excerpt");
+export const lacksOperations = (eventLog: EventLog, until: TimeMs): boolean =>
+  blindSpotsIn(eventLog).some((each) => each.at <= until && detailOf(each, "limited").what === "excerpt");
 
 /** How to read a cone of real servers. It is said wherever one is shown. */
-export function coneCaveat(history: History): string {
-  const blindness = blindnessOf(history);
+export function coneCaveat(eventLog: EventLog): string {
+  const blindness = blindnessOf(eventLog);
   const limit =
     blindness === null
       ? "What clients carry from node to node is not counted."

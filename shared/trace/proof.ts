@@ -5,7 +5,7 @@
 import { memoise } from "../memoise.ts";
 import { listOf } from "./event-list.ts";
 import { type Json, labLane, type RecordedEvent } from "./event.ts";
-import type { History } from "./history.ts";
+import type { EventLog } from "./event-log.ts";
 import { labEvents, type proofRoles } from "./names.ts";
 import { object } from "./schema.ts";
 import { withoutAbsent } from "../fields.ts";
@@ -66,11 +66,11 @@ export function proofOf(detail: Json | undefined): Proof | null {
   };
 }
 
-const eventsIn = memoise((history: History) => listOf(history, isProof));
+const eventsIn = memoise((eventLog: EventLog) => listOf(eventLog, isProof));
 
 /** The proofs of a session, each with the lab's event that reports it. The first is the one to show. */
-export const proofsIn = (history: History): (Proof & { readonly event: RecordedEvent })[] =>
-  [...history.lasting.filter(isProof), ...eventsIn(history)()].flatMap((event) => {
+export const proofsIn = (eventLog: EventLog): (Proof & { readonly event: RecordedEvent })[] =>
+  [...eventLog.lasting.filter(isProof), ...eventsIn(eventLog)()].flatMap((event) => {
     const proof = proofOf(event.detail);
     return proof === null ? [] : [{ ...proof, event }];
   });

@@ -8,14 +8,14 @@ import { parseDuration } from "../text/duration.ts";
 import type { Causality, Relation } from "./causality.ts";
 import { text, texts } from "./detail.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
-import { History } from "./history.ts";
+import { EventLog } from "./event-log.ts";
 import { failureOf, guessesOf, hostOf, traceOf } from "./imported.ts";
 import { laneName } from "./sketched.ts";
 import { detailOf, fieldOf, isLocal } from "./typed.ts";
 
 /** The session that is searched. Without `order`, causal relations cannot be asked for. */
 export interface QueryScope {
-  readonly history: Pick<History, "first" | "event">;
+  readonly eventLog: Pick<EventLog, "first" | "event">;
   readonly order?: Causality;
 }
 
@@ -52,7 +52,7 @@ const pattern =
   };
 
 const writtenNameOf = (node: string | undefined, scope: QueryScope | undefined) =>
-  node !== undefined && scope?.history instanceof History ? laneName(scope.history, node) : node;
+  node !== undefined && scope?.eventLog instanceof EventLog ? laneName(scope.eventLog, node) : node;
 
 /** node-2 is also called n2, and a lane of a sketch or an import has the name in its file. */
 const namesOf = (node: string | undefined, scope: QueryScope | undefined) => [
@@ -70,7 +70,7 @@ const time =
     const [, hours = 0, minutes, seconds] = /^(?:(\d+):)?(\d+):(\d\d(?:\.\d+)?)$/.exec(value) ?? [];
     const limit = parseDuration(minutes === undefined ? value : `${hours}h${minutes}m${seconds}s`);
     if (limit === null) return "takes a time since the first event, like 250ms, 12s or 1:30";
-    return ({ at }) => isWanted(at - (scope?.history.first ?? 0), limit);
+    return ({ at }) => isWanted(at - (scope?.eventLog.first ?? 0), limit);
   };
 
 const related =
@@ -79,7 +79,7 @@ const related =
     const id = Number(value);
     if (scope?.order === undefined) return "cannot be used in this search";
     if (value === "selected") return "needs a selected event, or the number of an event";
-    if (scope.history.event(id) === undefined)
+    if (scope.eventLog.event(id) === undefined)
       return `takes the number of an event, and ${value} is not among these events`;
     const { order } = scope;
     // As in the counts of a light cone, only what nodes did is related.

@@ -1,7 +1,7 @@
 /** How the events of one kind of node are read. Each kind fills this in, and ../kinds/readers.ts picks the session's. */
 import type { Key, NodeId, TimeMs } from "../ids.ts";
 import type { RecordedEvent } from "./event.ts";
-import type { History } from "./history.ts";
+import type { EventLog } from "./event-log.ts";
 import type { SessionModel } from "./state.ts";
 import { type Carrier, type KeyCopies, type KeyVersions, orderedVersionsAt } from "./versions.ts";
 import { reasonOf } from "./words.ts";
@@ -38,14 +38,14 @@ export interface TraceReader {
    * Null when the general sentence is enough. For a message it follows the general one, unless the lab does not see
    * inside: then it is the whole sentence, for any event.
    */
-  sentence(event: RecordedEvent, history: History): string | null;
+  sentence(event: RecordedEvent, eventLog: EventLog): string | null;
   /** For an event of the lab. Null when the general sentence is right. */
-  readonly labSentence?: (event: RecordedEvent, history: History) => string | null;
+  readonly labSentence?: (event: RecordedEvent, eventLog: EventLog) => string | null;
   /**
    * A few words for an event or a message on a node's lane, in the terms of the user's code; null when it has none. `most`:
    * the letters that the body of a message may take. Absent when the general words for keys and values fit the kind.
    */
-  readonly words?: (history: History, event: RecordedEvent, most: number) => string | null;
+  readonly words?: (eventLog: EventLog, event: RecordedEvent, most: number) => string | null;
   /** The words beside an event's sign, for a kind without `words`. Null when its name says enough. */
   label(event: RecordedEvent): string | null;
   /** The whole detail of an event that has one, on one line. */
@@ -57,15 +57,15 @@ export interface TraceReader {
   /** The messages with which a node refuses a request, each with the reason as a clause. */
   readonly refusals: ReadonlyMap<string, string>;
 
-  roles(history: History, node: NodeId): Role[];
-  cuts(history: History): Cut[];
+  roles(eventLog: EventLog, node: NodeId): Role[];
+  cuts(eventLog: EventLog): Cut[];
   /** What the node that started at this moment found on its disk, apart from keys. */
-  kept(history: History, node: NodeId, at: TimeMs): string | null;
+  kept(eventLog: EventLog, node: NodeId, at: TimeMs): string | null;
 
   /** Null means the end of the history. */
-  versionsAt(history: History, key: Key, at: TimeMs | null): KeyVersions;
+  versionsAt(eventLog: EventLog, key: Key, at: TimeMs | null): KeyVersions;
   /** The copies of a key that a consensus protocol keeps; null for any other key. `model` is that of the moment `at`. */
-  strongCopiesAt(history: History, model: SessionModel, key: Key, at: TimeMs | null): KeyCopies | null;
+  strongCopiesAt(eventLog: EventLog, model: SessionModel, key: Key, at: TimeMs | null): KeyCopies | null;
   /** Whether a request for the key goes through a consensus protocol. With an empty `consistency`, the cluster decides. */
   isStrong(model: SessionModel, key: string, consistency: string): boolean;
   /** The nodes that should have a key. */
@@ -75,7 +75,7 @@ export interface TraceReader {
     key: Key,
   ): readonly NodeId[];
   /** What brought a node the version of a key that it stored at this event. */
-  carrierOf(history: History, key: Key, stored: RecordedEvent): Carrier;
+  carrierOf(eventLog: EventLog, key: Key, stored: RecordedEvent): Carrier;
   /** The node that leads the strong requests for a key; null when none does. */
   leaderOf(model: SessionModel, key: Key): { readonly node: NodeId; readonly term: number } | null;
   /** "leader" or "leads groups 0, 2"; null for a node that leads nothing. */
@@ -85,7 +85,7 @@ export interface TraceReader {
   /** The settings that a person needs to know first. */
   describeSettings(model: SessionModel): string[];
   /** Brings the indexes up to date that only this kind has. */
-  updateIndexes(history: History): void;
+  updateIndexes(eventLog: EventLog): void;
 }
 
 /** For a kind that has only the common events. */

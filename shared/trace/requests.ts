@@ -2,7 +2,7 @@
 import type { RequestId } from "../ids.ts";
 import { text } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
-import { type History, timeOrder } from "./history.ts";
+import { type EventLog, timeOrder } from "./event-log.ts";
 import { eventsOfRequest } from "./subjects.ts";
 import { detailOf, fieldOf } from "./typed.ts";
 
@@ -39,13 +39,13 @@ export interface Flow {
 }
 
 /** One step for each message of the request. Null when the history does not have its beginning. */
-export function messageFlowOf(history: History, request: RequestId): Flow | null {
-  const events = eventsOfRequest(history, request);
+export function messageFlowOf(eventLog: EventLog, request: RequestId): Flow | null {
+  const events = eventsOfRequest(eventLog, request);
   const [began, reply] = [events.find(isRequest), events.find(isReply)];
   const steps = events
     .filter(({ type }) => type === "send")
     .map((first): FlowStep => {
-      const [last] = history.receives(first.message!);
+      const [last] = eventLog.receives(first.message!);
       const isLate = last !== undefined && reply !== undefined && timeOrder(last, reply) > 0;
       return { label: `${first.name}, ${first.node} to ${first.peer ?? "a node"}`, first, last, isLate };
     });

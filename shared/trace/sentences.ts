@@ -4,7 +4,7 @@ import { siblingsNote } from "./describe-version.ts";
 import { text } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
 import { listed } from "../text/listed.ts";
-import type { History } from "./history.ts";
+import type { EventLog } from "./event-log.ts";
 import { isWritten } from "./imported.ts";
 import { readerOf } from "../kinds/readers.ts";
 import { labSentence } from "./lab-sentences.ts";
@@ -19,51 +19,51 @@ import { detailOf, fieldOf, typed } from "./typed.ts";
 
 export { stepText } from "./lab-sentences.ts";
 
-export function sentenceOf(event: RecordedEvent, history: History): string {
-  if (isSketched(history)) return sketchSentence(event, history);
-  if (isWritten(event)) return writtenSentence(event, history);
-  const gap = event.op === "lab" && event.name === "gap" ? gapOf(history, event) : undefined;
+export function sentenceOf(event: RecordedEvent, eventLog: EventLog): string {
+  if (isSketched(eventLog)) return sketchSentence(event, eventLog);
+  if (isWritten(event)) return writtenSentence(event, eventLog);
+  const gap = event.op === "lab" && event.name === "gap" ? gapOf(eventLog, event) : undefined;
   if (gap !== undefined) return gapSentence(gap);
-  const reader = readerOf(history);
-  const observed = reader.seesInside ? null : reader.sentence(event, history);
+  const reader = readerOf(eventLog);
+  const observed = reader.seesInside ? null : reader.sentence(event, eventLog);
   if (observed !== null) return observed;
   if (event.op === "lab")
-    return reader.labSentence?.(event, history) ?? labSentence(event, isSimulatedLab(history));
+    return reader.labSentence?.(event, eventLog) ?? labSentence(event, isSimulatedLab(eventLog));
   const about = event.key === undefined ? "" : ` for key ${event.key}`;
   const peer = event.peer ?? "a node not yet known";
   const explained = (sentence: string) =>
-    `${sentence} ${reader.sentence(event, history) ?? payloadSentence(event)}`.trimEnd();
+    `${sentence} ${reader.sentence(event, eventLog) ?? payloadSentence(event)}`.trimEnd();
   switch (event.type) {
     case "send":
-      return explained(`${event.node} sent ${event.name}${about} to ${peer}${fateOf(event, history)}.`);
+      return explained(`${event.node} sent ${event.name}${about} to ${peer}${fateOf(event, eventLog)}.`);
     case "receive":
       return explained(
-        `${event.node} received ${event.name}${about} from ${peer}${latencyOf(event, history)}.`,
+        `${event.node} received ${event.name}${about} from ${peer}${latencyOf(event, eventLog)}.`,
       );
     case "lost":
       return `${event.name}${about} from ${event.node} to ${peer} was lost: ${reasonOf(event)}.`;
     case "local":
-      return `${isRestated(event) ? "At an earlier time, which is not recorded: " : ""}${reader.sentence(event, history) ?? localSentence(event)}`;
+      return `${isRestated(event) ? "At an earlier time, which is not recorded: " : ""}${reader.sentence(event, eventLog) ?? localSentence(event)}`;
     default:
       return event.type satisfies never;
   }
 }
 
-function fateOf(send: RecordedEvent, history: History): string {
+function fateOf(send: RecordedEvent, eventLog: EventLog): string {
   if (send.message === undefined) return "";
-  const receives = history.receives(send.message);
+  const receives = eventLog.receives(send.message);
   if (receives.length > 1) return `, which arrived ${receives.length} times`;
   if (receives.length === 1) return "";
-  const hidden = hiddenEnd(history, send);
+  const hidden = hiddenEnd(eventLog, send);
   if (hidden !== null) return `; it may have arrived ${hidden}`;
-  const lost = history.lost(send.message);
+  const lost = eventLog.lost(send.message);
   return lost === undefined ? ", and no arrival is recorded" : `, but it was lost: ${reasonOf(lost)}`;
 }
 
-function latencyOf(receive: RecordedEvent, history: History): string {
-  const send = receive.message === undefined ? undefined : history.send(receive.message);
+function latencyOf(receive: RecordedEvent, eventLog: EventLog): string {
+  const send = receive.message === undefined ? undefined : eventLog.send(receive.message);
   if (send !== undefined) return `, ${duration(receive.at - send.at)} after it was sent`;
-  const hidden = hiddenEnd(history, receive);
+  const hidden = hiddenEnd(eventLog, receive);
   return hidden === null ? "" : `; it was sent ${hidden}`;
 }
 

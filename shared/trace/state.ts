@@ -2,7 +2,7 @@
 import type { RecordedEvent } from "./event.ts";
 import { type CommonModel, type CommonState, emptyCommonState, foldCommon } from "./fold.ts";
 import { ownFold } from "../kinds/folds.ts";
-import type { Keyframe } from "./history.ts";
+import type { Keyframe } from "./event-log.ts";
 import { detailOf, isLocal } from "./typed.ts";
 
 /** Raise it when the state gets another shape or meaning, so that stored keyframes are made again. */

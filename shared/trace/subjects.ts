@@ -15,7 +15,7 @@ import type { Key, NodeId, RequestId } from "../ids.ts";
 import { oncePer } from "../memoise.ts";
 import { texts } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
-import { Following, type History, insertSorted, joined, timeOrder } from "./history.ts";
+import { Following, type EventLog, insertSorted, joined, timeOrder } from "./event-log.ts";
 import { isEmptying, listsAllKeys } from "./holdings.ts";
 import { detailOf, fieldOf } from "./typed.ts";
 
@@ -31,13 +31,13 @@ const emptyIndexes = () => Object.fromEntries(indexNames.map((name) => [name, ne
 class Subjects {
   readonly #following: Following;
   #indexes = emptyIndexes();
-  readonly #history: History;
+  readonly #eventLog: EventLog;
   /** By key, what was given separately. */
   readonly #earlier = new Map<Key, readonly RecordedEvent[]>();
 
-  constructor(history: History) {
-    this.#history = history;
-    this.#following = new Following(history, {
+  constructor(eventLog: EventLog) {
+    this.#eventLog = eventLog;
+    this.#following = new Following(eventLog, {
       again: () => (this.#indexes = emptyIndexes()),
       earlier: (events) => this.#fileEarlier(events),
       later: (event) => this.#file(event),
@@ -48,7 +48,7 @@ class Subjects {
     const here = this.indexes.keys.get(key) ?? none;
     const given = this.#earlier.get(key);
     if (given === undefined) return here;
-    const from = this.#history.all[0]?.id ?? Number.POSITIVE_INFINITY;
+    const from = this.#eventLog.all[0]?.id ?? Number.POSITIVE_INFINITY;
     const earlier = given.filter(({ id }) => id < from);
     return earlier.length === 0 ? here : joined(earlier, here, timeOrder);
   }
@@ -58,7 +58,7 @@ class Subjects {
   }
 
   isComplete(key: Key): boolean {
-    return this.#history.wholeFrom === null || this.#earlier.has(key);
+    return this.#eventLog.wholeFrom === null || this.#earlier.has(key);
   }
 
   get indexes(): Indexes {
@@ -109,32 +109,32 @@ function putBefore(earlier: Lists, later: Lists): void {
   }
 }
 
-const subjectsOf = oncePer((history: History) => new Subjects(history));
+const subjectsOf = oncePer((eventLog: EventLog) => new Subjects(eventLog));
 
 /** Everything that names the key, in the order of time. */
-export const eventsOfKey = (history: History, key: Key) => subjectsOf(history).ofKey(key);
+export const eventsOfKey = (eventLog: EventLog, key: Key) => subjectsOf(eventLog).ofKey(key);
 
 /** Adds what happened to the key before the events of the history. */
-export const addEarlierEvents = (history: History, key: Key, events: readonly RecordedEvent[]) =>
-  subjectsOf(history).addEarlier(key, events);
+export const addEarlierEvents = (eventLog: EventLog, key: Key, events: readonly RecordedEvent[]) =>
+  subjectsOf(eventLog).addEarlier(key, events);
 
 /** Whether everything that happened to the key is known. */
-export const isKeyComplete = (history: History, key: Key) => subjectsOf(history).isComplete(key);
+export const isKeyComplete = (eventLog: EventLog, key: Key) => subjectsOf(eventLog).isComplete(key);
 
 /** Everything done for one client's request, on every node, in the order of time. */
-export const eventsOfRequest = (history: History, request: RequestId) =>
-  subjectsOf(history).indexes.requests.get(request) ?? none;
+export const eventsOfRequest = (eventLog: EventLog, request: RequestId) =>
+  subjectsOf(eventLog).indexes.requests.get(request) ?? none;
 
 /** The events of each comparison between two nodes, by its name. */
-export const exchangeEvents = (history: History): ReadonlyMap<string, readonly RecordedEvent[]> =>
-  subjectsOf(history).indexes.exchanges;
+export const exchangeEvents = (eventLog: EventLog): ReadonlyMap<string, readonly RecordedEvent[]> =>
+  subjectsOf(eventLog).indexes.exchanges;
 
 /** Events in which other nodes changed their belief about a node, in the order of time. */
-export const eventsOfMember = (history: History, node: NodeId) =>
-  subjectsOf(history).indexes.members.get(node) ?? none;
+export const eventsOfMember = (eventLog: EventLog, node: NodeId) =>
+  subjectsOf(eventLog).indexes.members.get(node) ?? none;
 
 /** Events that changed everything a node holds at once (see holdings.ts), in the order of time. */
-export const holdingsOf = (history: History) => subjectsOf(history).indexes.holdings.get("") ?? none;
+export const holdingsOf = (eventLog: EventLog) => subjectsOf(eventLog).indexes.holdings.get("") ?? none;
 
 /** Merges two lists in the order of time. */
 export function inTime(a: readonly RecordedEvent[], b: readonly RecordedEvent[]): readonly RecordedEvent[] {

@@ -2,7 +2,7 @@
 import { memoise } from "../memoise.ts";
 import { elapsed } from "../text/time.ts";
 import type { RecordedEvent } from "./event.ts";
-import type { History } from "./history.ts";
+import type { EventLog } from "./event-log.ts";
 import { isUntimed, isWritten } from "./imported.ts";
 import { isSketched } from "./sketched.ts";
 
@@ -10,29 +10,29 @@ const oldStepMs = 10;
 const examinedMax = 40;
 
 /** Older imports of a log without times put each event 10 ms behind its latest cause, and did not note that. */
-function hasOldSteps(history: History): boolean {
+function hasOldSteps(eventLog: EventLog): boolean {
   const lanes = new Map<string, number>();
-  return history.all.slice(0, examinedMax).every(({ node, type, message, at }) => {
-    const sent = type === "receive" ? history.send(message!)?.at : undefined;
+  return eventLog.all.slice(0, examinedMax).every(({ node, type, message, at }) => {
+    const sent = type === "receive" ? eventLog.send(message!)?.at : undefined;
     const cause = Math.max(lanes.get(node) ?? -oldStepMs, sent ?? -oldStepMs);
     lanes.set(node, at);
     return at === cause + oldStepMs;
   });
 }
 
-const isOldUntimed = memoise((history: History) => ({ is: hasOldSteps(history) }));
+const isOldUntimed = memoise((eventLog: EventLog) => ({ is: hasOldSteps(eventLog) }));
 
 /** Whether any time of the session means something. */
-export function hasTimes(history: History): boolean {
-  if (isSketched(history)) return false;
-  const [first] = history.all;
-  if (first === undefined || history.first !== 0 || !isWritten(first)) return true;
-  return !isUntimed(first) && (first.clock === null || !isOldUntimed(history).is);
+export function hasTimes(eventLog: EventLog): boolean {
+  if (isSketched(eventLog)) return false;
+  const [first] = eventLog.all;
+  if (first === undefined || eventLog.first !== 0 || !isWritten(first)) return true;
+  return !isUntimed(first) && (first.clock === null || !isOldUntimed(eventLog).is);
 }
 
-export const isTimed = (history: History, ...events: readonly RecordedEvent[]): boolean =>
-  hasTimes(history) && !events.some(isUntimed);
+export const isTimed = (eventLog: EventLog, ...events: readonly RecordedEvent[]): boolean =>
+  hasTimes(eventLog) && !events.some(isUntimed);
 
 /** The time since the session began; empty for an event that has none. */
-export const describeTime = (history: History, event: RecordedEvent): string =>
-  isTimed(history, event) ? elapsed(event.at - history.first, 1) : "";
+export const describeTime = (eventLog: EventLog, event: RecordedEvent): string =>
+  isTimed(eventLog, event) ? elapsed(event.at - eventLog.first, 1) : "";

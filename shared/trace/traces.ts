@@ -6,7 +6,7 @@ import type { NodeId, RequestId, TimeMs } from "../ids.ts";
 import { memoise } from "../memoise.ts";
 import type { Mutable } from "../mutable.ts";
 import type { RecordedEvent } from "./event.ts";
-import { Following, type History, insertSorted, lowerBound, programOrder, timeOrder } from "./history.ts";
+import { Following, type EventLog, insertSorted, lowerBound, programOrder, timeOrder } from "./event-log.ts";
 import { endsSpan, failureOf, isExtraEnd, parentOf, spanDurationMs, spanOf, traceOf } from "./imported.ts";
 
 export interface Trace {
@@ -29,9 +29,9 @@ export interface Span {
 }
 
 /** The step that an event is a part of. A step's further receives stand before it, and its further sends behind it. */
-export function stepEventOf(history: History, event: RecordedEvent): RecordedEvent {
+export function stepEventOf(eventLog: EventLog, event: RecordedEvent): RecordedEvent {
   if (!isExtraEnd(event)) return event;
-  const lane = history.lane(event.node);
+  const lane = eventLog.lane(event.node);
   let place = lowerBound(lane, (other) => programOrder(other, event) < 0);
   while (lane[place] !== undefined && isExtraEnd(lane[place]!)) place += event.type === "receive" ? 1 : -1;
   return lane[place] ?? event;
@@ -39,10 +39,10 @@ export function stepEventOf(history: History, event: RecordedEvent): RecordedEve
 
 type Growing = Mutable<Omit<Trace, "events">> & { readonly events: RecordedEvent[] };
 
-const indexOf = memoise((history: History) => {
+const indexOf = memoise((eventLog: EventLog) => {
   const [byId, all] = [new Map<string, Growing>(), [] as Growing[]];
   const file = (event: RecordedEvent): void => {
-    const id = traceOf(event) ?? traceOf(stepEventOf(history, event));
+    const id = traceOf(event) ?? traceOf(stepEventOf(eventLog, event));
     if (id === null) return;
     const trace = byId.get(id) ?? { id, events: [], failures: 0, messages: 0 };
     insertSorted(trace.events, event, timeOrder);
@@ -50,7 +50,7 @@ const indexOf = memoise((history: History) => {
     if (event.type === "receive") trace.messages += 1;
     if (byId.size < byId.set(id, trace).size) all.push(trace);
   };
-  const following = new Following(history, {
+  const following = new Following(eventLog, {
     again() {
       byId.clear();
       all.length = 0;
@@ -63,23 +63,23 @@ const indexOf = memoise((history: History) => {
   });
   return () => {
     // A recording of the lab has no traces, and may have a million events.
-    if (history.lab.length === 0) following.catchUp();
+    if (eventLog.lab.length === 0) following.catchUp();
     return { byId, all };
   };
 });
 
 /** In the order in which they begin. The array grows with the history. */
-export const tracesOf = (history: History): readonly Trace[] => indexOf(history)().all;
+export const tracesOf = (eventLog: EventLog): readonly Trace[] => indexOf(eventLog)().all;
 
-export const traceWithId = (history: History, id: string | null): Trace | undefined =>
-  id === null ? undefined : indexOf(history)().byId.get(id);
+export const traceWithId = (eventLog: EventLog, id: string | null): Trace | undefined =>
+  id === null ? undefined : indexOf(eventLog)().byId.get(id);
 
-export const traceAround = (history: History, event: RecordedEvent): Trace | undefined =>
-  traceWithId(history, traceOf(event) ?? traceOf(stepEventOf(history, event)));
+export const traceAround = (eventLog: EventLog, event: RecordedEvent): Trace | undefined =>
+  traceWithId(eventLog, traceOf(event) ?? traceOf(stepEventOf(eventLog, event)));
 
 /** The latest trace that had begun at a moment, or else the first one. */
-export function traceAt(history: History, at: TimeMs): Trace | undefined {
-  const all = tracesOf(history);
+export function traceAt(eventLog: EventLog, at: TimeMs): Trace | undefined {
+  const all = tracesOf(eventLog);
   return all[lowerBound(all, ({ events }) => events[0]!.at <= at) - 1] ?? all[0];
 }
 
@@ -95,14 +95,14 @@ type GrowingSpan = Mutable<Omit<Span, "events" | "children">> & {
 
 const spansByTrace = new WeakMap<Trace, ReadonlyMap<RecordedEvent, Span>>();
 
-function spansByEvent(history: History, trace: Trace): ReadonlyMap<RecordedEvent, Span> {
+function spansByEvent(eventLog: EventLog, trace: Trace): ReadonlyMap<RecordedEvent, Span> {
   const known = spansByTrace.get(trace);
   if (known?.size === trace.events.length) return known;
   // The two ends of a call may have the same id.
   const byId = new Map<string | null, GrowingSpan[]>();
   const byEvent = new Map<RecordedEvent, Span>();
   for (const event of trace.events) {
-    const step = stepEventOf(history, event);
+    const step = stepEventOf(eventLog, event);
     const namesakes = byId.get(spanOf(step)) ?? [];
     let span = namesakes.find(({ node, end }) => node === event.node && (end === null || end === step));
     if (span === undefined) {
@@ -115,7 +115,7 @@ function spansByEvent(history: History, trace: Trace): ReadonlyMap<RecordedEvent
   }
   for (const span of [...byId.values()].flat()) {
     const { start } = span;
-    const send = start.type === "receive" ? history.send(start.message!) : undefined;
+    const send = start.type === "receive" ? eventLog.send(start.message!) : undefined;
     const named = byId.get(parentOf(start))?.filter((other) => other !== span) ?? [];
     const sender = send && (byEvent.get(send) as GrowingSpan | undefined);
     const isCalled = sender !== undefined && (named.length === 0 || named.includes(sender));
@@ -130,12 +130,12 @@ function spansByEvent(history: History, trace: Trace): ReadonlyMap<RecordedEvent
 }
 
 /** In the order in which they begin. */
-export const spansOf = (history: History, trace: Trace): Span[] => [
-  ...new Set(spansByEvent(history, trace).values()),
+export const spansOf = (eventLog: EventLog, trace: Trace): Span[] => [
+  ...new Set(spansByEvent(eventLog, trace).values()),
 ];
 
 /** The span that an event belongs to. */
-export function spanAround(history: History, event: RecordedEvent): Span | undefined {
-  const trace = traceAround(history, event);
-  return trace && spansByEvent(history, trace).get(event);
+export function spanAround(eventLog: EventLog, event: RecordedEvent): Span | undefined {
+  const trace = traceAround(eventLog, event);
+  return trace && spansByEvent(eventLog, trace).get(event);
 }

@@ -5,7 +5,7 @@
 import type { Key, NodeId, TimeMs } from "../ids.ts";
 import { text } from "./detail.ts";
 import type { RecordedEvent } from "./event.ts";
-import { type History, naturalOrder } from "./history.ts";
+import { type EventLog, naturalOrder } from "./event-log.ts";
 import { holderOf, isEmptying, listsAllKeys, recoveredDots } from "./holdings.ts";
 import { eventsOfKey, eventsOfRequest, holdingsOf, inTime } from "./subjects.ts";
 import { fieldOf } from "./typed.ts";
@@ -109,10 +109,10 @@ export const versionOrder = (a: string, b: string): number =>
   Number.parseInt(a, 10) - Number.parseInt(b, 10) || (a < b ? -1 : Number(a > b));
 
 /** For kinds whose versions have one order, so that a node holds one at a time. */
-export function orderedVersionsAt(history: History, key: Key, until: TimeMs | null): KeyVersions {
+export function orderedVersionsAt(eventLog: EventLog, key: Key, until: TimeMs | null): KeyVersions {
   const writes = new Map<string, Write>();
   const stored = new Map<NodeId, Stored[]>();
-  for (const event of inTime(eventsOfKey(history, key), holdingsOf(history))) {
+  for (const event of inTime(eventsOfKey(eventLog, key), holdingsOf(eventLog))) {
     const { at, id, name } = event;
     if (until !== null && at > until) break;
     const dot = name === "stored" ? versionOf(event) : null;
@@ -120,7 +120,7 @@ export function orderedVersionsAt(history: History, key: Key, until: TimeMs | nu
     const dots = dot === null ? found : [dot];
     if (dots === null) continue;
     if (dot !== null && !writes.has(dot)) {
-      const events = event.request === undefined ? [] : eventsOfRequest(history, event.request);
+      const events = event.request === undefined ? [] : eventsOfRequest(eventLog, event.request);
       writes.set(
         dot,
         writeOf(

@@ -8,7 +8,7 @@
  */
 import type { TimeMs } from "../ids.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
-import { Following, type History, lowerBound } from "./history.ts";
+import { Following, type EventLog, lowerBound } from "./event-log.ts";
 import { isWritten } from "./imported.ts";
 import { hasTimes } from "./times.ts";
 import { durationOfTrace, tracesOf } from "./traces.ts";
@@ -82,32 +82,32 @@ const noActs: ReadonlySet<string> = new Set([
 ]);
 
 /** Whether this is the recording of a scenario whose steps describe what happened. */
-export function isPlayedInSteps({ lab }: History): boolean {
+export function isPlayedInSteps({ lab }: EventLog): boolean {
   const steps = lab.filter(({ name }) => name === "step").length;
   // One act on every link is recorded as one event for each link.
   const acts = new Set(lab.filter(({ name }) => !noActs.has(name)).map(({ at }) => at)).size;
   return steps > 0 && acts <= actsPerStepMax * steps;
 }
 
-const known = new WeakMap<History, { readonly version: number; readonly scale: Scale }>();
+const known = new WeakMap<EventLog, { readonly version: number; readonly scale: Scale }>();
 
 /** Returns the same object until the history changes. */
-export function scaleOf(history: History): Scale {
-  const before = known.get(history);
-  if (before?.version === history.version) return before.scale;
-  const scale = isPlayedInSteps(history)
-    ? measured(history)
-    : isTimedImport(history)
-      ? betweenWork(history)
+export function scaleOf(eventLog: EventLog): Scale {
+  const before = known.get(eventLog);
+  if (before?.version === eventLog.version) return before.scale;
+  const scale = isPlayedInSteps(eventLog)
+    ? measured(eventLog)
+    : isTimedImport(eventLog)
+      ? betweenWork(eventLog)
       : evenScale;
-  known.set(history, { version: history.version, scale });
+  known.set(eventLog, { version: eventLog.version, scale });
   return scale;
 }
 
-function measured(history: History): Scale {
-  const moments = [...happenings(history).map(({ at }) => at), history.last];
+function measured(eventLog: EventLog): Scale {
+  const moments = [...happenings(eventLog).map(({ at }) => at), eventLog.last];
   moments.sort((a, b) => a - b);
-  const message = messageMs(history);
+  const message = messageMs(eventLog);
   const waits = moments
     .slice(1)
     .map((to, index) => [moments[index]!, to] as const)
@@ -115,20 +115,20 @@ function measured(history: History): Scale {
   return new Scale(waits, messagesShown * message);
 }
 
-const isTimedImport = (history: History): boolean =>
-  history.lab.length === 0 && history.size > 0 && isWritten(history.all[0]!) && hasTimes(history);
+const isTimedImport = (eventLog: EventLog): boolean =>
+  eventLog.lab.length === 0 && eventLog.size > 0 && isWritten(eventLog.all[0]!) && hasTimes(eventLog);
 
 const median = (numbers: number[]): number => numbers.sort((a, b) => a - b)[numbers.length >> 1] ?? 0;
 
 /** The waits of an import lie between its traces, so the spans of one trace keep their proportions. */
-function betweenWork(history: History): Scale {
-  const traces = tracesOf(history);
+function betweenWork(eventLog: EventLog): Scale {
+  const traces = tracesOf(eventLog);
   const busy =
     traces.length > 0
       ? traces.map(({ events }) => [events[0]!.at, events.at(-1)!.at] as const)
-      : history.all.map(({ at }) => [at, at] as const);
+      : eventLog.all.map(({ at }) => [at, at] as const);
   const gaps: (readonly [from: TimeMs, to: TimeMs])[] = [];
-  let until = history.first;
+  let until = eventLog.first;
   for (const [from, to] of busy.sort(([a], [b]) => a - b)) {
     if (from > until) gaps.push([until, from]);
     until = Math.max(until, to);
@@ -138,15 +138,15 @@ function betweenWork(history: History): Scale {
     traces.length > 0
       ? (distributed.length > 0 ? distributed : traces).map((trace) => durationOfTrace(trace) / messagesMin)
       : gaps.map(([from, to]) => to - from);
-  const unit = Math.max(messageMs(history, history.all.slice(-sampled)), median(usual));
+  const unit = Math.max(messageMs(eventLog, eventLog.all.slice(-sampled)), median(usual));
   const waits = gaps.filter(([from, to]) => to - from > messagesMin * unit);
   return waits.length === 0 ? evenScale : new Scale(waits, messagesShown * unit);
 }
 
 /** Events that a viewer can see. For membership, each piece of news counts once, when the first node has it. */
-function happenings(history: History): readonly RecordedEvent[] {
+function happenings(eventLog: EventLog): readonly RecordedEvent[] {
   const seen = new Set<string>();
-  return history.all.filter((each) => {
+  return eventLog.all.filter((each) => {
     const { node, name, op, type } = each;
     if (node === labLane) return name !== "effect";
     if (op !== "membership") return true;
@@ -158,9 +158,9 @@ function happenings(history: History): readonly RecordedEvent[] {
 }
 
 /** The usual travel time of a message. Only few messages of a scenario are slow on purpose. */
-function messageMs(history: History, events = history.all): number {
+function messageMs(eventLog: EventLog, events = eventLog.all): number {
   const times = events.flatMap(({ type, message, at }) => {
-    const send = type === "receive" && message !== undefined ? history.send(message) : undefined;
+    const send = type === "receive" && message !== undefined ? eventLog.send(message) : undefined;
     return send === undefined ? [] : [at - send.at];
   });
   return Math.max(0.05, times.length === 0 ? 1 : median(times));
@@ -171,7 +171,7 @@ const sampled = 5_000;
 
 /** Finds the idle time of any session while it grows: the stretches in which no event is drawn. */
 export class IdleTime {
-  readonly #history: History;
+  readonly #eventLog: EventLog;
   readonly #following: Following;
   #stretches: (readonly [from: TimeMs, to: TimeMs])[] = [];
   #fresh: TimeMs[] = [];
@@ -179,20 +179,20 @@ export class IdleTime {
   #messageMs: number | null = null;
   #scale = evenScale;
 
-  constructor(history: History, isDrawn: (event: RecordedEvent) => boolean) {
-    this.#history = history;
+  constructor(eventLog: EventLog, isDrawn: (event: RecordedEvent) => boolean) {
+    this.#eventLog = eventLog;
     const later = (event: RecordedEvent) => {
       if (event.node === labLane ? event.name !== "effect" : isDrawn(event)) this.#fresh.push(event.at);
     };
     // A moment that is taken twice changes nothing.
-    this.#following = new Following(history, { later });
+    this.#following = new Following(eventLog, { later });
   }
 
   /** The same object until the idle time changes. */
   get scale(): Scale {
     this.#following.catchUp();
     if (this.#fresh.length === 0) return this.#scale;
-    const message = (this.#messageMs ??= messageMs(this.#history, this.#history.all.slice(-sampled)));
+    const message = (this.#messageMs ??= messageMs(this.#eventLog, this.#eventLog.all.slice(-sampled)));
     let isChanged = false;
     for (const at of this.#fresh.splice(0)) isChanged = this.#take(at, messagesMin * message) || isChanged;
     if (isChanged) this.#scale = new Scale(this.#stretches, messagesShown * message);

@@ -5,7 +5,7 @@
 import { capitalised } from "../text/phrases.ts";
 import { duration } from "../text/time.ts";
 import type { RecordedEvent, TraceEvent } from "./event.ts";
-import type { History } from "./history.ts";
+import type { EventLog } from "./event-log.ts";
 import {
   endsSpan,
   failureOf,
@@ -27,9 +27,9 @@ export function writtenText(event: TraceEvent): string {
 }
 
 /** What the message of a send or a receive is to the spans at its ends. */
-export function messageKindOf(history: History, end: RecordedEvent): "call" | "answer" | "message" {
-  const receive = end.type === "receive" ? end : history.receives(end.message!)[0];
-  const step = receive && stepEventOf(history, receive);
+export function messageKindOf(eventLog: EventLog, end: RecordedEvent): "call" | "answer" | "message" {
+  const receive = end.type === "receive" ? end : eventLog.receives(end.message!)[0];
+  const step = receive && stepEventOf(eventLog, receive);
   if (step === undefined) return "message";
   return endsSpan(step) ? "answer" : spanKindOf(step) === "server" ? "call" : "message";
 }
@@ -50,9 +50,9 @@ export const describeNoAnswer = (call: Span | undefined): string =>
   call !== undefined && mayBeAnswered(call) ? "Probably no answer came" : "No answer came";
 
 /** What happened, without the lane and the message. */
-export function writtenHappening(event: RecordedEvent, history: History): string {
-  const step = stepEventOf(history, event);
-  const [span, failure] = [spanAround(history, step), failureOf(step)];
+export function writtenHappening(event: RecordedEvent, eventLog: EventLog): string {
+  const step = stepEventOf(eventLog, event);
+  const [span, failure] = [spanAround(eventLog, step), failureOf(step)];
   const label = writtenText(step);
   if (span?.end !== step || span.start === step)
     return failure === null ? label : `${label} (${describeFailure(failure)})`;
@@ -60,30 +60,31 @@ export function writtenHappening(event: RecordedEvent, history: History): string
   return `${writtenText(span.start)} ${how}${failure ? `: ${failure}` : ""}`;
 }
 
-function messageRemark(event: RecordedEvent, history: History): string | null {
+function messageRemark(event: RecordedEvent, eventLog: EventLog): string | null {
   const { type, message, peer } = event;
   if (message === undefined) return null;
-  const [send, receives] = [history.send(message), history.receives(message)];
-  const kind = messageKindOf(history, event);
+  const [send, receives] = [eventLog.send(message), eventLog.receives(message)];
+  const kind = messageKindOf(eventLog, event);
   const isGuessed = (type === "receive" ? [event] : receives).some((end) => guessedMessage(end) !== null);
   const what = isGuessed ? `Guessed ${kind}` : capitalised(kind);
-  const other = peer === undefined ? "" : ` ${type === "receive" ? "from" : "to"} ${laneName(history, peer)}`;
+  const other =
+    peer === undefined ? "" : ` ${type === "receive" ? "from" : "to"} ${laneName(eventLog, peer)}`;
   if (type === "lost") return `${what}${other}, which was lost.`;
   if (type === "send") return `${what}${other}${receives.length === 0 ? ", with no recorded arrival" : ""}.`;
-  const hasDelay = send !== undefined && isTimed(history, send, event);
+  const hasDelay = send !== undefined && isTimed(eventLog, send, event);
   return `${what}${other}${hasDelay ? `, sent ${duration(event.at - send.at)} earlier` : ""}.`;
 }
 
 /** What the lab knows besides: the other end of its message, and that an answer is missing. May be empty. */
-export function writtenRemarks(event: RecordedEvent, history: History): string {
-  const span = endsSpan(event) ? spanAround(history, event) : undefined;
+export function writtenRemarks(event: RecordedEvent, eventLog: EventLog): string {
+  const span = endsSpan(event) ? spanAround(eventLog, event) : undefined;
   const call = span && abandonedCallOf(span);
   return [
     event.key !== undefined && `Key ${event.key}.`,
-    messageRemark(event, history),
+    messageRemark(event, eventLog),
     isUnanswered(event) && `${describeNoAnswer(span)}.`,
     call &&
-      `Its caller ${laneName(history, call.node)} ${mayBeAnswered(call) ? "probably " : ""}got no answer.`,
+      `Its caller ${laneName(eventLog, call.node)} ${mayBeAnswered(call) ? "probably " : ""}got no answer.`,
   ]
     .filter(Boolean)
     .join(" ");
@@ -91,9 +92,9 @@ export function writtenRemarks(event: RecordedEvent, history: History): string {
 
 export const withFullStop = (label: string): string => (/[.!?…。！？]$/.test(label) ? label : `${label}.`);
 
-export function writtenSentence(event: RecordedEvent, history: History): string {
-  const happening = writtenHappening(event, history) || "an event without words";
-  return `${laneName(history, event.node)}: ${withFullStop(happening)} ${writtenRemarks(event, history)}`.trimEnd();
+export function writtenSentence(event: RecordedEvent, eventLog: EventLog): string {
+  const happening = writtenHappening(event, eventLog) || "an event without words";
+  return `${laneName(eventLog, event.node)}: ${withFullStop(happening)} ${writtenRemarks(event, eventLog)}`.trimEnd();
 }
 
 /** A trace is called after its first span. */

@@ -23,15 +23,15 @@ const diagramOn = (slide: Slide) => slide.panels()[0]!.figure as Diagram;
 
 describe.each(Object.entries(lessons))("%s", (file, expected) => {
   it.each([1, 2, 3])("has one message for each click, and marks what it changed (seed %i)", (seed) => {
-    const { deck, history } = lessonOf(textOf(file), seed);
+    const { deck, eventLog } = lessonOf(textOf(file), seed);
     const slides = deck.slides.filter(({ kind }) => kind === "scene" || kind === "step");
     // The store's gossip about its members is not part of Raft.
-    const arrivals = history.all.filter(
+    const arrivals = eventLog.all.filter(
       (event) => event.type === "receive" && (event.op !== "membership" || event.detail?.["group"] === 0),
     );
     const clicks = slides.slice(1).map((slide, index) => {
       const [before, { caption }] = [slides[index]!, slide];
-      const step = stepOf(history, history.event(slide.events[0]!)!);
+      const step = stepOf(eventLog, eventLog.event(slide.events[0]!)!);
       const [cause] = step;
       const last = Math.max(...before.events);
       const arrived = arrivals.filter(({ id, at }) => at >= before.at! && id > last && id <= cause!.id);

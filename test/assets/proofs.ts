@@ -4,7 +4,7 @@ import type { Scenario } from "../../shared/scenario/schema.ts";
 import { Run } from "../../shared/pictures/slides/shot.ts";
 import { stepOf } from "../../shared/pictures/story/steps.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
-import { History, timeOrder } from "../../shared/trace/history.ts";
+import { EventLog, timeOrder } from "../../shared/trace/event-log.ts";
 import { isReply, requestOf } from "../../shared/trace/requests.ts";
 
 const textsIn = (value: unknown): unknown[] =>
@@ -12,15 +12,15 @@ const textsIn = (value: unknown): unknown[] =>
 
 /** One sentence for each event of the proof that is missing, comes too late, or is tied to no expectation. */
 export function unproven(scenario: Scenario, record: RunRecord, verdict: RunVerdict): string[] {
-  const history = new History();
-  history.append(record.events);
-  const run = new Run(scenario, history);
+  const eventLog = new EventLog();
+  eventLog.append(record.events);
+  const run = new Run(scenario, eventLog);
   const judged = [
     ...textsIn(scenario.expect).flatMap((name) => run.labelled(String(name)) ?? []),
-    ...verdict.results.flatMap(({ proof }) => proof.map((id) => history.event(id)!)),
+    ...verdict.results.flatMap(({ proof }) => proof.map((id) => eventLog.event(id)!)),
     ...repliesJudged(scenario, record),
   ];
-  const stepAround = (event: RecordedEvent) => (event.node === labLane ? [event] : stepOf(history, event));
+  const stepAround = (event: RecordedEvent) => (event.node === labLane ? [event] : stepOf(eventLog, event));
   const steps = new Set(judged.flatMap(stepAround));
   const requests = new Set(judged.flatMap((event) => requestOf(event) ?? []));
   const { look, until } = scenario.proof!;

@@ -4,7 +4,7 @@ import { runScenario } from "../../main/scenario/real-run.ts";
 import { strongSettingsOf } from "../../shared/kinds/store/replication/strong-settings.ts";
 import { type Scenario, scenarioSchema } from "../../shared/scenario/schema.ts";
 import { deckOf } from "../../shared/pictures/slides/deck.ts";
-import { History } from "../../shared/trace/history.ts";
+import { EventLog } from "../../shared/trace/event-log.ts";
 import { wordsOn } from "../shared/pictures/slides/decks.ts";
 import { complaints, demonstrations, sourceOf, textOf } from "./scenarios.ts";
 import { workerEntry } from "../entries.ts";
@@ -103,11 +103,11 @@ export async function expectToHold(scenario: Scenario, file?: string): Promise<v
   expect(complaints(verdict)).toEqual([]);
   expect(verdict.verdict).toBe("holds");
   if (file === undefined) return;
-  const history = new History();
-  history.append(record.events);
+  const eventLog = new EventLog();
+  eventLog.append(record.events);
   const deck = deckOf(
     { format: 1, kind: "scenario", file, text: textOf(file), seed: 1, holds: true },
-    history,
+    eventLog,
   );
   if (deck === null) return;
   expect(deck.problems).toEqual([]);

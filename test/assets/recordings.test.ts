@@ -12,7 +12,7 @@ import { playChanges } from "../../shared/pictures/slides/changes.ts";
 import { deckOf } from "../../shared/pictures/slides/deck.ts";
 import { parseLesson, parseScenario } from "../../shared/scenario/parse.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
-import { History } from "../../shared/trace/history.ts";
+import { EventLog } from "../../shared/trace/event-log.ts";
 import { pathsIn, scrub } from "../record/scrub.ts";
 import { indexOf, wordsOn } from "../shared/pictures/slides/decks.ts";
 import { ofSystems, pathOf, recordedLessons, textOf } from "./scenarios.ts";
@@ -55,7 +55,7 @@ const [text, recording] = [textOf(file), recordingOf(pathOf(file))];
 
 function deckWith(changed: string) {
   const { source, events } = replay(file, changed, recording).session;
-  return deckOf(parseSource(JSON.stringify(source))!, History.of(events))!;
+  return deckOf(parseSource(JSON.stringify(source))!, EventLog.of(events))!;
 }
 
 it("the recorded etcd node still believes that it leads when it answers, which not every run gives", () => {
@@ -87,7 +87,7 @@ it("judges the expectations on the recording, of the lesson and of its change", 
 it("a run of one's own has all slides but the change, and nothing is simulated for it", () => {
   const { source, events } = replay(file, text, recording).session;
   const { recorded: _, ...own } = source;
-  const { slides } = deckOf(own, History.of(events), playChanges(own))!;
+  const { slides } = deckOf(own, EventLog.of(events), playChanges(own))!;
   expect(slides.map(({ kind }) => kind).join(" ")).toMatch(/^scene question( step)+ answer( why)+$/);
   expect(slides[0]!.text).not.toContain("recording");
 });

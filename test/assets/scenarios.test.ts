@@ -7,7 +7,7 @@ import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import { scenarioSchema, type Scenario } from "../../shared/scenario/schema.ts";
 import { hasSlides } from "../../shared/scenario/has-slides.ts";
 import { Causality } from "../../shared/trace/causality.ts";
-import { History } from "../../shared/trace/history.ts";
+import { EventLog } from "../../shared/trace/event-log.ts";
 import { isPlayedInSteps } from "../../shared/trace/waits.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";
 import { mutants, type Mutant } from "./mutants.ts";
@@ -60,9 +60,9 @@ describe("simulated", () => {
       const { record, verdict } = play(parseScenario(textOf(file), file), seed);
       expect(complaints(verdict)).toEqual([]);
       expect(verdict.verdict).toBe("holds");
-      const history = new History();
-      history.append(record.events);
-      expect(isPlayedInSteps(history), "the window shortens its waits").toBe(!storms.includes(file));
+      const eventLog = new EventLog();
+      eventLog.append(record.events);
+      expect(isPlayedInSteps(eventLog), "the window shortens its waits").toBe(!storms.includes(file));
     },
   );
 });
@@ -77,14 +77,14 @@ it.each(oldFiles)("%s, which has no slides, holds as before", (file) => {
 it("after a power cut, numbers that are used twice are not those of writes, where writes are flushed", () => {
   const file = "23-power-cut-cured.yaml";
   const { record } = play(parseScenario(textOf(file), file), 1);
-  const history = new History();
-  history.append(record.events);
-  const causality = new Causality(history);
-  const reused = history.all.flatMap((event) => {
+  const eventLog = new EventLog();
+  eventLog.append(record.events);
+  const causality = new Causality(eventLog);
+  const reused = eventLog.all.flatMap((event) => {
     const mismatch = event.clock === null ? null : causality.mismatch(event.id);
     return mismatch?.kind === "reused" ? [`${event.node}:${mismatch.counter}`] : [];
   });
-  const written = history.all.flatMap(({ name, detail }) => (name === "stored" ? [detail?.["dot"]] : []));
+  const written = eventLog.all.flatMap(({ name, detail }) => (name === "stored" ? [detail?.["dot"]] : []));
   expect(new Set(written).size).toBe(10);
   expect(reused).toContain("A:100");
   expect(reused.filter((number) => written.includes(number))).toEqual([]);

@@ -16,7 +16,7 @@ import { parseLesson } from "../../shared/scenario/parse.ts";
 import { simulate } from "../../shared/simulation/simulate.ts";
 import { Diagram } from "../../shared/pictures/slides/diagram/diagram.ts";
 import { labLane } from "../../shared/trace/event.ts";
-import { History } from "../../shared/trace/history.ts";
+import { EventLog } from "../../shared/trace/event-log.ts";
 import { lessonOf } from "../shared/pictures/slides/decks.ts";
 import { unproven } from "./proofs.ts";
 import { complaints, everyFile, pathOf, recordedLessons, sourceOf, textOf } from "./scenarios.ts";
@@ -41,7 +41,7 @@ function played(file: string) {
   }
   const recording = recordingOf(pathOf(file));
   const { verdict, session } = replay(file, text, recording);
-  const history = History.of(session.events);
+  const eventLog = EventLog.of(session.events);
   const changed = twins.map((twin, index) => {
     const record = recording.runs[index + 1]!;
     return { twin, record, verdict: judge(twin, record, limits) };
@@ -50,8 +50,8 @@ function played(file: string) {
     scenario,
     record: recording.runs[0]!,
     verdict,
-    history,
-    deck: deckOf(session.source, history)!,
+    eventLog,
+    deck: deckOf(session.source, eventLog)!,
     twins: changed,
   };
 }
@@ -62,7 +62,7 @@ it("each number has exactly one lesson with slides", () => {
 });
 
 it.each(lessons)("%s shows what its run proves", (file) => {
-  const { scenario, record, verdict, history, deck, twins } = played(file);
+  const { scenario, record, verdict, eventLog, deck, twins } = played(file);
   expect(complaints(verdict)).toEqual([]);
   thumbnails.set(file.replace(".yaml", ""), thumbnailOf(deck));
   expect(deck.slides.map(({ kind }) => kind).join(" ")).toMatch(
@@ -77,7 +77,7 @@ it.each(lessons)("%s shows what its run proves", (file) => {
   for (const { caption, events, panels } of deck.slides) {
     const figures = panels().flatMap(({ figure, isChanged }) => (isChanged ? [] : [figure]));
     const isDrawn = (id: number) =>
-      history.event(id)!.node === labLane ||
+      eventLog.event(id)!.node === labLane ||
       figures.some((figure) => !(figure instanceof Diagram) || figure.story.markOf.has(id));
     expect(
       events.filter((id) => !isDrawn(id)),

@@ -14,7 +14,7 @@ const storm = (seed: number) =>
   });
 
 export function causes(): Promise<void> {
-  const [{ history, inquiry, find }, other] = [storm(1), storm(2)];
+  const [{ eventLog, inquiry, find }, other] = [storm(1), storm(2)];
   const measure = (bench: string, target: number, work: () => unknown) => {
     const start = performance.now();
     work();
@@ -24,7 +24,7 @@ export function causes(): Promise<void> {
       unit: "ms",
       target,
       better: "lower",
-      detail: { events: history.size },
+      detail: { events: eventLog.size },
     });
   };
   const reads = find("kind:reply kind:get values");
@@ -32,10 +32,10 @@ export function causes(): Promise<void> {
   inquiry.causality.catchUp();
   measure("causes-findings", 2_000, () => finish(findingsOf(inquiry)));
   measure("causes-why", 50, () =>
-    questionsAbout(new Inquiry(history, inquiry.causality), last)[0]!.explain(),
+    questionsAbout(new Inquiry(eventLog, inquiry.causality), last)[0]!.explain(),
   );
   measure("causes-path", 50, () => explainPath(inquiry, first, last));
   measure("causes-search", 100, () => find("node:n2 kind:put key:k* after:12s"));
-  measure("causes-compare", 2_000, () => finish(compareRuns({ left: history, right: other.history })));
+  measure("causes-compare", 2_000, () => finish(compareRuns({ left: eventLog, right: other.eventLog })));
   return Promise.resolve();
 }

@@ -12,7 +12,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import { restingLink, type SessionInfo } from "../../shared/contract/state.ts";
 import { storageDefaults } from "../../shared/contract/storage.ts";
 import { asNodeId } from "../../shared/ids.ts";
-import { History } from "../../shared/trace/history.ts";
+import { EventLog } from "../../shared/trace/event-log.ts";
 import { outlineOf } from "../../shared/trace/outline/outline.ts";
 import type { RecordedEvent, TraceEvent } from "../../shared/trace/event.ts";
 import { Keyframes } from "../../shared/trace/keyframes.ts";
@@ -112,7 +112,7 @@ export function createFakeLab(nodeCount = 3) {
         return { events: page, last: all.at(-1)?.id ?? 0 } as CommandResults[Name];
       }
       if (name === "events.outline") {
-        const outline = outlineOf(History.of(events.get((params as { session: string }).session) ?? []));
+        const outline = outlineOf(EventLog.of(events.get((params as { session: string }).session) ?? []));
         return { update: { revision: 1, outline } } as CommandResults[Name];
       }
       if (name === "events.piece") {

@@ -22,7 +22,7 @@ import { faultFamilies } from "../../../shared/faults/row.ts";
 import { joinedObstacles } from "../../../shared/lab/needs.ts";
 import type { Need } from "../../../shared/lab/types.ts";
 import { listed } from "../../../shared/text/listed.ts";
-import { naturalOrder } from "../../../shared/trace/history.ts";
+import { naturalOrder } from "../../../shared/trace/event-log.ts";
 import { labLane } from "../../../shared/trace/event.ts";
 import { CallError, type NodeClient } from "../../http/node-client.ts";
 import { now } from "../../time.ts";

@@ -3,7 +3,7 @@
  * speed, so a slow lab costs neither time nor more memory. The oldest events make room for new ones.
  */
 import type { TraceEvent } from "../../../shared/trace/event.ts";
-import { lowerBound } from "../../../shared/trace/history.ts";
+import { lowerBound } from "../../../shared/trace/event-log.ts";
 
 /** The message "events" with the seqs from `first` to `last`. */
 export interface Batch {

@@ -2,7 +2,7 @@
  * Finds events by operation, node, key and text. It works in slices, so that a million events do not block the window.
  */
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
-import { type History, lowerBound } from "../../../shared/trace/history.ts";
+import { type EventLog, lowerBound } from "../../../shared/trace/event-log.ts";
 import { type FilterTerms, matcherOf } from "../../../shared/trace/matcher.ts";
 import type { Causality } from "../../../shared/trace/causality.ts";
 
@@ -18,14 +18,15 @@ export class EventFilter {
   #start: number;
   #end: number;
   #epoch: number;
-  readonly #history: History;
+  readonly #eventLog: EventLog;
   readonly #isMatch: (event: RecordedEvent) => boolean;
 
-  constructor(terms: FilterTerms, history: History, order?: Causality) {
-    this.#history = history;
-    this.#isMatch = matcherOf(terms, { history, ...(order && { order }) });
-    this.#epoch = history.epoch;
-    this.#start = this.#end = history.opening === null ? -history.earlier : history.size - history.earlier;
+  constructor(terms: FilterTerms, eventLog: EventLog, order?: Causality) {
+    this.#eventLog = eventLog;
+    this.#isMatch = matcherOf(terms, { eventLog, ...(order && { order }) });
+    this.#epoch = eventLog.epoch;
+    this.#start = this.#end =
+      eventLog.opening === null ? -eventLog.earlier : eventLog.size - eventLog.earlier;
   }
 
   /** Number of filtered events. */
@@ -35,7 +36,7 @@ export class EventFilter {
 
   /** Filters up to `limit` more events. Returns true when some are left. */
   advance(limit: number): boolean {
-    const { all, earlier, epoch } = this.#history;
+    const { all, earlier, epoch } = this.#eventLog;
     if (epoch !== this.#epoch) {
       // An event arrived out of order and moved the events after it.
       this.#epoch = epoch;

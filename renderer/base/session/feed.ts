@@ -1,6 +1,6 @@
 import type { TimeMs } from "../../../shared/ids.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
-import type { Keyframe, Opening } from "../../../shared/trace/history.ts";
+import type { Keyframe, Opening } from "../../../shared/trace/event-log.ts";
 import type { PieceStart } from "../../../shared/trace/keyframes.ts";
 
 /** Receives the events of a feed. */

@@ -2,7 +2,7 @@
 import type { LabConnection } from "../../../shared/contract/contract.ts";
 import type { SessionInfo } from "../../../shared/contract/state.ts";
 import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { isBlindSpot } from "../../../shared/trace/outside.ts";
 import { isProof, type Proof, proofOf } from "../../../shared/trace/proof.ts";
 
@@ -15,7 +15,7 @@ export async function readProof(
   connection: LabConnection,
   { id: session, events: last }: SessionInfo,
   hasStreams: boolean,
-): Promise<{ readonly proof: Proof; readonly history: History } | null> {
+): Promise<{ readonly proof: Proof; readonly eventLog: EventLog } | null> {
   const page = async (after: number, limit: number): Promise<readonly RecordedEvent[]> =>
     (await connection.call("events.page", { session, after, limit }).catch(() => null))?.events ?? [];
   const proof = proofOf((await page(Math.max(0, last - reach), reach)).find(isProof)?.detail);
@@ -40,12 +40,12 @@ export async function readProof(
       steps.some((step) => step.node === node && Math.abs(step.id - id) <= reach)
     );
   };
-  const history = new History();
+  const eventLog = new EventLog();
   for (let after = 0; after < last;) {
     const events = await page(after, pageEvents);
     if (events.length === 0) return null;
-    history.append(events.filter(isNeeded));
+    eventLog.append(events.filter(isNeeded));
     after = events.at(-1)!.id;
   }
-  return { proof, history };
+  return { proof, eventLog };
 }

@@ -1,7 +1,7 @@
 import type { LabConnection } from "../../../shared/contract/contract.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
-import { type History, type Keyframe, lowerBound, type Opening } from "../../../shared/trace/history.ts";
+import { type EventLog, type Keyframe, lowerBound, type Opening } from "../../../shared/trace/event-log.ts";
 import type { PieceStart } from "../../../shared/trace/keyframes.ts";
 import { readerOf } from "../../../shared/kinds/readers.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
@@ -108,8 +108,8 @@ export class Reading<SomeFeed extends SessionFeed = SessionFeed> {
     return this.#isWhole && !this.feed.isBehind && this.#queue.length === 0;
   }
 
-  get history(): History {
-    return this.events.history;
+  get eventLog(): EventLog {
+    return this.events.eventLog;
   }
 
   /** Resolves after the next call of `takeIn`. */
@@ -124,12 +124,12 @@ export class Reading<SomeFeed extends SessionFeed = SessionFeed> {
   takeIn(): void {
     const pieces = this.#queue;
     this.#queue = [];
-    const isFirst = this.history.size === 0;
-    for (const { events, keyframe } of pieces) this.history.append(events, keyframe);
+    const isFirst = this.eventLog.size === 0;
+    for (const { events, keyframe } of pieces) this.eventLog.append(events, keyframe);
     // Index now, so that the first click on an event does not stall.
     if (pieces.length > 0 && !isFirst) indexed(this.events);
     else if (pieces.length > 0) void indexLater(this.events);
-    this.events = { ...this.events, historyVersion: this.history.version };
+    this.events = { ...this.events, historyVersion: this.eventLog.version };
     this.loading = this.#loading;
     for (const resolve of this.#resting.splice(0)) resolve();
   }
@@ -140,7 +140,7 @@ export class Reading<SomeFeed extends SessionFeed = SessionFeed> {
   }
 
   get isTooLong(): boolean {
-    return this.#isWhole && !this.#isShortening && this.history.size > this.#max;
+    return this.#isWhole && !this.#isShortening && this.eventLog.size > this.#max;
   }
 
   /**
@@ -150,27 +150,27 @@ export class Reading<SomeFeed extends SessionFeed = SessionFeed> {
   async shorten(): Promise<boolean> {
     this.#isShortening = true;
     try {
-      const { history } = this;
+      const { eventLog } = this;
       // If it fails, it is tried again after some more events.
-      this.#max = history.size + this.#kept / 5;
-      const { start } = await this.#source.around(history.all[history.size - this.#kept]!.at);
-      if (start?.opening == null || history !== this.history) return false;
+      this.#max = eventLog.size + this.#kept / 5;
+      const { start } = await this.#source.around(eventLog.all[eventLog.size - this.#kept]!.at);
+      if (start?.opening == null || eventLog !== this.eventLog) return false;
       const next = emptyHistory(start.opening);
-      let done = lowerBound(history.all, ({ id }) => id < start.keyframe.from);
+      let done = lowerBound(eventLog.all, ({ id }) => id < start.keyframe.from);
       // The lab keeps fewer states of a cluster with many keys, so the new part may be longer than wanted.
-      this.#max = Math.max(2 * this.#kept, 1.5 * (history.size - done));
-      let { size } = history;
-      for (let keyframe: Keyframe | null = start.keyframe; done < history.size; keyframe = null) {
+      this.#max = Math.max(2 * this.#kept, 1.5 * (eventLog.size - done));
+      let { size } = eventLog;
+      for (let keyframe: Keyframe | null = start.keyframe; done < eventLog.size; keyframe = null) {
         // New events may arrive faster than one step for each frame.
-        const events = history.all.slice(done, done + stepSize + 3 * (history.size - size));
-        size = history.size;
-        next.history.append(events, keyframe);
+        const events = eventLog.all.slice(done, done + stepSize + 3 * (eventLog.size - size));
+        size = eventLog.size;
+        next.eventLog.append(events, keyframe);
         prepared(next);
         done += events.length;
-        if (done < history.size) await this.#rested();
-        if (history !== this.history) return false;
+        if (done < eventLog.size) await this.#rested();
+        if (eventLog !== this.eventLog) return false;
       }
-      this.events = { ...next, clocksFrom: this.events.clocksFrom, historyVersion: next.history.version };
+      this.events = { ...next, clocksFrom: this.events.clocksFrom, historyVersion: next.eventLog.version };
       return true;
     } catch {
       return false;
@@ -180,11 +180,11 @@ export class Reading<SomeFeed extends SessionFeed = SessionFeed> {
   }
 }
 
-const indexings = ({ causality, dataCausality, history }: ReturnType<typeof emptyHistory>) => [
+const indexings = ({ causality, dataCausality, eventLog }: ReturnType<typeof emptyHistory>) => [
   () => dataCausality.catchUp(),
   () => causality.catchUp(),
-  () => holdingsOf(history),
-  () => readerOf(history).updateIndexes(history),
+  () => holdingsOf(eventLog),
+  () => readerOf(eventLog).updateIndexes(eventLog),
 ];
 
 function indexed(events: ReturnType<typeof emptyHistory>): void {
@@ -202,5 +202,5 @@ async function indexLater(events: ReturnType<typeof emptyHistory>): Promise<void
 
 function prepared(events: ReturnType<typeof emptyHistory>): void {
   indexed(events);
-  modelAt(events.history, null);
+  modelAt(events.eventLog, null);
 }

@@ -65,15 +65,15 @@ export class SessionPager {
     // Ignore view changes that the loading itself caused: the view follows a cursor that waits for its part.
     if (from < to && this.#coming !== null && this.#viewed?.from === this.#viewed?.to) return;
     // A view may reach back before the session began.
-    const { first } = labStore.getState().history;
+    const { first } = labStore.getState().eventLog;
     this.#viewed = { from: Math.max(from, first), to: Math.max(to, first) };
     const [live, shown] = [this.#live, this.#readings.shown];
     const session = this.#recorded?.id ?? live?.session;
     if (session === undefined || shown === null) return;
     const at = middleOf(this.#viewed);
-    if (shown.history.holds(at)) this.#cancel();
+    if (shown.eventLog.holds(at)) this.#cancel();
     if (this.#coming !== null || this.#isEnough(shown, this.#viewed)) return;
-    if (live?.history.holds(at) === true) return this.#readings.showPart(live, this.#cursorIn(this.#viewed));
+    if (live?.eventLog.holds(at) === true) return this.#readings.showPart(live, this.#cursorIn(this.#viewed));
     const reading = this.#begin(session, at);
     // The rest of the part that is being left would only delay the new one.
     if (shown !== live) shown.feed.stop();
@@ -109,7 +109,7 @@ export class SessionPager {
   takeIn(): void {
     const coming = this.#coming;
     coming?.reading.takeIn();
-    if (coming !== null && coming.reading.history.size > 0) this.#arrive(coming.reading, coming.at);
+    if (coming !== null && coming.reading.eventLog.size > 0) this.#arrive(coming.reading, coming.at);
     else if (coming?.reading.loading === null) this.#cancel();
     this.#updateEnd();
     const live = this.#readings.live;
@@ -120,10 +120,10 @@ export class SessionPager {
   /** Must be called when the cursor was removed: shows the present, or the end of a recording. */
   leave(): void {
     this.#cancel();
-    const { history, setCursor } = labStore.getState();
+    const { eventLog, setCursor } = labStore.getState();
     const live = this.#live;
     if (live !== null && this.#readings.shown !== live) this.#readings.showPart(live);
-    else if (this.#recorded !== null && history.size > 0) setCursor(this.#recorded.end);
+    else if (this.#recorded !== null && eventLog.size > 0) setCursor(this.#recorded.end);
   }
 
   /** Forgets what was asked for, because another session is shown. */
@@ -145,32 +145,32 @@ export class SessionPager {
   /** Tells the part that is shown how the session goes on. */
   #updateEnd(): void {
     const [live, shown] = [this.#live, this.#readings.shown];
-    if (shown === null || shown.history.size === 0) return;
-    if (live !== null && shown !== live) shown.history.goesOnUntil(live.history.last);
+    if (shown === null || shown.eventLog.size === 0) return;
+    if (live !== null && shown !== live) shown.eventLog.goesOnUntil(live.eventLog.last);
     if (this.#recorded === null) return;
     const { events, end } = this.#recorded;
-    shown.history.goesOnUntil(shown.history.all.at(-1)!.id < events ? end : null);
+    shown.eventLog.goesOnUntil(shown.eventLog.all.at(-1)!.id < events ? end : null);
     if (labStore.getState().cursor !== null) return;
     // Before the first answer to a client there would be nothing to see.
     labStore
       .getState()
-      .setCursor(shown.history.all.find(({ name }) => name === "reply")?.at ?? shown.history.first);
+      .setCursor(shown.eventLog.all.find(({ name }) => name === "reply")?.at ?? shown.eventLog.first);
   }
 
   /** An event that is not in the part that is shown cannot be selected. */
   #deselect(): void {
-    const { history, loading, select, selection } = labStore.getState();
-    if (selection?.kind !== "event" || !history.isPart || loading !== null) return;
-    if (history.event(selection.id) === undefined) select(null);
+    const { eventLog, loading, select, selection } = labStore.getState();
+    if (selection?.kind !== "event" || !eventLog.isPart || loading !== null) return;
+    if (eventLog.event(selection.id) === undefined) select(null);
   }
 
   /** Whether nothing needs to be read for this view, or nothing that would fit into the memory. */
-  #isEnough({ history, loading }: Reading, { from, to }: TimeRange): boolean {
-    if (history.size === 0 || history.holds(middleOf({ from, to }))) return true;
+  #isEnough({ eventLog, loading }: Reading, { from, to }: TimeRange): boolean {
+    if (eventLog.size === 0 || eventLog.holds(middleOf({ from, to }))) return true;
     // The past that is still being read may fill the view.
     if (from < to && loading !== null) return true;
-    const covered = (history.wholeTo ?? history.last) - (history.wholeFrom ?? history.first);
-    return (to - from) * (history.size / covered) > 2 * this.#reach;
+    const covered = (eventLog.wholeTo ?? eventLog.last) - (eventLog.wholeFrom ?? eventLog.first);
+    return (to - from) * (eventLog.size / covered) > 2 * this.#reach;
   }
 
   /** The cursor, if it is in view, or else the middle of the view. */
@@ -195,7 +195,7 @@ export class SessionPager {
     const { cursor, following } = labStore.getState();
     const at = cursor ?? (following || this.#viewed === null ? null : middleOf(this.#viewed));
     // What somebody looks at stays, until it has been read separately.
-    if (at === null || live.history.holds(at)) this.#readings.showPart(live);
+    if (at === null || live.eventLog.holds(at)) this.#readings.showPart(live);
     else this.lookAt(this.#viewed?.from ?? at, this.#viewed?.to ?? at);
   }
 }

@@ -19,12 +19,12 @@ const unread = () => ({ outline: emptyOutline, revision: 0, isAsking: false, isF
 let sent = unread();
 let timer: ReturnType<typeof setTimeout> | undefined;
 
-const comesFromLab = ({ history }: LabStore): boolean => history.isPart || history.earlier > pastMax;
+const comesFromLab = ({ eventLog }: LabStore): boolean => eventLog.isPart || eventLog.earlier > pastMax;
 
 /** Not throttled, unless it comes from the lab. */
 export function currentOutline(): Outline {
   const state = labStore.getState();
-  return comesFromLab(state) ? useShown.getState().outline : outlineOf(state.history);
+  return comesFromLab(state) ? useShown.getState().outline : outlineOf(state.eventLog);
 }
 
 /** The same object while nothing has changed, and so is each row. */
@@ -39,7 +39,7 @@ function refresh(): void {
   timer = undefined;
   const state = labStore.getState();
   if (comesFromLab(state)) void askLab(state);
-  else useShown.setState({ outline: outlineOf(state.history) });
+  else useShown.setState({ outline: outlineOf(state.eventLog) });
 }
 
 async function askLab(state: LabStore): Promise<void> {
@@ -69,7 +69,7 @@ labStore.subscribe((state, before) => {
   if (state.session !== before.session || state.connected !== before.connected) sent = unread();
   if (state.session !== before.session) useShown.setState({ outline: emptyOutline });
   const isRead = state.loading === null && before.loading !== null;
-  if (state.session !== before.session || state.history !== before.history || isRead) refresh();
+  if (state.session !== before.session || state.eventLog !== before.eventLog || isRead) refresh();
   else if (state.historyVersion !== before.historyVersion && !sent.isAsking) refreshIn(everyMs.page);
 });
 refresh();

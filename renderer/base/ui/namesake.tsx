@@ -6,9 +6,9 @@ import { useLab } from "../store.ts";
 import { Button } from "./button.tsx";
 
 export function Namesake({ name, isStrong }: { readonly name: string; readonly isStrong: boolean }) {
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const [other, written] = isStrong ? ["eventual", "stored"] : ["strong", "raft-apply"];
-  if (!eventsOfKey(history, asKey(name)).some((event) => event.name === written)) return null;
+  if (!eventsOfKey(eventLog, asKey(name)).some((event) => event.name === written)) return null;
   return (
     <p>
       The {other} key of this name is separate, and has its own value.{" "}

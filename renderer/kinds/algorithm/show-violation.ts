@@ -7,8 +7,8 @@ type Failure = Pick<Violation, "proof" | "at" | "isAtEnd">;
 
 /** Marks its steps, and stops the time there, so that all views show the state that breaks it. */
 export function showViolation({ proof, at, isAtEnd }: Failure): void {
-  const { history, mark, select, setCursor, showSpan } = labStore.getState();
-  const times = proof.flatMap((id) => history.event(id)?.at ?? []);
+  const { eventLog, mark, select, setCursor, showSpan } = labStore.getState();
+  const times = proof.flatMap((id) => eventLog.event(id)?.at ?? []);
   // The page holds another part of a long session.
   if (times.length === 0 && proof.length > 0) return void showEvent(proof[0]!);
   labStore.setState({ unfolding: false, search: "", subject: null });
@@ -20,11 +20,11 @@ export function showViolation({ proof, at, isAtEnd }: Failure): void {
 
 /** Returns false when the session has neither a broken property nor a mistake. */
 export function showFirstFailure(): boolean {
-  const { history } = labStore.getState();
-  const mistakes = mistakesIn(history)
+  const { eventLog } = labStore.getState();
+  const mistakes = mistakesIn(eventLog)
     .slice(0, 1)
     .map(({ id, at }): Failure => ({ proof: [id], at, isAtEnd: false }));
-  const [first] = [...mistakes, ...violationsIn(history)].sort((a, b) => a.at - b.at);
+  const [first] = [...mistakes, ...violationsIn(eventLog)].sort((a, b) => a.at - b.at);
   if (first !== undefined) showViolation(first);
   return first !== undefined;
 }
@@ -39,18 +39,18 @@ const isUntouched = ({ selection, cursor, marked }: LabStore): boolean =>
 export function watchViolations(): () => void {
   let [opened, known] = [null as LabStore["mode"] | null, 0];
   const look = (state: LabStore, before: LabStore) => {
-    const { history, loading, mode, slides } = state;
+    const { eventLog, loading, mode, slides } = state;
     if (mode.kind === "recorded") {
-      if (opened === mode || loading !== null || state.session !== mode.session.id || history.size === 0)
+      if (opened === mode || loading !== null || state.session !== mode.session.id || eventLog.size === 0)
         return;
       if (slides === "wanted") return;
       opened = mode;
       // The place Algorithm decides for itself what its runs show.
       if (slides === "off" && state.place === "lab" && isUntouched(state)) showFirstFailure();
-    } else if (state.historyVersion !== before.historyVersion || history !== before.history) {
-      const [all, count] = [violationsIn(history), known];
+    } else if (state.historyVersion !== before.historyVersion || eventLog !== before.eventLog) {
+      const [all, count] = [violationsIn(eventLog), known];
       known = all.length;
-      const isNews = all.length > count && history === before.history && before.history.size > 0;
+      const isNews = all.length > count && eventLog === before.eventLog && before.eventLog.size > 0;
       if (isNews && loading === null && before.loading === null && state.following && isUntouched(state))
         showViolation(all.reduce((a, b) => (a.event.id > b.event.id ? a : b)));
     }

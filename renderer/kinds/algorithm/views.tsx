@@ -82,8 +82,8 @@ const place: KindPlace = {
   openExample: (name) => openAlgorithm({ kind: "shipped", name }),
   openCode: (code) => openAlgorithm({ kind: "foreign", ...code }),
   openFiles: showIfCode,
-  openerOf(history, lesson) {
-    const { kind, features } = clusterIn(history);
+  openerOf(eventLog, lesson) {
+    const { kind, features } = clusterIn(eventLog);
     // A recording never leads to a user's file.
     if (!features.includes("algorithm") || isAlgorithmFile(kind)) return null;
     return () => openAlgorithm({ kind: "shipped", name: kind, lesson });
@@ -99,10 +99,10 @@ function openWatchedAtStart(): void {
 }
 
 /** What a node reports at this moment. */
-function reportOf({ node }: ShownNode, { history, upTo }: MapMoment): NodeMarks {
-  const { label: text, snapshot } = nodeAt(history, node, upTo);
+function reportOf({ node }: ShownNode, { eventLog, upTo }: MapMoment): NodeMarks {
+  const { label: text, snapshot } = nodeAt(eventLog, node, upTo);
   return {
-    label: text === "" ? undefined : { kind: "value", text, tone: labelTone(history, text) },
+    label: text === "" ? undefined : { kind: "value", text, tone: labelTone(eventLog, text) },
     isTraitor: snapshot?.isTraitor === true,
   };
 }
@@ -110,8 +110,8 @@ function reportOf({ node }: ShownNode, { history, upTo }: MapMoment): NodeMarks 
 export const algorithmViews: KindViews<"hasProperties"> = {
   feature: "algorithm",
   views,
-  factsOf(_, history) {
-    const { always = [], atEnd = [] } = algorithmIn(history) ?? {};
+  factsOf(_, eventLog) {
+    const { always = [], atEnd = [] } = algorithmIn(eventLog) ?? {};
     return { hasProperties: always.length + atEnd.length > 0 };
   },
   faultsOfNode: algorithmCommandsOf,
@@ -131,14 +131,14 @@ export const algorithmViews: KindViews<"hasProperties"> = {
   start: openWatchedAtStart,
   watch: watchViolations,
   showFailure: showFirstFailure,
-  nameIn: (history) => algorithmIn(history)?.name ?? null,
+  nameIn: (eventLog) => algorithmIn(eventLog)?.name ?? null,
   Overview: AlgorithmOverview,
   node: { State: NodeState },
   event: {
-    markName(event, history, mark) {
+    markName(event, eventLog, mark) {
       const cause = event.type === "send" ? event : mark.events[0]!;
       return cause.type === "local"
-        ? (mark.label ?? shortName(cause, history))
+        ? (mark.label ?? shortName(cause, eventLog))
         : `${cause.type} ${cause.name}`;
     },
     markSentence: stepSentence,

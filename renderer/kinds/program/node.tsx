@@ -1,7 +1,7 @@
 /** A program's part of the inspector of a node: its messages, and its latest stderr. */
 import type { NodeId, TimeMs } from "../../../shared/ids.ts";
 import { serviceNames } from "../../../shared/kinds/program/settings.ts";
-import type { History } from "../../../shared/trace/history.ts";
+import type { EventLog } from "../../../shared/trace/event-log.ts";
 import type { SessionModel } from "../../../shared/trace/model.ts";
 import { groupedCount } from "../../base/format.ts";
 import { Fact, Section } from "../../base/ui/event-parts.tsx";
@@ -9,9 +9,9 @@ import inspector from "../../base/ui/inspector.module.css";
 import { useAtCursor, useSteadyModel } from "../../base/use-steady-model.ts";
 import { LatestOutput } from "../../hosting/views.tsx";
 
-function messageCounts(history: History, node: NodeId, cursor: TimeMs | null) {
+function messageCounts(eventLog: EventLog, node: NodeId, cursor: TimeMs | null) {
   const counts = { send: 0, receive: 0, lost: 0, request: 0 };
-  for (const { at, type, name, op } of history.lane(node)) {
+  for (const { at, type, name, op } of eventLog.lane(node)) {
     if (at > (cursor ?? Infinity)) break;
     if (type !== "local") counts[type] += 1;
     else if (name === "request" && op !== "internal") counts.request += 1;
@@ -22,7 +22,7 @@ function messageCounts(history: History, node: NodeId, cursor: TimeMs | null) {
 export function ProgramNode({ node }: { readonly node: NodeId }) {
   const model = useSteadyModel(250);
   const { counts, isPart } = useAtCursor(
-    ({ history, cursor }) => ({ counts: messageCounts(history, node, cursor), isPart: history.isPart }),
+    ({ eventLog, cursor }) => ({ counts: messageCounts(eventLog, node, cursor), isPart: eventLog.isPart }),
     [model, node],
   );
   if (!model.nodes.has(node)) return null;

@@ -38,11 +38,11 @@ function Logged({ logs }: { readonly logs: readonly RecordedEvent[] }) {
   );
 }
 
-export function ProgramStep({ history, event }: EventProps) {
+export function ProgramStep({ eventLog, event }: EventProps) {
   if (event.node === labLane) return null;
-  const step = event.type === "lost" ? [] : stepOf(history, event);
-  const send = event.message && history.send(event.message);
-  const { asked, reply } = isLocal(event, "request", "reply") ? operationOf(history, event) : {};
+  const step = event.type === "lost" ? [] : stepOf(eventLog, event);
+  const send = event.message && eventLog.send(event.message);
+  const { asked, reply } = isLocal(event, "request", "reply") ? operationOf(eventLog, event) : {};
   const sends = step.filter((each) => each.type === "send" && each !== event);
   return (
     <>
@@ -50,7 +50,7 @@ export function ProgramStep({ history, event }: EventProps) {
       <Body title={`Body of ${event.name}`} of={send} />
       <Body title="The client's request" of={asked} />
       <Body title="The reply" of={reply} />
-      <Sent history={history} sends={sends} wordsOf={sentText} />
+      <Sent eventLog={eventLog} sends={sends} wordsOf={sentText} />
     </>
   );
 }

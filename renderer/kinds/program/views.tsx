@@ -44,8 +44,8 @@ export const programViews: KindViews<never> = {
   LiveOverview: ProgramOverview,
   node: { sentence: describeNode, Facts: ProgramNode },
   event: {
-    markName: (event, history) =>
-      event.type === "local" ? shortName(event, history) : `${event.type} ${event.name}`,
+    markName: (event, eventLog) =>
+      event.type === "local" ? shortName(event, eventLog) : `${event.type} ${event.name}`,
     Facts: ProgramStep,
     hidesClock: true,
   },

@@ -2,7 +2,7 @@
 import type { RequestId } from "../../../shared/ids.ts";
 import { listed } from "../../../shared/text/listed.ts";
 import { clusterIn, isStore } from "../../../shared/trace/cluster.ts";
-import type { History } from "../../../shared/trace/history.ts";
+import type { EventLog } from "../../../shared/trace/event-log.ts";
 import { flowOf, type Leg, type RequestFlow } from "../../../shared/kinds/store/trace/flow.ts";
 import { type StrongFlow, strongFlowOf } from "../../../shared/kinds/store/trace/raft/flow.ts";
 import { formatIndex } from "../../../shared/kinds/store/trace/raft/state.ts";
@@ -10,18 +10,18 @@ import { detailOf } from "../../../shared/trace/typed.ts";
 import { duration } from "../../base/format.ts";
 import { describeOutcome, type Fate, type Way, type WayLine, wayOfSteps } from "../../base/request-way.ts";
 
-export function storeWayOf(history: History, request: RequestId): Way | null | undefined {
-  if (!isStore(clusterIn(history))) return undefined;
-  const flow = flowOf(history, request);
-  if (flow !== null) return wayOfLegs(history, flow);
-  const strong = strongFlowOf(history, request);
-  return strong && wayOfSteps(history, strong, "The way through Raft", describeStrongFlow(strong));
+export function storeWayOf(eventLog: EventLog, request: RequestId): Way | null | undefined {
+  if (!isStore(clusterIn(eventLog))) return undefined;
+  const flow = flowOf(eventLog, request);
+  if (flow !== null) return wayOfLegs(eventLog, flow);
+  const strong = strongFlowOf(eventLog, request);
+  return strong && wayOfSteps(eventLog, strong, "The way through Raft", describeStrongFlow(strong));
 }
 
-function wayOfLegs(history: History, flow: RequestFlow): Way {
+function wayOfLegs(eventLog: EventLog, flow: RequestFlow): Way {
   const { began, reply, legs, own, coordinator, hints } = flow;
   const point = (label: string, id: number, fate: Fate["fate"], said = ""): WayLine => {
-    const { at } = history.event(id) ?? began;
+    const { at } = eventLog.event(id) ?? began;
     return { label, fate, said, from: at, to: at, events: [id] };
   };
   const lines = [

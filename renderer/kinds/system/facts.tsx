@@ -18,9 +18,9 @@ import { coneCaveat, isHeartbeat, isPlainLine } from "../../../shared/trace/outs
 /** The lines that a node logged so near to an event are offered with it. */
 const nearMs = 500;
 
-function Held({ history, event }: EventProps) {
-  const faults = bands(history).filter((band) => band.event === event.id || band.to === event.at);
-  const [amount, sends] = [heldAmount(history, faults), faults.flatMap((band) => heldBy(history, band))];
+function Held({ eventLog, event }: EventProps) {
+  const faults = bands(eventLog).filter((band) => band.event === event.id || band.to === event.at);
+  const [amount, sends] = [heldAmount(eventLog, faults), faults.flatMap((band) => heldBy(eventLog, band))];
   if (amount === null) return null;
   const messages = sends.filter((send) => !isHeartbeat(send));
   return (
@@ -57,13 +57,13 @@ function Logged({ event }: Pick<EventProps, "event">) {
   );
 }
 
-export function SystemFacts({ history, event }: EventProps) {
-  if (event.node === labLane) return <Held history={history} event={event} />;
+export function SystemFacts({ eventLog, event }: EventProps) {
+  if (event.node === labLane) return <Held eventLog={eventLog} event={event} />;
   const { node, name, at, message, request } = event;
-  const { port } = detailOf(message && history.send(message), "send");
-  const lines = history
+  const { port } = detailOf(message && eventLog.send(message), "send");
+  const lines = eventLog
     .lane(node)
-    .slice(...history.span(node, at - nearMs, at + nearMs))
+    .slice(...eventLog.span(node, at - nearMs, at + nearMs))
     .filter((line) => isPlainLine(line) && line !== event);
   return (
     <>
@@ -72,11 +72,11 @@ export function SystemFacts({ history, event }: EventProps) {
         <dl className={styles["facts"]}>
           {port !== undefined && <Fact name="Port">{port}</Fact>}
           {request !== undefined && <Fact name="Client">{clientOf(event)}</Fact>}
-          {request !== undefined && <Fact name="Served by">{serverOf(history, event)}</Fact>}
+          {request !== undefined && <Fact name="Served by">{serverOf(eventLog, event)}</Fact>}
         </dl>
       )}
       <p className={styles["quiet"]}>{caveatOf(event)}</p>
-      <p className={styles["quiet"]}>{coneCaveat(history)}</p>
+      <p className={styles["quiet"]}>{coneCaveat(eventLog)}</p>
       {lines.length > 0 && <EventList title={`What ${node} logged around this time`} events={lines} />}
     </>
   );

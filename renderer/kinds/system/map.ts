@@ -12,16 +12,16 @@ import { heldText } from "../../cluster/held.ts";
 import { isWarning, lastingList } from "../../../shared/trace/outside.ts";
 
 /** A live lab knows what waits now. For any other moment, it is what the faults in force have held so far. */
-export function heldAt({ mode, cursor, lab, history }: LabStore, at: TimeMs): Held {
+export function heldAt({ mode, cursor, lab, eventLog }: LabStore, at: TimeMs): Held {
   if (mode.kind === "live" && cursor === null && lab !== null)
     return new Map(
       lab.links.flatMap(({ from, to, counts: { waiting } }) =>
         waiting === undefined || waiting.bytes === 0 ? [] : [[pairName(from, to), waiting.bytes] as const],
       ),
     );
-  const standing = bands(history).filter(({ from, to }) => from <= at && at < (to ?? Infinity));
+  const standing = bands(eventLog).filter(({ from, to }) => from <= at && at < (to ?? Infinity));
   const held = new Map<string, number>();
-  for (const send of new Set(standing.flatMap((band) => heldBy(history, band, at)))) {
+  for (const send of new Set(standing.flatMap((band) => heldBy(eventLog, band, at)))) {
     const pair = pairName(send.node, send.peer!);
     held.set(pair, (held.get(pair) ?? 0) + bytesOf(send));
   }
@@ -36,13 +36,13 @@ const warningWords: ReadonlyMap<string | undefined, string> = new Map([
 ]);
 
 /** What the servers believe at this moment. Leaders turn red while their part has several. */
-export function rolesAt({ history, at, held }: MapMoment): (node: ShownNode) => NodeMarks {
-  const spans = roleSpans(history).filter(({ from, to }) => from <= at && at < (to ?? Infinity));
+export function rolesAt({ eventLog, at, held }: MapMoment): (node: ShownNode) => NodeMarks {
+  const spans = roleSpans(eventLog).filter(({ from, to }) => from <= at && at < (to ?? Infinity));
   return (facts) => {
     const span = spans.find(({ node }) => node === facts.node);
     const leaders = spans.filter(({ isLeader, part }) => isLeader && part === span?.part);
     const leaderTone = leaders.length > 1 ? "danger" : "value-3";
-    const warnings = warningsIn(history).flatMap((event) =>
+    const warnings = warningsIn(eventLog).flatMap((event) =>
       event.node === facts.node && event.at <= at
         ? (warningWords.get(detailOf(event, "misbehaved").kind) ?? [])
         : [],

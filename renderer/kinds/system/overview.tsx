@@ -67,7 +67,7 @@ export function SystemOverview() {
 
 function Now({ lab, info }: { readonly lab: LabState; readonly info: SystemInfo }) {
   const { at } = useSteadyModel(250);
-  const { headline, leaders, sentences } = situationOf(labStore.getState().history, at);
+  const { headline, leaders, sentences } = situationOf(labStore.getState().eventLog, at);
   const held = heldSize(useHeld(at), () => true);
   const isBroken = useFaults().length > 0;
   const next = nextAction(lab, leaders);

@@ -4,7 +4,7 @@ import { listed } from "../../../shared/text/listed.ts";
 import { duration } from "../../../shared/text/time.ts";
 import { type Band, bands } from "../../../shared/trace/bands.ts";
 import { endsOf } from "../../../shared/trace/fault-labels.ts";
-import type { History } from "../../../shared/trace/history.ts";
+import type { EventLog } from "../../../shared/trace/event-log.ts";
 import { type RoleSpan, roleSpans } from "../../../shared/kinds/system/trace/roles.ts";
 import { leadersIn } from "../../../shared/kinds/system/trace/session.ts";
 import { detailOf } from "../../../shared/trace/typed.ts";
@@ -75,32 +75,32 @@ function endSentence(faults: readonly Band[], at: TimeMs): string[] {
 }
 
 /** What each node's last write came to, if it began after that node's `since`. */
-function writesSentence(history: History, since: (node: string) => TimeMs, at: TimeMs): string[] {
+function writesSentence(eventLog: EventLog, since: (node: string) => TimeMs, at: TimeMs): string[] {
   const isOk = new Map<string, boolean>();
-  for (const { request, reply } of latestExchanges(history, at, requestsMax)) {
+  for (const { request, reply } of latestExchanges(eventLog, at, requestsMax)) {
     const { node, op } = request;
     if (request.at >= since(node) && op !== "get" && reply !== undefined && !isOk.has(node))
       isOk.set(node, detailOf(reply, "reply").ok === true);
   }
   const parts = [true, false].flatMap((wanted) => {
-    const nodes = history.lanes.filter((node) => isOk.get(node) === wanted);
+    const nodes = eventLog.lanes.filter((node) => isOk.get(node) === wanted);
     return nodes.length === 0 ? [] : `${wanted ? "succeeded" : "failed"} at ${listed(nodes)}`;
   });
   return parts.length === 0 ? [] : [`The last write ${parts.join(", and ")}.`];
 }
 
-function headlineOf(history: History, leaders: readonly RoleSpan[], isNew: boolean): string | null {
+function headlineOf(eventLog: EventLog, leaders: readonly RoleSpan[], isNew: boolean): string | null {
   const [first] = leaders;
   if (first === undefined) {
-    const [role] = leadersIn(history);
-    return role === undefined || roleSpans(history).length === 0 ? null : `No running node is ${role}`;
+    const [role] = leadersIn(eventLog);
+    return role === undefined || roleSpans(eventLog).length === 0 ? null : `No running node is ${role}`;
   }
   const rivals = Map.groupBy(leaders, ({ part }) => part)
     .values()
     .find(({ length }) => length > 1);
   if (rivals !== undefined)
     return rivalsText(
-      history.lanes.filter((lane) => rivals.some(({ node }) => node === lane)),
+      eventLog.lanes.filter((lane) => rivals.some(({ node }) => node === lane)),
       rivals[0]!.role,
     );
   return listed(
@@ -110,9 +110,11 @@ function headlineOf(history: History, leaders: readonly RoleSpan[], isNew: boole
   );
 }
 
-export function situationOf(history: History, at: TimeMs): Situation {
-  const leading = roleSpans(history).filter(({ isLeader, from }) => isLeader && from <= at);
-  const begun = bands(history).filter(({ from, kind }) => from <= at && kind !== "gap" && kind !== "restart");
+export function situationOf(eventLog: EventLog, at: TimeMs): Situation {
+  const leading = roleSpans(eventLog).filter(({ isLeader, from }) => isLeader && from <= at);
+  const begun = bands(eventLog).filter(
+    ({ from, kind }) => from <= at && kind !== "gap" && kind !== "restart",
+  );
   const faults = begun.filter((band) => lasts(band, at));
   // A paused node says nothing, whatever it has said last.
   const isPaused = (node: string) => faults.some((band) => band.kind === "paused" && band.node === node);
@@ -135,17 +137,17 @@ export function situationOf(history: History, at: TimeMs): Situation {
       : isNew && cause === faults.at(-1)
         ? [`${newest.node} became ${newest.role} ${roughly(newest.from - cause.from)} later.`]
         : [`${newest.node} has been ${newest.role} for ${roughly(at - newest.from)}.`]),
-    ...(begun.length === 0 ? [] : writesSentence(history, since, at)),
+    ...(begun.length === 0 ? [] : writesSentence(eventLog, since, at)),
   ];
   return {
-    headline: headlineOf(history, leaders, isNew),
+    headline: headlineOf(eventLog, leaders, isNew),
     leaders: leaders.map(({ node }) => node),
     sentences,
   };
 }
 
 /** For the inspector of a node. Null when it has no role at this moment. */
-export function roleSentence(history: History, node: string, at: TimeMs): string | null {
-  const span = roleSpans(history).find((each) => each.node === node && lasts(each, at));
+export function roleSentence(eventLog: EventLog, node: string, at: TimeMs): string | null {
+  const span = roleSpans(eventLog).find((each) => each.node === node && lasts(each, at));
   return span === undefined ? null : `Its role has been “${span.role}” for ${roughly(at - span.from)}.`;
 }

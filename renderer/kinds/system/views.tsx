@@ -79,7 +79,7 @@ const hosting: Hosting = {
   ),
   misbehavioursOf: ({ system }) => system?.misbehaviours,
   again: { title: "Start all servers again", start: startAgain },
-  explainProof: (history, proof) => explainProof(new Inquiry(history, new Causality(history)), proof),
+  explainProof: (eventLog, proof) => explainProof(new Inquiry(eventLog, new Causality(eventLog)), proof),
 };
 
 export const systemViews: KindViews<never> = {
@@ -102,13 +102,13 @@ export const systemViews: KindViews<never> = {
   nameIn: systemNameIn,
   LiveOverview: SystemOverview,
   node: {
-    sentence: (node, { nodes, at }, history) =>
-      nodes.get(node)?.status === "running" ? roleSentence(history, node, at) : null,
+    sentence: (node, { nodes, at }, eventLog) =>
+      nodes.get(node)?.status === "running" ? roleSentence(eventLog, node, at) : null,
     Facts: NodeAddresses,
   },
   event: {
-    markName: (event, history) =>
-      `${shortName(event, history)}${event.type === "local" ? "" : event.type === "send" ? " sent" : " delivered"}`,
+    markName: (event, eventLog) =>
+      `${shortName(event, eventLog)}${event.type === "local" ? "" : event.type === "send" ? " sent" : " delivered"}`,
     Facts: SystemFacts,
   },
   map: { marksAt: rolesAt, alarmOf: describeAlarm },

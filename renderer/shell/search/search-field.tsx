@@ -16,7 +16,7 @@ import { SearchHelp } from "./search-help.tsx";
 /** The number of events that match the search, and the position of the selected one, counted from the newest. */
 function Found({ search }: { readonly search: string }) {
   const matches = useMatches(
-    useLab((state) => state.history),
+    useLab((state) => state.eventLog),
     search,
   );
   const selected = useLab(selectedId);

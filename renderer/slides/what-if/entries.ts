@@ -11,7 +11,7 @@ import {
 import { formatDuration } from "../../../shared/scenario/phrases.ts";
 import type { WhatIf } from "../../../shared/scenario/schema/what-if.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
-import { type History, timeOrder } from "../../../shared/trace/history.ts";
+import { type EventLog, timeOrder } from "../../../shared/trace/event-log.ts";
 import type { MenuEntry, MenuItem } from "../../base/ui/menu.tsx";
 import type { Slides } from "../store.ts";
 import { tryWhatIfs, whatIfsMax } from "./trying.ts";
@@ -21,14 +21,14 @@ const delaysMs = [100, 1_500, 6_000];
 
 /** The run that a further what-if changes, and the what-ifs that it has already. */
 interface Basis {
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly whatIfs: readonly WhatIf[];
 }
 
 function basisOf({ recorded, tried }: Slides, isChanged: boolean): Basis {
-  if (tried === null) return { history: recorded!.history!, whatIfs: [] };
+  if (tried === null) return { eventLog: recorded!.eventLog!, whatIfs: [] };
   const { left, right, whatIfs } = tried.runs;
-  return isChanged ? { history: right.history, whatIfs } : { history: left.history, whatIfs: [] };
+  return isChanged ? { eventLog: right.eventLog, whatIfs } : { eventLog: left.eventLog, whatIfs: [] };
 }
 
 /** `whatIf`: or the reason why it is not possible. */
@@ -44,9 +44,9 @@ function itemOf({ whatIfs }: Basis, label: string, whatIf: WhatIf | string): Men
 }
 
 function ofMessage(basis: Basis, send: RecordedEvent) {
-  const named = nameOfSend(basis.history, send);
+  const named = nameOfSend(basis.eventLog, send);
   const item = (label: string, whatIf: WhatIf) =>
-    itemOf(basis, label, canHit(basis.history, send) ? whatIf : "This message never arrives anyway.");
+    itemOf(basis, label, canHit(basis.eventLog, send) ? whatIf : "This message never arrives anyway.");
   return {
     label: `${describeMessage(named)}${named.nth === 1 ? "" : `, number ${named.nth}`}`,
     entries: [
@@ -57,10 +57,10 @@ function ofMessage(basis: Basis, send: RecordedEvent) {
 }
 
 const crashItem = (basis: Basis, label: string, node: NodeId, moment: TimeMs): MenuItem =>
-  itemOf(basis, label, crashAfter(basis.history, node, moment) ?? `${node} is down then.`);
+  itemOf(basis, label, crashAfter(basis.eventLog, node, moment) ?? `${node} is down then.`);
 
 const momentOf = ({ recorded }: Slides, slide: number): TimeMs =>
-  recorded!.deck.slides[slide]!.at ?? recorded!.history!.last;
+  recorded!.deck.slides[slide]!.at ?? recorded!.eventLog!.last;
 
 /** At the moment of this slide, or at that of an earlier one. */
 function ofNode(state: Slides, basis: Basis, node: NodeId) {
@@ -90,9 +90,9 @@ function ofNode(state: Slides, basis: Basis, node: NodeId) {
   };
 }
 
-const sendsOf = ({ history }: Basis, messages: readonly MessageId[]): RecordedEvent[] =>
+const sendsOf = ({ eventLog }: Basis, messages: readonly MessageId[]): RecordedEvent[] =>
   [...new Set(messages)]
-    .flatMap((message) => history.send(message) ?? [])
+    .flatMap((message) => eventLog.send(message) ?? [])
     .filter(({ peer }) => peer !== undefined)
     .sort(timeOrder);
 
@@ -116,12 +116,12 @@ export function entriesOfSlide(state: Slides): MenuEntry[] {
   const messages = state.handles.flatMap(({ aim, isChanged = false }) =>
     "messages" in aim && isChanged === isTried ? aim.messages : [],
   );
-  const drawn = sendsOf(basis, messages).filter((send) => canHit(basis.history, send));
+  const drawn = sendsOf(basis, messages).filter((send) => canHit(basis.eventLog, send));
   const sends =
-    drawn.length > 0 ? drawn : sendsAround(basis.history, momentOf(state, 0), momentOf(state, state.slide));
+    drawn.length > 0 ? drawn : sendsAround(basis.eventLog, momentOf(state, 0), momentOf(state, state.slide));
   return [
     { heading: "Crash a node" },
-    ...basis.history.lanes.map((node) => ofNode(state, basis, node)),
+    ...basis.eventLog.lanes.map((node) => ofNode(state, basis, node)),
     ...(sends.length === 0 ? [] : [{ heading: "Drop or delay a message" }]),
     ...sends.map((send) => ofMessage(basis, send)),
   ];

@@ -13,14 +13,14 @@ export const whatIfsMax = 4;
 
 /** Whether the slides are those of a scenario's run. */
 export const isOfScenario = (state: Slides): boolean =>
-  isExplorable(state) && state.recorded!.source.kind === "scenario" && state.recorded!.history !== undefined;
+  isExplorable(state) && state.recorded!.source.kind === "scenario" && state.recorded!.eventLog !== undefined;
 
 /** Null for a simulated run. */
 export function whyNoWhatIf({ recorded }: Slides): string | null {
   const server = recorded?.source.recorded?.server;
   if (server !== undefined)
     return `This is a recording of ${server}. Real servers never do the same twice, so it has no “What if?”.`;
-  return recorded?.history === undefined || recorded.history.first === epochMs
+  return recorded?.eventLog === undefined || recorded.eventLog.first === epochMs
     ? null
     : "This run was on real processes, which never do the same twice. Simulate the lesson to ask “What if?”.";
 }
@@ -40,8 +40,8 @@ async function simulate(whatIfs: readonly WhatIf[], signal: AbortSignal): Promis
   const refusal = whyNoWhatIf(state);
   if (refusal !== null) throw new Error(refusal);
   const { whatIfDeck } = await import("../../../shared/pictures/slides/what-if/deck.ts");
-  const { source, history } = state.recorded!;
-  const tried = await inSlices(whatIfDeck(source, history!, whatIfs), signal, () => undefined);
+  const { source, eventLog } = state.recorded!;
+  const tried = await inSlices(whatIfDeck(source, eventLog!, whatIfs), signal, () => undefined);
   if (tried !== null) useSlides.setState({ tried, triedSlide: 0 });
 }
 

@@ -12,12 +12,12 @@ const current = (): Lanes => useAnnotations.getState().lanes;
 const arrange = (title: string, lanes: Lanes): void => void annotate(title, { lanes });
 const order = (): readonly string[] => shownTimeline.current?.laneOrder() ?? [];
 
-export function selectedLane({ history, selection }: LabStore): string | null {
+export function selectedLane({ eventLog, selection }: LabStore): string | null {
   const node =
     selection?.kind === "event"
-      ? history.event(selection.id)?.node
+      ? eventLog.event(selection.id)?.node
       : selection?.kind === "node" && selection.node;
-  return history.lanes.find((lane) => lane === node) ?? null;
+  return eventLog.lanes.find((lane) => lane === node) ?? null;
 }
 
 function nameOf(node: string | null): string {
@@ -25,7 +25,7 @@ function nameOf(node: string | null): string {
   const group = groupOf(current(), node);
   return group?.collapsed === true
     ? `the group ${group.name}`
-    : `the lane of ${laneName(labStore.getState().history, node)}`;
+    : `the lane of ${laneName(labStore.getState().eventLog, node)}`;
 }
 
 export function moveLane(node: string, past: string): void {

@@ -12,12 +12,12 @@ import type { Causality } from "../../../shared/trace/causality.ts";
 import { labLane, operations, type EventOperation, type RecordedEvent } from "../../../shared/trace/event.ts";
 import {
   Following,
-  type History,
+  type EventLog,
   insertSorted,
   joined,
   lowerBound,
   programOrder,
-} from "../../../shared/trace/history.ts";
+} from "../../../shared/trace/event-log.ts";
 import { isPlainLine } from "../../../shared/trace/outside.ts";
 import { evenScale, type Scale } from "../../../shared/trace/waits.ts";
 import type { AxisKind, TimelineFilter, View } from "../types.ts";
@@ -186,7 +186,7 @@ export class Track {
 }
 
 export class Tracks {
-  readonly #history: History;
+  readonly #eventLog: EventLog;
   readonly #causality: Causality;
   readonly #byNode = new Map<NodeId, Track>();
   #following: Following;
@@ -203,8 +203,8 @@ export class Tracks {
   /** The first request of a client, among the events that have been read. */
   firstRequestAt: TimeMs = Infinity;
 
-  constructor(history: History, causality: Causality) {
-    this.#history = history;
+  constructor(eventLog: EventLog, causality: Causality) {
+    this.#eventLog = eventLog;
     this.#causality = causality;
     this.#following = this.#follow();
   }
@@ -256,7 +256,7 @@ export class Tracks {
 
   #follow(): Following {
     this.#byNode.clear();
-    return new Following(this.#history, {
+    return new Following(this.#eventLog, {
       again: () => this.#byNode.clear(),
       earlier: (events) => this.#putBefore(events),
       later: (event) => this.#take(event),
@@ -265,10 +265,10 @@ export class Tracks {
 
   /** Updates the tracks from the history. Returns whether anything changed. */
   sync(filter: TimelineFilter, axis: AxisKind): boolean {
-    const history = this.#history;
+    const eventLog = this.#eventLog;
     const isOther =
       filter.membership !== this.#filter.membership || (filter.key ?? null) !== (this.#filter.key ?? null);
-    if (!isOther && axis === this.#axis && history.version === this.#version) return false;
+    if (!isOther && axis === this.#axis && eventLog.version === this.#version) return false;
     if (isOther) this.#following = this.#follow();
     if (axis !== this.#axis) {
       for (const track of this.#byNode.values()) track.placed = 0;
@@ -276,10 +276,10 @@ export class Tracks {
     }
     this.#filter = filter;
     this.#axis = axis;
-    this.#version = history.version;
+    this.#version = eventLog.version;
     // Earlier events change all depths. So on axis 3 they are only taken in when the number of events has doubled.
     this.#following.catchUp({ isPatient: axis === 3 });
-    for (const node of history.lanes) this.#trackOf(node);
+    for (const node of eventLog.lanes) this.#trackOf(node);
     if (this.#used.length === 0)
       for (const track of this.#byNode.values()) [track.ranked, track.depths] = [0, []];
     this.#place();
@@ -294,7 +294,7 @@ export class Tracks {
 
   /** The number of events of a lane that pass the filter, in the part of the past that may not have been read. */
   #missingOf(node: NodeId): number {
-    const counts = this.#history.opening?.lanes[node] ?? {};
+    const counts = this.#eventLog.opening?.lanes[node] ?? {};
     const { key, ...filter } = this.#filter;
     if (key !== undefined && key !== null) return 0;
     return operations.reduce((sum, op) => sum + (passes({ op }, filter) ? (counts[op] ?? 0) : 0), 0);
@@ -310,7 +310,7 @@ export class Tracks {
     if (!this.#isShown(event)) return;
     const track = this.#trackOf(event.node);
     track.add(event);
-    if (event.type !== "lost" && event.id < (this.#history.opening?.from ?? 0)) track.missing -= 1;
+    if (event.type !== "lost" && event.id < (this.#eventLog.opening?.from ?? 0)) track.missing -= 1;
   }
 
   #putBefore(events: readonly RecordedEvent[]): void {
@@ -400,12 +400,12 @@ export class Tracks {
   /** The whole axis: from its first place to its last. */
   extent(now: TimeMs): View {
     if (this.#axis !== 1) return { from: 0, to: this.#end };
-    return { from: this.#scale.placeOf(this.#history.first), to: this.#scale.placeOf(now) };
+    return { from: this.#scale.placeOf(this.#eventLog.first), to: this.#scale.placeOf(now) };
   }
 
   /** The parts of the axis whose events have not been read. `whole` is the whole axis. */
   unread(whole: View): readonly View[] {
-    const { wholeFrom, wholeTo } = this.#history;
+    const { wholeFrom, wholeTo } = this.#eventLog;
     const isInTime = this.#axis === 1;
     const parts: View[] = [];
     if (wholeFrom !== null)
@@ -423,7 +423,7 @@ export class Tracks {
   /** The place of any event. A hidden event has the place at which it would be drawn. */
   xOf(event: RecordedEvent): number {
     const { message } = event;
-    const anchor = event.type === "lost" && message !== undefined ? this.#history.send(message) : undefined;
+    const anchor = event.type === "lost" && message !== undefined ? this.#eventLog.send(message) : undefined;
     if (anchor !== undefined) {
       const sent = this.xOf(anchor);
       return this.#axis === 1 ? Math.max(sent, this.#scale.placeOf(event.at)) : sent + 0.35;
@@ -448,7 +448,7 @@ export class Tracks {
   /** The moment at a place. On axes 2 and 3 it is the time of the latest event before it. */
   timeAt(x: number): TimeMs {
     if (this.#axis === 1) return this.#scale.timeAt(x);
-    let at = this.#history.first;
+    let at = this.#eventLog.first;
     for (const track of this.#byNode.values()) {
       const event = track.events[track.indexAt(x + 0.5) - 1];
       if (event !== undefined && event.at > at) at = event.at;

@@ -139,10 +139,16 @@ export class Camera {
     const { input, tracks } = this.#stage;
     const selected = selectedEvent(this.#stage.input);
     const isFollowing = input.live && input.follow;
-    const stand = () => [tracks, input.filter, this.#isLaid, this.view, isFollowing && input.history.version];
+    const stand = () => [
+      tracks,
+      input.filter,
+      this.#isLaid,
+      this.view,
+      isFollowing && input.eventLog.version,
+    ];
     const isNew = selected !== undefined && selected !== this.#alignedFor?.selected;
     if (!isNew && (this.#move !== null || shallow(stand(), this.#alignedFor?.stand))) return;
-    let moment = isFollowing ? Infinity : (this.#kept?.moment ?? selected?.at ?? input.history.first);
+    let moment = isFollowing ? Infinity : (this.#kept?.moment ?? selected?.at ?? input.eventLog.first);
     if (isNew) moment = selected.at;
     else if (this.#isLaid && !isFollowing) moment = this.#momentInSight();
     const place = () => (selected?.at === moment ? tracks.xOf(selected) : this.placeOf(moment));
@@ -160,9 +166,9 @@ export class Camera {
 
   /** The present moment, estimated from the events that have arrived. It is never before the newest event. */
   get now(): TimeMs {
-    const { history, live } = this.#stage.input;
-    if (!live || history.size === 0) return history.last;
-    this.#clockOffset = Math.max(this.#clockOffset, history.last - labClock.now());
+    const { eventLog, live } = this.#stage.input;
+    if (!live || eventLog.size === 0) return eventLog.last;
+    this.#clockOffset = Math.max(this.#clockOffset, eventLog.last - labClock.now());
     return labClock.now() + this.#clockOffset;
   }
 
@@ -176,10 +182,10 @@ export class Camera {
 
   /** Shows all of a recording. A lesson begins with its first step, and not with the forming of its cluster. */
   #open(): void {
-    const { history } = this.#stage.input;
+    const { eventLog } = this.#stage.input;
     const { limits } = this;
-    const step = isPlayedInSteps(history) ? history.lab.find(({ name }) => name === "step") : undefined;
-    const first = Math.min(step?.at ?? history.first, this.#stage.tracks.firstRequestAt);
+    const step = isPlayedInSteps(eventLog) ? eventLog.lab.find(({ name }) => name === "step") : undefined;
+    const first = Math.min(step?.at ?? eventLog.first, this.#stage.tracks.firstRequestAt);
     this.#setView(fitView({ ...limits, from: this.#stage.tracks.scale.placeOf(first) }));
     this.#opening = { view: this.view, end: limits.to };
   }
@@ -209,8 +215,8 @@ export class Camera {
 
   /** The position of a moment. On axes 2 and 3 it is different in each lane, so this is the median. */
   placeOf(moment: TimeMs): number {
-    const { history } = this.#stage.input;
-    return medianOf(history.lanes.map((lane) => this.#stage.tracks.xOfTime(lane, moment))) ?? 0;
+    const { eventLog } = this.#stage.input;
+    return medianOf(eventLog.lanes.map((lane) => this.#stage.tracks.xOfTime(lane, moment))) ?? 0;
   }
 
   #advanceMove(time: number): void {
@@ -259,8 +265,8 @@ export class Camera {
 
   /** Shows everything from a moment on. */
   showFrom(moment: TimeMs): void {
-    const { axis, history, filter } = this.#stage.input;
-    const [lane] = history.lanes;
+    const { axis, eventLog, filter } = this.#stage.input;
+    const [lane] = eventLog.lanes;
     if (lane === undefined) return;
     this.#stage.tracks.sync(filter, axis);
     const { to, spanMin } = this.limits;
@@ -269,11 +275,11 @@ export class Camera {
 
   /** Shows the range between two moments. They may lie in the future. */
   showSpan(from: TimeMs, to: TimeMs): void {
-    const { axis, history, filter } = this.#stage.input;
+    const { axis, eventLog, filter } = this.#stage.input;
     const { tracks } = this.#stage;
     tracks.sync(filter, axis);
-    const places = (moment: TimeMs) => history.lanes.map((lane) => tracks.xOfTime(lane, moment));
-    if (history.lanes.length === 0) return;
+    const places = (moment: TimeMs) => eventLog.lanes.map((lane) => tracks.xOfTime(lane, moment));
+    if (eventLog.lanes.length === 0) return;
     const [start, end] = [Math.min(...places(from)), Math.max(...places(to))];
     // The text of an event stands to its right and needs room.
     const air = (end - start) * 0.06;
@@ -313,7 +319,7 @@ export class Camera {
   centreOn(id: number): void {
     const view = this.#viewOf(id);
     if (view === null) return;
-    const x = this.#stage.tracks.xOf(this.#stage.input.history.event(id)!);
+    const x = this.#stage.tracks.xOf(this.#stage.input.eventLog.event(id)!);
     const reach = Math.max(x - view.from, view.to - x);
     this.#goTo({ from: x - reach, to: x + reach });
   }
@@ -343,7 +349,7 @@ export class Camera {
   /** The view that contains the event with its request or its neighbours. */
   #viewOf(id: number): View | null {
     const { input, tracks } = this.#stage;
-    const event = input.history.event(id);
+    const event = input.eventLog.event(id);
     if (event === undefined) return null;
     tracks.sync(input.filter, input.axis);
     return viewAround({ ...input, tracks }, event, this.limits.spanMin);
@@ -351,13 +357,13 @@ export class Camera {
 
   /** Zooms to these events, with a small margin. */
   showAll(ids: Iterable<number>): void {
-    const { history, filter, axis } = this.#stage.input;
+    const { eventLog, filter, axis } = this.#stage.input;
     const { tracks } = this.#stage;
     tracks.sync(filter, axis);
     let [from, to] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
     const acts: number[] = [];
     for (const id of ids) {
-      const event = history.event(id);
+      const event = eventLog.event(id);
       if (event === undefined) continue;
       if (event.node === labLane) acts.push(this.placeOf(event.at));
       else [from, to] = [Math.min(from, tracks.xOf(event)), Math.max(to, tracks.xOf(event))];
@@ -372,7 +378,7 @@ export class Camera {
 
   /** Brings an event into view without zooming. */
   reveal(id: number): void {
-    const event = this.#stage.input.history.event(id);
+    const event = this.#stage.input.eventLog.event(id);
     if (event !== undefined) this.revealPlace(this.#stage.tracks.xOf(event));
   }
 
@@ -386,8 +392,8 @@ export class Camera {
 
   /** Follows the time cursor. When the cursor leaves the view, the view moves on by a whole page. */
   keepInSight(moment: TimeMs): void {
-    const { axis, history, filter } = this.#stage.input;
-    const [lane] = history.lanes;
+    const { axis, eventLog, filter } = this.#stage.input;
+    const [lane] = eventLog.lanes;
     if (!this.#isLaid || lane === undefined) return;
     this.#stage.tracks.sync(filter, axis);
     const x = this.#stage.tracks.xOfTime(lane, moment);

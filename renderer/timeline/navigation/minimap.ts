@@ -6,7 +6,7 @@ import type { Band } from "../../../shared/trace/bands.ts";
 import { operations } from "../../../shared/trace/event.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
 import { failuresIn } from "../../../shared/trace/highlights.ts";
-import type { History } from "../../../shared/trace/history.ts";
+import type { EventLog } from "../../../shared/trace/event-log.ts";
 import { paintCrosses } from "../paint/paint-failures.ts";
 import { type DensityColumn, paintUnread, type Unread, unreadColumns } from "../paint/paint-unread.ts";
 import type { Tracks } from "../lanes/tracks.ts";
@@ -16,7 +16,7 @@ import { paintBookmark } from "../paint/paint-notes.ts";
 export interface MinimapPicture extends Pen {
   readonly width: number;
   readonly height: number;
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly tracks: Tracks;
   readonly bands: readonly Band[];
   readonly matches: ReadonlySet<number>;
@@ -91,7 +91,7 @@ function paintBackdrop(picture: MinimapPicture): void {
   for (const { from, to } of unread.parts)
     paintUnread(picture, { left: px(from), right: Math.min(width, px(to)), top: 0, bottom: height });
   paintFaults(picture, bandTop);
-  const nodes = picture.history.lanes;
+  const nodes = picture.eventLog.lanes;
   const columns = [...densityOf(tracks, whole, width), ...unreadColumns(unread, tracks, nodes, whole, width)];
   const most = Math.max(1, ...columns.map((column) => column.total));
   const room = bandTop - 5;
@@ -106,17 +106,17 @@ function paintBackdrop(picture: MinimapPicture): void {
     }
   }
   paintMatches(picture);
-  const failures = failuresIn(picture.history).filter(({ at }) => at <= picture.now);
+  const failures = failuresIn(picture.eventLog).filter(({ at }) => at <= picture.now);
   const points = failures.map((event) => [px(tracks.xOf(event)), height / 2] as const);
   paintCrosses(picture, points, tokens.size * 0.32);
 }
 
 /** Paints partitions over the full height, and faults of single nodes as marks at the bottom. */
 function paintFaults(
-  { bands, ctx, height, history, now, tokens, tracks, whole, width }: MinimapPicture,
+  { bands, ctx, height, eventLog, now, tokens, tracks, whole, width }: MinimapPicture,
   top: number,
 ): void {
-  const [lane] = history.lanes;
+  const [lane] = eventLog.lanes;
   for (const band of bands) {
     const node = "node" in band ? band.node : lane;
     if (node === undefined) continue;
@@ -140,11 +140,11 @@ function paintFaults(
 }
 
 function paintMatches(picture: MinimapPicture): void {
-  const { ctx, history, matches, now, tokens, tracks, whole, width } = picture;
+  const { ctx, eventLog, matches, now, tokens, tracks, whole, width } = picture;
   ctx.fillStyle = tokens.accent;
   const painted = new Set<number>();
   for (const id of matches) {
-    const event = history.event(id);
+    const event = eventLog.event(id);
     if (event === undefined || event.at > now) continue;
     const x = Math.round(
       pxOf(whole, width, tracks.axis === 1 ? tracks.scale.placeOf(event.at) : tracks.xOf(event)),

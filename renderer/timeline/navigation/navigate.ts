@@ -5,7 +5,7 @@
 import type { NodeId } from "../../../shared/ids.ts";
 import type { Causality } from "../../../shared/trace/causality.ts";
 import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
-import type { History } from "../../../shared/trace/history.ts";
+import type { EventLog } from "../../../shared/trace/event-log.ts";
 import { requestOf } from "../../../shared/trace/requests.ts";
 import type { Track, Tracks } from "../lanes/tracks.ts";
 import type { View } from "../types.ts";
@@ -13,27 +13,27 @@ import type { View } from "../types.ts";
 export type Direction = "previous" | "next" | "cause" | "effect";
 
 interface Paths {
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly causality: Causality;
   readonly tracks: Tracks;
 }
 
 /** The next event in a direction, among the drawn ones. Null when there is no such event. */
 export function stepFrom(
-  { history, causality, tracks }: Paths,
+  { eventLog, causality, tracks }: Paths,
   id: number,
   direction: Direction,
 ): number | null {
-  const event = history.event(id);
+  const event = eventLog.event(id);
   if (event === undefined) return null;
   if (direction === "cause" || direction === "effect") {
-    const message = direction === "cause" ? messageCause(history, event) : messageEffect(history, event);
+    const message = direction === "cause" ? messageCause(eventLog, event) : messageEffect(eventLog, event);
     if (message !== undefined) return message.id;
     if (event.type === "lost") return causality.causes(id)[0] ?? null;
   }
   const back = direction === "cause" || direction === "previous";
   if (event.node === labLane) {
-    const lane = history.lab;
+    const lane = eventLog.lab;
     return lane[lane.indexOf(event) + (back ? -1 : 1)]?.id ?? null;
   }
   const track = tracks.of(event.node);
@@ -44,14 +44,14 @@ export function stepFrom(
 }
 
 /** The send of a received message. It is preferred to the event before it in the lane, because it says more. */
-function messageCause(history: History, event: RecordedEvent): RecordedEvent | undefined {
+function messageCause(eventLog: EventLog, event: RecordedEvent): RecordedEvent | undefined {
   if (event.type !== "receive" && event.type !== "lost") return undefined;
-  return event.message === undefined ? undefined : history.send(event.message);
+  return event.message === undefined ? undefined : eventLog.send(event.message);
 }
 
-function messageEffect(history: History, event: RecordedEvent): RecordedEvent | undefined {
+function messageEffect(eventLog: EventLog, event: RecordedEvent): RecordedEvent | undefined {
   if (event.type !== "send" || event.message === undefined) return undefined;
-  return history.receives(event.message)[0] ?? history.lost(event.message);
+  return eventLog.receives(event.message)[0] ?? eventLog.lost(event.message);
 }
 
 /** The event of a lane that is nearest to a place. */
@@ -64,12 +64,12 @@ export function nearestIn(track: Track, x: number): RecordedEvent | null {
 
 /** The nearest event in the lane above or below. */
 export function besideOf(
-  { history, tracks }: Paths,
+  { eventLog, tracks }: Paths,
   lanes: readonly NodeId[],
   id: number,
   by: -1 | 1,
 ): number | null {
-  const event = history.event(id);
+  const event = eventLog.event(id);
   if (event === undefined) return null;
   for (let index = lanes.indexOf(event.node) + by; index >= 0 && index < lanes.length; index += by) {
     const track = tracks.of(lanes[index]!);
@@ -84,7 +84,7 @@ export function besideOf(
  * before and after. It is never empty.
  */
 export function viewAround(
-  { history, causality, tracks }: Paths,
+  { eventLog, causality, tracks }: Paths,
   event: RecordedEvent,
   spanMin: number,
 ): View {
@@ -102,10 +102,10 @@ export function viewAround(
   // A vote or an entry of Raft makes sense only with the messages of the same step.
   const step =
     event.op === "consensus"
-      ? history.lane(event.node).slice(...history.span(event.node, event.at, event.at))
+      ? eventLog.lane(event.node).slice(...eventLog.span(event.node, event.at, event.at))
       : [event];
   for (const id of step.flatMap((each) => [...causality.causes(each.id), ...causality.effects(each.id)])) {
-    const other = history.event(id)!;
+    const other = eventLog.event(id)!;
     if (other.node !== event.node) take(tracks.xOf(other));
   }
   const request = requestOf(event);

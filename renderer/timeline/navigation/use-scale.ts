@@ -7,19 +7,19 @@ import type { TimelineFilter } from "../types.ts";
 
 /** While a recording is being read, the lengths of its waits are not known yet. */
 const usualScale = (state: LabStore): Scale =>
-  isGoingOn(state) || state.loading !== null || state.history.isPart ? evenScale : scaleOf(state.history);
+  isGoingOn(state) || state.loading !== null || state.eventLog.isPart ? evenScale : scaleOf(state.eventLog);
 
 export const isIdleFolded = (state: LabStore): boolean =>
   useAnnotations.getState().folds.idle ?? usualScale(state) !== evenScale;
 
 /** How waits are drawn on the axis of time. */
 export function useScale(filter: TimelineFilter): Scale {
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const isFolded = useAnnotations((state) => state.folds.idle);
   const hidden = useAnnotations((state) => state.lanes.hidden);
   const idle = useMemo(
-    () => new IdleTime(history, (event) => passes(event, filter) && !hidden.includes(event.node)),
-    [history, filter, hidden],
+    () => new IdleTime(eventLog, (event) => passes(event, filter) && !hidden.includes(event.node)),
+    [eventLog, filter, hidden],
   );
   return useLab((state) => {
     if (isFolded === null) return usualScale(state);

@@ -13,7 +13,7 @@ interface Crossing {
 }
 
 export function paintCuts(picture: Picture): void {
-  const { ctx, history, layout, tokens } = picture;
+  const { ctx, eventLog, layout, tokens } = picture;
   const reach = layout.lane * 0.3;
   ctx.save();
   ctx.strokeStyle = ctx.fillStyle = tokens.accent;
@@ -23,7 +23,7 @@ export function paintCuts(picture: Picture): void {
   ctx.textAlign = "left";
   ctx.textBaseline = "top";
   let free = layout.gutter;
-  for (const cut of readerOf(history).cuts(history)) {
+  for (const cut of readerOf(eventLog).cuts(eventLog)) {
     const crossings = crossingsOf(picture, cut);
     ctx.beginPath();
     for (const [index, { x, y, isJoined }] of crossings.entries()) {

@@ -20,8 +20,8 @@ export function paintCrosses({ ctx, tokens }: Pen, points: readonly Point[], rad
 }
 
 export function paintFailures(picture: Picture): void {
-  const { history, layout, now, radius, scene, tracks, view } = picture;
-  const failures = failuresIn(history);
+  const { eventLog, layout, now, radius, scene, tracks, view } = picture;
+  const failures = failuresIn(eventLog);
   if (failures.length === 0) return;
   // A mark may stand beside its true place, so that it does not cover another.
   const alone = new Map(

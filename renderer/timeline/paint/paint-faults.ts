@@ -14,8 +14,8 @@ export interface FaultStrip {
 
 /** The strips in view. One that began earlier begins at the left edge, so that its words stay in sight. */
 export function faultStripsOf(picture: Picture): readonly FaultStrip[] {
-  const { history, layout, now, tracks, view } = picture;
-  const periods = faultsDuring(history, tracks.timeAt(view.from), Math.min(now, tracks.timeAt(view.to)));
+  const { eventLog, layout, now, tracks, view } = picture;
+  const periods = faultsDuring(eventLog, tracks.timeAt(view.from), Math.min(now, tracks.timeAt(view.to)));
   const strips: FaultStrip[] = [];
   let open = new Map<string, FaultStrip>();
   for (const [index, { from, ofNodes }] of periods.entries()) {

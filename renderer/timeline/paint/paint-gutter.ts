@@ -35,7 +35,7 @@ export function paintGutter(picture: Picture): void {
 }
 
 function paintName(picture: Picture, row: Row): void {
-  const { ctx, history, layout, selection, tokens } = picture;
+  const { ctx, eventLog, layout, selection, tokens } = picture;
   const em = tokens.size;
   const mates =
     row.group?.collapsed === true ? layout.rows.filter(({ index }) => index === row.index) : [row];
@@ -50,7 +50,7 @@ function paintName(picture: Picture, row: Row): void {
     room,
   );
   if (mates.length > 1) return;
-  ctx.fillStyle = tokens.nodes[nodeTone(row.node, history.lanes)];
+  ctx.fillStyle = tokens.nodes[nodeTone(row.node, eventLog.lanes)];
   ctx.beginPath();
   ctx.arc(em * 1.2, row.y, Math.min(em * 0.36, layout.lane * 0.35), 0, Math.PI * 2);
   ctx.fill();
@@ -59,11 +59,11 @@ function paintName(picture: Picture, row: Row): void {
 }
 
 /** A name that is a little too long is set narrower. */
-function fittedName({ ctx, history }: Picture, { node }: Row, room: number): string {
-  const name = laneName(history, node);
+function fittedName({ ctx, eventLog }: Picture, { node }: Row, room: number): string {
+  const name = laneName(eventLog, node);
   const share = (room * 1.1) / ctx.measureText(name).width;
   if (share >= 1) return name;
-  const names = history.lanes.map((lane) => laneName(history, lane));
+  const names = eventLog.lanes.map((lane) => laneName(eventLog, lane));
   return abbreviate(name, names, Math.floor(Array.from(name).length * share));
 }
 

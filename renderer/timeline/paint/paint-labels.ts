@@ -18,7 +18,7 @@ import type { Row } from "../lanes/layout.ts";
 import type { Mark } from "../scene.ts";
 import { ribbonsIn } from "./paint-roles.ts";
 import { describeFailure, writtenText } from "../../../shared/trace/written.ts";
-import type { History } from "../../../shared/trace/history.ts";
+import type { EventLog } from "../../../shared/trace/event-log.ts";
 import type { Picture } from "./picture.ts";
 import { readerFor, readerOf } from "../../../shared/kinds/readers.ts";
 
@@ -60,11 +60,11 @@ const writtenMax = 48;
  * The short name of an event. A request of a client is named by its operation, its reply by the values found, a message
  * by its kind, and an event of the lessons' application by its text or number.
  */
-export function shortName(event: RecordedEvent, history?: History): string {
+export function shortName(event: RecordedEvent, eventLog?: EventLog): string {
   const { name, op, key } = event;
-  const reader = history ? readerOf(history) : readerFor(null);
-  if (op !== "lab" && history !== undefined && reader.words !== undefined)
-    return shortened(reader.words(history, event, textMax) ?? name, writtenMax);
+  const reader = eventLog ? readerOf(eventLog) : readerFor(null);
+  if (op !== "lab" && eventLog !== undefined && reader.words !== undefined)
+    return shortened(reader.words(eventLog, event, textMax) ?? name, writtenMax);
   if (isWritten(event)) return shortened(writtenText(event), writtenMax);
   if (isPresent(event) || isRestated(event)) return "state for the lab";
   if (name === "request" && key !== undefined) {
@@ -178,13 +178,13 @@ interface Notch {
 }
 
 function notchesIn(picture: Picture, row: Row): readonly Notch[] {
-  const { bands, history, tokens } = picture;
+  const { bands, eventLog, tokens } = picture;
   return bands
     .filter((band) => band.kind === "restart")
     .filter((band) => band.node === row.node)
     .map((band) => ({
-      text: readerOf(history).reportsItself
-        ? notchText(band, readerOf(history).kept(history, row.node, band.from))
+      text: readerOf(eventLog).reportsItself
+        ? notchText(band, readerOf(eventLog).kept(eventLog, row.node, band.from))
         : "restarted",
       left: pxOfTime(picture, row.node, band.from) + tokens.size * 0.77,
       tone: band.clock === "restored" ? "ok" : "warning",
@@ -267,7 +267,7 @@ function nameLabel(picture: Picture, mark: Mark, event: RecordedEvent): Label {
   const said =
     mark.isChain === true && !isWritten(event)
       ? event.name
-      : shortName(event, picture.history).replace(/^minted /, "");
+      : shortName(event, picture.eventLog).replace(/^minted /, "");
   const failure = failureOf(event);
   const name = failure === null ? said : `${said}, ${shortened(describeFailure(failure), writtenMax)}`;
   ctx.font = `550 ${smallOf(picture)}px ${tokens.font}`;
@@ -298,7 +298,7 @@ function clockLabel(picture: Picture, mark: Mark): Label | null {
   const last = mark.end - 1;
   const event = events[last]!;
   // The fields of an algorithm's message are not stamps, whatever their names.
-  const isStamped = readerOf(picture.history).words === undefined && isOwn(event);
+  const isStamped = readerOf(picture.eventLog).words === undefined && isOwn(event);
   const stamp = isStamped ? stampOf(event) : event.clock;
   // The application stamps events only in lessons about clocks.
   if (stamp === null || !(isWhole || mark.standing === "self" || isStamped)) return null;

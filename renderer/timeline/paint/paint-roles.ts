@@ -14,9 +14,9 @@ interface Ribbon {
 
 /** The ribbons of a lane that are in view. Those of a leader come first, so that their words get room. */
 export function ribbonsIn(picture: Picture, { node }: Row): Ribbon[] {
-  const { history, layout, now } = picture;
-  const ribbons = readerOf(history)
-    .roles(history, node)
+  const { eventLog, layout, now } = picture;
+  const ribbons = readerOf(eventLog)
+    .roles(eventLog, node)
     .flatMap(({ text, isLeader, isRivalled = false, from, to }) => {
       if (from > now) return [];
       const left = Math.max(layout.gutter - 4, pxOfTime(picture, node, from));

@@ -3,7 +3,7 @@ import type { VectorClock } from "../../../shared/clock/vector-clock.ts";
 import type { NodeId, TimeMs } from "../../../shared/ids.ts";
 import type { Band } from "../../../shared/trace/bands.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
-import type { History } from "../../../shared/trace/history.ts";
+import type { EventLog } from "../../../shared/trace/event-log.ts";
 import type { BeliefIndex } from "../belief-index.ts";
 import type { Layout, Row } from "../lanes/layout.ts";
 import type { Tracks } from "../lanes/tracks.ts";
@@ -24,7 +24,7 @@ export interface Picture extends Pen {
   readonly scene: Scene;
   readonly tracks: Tracks;
   readonly bands: readonly Band[];
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly beliefs: BeliefIndex;
   readonly ticks: readonly Tick[];
   /** The present. Lanes are drawn up to here. */

@@ -19,14 +19,14 @@ export interface Stage {
 export function move(stage: Stage, how: Parameters<typeof moved>[3]): void {
   const scene = stage.scene();
   if (scene === null) return;
-  const { follow, following, history, lookAt } = labStore.getState();
+  const { follow, following, eventLog, lookAt } = labStore.getState();
   const { story, sight, room } = scene;
   noteGesture();
   stage.setView(moved(story, sight, room, how));
   if (following) follow(false);
   // At the edge of the part that the page holds, the next part is read.
   const isAtStart = (how.by ?? 0) < 0 && sight.left <= (story.columns[0]?.x ?? 0);
-  if (isAtStart && history.wholeFrom !== null) lookAt(history.wholeFrom - 1, history.wholeFrom - 1);
+  if (isAtStart && eventLog.wholeFrom !== null) lookAt(eventLog.wholeFrom - 1, eventLog.wholeFrom - 1);
 }
 
 function selectedMark({ story }: Scene): Mark | undefined {
@@ -62,10 +62,10 @@ function changeLane(stage: Stage, isUp: boolean): void {
 export function handleOf(stage: Stage): TimelineHandle {
   const showSpan = (from: TimeMs, to: TimeMs) => stage.setView({ kind: "span", from, to });
   const showFrom = (from: TimeMs) =>
-    stage.setView({ kind: "overview", from, to: labStore.getState().history.last });
+    stage.setView({ kind: "overview", from, to: labStore.getState().eventLog.last });
   const showAll = (ids: Iterable<number>, kind: "span" | "overview" = "span") => {
-    const { history } = labStore.getState();
-    const times = [...ids].flatMap((id) => history.event(id)?.at ?? []).sort((a, b) => a - b);
+    const { eventLog } = labStore.getState();
+    const times = [...ids].flatMap((id) => eventLog.event(id)?.at ?? []).sort((a, b) => a - b);
     if (times.length > 0) stage.setView({ kind, from: times[0]!, to: times.at(-1)! });
   };
   const showSelected = (id: number) => {
@@ -103,9 +103,9 @@ export function handleOf(stage: Stage): TimelineHandle {
     focus: () => stage.focus(),
     clockOf: ({ id }) => stage.scene()?.story.markOf.get(id)?.clock ?? null,
     chosenSpan() {
-      const { anchor, selection, history } = labStore.getState();
+      const { anchor, selection, eventLog } = labStore.getState();
       const ends = [anchor, selection?.kind === "event" ? selection.id : null].flatMap(
-        (id) => history.event(id ?? 0)?.at ?? [],
+        (id) => eventLog.event(id ?? 0)?.at ?? [],
       );
       return ends.length === 2 && ends[0] !== ends[1]
         ? { from: Math.min(...ends), to: Math.max(...ends) }

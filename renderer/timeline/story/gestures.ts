@@ -102,7 +102,7 @@ export function attachGestures(element: HTMLElement, stage: Stage, hands: Hands)
   });
   on("contextmenu", (event) => {
     const [target, scene] = [targetOf(event), stage.scene()];
-    const at = (scene && momentAt(scene, pointOf(event)[0])) ?? labStore.getState().history.last;
+    const at = (scene && momentAt(scene, pointOf(event)[0])) ?? labStore.getState().eventLog.last;
     hands.onContextMenu(target?.kind === "event" || target?.kind === "node" ? target : { kind: "time", at });
   });
   return () => end.abort();

@@ -13,13 +13,13 @@ import { StoryStage } from "./story-stage.tsx";
 const stay = (): void => undefined;
 
 export function ProofDiagram({
-  proved: { proof, history },
+  proved: { proof, eventLog },
   ...level
 }: LevelProps & { readonly proved: Proved }) {
   const [element, box] = useSize<HTMLDivElement>();
   const [tokens, selected] = [useTokens(), useLab(selectedId)];
   const measure = useMemo(() => measureIn(tokens), [tokens]);
-  const stories = useMemo(() => proofStoriesOf(history, proof), [history, proof]);
+  const stories = useMemo(() => proofStoriesOf(eventLog, proof), [eventLog, proof]);
   const scene = useMemo((): Scene | null => {
     if (box === null || box.width < 50 || box.height < 30) return null;
     const { story, frame, picture } = proofPictureOf(stories, { ...box, measure }, selected);
@@ -28,7 +28,7 @@ export function ProofDiagram({
   }, [stories, box, measure, selected]);
   const story = scene?.story ?? stories[0]!.story;
   const isElsewhere =
-    selected !== null && !story.markOf.has(selected) && history.event(selected)?.op !== "lab";
+    selected !== null && !story.markOf.has(selected) && eventLog.event(selected)?.op !== "lab";
   useEffect(() => {
     if (isElsewhere) leaveProof();
   }, [isElsewhere]);

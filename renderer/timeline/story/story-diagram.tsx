@@ -24,14 +24,14 @@ import { useStory } from "./use-story.ts";
 
 /** The view of an imported session until somebody moves it. Any other session opens at its end. */
 function useOpening(): View {
-  const [history, trace, version] = [
-    useLab((state) => state.history),
+  const [eventLog, trace, version] = [
+    useLab((state) => state.eventLog),
     useFollowedTrace(),
     useImportVersion(),
   ];
   const event = useMemo(
-    () => (version === 0 ? undefined : firstSight(trace?.events ?? history.all)),
-    [history, trace, version],
+    () => (version === 0 ? undefined : firstSight(trace?.events ?? eventLog.all)),
+    [eventLog, trace, version],
   );
   return useMemo(
     () => (event === undefined ? latest : { kind: "around", id: event.id, at: event.at }),

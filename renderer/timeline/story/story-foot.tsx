@@ -3,7 +3,7 @@ import { type RefObject, useEffect, useState } from "react";
 import { reachesBelow } from "../../../shared/pictures/story/picture/beyond.ts";
 import { listed } from "../../../shared/text/listed.ts";
 import { plural } from "../../../shared/text/phrases.ts";
-import { naturalOrder } from "../../../shared/trace/history.ts";
+import { naturalOrder } from "../../../shared/trace/event-log.ts";
 import { move, type Stage } from "./controls.ts";
 import { footHeight, type Scene } from "./scene.ts";
 import styles from "./story.module.css";

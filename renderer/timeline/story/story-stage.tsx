@@ -129,7 +129,7 @@ function useLaneInSight(element: StageProps["element"], scene: Scene | null, sel
   const node = fault?.node ?? (selected !== null || mark?.request === null ? mark?.node : undefined);
   const { request, span } = useSubject();
   // The picture would jump with each request of busy clients.
-  const isSteady = useLab(({ history }) => span !== null || !hasBusyClients(history));
+  const isSteady = useLab(({ eventLog }) => span !== null || !hasBusyClients(eventLog));
   const asked = scene !== null && isSteady ? hiddenLaneOf(scene, request) : undefined;
   const y =
     scene?.picture.rows.find(({ nodes }) => node !== undefined && nodes.includes(node))?.y ?? asked ?? 0;
@@ -150,7 +150,7 @@ function Empty({ waitsFor }: { readonly waitsFor: string | null }) {
     (hasKeys
       ? "A write will appear here, with the messages that carry it."
       : "The messages of the nodes will appear here.");
-  const { look, hasBackground } = useLab(({ history }) => styleOf(history));
+  const { look, hasBackground } = useLab(({ eventLog }) => styleOf(eventLog));
   if (isUnfolding) return null;
   return (
     <p className={styles["empty"]}>
@@ -175,29 +175,29 @@ function Tip({
   readonly isLeft: boolean;
   readonly isAbove: boolean;
 }) {
-  const history = useLab((state) => state.history);
-  const event = history.event(hover.event);
+  const eventLog = useLab((state) => state.eventLog);
+  const event = eventLog.event(hover.event);
   if (event === undefined) return null;
   const translate = `${isLeft ? "calc(-100% - 1em)" : "1em"} ${isAbove ? "calc(-100% - 1em)" : "1em"}`;
   return (
     <p role="tooltip" className={styles["tip"]} style={{ left: hover.x, top: hover.y, translate }}>
-      {sentenceOf(event, history)} <span>{describeTime(history, event)}</span>
+      {sentenceOf(event, eventLog)} <span>{describeTime(eventLog, event)}</span>
     </p>
   );
 }
 
 function Spoken({ selected }: { readonly selected: number | null }) {
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const causality = useLab((state) => state.causality);
   const [sentence, setSentence] = useState("");
   // The causal order may take a moment to calculate, so the picture is shown first.
   useEffect(() => {
     const timer = setTimeout(() => {
-      const event = history.event(selected ?? 0);
-      setSentence(event === undefined ? "" : walkSentence(event, history, causality));
+      const event = eventLog.event(selected ?? 0);
+      setSentence(event === undefined ? "" : walkSentence(event, eventLog, causality));
     });
     return () => clearTimeout(timer);
-  }, [history, causality, selected]);
+  }, [eventLog, causality, selected]);
   return (
     <div className={styles["spoken"]} aria-live="polite">
       <Aloud>{sentence}</Aloud>

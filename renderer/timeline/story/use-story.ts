@@ -13,7 +13,7 @@ import { scopeOf } from "../../../shared/pictures/story/scope.ts";
 import { isSameStory, storyOf } from "../../../shared/pictures/story/story.ts";
 import type { Story } from "../../../shared/pictures/story/types.ts";
 import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
-import type { History } from "../../../shared/trace/history.ts";
+import type { EventLog } from "../../../shared/trace/event-log.ts";
 import { isRequest } from "../../../shared/trace/requests.ts";
 import { eventsOfKey, holdingsOf } from "../../../shared/trace/subjects.ts";
 import { type Trace, traceAround } from "../../../shared/trace/traces.ts";
@@ -34,7 +34,7 @@ const restFactor = 10;
 const checkRest = { ms: 500, factor: 100 };
 
 interface Built {
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly signature: string;
   /** False when only the signature says that the story is up to date. */
   readonly isChecked: boolean;
@@ -56,41 +56,41 @@ function askedOf({ selection, anchor, marked }: LabStore): number[] {
 
 /** The story ends at the cursor, unless something later is pointed at. */
 function untilOf(state: LabStore): TimeMs | null {
-  const { cursor, history, unfolding } = state;
+  const { cursor, eventLog, unfolding } = state;
   if (cursor === null || unfolding) return cursor;
-  return askedOf(state).reduce((until, id) => Math.max(until, history.event(id)?.at ?? until), cursor);
+  return askedOf(state).reduce((until, id) => Math.max(until, eventLog.event(id)?.at ?? until), cursor);
 }
 
 /** Beside the subject's key, the story has those of a lesson, and that of an event that is being compared. */
-function otherKeys({ history, anchor }: LabStore, { keys }: Pointed): Key[] {
-  return [history.event(anchor ?? 0)?.key, ...keys].filter((key) => key !== undefined).map(asKey);
+function otherKeys({ eventLog, anchor }: LabStore, { keys }: Pointed): Key[] {
+  return [eventLog.event(anchor ?? 0)?.key, ...keys].filter((key) => key !== undefined).map(asKey);
 }
 
 /** The followed trace, and that of an event with which the selected one is compared. */
-function tracesOf({ history, anchor }: LabStore, followed: Trace | null): Trace[] {
-  const compared = history.event(anchor ?? 0);
-  const other = compared && traceAround(history, compared);
+function tracesOf({ eventLog, anchor }: LabStore, followed: Trace | null): Trace[] {
+  const compared = eventLog.event(anchor ?? 0);
+  const other = compared && traceAround(eventLog, compared);
   return followed === null ? [] : [...new Set([followed, other ?? followed])];
 }
 
-function signatureOf(history: History, chosen: Chosen): string {
+function signatureOf(eventLog: EventLog, chosen: Chosen): string {
   const { keys, events, asked, bands, violations = [], until, hasLater } = chosen;
   const [first, last] = [events[0]?.id, events.at(-1)?.id];
   // A message that is under way gets its end without a new chosen event.
   const ended = events.filter(({ message }) => {
-    const end = message === undefined ? undefined : (history.receives(message)[0] ?? history.lost(message));
+    const end = message === undefined ? undefined : (eventLog.receives(message)[0] ?? eventLog.lost(message));
     return end !== undefined && end.at <= (until ?? Infinity);
   });
   const faults = bands.map((band) => `${band.event}-${band.to}${band.kind === "down" ? band.how : ""}`);
-  const acts = history.lab.findLast(({ at }) => at <= (until ?? Infinity));
-  const known = keys.map((key) => eventsOfKey(history, key)[0]?.id);
+  const acts = eventLog.lab.findLast(({ at }) => at <= (until ?? Infinity));
+  const known = keys.map((key) => eventsOfKey(eventLog, key)[0]?.id);
   const others = [
-    holdingsOf(history).length,
-    history.lanes.length,
+    holdingsOf(eventLog).length,
+    eventLog.lanes.length,
     acts?.id,
     hasLater,
     violations.length,
-    styleOf(history).revision?.(history),
+    styleOf(eventLog).revision?.(eventLog),
   ];
   return [keys, events.length, first, last, ended.length, [...asked], faults, known, others].join("|");
 }
@@ -98,22 +98,22 @@ function signatureOf(history: History, chosen: Chosen): string {
 function isHurried({ marks }: Story, state: LabStore): boolean {
   const earliest = marks.filter(({ lead }) => isRequest(lead)).at(-hurriedCount);
   return (
-    isGoingOn(state) && state.following && state.history.last - (earliest?.lead.at ?? -Infinity) < heldMs
+    isGoingOn(state) && state.following && state.eventLog.last - (earliest?.lead.at ?? -Infinity) < heldMs
   );
 }
 
-function aboutOf(history: History, chosen: Chosen, isHeld: boolean): string {
+function aboutOf(eventLog: EventLog, chosen: Chosen, isHeld: boolean): string {
   const pace = isHeld ? [`a new picture every ${heldMs / 1000} s`] : [];
-  return (styleOf(history).about?.(history, chosen, pace) ?? pace).join(" · ");
+  return (styleOf(eventLog).about?.(eventLog, chosen, pace) ?? pace).join(" · ");
 }
 
 /**
  * A run by hand shows the chosen steps. What a node does by itself in between would take half the width. So this leaves
  * out the messages of a node to itself, and timers of 0 ms. Their effects stay.
  */
-function withoutOwnSteps(history: History, chosen: Chosen): Chosen {
+function withoutOwnSteps(eventLog: EventLog, chosen: Chosen): Chosen {
   const isPrompt = ({ id, node, at }: RecordedEvent): boolean => {
-    const before = history.event(id - 1);
+    const before = eventLog.event(id - 1);
     return before?.node === node && before.at === at;
   };
   const hides = (event: RecordedEvent): boolean =>
@@ -138,19 +138,19 @@ export function useStory(
   const built = useRef<Built | null>(null);
   useKeyPast(subject.key === null ? [] : [subject.key]);
   // The story depends on these. It reads them from the store when it is built.
-  useLab(({ history }) => history);
+  useLab(({ eventLog }) => eventLog);
   useLab((state) => `${askedOf(state).slice(0, 3).join()} ${state.marked.size} ${untilOf(state)}`);
 
   const build = useMemo(
     () =>
       (mustCheck = false): Built => {
         const state = labStore.getState();
-        const { history } = state;
-        const scope = scopeOf(history, subject);
+        const { eventLog } = state;
+        const scope = scopeOf(eventLog, subject);
         const also = [...askedOf(state), ...(matches.size <= 12 ? matches : [])].filter(
-          (id) => history.event(id)?.node !== labLane,
+          (id) => eventLog.event(id)?.node !== labLane,
         );
-        const all = choose(history, {
+        const all = choose(eventLog, {
           ...scope,
           keys: [...new Set([...scope.keys, ...otherKeys(state, pointed)])],
           traces: tracesOf(state, trace),
@@ -160,16 +160,16 @@ export function useStory(
           ...(pointed.show?.panel === "members" && { beliefs: true }),
         });
         // The cluster picture has the bytes that wait now. A second figure here would never be quite the same.
-        const chosen: Chosen = { ...(hidesOwn ? withoutOwnSteps(history, all) : all), countsHeld: "ended" };
-        const signature = `${JSON.stringify(scope)} ${signatureOf(history, chosen)}`;
+        const chosen: Chosen = { ...(hidesOwn ? withoutOwnSteps(eventLog, all) : all), countsHeld: "ended" };
+        const signature = `${JSON.stringify(scope)} ${signatureOf(eventLog, chosen)}`;
         const before = built.current;
-        const isSame = before?.history === history && before.signature === signature;
+        const isSame = before?.eventLog === eventLog && before.signature === signature;
         const isChecked = mustCheck || !isSame;
-        const fresh = isChecked ? storyOf(history, chosen) : before.story;
+        const fresh = isChecked ? storyOf(eventLog, chosen) : before.story;
         const story = isSame && isSameStory(before.story, fresh) ? before.story : fresh;
         const hurried = isHurried(story, state);
-        const about = aboutOf(history, chosen, hurried);
-        return { history, signature, isChecked, story, isHurried: hurried, about };
+        const about = aboutOf(eventLog, chosen, hurried);
+        return { eventLog, signature, isChecked, story, isHurried: hurried, about };
       },
     [subject, trace, pointed, around, matches, hidesOwn],
   );

@@ -1,7 +1,7 @@
 /** Which faults have tested something, and when the last of them had healed. */
 import { isWrite, keysReadBy } from "../touches.ts";
 import type { Fault, History } from "../types.ts";
-import { lowerBound } from "../../trace/history.ts";
+import { lowerBound } from "../../trace/event-log.ts";
 
 /** The end of the last fault that has ended. A fault of one moment, such as a clock that is set, does not heal. */
 export const healedAt = (faults: readonly Fault[]): number =>

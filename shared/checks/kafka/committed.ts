@@ -7,7 +7,7 @@
  * is merely old gets a note. For a key without a commit, a node may list nothing, 0 or less.
  */
 import { asSentence, plural } from "../../text/phrases.ts";
-import { lowerBound } from "../../trace/history.ts";
+import { lowerBound } from "../../trace/event-log.ts";
 import { replicaOf } from "../describe.ts";
 import { blamed } from "../describe.ts";
 import type { Tick } from "../in-time.ts";

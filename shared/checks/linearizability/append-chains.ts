@@ -9,7 +9,7 @@
  * an order, the history is valid. If not, all that depends on such a value is left out: if there is no order even then,
  * the history is invalid. Otherwise this way cannot decide.
  */
-import { lowerBound } from "../../trace/history.ts";
+import { lowerBound } from "../../trace/event-log.ts";
 import { type Pace, workOn } from "../models/model.ts";
 import { type Call, type Decision, type Invalid, invalid } from "./call.ts";
 import { Cluster, conflictAmong } from "./clusters.ts";

@@ -13,7 +13,7 @@
  *
  * Source: Junker 2004, "QuickXplain: Preferred Explanations and Relaxations for Over-Constrained Problems".
  */
-import { lowerBound } from "../../trace/history.ts";
+import { lowerBound } from "../../trace/event-log.ts";
 import { type Model, type Pace, workOn } from "../models/model.ts";
 import type { Operation } from "../types.ts";
 import { isList } from "../value.ts";

@@ -5,7 +5,7 @@
  * is not the beginning of any answer can never be read again. All such states are one state (`lost`), and only a put
  * leaves it. If there is no put, the longest answer fixes the order of everything before it.
  */
-import { lowerBound } from "../../trace/history.ts";
+import { lowerBound } from "../../trace/event-log.ts";
 import type { Operation } from "../types.ts";
 import { isList, type Value } from "../value.ts";
 import {

@@ -18,7 +18,7 @@
  * Consistency".
  */
 import { asSentence } from "../../text/phrases.ts";
-import { lowerBound } from "../../trace/history.ts";
+import { lowerBound } from "../../trace/event-log.ts";
 import { keyName } from "../describe.ts";
 import type { Refutation } from "../types.ts";
 import { identityOf, inShort } from "../value.ts";

@@ -14,23 +14,23 @@ const pid = 1;
 const entry = (fields: object) => `,\n${jsonOf(fields)}`;
 
 export function* chrome(source: Source): Generator<string> {
-  const { name, history } = source;
-  const threads = new Map(lanesOf(history).map((node, index) => [node, index + 1]));
+  const { name, eventLog } = source;
+  const threads = new Map(lanesOf(eventLog).map((node, index) => [node, index + 1]));
   const events = inOrder(source);
   const slots = slotsOf(source, events);
-  const ends = requestEnds(source.history, events);
+  const ends = requestEnds(source.eventLog, events);
   const placeOf = ({ node, id }: RecordedEvent) => ({ pid, tid: threads.get(node), ts: slots.get(id) });
 
   yield `{"traceEvents":[\n${jsonOf({ ph: "M", name: "process_name", pid, args: { name } })}`;
   for (const [node, tid] of threads) {
-    yield entry({ ph: "M", name: "thread_name", pid, tid, args: { name: laneName(history, node) } });
+    yield entry({ ph: "M", name: "thread_name", pid, tid, args: { name: laneName(eventLog, node) } });
     yield entry({ ph: "M", name: "thread_sort_index", pid, tid, args: { sort_index: tid } });
   }
   for (const event of events) {
     const { id, op, clock, detail } = event;
     const [place, end, send] = [placeOf(event), ends.get(id), sendOf(source, event)];
-    const args = { id, clock, ...detail, ...faultsField(history, event) };
-    yield entry({ ph: "X", ...place, dur: 1, name: eventText(source.history, event), cat: op, args });
+    const args = { id, clock, ...detail, ...faultsField(eventLog, event) };
+    yield entry({ ph: "X", ...place, dur: 1, name: eventText(source.eventLog, event), cat: op, args });
     if (end !== undefined)
       yield entry({
         ph: end.end === "request" ? "b" : "e",

@@ -56,16 +56,16 @@ function refusalOf({ parts }: SessionHistory, format: "edn" | "knossos", isLeftO
 }
 
 /** Warns of whatever could make a checker's verdict on the file differ from that on the session. */
-function operationsOf({ name, history, isWanted, part, warn }: Source, format: "edn" | "knossos"): History {
+function operationsOf({ name, eventLog, isWanted, part, warn }: Source, format: "edn" | "knossos"): History {
   const session = new SessionHistory(name);
   const requests = new Set(
-    history.all
+    eventLog.all
       .filter((event) => requestEnd(event) === "request" && isWanted(event))
       .map(({ request }) => request),
   );
   // Events outside of the part may tell that a write was repeated, or that a transaction changed a key.
-  for (const event of history.all) if (requestEnd(event) === null || isWanted(event)) session.add(event);
-  const refusal = refusalOf(session, format, requests.size === 0 && history.all.some(isRequest));
+  for (const event of eventLog.all) if (requestEnd(event) === null || isWanted(event)) session.add(event);
+  const refusal = refusalOf(session, format, requests.size === 0 && eventLog.all.some(isRequest));
   if (refusal !== null) throw new HistoryError(name, null, refusal);
   if (format === "edn" && session.parts.length > 1)
     warn(
@@ -73,11 +73,11 @@ function operationsOf({ name, history, isWanted, part, warn }: Source, format: "
     );
   const operations = oneWritePerToken(session.finish(false));
   const keys = new Set(operations.map(({ key }) => key));
-  const end = history.all.reduce(
+  const end = eventLog.all.reduce(
     (latest, event) => (isWanted(event) ? Math.max(latest, event.at) : latest),
     0,
   );
-  const missing = history.all.filter(
+  const missing = eventLog.all.filter(
     (event) =>
       requestEnd(event) === "request" &&
       event.op !== "get" &&
@@ -101,12 +101,12 @@ function operationsOf({ name, history, isWanted, part, warn }: Source, format: "
   return operations;
 }
 
-function* written({ history }: Source, operations: History, call: Call): Generator<string> {
-  const ends = new Map(history.all.filter(requestEnd).map((event) => [refKey(event), event]));
+function* written({ eventLog }: Source, operations: History, call: Call): Generator<string> {
+  const ends = new Map(eventLog.all.filter(requestEnd).map((event) => [refKey(event), event]));
   const [first] = operations;
   const start = ends.get(refKey(first!.events![0]!))!.at - first!.invokedNs / 1e6;
   const lines = [...conventionalLines(operations)];
-  const nemesis = nemesisLines(history, start, start + lines.at(-1)!.time / 1e6);
+  const nemesis = nemesisLines(eventLog, start, start + lines.at(-1)!.time / 1e6);
   let [index, next] = [0, 0];
   const map = (fields: readonly string[]) => `{:index ${index++}, ${fields.join(", ")}}\n`;
   for (const line of lines) {
@@ -115,7 +115,7 @@ function* written({ history }: Source, operations: History, call: Call): Generat
     const [f, value] = call(line);
     const request = ends.get(refKey(operation.events![0]!))!;
     const client = detailOf(request, "request").client ?? null;
-    const faults = faultsAt(history, { at: start + time / 1e6, id: Infinity });
+    const faults = faultsAt(eventLog, { at: start + time / 1e6, id: Infinity });
     yield map([
       `:type :${type}`,
       `:process ${process}`,
@@ -135,11 +135,11 @@ function* written({ history }: Source, operations: History, call: Call): Generat
  * nemesis is two lines of type info, and its plots shade the time from a start to the next stop.
  */
 function nemesisLines(
-  history: Source["history"],
+  eventLog: Source["eventLog"],
   start: TimeMs,
   end: TimeMs,
 ): { time: number; fields: string[] }[] {
-  return faultsDuring(history, start, end).flatMap(({ from, faults }, index, periods) => {
+  return faultsDuring(eventLog, start, end).flatMap(({ from, faults }, index, periods) => {
     const time = Math.max(0, Math.round((from.at - start) * 1e6));
     const pair = (f: string, value: readonly string[] = []) => {
       const fields = [

@@ -31,16 +31,16 @@ interface Span {
 }
 
 export function* otel(source: Source): Generator<string> {
-  const { name, history } = source;
+  const { name, eventLog } = source;
   // Traces of different sessions must not have the same ids in one backend.
-  const salt = bytesToHex(sha256(utf8ToBytes(jsonOf([name, history.first, history.last])))).slice(0, 16);
+  const salt = bytesToHex(sha256(utf8ToBytes(jsonOf([name, eventLog.first, eventLog.last])))).slice(0, 16);
   const idsOf = ({ root, event }: Span) => ({ traceId: salt + hex(root), spanId: hex(event.id) });
   yield `{"resourceSpans":[`;
   for (const [index, [node, spans]] of [
     ...Map.groupBy(spansOf(source), ({ event }) => event.node),
   ].entries()) {
     const resource = {
-      attributes: attributesOf({ "service.name": laneName(history, node), "service.namespace": name }),
+      attributes: attributesOf({ "service.name": laneName(eventLog, node), "service.namespace": name }),
     };
     yield `${index > 0 ? "," : ""}\n{"resource":${jsonOf(resource)},"scopeSpans":[{"scope":{"name":"lightcone"},"spans":[`;
     for (const span of spans) {
@@ -48,14 +48,14 @@ export function* otel(source: Source): Generator<string> {
       yield `${span === spans[0] ? "" : ","}\n${jsonOf({
         ...idsOf(span),
         ...(parent !== undefined && { parentSpanId: hex(parent.event.id) }),
-        name: eventText(source.history, event),
+        name: eventText(source.eventLog, event),
         kind: kinds[span.isRequest ? "request" : event.type],
         startTimeUnixNano: nanoseconds(event.at),
         endTimeUnixNano: nanoseconds(end),
         attributes: attributesOf({
           "lightcone.operation": event.op,
           "lightcone.key": event.key ?? "",
-          "lightcone.faults": faultsText(history, event),
+          "lightcone.faults": faultsText(eventLog, event),
           "lightcone.guess": guessesOf(event).join(" "),
           [eventAttribute]: jsonOf(event),
         }),
@@ -79,7 +79,7 @@ function spansOf(source: Source): Iterable<Span> {
   /** By node and request: the span that last brought the request to the node. */
   const arrivals = new Map<string, Span>();
   const events = inOrder(source);
-  const ends = requestEnds(source.history, events);
+  const ends = requestEnds(source.eventLog, events);
   for (const event of events) {
     const { id, node, type, at } = event;
     const end = ends.get(id);

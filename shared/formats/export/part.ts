@@ -5,14 +5,14 @@ import { Causality } from "../../trace/causality.ts";
 import { startsCluster } from "../../trace/cluster.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { changesFaults } from "../../trace/faults.ts";
-import { History } from "../../trace/history.ts";
+import { EventLog } from "../../trace/event-log.ts";
 import { isInLane, isOfRequest } from "../../trace/matcher.ts";
 import { isCausal, queryOf, termsOf } from "../../trace/query.ts";
 import type { Source } from "./source.ts";
 
 const pageEvents = 10_000;
 
-export type Chosen = Pick<Source, "history" | "causality" | "isWanted" | "part">;
+export type Chosen = Pick<Source, "eventLog" | "causality" | "isWanted" | "part">;
 
 /** The events that say which nodes and faults there are. */
 export const isSetting = (event: RecordedEvent) => changesFaults(event) || startsCluster(event);
@@ -34,29 +34,29 @@ export async function choosePart(
     filter = "",
   } = part;
   const ids = part.events && new Set(part.events);
-  const history = new History();
+  const eventLog = new EventLog();
   const isInPart = (event: RecordedEvent) =>
     (membership || event.op !== "membership") &&
-    (node === undefined || isInLane(history, event, node)) &&
+    (node === undefined || isInLane(eventLog, event, node)) &&
     (key === undefined || event.key === key) &&
     (request === undefined || isOfRequest(event, request)) &&
     (ids?.has(event.id) ?? true) &&
-    event.at - history.first >= from &&
-    event.at - history.first <= to;
+    event.at - eventLog.first >= from &&
+    event.at - eventLog.first <= to;
   const keepsAll = needsOrder || isCausal(filter);
   for (let after = 0; after < session.last; after += pageEvents) {
-    await beforePage(after / session.last, history.size);
+    await beforePage(after / session.last, eventLog.size);
     const page = session.page(after, pageEvents);
     // The first page tells when the session began.
-    history.append(
+    eventLog.append(
       keepsAll || after === 0 ? page : page.filter((event) => isSetting(event) || isInPart(event)),
     );
   }
-  const causality = new Causality(history);
-  const query = queryOf(termsOf(filter), { history, order: causality });
+  const causality = new Causality(eventLog);
+  const query = queryOf(termsOf(filter), { eventLog, order: causality });
   if (query.problem !== null) throw new LabError("bad_input", query.problem);
   const isWanted = (event: RecordedEvent) => isInPart(event) && query.isMatch(event);
-  if (!history.all.some(isWanted))
+  if (!eventLog.all.some(isWanted))
     throw new LabError("bad_input", `No event of this session fits: choose from ${session.last}.`);
-  return { history, causality, isWanted, part };
+  return { eventLog, causality, isWanted, part };
 }

@@ -72,14 +72,14 @@ interface RequestTrack {
 export function* perfetto(source: Source): Generator<Uint8Array> {
   let uuids = root;
   const lanes = new Map(
-    lanesOf(source.history).map((node) => [node, { uuid: ++uuids, requests: [] as RequestTrack[] }]),
+    lanesOf(source.eventLog).map((node) => [node, { uuid: ++uuids, requests: [] as RequestTrack[] }]),
   );
   yield trackPacket(root, source.name, integer(track.childOrdering, explicitOrder));
-  for (const [node, { uuid }] of lanes) yield childPacket(uuid, laneName(source.history, node), 2 * uuid);
+  for (const [node, { uuid }] of lanes) yield childPacket(uuid, laneName(source.eventLog, node), 2 * uuid);
 
   const events = inOrder(source);
   const slots = slotsOf(source, events);
-  const ends = requestEnds(source.history, events);
+  const ends = requestEnds(source.eventLog, events);
   for (const event of events) {
     const [us, { uuid, requests }] = [slots.get(event.id)!, lanes.get(event.node)!];
     yield eventPacket(us, uuid, types.instant, fieldsOf(source, event));
@@ -88,7 +88,7 @@ export function* perfetto(source: Source): Generator<Uint8Array> {
     let own = requests.find(({ request }) => request === (end === "reply" ? id : undefined));
     if (own === undefined) {
       requests.push((own = { uuid: ++uuids, request: undefined }));
-      yield childPacket(own.uuid, `${laneName(source.history, event.node)} requests`, 2 * uuid + 1);
+      yield childPacket(own.uuid, `${laneName(source.eventLog, event.node)} requests`, 2 * uuid + 1);
     }
     own.request = end === "request" ? id : undefined;
     yield eventPacket(us, own.uuid, types[end], [string(trackEvent.name, name)]);
@@ -96,12 +96,13 @@ export function* perfetto(source: Source): Generator<Uint8Array> {
 }
 
 function fieldsOf(source: Source, event: RecordedEvent): Field[] {
-  const { history, isWanted } = source;
+  const { eventLog, isWanted } = source;
   const { id, type, message, request, clock, detail } = event;
-  const receives = type === "send" && message !== undefined ? history.receives(message).filter(isWanted) : [];
-  const facts = Object.entries({ id, request, clock, detail, faults: faultsText(history, event) });
+  const receives =
+    type === "send" && message !== undefined ? eventLog.receives(message).filter(isWanted) : [];
+  const facts = Object.entries({ id, request, clock, detail, faults: faultsText(eventLog, event) });
   return [
-    string(trackEvent.name, eventText(source.history, event)),
+    string(trackEvent.name, eventText(source.eventLog, event)),
     string(trackEvent.category, event.op),
     ...receives.map((receive) => fixed64(trackEvent.flow, receive.id)),
     ...(type === "receive" && sendOf(source, event) !== undefined ? [fixed64(trackEvent.flowEnd, id)] : []),

@@ -1,7 +1,7 @@
 /** The clients' requests as viewers of traces need them: no end without its beginning, and a reason for each failure. */
 import { outcomeLabel } from "../../pictures/story/labels.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
-import type { History } from "../../trace/history.ts";
+import type { EventLog } from "../../trace/event-log.ts";
 import { failureOf } from "../../trace/imported.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { fieldOf } from "../../trace/typed.ts";
@@ -18,7 +18,7 @@ export interface RequestEnd {
 
 /** By the id of the event. `events` come from `inOrder`. */
 export function requestEnds(
-  history: History,
+  eventLog: EventLog,
   events: readonly RecordedEvent[],
 ): ReadonlyMap<number, RequestEnd> {
   const ends = new Map<number, RequestEnd>();
@@ -30,7 +30,7 @@ export function requestEnds(
     const begun = open.get(place);
     if (begun === undefined && isRequest(event)) {
       const name = withKey(
-        event.op === "consensus" ? (fieldOf(event, "text") ?? "") : operationName(history, event),
+        event.op === "consensus" ? (fieldOf(event, "text") ?? "") : operationName(eventLog, event),
         event,
       );
       ends.set(event.id, { end: "request", id, name, request: event });

@@ -8,7 +8,7 @@ import { hasGuessedOrder } from "../../trace/highlights.ts";
 import { readerOf } from "../../kinds/readers.ts";
 import { lineOf } from "../../text/escape.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
-import type { History } from "../../trace/history.ts";
+import type { EventLog } from "../../trace/event-log.ts";
 import { coneCaveat } from "../../trace/outside.ts";
 import { laneName } from "../../trace/sketched.ts";
 import { Wording } from "./sequence/wording.ts";
@@ -20,34 +20,34 @@ import { eventText, faultsText, hasOwnText, noteText, describeInStory } from "./
 const head = "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})\n\n";
 
 /** The words of another program stand as they were written. The lab's own events have those of the window. */
-function descriptionOf(history: History, wording: Wording, event: RecordedEvent): string {
-  if (hasOwnText(history, event)) return eventText(history, event);
-  const { seesInside } = readerOf(history);
-  if (!seesInside && event.name === "cluster") return eventText(history, event);
-  if (event.type === "local") return describeInStory(history, event) || noteText(history, event);
+function descriptionOf(eventLog: EventLog, wording: Wording, event: RecordedEvent): string {
+  if (hasOwnText(eventLog, event)) return eventText(eventLog, event);
+  const { seesInside } = readerOf(eventLog);
+  if (!seesInside && event.name === "cluster") return eventText(eventLog, event);
+  if (event.type === "local") return describeInStory(eventLog, event) || noteText(eventLog, event);
   const { type, message, peer } = event;
-  const send = message === undefined ? undefined : history.send(message);
-  if (send === undefined || peer === undefined) return eventText(history, event);
+  const send = message === undefined ? undefined : eventLog.send(message);
+  if (send === undefined || peer === undefined) return eventText(eventLog, event);
   const { phrase } = wording.message(send, send.peer ?? event.node);
   const [verb, way] = type === "send" ? ["sends", "to"] : [seesInside ? "receives" : "is delivered", "from"];
-  return [verb, phrase && `“${phrase}”`, way, laneName(history, peer)].filter(Boolean).join(" ");
+  return [verb, phrase && `“${phrase}”`, way, laneName(eventLog, peer)].filter(Boolean).join(" ");
 }
 
-export function* shiviz({ history, causality, isWanted, warn }: Source): Generator<string> {
-  if (!readerOf(history).seesInside) warn(coneCaveat(history));
-  if (hasGuessedOrder(history))
+export function* shiviz({ eventLog, causality, isWanted, warn }: Source): Generator<string> {
+  if (!readerOf(eventLog).seesInside) warn(coneCaveat(eventLog));
+  if (hasGuessedOrder(eventLog))
     warn("The import has guessed a part of the order. The clocks of this file state it as a fact.");
   /** For each lane: how many of its first events are written. */
   const written = new Map<string, readonly number[]>();
-  for (const node of lanesOf(history)) {
+  for (const node of lanesOf(eventLog)) {
     const counts = [0];
-    for (const event of history.lane(node))
+    for (const event of eventLog.lane(node))
       if (event.type !== "lost") counts.push(counts.at(-1)! + Number(isWanted(event)));
     written.set(node, counts);
   }
-  const wording = new Wording(history, keysOf(history.all.filter(isWanted)));
+  const wording = new Wording(eventLog, keysOf(eventLog.all.filter(isWanted)));
   yield head;
-  for (const event of history.all) {
+  for (const event of eventLog.all) {
     // No node knows that a message was lost.
     if (event.type === "lost" || !isWanted(event)) continue;
     const clock: Record<string, number> = {};
@@ -55,9 +55,9 @@ export function* shiviz({ history, causality, isWanted, warn }: Source): Generat
       const known = written.get(node)![count]!;
       if (known > 0) clock[node] = known;
     }
-    const faults = lineOf(faultsText(history, event));
+    const faults = lineOf(faultsText(eventLog, event));
     // A second space keeps a description like "stored {a}" from being read as a host and its clock.
-    const phrase = lineOf(descriptionOf(history, wording, event)).replace(/^(\S*) \{/, "$1  {");
+    const phrase = lineOf(descriptionOf(eventLog, wording, event)).replace(/^(\S*) \{/, "$1  {");
     yield `${phrase}${faults === "" ? "" : ` [faults: ${faults}]`}\n${event.node} ${JSON.stringify(clock)}\n`;
   }
 }

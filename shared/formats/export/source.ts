@@ -5,7 +5,7 @@ import type { NodeId } from "../../ids.ts";
 import type { Causality } from "../../trace/causality.ts";
 import { causeFirst } from "../../trace/cause-first.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
-import type { History } from "../../trace/history.ts";
+import type { EventLog } from "../../trace/event-log.ts";
 import { sketchedLanes } from "../../trace/sketched.ts";
 
 export interface Source {
@@ -13,7 +13,7 @@ export interface Source {
   readonly name: string;
   /** The scenario or sketch that it was made from. */
   readonly origin?: Origin | null;
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly causality: Causality;
   /** Which events are wanted. */
   readonly isWanted: (event: RecordedEvent) => boolean;
@@ -23,20 +23,20 @@ export interface Source {
   readonly warn: (sentence: string) => void;
 }
 
-export const lanesOf = (history: History): NodeId[] => [
-  ...new Set([labLane, ...sketchedLanes(history), ...history.lanes]),
+export const lanesOf = (eventLog: EventLog): NodeId[] => [
+  ...new Set([labLane, ...sketchedLanes(eventLog), ...eventLog.lanes]),
 ];
 
 /** The wanted events in the order of time, but never a receive before its send. */
-export const inOrder = ({ history, isWanted }: Source): RecordedEvent[] =>
-  causeFirst(lanesOf(history).map((node) => history.lane(node).filter(isWanted)));
+export const inOrder = ({ eventLog, isWanted }: Source): RecordedEvent[] =>
+  causeFirst(lanesOf(eventLog).map((node) => eventLog.lane(node).filter(isWanted)));
 
 /** The send of a receive or a loss, if it is exported too. */
 export function sendOf(
-  { history, isWanted }: Source,
+  { eventLog, isWanted }: Source,
   { type, message }: RecordedEvent,
 ): RecordedEvent | undefined {
-  const send = type === "send" || message === undefined ? undefined : history.send(message);
+  const send = type === "send" || message === undefined ? undefined : eventLog.send(message);
   return send !== undefined && isWanted(send) ? send : undefined;
 }
 
@@ -50,7 +50,7 @@ export function slotsOf(source: Source, events: readonly RecordedEvent[]): Reado
   for (const event of events) {
     const sent = slots.get(sendOf(source, event)?.id ?? 0) ?? -1;
     const slot = Math.max(
-      Math.round((event.at - source.history.first) * 1_000),
+      Math.round((event.at - source.eventLog.first) * 1_000),
       free.get(event.node) ?? 0,
       sent + 1,
     );

@@ -16,7 +16,7 @@ import {
   type Shape,
 } from "../../pictures/story/picture/shapes.ts";
 import type { Mark } from "../../pictures/story/types.ts";
-import type { History } from "../../trace/history.ts";
+import type { EventLog } from "../../trace/event-log.ts";
 import { hasOwnText, lineLettersMax } from "./labels.ts";
 import { isRestart, wholeText } from "./sequence/quoted.ts";
 import { Wording } from "./sequence/wording.ts";
@@ -33,10 +33,10 @@ const pointsOf = ({ size }: Font): number => Math.floor(size * pointsPerPixel);
 export const measure: Measure = (text, font) => widthOf(printable(text), pointsOf(font) / pointsPerPixel);
 
 export function tikz(source: Source, style: Style): string {
-  const { name, history, warn } = source;
+  const { name, eventLog, warn } = source;
   const { sheets, notes } = diagramOf(
     { ...source, title: name },
-    { widthCm: page.widthCm, stepsMax, footnotesOf: (partStory) => footnotesOf(history, partStory) },
+    { widthCm: page.widthCm, stepsMax, footnotesOf: (partStory) => footnotesOf(eventLog, partStory) },
     measure,
   );
   const pictures = sheets.map(pictureOf).join("\n\n");
@@ -54,11 +54,11 @@ export function tikz(source: Source, style: Style): string {
 }
 
 /** The lanes show the values of one key, and a label has few letters. Footnotes say the rest. */
-function footnotesOf(history: History, { story, keys }: PartStory): [Mark, string][] {
-  const wording = new Wording(history, keys);
+function footnotesOf(eventLog: EventLog, { story, keys }: PartStory): [Mark, string][] {
+  const wording = new Wording(eventLog, keys);
   const phrasesOf = (mark: Mark): (string | null)[] =>
-    hasOwnText(history, mark.lead)
-      ? [isRestart(history, mark.events[0]!) ? "after a restart" : null, wholeText(history, mark)]
+    hasOwnText(eventLog, mark.lead)
+      ? [isRestart(eventLog, mark.events[0]!) ? "after a restart" : null, wholeText(eventLog, mark)]
       : mark.events
           .flatMap((event) => wording.holdingsFrom(event))
           .map((holding) => (holding.key === story.key ? null : wording.describeStoring(holding)));

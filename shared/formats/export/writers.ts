@@ -14,9 +14,9 @@ import { plantuml } from "./plantuml.ts";
 import { shiviz } from "./shiviz.ts";
 import type { Source } from "./source.ts";
 
-function* jsonLines({ history, isWanted }: Source): Generator<string> {
-  for (const event of history.all)
-    if (isWanted(event)) yield `${jsonOf({ ...event, ...faultsField(history, event) })}\n`;
+function* jsonLines({ eventLog, isWanted }: Source): Generator<string> {
+  for (const event of eventLog.all)
+    if (isWanted(event)) yield `${jsonOf({ ...event, ...faultsField(eventLog, event) })}\n`;
 }
 
 export const writers = {

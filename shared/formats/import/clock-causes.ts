@@ -5,7 +5,7 @@
  * out some of them. If several remain, the receive is marked as a guess.
  */
 import type { Mutable } from "../../mutable.ts";
-import { lowerBound } from "../../trace/history.ts";
+import { lowerBound } from "../../trace/event-log.ts";
 import { importDetail } from "../../trace/imported.ts";
 import { countIn } from "./entries.ts";
 import type { Problems } from "./problems.ts";

@@ -4,14 +4,14 @@ import type { Source } from "../../contract/source.ts";
 import { parseScenario, ScenarioError } from "../../scenario/parse.ts";
 import { validSketch } from "../sketch/parse.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
-import type { History } from "../../trace/history.ts";
+import type { EventLog } from "../../trace/event-log.ts";
 import { detailOf, fieldOf } from "../../trace/typed.ts";
 
 /** By the event before which each stands. */
-export function captionsOf(source: Source | null, history: History): ReadonlyMap<RecordedEvent, string> {
+export function captionsOf(source: Source | null, eventLog: EventLog): ReadonlyMap<RecordedEvent, string> {
   if (source === null) return new Map();
   try {
-    return new Map(source.kind === "scenario" ? ofScenario(source, history) : ofSketch(source, history));
+    return new Map(source.kind === "scenario" ? ofScenario(source, eventLog) : ofSketch(source, eventLog));
   } catch (error) {
     // A text that another version wrote may not be readable. Its events are drawn without captions.
     if (error instanceof ScenarioError || error instanceof LabError) return new Map();
@@ -19,7 +19,7 @@ export function captionsOf(source: Source | null, history: History): ReadonlyMap
   }
 }
 
-function ofScenario({ text, file }: Source, { lab }: History): [RecordedEvent, string][] {
+function ofScenario({ text, file }: Source, { lab }: EventLog): [RecordedEvent, string][] {
   const { steps } = parseScenario(text, file);
   return lab.flatMap((event) => {
     const step = steps[(detailOf(event, "step").number ?? 0) - 1];
@@ -27,7 +27,7 @@ function ofScenario({ text, file }: Source, { lab }: History): [RecordedEvent, s
   });
 }
 
-function ofSketch({ text, file }: Source, { all }: History): [RecordedEvent, string][] {
+function ofSketch({ text, file }: Source, { all }: EventLog): [RecordedEvent, string][] {
   return validSketch(text, file).sketch.captions.flatMap((caption) => {
     const first = all.find((event) => (fieldOf(event, "line") ?? 0) >= caption.line);
     return first === undefined ? [] : [[first, caption.text]];

@@ -3,7 +3,7 @@ import type { SessionPart } from "../../contract/transfer.ts";
 import { readerOf } from "../../kinds/readers.ts";
 import { duration } from "../../text/time.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
-import type { History } from "../../trace/history.ts";
+import type { EventLog } from "../../trace/event-log.ts";
 import { coneCaveat, isHeartbeat } from "../../trace/outside.ts";
 import { laneName } from "../../trace/sketched.ts";
 
@@ -23,11 +23,11 @@ function kindOf({ op, name, request, key }: RecordedEvent): string {
     : "the cluster's start and upkeep";
 }
 
-function conditionsOf(history: History, part: SessionPart): string[] {
+function conditionsOf(eventLog: EventLog, part: SessionPart): string[] {
   const { key, node, request, from, to, filter = "", events } = part;
   return [
     key !== undefined && `key ${key}`,
-    node !== undefined && `the steps and messages of ${laneName(history, node)}`,
+    node !== undefined && `the steps and messages of ${laneName(eventLog, node)}`,
     request !== undefined && `request ${request}`,
     from !== undefined && `from ${duration(from)}`,
     to !== undefined && `until ${duration(to)}`,
@@ -38,19 +38,19 @@ function conditionsOf(history: History, part: SessionPart): string[] {
 
 /** `missing`: the events that were chosen and are not drawn. */
 export function leftOutSentences(
-  history: History,
+  eventLog: EventLog,
   part: SessionPart,
   missing: readonly RecordedEvent[],
 ): string[] {
-  const conditions = conditionsOf(history, part);
-  const { seesInside } = readerOf(history);
+  const conditions = conditionsOf(eventLog, part);
+  const { seesInside } = readerOf(eventLog);
   const kinds = [...Map.groupBy(missing, seesInside ? kindOf : observedKindOf)].map(
     ([kind, { length }]) => `${kind} (${counted(length)})`,
   );
   return [
     ...(conditions.length === 0 ? [] : [`Only a part of the session is shown: ${conditions.join(", ")}.`]),
     ...(kinds.length === 0 ? [] : [`Left out: ${kinds.join(", ")}.`]),
-    ...(seesInside ? [] : ["Roles are samples of what each node believes.", coneCaveat(history)]),
+    ...(seesInside ? [] : ["Roles are samples of what each node believes.", coneCaveat(eventLog)]),
   ];
 }
 

@@ -13,13 +13,13 @@ import type { NodeStep } from "../story/marks.ts";
 import { storyOf } from "../story/story.ts";
 import type { Meaning, Story } from "../story/types.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
-import { type History, timeOrder } from "../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { isReply, requestOf } from "../../trace/requests.ts";
 import { cutSentence, leftOutSentences } from "./left-out.ts";
 
 export interface StorySource {
   /** It must have all events of the session: see `needsOrder` of `choosePart`. */
-  readonly history: History;
+  readonly eventLog: EventLog;
   /** Which events are wanted. */
   readonly isWanted: (event: RecordedEvent) => boolean;
   /** The conditions by which they were chosen. */
@@ -60,18 +60,18 @@ export interface PartStory {
 
 export function storyOfPart(source: StorySource, wish: StoryWish): PartStory {
   const { eventsMax, relabel, followed, coloursAll = false } = wish;
-  const { history, isWanted, part = {} } = source;
-  const wanted = history.all.filter(isWanted).sort(timeOrder);
+  const { eventLog, isWanted, part = {} } = source;
+  const wanted = eventLog.all.filter(isWanted).sort(timeOrder);
   const { usual, events, isLiteral } = eventsToDraw(source, wanted);
   const [kept, next] = [events.slice(0, eventsMax), events[eventsMax]];
   const isOutside = (event: RecordedEvent) =>
-    event.at - history.first < (part.from ?? 0) ||
-    event.at - history.first > (part.to ?? Infinity) ||
+    event.at - eventLog.first < (part.from ?? 0) ||
+    event.at - eventLog.first > (part.to ?? Infinity) ||
     (next !== undefined && timeOrder(event, next) >= 0);
-  const shown = [...new Set(kept.flatMap((event) => withOtherEnds(history, event)))]
+  const shown = [...new Set(kept.flatMap((event) => withOtherEnds(eventLog, event)))]
     .filter((event) => !isOutside(event) && event.type !== "lost")
     .sort(timeOrder);
-  const first = Math.min(wanted[0]?.at ?? history.first, shown[0]?.at ?? Infinity);
+  const first = Math.min(wanted[0]?.at ?? eventLog.first, shown[0]?.at ?? Infinity);
   const from = Math.min(isLiteral ? first : Math.max(first, usual.from), shown[0]?.at ?? Infinity);
   const to = Math.max((next === undefined ? wanted : kept).at(-1)?.at ?? first, shown.at(-1)?.at ?? first);
   const keys = keysOf(kept).sort((a, b) => Number(b === followed) - Number(a === followed));
@@ -83,24 +83,24 @@ export function storyOfPart(source: StorySource, wish: StoryWish): PartStory {
     asked: new Set(isLiteral ? shown.map(({ id }) => id) : []),
     bands: usual.bands.filter((band) => band.from <= to && (band.to ?? Infinity) >= from),
     violations: (usual.violations ?? []).filter(({ at }) => from <= at && at <= to),
-    until: next === undefined ? (part.to === undefined ? null : history.first + part.to) : to,
+    until: next === undefined ? (part.to === undefined ? null : eventLog.first + part.to) : to,
     hasEarlier: false,
     hasLater: false,
     hides: (event) => event.node !== labLane && isOutside(event),
     countsHeld: true,
     ...(usual.barRoom && { barRoom: usual.barRoom }),
-    newFrom: coloursAll ? (history.all[0] ?? null) : null,
+    newFrom: coloursAll ? (eventLog.all[0] ?? null) : null,
   };
   const drawn = new Set<number>();
-  const story = storyOf(history, chosen, (meaning, step) => {
+  const story = storyOf(eventLog, chosen, (meaning, step) => {
     for (const { id } of step.chosen) drawn.add(id);
-    return relabel?.(meaning, step, shortenerOf(history)) ?? meaning;
+    return relabel?.(meaning, step, shortenerOf(eventLog)) ?? meaning;
   });
   const missing = missingOf(story, wanted).filter((event) => !isOutside(event));
   const beyond = events.length - kept.length;
   const cut = beyond === 0 ? null : cutSentence(beyond);
-  const leftOut = [...leftOutSentences(history, part, missing), ...(cut === null ? [] : [cut])];
-  const acts = history.lab.filter((act) => act.at >= first && act.at <= to && !isOutside(act));
+  const leftOut = [...leftOutSentences(eventLog, part, missing), ...(cut === null ? [] : [cut])];
+  const acts = eventLog.lab.filter((act) => act.at >= first && act.at <= to && !isOutside(act));
   return { story, keys, from, to, leftOut, cut, beyond, drawn, acts, isLiteral };
 }
 
@@ -113,14 +113,14 @@ export const keysOf = (events: readonly RecordedEvent[]): Key[] => [
  * gossip, they are taken literally.
  */
 function eventsToDraw(source: StorySource, wanted: readonly RecordedEvent[]) {
-  const { history, part = {} } = source;
+  const { eventLog, part = {} } = source;
   const ofNodes = wanted.filter(({ node }) => node !== labLane);
-  const usual = choose(history, { keys: keysOf(ofNodes), isWhole: true, showsMajorities: true });
+  const usual = choose(eventLog, { keys: keysOf(ofNodes), isWhole: true, showsMajorities: true });
   const shown = new Set(usual.events);
   const own = ofNodes.filter((event) => shown.has(event));
   const isPicked = part.events !== undefined || (part.filter ?? "") !== "";
   const isLiteral = own.length === 0 || (isPicked && !own.some(isAboutData));
-  const events = isLiteral ? ofNodes.map((event) => sendIfLost(history, event)) : own;
+  const events = isLiteral ? ofNodes.map((event) => sendIfLost(eventLog, event)) : own;
   const takesRaft = !isPicked && part.node === undefined && (part.key ?? part.request) !== undefined;
   const context = contextOf(events, usual.events, takesRaft);
   return { usual, events: [...new Set([...events, ...context])].sort(timeOrder), isLiteral };
@@ -129,8 +129,8 @@ function eventsToDraw(source: StorySource, wanted: readonly RecordedEvent[]) {
 const isAboutData = ({ op, name }: RecordedEvent): boolean =>
   op !== "membership" && op !== "consensus" && name !== "start";
 
-const sendIfLost = (history: History, event: RecordedEvent): RecordedEvent =>
-  (event.type === "lost" && event.message !== undefined && history.send(event.message)) || event;
+const sendIfLost = (eventLog: EventLog, event: RecordedEvent): RecordedEvent =>
+  (event.type === "lost" && event.message !== undefined && eventLog.send(event.message)) || event;
 
 /**
  * Events without which the chosen ones would mislead. A request would seem unanswered without its reply, and a node

@@ -5,7 +5,7 @@ import { isOnlyReal } from "../../scenario/only-real.ts";
 import { parseLesson } from "../../scenario/parse.ts";
 import { virtualMsMax } from "../../simulation/simulate.ts";
 import { Simulation } from "../../simulation/simulation.ts";
-import { History } from "../../trace/history.ts";
+import { EventLog } from "../../trace/event-log.ts";
 import type { ChangedRun } from "./lesson-deck.ts";
 
 /** A few milliseconds of work. */
@@ -20,7 +20,7 @@ export function* playingChanges({ kind, text, file, seed }: Source): Work<Change
     do yield index / changes.length;
     while (simulation.virtualMs < virtualMsMax && simulation.advance(virtualMsMax, happeningsAtOnce));
     const { record, verdict } = simulation.result();
-    runs.push({ history: History.of(record.events), holds: verdict.verdict === "holds" });
+    runs.push({ eventLog: EventLog.of(record.events), holds: verdict.verdict === "holds" });
   }
   return runs;
 }

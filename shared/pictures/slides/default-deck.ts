@@ -3,7 +3,7 @@ import type { Source } from "../../contract/source.ts";
 import type { Scenario } from "../../scenario/schema.ts";
 import { capitalised } from "../../text/phrases.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
-import { type History, timeOrder } from "../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { stepText } from "../../trace/sentences.ts";
 import { shortened } from "../story/labels.ts";
 import { Diagram } from "./diagram/diagram.ts";
@@ -24,11 +24,11 @@ const marksMax = 20;
 export const hasDefaultDeck = ({ steps, storm, predict, answer }: Scenario): boolean =>
   (steps.length > 0 && storm === undefined) || predict !== undefined || answer !== undefined;
 
-export function defaultDeck(scenario: Scenario, source: Source, history: History): Deck {
+export function defaultDeck(scenario: Scenario, source: Source, eventLog: EventLog): Deck {
   const { name, summary, setting, predict, about, choices = [], right } = scenario;
-  const run = new Run(scenario, history);
+  const run = new Run(scenario, eventLog);
   const scene = { ...slideOf(run, run.start, []), text: setting?.trim() ?? null };
-  const steps = stepsOf(history).map((step, index): Slide => {
+  const steps = stepsOf(eventLog).map((step, index): Slide => {
     const look = (scenario.steps[index]?.look ?? []).flatMap((label) => run.labelled(label) ?? []);
     const caption = shortened(`Step ${index + 1}: ${stepText(step.event.detail)}`, lettersMax);
     return { ...slideOf(run, step.next, look), kind: "step", caption, step };
@@ -71,7 +71,7 @@ function verdictSlide(run: Run, { holds, finding }: Source): Slide {
   const headline =
     expected === null ? "This run cannot be judged." : `${verdictTitles[verdict]}: ${expected}.`;
   const proof = finding.proof
-    .flatMap((id) => run.history.event(id) ?? [])
+    .flatMap((id) => run.eventLog.event(id) ?? [])
     .filter(({ node }) => node !== labLane)
     .toSorted(timeOrder)
     .slice(-marksMax);
@@ -110,10 +110,10 @@ function slideOf(
 
 /** A short run has one scale on all slides. Of a longer one, each slide shows what happened last. */
 function diagramOf(run: Run, moment: RecordedEvent | undefined, look: readonly RecordedEvent[]): Diagram {
-  const [history, whole] = [run.until(moment), run.until(undefined)];
-  const scriptOf = (part: History) => ({ from: run.start, keys: keysAt(part, part.last), look });
-  const marksIn = (part: History) => new Diagram(part, scriptOf(part)).story.marks;
-  if (marksIn(whole).length <= marksMax) return new Diagram(history, { ...scriptOf(history), whole });
-  const from = marksIn(history).at(-marksMax)?.events[0] ?? run.start;
-  return new Diagram(history, { ...scriptOf(history), from });
+  const [eventLog, whole] = [run.until(moment), run.until(undefined)];
+  const scriptOf = (part: EventLog) => ({ from: run.start, keys: keysAt(part, part.last), look });
+  const marksIn = (part: EventLog) => new Diagram(part, scriptOf(part)).story.marks;
+  if (marksIn(whole).length <= marksMax) return new Diagram(eventLog, { ...scriptOf(eventLog), whole });
+  const from = marksIn(eventLog).at(-marksMax)?.events[0] ?? run.start;
+  return new Diagram(eventLog, { ...scriptOf(eventLog), from });
 }

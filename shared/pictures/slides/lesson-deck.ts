@@ -9,7 +9,7 @@ import { isOnlyReal } from "../../scenario/only-real.ts";
 import type { ShotOptions } from "../../scenario/schema/slides.ts";
 import { labelsOfSlides } from "../../scenario/slide-labels.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
-import { History } from "../../trace/history.ts";
+import { EventLog } from "../../trace/event-log.ts";
 import { filledInSentence } from "./diagram/fill-in.ts";
 import { panelsOf } from "./figures.ts";
 import { Run } from "./shot.ts";
@@ -17,7 +17,7 @@ import type { Deck, Panel, Slide } from "./types.ts";
 
 /** The run of one of a lesson's changes. */
 export interface ChangedRun {
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly holds: boolean;
 }
 
@@ -29,17 +29,17 @@ const unexpected = "This run did not go as the lesson expects, so its answer is 
  */
 export function lessonDeck(
   source: Source,
-  history: History,
+  eventLog: EventLog,
   simulated: readonly ChangedRun[] = [],
 ): Deck | null {
   const parsed = parseLesson(source.text, source.file);
   const { scenario } = parsed;
   if (!hasSlides(scenario)) return null;
   const { name, setting, predict, answer, proof = {}, choices = [], right } = scenario;
-  const run = new Run(scenario, history);
+  const run = new Run(scenario, eventLog);
   const isReal = isOnlyReal(scenario.cluster);
   const changes = isReal ? recordedChanges(source).slice(0, parsed.twins.length) : simulated;
-  const twins = changes.map((twin, index) => new Run(parsed.twins[index]!, twin.history));
+  const twins = changes.map((twin, index) => new Run(parsed.twins[index]!, twin.eventLog));
   const text = joined(" ", setting, source.recorded && `This is a recording of ${source.recorded.server}.`);
   const scene = { ...slideOf(run, {}, run.start), text };
   const slides: Slide[] = [
@@ -101,7 +101,7 @@ const withFilledCaption = (slide: Slide): Slide =>
     : slide;
 
 const recordedChanges = ({ recorded }: Source): ChangedRun[] =>
-  (recorded?.changes ?? []).map(({ events, holds }) => ({ history: History.of(events), holds }));
+  (recorded?.changes ?? []).map(({ events, holds }) => ({ eventLog: EventLog.of(events), holds }));
 
 const joined = (gap: string, ...texts: readonly (string | null | undefined)[]): string | null =>
   texts.flatMap((text) => text?.trim() ?? []).join(gap) || null;
@@ -117,7 +117,7 @@ function slideOf(run: Run, options: ShotOptions, usual?: RecordedEvent): Omit<Sl
   const compute = () =>
     panelsOf(run.scenario.picture, options.picture, {
       scenario: run.scenario,
-      history: run.until(moment),
+      eventLog: run.until(moment),
       whole: run.until(endOf(run)),
       start: run.start,
       look,

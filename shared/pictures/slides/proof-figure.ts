@@ -2,7 +2,7 @@
 import type { RequestId } from "../../ids.ts";
 import { styleOf } from "../../kinds/stories.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
-import { History } from "../../trace/history.ts";
+import { EventLog } from "../../trace/event-log.ts";
 import { proofsIn } from "../../trace/proof.ts";
 import { requestOf } from "../../trace/requests.ts";
 import { eventAt } from "../../checks/event-refs.ts";
@@ -60,19 +60,19 @@ export function proofFigureIn(
   ids: readonly number[],
   about: Pick<Named, "blamed" | "clients"> = {},
 ): ProofFigure | null {
-  const { history } = run;
+  const { eventLog } = run;
   if (ids.length === 0) return null;
-  const worded = proofsIn(history).find(({ steps }) => steps.some(({ event }) => ids.includes(event)));
-  const stories = worded === undefined ? [] : proofStoriesOf(history, worded);
+  const worded = proofsIn(eventLog).find(({ steps }) => steps.some(({ event }) => ids.includes(event)));
+  const stories = worded === undefined ? [] : proofStoriesOf(eventLog, worded);
   if (stories.length > 0) return new ProofFigure(() => [stories]);
-  const proof = ids.flatMap((id) => history.event(id) ?? []);
-  const leadUp = styleOf(history).leadUp?.(history, ids);
+  const proof = ids.flatMap((id) => eventLog.event(id) ?? []);
+  const leadUp = styleOf(eventLog).leadUp?.(eventLog, ids);
   if (leadUp !== undefined && leadUp.steps.some(([{ node }]) => node !== labLane)) {
     const past = run.until(leadUp.steps.at(-1)!.at(-1));
     return new ProofFigure(() => storiesOfSteps(past, leadUp, proof));
   }
   const named = completed(
-    history,
+    eventLog,
     proof.filter(({ node }) => node !== labLane),
   );
   if (named.events.length === 0) return null;
@@ -85,13 +85,13 @@ export function proofFigure(
   ids: readonly number[],
   example?: Verdict["counterExample"],
 ): ProofFigure | null {
-  const history = History.of(events);
+  const eventLog = EventLog.of(events);
   const requestIn = ({ events: [first] = [] }: Operation): RequestId | undefined => {
-    const event = first && eventAt(history, first);
+    const event = first && eventAt(eventLog, first);
     return event && requestOf(event);
   };
   const { operations = [], blame } = example ?? {};
   const guilty = operations.find(({ id }) => id === blame?.operation);
   const clients = new Map(operations.map((operation) => [requestIn(operation)!, operation.process]));
-  return proofFigureIn(new Moments(history), ids, { clients, blamed: guilty && requestIn(guilty) });
+  return proofFigureIn(new Moments(eventLog), ids, { clients, blamed: guilty && requestIn(guilty) });
 }

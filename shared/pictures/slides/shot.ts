@@ -3,15 +3,15 @@ import { labelled } from "../../scenario/match.ts";
 import type { Scenario } from "../../scenario/schema.ts";
 import { stepOf } from "../story/steps.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
-import { History, timeOrder } from "../../trace/history.ts";
+import { EventLog, timeOrder } from "../../trace/event-log.ts";
 import { detailOf, fieldOf } from "../../trace/typed.ts";
 
 export interface Shot {
   readonly scenario: Scenario;
   /** The events up to the moment. */
-  readonly history: History;
+  readonly eventLog: EventLog;
   /** The run up to the moment of its answer. A figure takes its scale from it, so that nothing moves between slides. */
-  readonly whole: History;
+  readonly whole: EventLog;
   /** The first step that has a slide. What comes before it only sets the scene. */
   readonly start: RecordedEvent;
   /** The events that stand out. */
@@ -24,18 +24,18 @@ export interface Shot {
 
 /** The events of a run, up to any moment. */
 export class Moments {
-  readonly history: History;
+  readonly eventLog: EventLog;
   protected readonly inTime: readonly RecordedEvent[];
-  readonly #parts = new Map<number, History>();
+  readonly #parts = new Map<number, EventLog>();
 
-  constructor(history: History) {
-    this.history = history;
-    this.inTime = history.all.toSorted(timeOrder);
+  constructor(eventLog: EventLog) {
+    this.eventLog = eventLog;
+    this.inTime = eventLog.all.toSorted(timeOrder);
   }
 
   /** The last event before the lab stopped the processes of a real run. A simulated run has no such end. */
   get #end(): RecordedEvent | undefined {
-    const { lab } = this.history;
+    const { lab } = this.eventLog;
     const isAsked = (exit: RecordedEvent) =>
       lab.findLast((act) => act.name !== "exited" && fieldOf(act, "node") === fieldOf(exit, "node"))?.name ===
       "stop";
@@ -46,17 +46,17 @@ export class Moments {
   }
 
   /** The run up to this event and the rest of its node's step. Without an event, the whole run. */
-  until(event: RecordedEvent | undefined = this.#end): History {
-    if (event === undefined) return this.history;
-    const last = event.node === labLane ? event : stepOf(this.history, event).at(-1)!;
+  until(event: RecordedEvent | undefined = this.#end): EventLog {
+    if (event === undefined) return this.eventLog;
+    const last = event.node === labLane ? event : stepOf(this.eventLog, event).at(-1)!;
     if (!this.#parts.has(last.id)) {
       // The sender's network drops a message at once, but the loss is recorded after the step that sent it.
       const momentOf = (each: RecordedEvent): RecordedEvent =>
         each.type === "lost" && detailOf(each, "lost").reason !== "unreachable"
-          ? (this.history.send(each.message!) ?? each)
+          ? (this.eventLog.send(each.message!) ?? each)
           : each;
       const isIn = (each: RecordedEvent): boolean => timeOrder(momentOf(each), last) <= 0;
-      this.#parts.set(last.id, History.of(this.history.all.filter(isIn)));
+      this.#parts.set(last.id, EventLog.of(this.eventLog.all.filter(isIn)));
     }
     return this.#parts.get(last.id)!;
   }
@@ -66,8 +66,8 @@ export class Moments {
 export class Run extends Moments {
   readonly scenario: Scenario;
 
-  constructor(scenario: Scenario, history: History) {
-    super(history);
+  constructor(scenario: Scenario, eventLog: EventLog) {
+    super(eventLog);
     this.scenario = scenario;
   }
 
@@ -77,7 +77,7 @@ export class Run extends Moments {
 
   /** The event with which a step began; `index` counts from 0. */
   step(index: number): RecordedEvent | undefined {
-    return this.history.lab.find((event) => detailOf(event, "step").number === index + 1);
+    return this.eventLog.lab.find((event) => detailOf(event, "step").number === index + 1);
   }
 
   get start(): RecordedEvent {

@@ -2,7 +2,7 @@
 import type { Key, TimeMs } from "../../ids.ts";
 import { type Show, showSchema } from "../../scenario/schema/show.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
-import type { History } from "../../trace/history.ts";
+import type { EventLog } from "../../trace/event-log.ts";
 import { modelAt } from "../../trace/model.ts";
 import { detailOf } from "../../trace/typed.ts";
 
@@ -16,7 +16,7 @@ export interface RecordedStep {
 }
 
 /** Empty when the session is not a run of a scenario. */
-export function stepsOf({ lab }: History): RecordedStep[] {
+export function stepsOf({ lab }: EventLog): RecordedStep[] {
   let show: Show | null = null;
   return lab
     .filter(({ name }) => name === "step")
@@ -30,8 +30,8 @@ export function stepsOf({ lab }: History): RecordedStep[] {
 const keysMax = 3;
 
 /** The keys that a moment is about: the few that clients have used last, in the order of their first use. */
-export function keysAt(history: History, at: TimeMs): Key[] {
-  const used = [...modelAt(history, at).keys];
+export function keysAt(eventLog: EventLog, at: TimeMs): Key[] {
+  const used = [...modelAt(eventLog, at).keys];
   const latest = used.toSorted(([, a], [, b]) => a.at - b.at).slice(-keysMax);
   return used.filter((each) => latest.includes(each)).map(([key]) => key);
 }

@@ -2,7 +2,7 @@
 import { merge, tick } from "../../clock/vector-clock.ts";
 import type { NodeId } from "../../ids.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
-import { type History, timeOrder } from "../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { endsSpan } from "../../trace/imported.ts";
 import { isReply, isRequest } from "../../trace/requests.ts";
 import { isSketched } from "../../trace/sketched.ts";
@@ -63,14 +63,14 @@ const isCutFor = (cut: RecordedEvent, receive: RecordedEvent): boolean =>
   receive.peer === detailOf(cut, "snapshot-cut").from;
 
 /** The room between a mark and the next event of its lane, beyond the usual distance. */
-function roomBehind(history: History, before: Mark, next: RecordedEvent): number {
-  if (isSketched(history)) return behind.clock;
-  if (endsSpan(next) && spanAround(history, next)?.start === before.lead)
+function roomBehind(eventLog: EventLog, before: Mark, next: RecordedEvent): number {
+  if (isSketched(eventLog)) return behind.clock;
+  if (endsSpan(next) && spanAround(eventLog, next)?.start === before.lead)
     return behind.span + Math.min(behind.spanName, before.lead.name.length * behind.letter);
   return isCutFor(before.events[0]!, next) ? behind.cut : 0;
 }
 
-export function arrange(history: History, parts: Parts): Arranged {
+export function arrange(eventLog: EventLog, parts: Parts): Arranged {
   const axis = new Axis();
   const [byStep, edges, labels] = [
     new Map<NodeStep, Mark>(),
@@ -105,7 +105,7 @@ export function arrange(history: History, parts: Parts): Arranged {
     const [meant, labelled] = [parts.meaningOf(step), labels.get(first.node)];
     // In a sketch or an algorithm each arrow counts, so none may seem to end at a mark that it only passes.
     const passed =
-      sender === undefined || !(isSketched(history) || parts.look.isStepwise)
+      sender === undefined || !(isSketched(eventLog) || parts.look.isStepwise)
         ? []
         : passedBy(byStep.values(), sender, first.node, parts.order);
     const teller =
@@ -119,7 +119,7 @@ export function arrange(history: History, parts: Parts): Arranged {
       lane:
         before &&
         before.x +
-          (parts.look.bands === "labels" ? roomForLabel(before) : roomBehind(history, before, first)),
+          (parts.look.bands === "labels" ? roomForLabel(before) : roomBehind(eventLog, before, first)),
       sender: origin && origin.x + (parts.look.namesMessages && origin.node !== first.node ? roomForName : 0),
       avoided:
         sender && inLineWith([...(receivers.get(sender) ?? []), ...passed], sender, first.node, parts.order),
@@ -131,7 +131,7 @@ export function arrange(history: History, parts: Parts): Arranged {
     });
     if (meant.isLeading === true) axis.reserve(behind.lead);
     if (meant.kind === "start") axis.reserve(behind.start);
-    if (step.chosen.some(({ message }) => message && history.lost(message))) axis.reserve(behind.loss);
+    if (step.chosen.some(({ message }) => message && eventLog.lost(message))) axis.reserve(behind.loss);
     const clock = tick(merge(before?.clock ?? {}, sender?.clock ?? {}), first.node);
     const mark = { ...meant, node: first.node, events: step.events, clock, x };
     byStep.set(step, mark);

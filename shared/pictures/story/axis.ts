@@ -4,7 +4,7 @@
  * pause adds only a little. All lanes share the axis: what stands further right happened later.
  */
 import type { TimeMs } from "../../ids.ts";
-import { lowerBound, timeOrder } from "../../trace/history.ts";
+import { lowerBound, timeOrder } from "../../trace/event-log.ts";
 import type { Column } from "./types.ts";
 
 /** Least distances. A mark is about half a unit wide. */

@@ -8,7 +8,7 @@ import { styleOf } from "../../kinds/stories.ts";
 import { bands, bandsUntil } from "../../trace/bands.ts";
 import { inOwnOrder } from "../../trace/cluster.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
-import { type History, lowerBound, timeOrder } from "../../trace/history.ts";
+import { type EventLog, lowerBound, timeOrder } from "../../trace/event-log.ts";
 import { goneDuring } from "../../trace/sides.ts";
 import { isSketched, opensSketch, sketchedLanes } from "../../trace/sketched.ts";
 import { eventsOfKey } from "../../trace/subjects.ts";
@@ -58,8 +58,8 @@ class Bounds {
   }
 }
 
-export function choose(history: History, scope: Scope): Chosen {
-  const style = styleOf(history);
+export function choose(eventLog: EventLog, scope: Scope): Chosen {
+  const style = styleOf(eventLog);
   const keys = style.followsKeys ? scope.keys : [];
   const {
     traces = [],
@@ -73,39 +73,39 @@ export function choose(history: History, scope: Scope): Chosen {
   const since = span?.from ?? Infinity;
   const bounds = new Bounds(until ?? Infinity, around ?? Infinity, since);
   const take: Take = (list, most = eventsMax) => (isWhole ? list : bounds.take(list, most, ({ at }) => at));
-  const pointedAt = also.slice(0, askedMax).flatMap((id) => history.event(id) ?? []);
+  const pointedAt = also.slice(0, askedMax).flatMap((id) => eventLog.event(id) ?? []);
   const search = { ...scope, take, pointedAt, moment: Math.min(until ?? Infinity, around ?? Infinity) };
   const plot: Plot =
     traces.length === 0
-      ? style.plot(history, search)
+      ? style.plot(eventLog, search)
       : {
           events: traces
             .flatMap(({ events }) => take(events))
-            .flatMap((event) => withOtherEnds(history, event)),
+            .flatMap((event) => withOtherEnds(eventLog, event)),
         };
-  const oldest = history.all[0]?.id ?? 0;
+  const oldest = eventLog.all[0]?.id ?? 0;
   const ofKeys = keys
-    .flatMap((key) => take(eventsOfKey(history, key)))
+    .flatMap((key) => take(eventsOfKey(eventLog, key)))
     .filter(
-      (event) => isStrong === undefined || (style.isOfStrongKey?.(history, event) ?? isStrong) === isStrong,
+      (event) => isStrong === undefined || (style.isOfStrongKey?.(eventLog, event) ?? isStrong) === isStrong,
     );
   const main = [...ofKeys, ...plot.events].filter((event) => event.id >= oldest && style.tells(event));
-  const context = style.context?.(history, search, main) ?? [];
-  const all = bandsUntil(bands(history), until ?? Number.POSITIVE_INFINITY);
+  const context = style.context?.(eventLog, search, main) ?? [];
+  const all = bandsUntil(bands(eventLog), until ?? Number.POSITIVE_INFINITY);
   // One act may change all links at once.
   if (!isWhole) bounds.take([...new Set(all.map(({ from }) => from))], bandsMax, (at) => at);
 
-  const asked = pointedAt.flatMap((event) => withOtherEnds(history, event));
+  const asked = pointedAt.flatMap((event) => withOtherEnds(eventLog, event));
   const from = Math.max(
     bounds.from,
-    Math.min(since, beginningOf(history, [...main, ...asked]) ?? span?.from ?? -Infinity),
+    Math.min(since, beginningOf(eventLog, [...main, ...asked]) ?? span?.from ?? -Infinity),
   );
   const shown = all.filter((band) => band.from <= bounds.to && (band.to ?? Number.POSITIVE_INFINITY) >= from);
   // A sketch records no first starts, so its restarts have no bands.
-  const starts = isSketched(history)
-    ? history.all.filter(({ name }) => name === "start")
-    : shown.flatMap((band) => (band.kind === "restart" ? (history.event(band.event) ?? []) : []));
-  const events = [...new Set([...main, ...context, ...starts, ...joinsOf(history), ...asked])]
+  const starts = isSketched(eventLog)
+    ? eventLog.all.filter(({ name }) => name === "start")
+    : shown.flatMap((band) => (band.kind === "restart" ? (eventLog.event(band.event) ?? []) : []));
+  const events = [...new Set([...main, ...context, ...starts, ...joinsOf(eventLog), ...asked])]
     .filter(({ at, node, type }) => at >= from && at <= bounds.to && node !== labLane && type !== "lost")
     .filter((event) => !isRestated(event) || asked.includes(event))
     .sort(timeOrder);
@@ -130,33 +130,33 @@ export function choose(history: History, scope: Scope): Chosen {
 }
 
 /** The first starts of the nodes that were added to a running cluster. */
-function joinsOf(history: History): readonly RecordedEvent[] {
-  if (isForeign(history)) return [];
+function joinsOf(eventLog: EventLog): readonly RecordedEvent[] {
+  if (isForeign(eventLog)) return [];
   const founders =
-    history.lab[0]?.name === "cluster" ? (detailOf(history.lab[0], "cluster").nodes ?? []) : history.lanes;
-  const firsts = history.lanes
+    eventLog.lab[0]?.name === "cluster" ? (detailOf(eventLog.lab[0], "cluster").nodes ?? []) : eventLog.lanes;
+  const firsts = eventLog.lanes
     .filter((node) => !founders.includes(node))
-    .flatMap((node) => history.lane(node)[0] ?? []);
+    .flatMap((node) => eventLog.lane(node)[0] ?? []);
   return firsts.filter(({ name }) => name === "start");
 }
 
 /** A story begins with the first event that it is about, or with the first step of its scenario if that is earlier. */
-function beginningOf(history: History, events: readonly RecordedEvent[]): TimeMs | null {
-  const step = history.lab.find((event) => event.name === "step" || opensSketch(event));
+function beginningOf(eventLog: EventLog, events: readonly RecordedEvent[]): TimeMs | null {
+  const step = eventLog.lab.find((event) => event.name === "step" || opensSketch(event));
   const times = [...(step === undefined ? [] : [step]), ...events].map(({ at }) => at);
   return times.length === 0 ? null : times.reduce((a, b) => Math.min(a, b));
 }
 
 /** The nodes that were a part of the cluster at some time of the story. */
-export function nodesOf(history: History, { events, from, to }: Chosen): readonly NodeId[] {
-  if (isSketched(history)) return sketchedLanes(history);
+export function nodesOf(eventLog: EventLog, { events, from, to }: Chosen): readonly NodeId[] {
+  if (isSketched(eventLog)) return sketchedLanes(eventLog);
   // A file may have a hundred processes, of which a trace passes a few. Callers stand above those that they call.
-  if (events.length > 0 && tracesOf(history).length > 0) return [...new Set(events.map(({ node }) => node))];
-  const absent = new Set<string>(goneDuring(bands(history), from, Math.min(to, history.last)));
-  for (const act of history.lab.slice(lowerBound(history.lab, (event) => event.at <= to))) {
+  if (events.length > 0 && tracesOf(eventLog).length > 0) return [...new Set(events.map(({ node }) => node))];
+  const absent = new Set<string>(goneDuring(bands(eventLog), from, Math.min(to, eventLog.last)));
+  for (const act of eventLog.lab.slice(lowerBound(eventLog.lab, (event) => event.at <= to))) {
     const { node } = detailOf(act, "node-added");
-    if (node !== undefined && (history.lane(node as NodeId)[0]?.at ?? act.at) > to) absent.add(node);
+    if (node !== undefined && (eventLog.lane(node as NodeId)[0]?.at ?? act.at) > to) absent.add(node);
   }
-  const present = history.lanes.filter((node) => !absent.has(node));
-  return styleOf(history).keepsNodeOrder ? inOwnOrder(history, present) : present;
+  const present = eventLog.lanes.filter((node) => !absent.has(node));
+  return styleOf(eventLog).keepsNodeOrder ? inOwnOrder(eventLog, present) : present;
 }

@@ -2,7 +2,7 @@
 import type { Key, TimeMs } from "../../ids.ts";
 import type { Band } from "../../trace/bands.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
-import type { History } from "../../trace/history.ts";
+import type { EventLog } from "../../trace/event-log.ts";
 import type { Proof } from "../../trace/proof.ts";
 import type { TimeSpan } from "../../trace/subject.ts";
 import type { Trace } from "../../trace/traces.ts";
@@ -106,11 +106,14 @@ export interface Search extends Scope {
 export type Plot = Pick<Chosen, "events" | "violations" | "repeats" | "way" | "isSampled" | "barRoom">;
 
 /** A message is drawn with both its ends. */
-export function withOtherEnds(history: History, event: RecordedEvent | undefined): readonly RecordedEvent[] {
+export function withOtherEnds(
+  eventLog: EventLog,
+  event: RecordedEvent | undefined,
+): readonly RecordedEvent[] {
   if (event === undefined || event.node === labLane) return [];
   if (event.message === undefined) return [event];
-  const send = history.send(event.message);
-  return [...(send === undefined ? [] : [send]), ...history.receives(event.message)];
+  const send = eventLog.send(event.message);
+  return [...(send === undefined ? [] : [send]), ...eventLog.receives(event.message)];
 }
 
 /** The steps that a value took, as a proof has them. */

@@ -1,22 +1,22 @@
 /** A strong and an eventual key of one name are two keys. Where a session uses both, each request says which it means. */
 import { oncePer } from "../../memoise.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
-import { Following, type History } from "../../trace/history.ts";
+import { Following, type EventLog } from "../../trace/event-log.ts";
 import { beginsStrong } from "../../trace/requests.ts";
 
-const usesIn = oncePer((history: History) => {
+const usesIn = oncePer((eventLog: EventLog) => {
   const keys = { strong: new Set<string>(), eventual: new Set<string>() };
   const later = (event: RecordedEvent): void => {
     if (event.name === "request" && event.key !== undefined) keys[consistencyOf(event)].add(event.key);
   };
-  return { keys, following: new Following(history, { later }) };
+  return { keys, following: new Following(eventLog, { later }) };
 });
 
 const consistencyOf = (request: RecordedEvent) => (beginsStrong(request) ? "strong" : "eventual");
 
 /** "eventual read" for "read", if the name of the request's key is that of a strong key too. */
-export function withConsistency(history: History, request: RecordedEvent, words: string): string {
-  const [{ keys, following }, { name, key = "" }] = [usesIn(history), request];
+export function withConsistency(eventLog: EventLog, request: RecordedEvent, words: string): string {
+  const [{ keys, following }, { name, key = "" }] = [usesIn(eventLog), request];
   following.catchUp();
   const isBoth = name === "request" && keys.strong.has(key) && keys.eventual.has(key);
   return isBoth ? `${consistencyOf(request)} ${words}` : words;

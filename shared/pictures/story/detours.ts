@@ -3,7 +3,7 @@
  * stand-ins when its owners do not answer. In a partition these detours outnumber the writes themselves.
  */
 import type { RecordedEvent } from "../../trace/event.ts";
-import type { History } from "../../trace/history.ts";
+import type { EventLog } from "../../trace/event-log.ts";
 import { isReply, requestOf } from "../../trace/requests.ts";
 import { eventsOfRequest } from "../../trace/subjects.ts";
 import { detailOf, fieldOf } from "../../trace/typed.ts";
@@ -14,12 +14,12 @@ const isHint = (event: RecordedEvent) =>
 
 /** `events` are in the order of time. */
 export function withoutDetours(
-  history: History,
+  eventLog: EventLog,
   events: readonly RecordedEvent[],
   keepsHints = false,
 ): readonly RecordedEvent[] {
   const lostOf = ({ type, message }: RecordedEvent) =>
-    type === "send" && message !== undefined ? history.lost(message) : undefined;
+    type === "send" && message !== undefined ? eventLog.lost(message) : undefined;
   const cutOff = new Set(
     events.flatMap((event) =>
       !isHint(event) && detailOf(lostOf(event), "lost").reason === "blocked" ? [event.request] : [],
@@ -27,7 +27,7 @@ export function withoutDetours(
   );
   const delivered = new Set(
     events.flatMap((event) => {
-      const [first] = event.name === "stored" ? stepOf(history, event) : [];
+      const [first] = event.name === "stored" ? stepOf(eventLog, event) : [];
       return first?.name === "HINTS" ? [`${first.peer}>${first.node}`] : [];
     }),
   );
@@ -45,7 +45,7 @@ export function withoutDetours(
       );
     const isAck = name === "REPLICATE_ACK";
     const holder = type !== "local" && (type === "send") !== isAck ? peer : node;
-    const { answered = [] } = detailOf(eventsOfRequest(history, request).find(isReply), "reply");
+    const { answered = [] } = detailOf(eventsOfRequest(eventLog, request).find(isReply), "reply");
     if (answered.includes(holder ?? "") && type !== "local") return true;
     if (isAck || lostOf(event) !== undefined) return false;
     // Where a cross at the cut says that an owner lacks the write, a slide needs its hint only when it is delivered.

@@ -4,7 +4,7 @@ import { memoise } from "../../memoise.ts";
 import { type Band, bands } from "../../trace/bands.ts";
 import { listOf } from "../../trace/event-list.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
-import { type History, lowerBound, timeOrder } from "../../trace/history.ts";
+import { type EventLog, lowerBound, timeOrder } from "../../trace/event-log.ts";
 import { togetherMs } from "../../trace/network.ts";
 import { detailOf, fieldOf, isLab, isLocal } from "../../trace/typed.ts";
 import { actsDuring, momentsOf, type TimedFault } from "./timed.ts";
@@ -23,26 +23,26 @@ const actLabels: Readonly<Record<string, string>> = {
   "node-removed": "removed",
 };
 
-const stopsIn = memoise((history: History) => listOf(history, (event) => isLab(event, "stop")));
+const stopsIn = memoise((eventLog: EventLog) => listOf(eventLog, (event) => isLab(event, "stop")));
 
-const actsWhile = (history: History, { node, from, to, event }: Down, until: TimeMs): RecordedEvent[] =>
-  actsDuring(history, from, Math.min(to ?? until, until)).filter(
+const actsWhile = (eventLog: EventLog, { node, from, to, event }: Down, until: TimeMs): RecordedEvent[] =>
+  actsDuring(eventLog, from, Math.min(to ?? until, until)).filter(
     (act) => Object.hasOwn(actLabels, act.name) && fieldOf(act, "node") === node && act.id > event,
   );
 
-export function downFaults(history: History, band: Down, until: TimeMs): TimedFault[] {
+export function downFaults(eventLog: EventLog, band: Down, until: TimeMs): TimedFault[] {
   const { node, event } = band;
-  const text = endLabel(history, band);
-  const lane = history.lane(node);
+  const text = endLabel(eventLog, band);
+  const lane = eventLog.lane(node);
   const last = lane[lowerBound(lane, ({ at }) => at <= band.from) - 1];
   // A process that ends by itself has one cross, for its misbehaviour and its crash.
   const isFatal =
     last !== undefined && isLocal(last, "misbehaved") && detailOf(last, "misbehaved").isFatal === true;
-  const acts = actsWhile(history, band, until).filter(({ name }) => actLabels[name] !== text);
+  const acts = actsWhile(eventLog, band, until).filter(({ name }) => actLabels[name] !== text);
   return [
     {
       fault: { kind: "down", event, text, node, ...(isFatal && { cause: last.id }) },
-      ...momentsOf(history, band, until),
+      ...momentsOf(eventLog, band, until),
     },
     ...acts.map((act): TimedFault => ({
       fault: { kind: "act", event: act.id, text: actLabels[act.name]!, node },
@@ -53,10 +53,10 @@ export function downFaults(history: History, band: Down, until: TimeMs): TimedFa
 }
 
 /** A node that is told to stop hands its data over first, which may take long. */
-export function stoppingFaults(history: History, from: TimeMs, until: TimeMs): TimedFault[] {
-  return stopsIn(history)().flatMap((begin) => {
+export function stoppingFaults(eventLog: EventLog, from: TimeMs, until: TimeMs): TimedFault[] {
+  return stopsIn(eventLog)().flatMap((begin) => {
     const node = fieldOf(begin, "node") as NodeId;
-    const down = bands(history).find(
+    const down = bands(eventLog).find(
       (band) => band.kind === "down" && band.node === node && (band.to ?? Infinity) > begin.at,
     );
     const end = down === undefined || down.from > until ? null : { at: down.from, id: down.event };
@@ -68,8 +68,8 @@ export function stoppingFaults(history: History, from: TimeMs, until: TimeMs): T
 /** A real process dies within this time after the lab has ordered a power cut. */
 const powerCutMsMax = 5_000;
 
-function endLabel(history: History, { node, from, event, signs }: Down): string {
-  const before = actsDuring(history, from - powerCutMsMax, from).findLast(
+function endLabel(eventLog: EventLog, { node, from, event, signs }: Down): string {
+  const before = actsDuring(eventLog, from - powerCutMsMax, from).findLast(
     (act) => act.id < event && fieldOf(act, "node") === node,
   );
   if (detailOf(before, "disk")["power-cut"] === true) return "power cut";
@@ -80,15 +80,15 @@ function endLabel(history: History, { node, from, event, signs }: Down): string 
 }
 
 /** The words for the start of a node whose disk was wiped; null for any other event. */
-export function emptyStartLabel(history: History, start: RecordedEvent): string | null {
+export function emptyStartLabel(eventLog: EventLog, start: RecordedEvent): string | null {
   if (!isLocal(start, "start")) return null;
-  const down = bands(history).findLast(
+  const down = bands(eventLog).findLast(
     (band): band is Down =>
       band.kind === "down" &&
       band.node === start.node &&
       timeOrder({ at: band.from, id: band.event }, start) < 0,
   );
-  return down !== undefined && actsWhile(history, down, start.at).at(-1)?.name === "wipe"
+  return down !== undefined && actsWhile(eventLog, down, start.at).at(-1)?.name === "wipe"
     ? "restarted empty"
     : null;
 }

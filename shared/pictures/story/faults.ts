@@ -4,7 +4,7 @@ import type { Band } from "../../trace/bands.ts";
 import { diskLabel, faultLabel } from "../../trace/fault-labels.ts";
 import { type Fault, periodsIn } from "../../trace/faults.ts";
 import { gapLabels } from "../../trace/gaps.ts";
-import type { History } from "../../trace/history.ts";
+import type { EventLog } from "../../trace/event-log.ts";
 import { fieldOf } from "../../trace/typed.ts";
 import type { Chosen } from "./chosen.ts";
 import { downFaults, stoppingFaults } from "./down-faults.ts";
@@ -13,41 +13,41 @@ import { momentsOf, type TimedFault } from "./timed.ts";
 
 /** Rewords the faults that all kinds have, and adds those of one kind. */
 export type OwnFaults = (
-  history: History,
+  eventLog: EventLog,
   chosen: Chosen,
   usual: readonly TimedFault[],
   bandsOf: (fault: TimedFault) => readonly Band[],
 ) => readonly TimedFault[];
 
 export function faultsOf(
-  history: History,
+  eventLog: EventLog,
   chosen: Chosen,
   reword: OwnFaults | undefined,
 ): readonly TimedFault[] {
   const acts = linkActs(chosen.bands);
-  const ofLinks = acts.map((links) => linkFault(history, links, chosen.to));
+  const ofLinks = acts.map((links) => linkFault(eventLog, links, chosen.to));
   const all = [
-    ...chosen.bands.flatMap((band) => ofBand(history, band, chosen)),
+    ...chosen.bands.flatMap((band) => ofBand(eventLog, band, chosen)),
     ...ofLinks,
-    ...settingsOf(history, chosen),
-    ...(chosen.showsOrders === true ? stoppingFaults(history, chosen.from, chosen.to) : []),
+    ...settingsOf(eventLog, chosen),
+    ...(chosen.showsOrders === true ? stoppingFaults(eventLog, chosen.from, chosen.to) : []),
   ];
   const bandsOf = (each: TimedFault) =>
     acts[ofLinks.indexOf(each)] ?? chosen.bands.filter(({ event }) => event === each.fault.event);
-  return reword?.(history, chosen, all, bandsOf) ?? all;
+  return reword?.(eventLog, chosen, all, bandsOf) ?? all;
 }
 
-function ofBand(history: History, band: Band, { to }: Chosen): TimedFault[] {
-  if (band.kind === "partition") return partitionFaults(history, band, to);
-  if (band.kind === "down") return downFaults(history, band, to);
+function ofBand(eventLog: EventLog, band: Band, { to }: Chosen): TimedFault[] {
+  if (band.kind === "partition") return partitionFaults(eventLog, band, to);
+  if (band.kind === "down") return downFaults(eventLog, band, to);
   if (band.kind === "link" || band.kind === "restart") return [];
   const { kind, event, node } = band;
   if (kind === "paused") {
-    const moments = momentsOf(history, band, to, (act) => fieldOf(act, "node") === node);
+    const moments = momentsOf(eventLog, band, to, (act) => fieldOf(act, "node") === node);
     return [{ fault: { kind, event, text: "paused", node }, ...moments }];
   }
   const labels = gapLabels(band);
-  const gap = { fault: { kind, event, text: labels[0]!, labels, node }, ...momentsOf(history, band, to) };
+  const gap = { fault: { kind, event, text: labels[0]!, labels, node }, ...momentsOf(eventLog, band, to) };
   // A gap of a single event has no length in time.
   return [band.to === band.from ? { ...gap, end: { at: band.to, id: event + 0.5 } } : gap];
 }
@@ -65,10 +65,10 @@ function settingOf(fault: Fault, event: number): TimedFault["fault"] | null {
 }
 
 /** The faults of disks and wall clocks, and the rules for messages. */
-function settingsOf(history: History, { from, to, showsOrders = false }: Chosen): TimedFault[] {
+function settingsOf(eventLog: EventLog, { from, to, showsOrders = false }: Chosen): TimedFault[] {
   const ended: TimedFault[] = [];
   let open = new Map<string, TimedFault>();
-  for (const { from: moment, standing } of periodsIn(history)) {
+  for (const { from: moment, standing } of periodsIn(eventLog)) {
     if (moment.at > to) break;
     const before = open;
     open = new Map();

@@ -5,7 +5,7 @@ import { listed } from "../../text/listed.ts";
 import { text } from "../../trace/detail.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { nodesLabel } from "../../trace/fault-labels.ts";
-import { Following, type History } from "../../trace/history.ts";
+import { Following, type EventLog } from "../../trace/event-log.ts";
 import { isRequest } from "../../trace/requests.ts";
 import { detailOf, fieldOf, typed } from "../../trace/typed.ts";
 
@@ -28,14 +28,14 @@ const visible = (whole: string): string =>
   /^ | $| {2}|[\t\n\r]/.test(whole) ? JSON.stringify(whole) : whole;
 
 /** Shortens the keys and values of a session so that no two look the same. */
-export const shortenerOf = oncePer((history: History): Shortener => {
+export const shortenerOf = oncePer((eventLog: EventLog): Shortener => {
   let forms = new Abbreviations(valueMax);
   const add = (event: RecordedEvent): void => {
     if (!isRequest(event)) return;
     for (const whole of [event.key, text(fieldOf(event, "value")), fieldOf(event, "digest")])
       if (whole != null && whole.length > valueMax) forms.of(visible(whole));
   };
-  const following = new Following(history, {
+  const following = new Following(eventLog, {
     again: () => (forms = new Abbreviations(valueMax)),
     earlier: (events) => events.forEach(add),
     later: add,

@@ -1,7 +1,7 @@
 /** What the lanes of a story show besides its marks: the values that each node held. */
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
-import { naturalOrder } from "../../trace/history.ts";
+import { naturalOrder } from "../../trace/event-log.ts";
 import { listsAllKeys } from "../../trace/holdings.ts";
 import type { Fault, Interval, Look, Value, ValueBand } from "./types.ts";
 import type { Change, Values } from "./values.ts";

@@ -1,6 +1,6 @@
 /** Gathers the chosen events into the steps that become marks, in an order in which causes come first. */
 import type { RecordedEvent } from "../../trace/event.ts";
-import { type History, programOrder, timeOrder } from "../../trace/history.ts";
+import { type EventLog, programOrder, timeOrder } from "../../trace/event-log.ts";
 import type { Chosen } from "./chosen.ts";
 import { withoutDetours } from "./detours.ts";
 import { stepOf } from "./steps.ts";
@@ -27,27 +27,27 @@ function partOf(
 }
 
 export function stepsOf(
-  history: History,
+  eventLog: EventLog,
   { events, asked, kept, from, hides, apart, isThorough }: Chosen,
 ): readonly NodeStep[] {
   const byEvent = new Map<number, NodeStep>();
   const add = (event: RecordedEvent): NodeStep => {
     let step = byEvent.get(event.id);
     if (step === undefined) {
-      step = { events: partOf(stepOf(history, event), event, apart), chosen: [] };
+      step = { events: partOf(stepOf(eventLog, event), event, apart), chosen: [] };
       for (const { id } of step.events) byEvent.set(id, step);
     }
     if (!step.chosen.includes(event)) step.chosen.push(event);
     return step;
   };
-  const direct = new Set(withoutDetours(history, events, isThorough));
+  const direct = new Set(withoutDetours(eventLog, events, isThorough));
   for (const event of events) if (direct.has(event) || asked.has(event.id) || kept?.has(event.id)) add(event);
   // A step that a message began is drawn with that message, unless it is gossip.
   for (const {
     events: [first],
     chosen,
   } of new Set(byEvent.values())) {
-    const send = sendOf(history, first!);
+    const send = sendOf(eventLog, first!);
     const isWanted = first!.op !== "membership" && chosen.some(({ type }) => type !== "send");
     if (send !== undefined && isWanted && send.at >= from && hides?.(send) !== true) add(send);
   }
@@ -55,7 +55,7 @@ export function stepsOf(
   for (const lane of Map.groupBy(steps, (step) => step.events[0]!.node).values()) {
     lane.sort((a, b) => programOrder(a.events[0]!, b.events[0]!));
     for (const [index, step] of lane.entries()) {
-      const send = sendOf(history, step.events[0]!);
+      const send = sendOf(eventLog, step.events[0]!);
       const sender = send === undefined || hides?.(send) === true ? undefined : byEvent.get(send.id);
       if (index > 0) step.before = lane[index - 1]!;
       if (sender !== undefined && sender !== step) step.sender = sender;
@@ -64,8 +64,8 @@ export function stepsOf(
   return causesFirst(steps);
 }
 
-export const sendOf = (history: History, { type, message }: RecordedEvent): RecordedEvent | undefined =>
-  type === "receive" && message !== undefined ? history.send(message) : undefined;
+export const sendOf = (eventLog: EventLog, { type, message }: RecordedEvent): RecordedEvent | undefined =>
+  type === "receive" && message !== undefined ? eventLog.send(message) : undefined;
 
 /** Keeps the order of time, except where a clock that was wrong puts an effect before its cause. */
 function causesFirst(steps: readonly NodeStep[]): readonly NodeStep[] {

@@ -1,6 +1,6 @@
 /** What a step means to a reader: its sign, its words, and the event that stands for it. */
 import type { RecordedEvent } from "../../trace/event.ts";
-import { type History, programOrder } from "../../trace/history.ts";
+import { type EventLog, programOrder } from "../../trace/event-log.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { isSketched } from "../../trace/sketched.ts";
 import type { Chosen } from "./chosen.ts";
@@ -27,16 +27,16 @@ const kinds: Readonly<Record<string, MarkKind>> = { start: "start", discarded: "
 const labelOf = (event: RecordedEvent, shorten?: Shortener): string | null =>
   eventLabel(event, shorten) ?? beliefLabel(event);
 
-export function plainMeaning(history: History, step: NodeStep, values: Values, chosen: Chosen): Meaning {
+export function plainMeaning(eventLog: EventLog, step: NodeStep, values: Values, chosen: Chosen): Meaning {
   const own = step.chosen.toSorted(programOrder);
   const first = own[0]!;
   const request = own.map(requestOf).find((each) => each !== undefined) ?? null;
-  if (isForeign(history)) return writtenMeaning(history, step.events);
+  if (isForeign(eventLog)) return writtenMeaning(eventLog, step.events);
   if (
     first.name === "start" &&
-    first === history.lane(first.node)[0] &&
-    history.wholeFrom === null &&
-    !isSketched(history)
+    first === eventLog.lane(first.node)[0] &&
+    eventLog.wholeFrom === null &&
+    !isSketched(eventLog)
   )
     return { lead: first, kind: "join", label: "joins", value: null, request };
   const asked = own.find(isRequest);
@@ -45,7 +45,7 @@ export function plainMeaning(history: History, step: NodeStep, values: Values, c
     return {
       lead: asked,
       kind: asked.op === "get" ? "read" : "write",
-      label: requestMarkLabel(history, asked, chosen),
+      label: requestMarkLabel(eventLog, asked, chosen),
       value,
       request,
     };
@@ -58,7 +58,7 @@ export function plainMeaning(history: History, step: NodeStep, values: Values, c
     kind: kinds[said?.name ?? ""] ?? "step",
     label:
       said !== undefined
-        ? (emptyStartLabel(history, said) ?? hintsLabel(own) ?? labelOf(said, values.shorten))
+        ? (emptyStartLabel(eventLog, said) ?? hintsLabel(own) ?? labelOf(said, values.shorten))
         : pointedAt?.op === "membership"
           ? nameLabel(pointedAt)
           : null,
@@ -67,9 +67,9 @@ export function plainMeaning(history: History, step: NodeStep, values: Values, c
   };
 }
 
-function requestMarkLabel(history: History, request: RecordedEvent, { keys }: Chosen): string {
-  const text = requestLabel(request, keys.length > 1 || request.key !== keys[0], shortenerOf(history));
-  return withConsistency(history, request, text);
+function requestMarkLabel(eventLog: EventLog, request: RecordedEvent, { keys }: Chosen): string {
+  const text = requestLabel(request, keys.length > 1 || request.key !== keys[0], shortenerOf(eventLog));
+  return withConsistency(eventLog, request, text);
 }
 
 /** A slide has few words: what clients write and are told, and what applications do. */

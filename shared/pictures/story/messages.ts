@@ -3,7 +3,7 @@ import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { styleOf } from "../../kinds/stories.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { hiddenEnd } from "../../trace/gaps.ts";
-import { type History, naturalOrder, timeOrder } from "../../trace/history.ts";
+import { type EventLog, naturalOrder, timeOrder } from "../../trace/event-log.ts";
 import { isWritten } from "../../trace/imported.ts";
 import { togetherMs } from "../../trace/network.ts";
 import { detailOf } from "../../trace/typed.ts";
@@ -18,20 +18,20 @@ import { isHeld } from "../../trace/outside.ts";
 
 /** `key`: the key that `values` are of. */
 export function arrowOf(
-  history: History,
+  eventLog: EventLog,
   send: RecordedEvent,
   ends: Ends,
   values: Values,
   key: Key | null,
 ): Arrow {
-  if (isWritten(send)) return writtenArrow(history, send, ends.from, ends.to);
-  const style = styleOf(history);
+  if (isWritten(send)) return writtenArrow(eventLog, send, ends.from, ends.to);
+  const style = styleOf(eventLog);
   if (style.arrow !== null) return style.arrow(send, ends, values, key);
   return {
     ...ends,
     value: values.carried?.(send) ?? null,
-    ...style.messageWords(send, history),
-    ...((isHeld(send) || style.waitsAtCut?.(history, send) === true) && { wasHeld: true }),
+    ...style.messageWords(send, eventLog),
+    ...((isHeld(send) || style.waitsAtCut?.(eventLog, send) === true) && { wasHeld: true }),
   };
 }
 
@@ -49,14 +49,14 @@ const ends =
 
 /** Null for a message that has arrived. */
 function endingOf(
-  history: History,
+  eventLog: EventLog,
   send: RecordedEvent,
   chosen: Pick<Chosen, "until" | "hides">,
   obstacles: readonly Obstacle[],
 ): Ending | null {
-  const [until, style, { message, node, peer }] = [chosen.until ?? Infinity, styleOf(history), send];
+  const [until, style, { message, node, peer }] = [chosen.until ?? Infinity, styleOf(eventLog), send];
   if (message === undefined || peer === undefined) return null;
-  const [arrivals, lost] = [history.receives(message), history.lost(message)];
+  const [arrivals, lost] = [eventLog.receives(message), eventLog.lost(message)];
   const arrival = arrivals.find(({ at }) => at <= until);
   const isLost = lost !== undefined && lost.at <= until;
   const met = (by: TimeMs, stops: (fault: Fault) => boolean) => {
@@ -69,7 +69,7 @@ function endingOf(
   if (isHeld(send) && !isLost && (arrival === undefined || chosen.hides?.(arrival) === true))
     return { event: send, fate: "held", ...met(send.at, cuts) };
   if (arrival !== undefined) return null;
-  if (hiddenEnd(history, send) !== null) return { event: send, fate: "unknown" };
+  if (hiddenEnd(eventLog, send) !== null) return { event: send, fate: "unknown" };
   if (isLost) {
     const { reason } = detailOf(lost, "lost");
     if (reason === "blocked") return { event: lost, fate: "cut", ...met(lost.at, cuts) };
@@ -80,26 +80,26 @@ function endingOf(
       ...(reason === "unreachable" && met(lost.at + togetherMs, ends(peer))),
     };
   }
-  if (style.waitsAtCut?.(history, send) === true) return { event: send, fate: "held", ...met(until, cuts) };
+  if (style.waitsAtCut?.(eventLog, send) === true) return { event: send, fate: "held", ...met(until, cuts) };
   // Nobody records the loss of what a dying process has not yet sent or read.
   const hasVanished = arrivals.length === 0 && lost === undefined && !style.look.messagesMatterAlike;
-  const death = hasVanished && met(history.last - afterlifeMs, ends(node, peer));
+  const death = hasVanished && met(eventLog.last - afterlifeMs, ends(node, peer));
   return { event: send, fate: death ? "lost" : "under way", ...death };
 }
 
 /** The chosen sends of a mark that have no arrow, grouped by what became of them. */
 export function stubsOf(
-  history: History,
+  eventLog: EventLog,
   from: Mark,
   sends: readonly RecordedEvent[],
   values: Values,
   chosen: Pick<Chosen, "until" | "hides">,
   faults: readonly Obstacle[],
 ): Stub[] {
-  const style = styleOf(history);
+  const style = styleOf(eventLog);
   const obstacles = faults.filter(({ fault }) => (fault.to ?? Infinity) > from.x);
   const endings = sends.flatMap((send) => {
-    const ending = endingOf(history, send, chosen, obstacles);
+    const ending = endingOf(eventLog, send, chosen, obstacles);
     return ending === null ? [] : { send, ...ending };
   });
   const groups = Map.groupBy(endings, ({ fate, send, cause }) =>
@@ -107,7 +107,7 @@ export function stubsOf(
       fate,
       Math.max(from.x, cause?.from ?? from.x),
       // One step of an algorithm or a program may say different things to different nodes.
-      style.look.messagesMatterAlike && style.messageWords(send, history).label,
+      style.look.messagesMatterAlike && style.messageWords(send, eventLog).label,
     ].join(),
   );
   return [...groups.values()].map((same) => {
@@ -119,7 +119,7 @@ export function stubsOf(
       receivers: [...new Set(same.map((each) => each.send.peer as NodeId))].sort(naturalOrder),
       events: same.map(({ event }) => event),
       value: carriedBy(send, values),
-      ...style.messageWords(send, history),
+      ...style.messageWords(send, eventLog),
     };
   });
 }

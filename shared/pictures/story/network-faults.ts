@@ -3,7 +3,7 @@ import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Band } from "../../trace/bands.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { nodesLabel, sidesLabel } from "../../trace/fault-labels.ts";
-import type { History } from "../../trace/history.ts";
+import type { EventLog } from "../../trace/event-log.ts";
 import { isReplacement, linkOf, togetherMs } from "../../trace/network.ts";
 import { detailOf, isLab } from "../../trace/typed.ts";
 import { actsDuring, momentsOf, type TimedFault } from "./timed.ts";
@@ -21,16 +21,16 @@ const isNear = (a: TimeMs | null, b: TimeMs | null) =>
 
 const linkIn = (act: RecordedEvent) => linkOf(detailOf(act, "link"));
 
-const endsCut = (history: History) => (act: RecordedEvent) =>
-  isLab(act, "heal", "partition") && !isReplacement(act, history.event(act.id + 1));
+const endsCut = (eventLog: EventLog) => (act: RecordedEvent) =>
+  isLab(act, "heal", "partition") && !isReplacement(act, eventLog.event(act.id + 1));
 
 /** Where some of its links are opened, a partition goes on as another fault, which cuts only the rest. */
-export function partitionFaults(history: History, band: PartitionBand, until: TimeMs): TimedFault[] {
-  const { begin, end } = momentsOf(history, band, until, endsCut(history));
-  const ending = history.event(end?.id ?? 0);
+export function partitionFaults(eventLog: EventLog, band: PartitionBand, until: TimeMs): TimedFault[] {
+  const { begin, end } = momentsOf(eventLog, band, until, endsCut(eventLog));
+  const ending = eventLog.event(end?.id ?? 0);
   const openings = [...new Set(Object.values(band.opened))]
     .filter((at) => at <= until && !isNear(at, band.to))
-    .flatMap((at) => actsDuring(history, at, at).filter((act) => band.opened[linkIn(act)] === at));
+    .flatMap((at) => actsDuring(eventLog, at, at).filter((act) => band.opened[linkIn(act)] === at));
   const begins = [begin, ...openings.filter(({ at }, index) => !isNear(at, openings[index - 1]?.at ?? null))];
   return begins.map((from, index) => {
     const next = begins[index + 1];
@@ -63,14 +63,14 @@ export function linkActs(all: readonly Band[]): readonly (readonly LinkBand[])[]
   return acts;
 }
 
-export function linkFault(history: History, alike: readonly LinkBand[], until: TimeMs): TimedFault {
+export function linkFault(eventLog: EventLog, alike: readonly LinkBand[], until: TimeMs): TimedFault {
   const [first, links] = [alike[0]!, alike.map(({ link }) => link)];
   const [node, peer] = first.link.split(">") as [NodeId, NodeId];
   const [{ event, isBlocked }, text] = [first, `${linksLabel(links)} ${howOf(first)}`];
   const ends = (act: RecordedEvent) => isLab(act, "heal") || linkIn(act) === first.link;
   return {
     fault: { kind: "link", event, text, node, peer, links, isBlocked },
-    ...momentsOf(history, first, until, ends),
+    ...momentsOf(eventLog, first, until, ends),
   };
 }
 

@@ -2,7 +2,7 @@
 import type { Key, NodeId } from "../../ids.ts";
 import { type Band, bands } from "../../trace/bands.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
-import { type History, timeOrder } from "../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import type { Chosen } from "./chosen.ts";
 import type { Lane } from "./picture/rows.ts";
 import type { Story } from "./types.ts";
@@ -12,7 +12,7 @@ import type { Story } from "./types.ts";
  * link is chosen only if one of their messages met it.
  */
 export function chosenOnly(
-  history: History,
+  eventLog: EventLog,
   given: readonly RecordedEvent[],
   keys: readonly Key[] = [],
 ): Chosen {
@@ -22,7 +22,7 @@ export function chosenOnly(
   const meets = (band: Extract<Band, { kind: "link" }>) =>
     events.some(({ type, node, peer, at, message }) => {
       if (type !== "send" || band.link !== `${node}>${peer}`) return false;
-      const end = history.receives(message!)[0] ?? history.lost(message!);
+      const end = eventLog.receives(message!)[0] ?? eventLog.lost(message!);
       return at < (band.to ?? Infinity) && band.from <= (end?.at ?? Infinity);
     });
   const asked = new Set(events.map(({ id }) => id));
@@ -30,11 +30,11 @@ export function chosenOnly(
     keys,
     events,
     asked,
-    bands: bands(history).filter(
+    bands: bands(eventLog).filter(
       (band) => (band.to ?? Infinity) >= from && (band.kind !== "link" || meets(band)),
     ),
     from,
-    to: history.last,
+    to: eventLog.last,
     until: null,
     hasEarlier: false,
     hasLater: false,

@@ -6,7 +6,7 @@ import type { Key, RequestId } from "../../ids.ts";
 import { styleOf } from "../../kinds/stories.ts";
 import { plural } from "../../text/phrases.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
-import { type History, timeOrder } from "../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { eventsOfRequest } from "../../trace/subjects.ts";
 import { isLocal } from "../../trace/typed.ts";
@@ -46,20 +46,20 @@ const requestsOf = (events: readonly RecordedEvent[]) => [
     events.filter((event) => isRequest(event) || isReply(event)).flatMap((event) => requestOf(event) ?? []),
   ),
 ];
-const endsOf = (history: History, request: RequestId) =>
-  eventsOfRequest(history, request).filter((event) => isRequest(event) || isReply(event));
+const endsOf = (eventLog: EventLog, request: RequestId) =>
+  eventsOfRequest(eventLog, request).filter((event) => isRequest(event) || isReply(event));
 
 /**
  * The proof with both ends of each request. A proof without a read is about what became of its writes. So it also gets
  * the steps at which nodes lost them, and the writes that took their place.
  */
 export function completed(
-  history: History,
+  eventLog: EventLog,
   proof: readonly RecordedEvent[],
 ): Pick<Named, "events" | "losses"> {
   const [requests, [key]] = [requestsOf(proof), keysOf(proof)];
   const isAboutWrites = key !== undefined && !proof.some(({ op }) => op === "get");
-  const { changes, written } = isAboutWrites ? valuesOf(history, key, null) : noValues;
+  const { changes, written } = isAboutWrites ? valuesOf(eventLog, key, null) : noValues;
   const wanted = new Set(requests.map((request) => written.get(request)?.id));
   const losses = [...changes.values()].flatMap((all) =>
     all.flatMap(({ event, values }, index) => {
@@ -70,7 +70,7 @@ export function completed(
   );
   const successors = new Set(losses.flatMap((loss) => loss.successors));
   const later = [...written].flatMap(([request, { id }]) => (successors.has(id) ? request : []));
-  const ends = [...requests, ...later].flatMap((request) => endsOf(history, request));
+  const ends = [...requests, ...later].flatMap((request) => endsOf(eventLog, request));
   return {
     events: [...new Set([...proof, ...ends, ...losses.map(({ event }) => event)])].sort(timeOrder),
     losses: new Map(
@@ -80,35 +80,35 @@ export function completed(
 }
 
 /** Ever shorter ways to tell the proof. `history` ends with its last event. */
-export function* storiesOfRequests(history: History, named: Named): Generator<ProofStory[]> {
+export function* storiesOfRequests(eventLog: EventLog, named: Named): Generator<ProofStory[]> {
   const { events: proof } = named;
   const requests = requestsOf(proof);
-  const told = choose(history, { keys: keysOf(proof), isWhole: true }).events;
+  const told = choose(eventLog, { keys: keysOf(proof), isWhole: true }).events;
   const telling = (events: readonly RecordedEvent[], leftOut?: string) =>
     letterRooms
       .slice(requests.length === 0 ? -1 : 0)
-      .map((letterRoom) => ({ ...storyOfEvents(history, events, named, letterRoom), leftOut }));
-  const steps = proof.flatMap((event) => withOtherEnds(history, event));
+      .map((letterRoom) => ({ ...storyOfEvents(eventLog, events, named, letterRoom), leftOut }));
+  const steps = proof.flatMap((event) => withOtherEnds(eventLog, event));
   // Nothing tells what belongs to an event that is not a part of a request, so all that came before it does.
   const served = told.filter(
     (event) =>
       requests.length === 0 ||
       requests.includes(requestOf(event)!) ||
       (isLocal(event, "start") && timeOrder(proof[0]!, event) < 0) ||
-      spreads(history, event, named),
+      spreads(eventLog, event, named),
   );
   // A step is drawn with the message that began it, and with all that it did to the key.
   const causes = steps.flatMap((event) =>
-    stepOf(history, event).filter(
+    stepOf(eventLog, event).filter(
       (each, index) =>
         each.op !== "membership" && (index === 0 || (each.type === "local" && each.key === event.key)),
     ),
   );
   const all = [...served, ...causes]
-    .flatMap((event) => withOtherEnds(history, event))
-    .filter((event) => !isLate(history, event));
+    .flatMap((event) => withOtherEnds(eventLog, event))
+    .filter((event) => !isLate(eventLog, event));
   if (new Set(all).size <= eventsMax && requests.length <= requestsMax) {
-    const changing = all.filter((event) => event.op === "get" || !isIdle(history, event));
+    const changing = all.filter((event) => event.op === "get" || !isIdle(eventLog, event));
     const isCrowded = new Set(all.filter(({ type }) => type === "send")).size > messagesMax;
     if (!isCrowded || changing.length === all.length) yield telling([...steps, ...all]);
     if (changing.length < all.length) yield telling([...steps, ...changing], "some messages left out");
@@ -123,38 +123,38 @@ export function* storiesOfRequests(history: History, named: Named): Generator<Pr
 }
 
 /** Whether a value that the proof writes gets to a node here without its request, as by a repair. */
-function spreads(history: History, event: RecordedEvent, { events }: Named): boolean {
+function spreads(eventLog: EventLog, event: RecordedEvent, { events }: Named): boolean {
   if (event.name !== "stored" || event.key === undefined || requestOf(event) !== undefined) return false;
-  const values = valuesOf(history, event.key, null);
+  const values = valuesOf(eventLog, event.key, null);
   const id = values.at(event)?.id;
   return id !== undefined && requestsOf(events).some((request) => values.written.get(request)?.id === id);
 }
 
 /** Whether the event is an end of a message that arrived and stored nothing, as an acknowledgement does. */
-function isIdle(history: History, { message }: RecordedEvent): boolean {
-  const [arrival] = message === undefined ? [] : history.receives(message);
-  return arrival !== undefined && !stepOf(history, arrival).some((event) => isLocal(event, "stored"));
+function isIdle(eventLog: EventLog, { message }: RecordedEvent): boolean {
+  const [arrival] = message === undefined ? [] : eventLog.receives(message);
+  return arrival !== undefined && !stepOf(eventLog, arrival).some((event) => isLocal(event, "stored"));
 }
 
 /** Such a message has no part in the proof if the client already had its answer. */
-function isLate(history: History, event: RecordedEvent): boolean {
-  const reply = event.request && endsOf(history, event.request).findLast(isReply);
+function isLate(eventLog: EventLog, event: RecordedEvent): boolean {
+  const reply = event.request && endsOf(eventLog, event.request).findLast(isReply);
   return (
     reply !== undefined &&
-    isIdle(history, event) &&
-    timeOrder(reply, history.receives(event.message!)[0]!) < 0
+    isIdle(eventLog, event) &&
+    timeOrder(reply, eventLog.receives(event.message!)[0]!) < 0
   );
 }
 
 /** `letterRoom`: the room on the axis for a letter of a bar. With none, the words stand beside their bars. */
 function storyOfEvents(
-  history: History,
+  eventLog: EventLog,
   events: readonly RecordedEvent[],
   named: Named,
   letterRoom: number,
 ): ProofStory {
   const { events: proof, blamed, clients } = named;
-  const plain = plainStoryOf(history, events, named, letterRoom);
+  const plain = plainStoryOf(eventLog, events, named, letterRoom);
   const stress = new Map<Stressed, string>();
   for (const mark of proof.flatMap(({ id }) => plain.markOf.get(id) ?? []))
     stress.set(mark, mark.kind === "discard" ? "danger" : (mark.value?.tone ?? "text"));
@@ -189,17 +189,17 @@ function storyOfEvents(
 }
 
 function plainStoryOf(
-  history: History,
+  eventLog: EventLog,
   events: readonly RecordedEvent[],
   { events: proof, losses }: Named,
   letterRoom: number,
 ): Story {
-  const style = styleOf(history);
-  const chosen = chosenOnly(history, events, keysOf(proof));
+  const style = styleOf(eventLog);
+  const chosen = chosenOnly(eventLog, events, keysOf(proof));
   // A value that a node got during a fault must not seem older than that fault.
   const from = Math.min(chosen.from, ...chosen.bands.map((band) => band.from));
   const reword: Reword = (meaning, step) => {
-    const label = style.slideLabel(meaning, step, true, history);
+    const label = style.slideLabel(meaning, step, true, eventLog);
     const gone = step.events.map((event) => losses.get(event)).find((value) => value && !value.isTombstone);
     if (gone === undefined) return { ...meaning, label };
     return label === null
@@ -207,7 +207,7 @@ function plainStoryOf(
       : { ...meaning, label, note: `without ${gone.text}` };
   };
   const tell = (barRoom?: (reply: RecordedEvent) => number) =>
-    storyOf(history, { ...chosen, from, newFrom: history.all[0]!, ...(barRoom && { barRoom }) }, reword);
+    storyOf(eventLog, { ...chosen, from, newFrom: eventLog.all[0]!, ...(barRoom && { barRoom }) }, reword);
   const { bars } = tell();
   const lettersOf = (reply: RecordedEvent) =>
     bars.find(({ request }) => request === requestOf(reply))?.text.length ?? 0;

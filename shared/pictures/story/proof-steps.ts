@@ -4,7 +4,7 @@ import { plural } from "../../text/phrases.ts";
 import { duration } from "../../text/time.ts";
 import { faultOn } from "../../trace/causes/hindrance.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
-import type { History } from "../../trace/history.ts";
+import type { EventLog } from "../../trace/event-log.ts";
 import { nameLabel } from "./labels.ts";
 import type { Lane } from "./picture/rows.ts";
 import type { Stressed } from "./picture/sheet.ts";
@@ -23,14 +23,14 @@ const idleLanesUpTo = 5;
  * that stand out.
  */
 export function* storiesOfSteps(
-  history: History,
+  eventLog: EventLog,
   leadUp: LeadUp,
   proof: readonly RecordedEvent[],
 ): Generator<ProofStory[]> {
   const steps = leadUp.steps.filter(([cause]) => cause.node !== labLane && cause.type !== "lost");
   for (let count = Math.min(steps.length, stepsMax); count >= Math.min(steps.length, 1); count--) {
     const earlier = steps.length - count;
-    const told = storyOfSteps(history, leadUp, steps.slice(earlier).flat(), proof);
+    const told = storyOfSteps(eventLog, leadUp, steps.slice(earlier).flat(), proof);
     yield [earlier === 0 ? told : { ...told, leftOut: `${plural(earlier, "earlier step")} left out` }];
   }
 }
@@ -42,7 +42,7 @@ const namingArrivals: Reword = (meaning, { events: [cause], sender }) =>
     : meaning;
 
 function storyOfSteps(
-  history: History,
+  eventLog: EventLog,
   { steps, repeats, violations }: LeadUp,
   shown: readonly RecordedEvent[],
   proof: readonly RecordedEvent[],
@@ -50,23 +50,23 @@ function storyOfSteps(
   const last = steps.at(-1)!;
   // What the last step sends has no part in the failure.
   const events = shown.filter((event) => event.type !== "send" || !last.includes(event));
-  const chosen = chosenOnly(history, [...events, ...last.filter(({ node }) => node === labLane)]);
-  const plain = storyOf(history, { ...chosen, repeats, violations }, namingArrivals);
+  const chosen = chosenOnly(eventLog, [...events, ...last.filter(({ node }) => node === labLane)]);
+  const plain = storyOf(eventLog, { ...chosen, repeats, violations }, namingArrivals);
   const marks = proof.flatMap(({ id }) => plain.markOf.get(id) ?? []);
   // A proof may also show that an expectation was met.
   const colour =
     plain.breaches.length > 0 || marks.some(({ kind }) => kind === "failure") ? "danger" : "text";
   const stress = new Map<Stressed, string>(marks.map((mark) => [mark, colour]));
   const [slowest] = plain.arrows
-    .filter((arrow) => delayOf(history, arrow) > 0)
-    .sort((a, b) => delayOf(history, b) - delayOf(history, a));
+    .filter((arrow) => delayOf(eventLog, arrow) > 0)
+    .sort((a, b) => delayOf(eventLog, b) - delayOf(eventLog, a));
   const arrows = plain.arrows.map((arrow): Arrow => {
     if (arrow !== slowest) {
       if (marks.includes(arrow.to)) stress.set(arrow, colour);
       return arrow;
     }
     // The axis has no scale, so this message says how long it took. It has the colour of the fault that slowed it.
-    const label = `${nameLabel(arrow.to.events[0]!)} takes ${duration(delayOf(history, arrow))}`;
+    const label = `${nameLabel(arrow.to.events[0]!)} takes ${duration(delayOf(eventLog, arrow))}`;
     const named = { ...arrow, label, isNamed: true } as const;
     stress.set(named, "warning");
     return named;
@@ -107,10 +107,10 @@ function withHubInside(lanes: readonly Lane[], { arrows, faults }: Story): reado
 }
 
 /** How long a message took that met a faulty link or a paused receiver. For any other, it is 0. */
-function delayOf(history: History, { to, wasHeld }: Arrow): number {
+function delayOf(eventLog: EventLog, { to, wasHeld }: Arrow): number {
   const arrival = to.events[0]!;
-  const send = history.send(arrival.message!)!;
-  const fault = faultOn(history, {
+  const send = eventLog.send(arrival.message!)!;
+  const fault = faultOn(eventLog, {
     sender: send.node,
     receiver: arrival.node,
     from: send.at,

@@ -5,7 +5,7 @@
  */
 import { styleOf } from "../../kinds/stories.ts";
 import { duration } from "../../text/time.ts";
-import type { History } from "../../trace/history.ts";
+import type { EventLog } from "../../trace/event-log.ts";
 import type { Proof } from "../../trace/proof.ts";
 import { inLines } from "./labels.ts";
 import type { Line } from "./picture/labels.ts";
@@ -62,10 +62,10 @@ const arrowsFew = 4;
 const leading = 1.35;
 
 /** All ways to tell a proof. There are none when the history lacks its events. */
-export function proofStoriesOf(history: History, proof: Proof): ProofStory[] {
-  const tell: Tell = (chosen, reword) => storyOf(history, chosen, reword);
+export function proofStoriesOf(eventLog: EventLog, proof: Proof): ProofStory[] {
+  const tell: Tell = (chosen, reword) => storyOf(eventLog, chosen, reword);
   return letterRooms.flatMap(
-    (letterRoom) => styleOf(history).proof?.(history, proof, letterRoom, tell) ?? [],
+    (letterRoom) => styleOf(eventLog).proof?.(eventLog, proof, letterRoom, tell) ?? [],
   );
 }
 

@@ -1,12 +1,12 @@
 /** The scope of the story that the timeline tells about a subject. */
-import type { History } from "../../trace/history.ts";
+import type { EventLog } from "../../trace/event-log.ts";
 import { isRequest } from "../../trace/requests.ts";
 import type { Subject } from "../../trace/subject.ts";
 import { eventsOfRequest } from "../../trace/subjects.ts";
 import type { Scope } from "./chosen.ts";
 
-export function scopeOf(history: History, { key, isStrong, request, span }: Subject): Scope {
-  const followed = key ?? (request && eventsOfRequest(history, request).find(isRequest)?.key);
+export function scopeOf(eventLog: EventLog, { key, isStrong, request, span }: Subject): Scope {
+  const followed = key ?? (request && eventsOfRequest(eventLog, request).find(isRequest)?.key);
   return {
     keys: followed == null ? [] : [followed],
     isStrong,

@@ -4,7 +4,7 @@
  */
 import { readerOf } from "../../kinds/readers.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
-import { type History, lowerBound, programOrder } from "../../trace/history.ts";
+import { type EventLog, lowerBound, programOrder } from "../../trace/event-log.ts";
 import { isExtraEnd } from "../../trace/imported.ts";
 import { stepEventOf } from "../../trace/traces.ts";
 
@@ -12,13 +12,13 @@ import { stepEventOf } from "../../trace/traces.ts";
 const eventsMax = 2_000;
 
 /** Whether the session is the log of another program. Nothing is known about its steps. */
-export const isForeign = ({ lab, opening }: History): boolean =>
+export const isForeign = ({ lab, opening }: EventLog): boolean =>
   lab.length === 0 && opening?.lanes[labLane] === undefined;
 
 /** An event of another program, with the further messages that it sends. */
-function writtenStepOf(history: History, event: RecordedEvent): readonly RecordedEvent[] {
+function writtenStepOf(eventLog: EventLog, event: RecordedEvent): readonly RecordedEvent[] {
   if (isExtraEnd(event) && event.type === "receive") return [event];
-  const [lane, first] = [history.lane(event.node), stepEventOf(history, event)];
+  const [lane, first] = [eventLog.lane(event.node), stepEventOf(eventLog, event)];
   const start = lowerBound(lane, (other) => programOrder(other, first) < 0);
   let end = start + 1;
   while (lane[end]?.type === "send" && isExtraEnd(lane[end]!)) end += 1;
@@ -26,10 +26,10 @@ function writtenStepOf(history: History, event: RecordedEvent): readonly Recorde
 }
 
 /** The events of the step in program order. Losses are left out, because they happen in the network. */
-export function stepOf(history: History, event: RecordedEvent): readonly RecordedEvent[] {
-  if (isForeign(history)) return writtenStepOf(history, event);
-  const lane = history.lane(event.node);
-  const reader = readerOf(history);
+export function stepOf(eventLog: EventLog, event: RecordedEvent): readonly RecordedEvent[] {
+  if (isForeign(eventLog)) return writtenStepOf(eventLog, event);
+  const lane = eventLog.lane(event.node);
+  const reader = readerOf(eventLog);
   const place = lowerBound(lane, (other) => programOrder(other, event) < 0);
   const [before, after] = [[event], [event]];
   for (let index = place - 1; index >= 0 && before.length < eventsMax; index--) {

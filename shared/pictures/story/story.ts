@@ -14,7 +14,7 @@ import { styleOf } from "../../kinds/stories.ts";
 import { isSameJson } from "../../text/canonical.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { blindSpot } from "../../trace/gaps.ts";
-import { type History, timeOrder } from "../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { bySides } from "../../trace/sides.ts";
 import { laneName } from "../../trace/sketched.ts";
 import { eventsOfKey } from "../../trace/subjects.ts";
@@ -41,75 +41,79 @@ import { blindnessOf } from "../../trace/outside.ts";
 
 /** `newFrom` and `isStrong`: see `Chosen`. */
 export const valuesOf = (
-  history: History,
+  eventLog: EventLog,
   key: Key,
   until: TimeMs | null,
   newFrom: RecordedEvent | null = null,
   isStrong?: boolean,
 ): Values => ({
-  ...styleOf(history).copies(history, key, until, newFrom, isStrong),
-  shorten: shortenerOf(history),
-  isUnknown: ({ node, at }, since) => blindSpot(history, node, since?.event.at ?? -Infinity, at) !== null,
+  ...styleOf(eventLog).copies(eventLog, key, until, newFrom, isStrong),
+  shorten: shortenerOf(eventLog),
+  isUnknown: ({ node, at }, since) => blindSpot(eventLog, node, since?.event.at ?? -Infinity, at) !== null,
 });
 
-const keyOf = (history: History, { keys }: Chosen): Key | null =>
-  styleOf(history).followsKeys ? (keys[0] ?? null) : null;
+const keyOf = (eventLog: EventLog, { keys }: Chosen): Key | null =>
+  styleOf(eventLog).followsKeys ? (keys[0] ?? null) : null;
 
 /** What the bands on the lanes show. */
-export function laneValuesOf(history: History, chosen: Chosen): Values {
-  const key = keyOf(history, chosen);
+export function laneValuesOf(eventLog: EventLog, chosen: Chosen): Values {
+  const key = keyOf(eventLog, chosen);
   return (
-    styleOf(history).values?.(history, chosen) ??
+    styleOf(eventLog).values?.(eventLog, chosen) ??
     (key === null
-      ? { ...noValues, shorten: shortenerOf(history) }
-      : valuesOf(history, key, chosen.until, chosen.newFrom, chosen.isStrong))
+      ? { ...noValues, shorten: shortenerOf(eventLog) }
+      : valuesOf(eventLog, key, chosen.until, chosen.newFrom, chosen.isStrong))
   );
 }
 
-export function storyOf(history: History, chosen: Chosen, reword: Reword = (meaning) => meaning): Story {
-  const style = styleOf(history);
+export function storyOf(eventLog: EventLog, chosen: Chosen, reword: Reword = (meaning) => meaning): Story {
+  const style = styleOf(eventLog);
   const { look } = style;
-  const [key, values] = [keyOf(history, chosen), laneValuesOf(history, chosen)];
-  const steps = stepsOf(history, chosen);
-  const nodes = nodesOf(history, chosen);
-  const unanswered = unansweredOf(history, chosen);
-  const timed = [...faultsOf(history, chosen, style.faults), ...unanswered.signs].filter(({ fault }) => {
+  const [key, values] = [keyOf(eventLog, chosen), laneValuesOf(eventLog, chosen)];
+  const steps = stepsOf(eventLog, chosen);
+  const nodes = nodesOf(eventLog, chosen);
+  const unanswered = unansweredOf(eventLog, chosen);
+  const timed = [...faultsOf(eventLog, chosen, style.faults), ...unanswered.signs].filter(({ fault }) => {
     if ("node" in fault && !nodes.includes(fault.node)) return false;
-    const event = history.event(fault.event);
+    const event = eventLog.event(fault.event);
     return event === undefined || fault.kind === "traitor" || chosen.hides?.(event) !== true;
   });
-  const sidesAt = style.sidesAt?.(history, chosen) ?? Infinity;
+  const sidesAt = style.sidesAt?.(eventLog, chosen) ?? Infinity;
   const order = bySides(
     nodes,
     timed.flatMap(({ fault, begin }) =>
       fault.kind === "partition" && begin.at <= sidesAt ? [fault.groups] : [],
     ),
   );
-  const { byStep, edges, columns } = arrange(history, {
+  const { byStep, edges, columns } = arrange(eventLog, {
     steps,
     faults: timed,
     order,
     look,
     barRoom: chosen.barRoom,
-    meaningOf: (step) => reword(style.meaning(history, step, values, chosen), step),
+    meaningOf: (step) => reword(style.meaning(eventLog, step, values, chosen), step),
   });
   const marks = [...byStep.values()];
-  style.setClocks?.(history, marks);
+  style.setClocks?.(eventLog, marks);
   const markOf = new Map(marks.flatMap((mark) => mark.events.map(({ id }) => [id, mark] as const)));
 
-  const ofKey = key === null ? [] : eventsOfKey(history, key);
+  const ofKey = key === null ? [] : eventsOfKey(eventLog, key);
   const faults = timed.map((each) =>
     withLoss(placed(each, { look, marks, markOf, columns }, edges), values, ofKey),
   );
   const obstacles = timed.map((each, index) => ({ ...each, fault: faults[index]! }));
   const arrows = steps.flatMap((step) => {
     if (step.sender === undefined) return [];
-    const [send, from, to] = [sendOf(history, step.events[0]!)!, byStep.get(step.sender)!, byStep.get(step)!];
-    return arrowOf(history, send, { from, to }, values, key);
+    const [send, from, to] = [
+      sendOf(eventLog, step.events[0]!)!,
+      byStep.get(step.sender)!,
+      byStep.get(step)!,
+    ];
+    return arrowOf(eventLog, send, { from, to }, values, key);
   });
   const stubs = steps.flatMap((step): Stub[] => {
     const sends = step.chosen.filter(({ type }) => type === "send");
-    return stubsOf(history, byStep.get(step)!, sends, values, chosen, obstacles);
+    return stubsOf(eventLog, byStep.get(step)!, sends, values, chosen, obstacles);
   });
   for (const { from, events } of stubs) for (const { id } of events) markOf.set(id, from);
 
@@ -129,17 +133,18 @@ export function storyOf(history: History, chosen: Chosen, reword: Reword = (mean
     key,
     look,
     hasUnseenBytes:
-      lacksMessages(history) || (look.ordersByBytes && blindnessOf(history, chosen.from, chosen.to) !== null),
+      lacksMessages(eventLog) ||
+      (look.ordersByBytes && blindnessOf(eventLog, chosen.from, chosen.to) !== null),
     nodes,
     order,
-    nameOf: (node) => laneName(history, node),
-    tones: new Map(nodes.map((node) => [node, nodeTone(node, history.lanes)])),
+    nameOf: (node) => laneName(eventLog, node),
+    tones: new Map(nodes.map((node) => [node, nodeTone(node, eventLog.lanes)])),
     marks,
     markOf,
     arrows,
     stubs,
     bars: barsOf({ marks, faults }, values, unanswered.byRequest, style),
-    spans: isForeign(history) ? spanBarsOf(history, marks) : [],
+    spans: isForeign(eventLog) ? spanBarsOf(eventLog, marks) : [],
     bands: valueBands(
       values,
       faults,
@@ -153,13 +158,13 @@ export function storyOf(history: History, chosen: Chosen, reword: Reword = (mean
             ? -Infinity
             : placeOf(columns, at)),
     ),
-    roles: (style.roles?.(history, chosen, { key, nodes, marks, columns, values }, placeOnLane) ?? []).map(
+    roles: (style.roles?.(eventLog, chosen, { key, nodes, marks, columns, values }, placeOnLane) ?? []).map(
       (role) => untilGap(untilCrash(role, faults), faults),
     ),
     faults,
     breaches: (chosen.violations ?? []).flatMap((violation) => violation.breachOf(markOf)),
     columns,
-    hasEarlier: chosen.hasEarlier || history.wholeFrom !== null,
+    hasEarlier: chosen.hasEarlier || eventLog.wholeFrom !== null,
     hasLater: chosen.hasLater,
   };
 }

@@ -6,7 +6,7 @@ import type { Key, NodeId, TimeMs } from "../../ids.ts";
 import { memoise } from "../../memoise.ts";
 import { listOf } from "../../trace/event-list.ts";
 import type { Json, RecordedEvent } from "../../trace/event.ts";
-import type { History } from "../../trace/history.ts";
+import type { EventLog } from "../../trace/event-log.ts";
 import type { Proof } from "../../trace/proof.ts";
 import type { Chosen, Plot, Search } from "./chosen.ts";
 import type { OwnFaults } from "./faults.ts";
@@ -26,48 +26,48 @@ export interface StoryStyle {
   /** False when nobody knows what a node holds of a key. */
   readonly followsKeys: boolean;
   /** For a kind in which a strong key and an eventual key of one name are two keys. */
-  isOfStrongKey?(history: History, event: RecordedEvent): boolean;
-  plot(history: History, search: Search): Plot;
+  isOfStrongKey?(eventLog: EventLog, event: RecordedEvent): boolean;
+  plot(eventLog: EventLog, search: Search): Plot;
   /** Whether an event of a key or of the plot is worth telling. */
   tells(event: RecordedEvent): boolean;
   /** The events that explain the told ones, such as elections. */
-  context?(history: History, search: Search, told: readonly RecordedEvent[]): readonly RecordedEvent[];
+  context?(eventLog: EventLog, search: Search, told: readonly RecordedEvent[]): readonly RecordedEvent[];
 
   // Lanes and faults.
   /** True when the lanes keep the order in which the cluster names its nodes. */
   readonly keepsNodeOrder: boolean;
   /** The versions that the nodes hold of a key. `newFrom` and `isStrong`: see `Chosen`. */
   copies(
-    history: History,
+    eventLog: EventLog,
     key: Key,
     until: TimeMs | null,
     newFrom: RecordedEvent | null,
     isStrong?: boolean,
   ): Values;
   /** What the lanes show, unless that is the copies of the followed key. */
-  values?(history: History, chosen: Chosen): Values;
+  values?(eventLog: EventLog, chosen: Chosen): Values;
   /** `story`: the parts that are known by then. `turn` tells apart the steps that a node takes at one time. */
   roles?(
-    history: History,
+    eventLog: EventLog,
     chosen: Chosen,
     story: Pick<Story, "key" | "nodes" | "marks" | "columns"> & { readonly values: Values },
     placeOf: (at: TimeMs, node: NodeId, turn?: RecordedEvent) => number,
   ): RoleBand[];
   readonly faults?: OwnFaults;
   /** The lanes are sorted by the sides of the latest partition up to this moment. By default that is the end. */
-  sidesAt?(history: History, chosen: Chosen): TimeMs | undefined;
+  sidesAt?(eventLog: EventLog, chosen: Chosen): TimeMs | undefined;
 
   // Marks.
-  meaning(history: History, step: NodeStep, values: Values, chosen: Chosen): Meaning;
+  meaning(eventLog: EventLog, step: NodeStep, values: Values, chosen: Chosen): Meaning;
   /** Replaces the clocks of the marks, where more than the arrows orders them. */
-  setClocks?(history: History, marks: readonly Mark[]): void;
+  setClocks?(eventLog: EventLog, marks: readonly Mark[]): void;
 
   // Messages.
-  messageWords(send: RecordedEvent, history: History): MessageWords;
+  messageWords(send: RecordedEvent, eventLog: EventLog): MessageWords;
   /** For arrows that say what they carry. Without it, an arrow has the words of its message. */
   readonly arrow: ((send: RecordedEvent, ends: Ends, values: Values, key: Key | null) => Arrow) | null;
   /** Whether the message waits at a cut until it heals, although its event does not say so. */
-  waitsAtCut?(history: History, send: RecordedEvent): boolean;
+  waitsAtCut?(eventLog: EventLog, send: RecordedEvent): boolean;
 
   // Requests.
   /** The name of a request's client, where the events tell it. */
@@ -79,21 +79,21 @@ export interface StoryStyle {
 
   // Slides and proofs.
   /** The label of a step on a slide, unless its author has written one. `hasBars`: requests are drawn as bars. */
-  slideLabel(meaning: Meaning, step: NodeStep, hasBars: boolean, history: History): string | null;
+  slideLabel(meaning: Meaning, step: NodeStep, hasBars: boolean, eventLog: EventLog): string | null;
   /** The records whose fields a lesson may put into its words about an event. Without it, that is the detail. */
-  fieldsOf?(history: History, event: RecordedEvent): readonly (Json | undefined)[];
+  fieldsOf?(eventLog: EventLog, event: RecordedEvent): readonly (Json | undefined)[];
   /** What a node holds after each of its steps, in program order. Of a log, `since` tells which part matters. */
-  states?(history: History, node: NodeId, since: RecordedEvent): readonly NodeState[];
+  states?(eventLog: EventLog, node: NodeId, since: RecordedEvent): readonly NodeState[];
   /** `letterRoom`: the room on the axis for a letter of a bar. Null when the history has none of the proof's events. */
-  proof?(history: History, proof: Proof, letterRoom: number, tell: Tell): ProofStory | null;
+  proof?(eventLog: EventLog, proof: Proof, letterRoom: number, tell: Tell): ProofStory | null;
   /** For a kind that can tell which steps led to the events of a proof. */
-  leadUp?(history: History, proof: readonly number[]): LeadUp;
+  leadUp?(eventLog: EventLog, proof: readonly number[]): LeadUp;
 
   // The window.
   /** When this changes, the story is built again at once, even without a new chosen event. */
-  revision?(history: History): number;
+  revision?(eventLog: EventLog): number;
   /** What the story follows and leaves out, unless that is a key. `pace` says how often it changes, if that is seldom. */
-  about?(history: History, chosen: Chosen, pace: readonly string[]): readonly string[] | null;
+  about?(eventLog: EventLog, chosen: Chosen, pace: readonly string[]): readonly string[] | null;
   /** Whether the nodes talk also while their story is empty. */
   readonly hasBackground: boolean;
 }
@@ -123,8 +123,8 @@ export interface LeadUp extends Required<Pick<Chosen, "repeats" | "violations">>
   readonly steps: readonly (readonly [cause: RecordedEvent, ...effects: RecordedEvent[]])[];
 }
 
-const messagesIn = memoise((history: History) =>
-  listOf(history, ({ key, message }) => key === undefined && message !== undefined),
+const messagesIn = memoise((eventLog: EventLog) =>
+  listOf(eventLog, ({ key, message }) => key === undefined && message !== undefined),
 );
 
 export const plainStyle: StoryStyle = {
@@ -140,7 +140,7 @@ export const plainStyle: StoryStyle = {
   },
   followsKeys: true,
   // Nothing is known about the messages that belong to no key, so they are all drawn.
-  plot: (history, { take }) => ({ events: take(messagesIn(history)()) }),
+  plot: (eventLog, { take }) => ({ events: take(messagesIn(eventLog)()) }),
   tells: ({ op }) => op !== "membership",
   keepsNodeOrder: false,
   copies: storedValues,

@@ -2,7 +2,7 @@
 import type { TimeMs } from "../../ids.ts";
 import type { Band } from "../../trace/bands.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
-import { type History, lowerBound } from "../../trace/history.ts";
+import { type EventLog, lowerBound } from "../../trace/event-log.ts";
 import type { Fault } from "./types.ts";
 
 export interface Moment {
@@ -20,7 +20,7 @@ export interface TimedFault {
 }
 
 /** The lab's events from one time to another, both included. */
-export const actsDuring = ({ lab }: History, from: TimeMs, to: TimeMs): RecordedEvent[] =>
+export const actsDuring = ({ lab }: EventLog, from: TimeMs, to: TimeMs): RecordedEvent[] =>
   lab.slice(
     lowerBound(lab, ({ at }) => at < from),
     lowerBound(lab, ({ at }) => at <= to),
@@ -31,14 +31,14 @@ export const actsDuring = ({ lab }: History, from: TimeMs, to: TimeMs): Recorded
  * time tells which events came before it: the first one that `ends` it, or else the last one.
  */
 export function momentsOf(
-  history: History,
+  eventLog: EventLog,
   { from, to, event }: Pick<Band, "from" | "to" | "event">,
   until: TimeMs,
   ends: (act: RecordedEvent) => boolean = () => false,
 ): Omit<TimedFault, "fault"> {
   const begin = { at: from, id: event };
   if (to === null || to > until) return { begin, end: null };
-  const acts = actsDuring(history, to, to);
+  const acts = actsDuring(eventLog, to, to);
   return {
     begin,
     end: { at: to, id: (acts.find((act) => act.id > event && ends(act)) ?? acts.at(-1))?.id ?? 0 },

@@ -5,7 +5,7 @@
 import type { NodeId, RequestId } from "../../ids.ts";
 import { bands } from "../../trace/bands.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
-import type { History } from "../../trace/history.ts";
+import type { EventLog } from "../../trace/event-log.ts";
 import { togetherMs } from "../../trace/network.ts";
 import { isReply, isRequest } from "../../trace/requests.ts";
 import { eventsOfRequest } from "../../trace/subjects.ts";
@@ -24,13 +24,13 @@ interface Unanswered {
 /** The lab records a failure a moment after it, and its clock may differ from that of a node. */
 const skewMs = 20;
 
-export function unansweredOf(history: History, { keys, isStrong, events, from, to }: Chosen): Unanswered {
+export function unansweredOf(eventLog: EventLog, { keys, isStrong, events, from, to }: Chosen): Unanswered {
   const [signs, byRequest] = [[] as TimedFault[], new Map<RequestId, RecordedEvent>()];
-  for (const act of actsDuring(history, from, to)) {
+  for (const act of actsDuring(eventLog, from, to)) {
     const { node, op, key: name, value, consistency, error, ms = 0 } = detailOf(act, "request-failed");
     const key = keys.find((each) => each === name);
     if (key === undefined || isStrong === (consistency !== "strong")) continue;
-    const pause = bands(history).findLast(
+    const pause = bands(eventLog).findLast(
       (band) => band.kind === "paused" && band.node === node && band.from <= act.at,
     );
     const latest = Math.max(
@@ -44,14 +44,14 @@ export function unansweredOf(history: History, { keys, isStrong, events, from, t
     const asked =
       alike.find(
         ({ request }) =>
-          !eventsOfRequest(history, request!).some((event) => isReply(event) && event.at < act.at),
+          !eventsOfRequest(eventLog, request!).some((event) => isReply(event) && event.at < act.at),
       ) ?? alike[0];
     if (asked !== undefined) byRequest.set(asked.request!, act);
     if (asked !== undefined && error !== "timed_out") continue;
     const words = requestLabel(
       { ...act, key, op: op as RecordedEvent["op"] },
       keys.length > 1,
-      shortenerOf(history),
+      shortenerOf(eventLog),
     );
     const text = asked !== undefined && asked.at < act.at ? "client gives up" : `${words}: no answer`;
     signs.push({ fault: { kind: "act", event: act.id, node: node as NodeId, text }, begin: act, end: act });

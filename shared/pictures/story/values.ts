@@ -1,7 +1,7 @@
 /** The versions of the followed key: their words and colours, and which node held which of them when. */
 import type { Key, NodeId, RequestId, TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
-import { type History, lowerBound, timeOrder } from "../../trace/history.ts";
+import { type EventLog, lowerBound, timeOrder } from "../../trace/event-log.ts";
 import { readerOf } from "../../kinds/readers.ts";
 import { requestOf } from "../../trace/requests.ts";
 import { detailOf, typed } from "../../trace/typed.ts";
@@ -47,12 +47,12 @@ export const heldAt = (values: Values, event: RecordedEvent): readonly Value[] =
 
 /** The values that nodes report with the event "stored". `newFrom`: see `Chosen`. */
 export function storedValues(
-  history: History,
+  eventLog: EventLog,
   key: Key,
   until: TimeMs | null,
   newFrom: RecordedEvent | null,
 ): Values {
-  const past = readerOf(history).versionsAt(history, key, until);
+  const past = readerOf(eventLog).versionsAt(eventLog, key, until);
   const copies = copiesOf(past, []);
   const writes = [...copies.writes.values()].sort((a, b) => a.at - b.at);
   const isNew = ({ request }: (typeof writes)[number]) => (request ?? 0) > newFrom!.id;
@@ -66,9 +66,9 @@ export function storedValues(
   const valueOf = (dot: string): Value => {
     if (!values.has(dot)) {
       const write = contentOf(copies, dot);
-      const { digest = null } = detailOf(history.event(copies.writes.get(dot)?.request ?? 0), "request");
+      const { digest = null } = detailOf(eventLog.event(copies.writes.get(dot)?.request ?? 0), "request");
       const label =
-        write?.op === "delete" ? "deleted" : valueLabel(write?.value ?? digest, shortenerOf(history));
+        write?.op === "delete" ? "deleted" : valueLabel(write?.value ?? digest, shortenerOf(eventLog));
       values.set(dot, {
         id: dot,
         text: label,
@@ -93,7 +93,7 @@ export function storedValues(
     );
   const written = new Map<RequestId, Value>();
   for (const { dot, request } of copies.writes.values()) {
-    const id = history.event(request ?? 0)?.request;
+    const id = eventLog.event(request ?? 0)?.request;
     if (id !== undefined) written.set(id, valueOf(dot));
   }
   return {

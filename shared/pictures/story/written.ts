@@ -2,7 +2,7 @@
 import type { NodeId } from "../../ids.ts";
 import { duration } from "../../text/time.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
-import type { History } from "../../trace/history.ts";
+import type { EventLog } from "../../trace/event-log.ts";
 import {
   failureOf,
   guessedMessage,
@@ -30,27 +30,27 @@ const callerMax = 20;
 const short = (text: string): string => shortened(text, labelLettersMax);
 
 /** Whether the event's words name its message: both ends have the same, or the other end is not in the file. */
-function namesMessage(history: History, event: RecordedEvent): boolean {
-  if (event.message === undefined || isExtraEnd(event) || spanAround(history, event) !== undefined)
+function namesMessage(eventLog: EventLog, event: RecordedEvent): boolean {
+  if (event.message === undefined || isExtraEnd(event) || spanAround(eventLog, event) !== undefined)
     return false;
-  const send = history.send(event.message);
+  const send = eventLog.send(event.message);
   return (
     send?.peer !== undefined &&
     isWritten(send) &&
-    history.receives(event.message).every(({ name }) => name === send.name)
+    eventLog.receives(event.message).every(({ name }) => name === send.name)
   );
 }
 
-const isCall = (history: History, event: RecordedEvent): boolean =>
-  event.type === "send" && messageKindOf(history, event) === "call";
+const isCall = (eventLog: EventLog, event: RecordedEvent): boolean =>
+  event.type === "send" && messageKindOf(eventLog, event) === "call";
 
 /** How a span ended, if there is more to say than that it did. */
-function endingOf(history: History, span: Span): string | null {
+function endingOf(eventLog: EventLog, span: Span): string | null {
   const [failure, call] = [span.end && failureOf(span.end), abandonedCallOf(span)];
   if (span.end !== null && isUnanswered(span.end)) return short(failure ? `gave up: ${failure}` : "gave up");
   if (failure !== null) return short(describeFailure(failure));
   if (call === null) return null;
-  const name = laneName(history, call.node);
+  const name = laneName(eventLog, call.node);
   const caller = name.length > callerMax ? "its caller" : name;
   return span.end !== null && span.end.at > call.end!.at
     ? `done anyway, after ${caller} gave up`
@@ -64,27 +64,27 @@ const repeatsFailure = ({ end, children }: Span): boolean =>
   !isUnanswered(end) &&
   children.some((child) => child.end !== null && failureOf(child.end) === failureOf(end));
 
-function labelOf(history: History, event: RecordedEvent, span: Span | undefined): string | null {
+function labelOf(eventLog: EventLog, event: RecordedEvent, span: Span | undefined): string | null {
   if (isExtraEnd(event)) return null;
   if (span?.end === event) {
-    const ending = endingOf(history, span);
+    const ending = endingOf(eventLog, span);
     if (ending !== null)
       return `${short(writtenText(span.start))}, ${duration(durationOfSpan(span)!)}, ${ending}`;
-    return event.type === "local" ? short(writtenHappening(event, history)) : null;
+    return event.type === "local" ? short(writtenHappening(event, eventLog)) : null;
   }
-  const isAtArrow = span?.start === event ? isCall(history, event) : namesMessage(history, event);
-  return isAtArrow && failureOf(event) === null ? null : short(writtenHappening(event, history)) || null;
+  const isAtArrow = span?.start === event ? isCall(eventLog, event) : namesMessage(eventLog, event);
+  return isAtArrow && failureOf(event) === null ? null : short(writtenHappening(event, eventLog)) || null;
 }
 
 /** `events`: those of one step. */
-export function writtenMeaning(history: History, [lead]: readonly RecordedEvent[]): Meaning {
-  const [event, span] = [lead!, spanAround(history, lead!)];
-  const step = stepEventOf(history, event);
+export function writtenMeaning(eventLog: EventLog, [lead]: readonly RecordedEvent[]): Meaning {
+  const [event, span] = [lead!, spanAround(eventLog, lead!)];
+  const step = stepEventOf(eventLog, event);
   const guess = guessedOrder(event);
   return {
     lead: event,
     kind: failureOf(event) === null ? "step" : "failure",
-    label: labelOf(history, event, span),
+    label: labelOf(eventLog, event, span),
     value: null,
     request: event.request ?? null,
     ...((span?.start === step || span?.end === step) && { isSpanEdge: true }),
@@ -93,13 +93,13 @@ export function writtenMeaning(history: History, [lead]: readonly RecordedEvent[
 }
 
 /** The words of a message, if they are not at its ends. */
-export const writtenMessageLabel = (history: History, send: RecordedEvent): string | null =>
-  namesMessage(history, send) ? short(writtenText(send)) : null;
+export const writtenMessageLabel = (eventLog: EventLog, send: RecordedEvent): string | null =>
+  namesMessage(eventLog, send) ? short(writtenText(send)) : null;
 
-export function writtenArrow(history: History, send: RecordedEvent, from: Mark, to: Mark): Arrow {
+export function writtenArrow(eventLog: EventLog, send: RecordedEvent, from: Mark, to: Mark): Arrow {
   const [step, role, guess] = [
-    stepEventOf(history, send),
-    messageKindOf(history, to.events[0]!),
+    stepEventOf(eventLog, send),
+    messageKindOf(eventLog, to.events[0]!),
     guessedMessage(to.events[0]!),
   ];
   const answer = failureOf(step) === null ? "answer" : "error";
@@ -108,7 +108,7 @@ export function writtenArrow(history: History, send: RecordedEvent, from: Mark, 
       ? answer
       : role === "call"
         ? short(writtenText(step))
-        : writtenMessageLabel(history, send);
+        : writtenMessageLabel(eventLog, send);
   return {
     from,
     to,
@@ -120,8 +120,8 @@ export function writtenArrow(history: History, send: RecordedEvent, from: Mark, 
 }
 
 /** `marks`: from left to right. A span lies below its parent, and below the other spans that go on when it begins. */
-export function spanBarsOf(history: History, marks: readonly Mark[]): SpanBar[] {
-  const marksOf = Map.groupBy(marks, ({ lead }) => spanAround(history, lead));
+export function spanBarsOf(eventLog: EventLog, marks: readonly Mark[]): SpanBar[] {
+  const marksOf = Map.groupBy(marks, ({ lead }) => spanAround(eventLog, lead));
   const ends = new Map<NodeId, number[]>();
   const bars = new Map<Span | null, SpanBar>();
   for (const [span, own] of marksOf) {
@@ -150,7 +150,7 @@ export function spanBarsOf(history: History, marks: readonly Mark[]): SpanBar[] 
             : end.kind === "failure"
               ? "failed"
               : "ok",
-      ending: end === null ? null : endingOf(history, span),
+      ending: end === null ? null : endingOf(eventLog, span),
       repeatsFailure: repeatsFailure(span),
     });
   }

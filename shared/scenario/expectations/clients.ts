@@ -1,7 +1,7 @@
 /** Expectations about the requests of clients and their answers. */
 import { isRecord } from "../../trace/detail.ts";
 import type { Json } from "../../trace/event.ts";
-import { timeOrder } from "../../trace/history.ts";
+import { timeOrder } from "../../trace/event-log.ts";
 import { isSameJson } from "../../text/canonical.ts";
 import { formatDuration } from "../phrases.ts";
 import type { CallRecord, ClientCall } from "../run.types.ts";

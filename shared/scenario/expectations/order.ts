@@ -1,7 +1,7 @@
 /** Expectations about single events, and about which event happened before another. */
 import type { Relation } from "../../trace/causality.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
-import { timeOrder } from "../../trace/history.ts";
+import { timeOrder } from "../../trace/event-log.ts";
 import { matches } from "../match.ts";
 import { listed } from "../../text/listed.ts";
 import { plural } from "../../text/phrases.ts";
@@ -124,16 +124,16 @@ function related(subject: Subject, a: RecordedEvent, b: RecordedEvent): Related 
 }
 
 /** Describes the missing part of an event's recorded past; null when it is complete. */
-function holeBefore({ causality, history }: Subject, event: RecordedEvent): string | null {
+function holeBefore({ causality, eventLog }: Subject, event: RecordedEvent): string | null {
   const past = causality.past(event.id);
   for (const id of [...past, event.id]) {
-    const one = history.event(id)!;
-    if (one.type === "receive" && one.message !== undefined && history.send(one.message) === undefined) {
+    const one = eventLog.event(id)!;
+    if (one.type === "receive" && one.message !== undefined && eventLog.send(one.message) === undefined) {
       return `The record lacks the send of a ${one.name} that ${one.node} received, so it cannot say what came before.`;
     }
   }
-  for (const node of history.lanes) {
-    const missing = missingFrom(history.lane(node), (id) => past.has(id) || id === event.id);
+  for (const node of eventLog.lanes) {
+    const missing = missingFrom(eventLog.lane(node), (id) => past.has(id) || id === event.id);
     if (missing > 0)
       return `The record lacks ${plural(missing, "event")} of ${node}, so it cannot say what came before.`;
   }

@@ -3,7 +3,7 @@ import { eventAt } from "../../checks/event-refs.ts";
 import type { EventRef, Limits, Verdict } from "../../checks/types.ts";
 import { Causality } from "../../trace/causality.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
-import { History, timeOrder } from "../../trace/history.ts";
+import { EventLog, timeOrder } from "../../trace/event-log.ts";
 import { candidates } from "../match.ts";
 import type { CallRecord, ClientCall, ExpectationResult, NodeView, RunRecord } from "../run.types.ts";
 import type { Expectation, ExpectationName, Scenario } from "../schema.ts";
@@ -69,7 +69,7 @@ export class Subject<View extends NodeView = NodeView> {
   readonly algorithm: LoadedAlgorithm | undefined;
   /** The results of `perSubject`. */
   readonly derived = new Map<unknown, unknown>();
-  #history: History | null = null;
+  #eventLog: EventLog | null = null;
   #causality: Causality | null = null;
   #inTime: readonly RecordedEvent[] | null = null;
   #ofLab: readonly RecordedEvent[] | null = null;
@@ -98,13 +98,13 @@ export class Subject<View extends NodeView = NodeView> {
     return (this.#faults ??= faultsIn(this.record));
   }
 
-  get history(): History {
-    return (this.#history ??= History.of(this.record.events));
+  get eventLog(): EventLog {
+    return (this.#eventLog ??= EventLog.of(this.record.events));
   }
 
   /** The causal order of the whole trace, including gossip. */
   get causality(): Causality {
-    return (this.#causality ??= new Causality(this.history));
+    return (this.#causality ??= new Causality(this.eventLog));
   }
 
   /**
@@ -127,7 +127,7 @@ export class Subject<View extends NodeView = NodeView> {
 
   /** The id of an event that a checker names by its place; null when the record does not contain it. */
   idOf(ref: EventRef): number | null {
-    return eventAt(this.history, ref)?.id ?? null;
+    return eventAt(this.eventLog, ref)?.id ?? null;
   }
 
   /** The event with this label. */

@@ -3,7 +3,7 @@
  */
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { CallAnswer, CallRecord, ClientCall } from "../run.types.ts";
-import { lowerBound } from "../../trace/history.ts";
+import { lowerBound } from "../../trace/event-log.ts";
 
 /** A request that a client must make. */
 export interface Wanted {

@@ -4,7 +4,7 @@ import { type Claimed, claiming } from "../claims/sentence.ts";
 import { carriesDataIn } from "../data-messages.ts";
 import { labLane, type RecordedEvent } from "../event.ts";
 import { gapsBetween } from "../gaps.ts";
-import { type History, timeOrder } from "../history.ts";
+import { type EventLog, timeOrder } from "../event-log.ts";
 import { is, placeOf } from "./explanation.ts";
 import { obstacleOn } from "./hindrance.ts";
 import { detailOf } from "../typed.ts";
@@ -16,26 +16,26 @@ const searchedMax = 200;
  * A sentence without a full stop, so that ", so …" can follow: "The network was cut between them". Null when no fault
  * kept the news of the earlier event from the node of the later one.
  */
-export const whyApart = (history: History, a: RecordedEvent, b: RecordedEvent): string | null =>
-  faultBetween(history, a, b)?.text ?? null;
+export const whyApart = (eventLog: EventLog, a: RecordedEvent, b: RecordedEvent): string | null =>
+  faultBetween(eventLog, a, b)?.text ?? null;
 
 /** The same with its claims, and the event that proves it: the beginning of the fault, or the loss of the message. */
 export function faultBetween(
-  history: History,
+  eventLog: EventLog,
   a: RecordedEvent,
   b: RecordedEvent,
 ): (Claimed & { readonly event: RecordedEvent }) | null {
   if (a.node === b.node || a.node === labLane || b.node === labLane) return null;
-  if (gapsBetween(history, a, b).length > 0) return null;
+  if (gapsBetween(eventLog, a, b).length > 0) return null;
   const [first, second] = timeOrder(a, b) <= 0 ? [a, b] : [b, a];
-  const news = newsOf(history, first, second.node);
-  const [arrival] = news === undefined ? [] : history.receives(news.message!);
+  const news = newsOf(eventLog, first, second.node);
+  const [arrival] = news === undefined ? [] : eventLog.receives(news.message!);
   const hasArrived = arrival !== undefined && timeOrder(arrival, second) <= 0;
-  const lost = news === undefined || hasArrived ? undefined : history.lost(news.message!);
+  const lost = news === undefined || hasArrived ? undefined : eventLog.lost(news.message!);
   const isLost = lost !== undefined && lost.at <= second.at;
   const way = { sender: first.node, receiver: second.node, from: first };
   const obstacle = obstacleOn(
-    history,
+    eventLog,
     isLost ? { ...way, to: lost, fate: detailOf(lost, "lost").reason } : { ...way, to: first },
   );
   const fault = obstacle?.fault;
@@ -65,11 +65,11 @@ export function faultBetween(
 const requestCarried = ({ name, request }: RecordedEvent) => (name === "stored" ? request : undefined);
 
 /** The first message that may tell another node of the event. */
-function newsOf(history: History, event: RecordedEvent, other: string): RecordedEvent | undefined {
-  const [start, request] = [placeOf(history, event), requestCarried(event)];
-  return history
+function newsOf(eventLog: EventLog, event: RecordedEvent, other: string): RecordedEvent | undefined {
+  const [start, request] = [placeOf(eventLog, event), requestCarried(event)];
+  return eventLog
     .lane(event.node)
     .slice(start, start + searchedMax)
     .filter((each) => each.type === "send" && each.peer === other && each.message !== undefined)
-    .find((send) => carriesDataIn(history)(send) && send.request === (request ?? send.request));
+    .find((send) => carriesDataIn(eventLog)(send) && send.request === (request ?? send.request));
 }

@@ -5,7 +5,7 @@ import { type Band, bands } from "../bands.ts";
 import { type Claimed, claiming } from "../claims/sentence.ts";
 import type { RecordedEvent } from "../event.ts";
 import { hiddenEnd } from "../gaps.ts";
-import { type History, naturalOrder } from "../history.ts";
+import { type EventLog, naturalOrder } from "../event-log.ts";
 import { smallerSide } from "../network.ts";
 import { actBehind, eventOf } from "./acts.ts";
 import type { Sentence } from "./explanation.ts";
@@ -30,19 +30,21 @@ interface Told {
  * over at the time `since` is told as an earlier one. Each sentence rests on the claims of those that it names.
  */
 export function claimedCause(
-  history: History,
+  eventLog: EventLog,
   obstacles: readonly Sentence[],
   reply: RecordedEvent,
   since = -Infinity,
 ): Claimed[] {
   const told = obstacles.flatMap(({ events, claims = [] }): Told[] => {
-    const event = eventOf(history, events.at(-1) ?? 0);
+    const event = eventOf(eventLog, events.at(-1) ?? 0);
     return event === undefined ? [] : [{ event, claims, hasSend: events.length > 1 }];
   });
-  const cause = [faultClauses(history, told, reply.node, since), aftermathClauses(obstacles)].flatMap(joined);
+  const cause = [faultClauses(eventLog, told, reply.node, since), aftermathClauses(obstacles)].flatMap(
+    joined,
+  );
   if (cause.length > 0) return cause;
   return joined(
-    told.flatMap(({ event, hasSend }) => resting(told, fateClause(history, event, hasSend), event.id)),
+    told.flatMap(({ event, hasSend }) => resting(told, fateClause(eventLog, event, hasSend), event.id)),
   );
 }
 
@@ -65,15 +67,15 @@ function joined(all: readonly Claimed[]): Claimed[] {
   return [claiming(`${sentence}.`, ...clauses.flatMap(({ claims }) => claims))];
 }
 
-function faultClauses(history: History, told: readonly Told[], asked: string, since: number): Claimed[] {
+function faultClauses(eventLog: EventLog, told: readonly Told[], asked: string, since: number): Claimed[] {
   const events = told.map(({ event }) => event);
-  const faults = bands(history).filter((band) => events.some(({ id }) => id === band.event));
+  const faults = bands(eventLog).filter((band) => events.some(({ id }) => id === band.event));
   const isOver = ({ to }: Band) => to !== null && to <= since;
   const clausesOf = (some: readonly Band[]) => [
-    ...processClauses(history, some).flatMap(([text, ids]) => resting(told, text, ...ids)),
+    ...processClauses(eventLog, some).flatMap(([text, ids]) => resting(told, text, ...ids)),
     ...some.flatMap((fault) => resting(told, partitionClause(fault, asked, told), fault.event)),
   ];
-  const behind = new Set(events.map((event) => actBehind(history, event)?.id));
+  const behind = new Set(events.map((event) => actBehind(eventLog, event)?.id));
   return [
     ...clausesOf(faults.filter((fault) => !isOver(fault))),
     ...events
@@ -112,12 +114,12 @@ const were = (nodes: readonly string[], state: string): string =>
   `${nodeList(nodes)} ${new Set(nodes).size === 1 ? "was" : "were"} ${state}`;
 
 /** Each with the events of its faults. */
-function processClauses(history: History, faults: readonly Band[]): [string, number[]][] {
+function processClauses(eventLog: EventLog, faults: readonly Band[]): [string, number[]][] {
   const states = faults.flatMap((fault) => {
     if (fault.kind !== "down" && fault.kind !== "paused") return [];
     const how = fault.kind === "down" ? fault.signs[0]!.how : "paused";
     const state = how === "failed" ? "down" : how === "leave failed" ? "stopped" : how;
-    return { node: fault.node, event: fault.event, state, crash: crashClause(history, fault) };
+    return { node: fault.node, event: fault.event, state, crash: crashClause(eventLog, fault) };
   });
   return [...Map.groupBy(states, ({ state, crash }) => crash ?? state)].map(([state, same]) => [
     same[0]!.crash ??
@@ -130,9 +132,9 @@ function processClauses(history: History, faults: readonly Band[]): [string, num
 }
 
 /** Null unless a fault of its disk ended the process. */
-function crashClause(history: History, fault: Band): string | null {
-  const end = eventOf(history, fault.event);
-  const { node, full, fail } = detailOf(end && actBehind(history, end), "disk");
+function crashClause(eventLog: EventLog, fault: Band): string | null {
+  const end = eventOf(eventLog, fault.event);
+  const { node, full, fail } = detailOf(end && actBehind(eventLog, end), "disk");
   if (node === undefined) return null;
   if (full === true) return `${node} crashed because its disk was full`;
   return fail === undefined ? `${node} lost power` : `${node} crashed because its disk failed`;
@@ -191,33 +193,33 @@ function actClause(event: RecordedEvent): string | null {
 }
 
 /** `hasSend`: the sentence is about both ends of the message, and not only about its receiver. */
-function fateClause(history: History, event: RecordedEvent, hasSend: boolean): string | null {
+function fateClause(eventLog: EventLog, event: RecordedEvent, hasSend: boolean): string | null {
   const { type, node, name, peer = "another node" } = event;
   if (name === "member") {
     const { about = null, status = null } = detailOf(event, "member");
     return `${node} believed that ${about} ${status === "left" ? "had left" : `was ${status}`}`;
   }
-  if (type === "local" || hiddenEnd(history, event) !== null) return null;
-  const refusal = readerOf(history).refusals.get(name);
+  if (type === "local" || hiddenEnd(eventLog, event) !== null) return null;
+  const refusal = readerOf(eventLog).refusals.get(name);
   if (refusal !== undefined) return refusal;
   if (type === "lost") return `the message from ${node} to ${peer} was lost`;
   if (type === "send") return `the message from ${node} to ${peer} did not arrive`;
   if (!hasSend) return `${node} did not answer`;
-  return `the message from ${peer} to ${node} ${isUnusuallySlow(history, event) ? "took too long" : "was still on its way"}`;
+  return `the message from ${peer} to ${node} ${isUnusuallySlow(eventLog, event) ? "took too long" : "was still on its way"}`;
 }
 
 /** A message is compared with those that arrived within this time of it, at the same pace. */
 const nearMs = 10_000;
 
 /** Whether it took more than twice the median of its link. */
-function isUnusuallySlow(history: History, arrival: RecordedEvent): boolean {
-  const travelMs = ({ at, message }: RecordedEvent) => at - ((message && history.send(message)?.at) || at);
-  const paces = history.lab.filter(({ name }) => name === "pace").map(({ at }) => at);
+function isUnusuallySlow(eventLog: EventLog, arrival: RecordedEvent): boolean {
+  const travelMs = ({ at, message }: RecordedEvent) => at - ((message && eventLog.send(message)?.at) || at);
+  const paces = eventLog.lab.filter(({ name }) => name === "pace").map(({ at }) => at);
   const from = Math.max(arrival.at - nearMs, ...paces.filter((at) => at <= arrival.at));
   const to = Math.min(arrival.at + nearMs, ...paces.filter((at) => at > arrival.at));
-  const others = history
+  const others = eventLog
     .lane(arrival.node)
-    .slice(...history.span(arrival.node, from, to))
+    .slice(...eventLog.span(arrival.node, from, to))
     .filter((each) => each.type === "receive" && each.peer === arrival.peer && each !== arrival)
     .map(travelMs)
     .sort((a, b) => a - b);

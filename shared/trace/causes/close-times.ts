@@ -4,7 +4,7 @@
  * Without this, one such place would turn the order of all that came before it and all that came after it into a guess.
  */
 import type { RecordedEvent } from "../event.ts";
-import type { History } from "../history.ts";
+import type { EventLog } from "../event-log.ts";
 import { guessedOrder, orderDoubtMs } from "../imported.ts";
 import { placeOf } from "./explanation.ts";
 
@@ -12,8 +12,8 @@ import { placeOf } from "./explanation.ts";
 const [reachMs, countMax] = [8, 64];
 
 /** The events just beyond such a place that surely follow this one (`step` 1), or surely precede it (`step` −1). */
-export function beyondCloseTimes(history: History, event: RecordedEvent, step: 1 | -1): RecordedEvent[] {
-  const [lane, place] = [history.lane(event.node), placeOf(history, event)];
+export function beyondCloseTimes(eventLog: EventLog, event: RecordedEvent, step: 1 | -1): RecordedEvent[] {
+  const [lane, place] = [eventLog.lane(event.node), placeOf(eventLog, event)];
   const found: RecordedEvent[] = [];
   let doubtMs = -1;
   for (let count = 1; count <= countMax && doubtMs < Infinity; count++) {

@@ -8,13 +8,13 @@ import { obstacleSentences, outageOf } from "./hindrance.ts";
 
 export function explainCrash(inquiry: Inquiry, fault: RecordedEvent, exited: RecordedEvent): Draft {
   const { node = "a node", "power-cut": isPowerCut } = detailOf(fault, "disk");
-  const sentences = obstacleSentences(inquiry, outageOf(inquiry.history, node, exited, exited));
+  const sentences = obstacleSentences(inquiry, outageOf(inquiry.eventLog, node, exited, exited));
   const rule = isPowerCut
     ? "What it had not flushed to its disk may be lost."
     : "A node that cannot write to its disk must not acknowledge anything more.";
   return {
     question: `Why did ${node} crash?`,
-    answer: [...claimedCause(inquiry.history, sentences, exited), claiming(rule)],
+    answer: [...claimedCause(inquiry.eventLog, sentences, exited), claiming(rule)],
     sentences,
   };
 }

@@ -11,7 +11,7 @@ import type { Claim, Pattern } from "../claims/claim.ts";
 import { type Claimed, claiming, type Refuted, sift } from "../claims/sentence.ts";
 import type { RecordedEvent } from "../event.ts";
 import { describeGaps, gapSentence, gapsDuring } from "../gaps.ts";
-import { type History, lowerBound, programOrder, timeOrder } from "../history.ts";
+import { type EventLog, lowerBound, programOrder, timeOrder } from "../event-log.ts";
 import { sentenceOf } from "../sentences.ts";
 
 export interface Sentence {
@@ -68,9 +68,9 @@ export const eventsIn = (sentences: readonly Sentence[]): number[] => [
 ];
 
 /** Adds the gaps that lie within the time of an explanation, and says in its answer that they limit it. */
-export function withGaps(history: History, explanation: Explanation): Explanation {
-  const times = eventsIn(explanation.sentences).flatMap((id) => history.event(id)?.at ?? []);
-  const gaps = gapsDuring(history, Math.min(...times), Math.max(...times));
+export function withGaps(eventLog: EventLog, explanation: Explanation): Explanation {
+  const times = eventsIn(explanation.sentences).flatMap((id) => eventLog.event(id)?.at ?? []);
+  const gaps = gapsDuring(eventLog, Math.min(...times), Math.max(...times));
   if (gaps.length === 0) return explanation;
   return {
     ...explanation,
@@ -88,27 +88,27 @@ export const distinct = (sentences: readonly Sentence[]): Sentence[] => [
 ];
 
 /** The position of an event in its lane. */
-export const placeOf = (history: History, event: RecordedEvent): number =>
-  lowerBound(history.lane(event.node), (other) => programOrder(other, event) < 0);
+export const placeOf = (eventLog: EventLog, event: RecordedEvent): number =>
+  lowerBound(eventLog.lane(event.node), (other) => programOrder(other, event) < 0);
 
 /** A session that is asked questions. What was found out is kept with it, so a session that has grown needs a new one. */
 export class Inquiry {
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly causality: Causality;
   /** What was left out of its explanations, and why. */
   readonly refuted: Refuted[] = [];
   #checker: ClaimChecker | undefined;
 
-  constructor(history: History, causality: Causality) {
-    this.history = history;
+  constructor(eventLog: EventLog, causality: Causality) {
+    this.eventLog = eventLog;
     this.causality = causality;
   }
 
   /** It reads all events, so it is made only when somebody asks for an explanation. */
   get checker(): ClaimChecker {
-    const { history } = this;
-    const earlier = () => history.lasting.filter(({ id }) => history.event(id) === undefined);
-    return (this.#checker ??= new ClaimChecker([...earlier(), ...history.all]));
+    const { eventLog } = this;
+    const earlier = () => eventLog.lasting.filter(({ id }) => eventLog.event(id) === undefined);
+    return (this.#checker ??= new ClaimChecker([...earlier(), ...eventLog.all]));
   }
 
   /** Those whose claims all hold. */
@@ -131,26 +131,26 @@ export class Inquiry {
   /** The usual sentence about an event. `more`: the claims that make it a part of this explanation. */
   tell(event: RecordedEvent, ...more: readonly Claim[]): Sentence {
     const { id, node, type, name, peer, key, message } = event;
-    const { history } = this;
+    const { eventLog } = this;
     const fates: Claim[] = [];
     if (type === "send" && message !== undefined) {
-      if (history.receives(message).length > 0) fates.push({ kind: "arrived", send: id });
-      else if (history.lost(message) !== undefined) fates.push({ kind: "dropped", send: id });
+      if (eventLog.receives(message).length > 0) fates.push({ kind: "arrived", send: id });
+      else if (eventLog.lost(message) !== undefined) fates.push({ kind: "dropped", send: id });
     }
     const claims = [is(event, { node, type, name, peer, key }), ...fates, ...more];
-    return say(claiming(sentenceOf(event, history), ...claims), event);
+    return say(claiming(sentenceOf(event, eventLog), ...claims), event);
   }
 
   /** Sorts sentences by the time of their subjects, and leaves out repetitions. */
   inTime(sentences: readonly Sentence[]): Sentence[] {
-    const momentOf = ({ events }: Sentence) => this.history.event(events.at(-1) ?? 0) ?? { at: 0, id: 0 };
+    const momentOf = ({ events }: Sentence) => this.eventLog.event(events.at(-1) ?? 0) ?? { at: 0, id: 0 };
     return distinct(sentences).sort((a, b) => timeOrder(momentOf(a), momentOf(b)));
   }
 
   /** The events of the same process before this one, the latest first. */
   *before(event: RecordedEvent): Generator<RecordedEvent> {
-    const lane = this.history.lane(event.node);
-    for (let place = placeOf(this.history, event) - 1; lane[place]?.life === event.life; place--)
+    const lane = this.eventLog.lane(event.node);
+    for (let place = placeOf(this.eventLog, event) - 1; lane[place]?.life === event.life; place--)
       yield lane[place]!;
   }
 
@@ -163,6 +163,6 @@ export class Inquiry {
   }
 
   sendOf(end: RecordedEvent | undefined): RecordedEvent | undefined {
-    return end?.message === undefined ? undefined : this.history.send(end.message);
+    return end?.message === undefined ? undefined : this.eventLog.send(end.message);
   }
 }

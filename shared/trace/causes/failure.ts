@@ -1,7 +1,7 @@
 /** Explains a failure in an imported session. A trace tells what else failed below a span, but not what caused what. */
 import { duration } from "../../text/time.ts";
 import type { RecordedEvent } from "../event.ts";
-import { type History, timeOrder } from "../history.ts";
+import { type EventLog, timeOrder } from "../event-log.ts";
 import { failureOf, isUnanswered } from "../imported.ts";
 import { laneName } from "../sketched.ts";
 import { type Span, spanAround } from "../traces.ts";
@@ -22,30 +22,30 @@ function failuresBelow(span: Span): Span[] {
   return chain;
 }
 
-const describeSpan = (history: History, { start, node }: Span): string =>
-  `“${writtenText(start)}” at ${laneName(history, node)}`;
+const describeSpan = (eventLog: EventLog, { start, node }: Span): string =>
+  `“${writtenText(start)}” at ${laneName(eventLog, node)}`;
 
 const said = (failed: RecordedEvent): string => (failureOf(failed) ? `: ${failureOf(failed)}` : "");
 
 /** What became of a call that got no answer. */
-function fateOfCall(history: History, call: Span, served: Span | undefined): string {
+function fateOfCall(eventLog: EventLog, call: Span, served: Span | undefined): string {
   if (served === undefined) return "No answer came, and the file has no span of the other side.";
   const none = describeNoAnswer(call);
-  if (served.end === null) return `${none}, but ${describeSpan(history, served)} has begun.`;
+  if (served.end === null) return `${none}, but ${describeSpan(eventLog, served)} has begun.`;
   const late = served.end.at - call.end!.at;
   const when = late > 0 ? ` ${duration(late)} after the caller had given up` : "";
   return hasFailed(served)
-    ? `${none}, and ${describeSpan(history, served)} failed${when}${withFullStop(said(served.end))}`
-    : `${none}, but ${describeSpan(history, served)} was carried out: it ended without an error${when === "" ? "" : `,${when}`}.`;
+    ? `${none}, and ${describeSpan(eventLog, served)} failed${when}${withFullStop(said(served.end))}`
+    : `${none}, but ${describeSpan(eventLog, served)} was carried out: it ended without an error${when === "" ? "" : `,${when}`}.`;
 }
 
 /** `event`: one that has failed. */
 export function explainFailure(inquiry: Inquiry, event: RecordedEvent): Explanation {
-  const { history } = inquiry;
-  const span = spanAround(history, event);
+  const { eventLog } = inquiry;
+  const span = spanAround(eventLog, event);
   if (span?.end !== event)
     return {
-      question: `Why did “${writtenText(event)}” at ${laneName(history, event.node)} fail?`,
+      question: `Why did “${writtenText(event)}” at ${laneName(eventLog, event.node)} fail?`,
       answer: withFullStop(failureOf(event) ? `The file says${said(event)}` : "The file gives no reason"),
       sentences: [inquiry.tell(event)],
     };
@@ -56,14 +56,14 @@ export function explainFailure(inquiry: Inquiry, event: RecordedEvent): Explanat
   const first =
     origin === span
       ? `It failed${said(event) || " without a message"}`
-      : `The first failure below it was that of ${describeSpan(history, origin)}${said(origin.end!)}`;
+      : `The first failure below it was that of ${describeSpan(eventLog, origin)}${said(origin.end!)}`;
   const events = [origin.start, ...chain.map(({ end }) => end), served?.start, served?.end].filter(
     (each) => each != null,
   );
-  const guesses = chain.flatMap(({ end }) => guessesBefore(history, end!));
+  const guesses = chain.flatMap(({ end }) => guessesBefore(eventLog, end!));
   return {
-    question: `Why did ${describeSpan(history, span)} fail?`,
-    answer: [withFullStop(first), ...(isLost ? [fateOfCall(history, origin, served)] : [])].join(" "),
+    question: `Why did ${describeSpan(eventLog, span)} fail?`,
+    answer: [withFullStop(first), ...(isLost ? [fateOfCall(eventLog, origin, served)] : [])].join(" "),
     sentences: inquiry.inTime([...events.map((each) => inquiry.tell(each)), ...guesses]),
     ...(guesses.length > 0 && { guesses }),
   };

@@ -8,7 +8,7 @@
 import type { Causality } from "../causality.ts";
 import type { RecordedEvent } from "../event.ts";
 import { hasGuessedOrder } from "../highlights.ts";
-import { type History, lowerBound, programOrder } from "../history.ts";
+import { type EventLog, lowerBound, programOrder } from "../event-log.ts";
 import { guessedMessage, guessedOrder } from "../imported.ts";
 import { laneName } from "../sketched.ts";
 import { spanAround } from "../traces.ts";
@@ -42,26 +42,26 @@ const message = (cause: RecordedEvent, effect: RecordedEvent): Link => ({
 const neighbour = (events: readonly RecordedEvent[], event: RecordedEvent, step: 1 | -1) =>
   events[lowerBound(events, (other) => programOrder(other, event) < 0) + step];
 
-function linksFrom(history: History, event: RecordedEvent): Link[] {
-  const [next, span] = [history.lane(event.node)[placeOf(history, event) + 1], spanAround(history, event)];
+function linksFrom(eventLog: EventLog, event: RecordedEvent): Link[] {
+  const [next, span] = [eventLog.lane(event.node)[placeOf(eventLog, event) + 1], spanAround(eventLog, event)];
   const children = span?.start === event ? span.children.filter(({ node }) => node === event.node) : [];
   const proven = [span && neighbour(span.events, event, 1), ...children.map(({ events }) => events[0])];
   return [
     ...proven.flatMap((effect) => (effect === undefined ? [] : inLane(event, effect))),
-    ...beyondCloseTimes(history, event, 1).map((effect) => inLane(event, effect)),
+    ...beyondCloseTimes(eventLog, event, 1).map((effect) => inLane(event, effect)),
     ...(next === undefined ? [] : [inLane(event, next, guessedOrder(next))]),
-    ...(event.type === "send" ? history.receives(event.message!).map((end) => message(event, end)) : []),
+    ...(event.type === "send" ? eventLog.receives(event.message!).map((end) => message(event, end)) : []),
   ];
 }
 
-function linksTo(history: History, event: RecordedEvent): Link[] {
-  const [last, span] = [history.lane(event.node)[placeOf(history, event) - 1], spanAround(history, event)];
+function linksTo(eventLog: EventLog, event: RecordedEvent): Link[] {
+  const [last, span] = [eventLog.lane(event.node)[placeOf(eventLog, event) - 1], spanAround(eventLog, event)];
   const parent = span?.parent?.node === event.node ? span.parent.start : undefined;
   const proven = span && (neighbour(span.events, event, -1) ?? parent);
-  const send = event.type === "receive" ? history.send(event.message!) : undefined;
+  const send = event.type === "receive" ? eventLog.send(event.message!) : undefined;
   return [
     ...(proven === undefined ? [] : [inLane(proven, event)]),
-    ...beyondCloseTimes(history, event, -1).map((cause) => inLane(cause, event)),
+    ...beyondCloseTimes(eventLog, event, -1).map((cause) => inLane(cause, event)),
     ...(last === undefined || last === proven ? [] : [inLane(last, event, guessedOrder(event))]),
     ...(send === undefined ? [] : [message(send, event)]),
   ];
@@ -69,12 +69,12 @@ function linksTo(history: History, event: RecordedEvent): Link[] {
 
 /** A way from one event to a later one, with as few guesses as possible. Null in a session without guesses. */
 export function surestWay(
-  history: History,
+  eventLog: EventLog,
   order: Causality,
   from: RecordedEvent,
   to: RecordedEvent,
 ): Link[] | null {
-  if (!hasGuessedOrder(history)) return null;
+  if (!hasGuessedOrder(eventLog)) return null;
   const reachedBy = new Map<RecordedEvent, Link | null>([[from, null]]);
   const enter = (link: Link, front: RecordedEvent[]) => {
     const { effect } = link;
@@ -86,7 +86,7 @@ export function surestWay(
   for (let front = [from]; front.length > 0 && !reachedBy.has(to);) {
     const guessed: Link[] = [];
     for (const event of front)
-      for (const link of linksFrom(history, event))
+      for (const link of linksFrom(eventLog, event))
         if (link.guess === null) enter(link, front);
         else guessed.push(link);
     front = [];
@@ -97,37 +97,37 @@ export function surestWay(
   return way.length === 0 ? null : way.toReversed();
 }
 
-function guessSentence(history: History, { cause, effect, isMessage, guess }: Link): Sentence {
-  const [from, to] = [laneName(history, cause.node), laneName(history, effect.node)];
+function guessSentence(eventLog: EventLog, { cause, effect, isMessage, guess }: Link): Sentence {
+  const [from, to] = [laneName(eventLog, cause.node), laneName(eventLog, effect.node)];
   const what = isMessage
-    ? `The ${messageKindOf(history, effect)} from ${from} to ${to}`
+    ? `The ${messageKindOf(eventLog, effect)} from ${from} to ${to}`
     : `The order of events ${cause.id} and ${effect.id} at ${to}`;
   return say(`${what} is a guess. ${guess}`, cause, effect);
 }
 
 /** One sentence for each guess among the links. */
-export const guessesAmong = (history: History, links: readonly Link[]): Sentence[] =>
-  links.filter(({ guess }) => guess !== null).map((link) => guessSentence(history, link));
+export const guessesAmong = (eventLog: EventLog, links: readonly Link[]): Sentence[] =>
+  links.filter(({ guess }) => guess !== null).map((link) => guessSentence(eventLog, link));
 
 /** The guesses among the direct causes of an event. */
-export const guessesBefore = (history: History, event: RecordedEvent): Sentence[] =>
-  guessesAmong(history, linksTo(history, event));
+export const guessesBefore = (eventLog: EventLog, event: RecordedEvent): Sentence[] =>
+  guessesAmong(eventLog, linksTo(eventLog, event));
 
 /** A larger cone is not walked, so that a click stays quick. */
 const walkedMax = 20_000;
 
 /** How many events are in the past and in the future of an event only through guesses. Null where that is not known. */
 export function guessedInCone(
-  history: History,
+  eventLog: EventLog,
   order: Causality,
   event: RecordedEvent,
 ): { readonly past: number | null; readonly future: number | null } {
-  if (!hasGuessedOrder(history)) return { past: 0, future: 0 };
+  if (!hasGuessedOrder(eventLog)) return { past: 0, future: 0 };
   const guessedCount = (all: number, linksOf: typeof linksTo, end: "cause" | "effect") => {
     const reached = new Set([event]);
     for (const each of reached) {
       if (reached.size > walkedMax) return null;
-      for (const link of linksOf(history, each)) if (link.guess === null) reached.add(link[end]);
+      for (const link of linksOf(eventLog, each)) if (link.guess === null) reached.add(link[end]);
     }
     return all - (reached.size - 1);
   };

@@ -5,7 +5,7 @@ import type { Claim } from "../claims/claim.ts";
 import { claiming } from "../claims/sentence.ts";
 import { type Detail, labLane, type RecordedEvent } from "../event.ts";
 import { blindSpot } from "../gaps.ts";
-import { type History, timeOrder } from "../history.ts";
+import { type EventLog, timeOrder } from "../event-log.ts";
 import { actBehind, diskFaultAt, eventOf } from "./acts.ts";
 import { inOrder, type Inquiry, is, say, type Sentence } from "./explanation.ts";
 import { detailOf, typed } from "../typed.ts";
@@ -19,12 +19,12 @@ interface Way {
 }
 
 /** The fault that closed the way, or else one that disturbed it. */
-export const faultOn = (history: History, way: Way): Band | undefined => faultsOn(history, way)[0];
+export const faultOn = (eventLog: EventLog, way: Way): Band | undefined => faultsOn(eventLog, way)[0];
 
 /** Those that closed the way come first. */
-function faultsOn(history: History, { sender, receiver, from, to }: Way): Band[] {
+function faultsOn(eventLog: EventLog, { sender, receiver, from, to }: Way): Band[] {
   const link = `${sender}>${receiver}`;
-  const found = bands(history).filter((band) => {
+  const found = bands(eventLog).filter((band) => {
     if (band.kind === "restart" || band.kind === "gap") return false;
     if (band.from > to || (band.to !== null && band.to <= from)) return false;
     if (band.kind === "partition") return band.cut.includes(link) && (band.opened[link] ?? Infinity) > from;
@@ -53,11 +53,11 @@ export interface Obstacle {
 }
 
 /** The first fault on the way that can have had this effect. */
-export function obstacleOn(history: History, passage: Passage): Obstacle | undefined {
+export function obstacleOn(eventLog: EventLog, passage: Passage): Obstacle | undefined {
   const { from, to, fate } = passage;
-  for (const fault of faultsOn(history, { ...passage, from: from.at, to: to.at })) {
+  for (const fault of faultsOn(eventLog, { ...passage, from: from.at, to: to.at })) {
     if (fate !== undefined && fate !== "late" && fate !== lossBy(fault)) continue;
-    const event = closes(fault) ? eventOf(history, fault.event) : disturbanceOf(history, passage);
+    const event = closes(fault) ? eventOf(eventLog, fault.event) : disturbanceOf(eventLog, passage);
     if (event === undefined || timeOrder(event, to) > 0) continue;
     return {
       fault,
@@ -70,12 +70,12 @@ export function obstacleOn(history: History, passage: Passage): Obstacle | undef
 
 /** The change of a link that can have had this effect. Its band begins with the first of a series of changes. */
 function disturbanceOf(
-  history: History,
+  eventLog: EventLog,
   { sender, receiver, from, to, fate }: Passage,
 ): RecordedEvent | undefined {
   // A message gets its delay when it is sent, and is lost at the moment of its "lost".
   const [start, end] = [fate === "loss" ? to : from, fate === "late" ? from : to];
-  const changes = [...history.lasting, ...history.lab].filter((each) => {
+  const changes = [...eventLog.lasting, ...eventLog.lab].filter((each) => {
     const link = detailOf(each, "link");
     return link.from === sender && link.to === receiver && timeOrder(each, end) < 0;
   });
@@ -117,7 +117,7 @@ export function obstacleSentences(
 ): Sentence[] {
   if (obstacle === undefined) return [];
   const { event, claims } = obstacle;
-  const act = actBehind(inquiry.history, event);
+  const act = actBehind(inquiry.eventLog, event);
   return [
     ...(act === undefined ? [] : [inquiry.tell(act, inOrder(act, event), ...more)]),
     inquiry.tell(event, ...claims, ...more),
@@ -126,7 +126,7 @@ export function obstacleSentences(
 
 /** The sentence about an event. The beginning of a fault may lie before the events that are held. */
 export function sentenceAt(inquiry: Inquiry, id: number): Sentence[] {
-  const event = eventOf(inquiry.history, id);
+  const event = eventOf(inquiry.eventLog, id);
   return event === undefined ? [] : [inquiry.tell(event)];
 }
 
@@ -135,18 +135,18 @@ export const faultSentences = (inquiry: Inquiry, fault: Band | undefined): Sente
 
 /** The fault of a node's process between two events: it was down or paused. */
 export const outageOf = (
-  history: History,
+  eventLog: EventLog,
   node: string,
   from: RecordedEvent,
   to: RecordedEvent,
-): Obstacle | undefined => obstacleOn(history, { sender: node, receiver: node, from, to });
+): Obstacle | undefined => obstacleOn(eventLog, { sender: node, receiver: node, from, to });
 
 /** What held a node up between two events: it was down or paused, or its disk was slow. */
 export function stallOf(inquiry: Inquiry, node: string, from: RecordedEvent, to: RecordedEvent): Sentence[] {
-  const { history } = inquiry;
-  const outage = outageOf(history, node, from, to);
+  const { eventLog } = inquiry;
+  const outage = outageOf(eventLog, node, from, to);
   if (outage !== undefined) return obstacleSentences(inquiry, outage);
-  const slowed = diskFaultAt(history, node, to, ["slow"]) ?? diskFaultAt(history, node, from, ["slow"]);
+  const slowed = diskFaultAt(eventLog, node, to, ["slow"]) ?? diskFaultAt(eventLog, node, from, ["slow"]);
   return slowed === undefined
     ? []
     : [inquiry.tell(slowed, is(slowed, { has: { node } }), inOrder(slowed, to))];
@@ -155,20 +155,24 @@ export function stallOf(inquiry: Inquiry, node: string, from: RecordedEvent, to:
 /** The fault that delayed a message until the event `to`. A message leaves only when its sender's disk has caught up. */
 export function delayOf(inquiry: Inquiry, send: RecordedEvent, to: RecordedEvent): Sentence[] {
   const passage = { sender: send.node, receiver: send.peer ?? "", from: send, to, fate: "late" };
-  const obstacle = obstacleOn(inquiry.history, passage);
+  const obstacle = obstacleOn(inquiry.eventLog, passage);
   return obstacle === undefined
     ? stallOf(inquiry, send.node, send, send)
     : obstacleSentences(inquiry, obstacle);
 }
 
 /** Whether one of the sentences is about an act of the lab. */
-export const namesFault = ({ history }: Inquiry, sentences: readonly Sentence[]): boolean =>
-  sentences.some(({ events }) => eventOf(history, events.at(-1) ?? 0)?.node === labLane);
+export const namesFault = ({ eventLog }: Inquiry, sentences: readonly Sentence[]): boolean =>
+  sentences.some(({ events }) => eventOf(eventLog, events.at(-1) ?? 0)?.node === labLane);
 
 /** The latest rule of a scenario that was in force and names this message. */
-function ruleFor(history: History, send: RecordedEvent, acts: readonly string[]): RecordedEvent | undefined {
+function ruleFor(
+  eventLog: EventLog,
+  send: RecordedEvent,
+  acts: readonly string[],
+): RecordedEvent | undefined {
   const ended = new Set<string | undefined>();
-  for (const event of history.lab.toReversed()) {
+  for (const event of eventLog.lab.toReversed()) {
     if (event.at > send.at) continue;
     const { name, detail } = typed(event);
     if (name === "heal" && detail.rules === true) break;
@@ -200,18 +204,18 @@ function ruleClaims(rule: RecordedEvent, send: RecordedEvent): Claim[] {
 
 /** Why a message had not arrived at the event `needed`, the fault first. Empty when it had arrived. */
 export function hindranceOf(inquiry: Inquiry, send: RecordedEvent, needed: RecordedEvent): Sentence[] {
-  const { history } = inquiry;
+  const { eventLog } = inquiry;
   if (send.message === undefined || send.peer === undefined || timeOrder(needed, send) < 0) return [];
-  const [arrival] = history.receives(send.message);
+  const [arrival] = eventLog.receives(send.message);
   if (arrival !== undefined && timeOrder(arrival, needed) <= 0) return [];
-  const loss = arrival === undefined ? history.lost(send.message) : undefined;
+  const loss = arrival === undefined ? eventLog.lost(send.message) : undefined;
   // On a slow link a message can be lost after it was needed. Until then it was only late.
   const lost = loss !== undefined && timeOrder(loss, needed) <= 0 ? loss : undefined;
   const fate = lost === undefined ? "late" : (detailOf(lost, "lost").reason ?? "");
   const passage = { sender: send.node, receiver: send.peer, from: send, to: lost ?? needed, fate };
-  const obstacle = obstacleOn(history, passage);
+  const obstacle = obstacleOn(eventLog, passage);
   const acts = fate === "rule" ? ["drop"] : lost === undefined ? ["delay", "hold"] : [];
-  const rule = obstacle === undefined ? ruleFor(history, send, acts) : undefined;
+  const rule = obstacle === undefined ? ruleFor(eventLog, send, acts) : undefined;
   const effect: Claim =
     lost === undefined
       ? { kind: "unarrived", send: send.id, before: needed.id }
@@ -256,9 +260,9 @@ export function silenceOf(
   needed: RecordedEvent,
   answers: { readonly name?: readonly string[]; readonly request?: string | undefined },
 ): Sentence[] {
-  const { history } = inquiry;
+  const { eventLog } = inquiry;
   const there = hindranceOf(inquiry, question, needed);
-  const [arrival] = question.message === undefined ? [] : history.receives(question.message);
+  const [arrival] = question.message === undefined ? [] : eventLog.receives(question.message);
   if (there.length > 0 || arrival === undefined || timeOrder(needed, arrival) <= 0) return there;
   const { node } = arrival;
   const isAnswer = ({ type, peer, name, request }: RecordedEvent) =>
@@ -266,15 +270,15 @@ export function silenceOf(
     peer === question.node &&
     (answers.name?.includes(name) ?? true) &&
     request === (answers.request ?? request);
-  const answer = history
+  const answer = eventLog
     .lane(node)
-    .slice(...history.span(node, arrival.at, needed.at))
+    .slice(...eventLog.span(node, arrival.at, needed.at))
     .find((event) => isAnswer(event) && timeOrder(arrival, event) < 0 && timeOrder(event, needed) < 0);
   if (answer !== undefined) {
     const back = hindranceOf(inquiry, answer, needed);
     return back.length === 0 ? [] : [...delayOf(inquiry, question, arrival), ...back];
   }
-  if (blindSpot(history, node, arrival.at, needed.at) !== null)
+  if (blindSpot(eventLog, node, arrival.at, needed.at) !== null)
     return [say(`The recording does not show whether ${node} answered ${question.name}.`)];
   const silence: Claim = {
     kind: "none",

@@ -4,7 +4,7 @@ import type { TimeMs } from "../../ids.ts";
 import type { Causality, Relation } from "../causality.ts";
 import type { RecordedEvent } from "../event.ts";
 import { describeGaps, gapsBetween } from "../gaps.ts";
-import type { History } from "../history.ts";
+import type { EventLog } from "../event-log.ts";
 import { isWritten } from "../imported.ts";
 import { copiesAt } from "../key-copies.ts";
 import { modelAt } from "../model.ts";
@@ -34,7 +34,7 @@ const isWrite = ({ name, op }: RecordedEvent): boolean => name === "request" && 
  * the moment that is looked at.
  */
 export function describePair(
-  history: History,
+  eventLog: EventLog,
   causality: Causality,
   [a, b]: readonly [Named, Named],
   shown: Relation,
@@ -43,20 +43,20 @@ export function describePair(
   if (shown === "same")
     return {
       title: "One step",
-      sentence: `${laneName(history, a.event.node)} did both in one step.`,
+      sentence: `${laneName(eventLog, a.event.node)} did both in one step.`,
       caveat: null,
     };
-  if (!readerOf(history).seesInside)
-    return describeServers(history, shown === "after" ? [b, a] : [a, b], shown);
-  if (shown !== "concurrent") return describeOrder(history, causality, shown === "before" ? [a, b] : [b, a]);
-  const gaps = gapsBetween(history, a.event, b.event);
+  if (!readerOf(eventLog).seesInside)
+    return describeServers(eventLog, shown === "after" ? [b, a] : [a, b], shown);
+  if (shown !== "concurrent") return describeOrder(eventLog, causality, shown === "before" ? [a, b] : [b, a]);
+  const gaps = gapsBetween(eventLog, a.event, b.event);
   if (gaps.length > 0)
     return {
       title: "The order is not known",
       sentence: `No arrows lead from one to the other, but ${describeGaps(gaps)} may hide some.`,
       caveat: "The clocks count only what is recorded.",
     };
-  if (lacksMessages(history))
+  if (lacksMessages(eventLog))
     return {
       title: "The order is not known",
       sentence: "No request leads from one to the other, but the log has no messages.",
@@ -64,8 +64,8 @@ export function describePair(
     };
   const isOrdered = causality.relation(a.event.id, b.event.id) !== "concurrent";
   const areWrites = isWrite(a.event) && isWrite(b.event);
-  const reason = whyApart(history, a.event, b.event) ?? "No arrows lead from one to the other";
-  const outcome = areWrites ? outcomeOf(history, a.event, b.event, at) : "";
+  const reason = whyApart(eventLog, a.event, b.event) ?? "No arrows lead from one to the other";
+  const outcome = areWrites ? outcomeOf(eventLog, a.event, b.event, at) : "";
   return {
     title: areWrites ? "Two concurrent writes" : "Two concurrent events",
     sentence: `${reason}${isOrdered && !outcome ? "" : ", so neither knew of the other"}.${outcome}`,
@@ -77,7 +77,7 @@ export function describePair(
 
 /** Real servers are seen from outside, so an order says only what they could have known. */
 function describeServers(
-  history: History,
+  eventLog: EventLog,
   [first, last]: readonly [Named, Named],
   shown: Relation,
 ): PairDescription {
@@ -85,7 +85,7 @@ function describeServers(
   const late = [first, last].some(({ event }) => isObservation(event))
     ? " Log lines and roles reach the lab late, so the true order may differ."
     : "";
-  const caveat = `${coneCaveat(history)}${late}`;
+  const caveat = `${coneCaveat(eventLog)}${late}`;
   if (shown !== "concurrent") {
     const sentence =
       first.event.node === last.event.node
@@ -94,23 +94,23 @@ function describeServers(
     return { title: "One could have known of the other", sentence, caveat };
   }
   const times = [first.event.at, last.event.at];
-  const blindness = blindnessOf(history, Math.min(...times), Math.max(...times));
+  const blindness = blindnessOf(eventLog, Math.min(...times), Math.max(...times));
   const reason =
-    whyApart(history, first.event, last.event) ?? "No delivered bytes lead from one to the other";
+    whyApart(eventLog, first.event, last.event) ?? "No delivered bytes lead from one to the other";
   return blindness === null
     ? { title: "Neither could have known of the other", sentence: `${reason}.`, caveat }
     : { title: "The order is not known", sentence: `${reason}, but ${blindness}.`, caveat };
 }
 
 function describeOrder(
-  history: History,
+  eventLog: EventLog,
   causality: Causality,
   [first, last]: readonly [Named, Named],
 ): PairDescription {
-  const [from, to] = [laneName(history, first.event.node), laneName(history, last.event.node)];
+  const [from, to] = [laneName(eventLog, first.event.node), laneName(eventLog, last.event.node)];
   const [guess, ...more] = guessesAmong(
-    history,
-    surestWay(history, causality, first.event, last.event) ?? [],
+    eventLog,
+    surestWay(eventLog, causality, first.event, last.event) ?? [],
   );
   if (guess !== undefined)
     return {
@@ -126,17 +126,17 @@ function describeOrder(
 }
 
 /** What becomes of two writes, as far as the session shows it. */
-function outcomeOf(history: History, a: RecordedEvent, b: RecordedEvent, at: TimeMs | null): string {
+function outcomeOf(eventLog: EventLog, a: RecordedEvent, b: RecordedEvent, at: TimeMs | null): string {
   const { key } = a;
   if (key === undefined || key !== b.key) return "";
-  const { writes, newest, copies, losses } = copiesAt(history, key, at);
+  const { writes, newest, copies, losses } = copiesAt(eventLog, key, at);
   const dots = [...writes.values()]
     .filter(({ request }) => request === a.id || request === b.id)
     .map(({ dot }) => dot);
   if (losses.some(({ dot, by }) => dots.includes(dot) && dots.includes(by)))
     return " Last write wins kept only one of them.";
   if (dots.length !== 2 || !dots.every((dot) => newest.includes(dot))) return "";
-  const { replication, partition } = modelAt(history, at);
+  const { replication, partition } = modelAt(eventLog, at);
   // Other strategies choose one of the versions, or merge them.
   if (Object.keys(replication?.conflicts ?? {}).some((prefix) => key.startsWith(prefix))) return "";
   if (copies.some(({ versions }) => dots.every((dot) => versions.some((version) => version.dot === dot))))

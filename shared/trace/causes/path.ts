@@ -17,7 +17,7 @@ import { isJoined } from "../cluster.ts";
 import { carriesDataIn } from "../data-messages.ts";
 import { labLane, type RecordedEvent } from "../event.ts";
 import { describeGaps, gapsBetween, gapSentence } from "../gaps.ts";
-import { type History, programOrder } from "../history.ts";
+import { type EventLog, programOrder } from "../event-log.ts";
 import { guessedMessage, isWritten, traceOf } from "../imported.ts";
 import { blindnessOf, coneCaveat } from "../outside.ts";
 import { laneName, writtenName } from "../sketched.ts";
@@ -47,7 +47,7 @@ interface Reached {
 
 /** The messages of a shortest path; null when there is no path. `order` must count the same messages as `isCause`. */
 export function shortestPath(
-  history: History,
+  eventLog: EventLog,
   order: Causality,
   [from, to]: readonly [RecordedEvent, RecordedEvent],
   isCause: (receive: RecordedEvent) => boolean = () => true,
@@ -56,20 +56,20 @@ export function shortestPath(
   /** In each lane, the end of the part that is in the past of `to` and has not been read. */
   const ends = new Map<NodeId, number>();
   for (const [node, { lastPast }] of order.cone(to.id))
-    if (lastPast !== null) ends.set(node, placeOf(history, lastPast) + 1);
+    if (lastPast !== null) ends.set(node, placeOf(eventLog, lastPast) + 1);
   let front = new Map<NodeId, Reached>([[from.node, { event: from, hops: [] }]]);
   while (front.size > 0 && !front.has(to.node)) {
     const next = new Map<NodeId, Reached>();
     for (const [node, { event, hops }] of front) {
-      const start = placeOf(history, event);
-      const unread = history.lane(node).slice(start, ends.get(node));
+      const start = placeOf(eventLog, event);
+      const unread = eventLog.lane(node).slice(start, ends.get(node));
       ends.set(node, Math.min(start, ends.get(node) ?? 0));
       for (const send of unread) {
         if (send.type !== "send" || send.message === undefined) continue;
-        for (const receive of history.receives(send.message)) {
+        for (const receive of eventLog.receives(send.message)) {
           const best = next.get(receive.node);
           if (!isCause(receive) || (best !== undefined && programOrder(best.event, receive) < 0)) continue;
-          if (placeOf(history, receive) < (ends.get(receive.node) ?? 0))
+          if (placeOf(eventLog, receive) < (ends.get(receive.node) ?? 0))
             next.set(receive.node, { event: receive, hops: [...hops, { send, receive }] });
         }
       }
@@ -96,25 +96,25 @@ function draftPath(
   dataOrder: Causality | null,
 ): Draft {
   const order = dataOrder ?? inquiry.causality;
-  const { history } = inquiry;
-  const question = `Is there a causal path between ${nounOf(history, one)} and ${nounOf(history, other)}?`;
+  const { eventLog } = inquiry;
+  const question = `Is there a causal path between ${nounOf(eventLog, one)} and ${nounOf(eventLog, other)}?`;
   if (one.id === other.id)
     return { question, answer: "They are the same event.", sentences: [inquiry.tell(one)] };
   const [from, to] = order.relation(one.id, other.id) === "after" ? [other, one] : [one, other];
   const shortest = shortestPath(
-    history,
+    eventLog,
     order,
     [from, to],
-    dataOrder === null ? undefined : carriesDataIn(history),
+    dataOrder === null ? undefined : carriesDataIn(eventLog),
   );
   if (shortest === null) return { question, ...noPath(inquiry, order, from, to) };
-  const links = surestWay(history, order, from, to);
+  const links = surestWay(eventLog, order, from, to);
   const hops =
     links
       ?.filter(({ isMessage }) => isMessage)
       .map(({ cause, effect }) => ({ send: cause, receive: effect })) ?? shortest;
-  const guesses = guessesAmong(history, links ?? []);
-  const lanes = [from, ...hops.map(({ receive }) => receive)].map(({ node }) => laneName(history, node));
+  const guesses = guessesAmong(eventLog, links ?? []);
+  const lanes = [from, ...hops.map(({ receive }) => receive)].map(({ node }) => laneName(eventLog, node));
   const path =
     links === null
       ? "The shortest path"
@@ -125,8 +125,8 @@ function draftPath(
     hops.length === 0
       ? `Both are in the lane of ${lanes[0]}, so it takes no message.`
       : `${path} takes ${plural(hops.length, "message")}${dataOrder === null || links !== null ? "" : " with data"}: ${lanes.join(" → ")}.`;
-  const [first, last] = [nounOf(history, from), nounOf(history, to)];
-  const { seesInside } = readerOf(history);
+  const [first, last] = [nounOf(eventLog, from), nounOf(eventLog, to)];
+  const { seesInside } = readerOf(eventLog);
   const verdict = !seesInside
     ? `Yes: ${last} could have known of ${first}.`
     : guesses.length === 0
@@ -136,11 +136,14 @@ function draftPath(
     question,
     answer: [
       claiming(verdict, ...leadsTo(inquiry, from, to)),
-      claiming(`${way}${seesInside ? "" : ` ${coneCaveat(history)}`}`, ...hopClaims(inquiry, from, hops, to)),
+      claiming(
+        `${way}${seesInside ? "" : ` ${coneCaveat(eventLog)}`}`,
+        ...hopClaims(inquiry, from, hops, to),
+      ),
     ],
     sentences: [
       ...(hops[0]?.send.id === from.id ? [] : [inquiry.tell(from)]),
-      ...hops.map((hop) => hopSentence(history, hop)),
+      ...hops.map((hop) => hopSentence(eventLog, hop)),
       ...(hops.at(-1)?.receive.id === to.id ? [] : [inquiry.tell(to)]),
       ...guesses,
     ],
@@ -175,33 +178,33 @@ const nouns: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** An event as the subject of a sentence: "the put of cart at node-1". */
-function nounOf(history: History, event: RecordedEvent): string {
+function nounOf(eventLog: EventLog, event: RecordedEvent): string {
   const { type, op, key } = event;
   if (event.node === labLane) return "the lab's action";
-  const [name, node] = [nameOf(history, event), laneName(history, event.node)];
+  const [name, node] = [nameOf(eventLog, event), laneName(eventLog, event.node)];
   if (isWritten(event)) return `${name} at ${node}`;
   if (type !== "local") return `the ${nouns.get(type)} of ${name} at ${node}`;
-  const { seesInside, words } = readerOf(history);
-  if (!seesInside) return `“${words?.(history, event, Infinity) ?? name}” at ${node}`;
+  const { seesInside, words } = readerOf(eventLog);
+  if (!seesInside) return `“${words?.(eventLog, event, Infinity) ?? name}” at ${node}`;
   if (name === "request" && key !== undefined) return `the ${op} of ${key} at ${node}`;
   if (name === "stored" && key !== undefined) return `the storing of ${key} at ${node}`;
   return `the ${name === "reply" ? "answer" : "event"} at ${node}`;
 }
 
 /** Inside a sentence of the lab, the words of others are quoted. */
-function nameOf(history: History, event: RecordedEvent): string {
+function nameOf(eventLog: EventLog, event: RecordedEvent): string {
   if (isWritten(event)) return `“${writtenText(event)}”`;
-  const sketched = event.type === "local" ? null : writtenName(history, event);
+  const sketched = event.type === "local" ? null : writtenName(eventLog, event);
   return sketched === null ? event.name : sketched === "" ? "a message" : `“${sketched}”`;
 }
 
-function hopSentence(history: History, { send, receive }: Hop): Sentence {
-  const [from, to] = [laneName(history, send.node), laneName(history, receive.node)];
-  const delay = isTimed(history, send, receive) ? ` ${duration(receive.at - send.at)} later` : "";
+function hopSentence(eventLog: EventLog, { send, receive }: Hop): Sentence {
+  const [from, to] = [laneName(eventLog, send.node), laneName(eventLog, receive.node)];
+  const delay = isTimed(eventLog, send, receive) ? ` ${duration(receive.at - send.at)} later` : "";
   const text =
     isWritten(send) && send.name !== receive.name
-      ? `From ${nounOf(history, send)}, ${guessedMessage(receive) === null ? "a" : "a guessed"} message led to ${nounOf(history, receive)}${delay}.`
-      : `${from} sent ${nameOf(history, send)}${send.key === undefined ? "" : ` for key ${send.key}`}, and ${readerOf(history).seesInside ? `${to} received it` : `the lab delivered it to ${to}`}${delay}.`;
+      ? `From ${nounOf(eventLog, send)}, ${guessedMessage(receive) === null ? "a" : "a guessed"} message led to ${nounOf(eventLog, receive)}${delay}.`
+      : `${from} sent ${nameOf(eventLog, send)}${send.key === undefined ? "" : ` for key ${send.key}`}, and ${readerOf(eventLog).seesInside ? `${to} received it` : `the lab delivered it to ${to}`}${delay}.`;
   const claims = [is(send, { type: "send" }), is(receive, { type: "receive" })];
   return say(claiming(text, ...claims, { kind: "arrived", send: send.id }), send, receive);
 }
@@ -212,26 +215,26 @@ function noPath(
   a: RecordedEvent,
   b: RecordedEvent,
 ): Omit<Draft, "question"> {
-  const { history } = inquiry;
+  const { eventLog } = inquiry;
   const both = [inquiry.tell(a), inquiry.tell(b)];
   if (a.node === labLane || b.node === labLane)
     return {
       answer: "No: the lab acts from outside the cluster, so no message connects it with a node.",
       sentences: both,
     };
-  const gaps = gapsBetween(history, a, b);
+  const gaps = gapsBetween(eventLog, a, b);
   if (gaps.length > 0)
     return {
       answer: `Not known: no recorded path leads from one to the other, but ${describeGaps(gaps)} may hide one.`,
       sentences: [...both, ...gaps.map((gap) => ({ words: gapSentence(gap), events: [gap.event] }))],
     };
-  if (lacksMessages(history))
+  if (lacksMessages(eventLog))
     return {
       answer: "Not known: no request leads from one to the other, but the log has no messages.",
       sentences: both,
     };
-  const { seesInside } = readerOf(history);
-  const blindness = blindnessOf(history, Math.min(a.at, b.at), Math.max(a.at, b.at));
+  const { seesInside } = readerOf(eventLog);
+  const blindness = blindnessOf(eventLog, Math.min(a.at, b.at), Math.max(a.at, b.at));
   if (blindness !== null && !seesInside)
     return {
       answer: `Not known: no recorded bytes lead from one to the other, but ${blindness}.`,
@@ -254,11 +257,11 @@ function noPath(
   const unknownTo = (event: RecordedEvent, observer: RecordedEvent): Sentence => {
     if (event.type === "lost") return say("No node can see the loss of a message.");
     const edge = order.cone(observer.id).get(event.node)?.lastPast ?? null;
-    const since = history.wholeFrom === null && !isJoined(history) ? "" : " in this part of the session";
-    const [who, whose] = [laneName(history, observer.node), laneName(history, event.node)];
+    const since = eventLog.wholeFrom === null && !isJoined(eventLog) ? "" : " in this part of the session";
+    const [who, whose] = [laneName(eventLog, observer.node), laneName(eventLog, event.node)];
     // The checker knows only the order by all messages.
-    const first = history.lane(event.node)[edge === null ? 0 : placeOf(history, edge) + 1]!;
-    const nothingLater = order === inquiry.causality && !history.isPart ? unheard(first, observer) : [];
+    const first = eventLog.lane(event.node)[edge === null ? 0 : placeOf(eventLog, edge) + 1]!;
+    const nothingLater = order === inquiry.causality && !eventLog.isPart ? unheard(first, observer) : [];
     if (edge === null)
       return say(
         claiming(
@@ -266,12 +269,12 @@ function noPath(
           ...nothingLater,
         ),
       );
-    if (gapsBetween(history, edge, observer).length > 0)
+    if (gapsBetween(eventLog, edge, observer).length > 0)
       return say(`A gap may hide the latest ${news} that ${who} had from ${whose}.`);
-    const gap = isTimed(history, event, edge) ? `${duration(event.at - edge.at)} ` : "";
+    const gap = isTimed(eventLog, event, edge) ? `${duration(event.at - edge.at)} ` : "";
     return say(
       claiming(
-        `By then, the latest ${news} that ${who} had from ${whose} was its ${nameOf(history, edge)}, sent ${gap}before ${nounOf(history, event)}.`,
+        `By then, the latest ${news} that ${who} had from ${whose} was its ${nameOf(eventLog, edge)}, sent ${gap}before ${nounOf(eventLog, event)}.`,
         is(edge, { type: "send" }),
         ...leadsTo(inquiry, edge, observer),
         ...nothingLater,
@@ -280,7 +283,7 @@ function noPath(
     );
   };
   return {
-    answer: [claiming(seesInside ? answer : `${answer} ${coneCaveat(history)}`, ...claims)],
+    answer: [claiming(seesInside ? answer : `${answer} ${coneCaveat(eventLog)}`, ...claims)],
     sentences: [...both, unknownTo(a, b), unknownTo(b, a)],
   };
 }

@@ -19,16 +19,16 @@ import { readerOf } from "../../kinds/readers.ts";
 export const questionsAbout = (inquiry: Inquiry, event: RecordedEvent): Question[] =>
   [...rowQuestions(inquiry, event), ...questionsOf(inquiry, event)].map((question) => ({
     ...question,
-    explain: () => withGaps(inquiry.history, inquiry.checked(question.explain())),
+    explain: () => withGaps(inquiry.eventLog, inquiry.checked(question.explain())),
   }));
 
 function questionsOf(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] {
   const ask = (kind: Question["kind"], explain: () => Draft) => [{ kind, event, explain }];
   if (failureOf(event) !== null) return ask("failed request", () => explainFailure(inquiry, event));
-  const fault = event.name === "exited" ? actBehind(inquiry.history, event) : undefined;
+  const fault = event.name === "exited" ? actBehind(inquiry.eventLog, event) : undefined;
   if (fault !== undefined) return ask("crash", () => explainCrash(inquiry, fault, event));
-  const own = explainerOf(inquiry.history).questions(inquiry, event);
-  if (event.type !== "lost" || !readerOf(inquiry.history).seesInside) return own;
+  const own = explainerOf(inquiry.eventLog).questions(inquiry, event);
+  if (event.type !== "lost" || !readerOf(inquiry.eventLog).seesInside) return own;
   return [
     ...own.filter(({ kind }) => kind.endsWith(" request")),
     ...ask("lost message", () => explainLoss(inquiry, event)),
@@ -42,7 +42,7 @@ function explainLoss(inquiry: Inquiry, lost: RecordedEvent): Draft {
   return {
     question: `Why was ${lost.name} from ${lost.node} lost?`,
     answer: [
-      ...claimedCause(inquiry.history, faults, lost),
+      ...claimedCause(inquiry.eventLog, faults, lost),
       claiming(
         `The message was lost on its way to ${lost.peer ?? "another node"}: ${reasonOf(lost)}.`,
         is(lost, { type: "lost", peer: lost.peer, has: lost.detail }),
@@ -63,8 +63,8 @@ const proofFinding = (_inquiry: Inquiry, event: RecordedEvent) => (isProof(event
  */
 export function* findingsOf(inquiry: Inquiry): Generator<number, Question[]> {
   const findings = new Map<string, Question>();
-  const events = inquiry.history.all.slice();
-  const { findingOf = proofFinding } = explainerOf(inquiry.history);
+  const events = inquiry.eventLog.all.slice();
+  const { findingOf = proofFinding } = explainerOf(inquiry.eventLog);
   const losses = new Set(lossesOf(inquiry).map((row) => row.events[0]));
   const answered = new Set(events.filter(({ name }) => name === "reply").map(({ request }) => request));
   const isOutcome = (event: RecordedEvent) =>

@@ -4,20 +4,20 @@ import { memoise } from "../../memoise.ts";
 import type { RecordedEvent } from "../event.ts";
 import { outlineOf } from "../outline/outline.ts";
 import type { OutlineRow } from "../outline/types.ts";
-import type { History } from "../history.ts";
+import type { EventLog } from "../event-log.ts";
 import { isReply, isRequest } from "../requests.ts";
 import { fieldOf, isLab } from "../typed.ts";
 import type { Draft, Inquiry } from "./explanation.ts";
 import type { Question } from "./question.ts";
 import { explainUnanswered } from "./unanswered.ts";
 
-export const lossesOf = memoise(({ history }: Inquiry): OutlineRow[] =>
-  explainerOf(history).explainRow ? outlineOf(history).rows.filter(({ kind }) => kind === "loss") : [],
+export const lossesOf = memoise(({ eventLog }: Inquiry): OutlineRow[] =>
+  explainerOf(eventLog).explainRow ? outlineOf(eventLog).rows.filter(({ kind }) => kind === "loss") : [],
 );
 
 /** Whether the node's own events show the whole failure: it got the request at once, and did not answer, or timed out. */
-function isToldByNode(history: History, { events: ids, at }: OutlineRow): boolean {
-  const events = ids.flatMap((id) => history.event(id) ?? []);
+function isToldByNode(eventLog: EventLog, { events: ids, at }: OutlineRow): boolean {
+  const events = ids.flatMap((id) => eventLog.event(id) ?? []);
   const [began, reply] = [events.find(isRequest), events.find(isReply)];
   return (
     began !== undefined &&
@@ -26,17 +26,17 @@ function isToldByNode(history: History, { events: ids, at }: OutlineRow): boolea
 }
 
 /** Those that their node has not recorded, or has answered when nobody waited any more. */
-const abandonedOf = memoise(({ history }: Inquiry): OutlineRow[] => {
-  const notes = new Set(history.lab.filter((each) => isLab(each, "request-failed")).map(({ id }) => id));
+const abandonedOf = memoise(({ eventLog }: Inquiry): OutlineRow[] => {
+  const notes = new Set(eventLog.lab.filter((each) => isLab(each, "request-failed")).map(({ id }) => id));
   if (notes.size === 0) return [];
-  return outlineOf(history)
+  return outlineOf(eventLog)
     .rows.flatMap((row) => row.rows ?? row)
     .filter(({ events }) => events.some((id) => notes.has(id)))
-    .filter((row) => !isToldByNode(history, row));
+    .filter((row) => !isToldByNode(eventLog, row));
 });
 
 export function rowQuestions(inquiry: Inquiry, asked: RecordedEvent): Question<Draft>[] {
-  const { history } = inquiry;
+  const { eventLog } = inquiry;
   const losses =
     asked.type === "local" ? lossesOf(inquiry).filter(({ events }) => events[0] === asked.id) : [];
   const abandoned = abandonedOf(inquiry).filter(
@@ -46,10 +46,10 @@ export function rowQuestions(inquiry: Inquiry, asked: RecordedEvent): Question<D
     ...losses.map((row): Question<Draft> => ({
       kind: "lost write",
       event: asked,
-      explain: () => explainerOf(history).explainRow!(inquiry, row)!,
+      explain: () => explainerOf(eventLog).explainRow!(inquiry, row)!,
     })),
     ...abandoned.flatMap((row) => {
-      const [event, draft] = [history.event(row.events[0]!), explainUnanswered(inquiry, row)];
+      const [event, draft] = [eventLog.event(row.events[0]!), explainUnanswered(inquiry, row)];
       return event && draft ? { kind: "failed request" as const, event, explain: () => draft } : [];
     }),
   ];

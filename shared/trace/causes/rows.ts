@@ -23,16 +23,16 @@ const fitting: Partial<Record<RowKind, readonly Question["kind"][]>> = {
 /** Null if the row speaks for itself, or if the history lacks its events. */
 export function explainRow(inquiry: Inquiry, row: OutlineRow): Explanation | null {
   if ((row.failed ?? 0) > 0) return explainFailures(row);
-  const { history } = inquiry;
-  const event = history.event(row.events[0] ?? -1);
+  const { eventLog } = inquiry;
+  const event = eventLog.event(row.events[0] ?? -1);
   if (event === undefined) return null;
-  const own = explainerOf(history).explainRow?.(inquiry, row);
+  const own = explainerOf(eventLog).explainRow?.(inquiry, row);
   const question = own
     ? undefined
     : questionsAbout(inquiry, event).find(({ kind }) => fitting[row.kind]?.includes(kind) ?? true);
   if (question !== undefined) return question.explain();
   const draft = own ?? explainUnanswered(inquiry, row);
-  return draft && withGaps(history, inquiry.checked(draft));
+  return draft && withGaps(eventLog, inquiry.checked(draft));
 }
 
 /** How the failures among many requests divide by outcome. */

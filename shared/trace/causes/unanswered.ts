@@ -3,7 +3,7 @@ import { bands } from "../bands.ts";
 import { type Claimed, claiming } from "../claims/sentence.ts";
 import type { RecordedEvent } from "../event.ts";
 import { blindSpot } from "../gaps.ts";
-import type { History } from "../history.ts";
+import type { EventLog } from "../event-log.ts";
 import type { OutlineRow } from "../outline/types.ts";
 import { isReply } from "../requests.ts";
 import { fieldOf, isLab } from "../typed.ts";
@@ -13,20 +13,20 @@ import { type Draft, type Inquiry, is, type Sentence } from "./explanation.ts";
 import { obstacleSentences, outageOf, stallOf } from "./hindrance.ts";
 
 /** The event from which on the node could not answer. Undefined if it still may, or if its reply may be missing here. */
-export function interruptionOf(history: History, began: RecordedEvent): RecordedEvent | undefined {
-  const band = bands(history).find(
+export function interruptionOf(eventLog: EventLog, began: RecordedEvent): RecordedEvent | undefined {
+  const band = bands(eventLog).find(
     (each) =>
-      (each.kind === "down" || (each.kind === "paused" && each.to === null && history.wholeTo === null)) &&
+      (each.kind === "down" || (each.kind === "paused" && each.to === null && eventLog.wholeTo === null)) &&
       each.node === began.node &&
       each.from >= began.at,
   );
   if (
     band === undefined ||
-    !history.holds(began.at) ||
-    blindSpot(history, began.node, began.at, band.from) !== null
+    !eventLog.holds(began.at) ||
+    blindSpot(eventLog, began.node, began.at, band.from) !== null
   )
     return undefined;
-  return eventOf(history, band.event);
+  return eventOf(eventLog, band.event);
 }
 
 export function describeInterruption(
@@ -35,10 +35,10 @@ export function describeInterruption(
   end: RecordedEvent,
 ): { answer: Claimed[]; sentences: Sentence[] } {
   const { node, request } = began;
-  const sentences = obstacleSentences(inquiry, outageOf(inquiry.history, node, began, end)).concat(
-    obstacleSentences(inquiry, outageOf(inquiry.history, node, end, end)),
+  const sentences = obstacleSentences(inquiry, outageOf(inquiry.eventLog, node, began, end)).concat(
+    obstacleSentences(inquiry, outageOf(inquiry.eventLog, node, end, end)),
   );
-  const answer = claimedCause(inquiry.history, sentences, began).map(({ text, claims }) =>
+  const answer = claimedCause(inquiry.eventLog, sentences, began).map(({ text, claims }) =>
     claiming(`${text.slice(0, -1)}, so the client got no answer.`, ...claims, {
       kind: "none",
       of: { node, name: "reply", request },
@@ -54,17 +54,18 @@ export function explainUnanswered(
   inquiry: Inquiry,
   { kind, title, status, at, events: ids }: OutlineRow,
 ): Draft | null {
-  const { history } = inquiry;
-  const events = ids.flatMap((id) => history.event(id) ?? []);
+  const { eventLog } = inquiry;
+  const events = ids.flatMap((id) => eventLog.event(id) ?? []);
   const [began] = events;
   if (kind !== "request" || status === "ok" || began === undefined || isReply(began)) return null;
   const node = began.op === "lab" ? (fieldOf(began, "node") ?? "The node") : began.node;
-  const end = events.find((each) => isLab(each, "request-failed")) ?? interruptionOf(history, began) ?? began;
+  const end =
+    events.find((each) => isLab(each, "request-failed")) ?? interruptionOf(eventLog, began) ?? began;
   const sentAt = Math.min(at, end.at - (fieldOf(end, "ms") ?? 0));
   const from =
-    events.find((each) => each.at <= sentAt) ?? history.lab.findLast((each) => each.at <= sentAt) ?? end;
+    events.find((each) => each.at <= sentAt) ?? eventLog.lab.findLast((each) => each.at <= sentAt) ?? end;
   const faults = [...stallOf(inquiry, node, from, end), ...stallOf(inquiry, node, end, end)];
-  const [cause] = claimedCause(history, faults, began);
+  const [cause] = claimedCause(eventLog, faults, began);
   if (cause === undefined) return null;
   const outcome = status === "pending" ? "is still waiting" : "got no answer";
   const late = events

@@ -4,7 +4,7 @@ import { memoise } from "../../memoise.ts";
 import { claiming } from "../claims/sentence.ts";
 import { describeVersion } from "../describe-version.ts";
 import type { RecordedEvent } from "../event.ts";
-import { timeOrder } from "../history.ts";
+import { timeOrder } from "../event-log.ts";
 import { isReply, isRequest } from "../requests.ts";
 import { valuesFound } from "../sentences.ts";
 import { eventsOfKey, eventsOfRequest } from "../subjects.ts";
@@ -18,7 +18,7 @@ import { detailOf, fieldOf } from "../typed.ts";
 
 export function valueQuestions(inquiry: Inquiry, asked: RecordedEvent): Question<Draft>[] {
   if (asked.request === undefined || !(isRequest(asked) || isReply(asked))) return [];
-  const events = eventsOfRequest(inquiry.history, asked.request);
+  const events = eventsOfRequest(inquiry.eventLog, asked.request);
   const [began, event] = [events.find(isRequest), events.find(isReply)];
   if (began?.key === undefined || event === undefined) return [];
   if (fieldOf(event, "ok") !== true)
@@ -44,14 +44,14 @@ type Answers = ReadonlyMap<RecordedEvent, readonly Write[]>;
 const answersByKey = memoise((_inquiry: Inquiry) => new Map<Key, Answers>());
 
 function answersOf(inquiry: Inquiry, key: Key): Answers {
-  const [{ history }, known] = [inquiry, answersByKey(inquiry)];
+  const [{ eventLog }, known] = [inquiry, answersByKey(inquiry)];
   if (known.has(key)) return known.get(key)!;
-  const writes = [...orderedVersionsAt(history, key, null).writes.values()];
+  const writes = [...orderedVersionsAt(eventLog, key, null).writes.values()];
   writes.sort((a, b) => versionOrder(a.dot, b.dot));
   const byValue = Map.groupBy(writes, ({ op, value }) => (op === "delete" ? undefined : value));
-  const byRequest = Map.groupBy(writes, ({ request }) => history.event(request ?? 0)?.request);
+  const byRequest = Map.groupBy(writes, ({ request }) => eventLog.event(request ?? 0)?.request);
   const answers = new Map<RecordedEvent, readonly Write[]>();
-  for (const reply of eventsOfKey(history, key).filter((each) => isReply(each) && fieldOf(each, "ok"))) {
+  for (const reply of eventsOfKey(eventLog, key).filter((each) => isReply(each) && fieldOf(each, "ok"))) {
     const values = valuesFound(reply);
     const found = values === null ? byRequest.get(reply.request) : byValue.get(values[0]);
     const earlier = found?.filter(({ at }) => at <= reply.at) ?? [];
@@ -72,7 +72,7 @@ function explainFailed(inquiry: Inquiry, events: readonly RecordedEvent[], reply
   return {
     question: `Why did the ${reply.op} of ${reply.key} at ${reply.node} fail?`,
     answer: [
-      ...claimedCause(inquiry.history, obstacles, reply),
+      ...claimedCause(inquiry.eventLog, obstacles, reply),
       claiming(`The request failed with the error “${error}”.`, is(reply, { has: { ok: false } })),
     ],
     sentences: inquiry.inTime([inquiry.tell(events.find(isRequest)!), ...obstacles, inquiry.tell(reply)]),
@@ -109,11 +109,11 @@ function explainStale(
 }
 
 function explainOrigin(inquiry: Inquiry, write: Write, reply: RecordedEvent): Draft {
-  const { history } = inquiry;
-  const copies = eventsOfKey(history, reply.key!).filter(
+  const { eventLog } = inquiry;
+  const copies = eventsOfKey(eventLog, reply.key!).filter(
     (each) => detailOf(each, "stored").version === write.dot && each.at <= reply.at,
   );
-  const way = [history.event(write.request ?? 0) ?? [], copies, reply].flat();
+  const way = [eventLog.event(write.request ?? 0) ?? [], copies, reply].flat();
   return {
     question: `Where did the answer to the read of ${reply.key} at ${reply.node} come from?`,
     answer: [

@@ -3,7 +3,7 @@ import { checkModel, models } from "../../checks/check-model.ts";
 import { eventAt } from "../../checks/event-refs.ts";
 import { SessionHistory } from "../../checks/session-history.ts";
 import type { Limits } from "../../checks/types.ts";
-import { timeOrder } from "../history.ts";
+import { timeOrder } from "../event-log.ts";
 import type { Explanation, Inquiry } from "./explanation.ts";
 
 export interface Judged {
@@ -20,7 +20,7 @@ const questions = {
 } as const;
 
 export function explainVerdict(inquiry: Inquiry, { words, verdict, found, proof }: Judged): Explanation {
-  const events = [...new Set(proof)].flatMap((id) => inquiry.history.event(id) ?? []).sort(timeOrder);
+  const events = [...new Set(proof)].flatMap((id) => inquiry.eventLog.event(id) ?? []).sort(timeOrder);
   return inquiry.checked({
     question: `${questions[verdict]}: ${words}?`,
     answer: found,
@@ -35,9 +35,9 @@ export function explainCheck(
   model: keyof typeof models,
   limits: Limits,
 ): Explanation {
-  const { history } = inquiry;
+  const { eventLog } = inquiry;
   const reader = new SessionHistory(name);
-  for (const event of history.all) reader.add(event);
+  for (const event of eventLog.all) reader.add(event);
   const operations = reader.finish(models[model].needsSessions, model);
   const { verdict, summary, counterExample } = reader.limit(
     checkModel(model, operations, limits, { faults: reader.faults }),
@@ -48,6 +48,6 @@ export function explainCheck(
     verdict:
       verdict === "invalid" ? "violated" : verdict === "valid" && leftOut.length === 0 ? "holds" : "unknown",
     found: [summary, ...(counterExample?.why ?? []), ...leftOut].join(" "),
-    proof: (counterExample?.events ?? []).flatMap((ref) => eventAt(history, ref)?.id ?? []),
+    proof: (counterExample?.events ?? []).flatMap((ref) => eventAt(eventLog, ref)?.id ?? []),
   });
 }

@@ -3,7 +3,7 @@ import { listed } from "../../text/listed.ts";
 import { elapsed } from "../../text/time.ts";
 import type { Causality } from "../causality.ts";
 import type { RecordedEvent } from "../event.ts";
-import type { History } from "../history.ts";
+import type { EventLog } from "../event-log.ts";
 import { sentenceOf } from "../sentences.ts";
 import { laneName } from "../sketched.ts";
 import { isTimed } from "../times.ts";
@@ -13,12 +13,12 @@ import { readerOf } from "../../kinds/readers.ts";
 /** The direct causes and effects of an event. Of real servers, the lab knows only the two ends of a message. */
 export function neighboursOf(
   event: RecordedEvent,
-  history: History,
+  eventLog: EventLog,
   causality: Causality,
 ): Record<"causes" | "effects", number[]> {
   const isKnown = (id: number) =>
-    readerOf(history).seesInside ||
-    (event.message !== undefined && history.event(id)?.message === event.message);
+    readerOf(eventLog).seesInside ||
+    (event.message !== undefined && eventLog.event(id)?.message === event.message);
   return {
     causes: causality.causes(event.id).filter(isKnown),
     effects: causality.effects(event.id).filter(isKnown),
@@ -26,20 +26,20 @@ export function neighboursOf(
 }
 
 /** What happened comes first, because a listener who has heard enough presses the next key. */
-export function walkSentence(event: RecordedEvent, history: History, causality: Causality): string {
+export function walkSentence(event: RecordedEvent, eventLog: EventLog, causality: Causality): string {
   const neighbours = (verb: string, ids: readonly number[]) => {
     const names = ids
-      .flatMap((id) => history.event(id) ?? [])
-      .map(({ id, node }) => `event ${id} at ${laneName(history, node)}`);
+      .flatMap((id) => eventLog.event(id) ?? [])
+      .map(({ id, node }) => `event ${id} at ${laneName(eventLog, node)}`);
     return names.length === 0 ? "" : ` ${verb} ${listed(names)}.`;
   };
-  const { causes, effects } = neighboursOf(event, history, causality);
-  const time = isTimed(history, event) ? `, at ${elapsed(event.at - history.first, 1)}` : "";
+  const { causes, effects } = neighboursOf(event, eventLog, causality);
+  const time = isTimed(eventLog, event) ? `, at ${elapsed(event.at - eventLog.first, 1)}` : "";
   return (
-    `${sentenceOf(event, history)} Event ${event.id}${time}.` +
+    `${sentenceOf(event, eventLog)} Event ${event.id}${time}.` +
     neighbours("It follows", causes) +
     neighbours("It leads to", effects) +
-    guessesBefore(history, event)
+    guessesBefore(eventLog, event)
       .map(({ words }) => ` ${words}`)
       .join("")
   );

@@ -4,7 +4,7 @@
  */
 import { isRecord } from "../detail.ts";
 import { type Detail, labLane, type RecordedEvent } from "../event.ts";
-import { type History, timeOrder } from "../history.ts";
+import { type EventLog, timeOrder } from "../event-log.ts";
 import { type Change, changesOf, isBackground, outcomeOf } from "./likeness.ts";
 import { type Entry, entryOf, outOfOrder, pair, rounds } from "./pairing.ts";
 import { detailOf, fieldOf } from "../typed.ts";
@@ -47,7 +47,7 @@ export interface Comparison {
 export const isStep = ({ node, name }: RecordedEvent): boolean => node === labLane && name === "step";
 
 /** `isWhole`: background events are compared too. The generator pauses often, with the share of the work that is done. */
-export function* compareRuns(runs: Both<History>, isWhole = false): Generator<number, Comparison> {
+export function* compareRuns(runs: Both<EventLog>, isWhole = false): Generator<number, Comparison> {
   const left = yield* entriesOf(runs.left, isWhole, 0);
   const right = yield* entriesOf(runs.right, isWhole, 1 / 3);
   for (const [index, round] of rounds.entries()) {
@@ -68,11 +68,11 @@ export function* compareRuns(runs: Both<History>, isWhole = false): Generator<nu
   };
 }
 
-function* entriesOf(history: History, isWhole: boolean, done: number): Generator<number, Entry[]> {
+function* entriesOf(eventLog: EventLog, isWhole: boolean, done: number): Generator<number, Entry[]> {
   // In a log from another system, the background cannot be distinguished from the rest.
-  const isForeign = !history.lab.some(({ name }) => name === "cluster");
-  const events = history.all.filter((event) =>
-    isWhole || isForeign ? event.name !== "cluster" : !isBackground(history, event),
+  const isForeign = !eventLog.lab.some(({ name }) => name === "cluster");
+  const events = eventLog.all.filter((event) =>
+    isWhole || isForeign ? event.name !== "cluster" : !isBackground(eventLog, event),
   );
   const entries: Entry[] = [];
   let step = 0;
@@ -122,7 +122,7 @@ function kindOf(event: RecordedEvent): DifferenceKind {
   return name !== "request" && (key ?? fieldOf(event, "keys")) !== undefined ? "data" : "application";
 }
 
-function settingsOf({ lab }: History): Detail {
+function settingsOf({ lab }: EventLog): Detail {
   const { name: _, replication, ...cluster } = lab.find(({ name }) => name === "cluster")?.detail ?? {};
   const started = lab.find(({ name }) => name === "node-started");
   const { clockStore } = detailOf(started, "node-started");

@@ -5,7 +5,7 @@
 import { canonicalText } from "../../text/canonical.ts";
 import { carriesDataIn } from "../data-messages.ts";
 import type { Detail, Json, RecordedEvent } from "../event.ts";
-import type { History } from "../history.ts";
+import type { EventLog } from "../event-log.ts";
 import { detailOf, type FieldName } from "../typed.ts";
 
 const subjectFields: readonly FieldName[] = ["node", "about", "status", "text", "target"];
@@ -21,9 +21,9 @@ const routine = new Set([
 ]);
 
 /** What a cluster does whatever the scenario says: probes, rumours, routine comparisons, and getting to know each other. */
-export function isBackground(history: History, event: RecordedEvent): boolean {
+export function isBackground(eventLog: EventLog, event: RecordedEvent): boolean {
   const { type, name, op } = event;
-  if (type !== "local") return op === "consensus" || !carriesDataIn(history)(event);
+  if (type !== "local") return op === "consensus" || !carriesDataIn(eventLog)(event);
   if (name === "exited") return detailOf(event, "exited").expected === true;
   return name === "member" ? detailOf(event, "member").previous === null : routine.has(name);
 }

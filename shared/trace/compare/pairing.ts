@@ -6,7 +6,7 @@
  */
 import { canonicalText } from "../../text/canonical.ts";
 import type { RecordedEvent } from "../event.ts";
-import { lowerBound, programOrder } from "../history.ts";
+import { lowerBound, programOrder } from "../event-log.ts";
 import { outcomeOf, roleOf } from "./likeness.ts";
 
 export interface Entry {

@@ -5,7 +5,7 @@ import { ClaimChecker } from "../claims/checker.ts";
 import { eventsOf } from "../claims/claim.ts";
 import { type Claimed, sift } from "../claims/sentence.ts";
 import type { RecordedEvent } from "../event.ts";
-import { timeOrder } from "../history.ts";
+import { timeOrder } from "../event-log.ts";
 import type { Proof, ProofStep } from "../proof.ts";
 import { type Account, type Mark, type Passage, told } from "./told.ts";
 import { shortened } from "./words.ts";

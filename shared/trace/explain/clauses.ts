@@ -94,8 +94,8 @@ export function cuts(band: Band, link: string, at: TimeMs): boolean {
 }
 
 /** The cut, or the stopped receiver, that dropped or held a message. */
-export function obstacleOf({ history }: Evidence, send: RecordedEvent): Obstacle | undefined {
-  const [link, lost] = [`${send.node}>${send.peer}`, history.lost(send.message!)];
+export function obstacleOf({ eventLog }: Evidence, send: RecordedEvent): Obstacle | undefined {
+  const [link, lost] = [`${send.node}>${send.peer}`, eventLog.lost(send.message!)];
   const reason = isHeld(send) ? "held" : detailOf(lost, "lost").reason;
   const stops = (band: Band, at: TimeMs): boolean => {
     if (at < band.from || at >= (band.to ?? Infinity)) return false;
@@ -105,7 +105,7 @@ export function obstacleOf({ history }: Evidence, send: RecordedEvent): Obstacle
     return cuts(band, link, at);
   };
   for (const met of reason === undefined ? [] : reason === "held" ? [send] : [lost!, send]) {
-    const band = bands(history).find((each) => stops(each, met.at));
+    const band = bands(eventLog).find((each) => stops(each, met.at));
     if (band !== undefined) return { band, met };
   }
   return undefined;
@@ -124,7 +124,7 @@ export const nameOfFault = ({ kind }: Band): string =>
 
 function stopOf(evidence: Evidence, send: RecordedEvent, obstacle: Obstacle): Told {
   const { band } = obstacle;
-  const cause = evidence.history.event(band.event);
+  const cause = evidence.eventLog.event(band.event);
   const verb = isHeld(send) ? "held" : "dropped";
   const clause =
     band.kind === "down" || band.kind === "paused"
@@ -140,7 +140,7 @@ function stopOf(evidence: Evidence, send: RecordedEvent, obstacle: Obstacle): To
 /** What became of a message that had not arrived when it was `needed`: "which the partition dropped". */
 export function fate(evidence: Evidence, send: RecordedEvent, what: string, needed: RecordedEvent): Told {
   const [obstacle, arrival] = [obstacleOf(evidence, send), evidence.arrivalOf(send)];
-  const lost = evidence.history.lost(send.message!);
+  const lost = evidence.eventLog.lost(send.message!);
   if (obstacle !== undefined)
     return stopOf(evidence, send, obstacle).with(
       show(send, "dropped", `${what} ${isHeld(send) ? "held" : "dropped"}`),
@@ -164,7 +164,7 @@ export function fate(evidence: Evidence, send: RecordedEvent, what: string, need
 /** "n0 was killed at 5.013 s". */
 export function ended(evidence: Evidence, node: string, act: RecordedEvent): Told {
   // The lab records a kill before it carries it out, and a busy machine lets the node work on meanwhile.
-  const exit = evidence.history.lab.find(
+  const exit = evidence.eventLog.lab.find(
     (event) => event.at >= act.at && detailOf(event, "exited").node === node,
   );
   const end = exit && evidence.during(node, act.at, exit.at).some(isWork) ? exit : act;
@@ -180,7 +180,7 @@ const isWork = (event: RecordedEvent): boolean =>
   event.type === "send" || detailOf(event, "reply").ok === true;
 
 /** The sentence that replaces a claim about missing messages. Null when the recording has all messages of this time. */
-export function doubtAbout({ history }: Evidence, from: TimeMs, to: TimeMs): string | null {
-  const blindness = blindnessOf(history, from, to);
+export function doubtAbout({ eventLog }: Evidence, from: TimeMs, to: TimeMs): string | null {
+  const blindness = blindnessOf(eventLog, from, to);
   return blindness === null ? null : `More is not known, because ${blindness}.`;
 }

@@ -1,9 +1,9 @@
 /** The evidence of a run: its operations and events, with the look-ups that all explanations need. */
-import type { History as Operations, Operation } from "../../checks/types.ts";
+import type { History, Operation } from "../../checks/types.ts";
 import { asNodeId, type TimeMs } from "../../ids.ts";
 import { elapsed } from "../../text/time.ts";
 import { isOfClient, type RecordedEvent } from "../event.ts";
-import { History, lowerBound, timeOrder } from "../history.ts";
+import { EventLog, lowerBound, timeOrder } from "../event-log.ts";
 import { blindnessOf } from "../outside.ts";
 import { detailOf, fieldOf } from "../typed.ts";
 import { endsProcess, type Spread, spreadOf, type SpreadOptions } from "./spread.ts";
@@ -12,7 +12,7 @@ export interface JudgedRun {
   /** In the order of their ids. */
   readonly events: readonly RecordedEvent[];
   /** An operation's `events` are its "request" and its "reply", also when it has failed. */
-  readonly history: Operations;
+  readonly history: History;
 }
 
 /** An operation with its events. One that sent several messages has the first request and the last reply. */
@@ -49,7 +49,7 @@ export class Evidence<Run extends JudgedRun = JudgedRun> {
   readonly run: Run;
   /** Whether a node that starts again has lost all that it knew, as a program has. A server has a disk. */
   readonly forgets: boolean;
-  readonly history: History;
+  readonly eventLog: EventLog;
   /** In the order of time. */
   readonly events: readonly RecordedEvent[];
   readonly #ofRequests: ReadonlyMap<unknown, readonly RecordedEvent[]>;
@@ -57,7 +57,7 @@ export class Evidence<Run extends JudgedRun = JudgedRun> {
   constructor(run: Run, { forgets }: { readonly forgets: boolean }) {
     this.run = run;
     this.forgets = forgets;
-    this.history = History.of(run.events);
+    this.eventLog = EventLog.of(run.events);
     this.events = run.events.toSorted(timeOrder);
     this.#ofRequests = Map.groupBy(
       this.events.filter(({ name, type }) => type === "local" && isOfClient(name)),
@@ -67,13 +67,13 @@ export class Evidence<Run extends JudgedRun = JudgedRun> {
 
   /** The time as the timeline shows it: "4.213 s". */
   time({ at }: { readonly at: TimeMs }): string {
-    return elapsed(at - this.history.first, 1);
+    return elapsed(at - this.eventLog.first, 1);
   }
 
   /** Null when the operation left no event, because its node did not run. */
   trace(operation: Operation | undefined): Traced | null {
     const ends = (operation?.events ?? []).flatMap(({ node, life, seq }) => {
-      const lane = this.history.lane(asNodeId(node));
+      const lane = this.eventLog.lane(asNodeId(node));
       const event = lane[lowerBound(lane, (each) => (each.life - life || each.seq - seq) < 0)];
       return event?.seq === seq ? (this.#ofRequests.get(event.request) ?? []) : [];
     });
@@ -95,36 +95,36 @@ export class Evidence<Run extends JudgedRun = JudgedRun> {
 
   /** The events of a lane between two times, both included. */
   during(node: string, from: TimeMs, to: TimeMs): readonly RecordedEvent[] {
-    return this.history.lane(asNodeId(node)).slice(...this.history.span(asNodeId(node), from, to));
+    return this.eventLog.lane(asNodeId(node)).slice(...this.eventLog.span(asNodeId(node), from, to));
   }
 
   /** The "send" of the message that an event belongs to. */
   sendOf(event: RecordedEvent | undefined): RecordedEvent | undefined {
-    return event?.message === undefined ? undefined : this.history.send(event.message);
+    return event?.message === undefined ? undefined : this.eventLog.send(event.message);
   }
 
   arrivalOf(send: RecordedEvent): RecordedEvent | undefined {
-    return this.history.receives(send.message!)[0];
+    return this.eventLog.receives(send.message!)[0];
   }
 
   isDropped(send: RecordedEvent): boolean {
-    return this.history.lost(send.message!) !== undefined;
+    return this.eventLog.lost(send.message!) !== undefined;
   }
 
   /** Whether the recording has all messages of this time. Only then does a missing one prove anything. */
   isWhole(from: TimeMs, to: TimeMs): boolean {
-    return blindnessOf(this.history, from, to) === null;
+    return blindnessOf(this.eventLog, from, to) === null;
   }
 
   /** The lab's event at which the node's process ended between two times. */
   endOf(node: string, from: TimeMs, to: TimeMs): RecordedEvent | undefined {
-    return this.history.lab.find(
+    return this.eventLog.lab.find(
       (event) => endsProcess(event) && fieldOf(event, "node") === node && event.at >= from && event.at <= to,
     );
   }
 
   spread({ request, asked }: Traced, options: SpreadOptions): Spread {
-    return spreadOf(this.history, this.events, request, { ...options, from: asked, forgets: this.forgets });
+    return spreadOf(this.eventLog, this.events, request, { ...options, from: asked, forgets: this.forgets });
   }
 
   /** How many values can be followed to the end of the run in about a second. */

@@ -272,7 +272,7 @@ class Follower<Each extends Miss> {
           blocks(obstacle, send, needed),
         ),
       ];
-    const heal = evidence.history.lab.find(({ at }) => at === over);
+    const heal = evidence.eventLog.lab.find(({ at }) => at === over);
     if (send === dropped[0]!.send || heal === undefined) return [never];
     const gaveUp = told`So ${send.node} stopped retrying without a reply, before the ${fault} ended at ${evidence.time(heal)}.`;
     return [never, gaveUp.with(blocks(obstacle, send, heal), show(heal, "context", heal.name))];
@@ -334,8 +334,8 @@ class Follower<Each extends Miss> {
   /** Whether a chain of messages leads to one of the misses, if it may go on after a node has lost its memory. */
   #isHeardAcrossRestart({ holdings }: Spread, misses: readonly Each[]): boolean {
     if (holdings.every(({ end }) => end === null)) return false;
-    const [{ history, events }, { request, asked }] = [this.#evidence, this.#write];
-    const all = spreadOf(history, events, request, {
+    const [{ eventLog, events }, { request, asked }] = [this.#evidence, this.#write];
+    const all = spreadOf(eventLog, events, request, {
       until: this.#last.reply.at,
       from: asked,
       forgets: false,
@@ -345,10 +345,10 @@ class Follower<Each extends Miss> {
 
   /** The cut that lay between the two nodes at the time of the write, although no message met it. */
   #tellCut({ node }: Miss): Passage {
-    const [{ history }, { asked, request, reply, operation }] = [this.#evidence, this.#write];
+    const [{ eventLog }, { asked, request, reply, operation }] = [this.#evidence, this.#write];
     const [moment, verb] = operation.outcome === "ok" ? [reply, "answered"] : [request, "was asked"];
-    const band = bands(history).find((each) => cuts(each, `${asked}>${node}`, moment.at));
-    const cause = band && history.event(band.event);
+    const band = bands(eventLog).find((each) => cuts(each, `${asked}>${node}`, moment.at));
+    const cause = band && eventLog.event(band.event);
     if (cause === undefined) return [];
     return [
       told`When ${asked} ${verb}, its link to ${node} had been cut since ${this.#evidence.time(cause)}.`.with(

@@ -3,7 +3,7 @@
  * searched for in the messages, and told only when they show it.
  */
 import type { Anomaly } from "../../checks/types.ts";
-import { lowerBound } from "../history.ts";
+import { lowerBound } from "../event-log.ts";
 import { detailOf } from "../typed.ts";
 import { claimsOf, deed, ended } from "./clauses.ts";
 import type { Evidence, Traced } from "./evidence.ts";
@@ -56,7 +56,7 @@ function tellUnheard(evidence: Evidence, { read, adds, excess }: Miscount): Pass
 
 /** A restart is the only thing left to point at. */
 function tellRestart(evidence: Evidence, { read }: Miscount): Passage {
-  for (const node of [read.node, ...evidence.history.lanes]) {
+  for (const node of [read.node, ...evidence.eventLog.lanes]) {
     const end = evidence.endOf(node, -Infinity, read.reply.at);
     if (end !== undefined)
       return [told`Before that, ${ended(evidence, node, end)}.`.with(inOrder(end, read.reply))];
@@ -71,7 +71,7 @@ function tellFinalReads(evidence: Evidence): Passage {
   const answered = new Set(finals.map(({ node }) => node));
   if (answered.size < 2) return [];
   // A node that has joined later is known by its clients.
-  const { nodes = [] } = detailOf(evidence.history.lab[0], "cluster");
+  const { nodes = [] } = detailOf(evidence.eventLog.lab[0], "cluster");
   const isAll = [...nodes, ...evidence.run.history.flatMap(({ node }) => node ?? [])].every((node) =>
     answered.has(node),
   );

@@ -6,7 +6,7 @@
  */
 import { asNodeId, type NodeId, type TimeMs } from "../../ids.ts";
 import { labLane, type RecordedEvent } from "../event.ts";
-import { type History, lowerBound, programOrder } from "../history.ts";
+import { type EventLog, lowerBound, programOrder } from "../event-log.ts";
 import { fieldOf } from "../typed.ts";
 
 /** "maybe": the body was not recorded whole, or has the value in a doubtful field. */
@@ -52,7 +52,7 @@ export const endsProcess = ({ node, name }: RecordedEvent): boolean =>
 
 /** `events`: in the order of time. Only messages to nodes without the value are read, so bodies cost little. */
 export function spreadOf(
-  history: History,
+  eventLog: EventLog,
   events: readonly RecordedEvent[],
   origin: RecordedEvent,
   { carries = () => "yes", until = Infinity, from: asked = origin.node, forgets = true }: SpreadOptions = {},
@@ -60,7 +60,7 @@ export function spreadOf(
   const first: Holding = { node: asNodeId(asked), since: origin, via: null, end: null };
   const [holdings, attempts] = [[first], [] as Attempt[]];
   const holders = new Map<unknown, Holding>([[asked, first]]);
-  const lastEnd = history.lab.findLast((event) => endsProcess(event) && event.at <= until)?.at ?? -Infinity;
+  const lastEnd = eventLog.lab.findLast((event) => endsProcess(event) && event.at <= until)?.at ?? -Infinity;
   const holdingAt = (send: RecordedEvent) =>
     holdings.findLast(
       ({ node, since }) =>
@@ -70,13 +70,13 @@ export function spreadOf(
     );
   for (let index = lowerBound(events, ({ at }) => at < origin.at); index < events.length; index++) {
     const event = events[index]!;
-    if (event.at > until || (holders.size >= history.lanes.length && event.at > lastEnd)) break;
+    if (event.at > until || (holders.size >= eventLog.lanes.length && event.at > lastEnd)) break;
     if (event.type === "send" && holders.has(event.node) && !holders.has(event.peer)) {
       const from = holdingAt(event);
       const carrying = from === undefined ? "no" : carries(event);
       if (carrying !== "no") attempts.push({ send: event, from: from!, isSure: carrying === "yes" });
     } else if (event.type === "receive" && !holders.has(event.node)) {
-      const send = history.send(event.message!);
+      const send = eventLog.send(event.message!);
       const from = send && holdingAt(send);
       if (from === undefined || carries(send!) !== "yes") continue;
       holdings.push({ node: event.node, since: event, via: { send: send!, from }, end: null });

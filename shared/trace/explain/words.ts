@@ -6,7 +6,7 @@ import type { Operation } from "../../checks/types.ts";
 import { inShort, isList, isMap, type Value } from "../../checks/value.ts";
 import { listed } from "../../text/listed.ts";
 import type { RecordedEvent } from "../event.ts";
-import { naturalOrder } from "../history.ts";
+import { naturalOrder } from "../event-log.ts";
 
 const namedMax = 5;
 const barLengthMax = 56;

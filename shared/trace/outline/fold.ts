@@ -8,7 +8,7 @@
 import { outlinerFor } from "../../kinds/outliners.ts";
 import { clusterOf, defaultCluster, startsCluster } from "../cluster.ts";
 import { labLane, type RecordedEvent } from "../event.ts";
-import { lowerBound, timeOrder } from "../history.ts";
+import { lowerBound, timeOrder } from "../event-log.ts";
 import { failureOf } from "../imported.ts";
 import { Faults } from "./faults.ts";
 import { Findings } from "./findings.ts";

@@ -1,23 +1,23 @@
 /** The outline of the events in a history. That of a session which is held only in part comes from its index. */
 import { oncePer } from "../../memoise.ts";
 import { firstOfLab } from "../cluster.ts";
-import type { History } from "../history.ts";
+import type { EventLog } from "../event-log.ts";
 import { OutlineFold } from "./fold.ts";
 import { Revisions } from "./revisions.ts";
 import { emptyOutline, type Outline } from "./types.ts";
 
-const followerOf = oncePer((history: History) => {
+const followerOf = oncePer((eventLog: EventLog) => {
   const revisions = new Revisions();
   let fold: OutlineFold | undefined;
   let known = { size: 0, epoch: 0, earlier: 0 };
   return (): Outline => {
-    const { all, size, epoch, earlier } = history;
+    const { all, size, epoch, earlier } = eventLog;
     if (epoch !== known.epoch || earlier !== known.earlier) fold = undefined;
     fold?.take(all.slice(known.size));
     fold?.read();
     known = { size, epoch, earlier };
     if (fold?.isExact !== true) {
-      fold = new OutlineFold(firstOfLab(history) ?? all[0]!, revisions);
+      fold = new OutlineFold(firstOfLab(eventLog) ?? all[0]!, revisions);
       fold.take(all);
     }
     return fold.read().outline;
@@ -25,5 +25,5 @@ const followerOf = oncePer((history: History) => {
 });
 
 /** Costs only what the history has grown by. The same object while nothing in it has changed, and so is each row. */
-export const outlineOf = (history: History): Outline =>
-  history.size === 0 ? emptyOutline : followerOf(history)();
+export const outlineOf = (eventLog: EventLog): Outline =>
+  eventLog.size === 0 ? emptyOutline : followerOf(eventLog)();

@@ -1,6 +1,6 @@
 /** The outline of a session of real processes, whose events arrive lane by lane. */
 import { expect, it, onTestFinished } from "vitest";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { outlineOf } from "../../../shared/trace/outline/outline.ts";
 import { type OutlineUpdate, updated } from "../../../shared/trace/outline/revisions.ts";
 import { emptyOutline } from "../../../shared/trace/outline/types.ts";
@@ -9,7 +9,7 @@ import { eventually, RunningLab } from "./running-lab.ts";
 it("tells what the user did and saw, and the lab's index tells the same", async () => {
   const lab = await RunningLab.start();
   onTestFinished(() => lab.close());
-  const outline = async () => outlineOf(History.of(await lab.recorded()));
+  const outline = async () => outlineOf(EventLog.of(await lab.recorded()));
   expect((await outline()).rows).toEqual([]);
   await lab.call("load.set", { running: true, opsPerSecond: 100 });
   await eventually(async () => expect((await lab.state()).load.ok).toBeGreaterThan(50));

@@ -1,7 +1,7 @@
 /** What a recording says of the network is what the lab says of it, whatever was done in whatever order. */
 import { afterAll, beforeAll, expect, it } from "vitest";
 import type { CommandName, CommandParams } from "../../../shared/contract/contract.ts";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
 import { RunningLab } from "./running-lab.ts";
 
@@ -15,9 +15,9 @@ const step = <Name extends CommandName>(name: Name, params: CommandParams<Name>)
 });
 
 async function expectSame(): Promise<void> {
-  const history = new History();
-  history.append(await lab.recorded());
-  const model = modelAt(history, null);
+  const eventLog = new EventLog();
+  eventLog.append(await lab.recorded());
+  const model = modelAt(eventLog, null);
   const { links, partition } = await lab.state();
   const cut = [...(partition?.cut ?? [])].sort();
   expect([...(model.partition?.cut ?? [])].sort()).toEqual(cut);

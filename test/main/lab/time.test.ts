@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
 import { eventually, RunningLab } from "./running-lab.ts";
 
@@ -12,16 +12,16 @@ it("lab and nodes have one time line, also where the wall clock was set before a
     await lab.call("node.kill", { node: "node-2" });
     await eventually(async () => expect(await lab.acts("exited")).toHaveLength(1));
     const events = await lab.recorded();
-    const history = new History();
-    history.append(events);
-    const [first, last] = [history.lab[0]!.at, history.lab.at(-1)!.at];
+    const eventLog = new EventLog();
+    eventLog.append(events);
+    const [first, last] = [eventLog.lab[0]!.at, eventLog.lab.at(-1)!.at];
     const beside = events.filter(({ at }) => at < first || at > last + 5_000);
     expect(beside, "events of another time").toEqual([]);
     const early = events.filter(
-      ({ type, message, at }) => type === "receive" && at < (history.send(message!)?.at ?? 0),
+      ({ type, message, at }) => type === "receive" && at < (eventLog.send(message!)?.at ?? 0),
     );
     expect(early, "messages that arrive before they are sent").toEqual([]);
-    expect(modelAt(history, null).nodes.get("node-2" as never)?.status).toBe("killed");
+    expect(modelAt(eventLog, null).nodes.get("node-2" as never)?.status).toBe("killed");
   } finally {
     await lab.close();
   }

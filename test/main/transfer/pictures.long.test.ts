@@ -81,7 +81,7 @@ it.each([
   const session = await sessionOf();
   const { words, flaws } = readDiagram(
     [svgPage((await written(session, "svg")) as string)],
-    session.history.lanes,
+    session.eventLog.lanes,
   );
   expect(flaws).toEqual([]);
 

@@ -9,7 +9,7 @@ import type { ExportFormatName, SessionPart } from "../../../shared/contract/tra
 import { blockTypes } from "../../../shared/formats/html-page/blocks.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { faultsAt } from "../../../shared/trace/faults.ts";
-import { lowerBound } from "../../../shared/trace/history.ts";
+import { lowerBound } from "../../../shared/trace/event-log.ts";
 import { recorded } from "../../shared/trace/events.ts";
 import { exportFile, importFile, markup, report, stormRecording } from "./recordings.ts";
 
@@ -28,11 +28,11 @@ const thereAndBack = async (format: ExportFormatName, part?: SessionPart) =>
 
 /** For each kept event of each lane: how many kept events of each lane happened before it. That is the whole order. */
 function orderOf(
-  { history, causality }: typeof original,
+  { eventLog, causality }: typeof original,
   isKept: (event: RecordedEvent) => boolean,
 ): number[][][] {
-  const lanes = original.history.lanes.map((node) =>
-    history.lane(node).filter((event) => event.clock !== null && isKept(event)),
+  const lanes = original.eventLog.lanes.map((node) =>
+    eventLog.lane(node).filter((event) => event.clock !== null && isKept(event)),
   );
   return lanes.map((own) =>
     own.map(({ id }) =>
@@ -49,7 +49,7 @@ it.each(["session", "html", "jsonl", "otel", "shiviz"] as const)(
     expect(order.flat().length).toBeGreaterThan(300);
     expect(orderOf(recorded(back.events), () => true)).toEqual(order);
     if (format === "shiviz") return;
-    expect(back.events).toEqual(original.history.all);
+    expect(back.events).toEqual(original.eventLog.all);
     expect(back.meta.note).toBeUndefined();
   },
 );
@@ -63,7 +63,7 @@ it.each(["session", "html"] as const)(
   "a part in %s keeps its name, its notes and the faults",
   async (format) => {
     const [note] = recording.annotations.notes;
-    const noted = original.history.event(note!.event!)!;
+    const noted = original.eventLog.event(note!.event!)!;
     const { events, annotations, meta } = await thereAndBack(format, { request: noted.request });
     const again = events[annotations.notes[0]!.event! - 1]!;
     expect({ ...again, id: noted.id }).toEqual(noted);
@@ -72,8 +72,8 @@ it.each(["session", "html"] as const)(
       name: markup,
       note: expect.stringContaining(`It holds only ${events.length} of`),
     });
-    expect(faultsAt(original.history, noted)).not.toEqual([]);
-    expect(faultsAt(recorded(events).history, again)).toEqual(faultsAt(original.history, noted));
+    expect(faultsAt(original.eventLog, noted)).not.toEqual([]);
+    expect(faultsAt(recorded(events).eventLog, again)).toEqual(faultsAt(original.eventLog, noted));
   },
 );
 

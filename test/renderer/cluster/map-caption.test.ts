@@ -10,8 +10,8 @@ it("leaves out the sides where they would be cut", async () => {
   const [lab, key] = [new DrivenLab("slow"), asKey("order:2026:10492")];
   await lab.call("cluster.new", { nodes: 5, preset: "lab" });
   await lab.call("data.put", { node: "node-2", key, value: "paid" });
-  const { history } = recorded(lab.recorded());
-  const shown = shownKey(history, modelAt(history, history.last), null, { key, isStrong: false });
+  const { eventLog } = recorded(lab.recorded());
+  const shown = shownKey(eventLog, modelAt(eventLog, eventLog.last), null, { key, isStrong: false });
   const sides = [
     ["node-1", "node-2", "node-3"],
     ["node-4", "node-5"],

@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
 import { describeNode, factsOf } from "../../../renderer/cluster/node-facts.ts";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
 import { DrivenLab } from "../../shared/lab/simulated/driven-lab.ts";
 
 it("marks a leader that was replaced, until it learns of that", async () => {
   const [lab, node] = [new DrivenLab("slow"), "node-1"];
-  const said = () => describeNode(factsOf(modelAt(History.of(lab.recorded()), null), [], new Map())[0]!);
+  const said = () => describeNode(factsOf(modelAt(EventLog.of(lab.recorded()), null), [], new Map())[0]!);
   await lab.call("cluster.new", { nodes: 3, preset: "lab" });
   await lab.call("data.put", { node, key: "lock", value: "ada", consistency: "strong" });
   await lab.pass(10_000);

@@ -21,9 +21,9 @@ describe("what a node holds, in a few words", () => {
   write("A", "red", ["A:1"]);
   write("C", "blue", ["C:1"]);
   trace.local("D", "hint-kept", { key: k, detail: { target: "B", dots: ["A:1"] } });
-  const { history } = recorded(trace.events);
+  const { eventLog } = recorded(trace.events);
   const owners = [a, b, c];
-  const copies = dottedCopiesAt(history, k, null, owners);
+  const copies = dottedCopiesAt(eventLog, k, null, owners);
 
   it("is each version, nothing where an owner lacks all, and what is kept for another", () => {
     expect(chipsOf(a, copies, owners)).toEqual([{ kind: "value", text: "red", tone: "value-1" }]);
@@ -46,11 +46,11 @@ describe("what a node holds, in a few words", () => {
   it("names siblings side by side, a deletion as one, and counts more than three", () => {
     write("A", "green", ["A:1", "A:2"]);
     write("C", null, ["C:2"]);
-    const after = dottedCopiesAt(recorded(trace.events).history, k, null, owners);
+    const after = dottedCopiesAt(recorded(trace.events).eventLog, k, null, owners);
     expect(chipsOf(a, after, owners).map(({ text }) => text)).toEqual(["red", "green"]);
     expect(chipsOf(c, after, owners)).toMatchObject([{ kind: "deleted", text: "deleted" }]);
     for (const dot of ["A:3", "A:4"]) write("A", "x", ["A:1", "A:2", "A:3", "A:4"], dot);
-    const many = dottedCopiesAt(recorded(trace.events).history, k, null, owners);
+    const many = dottedCopiesAt(recorded(trace.events).eventLog, k, null, owners);
     expect(chipsOf(a, many, owners)).toMatchObject([{ kind: "count", text: "4 values" }]);
   });
 
@@ -58,13 +58,13 @@ describe("what a node holds, in a few words", () => {
     const request = { key: k, op: "put", request: asRequestId("long") } as const;
     trace.local("B", "request", { ...request, detail: { digest: "Once upon… 3f2a" } });
     trace.local("B", "stored", { ...request, detail: { dot: "B:8", dots: ["B:8"], siblings: 1 } });
-    const later = dottedCopiesAt(recorded(trace.events).history, k, null, owners);
+    const later = dottedCopiesAt(recorded(trace.events).eventLog, k, null, owners);
     expect(chipsOf(b, later, owners)).toMatchObject([{ text: "Once upon… 3f2a" }]);
   });
 
   it("shows an empty value as the timeline does", () => {
     write("B", "", ["B:9"]);
-    const later = dottedCopiesAt(recorded(trace.events).history, k, null, owners);
+    const later = dottedCopiesAt(recorded(trace.events).eventLog, k, null, owners);
     expect(chipsOf(b, later, owners)).toMatchObject([{ text: "“”" }]);
   });
 });

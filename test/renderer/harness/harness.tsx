@@ -15,7 +15,7 @@ import { LinkMatrix } from "../../../renderer/cluster/link-matrix.tsx";
 import { Members } from "../../../renderer/cluster/members.tsx";
 import { Statistics } from "../../../renderer/cluster/statistics.tsx";
 import { LabBar } from "../../../renderer/controls/lab-bar.tsx";
-import { EventLog } from "../../../renderer/data/event-log.tsx";
+import { EventLogView } from "../../../renderer/data/event-log.tsx";
 import { KeysView } from "../../../renderer/kinds/store/key/keys-view.tsx";
 import { RingView } from "../../../renderer/kinds/store/ring/ring-view.tsx";
 import { StoragePanel } from "../../../renderer/storage/storage-panel.tsx";
@@ -24,7 +24,7 @@ import type { DataAnswer, LabConnection } from "../../../shared/contract/contrac
 import { LabError } from "../../../shared/contract/errors.ts";
 import { type FileDamage, storageDefaults } from "../../../shared/contract/storage.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import styles from "./harness.module.css";
 import { sampleStorage } from "./sample-storage.ts";
 import { sampleSession } from "./sample.ts";
@@ -41,7 +41,7 @@ const panels: Readonly<Record<string, FunctionComponent<{ readonly isLarge?: boo
       <KeysView />
     </>
   ),
-  log: EventLog,
+  log: EventLogView,
   storage: StoragePanel,
 };
 
@@ -61,8 +61,8 @@ harness.lab = labStore;
 const query = new URLSearchParams(location.search);
 const count = Number(query.get("nodes") ?? 5);
 const sample = sampleSession(count, !query.has("calm"), Number(query.get("seconds") ?? 40));
-const history = new History();
-if (!query.has("empty")) history.append(sample.events);
+const eventLog = new EventLog();
+if (!query.has("empty")) eventLog.append(sample.events);
 
 const counts = { sent: 0, blocked: 0, lost: 0, duplicated: 0, delayed: 0, reordered: 0 };
 const resting = { blocked: false, latency: null, loss: 0, duplicate: 0, reorder: 0 };
@@ -71,7 +71,7 @@ const session = {
   name: "Sample",
   path: "",
   createdAt: sample.now,
-  events: history.size,
+  events: eventLog.size,
   bytes: 0,
   recording: true,
 };
@@ -125,9 +125,9 @@ document.documentElement.dataset["theme"] = query.get("theme") ?? "light";
 labStore.setState({
   connection,
   connected: "open",
-  history,
-  causality: new Causality(history),
-  historyVersion: history.version,
+  eventLog,
+  causality: new Causality(eventLog),
+  historyVersion: eventLog.version,
   mode: query.has("recorded") ? { kind: "recorded", session } : { kind: "live" },
   lab: {
     pace: "real",

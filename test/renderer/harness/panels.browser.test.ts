@@ -157,8 +157,8 @@ describe("cluster map", () => {
     const cut = page.getByText("nodes 4, 5 cut off");
     await cut.waitFor();
     await page.evaluate(() => {
-      const { history, setCursor } = (window as unknown as HarnessWindow).lab.getState();
-      setCursor(history.first + 1_000);
+      const { eventLog, setCursor } = (window as unknown as HarnessWindow).lab.getState();
+      setCursor(eventLog.first + 1_000);
     });
     await cut.waitFor({ state: "detached" });
     expect(await page.locator("[data-link]").count()).toBe(10);

@@ -16,9 +16,9 @@ it.each(["keep", "lose", "wipe"] as const)(
     await lab.call("node.restart", { node, clock: way === "lose" ? way : "keep" });
     await lab.pass(100);
     const events = lab.recorded();
-    const history = historyOf({ events });
+    const eventLog = historyOf({ events });
     const starts = events.filter((event) => event.node === node && event.name === "start");
-    const [first, second] = starts.map((start) => restartOf(history, start));
+    const [first, second] = starts.map((start) => restartOf(eventLog, start));
     expect(first).toBeNull();
     expect(second!.before).toEqual(before);
     expect(second!.after).toEqual(way === "keep" ? starts[1]!.clock : { [node]: 1 });

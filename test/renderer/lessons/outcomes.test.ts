@@ -16,12 +16,12 @@ async function opened(id: Lesson["id"], cluster: CommandParams<"cluster.new"> = 
   const lab = new DrivenLab("slow");
   await lab.call("cluster.new", { nodes: 5, load: 0, ...cluster });
   labStore.setState(emptyHistory());
-  const { history } = labStore.getState();
+  const { eventLog } = labStore.getState();
   const connection = { call: lab.send.bind(lab) } as LabConnection;
   labStore.setState({ connection });
   async function beat(): Promise<void> {
     await lab.pass(beatMs);
-    history.append(lab.recorded().slice(history.size));
+    eventLog.append(lab.recorded().slice(eventLog.size));
     labStore.setState({ lab: lab.state() as LabState });
     vi.advanceTimersByTime(beatMs);
   }

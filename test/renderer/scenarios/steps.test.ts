@@ -5,14 +5,14 @@ import { pointTo, usePointed } from "../../../renderer/base/pointed.ts";
 import { labStore, selectedId } from "../../../renderer/base/store.ts";
 import { showBeginning, showNeighbourStep } from "../../../renderer/scenarios/steps.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { eventOf } from "../fake-lab.ts";
 
 const step = (id: number, at: number, detail: Detail = {}) =>
   eventOf(id, { node: labLane, op: "lab", name: "step", at, detail });
 
 function open(events: readonly RecordedEvent[]): void {
-  labStore.setState({ history: History.of([eventOf(1, { at: 0 }), ...events]) });
+  labStore.setState({ eventLog: EventLog.of([eventOf(1, { at: 0 }), ...events]) });
   showBeginning();
 }
 

@@ -36,7 +36,7 @@ it("finds nothing for an empty search or words that do not occur", () => {
 });
 
 const soon = (check: () => void) => vi.waitFor(check, { timeout: 60_000, interval: 1 });
-const shown = () => labStore.getState().history.size;
+const shown = () => labStore.getState().eventLog.size;
 const selected = () => {
   const { selection } = labStore.getState();
   return selection?.kind === "event" ? selection.id : null;

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { BeliefIndex } from "../../../renderer/timeline/belief-index.ts";
 import { asNodeId } from "../../../shared/ids.ts";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { TraceBuilder } from "../../shared/trace/events.ts";
 
 const [a, b] = [asNodeId("A"), asNodeId("B")];
@@ -15,16 +15,16 @@ it("a belief ends with the process that had it, also where its last words are to
   trace.local("A", "member", believes("alive"));
   const last = trace.local("A", "member", believes("dead"));
   const kill = trace.lab("kill", { node: "A", pid: 1 });
-  const history = new History();
-  const index = new BeliefIndex(history);
+  const eventLog = new EventLog();
+  const index = new BeliefIndex(eventLog);
   const told = [trace.events[0]!, kill, last].map((event, place) => ({ ...event, id: place + 1 }));
   for (const event of told) {
-    history.append([event]);
+    eventLog.append([event]);
     index.of(b, a);
   }
   expect(index.of(b, a).map(({ status }) => status)).toEqual(["alive", "dead", null]);
   trace.restart("A", "keep");
   const again = trace.local("A", "member", believes("alive"));
-  history.append([{ ...again, id: 9 }]);
+  eventLog.append([{ ...again, id: 9 }]);
   expect(index.of(b, a).map(({ status }) => status)).toEqual(["alive", "dead", null, "alive"]);
 });

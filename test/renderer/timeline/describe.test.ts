@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { sentenceOf } from "../../../shared/trace/sentences.ts";
 import { BeliefIndex } from "../../../renderer/timeline/belief-index.ts";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { TraceBuilder } from "../../shared/trace/events.ts";
 
 describe("events in words", () => {
@@ -34,9 +34,9 @@ describe("events in words", () => {
       detail: { module: "bank", reducer: "transfer", ok: false, error: "too poor" },
     });
     trace.local("A", "compaction");
-    const history = new History();
-    history.append(trace.events);
-    expect(trace.events.map((event) => sentenceOf(event, history))).toEqual([
+    const eventLog = new EventLog();
+    eventLog.append(trace.events);
+    expect(trace.events.map((event) => sentenceOf(event, eventLog))).toEqual([
       "A client asked A to put user:1, which it coordinates itself.",
       "A sent REPLICATE for key user:1 to B.",
       "B received REPLICATE for key user:1 from A, 12.4 ms after it was sent.",
@@ -72,14 +72,14 @@ describe("beliefs over time", () => {
     const suspect = trace.local("A", "member", member("suspect"));
     const dead = trace.local("A", "member", member("dead"));
     trace.local("A", "member", member("gone astray"));
-    const history = new History();
-    const beliefs = new BeliefIndex(history);
-    history.append([trace.events[0]!, { ...dead, id: 2 }]);
+    const eventLog = new EventLog();
+    const beliefs = new BeliefIndex(eventLog);
+    eventLog.append([trace.events[0]!, { ...dead, id: 2 }]);
     expect(beliefs.of(asNodeId("B"), asNodeId("A")).map((change) => change.status)).toEqual([
       "alive",
       "dead",
     ]);
-    history.append([{ ...suspect, id: 3 }, trace.events[3]!]);
+    eventLog.append([{ ...suspect, id: 3 }, trace.events[3]!]);
     expect(beliefs.of(asNodeId("B"), asNodeId("A")).map((change) => change.status)).toEqual([
       "alive",
       "suspect",

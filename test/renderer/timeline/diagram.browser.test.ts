@@ -71,14 +71,14 @@ const selected = async (page: Page) => {
 
 const nodeOfSelected = (page: Page) =>
   page.evaluate(() => {
-    const { history, selection } = window.harness;
-    return selection?.kind === "event" ? history.event(selection.id)?.node : undefined;
+    const { eventLog, selection } = window.harness;
+    return selection?.kind === "event" ? eventLog.event(selection.id)?.node : undefined;
   });
 
 /** Where things are, by the same rules as the diagram's. */
 async function placesOf(page: Page) {
   const box = (await page.locator(plot).boundingBox())!;
-  const lanes = await page.evaluate(() => [...window.harness.history.lanes]);
+  const lanes = await page.evaluate(() => [...window.harness.eventLog.lanes]);
   const layout = layoutLanes(lanes, { width: box.width, height: box.height, em: 13, scroll: 0 });
   const laneY = (node: string) => box.y + layout.rows.find((row) => row.node === node)!.y;
   const middle = Math.round(box.x + layout.gutter + (box.width - layout.gutter) / 2);
@@ -98,14 +98,14 @@ const overlayInk = (page: Page) =>
 /** An early receive, selected and brought to the middle, near enough to stand alone. */
 async function centred(page: Page) {
   const found = await page.evaluate(() => {
-    const { history, select, timeline } = window.harness;
-    const event = history.all.find((each) => each.name === "REPLICATE" && each.type === "receive")!;
+    const { eventLog, select, timeline } = window.harness;
+    const event = eventLog.all.find((each) => each.name === "REPLICATE" && each.type === "receive")!;
     select({ kind: "event", id: event.id });
     timeline.current!.centreOn(event.id);
     return {
       id: event.id,
       node: event.node,
-      send: history.send(event.message!)!.id,
+      send: eventLog.send(event.message!)!.id,
     };
   });
   await expect.poll(() => selected(page)).toBe(found.id);
@@ -304,10 +304,10 @@ describe("the diagram in a browser", () => {
 
   it("keeps up with a live session, follows it until it is panned, and says when all is drawn", async () => {
     const page = await open("session=0&live=1");
-    const before = await page.evaluate(() => window.harness.history.size);
+    const before = await page.evaluate(() => window.harness.eventLog.size);
     await page.evaluate(() => window.harness.stream(500, 1));
     await idle(page);
-    await expect.poll(() => page.evaluate(() => window.harness.history.size)).toBeGreaterThan(before + 400);
+    await expect.poll(() => page.evaluate(() => window.harness.eventLog.size)).toBeGreaterThan(before + 400);
     await expect.poll(() => page.evaluate(() => window.harness.follow)).toBe(true);
     const { middle, laneY } = await placesOf(page);
     await page.mouse.move(middle, laneY("node-2"));
@@ -326,7 +326,7 @@ describe("the diagram in a browser", () => {
     // As text: the type of what crosses into the page is otherwise worked out over all of Json.
     await page.evaluate(
       ([all, id]) => {
-        window.harness.history.append(JSON.parse(all) as RecordedEvent[]);
+        window.harness.eventLog.append(JSON.parse(all) as RecordedEvent[]);
         window.harness.timeline.current!.centreOn(Number(id));
       },
       [JSON.stringify(events), String(wanted.id)] as const,
@@ -343,7 +343,7 @@ describe("the diagram in a browser", () => {
     const page = await open("session=empty");
     for (const part of [events.slice(0, 100), events.slice(100)]) {
       await page.evaluate(
-        (all) => window.harness.history.append(JSON.parse(all) as RecordedEvent[]),
+        (all) => window.harness.eventLog.append(JSON.parse(all) as RecordedEvent[]),
         JSON.stringify(part),
       );
       await idle(page);
@@ -397,15 +397,15 @@ describe("the diagram in a browser", () => {
   it("draws a hundred thousand events, and any of them by itself", async () => {
     const page = await open("session=100000");
     const id = await page.evaluate(() => {
-      const { history, select, timeline } = window.harness;
-      const event = history.all.findLast((each) => each.type === "receive" && each.op === "put")!;
+      const { eventLog, select, timeline } = window.harness;
+      const event = eventLog.all.findLast((each) => each.type === "receive" && each.op === "put")!;
       select({ kind: "event", id: event.id });
       timeline.current!.centreOn(event.id);
       return event.id;
     });
     await idle(page);
     const { laneY, middle } = await placesOf(page);
-    const node = await page.evaluate((wanted) => window.harness.history.event(wanted)!.node, id);
+    const node = await page.evaluate((wanted) => window.harness.eventLog.event(wanted)!.node, id);
     await page.evaluate(() => window.harness.select(null));
     await expect.poll(() => selected(page)).toBeNull();
     await page.mouse.click(middle, laneY(node));
@@ -416,8 +416,8 @@ describe("the diagram in a browser", () => {
   it("shows the selected event even when the filter hides its kind", async () => {
     const page = await open("session=story");
     await page.evaluate(() => {
-      const { history, select, timeline } = window.harness;
-      const ping = history.all.find((each) => each.op === "membership" && each.type === "local")!;
+      const { eventLog, select, timeline } = window.harness;
+      const ping = eventLog.all.find((each) => each.op === "membership" && each.type === "local")!;
       select({ kind: "event", id: ping.id });
       timeline.current!.centreOn(ping.id);
     });
@@ -459,7 +459,7 @@ async function showing(story: (trace: TraceBuilder) => void, spanMs: number): Pr
   story(trace);
   const page = await open("session=empty");
   await page.evaluate(
-    (events) => window.harness.history.append(JSON.parse(events)),
+    (events) => window.harness.eventLog.append(JSON.parse(events)),
     JSON.stringify(trace.events),
   );
   await idle(page);

@@ -5,25 +5,25 @@ import { Thinning } from "../../../renderer/timeline/thinning.ts";
 import { Track, Tracks } from "../../../renderer/timeline/lanes/tracks.ts";
 import { asNodeId } from "../../../shared/ids.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { IdleTime } from "../../../shared/trace/waits.ts";
 import { eventOf } from "../fake-lab.ts";
 
 it("folds the same idle time in whatever order the events arrive, and places them by it", () => {
   fc.assert(
     fc.property(fc.array(fc.nat(150)), (times) => {
-      const history = new History();
-      const idle = new IdleTime(history, () => true);
-      const tracks = new Tracks(history, new Causality(history));
+      const eventLog = new EventLog();
+      const idle = new IdleTime(eventLog, () => true);
+      const tracks = new Tracks(eventLog, new Causality(eventLog));
       for (const [index, at] of times.entries()) {
-        history.append([eventOf(index + 1, { at, node: asNodeId(`n${index}`) })]);
+        eventLog.append([eventOf(index + 1, { at, node: asNodeId(`n${index}`) })]);
         tracks.sync({ membership: true }, 1);
         tracks.scale = idle.scale;
       }
       const sorted = times.toSorted((a, b) => a - b);
       const gaps = sorted.slice(1).map((to, index) => ({ from: sorted[index]!, to }));
       expect(idle.scale.waits).toMatchObject(gaps.filter(({ from, to }) => to - from > 6));
-      for (const event of history.all) expect(tracks.xOf(event)).toBe(idle.scale.placeOf(event.at));
+      for (const event of eventLog.all) expect(tracks.xOf(event)).toBe(idle.scale.placeOf(event.at));
     }),
   );
 });

@@ -11,11 +11,11 @@ import type { AxisKind, TimelineHandle, TimelineSelection } from "../../../rende
 import { useTokens } from "../../../renderer/timeline/paint/use-tokens.ts";
 import { asMessageId } from "../../../shared/ids.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { noise, story } from "./synthetic.ts";
 
 export interface Harness {
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly causality: Causality;
   readonly timeline: { current: TimelineHandle | null };
   selection: TimelineSelection | null;
@@ -38,13 +38,13 @@ declare global {
 }
 
 const options = new URLSearchParams(location.search);
-const history = new History();
-const causality = new Causality(history);
+const eventLog = new EventLog();
+const causality = new Causality(eventLog);
 const timeline = createRef<TimelineHandle>();
 const kind = options.get("session");
 const isLive = options.get("live") === "1";
-if (kind === "story") history.append(story());
-else if (kind !== null && kind !== "empty") history.append(noise(Number(kind), 1_000));
+if (kind === "story") eventLog.append(story());
+else if (kind !== null && kind !== "empty") eventLog.append(noise(Number(kind), 1_000));
 document.documentElement.dataset["theme"] = options.get("theme") ?? "light";
 document.documentElement.style.height = "100%";
 
@@ -60,7 +60,7 @@ function Page() {
   const tokens = useTokens();
   const [menus] = useState<unknown[]>([]);
   const state: Harness = {
-    history,
+    eventLog,
     causality,
     timeline,
     selection,
@@ -77,12 +77,12 @@ function Page() {
   useEffect(() => {
     window.harness = state;
   });
-  const event = selection?.kind === "event" ? history.event(selection.id) : undefined;
+  const event = selection?.kind === "event" ? eventLog.event(selection.id) : undefined;
   return (
     <div style={{ display: "grid", gridTemplateColumns: "minmax(0, 1fr) 280px", height: "100vh" }}>
       <Diagram
         ref={timeline}
-        history={history}
+        eventLog={eventLog}
         causality={causality}
         tokens={tokens}
         live={isLive}
@@ -102,10 +102,10 @@ function Page() {
       >
         {event !== undefined && (
           <article aria-label="Selected event">
-            <EventHeader event={event} history={history} causality={causality} />
+            <EventHeader event={event} eventLog={eventLog} causality={causality} />
             <EventDetails
               event={event}
-              history={history}
+              eventLog={eventLog}
               causality={causality}
               onSelectEvent={(id) => setSelection({ kind: "event", id })}
               onSelectKey={(key) => setSelection({ kind: "key", key })}
@@ -119,7 +119,7 @@ function Page() {
 }
 
 function stream(perSecond: number, seconds: number): Promise<number[]> {
-  const base = history.all.at(-1)?.id ?? 0;
+  const base = eventLog.all.at(-1)?.id ?? 0;
   // A later life of every node, with messages of its own.
   const events = noise(perSecond * seconds, perSecond, Date.now()).map((event) => ({
     ...event,
@@ -137,7 +137,7 @@ function stream(perSecond: number, seconds: number): Promise<number[]> {
       before = time;
       const due = events.findIndex((event) => event.at > events[0]!.at + (performance.now() - started));
       const end = due === -1 ? events.length : due;
-      history.append(events.slice(sent, end));
+      eventLog.append(events.slice(sent, end));
       sent = end;
       if (sent < events.length) requestAnimationFrame(frame);
       else resolve(frames.slice(1));

@@ -3,7 +3,7 @@ import { sentenceOf } from "../../../shared/trace/sentences.ts";
 import { shortName, stampOf } from "../../../renderer/timeline/paint/paint-labels.ts";
 import { asKey } from "../../../shared/ids.ts";
 import type { Detail, RecordedEvent } from "../../../shared/trace/event.ts";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { TraceBuilder } from "../../shared/trace/events.ts";
 
 function told(name: string, detail: Record<string, string | number | Record<string, number>>): RecordedEvent {
@@ -12,7 +12,7 @@ function told(name: string, detail: Record<string, string | number | Record<stri
   return trace.events.at(-1)!;
 }
 
-const sentence = (event: RecordedEvent) => sentenceOf(event, new History());
+const sentence = (event: RecordedEvent) => sentenceOf(event, new EventLog());
 
 describe("the words beside an event", () => {
   it("say what the application said, and the number it gave out", () => {

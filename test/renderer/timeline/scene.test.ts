@@ -11,7 +11,7 @@ import { asKey, asNodeId } from "../../../shared/ids.ts";
 import { bands } from "../../../shared/trace/bands.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { TraceBuilder } from "../../shared/trace/events.ts";
 import { noise } from "./synthetic.ts";
 
@@ -22,33 +22,33 @@ interface Options {
 }
 
 function stage(events: readonly RecordedEvent[], { view, selection, axis = 1 }: Options = {}) {
-  const history = new History();
-  history.append(events);
-  const causality = new Causality(history);
-  const tracks = new Tracks(history, causality);
+  const eventLog = new EventLog();
+  eventLog.append(events);
+  const causality = new Causality(eventLog);
+  const tracks = new Tracks(eventLog, causality);
   tracks.sync({ membership: true }, axis);
-  const lasting = bands(history);
-  const groups = partitionIn(lasting, history.first, history.last)?.groups ?? null;
-  const layout = layoutLanes(orderLanes(history.lanes, groups), {
+  const lasting = bands(eventLog);
+  const groups = partitionIn(lasting, eventLog.first, eventLog.last)?.groups ?? null;
+  const layout = layoutLanes(orderLanes(eventLog.lanes, groups), {
     width: 1_000,
     height: 600,
     em: 13,
     scroll: 0,
   });
   const scene = sceneOf({
-    history,
+    eventLog,
     causality,
     tracks,
     bands: lasting,
     layout,
-    view: view ?? { from: history.first - 5, to: history.last + 5 },
-    now: history.last + 1_000,
+    view: view ?? { from: eventLog.first - 5, to: eventLog.last + 5 },
+    now: eventLog.last + 1_000,
     radius: 5,
     selection: selection ?? null,
     matches: new Set([2]),
     isWarned: (event) => causality.mismatch(event.id) !== null,
   });
-  return { history, causality, tracks, layout, scene };
+  return { eventLog, causality, tracks, layout, scene };
 }
 
 /** A and B on one side, C on the other; messages that arrive, arrive twice, die at the cut, and never end. */
@@ -260,8 +260,8 @@ describe("the pointer", () => {
 
 describe("stepping", () => {
   const trace = messages();
-  const { history, causality, tracks, layout } = stage(trace.events);
-  const paths = { history, causality, tracks };
+  const { eventLog, causality, tracks, layout } = stage(trace.events);
+  const paths = { eventLog, causality, tracks };
   const named = (message: string, type: string) =>
     trace.events.find((event) => event.message === message && event.type === type)!.id;
 
@@ -280,18 +280,18 @@ describe("stepping", () => {
     const lanes = layout.rows.map((row) => row.node);
     expect(lanes).toEqual(["A", "C", "B"]);
     const send = named("arrives", "send");
-    expect(history.event(besideOf(paths, lanes, send, 1)!)?.node).toBe("C");
+    expect(eventLog.event(besideOf(paths, lanes, send, 1)!)?.node).toBe("C");
     expect(besideOf(paths, lanes, send, -1)).toBeNull();
   });
 
   it("goes near enough to see what an event is part of", () => {
-    const send = history.event(named("arrives", "send"))!;
-    const act = history.lab[0]!;
+    const send = eventLog.event(named("arrives", "send"))!;
+    const act = eventLog.lab[0]!;
     const around = viewAround(paths, act, 0.5);
     for (const track of tracks.all())
       expect(track.xs.slice(0, track.placed).some((x) => x >= around.from && x <= around.to)).toBe(true);
     const view = viewAround(paths, send, 0.5);
-    const receive = history.event(named("arrives", "receive"))!;
+    const receive = eventLog.event(named("arrives", "receive"))!;
     expect(view.from).toBeLessThan(send.at);
     expect(view.to).toBeGreaterThan(receive.at);
     expect(view.to - view.from).toBeLessThan(20);

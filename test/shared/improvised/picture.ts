@@ -8,7 +8,7 @@ import { latest, momentOf, type View } from "../../../shared/pictures/story/pict
 import { scopeOf } from "../../../shared/pictures/story/scope.ts";
 import { storyOf } from "../../../shared/pictures/story/story.ts";
 import { labLane } from "../../../shared/trace/event.ts";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { outlineOf } from "../../../shared/trace/outline/outline.ts";
 import type { OutlineRow } from "../../../shared/trace/outline/types.ts";
 import { measure } from "./labels/measure.ts";
@@ -20,23 +20,23 @@ export interface RowPicture extends Scene {
   readonly given: Given;
 }
 
-export const historyOf = oncePer(({ events }: Pick<Session, "events">): History => {
-  const history = new History();
-  history.append(events);
-  return history;
+export const historyOf = oncePer(({ events }: Pick<Session, "events">): EventLog => {
+  const eventLog = new EventLog();
+  eventLog.append(events);
+  return eventLog;
 });
 
-export function pictureOfRow(history: History, row: OutlineRow): RowPicture {
+export function pictureOfRow(eventLog: EventLog, row: OutlineRow): RowPicture {
   const { span } = row.subject;
   const view: View = span === null ? latest : { kind: "span", ...span };
-  const chosen = choose(history, {
-    ...scopeOf(history, row.subject),
+  const chosen = choose(eventLog, {
+    ...scopeOf(eventLog, row.subject),
     until: span?.to ?? null,
     around: momentOf(view),
-    also: row.events.filter((id) => history.event(id)?.node !== labLane),
+    also: row.events.filter((id) => eventLog.event(id)?.node !== labLane),
   });
   const given: Given = {
-    story: storyOf(history, { ...chosen, countsHeld: "ended" }),
+    story: storyOf(eventLog, { ...chosen, countsHeld: "ended" }),
     view,
     size: { width: 1050, height: 330, em: 13 },
     measure,
@@ -55,12 +55,12 @@ export function pictureOfRow(history: History, row: OutlineRow): RowPicture {
 const sampleSize = 2;
 
 export const picturesOf = oncePer((session: Pick<Session, "seed" | "events">): readonly RowPicture[] => {
-  const [history, draw] = [historyOf(session), drawFrom(session.seed)];
+  const [eventLog, draw] = [historyOf(session), drawFrom(session.seed)];
   const sampleOf = ({ rows = [] }: OutlineRow): OutlineRow[] =>
     [...Map.groupBy(rows, ({ status }) => status === "failed").values()].flatMap((alike) =>
       draw.shuffled(alike).slice(0, sampleSize),
     );
-  return outlineOf(history)
+  return outlineOf(eventLog)
     .rows.flatMap((row) => [row, ...sampleOf(row)])
-    .map((row) => pictureOfRow(history, row));
+    .map((row) => pictureOfRow(eventLog, row));
 });

@@ -7,13 +7,13 @@ import { pageOfText, textOfPage } from "../../../shared/report/page-data.ts";
 import { runPage, runReport } from "../../../shared/report/run.ts";
 import { judge } from "../../../shared/scenario/expectations/judge.ts";
 import { parseLesson } from "../../../shared/scenario/parse.ts";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { pathOf, recordedLessons, textOf } from "../../assets/scenarios.ts";
 
 it.each(recordedLessons)("%s: the proof's bars are its operations, on the clock of the timeline", (file) => {
   const { scenario } = parseLesson(textOf(file), file);
   const recorded = recordingOf(pathOf(file)).runs[0]!;
-  const trace = History.of(recorded.events);
+  const trace = EventLog.of(recorded.events);
   const record = recorded;
   const verdict = judge(scenario, record, { states: 1e6, isTimeUp: () => false });
   const run = {

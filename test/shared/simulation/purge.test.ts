@@ -163,8 +163,8 @@ describe("a node that left for good", () => {
       expect(replicaOf(processOf(lab, name)).keys.get(asKey("k"))!.context).not.toHaveProperty("C");
     }
     expect(lab.get("B", "k")).toMatchObject({ ok: true, values: ["of A"] });
-    const { causality, history } = recorded(lab.events);
-    const wrong = history.all.filter(({ id, node }) => node !== "lab" && causality.mismatch(id) !== null);
+    const { causality, eventLog } = recorded(lab.events);
+    const wrong = eventLog.all.filter(({ id, node }) => node !== "lab" && causality.mismatch(id) !== null);
     expect(wrong).toEqual([]);
   });
 

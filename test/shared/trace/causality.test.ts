@@ -4,7 +4,7 @@ import { compare, format } from "../../../shared/clock/vector-clock.ts";
 import { asMessageId, asNodeId, type NodeId } from "../../../shared/ids.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
-import { History, programOrder } from "../../../shared/trace/history.ts";
+import { EventLog, programOrder } from "../../../shared/trace/event-log.ts";
 import { TraceBuilder } from "./events.ts";
 
 const sorted = (ids: Iterable<number>) => [...ids].sort((a, b) => a - b);
@@ -23,13 +23,13 @@ function lessonOne() {
 }
 
 /** The events inside the future cone of an event, with the losses of their messages. */
-function futureOf(history: History, causality: Causality, id: number): Set<number> {
+function futureOf(eventLog: EventLog, causality: Causality, id: number): Set<number> {
   const future = new Set<number>();
   for (const [node, { firstFuture }] of causality.cone(id)) {
-    const lane = history.lane(node).filter(({ type }) => type !== "lost");
+    const lane = eventLog.lane(node).filter(({ type }) => type !== "lost");
     for (const event of firstFuture === null ? [] : lane.slice(lane.indexOf(firstFuture))) {
       future.add(event.id);
-      const lost = event.type === "send" ? history.lost(event.message!) : undefined;
+      const lost = event.type === "send" ? eventLog.lost(event.message!) : undefined;
       if (lost !== undefined) future.add(lost.id);
     }
   }
@@ -39,9 +39,9 @@ function futureOf(history: History, causality: Causality, id: number): Set<numbe
 
 describe("lesson 1, happened-before", () => {
   const { trace, a, b, c, d, e, f, g } = lessonOne();
-  const history = new History();
-  history.append(trace.events);
-  const causality = new Causality(history);
+  const eventLog = new EventLog();
+  eventLog.append(trace.events);
+  const causality = new Causality(eventLog);
 
   it("computes the seven stamps without looking at any clock", () => {
     const stamps = [a, b, c, d, e, f, g].map((id) => format(causality.truth(id), ["A", "B", "C"]));
@@ -54,7 +54,7 @@ describe("lesson 1, happened-before", () => {
     expect(causality.relation(f, a)).toBe("after");
     expect(causality.relation(f, f)).toBe("same");
     expect(sorted(causality.past(f))).toEqual(sorted([a, b, c, d, e]));
-    expect(sorted(futureOf(history, causality, b))).toEqual(sorted([c, d, f, g]));
+    expect(sorted(futureOf(eventLog, causality, b))).toEqual(sorted([c, d, f, g]));
     expect(causality.counts(d)).toEqual({ past: 3, future: 1, concurrent: 2 });
   });
 
@@ -167,24 +167,24 @@ describe("causality against the definition", () => {
         ([events, shuffled, batch, opened]) => {
           // Ids follow the order of arrival, as the recorder numbers them: late events get late ids.
           const arrivals = shuffled.map((event, index) => ({ ...event, id: index + 1 }));
-          const history = new History();
-          const causality = new Causality(history);
+          const eventLog = new EventLog();
+          const causality = new Causality(eventLog);
           // The present first, then turn by turn what comes and a piece of the past.
           let [start, end] = [opened % arrivals.length, opened % arrivals.length];
-          while (history.size < arrivals.length) {
-            history.append(arrivals.slice(end, end + batch));
+          while (eventLog.size < arrivals.length) {
+            eventLog.append(arrivals.slice(end, end + batch));
             end += batch;
-            if (history.size > 0) causality.depth(history.all[0]!.id);
-            history.append(arrivals.slice(Math.max(0, start - batch), start));
+            if (eventLog.size > 0) causality.depth(eventLog.all[0]!.id);
+            eventLog.append(arrivals.slice(Math.max(0, start - batch), start));
             start = Math.max(0, start - batch);
-            causality.depth(history.all[0]!.id);
+            causality.depth(eventLog.all[0]!.id);
           }
           const past = closure(arrivals);
-          expect(events.length).toBe(history.size);
+          expect(events.length).toBe(eventLog.size);
           for (const a of arrivals) {
             expect(sorted(causality.past(a.id))).toEqual(sorted(past.get(a.id)!));
             const future = arrivals.filter((b) => past.get(b.id)!.has(a.id)).map((b) => b.id);
-            expect(sorted(futureOf(history, causality, a.id))).toEqual(sorted(future));
+            expect(sorted(futureOf(eventLog, causality, a.id))).toEqual(sorted(future));
             for (const b of arrivals) {
               const wanted =
                 a.id === b.id
@@ -205,14 +205,14 @@ describe("causality against the definition", () => {
 
   it("is right after every batch, a receive before its send included", () => {
     const { trace, a, e, f } = lessonOne();
-    const history = new History();
-    const causality = new Causality(history);
+    const eventLog = new EventLog();
+    const causality = new Causality(eventLog);
     const arrival = [f, e, a].map((id) => trace.events[id - 1]!);
     const rest = trace.events.filter((event) => !arrival.includes(event));
     const renumbered = [...arrival, ...rest].map((event, index) => ({ ...event, id: index + 1 }));
-    history.append(renumbered.slice(0, 3));
+    eventLog.append(renumbered.slice(0, 3));
     expect(causality.relation(3, 1)).toBe("concurrent");
-    history.append(renumbered.slice(3));
+    eventLog.append(renumbered.slice(3));
     expect(causality.relation(3, 1)).toBe("before");
     expect(format(causality.truth(1), ["A", "B", "C"])).toBe("⟨2,2,2⟩");
   });
@@ -221,9 +221,9 @@ describe("causality against the definition", () => {
     fc.assert(
       fc.property(stepsOf(30), (steps) => {
         const events = run(steps).events.filter((event) => event.type !== "lost");
-        const history = new History();
-        history.append(events);
-        const causality = new Causality(history);
+        const eventLog = new EventLog();
+        eventLog.append(events);
+        const causality = new Causality(eventLog);
         for (const a of events) {
           for (const b of events) {
             const order = compare(causality.truth(a.id), causality.truth(b.id));
@@ -248,9 +248,9 @@ describe("causality against the definition", () => {
       [3, 1],
       [4, 1],
     ]);
-    const history = new History();
-    history.append(trace.events.map((event) => ({ ...event, seq: seqs.get(event.id)! })));
-    expect(new Causality(history).depth(send.id)).toBeGreaterThan(0);
+    const eventLog = new EventLog();
+    eventLog.append(trace.events.map((event) => ({ ...event, seq: seqs.get(event.id)! })));
+    expect(new Causality(eventLog).depth(send.id)).toBeGreaterThan(0);
   });
 });
 
@@ -268,9 +268,9 @@ describe("belief against truth", () => {
     const after = trace.local("A", "again").id;
     trace.local("A", "third again");
     const fresh = trace.local("A", "fourth").id;
-    const history = new History();
-    history.append(trace.events);
-    const causality = new Causality(history);
+    const eventLog = new EventLog();
+    eventLog.append(trace.events);
+    const causality = new Causality(eventLog);
     const mismatch = causality.mismatch(start);
     expect(mismatch).toMatchObject({ kind: "reused", counter: 1, highest: 3 });
     expect(mismatch?.sentence).toContain("A stamped this event 1");
@@ -284,9 +284,9 @@ describe("belief against truth", () => {
     trace.local("A", "one");
     const start = trace.restart("A", "keep").id;
     stamp(trace, asNodeId("A"), 1_001, start);
-    const history = new History();
-    history.append(trace.events);
-    expect(new Causality(history).mismatch(start)).toBeNull();
+    const eventLog = new EventLog();
+    eventLog.append(trace.events);
+    expect(new Causality(eventLog).mismatch(start)).toBeNull();
   });
 
   it("flags a clock that does not cover the message it has just received", () => {
@@ -295,9 +295,9 @@ describe("belief against truth", () => {
     const send = trace.send("A", "B", "m1").id;
     const receive = trace.receive("B", "m1").id;
     stamp(trace, asNodeId("B"), 1, receive);
-    const history = new History();
-    history.append(trace.events);
-    const mismatch = new Causality(history).mismatch(receive);
+    const eventLog = new EventLog();
+    eventLog.append(trace.events);
+    const mismatch = new Causality(eventLog).mismatch(receive);
     expect(mismatch).toMatchObject({ kind: "behind", cause: send, about: "A", has: 0, needs: 2 });
     expect(mismatch?.sentence).toContain("the message from A told it of 2");
   });
@@ -307,11 +307,11 @@ describe("belief against truth", () => {
     const act = trace.lab("kill", { node: "A", pid: 1 }).id;
     trace.send("A", "B", "m1");
     const lost = trace.lost("m1", "blocked").id;
-    const history = new History();
-    history.append(trace.events);
-    const causality = new Causality(history);
+    const eventLog = new EventLog();
+    eventLog.append(trace.events);
+    const causality = new Causality(eventLog);
     expect([causality.mismatch(act), causality.mismatch(lost)]).toEqual([null, null]);
-    expect(causality.causes(lost)).toEqual([history.send(asMessageId("m1"))!.id]);
+    expect(causality.causes(lost)).toEqual([eventLog.send(asMessageId("m1"))!.id]);
     expect(causality.relation(act, lost)).toBe("concurrent");
   });
 });

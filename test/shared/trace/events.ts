@@ -3,13 +3,13 @@ import { merge, tick, type VectorClock } from "../../../shared/clock/vector-cloc
 import { asMessageId, asNodeId, type MessageId, type NodeId } from "../../../shared/ids.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
 import { labLane, type RecordedEvent, type TraceEvent } from "../../../shared/trace/event.ts";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 
 /** As the lab records them. */
-export function recorded(events: readonly TraceEvent[]): { history: History; causality: Causality } {
-  const history = new History();
-  history.append(events.map((event, index) => ({ ...event, id: index + 1 })));
-  return { history, causality: new Causality(history) };
+export function recorded(events: readonly TraceEvent[]): { eventLog: EventLog; causality: Causality } {
+  const eventLog = new EventLog();
+  eventLog.append(events.map((event, index) => ({ ...event, id: index + 1 })));
+  return { eventLog, causality: new Causality(eventLog) };
 }
 
 export type Extra = Partial<Omit<TraceEvent, "node" | "type">>;

@@ -3,12 +3,12 @@ import { expect, it } from "vitest";
 import { planPartition, type PartitionRequest } from "../../../shared/lab/network/partition.ts";
 import { faultLabel } from "../../../shared/trace/fault-labels.ts";
 import { standingFaults } from "../../../shared/trace/faults.ts";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { recorded, TraceBuilder } from "./events.ts";
 
 const five = ["node-1", "node-2", "node-3", "node-4", "node-5"];
 const labelsOf = ({ events }: TraceBuilder, at: number | null = null) =>
-  standingFaults(recorded(events).history, at).map(faultLabel);
+  standingFaults(recorded(events).eventLog, at).map(faultLabel);
 
 function cut(trace: TraceBuilder, request: PartitionRequest): TraceBuilder {
   trace.lab("partition", { id: 1, kind: request.kind, ...planPartition(five, request) });
@@ -77,7 +77,7 @@ it("finds the same faults whether it is asked after each event or only at the en
   fc.assert(
     fc.property(fc.array(act), (acts) => {
       const trace = new TraceBuilder();
-      const growing = new History();
+      const growing = new EventLog();
       for (const { name, at, ...about } of acts) {
         trace.now = at;
         growing.append([
@@ -85,7 +85,7 @@ it("finds the same faults whether it is asked after each event or only at the en
         ]);
         standingFaults(growing, null);
       }
-      expect(standingFaults(growing, null)).toEqual(standingFaults(recorded(trace.events).history, null));
+      expect(standingFaults(growing, null)).toEqual(standingFaults(recorded(trace.events).eventLog, null));
     }),
   );
 });

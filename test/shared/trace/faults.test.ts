@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { asNodeId } from "../../../shared/ids.ts";
 import { faultsAt } from "../../../shared/trace/faults.ts";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { SimulatedLab } from "../simulation/lab.ts";
 import { recorded, TraceBuilder } from "./events.ts";
 
@@ -26,9 +26,9 @@ it("names each fault from its beginning to its end", () => {
   mark();
   lab.act({ name: "heal", value: "all" });
   mark();
-  const { history } = recorded(lab.events);
+  const { eventLog } = recorded(lab.events);
   const [link, rule] = ["link B to C: loss 25 %", "rule: drop REPLICATE to B"];
-  expect(marks.map((id) => faultsAt(history, history.event(id)!))).toEqual([
+  expect(marks.map((id) => faultsAt(eventLog, eventLog.event(id)!))).toEqual([
     [],
     ["partition A | B, C", link, "C killed", rule, "clock of A: 2 s behind"],
     [link, rule],
@@ -41,10 +41,10 @@ it.each([
   ["outlasts its process in a scenario", true, ["disk of A: slow by 30 ms"]],
 ])("a slow disk %s", (_, isScenario, after) => {
   const trace = new TraceBuilder();
-  const history = new History();
+  const eventLog = new EventLog();
   const now = () => {
-    history.append(trace.events);
-    return faultsAt(history, trace.events.at(-1)!);
+    eventLog.append(trace.events);
+    return faultsAt(eventLog, trace.events.at(-1)!);
   };
   if (isScenario) trace.lab("step", { number: 1 });
   trace.lab("disk", { node: "A", slow: 30, full: true });

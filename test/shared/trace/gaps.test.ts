@@ -38,7 +38,7 @@ const run = played("old/06-last-write-wins-loses", 1, (source) =>
     expect: [{ operations: { f: "put", outcome: "ok", count: 3 } }],
   }),
 );
-const [bread, milk, eggs] = run.history.all.filter(({ name }) => name === "request").map(({ at }) => at) as [
+const [bread, milk, eggs] = run.eventLog.all.filter(({ name }) => name === "request").map(({ at }) => at) as [
   number,
   number,
   number,
@@ -48,7 +48,7 @@ type Loss = "connection" | "overflow" | "still lost";
 
 /** The run without the events of B between two times. */
 function withGap(from: number, to: number, loss: Loss = "connection") {
-  const { all, first, lab } = run.history;
+  const { all, first, lab } = run.eventLog;
   const cluster = lab.find(({ name }) => name === "cluster")!;
   const act = (at: number, name: string, detail: Detail): TraceEvent => ({ ...cluster, at, name, detail });
   const connected = (node: string, at: number) =>
@@ -64,37 +64,37 @@ function withGap(from: number, to: number, loss: Loss = "connection") {
       ? []
       : [act(to, "gap", { node: B, from, to, events: all.filter(isHidden).length })]),
   ].sort((a, b) => a.at - b.at);
-  const { history, causality } = recorded(
+  const { eventLog, causality } = recorded(
     events.map((each, seq) => (each.node === labLane ? { ...each, seq } : each)),
   );
-  return { history, causality, inquiry: new Inquiry(history, causality) };
+  return { eventLog, causality, inquiry: new Inquiry(eventLog, causality) };
 }
 
-const { history, causality, inquiry } = withGap(milk - 20, eggs + 80);
+const { eventLog, causality, inquiry } = withGap(milk - 20, eggs + 80);
 const named = (name: string, node: string) =>
-  history.all.filter((each) => each.name === name && each.node === node);
+  eventLog.all.filter((each) => each.name === name && each.node === node);
 
 describe("a gap", () => {
   it("is one band, and neither a fault nor a death", () => {
-    expect(bands(history)).toMatchObject([{ kind: "gap", node: B, from: milk - 20, to: eggs + 80 }]);
-    expect(standingFaults(history, milk)).toEqual([]);
-    expect([milk, null].map((at) => modelAt(history, at).nodes.get(B)?.status)).toEqual([
+    expect(bands(eventLog)).toMatchObject([{ kind: "gap", node: B, from: milk - 20, to: eggs + 80 }]);
+    expect(standingFaults(eventLog, milk)).toEqual([]);
+    expect([milk, null].map((at) => modelAt(eventLog, at).nodes.get(B)?.status)).toEqual([
       "unreachable",
       "running",
     ]);
   });
 
   it("lasts while the lab has no connection, and goes when the node sends all that was missing", () => {
-    const lost = withGap(milk, Infinity, "still lost").history;
+    const lost = withGap(milk, Infinity, "still lost").eventLog;
     expect(gapsDuring(lost)).toMatchObject([{ from: lost.lane(B).at(-1)!.at, to: null }]);
-    const filled = recorded(history.all.filter(({ name }) => name !== "gap")).history;
+    const filled = recorded(eventLog.all.filter(({ name }) => name !== "gap")).eventLog;
     expect(gapsDuring(filled)).toEqual([]);
     expect(ledgerOf(filled).heldAt(cart, B, filled.last)).not.toBeNull();
   });
 
   it("says whether the connection was lost or the node dropped events", () => {
-    const overflowed = withGap(milk - 20, milk + 20, "overflow").history;
-    expect(sentenceOf(named("gap", labLane)[0]!, history)).toMatch(
+    const overflowed = withGap(milk - 20, milk + 20, "overflow").eventLog;
+    expect(sentenceOf(named("gap", labLane)[0]!, eventLog)).toMatch(
       /^The lab had no connection to B for 203 ms/,
     );
     expect(sentenceOf(overflowed.lab.at(-1)!, overflowed)).toMatch(
@@ -107,7 +107,7 @@ describe("a gap", () => {
     const from = trace.lab("node-added", { node: "B" }).at;
     const to = trace.lab("connected", { node: "B", address: "", life: 1, offsetMs: 0 }).at;
     trace.lab("gap", { node: "B", from, to, events: null });
-    const [gap] = gapsDuring(recorded(trace.events).history);
+    const [gap] = gapsDuring(recorded(trace.events).eventLog);
     expect(gapSentence(gap!)).toMatch(/^The lab had no connection to B/);
     expect(gapLabels(gap!)).toContain("not recorded: the lab was not connected yet");
   });
@@ -116,7 +116,7 @@ describe("a gap", () => {
     const trace = new TraceBuilder();
     trace.local("B", "stop");
     trace.lab("disconnected", { node: "B", reason: "It closed." });
-    expect(bands(recorded(trace.events).history)).toMatchObject([{ kind: "down", how: "stopped" }]);
+    expect(bands(recorded(trace.events).eventLog)).toMatchObject([{ kind: "down", how: "stopped" }]);
   });
 });
 
@@ -124,14 +124,17 @@ describe("the analysis", () => {
   it("explains both kinds of message that have one end in the gap", () => {
     const sent = named("REPLICATE", "A").findLast(({ type, peer }) => type === "send" && peer === B)!;
     const received = named("REPLICATE", "A").find(({ type }) => type === "receive")!;
-    expect(sentenceOf(sent, history)).toContain("it may have arrived in a gap of B");
-    expect(sentenceOf(received, history)).toContain("it was sent in a gap of B");
+    expect(sentenceOf(sent, eventLog)).toContain("it may have arrived in a gap of B");
+    expect(sentenceOf(received, eventLog)).toContain("it was sent in a gap of B");
   });
 
   it("calls no two events concurrent that the whole run orders", () => {
-    const [whole, byPlace] = [run.inquiry, Map.groupBy(run.history.all, ({ node, seq }) => `${node} ${seq}`)];
+    const [whole, byPlace] = [
+      run.inquiry,
+      Map.groupBy(run.eventLog.all, ({ node, seq }) => `${node} ${seq}`),
+    ];
     const idOf = ({ node, seq }: TraceEvent) => byPlace.get(`${node} ${seq}`)![0]!.id;
-    const events = history.all.filter(({ node, at }) => node !== labLane && at >= milk && at < eggs + 20);
+    const events = eventLog.all.filter(({ node, at }) => node !== labLane && at >= milk && at < eggs + 20);
     const hidden = events
       .flatMap((a) => events.map((b) => [a, b] as const))
       .filter(([a, b]) => causality.relation(a.id, b.id) === "concurrent")
@@ -140,24 +143,26 @@ describe("the analysis", () => {
     for (const [a, b] of hidden) {
       const pair = [a, b].map((event) => ({ event, name: event.name })) as never;
       expect(explainPath(inquiry, a, b).answer).toMatch(/^Not known: .* a gap of B may hide one\.$/);
-      expect(describePair(history, causality, pair, "concurrent", null).title).toBe("The order is not known");
+      expect(describePair(eventLog, causality, pair, "concurrent", null).title).toBe(
+        "The order is not known",
+      );
     }
   });
 
   it("does not take the last recorded copy for what the node holds", () => {
-    expect(copiesAt(history, cart, bread + 50).copies.map(({ isUnknown }) => isUnknown)).not.toContain(true);
-    expect(copiesAt(history, cart, null).copies[1]).toEqual({
+    expect(copiesAt(eventLog, cart, bread + 50).copies.map(({ isUnknown }) => isUnknown)).not.toContain(true);
+    expect(copiesAt(eventLog, cart, null).copies[1]).toEqual({
       node: B,
       versions: [],
       missing: [],
       isUnknown: true,
     });
-    expect(ledgerOf(history).heldAt(cart, B, bread + 50)).toMatch(/^A:/);
-    expect(ledgerOf(history).heldAt(cart, B, history.last)).toBeNull();
+    expect(ledgerOf(eventLog).heldAt(cart, B, bread + 50)).toMatch(/^A:/);
+    expect(ledgerOf(eventLog).heldAt(cart, B, eventLog.last)).toBeNull();
   });
 
   it("finds no wrong clock and no stale read, and names the gap in an answer that spans it", () => {
-    expect(history.all.flatMap(({ id }) => causality.mismatch(id) ?? [])).toEqual([]);
+    expect(eventLog.all.flatMap(({ id }) => causality.mismatch(id) ?? [])).toEqual([]);
     expect(finish(findingsOf(inquiry))).toEqual([]);
     const [origin] = questionsAbout(inquiry, named("stored", "C")[1]!);
     expect(origin!.explain().answer).toContain("This answer is limited by a gap of B");
@@ -175,7 +180,7 @@ describe("the analysis", () => {
 
 describe("the pictures", () => {
   it("of the story end the value at the gap, label it, and cross out no message", () => {
-    const story = storyOfKeys(history, ["cart"]);
+    const story = storyOfKeys(eventLog, ["cart"]);
     const [gap] = story.faults;
     expect(story.bands.filter(({ node }) => node === B)).toMatchObject([{ to: gap!.from }]);
     expect(new Set(story.stubs.map(({ fate }) => fate))).toEqual(new Set(["unknown"]));
@@ -192,14 +197,14 @@ describe("the pictures", () => {
   });
 
   it.each(["mermaid", "plantuml"] as const)("in %s say where it begins and ends", (format) => {
-    const source = { name: "run", history, causality, isWanted: () => true, warn: () => undefined };
+    const source = { name: "run", eventLog, causality, isWanted: () => true, warn: () => undefined };
     const text = [...writers[format](source)].join("").replaceAll(/<br\/?>|\\n|\\\\|\s+/g, " ");
     expect(text).toMatch(/not recorded for 203.*arrival not recorded.*recorded again/);
     expect(text).not.toMatch(/has bread|\(lost|: lost|\(under way|: under way/);
   });
 
   it("in tikz are drawn, and no message seems lost in them", () => {
-    const text = exported("tikz", { name: "run", history, causality, isWanted: () => true });
+    const text = exported("tikz", { name: "run", eventLog, causality, isWanted: () => true });
     expect(text).toMatch(/not recorded/);
     expect(text).not.toMatch(/lost|under way/);
   });

@@ -34,10 +34,10 @@ it("are what the replicas hold after a node joined while clients wrote", () => {
     during.forEach(write);
     driver.lab.until(() => driver.lab.settled(all) && driver.lab.world.isReady, 60_000);
     driver.lab.run(1_000);
-    const { history } = recorded(driver.lab.events);
-    handed += history.all.filter(({ name }) => name === "handover").length;
+    const { eventLog } = recorded(driver.lab.events);
+    handed += eventLog.all.filter(({ name }) => name === "handover").length;
     for (const key of keys.map(asKey)) {
-      const told = dottedCopiesAt(history, key, null).copies;
+      const told = dottedCopiesAt(eventLog, key, null).copies;
       for (const node of all) {
         const state = replicaAt(driver.lab.world.machines.get(asNodeId(node)).process)?.keys.get(key);
         const held = (state?.versions ?? []).map(({ dot }) => formatDot(dot));

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { asKey } from "../../../shared/ids.ts";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import {
   hasBusyClients,
   latestRequest,
@@ -11,12 +11,12 @@ import { Traffic } from "../../bench/long-session.ts";
 import { DrivenLab } from "../lab/simulated/driven-lab.ts";
 
 it("among busy clients, the followed request stays for seconds", () => {
-  const history = History.of(
+  const eventLog = EventLog.of(
     new Traffic(0, 5_000).next(200_000).map((event, index) => ({ ...event, id: index + 1 })),
   );
-  expect(hasBusyClients(history)).toBe(true);
-  expect(new Set([17_000, 19_000, 23_000].map((at) => latestRequest(history, at))).size).toBe(1);
-  expect(latestRequest(history, 25_000)).not.toBe(latestRequest(history, 23_000));
+  expect(hasBusyClients(eventLog)).toBe(true);
+  expect(new Set([17_000, 19_000, 23_000].map((at) => latestRequest(eventLog, at))).size).toBe(1);
+  expect(latestRequest(eventLog, 25_000)).not.toBe(latestRequest(eventLog, 23_000));
 });
 
 it("the user's requests come before those of the load, and a strong key is a key of its own", async () => {
@@ -26,12 +26,12 @@ it("the user's requests come before those of the load, and a strong key is a key
   await lab.call("data.put", { node: "node-1", key: "lock", value: "A", consistency: "strong" });
   await lab.call("data.get", { node: "node-2", key: "lock" });
   await lab.pass(3_000);
-  const history = History.of(lab.recorded());
-  expect(hasBusyClients(history)).toBe(false);
-  expect(latestRequest(history, history.last)).toMatchObject({ key: "lock", op: "get" });
-  expect(usedKeys(history).slice(0, 2)).toMatchObject([
+  const eventLog = EventLog.of(lab.recorded());
+  expect(hasBusyClients(eventLog)).toBe(false);
+  expect(latestRequest(eventLog, eventLog.last)).toMatchObject({ key: "lock", op: "get" });
+  expect(usedKeys(eventLog).slice(0, 2)).toMatchObject([
     { key: "lock", isStrong: false },
     { key: "lock", isStrong: true },
   ]);
-  expect(subjectOfKey(history, asKey("lock")).isStrong).toBe(true);
+  expect(subjectOfKey(eventLog, asKey("lock")).isStrong).toBe(true);
 });

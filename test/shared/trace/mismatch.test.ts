@@ -32,8 +32,8 @@ const story = (cut: (() => TraceEvent) | null, last: VectorClock) => [
   event("A", "HINTS", last, { type: "receive", message, peer: asNodeId("B") }),
 ];
 const mismatches = (events: readonly TraceEvent[]) => {
-  const { causality, history } = recorded(events);
-  return history.all.map(({ id }) => causality.mismatch(id)?.kind ?? null);
+  const { causality, eventLog } = recorded(events);
+  return eventLog.all.map(({ id }) => causality.mismatch(id)?.kind ?? null);
 };
 
 /** C's entry goes from the stamps of A. */
@@ -56,11 +56,15 @@ describe("a stamp without the entries of a node that left", () => {
   });
 
   it("says nothing of events before it", () => {
-    const { causality, history } = recorded([
+    const { causality, eventLog } = recorded([
       event("A", "first", { A: 1, C: 5 }),
       event("A", "second", { A: 2 }),
       pruned({ A: 3 }, { nodes: ["C"], keys: [] }),
     ]);
-    expect(history.all.map(({ id }) => causality.mismatch(id)?.kind ?? null)).toEqual([null, "behind", null]);
+    expect(eventLog.all.map(({ id }) => causality.mismatch(id)?.kind ?? null)).toEqual([
+      null,
+      "behind",
+      null,
+    ]);
   });
 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { asKey, asNodeId, asRequestId } from "../../../shared/ids.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { bands } from "../../../shared/trace/bands.ts";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
 import { TraceBuilder } from "./events.ts";
 
@@ -69,18 +69,18 @@ function story() {
   return { trace, at };
 }
 
-function historyOf(events: readonly RecordedEvent[]): History {
-  const history = new History();
-  history.append(events);
-  return history;
+function historyOf(events: readonly RecordedEvent[]): EventLog {
+  const eventLog = new EventLog();
+  eventLog.append(events);
+  return eventLog;
 }
 
 describe("the model at a moment", () => {
   const { trace, at } = story();
-  const history = historyOf(trace.events);
+  const eventLog = historyOf(trace.events);
 
   it("has the cluster, its nodes and what they believe", () => {
-    const calm = modelAt(history, at["calm"]!);
+    const calm = modelAt(eventLog, at["calm"]!);
     expect(calm.cluster).toMatchObject({ name: "demo", kind: "store" });
     expect(calm.replication).toEqual({
       founders: ["node-1", "node-2", "node-3"],
@@ -112,8 +112,8 @@ describe("the model at a moment", () => {
     });
     const receiving = trace.now - 1;
     trace.local("node-3", "move", { detail: { ...move, phase: "done", keys: 9 } });
-    const history = historyOf(trace.events);
-    const model = modelAt(history, null);
+    const eventLog = historyOf(trace.events);
+    const model = modelAt(eventLog, null);
     expect(model.replication?.conflicts).toEqual({ "": "max" });
     expect([...model.losses.values()]).toMatchObject([{ key: k, dot: "node-1:1", by: "node-2:4", node: n1 }]);
     expect([...model.served]).toEqual([
@@ -121,7 +121,7 @@ describe("the model at a moment", () => {
       [n2, 1],
     ]);
     expect([...model.moves.values()]).toMatchObject([{ node: n3, about: n3, phase: "done", keys: 9 }]);
-    expect([...modelAt(history, receiving).moves.values()]).toMatchObject([
+    expect([...modelAt(eventLog, receiving).moves.values()]).toMatchObject([
       { phase: "receiving", keys: 5, waitingFor: [n1] },
     ]);
   });
@@ -131,13 +131,13 @@ describe("the model at a moment", () => {
     const cut = ["node-1>node-2", "node-2>node-1"];
     trace.lab("partition", { id: 1, kind: "halves", groups: [["node-1"], ["node-2"]], cut });
     trace.lab("link", { from: "node-1", to: "node-2", settings: {} });
-    const history = new History();
-    history.append(trace.events);
-    expect(modelAt(history, null).partition?.cut).toEqual(["node-2>node-1"]);
+    const eventLog = new EventLog();
+    eventLog.append(trace.events);
+    expect(modelAt(eventLog, null).partition?.cut).toEqual(["node-2>node-1"]);
   });
 
   it("follows a partition and the proof of its effect", () => {
-    const cut = modelAt(history, at["cut"]!);
+    const cut = modelAt(eventLog, at["cut"]!);
     expect(cut.partition).toEqual({
       id: 1,
       kind: "halves",
@@ -146,17 +146,17 @@ describe("the model at a moment", () => {
     });
     expect(cut.effect.blocked).toEqual({ "node-1>node-2": 3 });
     expect(cut.beliefs.get(n1)?.get(n2)?.status).toBe("suspect");
-    expect(modelAt(history, null).partition).toBeNull();
+    expect(modelAt(eventLog, null).partition).toBeNull();
   });
 
   it("shows a conflict until one version is left", () => {
-    expect(modelAt(history, at["cut"]!).conflicts.size).toBe(0);
-    expect(modelAt(history, at["conflict"]!).conflicts.get(k)).toMatchObject({
+    expect(modelAt(eventLog, at["cut"]!).conflicts.size).toBe(0);
+    expect(modelAt(eventLog, at["conflict"]!).conflicts.get(k)).toMatchObject({
       dots: ["node-1:1", "node-2:1"],
       node: n2,
     });
-    expect(modelAt(history, at["conflict"]!).keys.get(k)?.siblings).toBe(2);
-    expect(modelAt(history, at["end"]!).conflicts.size).toBe(0);
+    expect(modelAt(eventLog, at["conflict"]!).keys.get(k)?.siblings).toBe(2);
+    expect(modelAt(eventLog, at["end"]!).conflicts.size).toBe(0);
   });
 
   it("shows it as long as one replica holds two versions, whatever the others have stored since", () => {
@@ -184,10 +184,10 @@ describe("the model at a moment", () => {
   });
 
   it("tells killed, paused and restarted without a clock apart", () => {
-    expect(modelAt(history, at["killed"]!).nodes.get(n3)).toMatchObject({ status: "killed", pid: null });
-    expect(modelAt(history, at["paused"]!).nodes.get(n2)?.status).toBe("paused");
-    expect(modelAt(history, null).nodes.get(n3)).toMatchObject({ status: "running", clockLost: true });
-    expect(modelAt(history, null).nodes.get(n2)?.status).toBe("running");
+    expect(modelAt(eventLog, at["killed"]!).nodes.get(n3)).toMatchObject({ status: "killed", pid: null });
+    expect(modelAt(eventLog, at["paused"]!).nodes.get(n2)?.status).toBe("paused");
+    expect(modelAt(eventLog, null).nodes.get(n3)).toMatchObject({ status: "running", clockLost: true });
+    expect(modelAt(eventLog, null).nodes.get(n2)?.status).toBe("running");
   });
 
   it("counts operations by outcome and the recent rate", () => {
@@ -257,12 +257,12 @@ function longSession(events: number): RecordedEvent[] {
 describe("checkpoints", () => {
   it("change nothing: any moment, asked in any order, is what folding from the start gives", () => {
     const events = longSession(9_000);
-    const history = historyOf(events);
-    modelAt(history, null);
+    const eventLog = historyOf(events);
+    modelAt(eventLog, null);
     fc.assert(
       fc.property(fc.integer({ min: 0, max: events.length - 1 }), (index) => {
         const at = events[index]!.at;
-        expect(modelAt(history, at)).toEqual(modelAt(historyOf(events.slice(0, index + 1)), at));
+        expect(modelAt(eventLog, at)).toEqual(modelAt(historyOf(events.slice(0, index + 1)), at));
       }),
       { numRuns: 25 },
     );
@@ -271,22 +271,22 @@ describe("checkpoints", () => {
   it("are dropped when an event comes late", () => {
     const events = longSession(6_000);
     const late = events.splice(1_500, 3).map((event, index) => ({ ...event, id: 10_000 + index }));
-    const history = historyOf(events);
-    modelAt(history, null);
-    modelAt(history, 4_000);
-    history.append(late);
+    const eventLog = historyOf(events);
+    modelAt(eventLog, null);
+    modelAt(eventLog, 4_000);
+    eventLog.append(late);
     const fresh = historyOf([...events, ...late]);
     for (const at of [1_200, 2_502, 2_600, 5_000, null])
-      expect(modelAt(history, at)).toEqual(modelAt(fresh, at));
+      expect(modelAt(eventLog, at)).toEqual(modelAt(fresh, at));
   });
 
   it("follow a live session", () => {
     const events = longSession(4_000);
-    const history = new History();
+    const eventLog = new EventLog();
     for (let from = 0; from < events.length; from += 333) {
-      history.append(events.slice(from, from + 333));
+      eventLog.append(events.slice(from, from + 333));
       const known = events.slice(0, from + 333);
-      expect(modelAt(history, null)).toEqual(modelAt(historyOf(known), null));
+      expect(modelAt(eventLog, null)).toEqual(modelAt(historyOf(known), null));
     }
   });
 });
@@ -304,18 +304,18 @@ describe("bands", () => {
   });
 
   it("are open while they last, and close when their end arrives", () => {
-    const history = new History();
+    const eventLog = new EventLog();
     const builder = new TraceBuilder();
     builder.local("node-1", "start", start("new"));
     builder.lab("kill", { node: "node-1", pid: 1 });
-    history.append(builder.events);
-    expect(bands(history)).toMatchObject([{ kind: "down", how: "killed", to: null }]);
-    const before = bands(history);
+    eventLog.append(builder.events);
+    expect(bands(eventLog)).toMatchObject([{ kind: "down", how: "killed", to: null }]);
+    const before = bands(eventLog);
     const quiet = builder.local("node-2", "tick");
-    history.append([quiet]);
-    expect(bands(history)).toBe(before);
-    history.append([builder.restart("node-1", "keep")]);
-    expect(bands(history)).toMatchObject([
+    eventLog.append([quiet]);
+    expect(bands(eventLog)).toBe(before);
+    eventLog.append([builder.restart("node-1", "keep")]);
+    expect(bands(eventLog)).toMatchObject([
       { kind: "down", to: 1_003 },
       { kind: "restart", clock: "restored" },
     ]);

@@ -17,9 +17,9 @@ describe("news of a member", () => {
   const refuted = hears("C", "alive", 1);
   // Told late: C knows better by now.
   hears("A", "suspect", 0);
-  const { history } = recorded(trace.events);
+  const { eventLog } = recorded(trace.events);
   const heardAt = (at: number | null) => {
-    const news = newsOf(history, x, at);
+    const news = newsOf(eventLog, x, at);
     return news === null ? null : [news.status, ...news.heard.map(({ node }) => node)];
   };
 
@@ -36,6 +36,6 @@ describe("news of a member", () => {
   });
 
   it("is nothing where nobody has spoken of the node", () => {
-    expect(newsOf(history, asNodeId("Y"), null)).toBeNull();
+    expect(newsOf(eventLog, asNodeId("Y"), null)).toBeNull();
   });
 });

@@ -12,7 +12,7 @@ import { pairsOf, proofOf } from "../../../shared/kinds/store/trace/conflict.ts"
 import { dottedCopiesAt } from "../../../shared/kinds/store/trace/copies.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { flowOf } from "../../../shared/kinds/store/trace/flow.ts";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { Keyframes } from "../../../shared/trace/keyframes.ts";
 import { modelAt, type SessionModel } from "../../../shared/trace/model.ts";
 import { SessionIndex } from "../../../shared/trace/session-index.ts";
@@ -50,7 +50,7 @@ const statusOf = ({ status, leaveFailure }: Machine) => (leaveFailure === null ?
 const lateEvery = 50;
 
 class Picture {
-  readonly history = new History();
+  readonly eventLog = new EventLog();
   /** How often each kind of thing was compared where there was something to see. */
   readonly seen: Record<string, number> = {};
   readonly #lab: SimulatedLab;
@@ -69,16 +69,16 @@ class Picture {
     const recorded = events
       .slice(this.#told)
       .map((event, index) => ({ ...event, id: this.#told + index + 1 }));
-    this.history.append(recorded);
+    this.eventLog.append(recorded);
     this.#index.take(recorded);
     this.#told = events.length;
-    const model = modelAt(this.history, null);
+    const model = modelAt(this.eventLog, null);
     const machines = world.machines.all();
     const at = `at ${this.#lab.ms} ms`;
     const cut = this.#trueCuts();
     this.#cuts.push({ at: world.time.now, links: new Set(cut) });
     this.#same(`links that are cut, ${at}`, cutIn(model), cut);
-    const open = bands(this.history).filter(({ to }) => to === null);
+    const open = bands(this.eventLog).filter(({ to }) => to === null);
     const drawn = open.flatMap((band) => {
       if (band.kind === "partition") return band.cut.filter((link) => !(link in band.opened));
       return band.kind === "link" && band.isBlocked ? [band.link] : [];
@@ -112,33 +112,34 @@ class Picture {
   /** Whoever opens the session now sees the same at once, and at every earlier moment when that has been read. */
   checkLateComer(): void {
     const { start, events } = this.#index.keyframes.newest();
-    const late = new History(start.opening);
+    const late = new EventLog(start.opening);
     // The window looks at it before there is anything.
     modelAt(late, null);
     late.append(events, start.keyframe);
-    expect(modelAt(late, null), "the present of who comes late").toEqual(modelAt(this.history, null));
-    expect(bands(late), "the bands of who comes late").toEqual(bands(this.history));
+    expect(modelAt(late, null), "the present of who comes late").toEqual(modelAt(this.eventLog, null));
+    expect(bands(late), "the bands of who comes late").toEqual(bands(this.eventLog));
     while (late.wholeFrom !== null) {
       const [{ id: before }] = late.all as [RecordedEvent];
       const piece = this.#index.keyframes.before(before);
       const from = piece?.from ?? 1;
-      late.append(this.history.all.slice(from - 1, before - 1), piece);
+      late.append(this.eventLog.all.slice(from - 1, before - 1), piece);
       const middle = late.all[Math.floor((before - from) / 2)]!.at;
       const moment = Math.max(middle, late.knownFrom ?? middle);
-      expect(modelAt(late, moment), `how it was at ${moment}`).toEqual(modelAt(this.history, moment));
+      expect(modelAt(late, moment), `how it was at ${moment}`).toEqual(modelAt(this.eventLog, moment));
       this.#count("pieces");
     }
-    expect(late.all).toEqual(this.history.all);
-    for (const share of [0.2, 0.5, 0.8]) this.#checkPart(this.history.all[Math.floor(share * late.size)]!.at);
+    expect(late.all).toEqual(this.eventLog.all);
+    for (const share of [0.2, 0.5, 0.8])
+      this.#checkPart(this.eventLog.all[Math.floor(share * late.size)]!.at);
   }
 
   /** Whoever looks at one moment of a long session sees it as it was, without the events before and after. */
   #checkPart(moment: TimeMs): void {
-    const { all, last } = this.history;
+    const { all, last } = this.eventLog;
     const { start, next } = this.#index.keyframes.around(moment);
     if (next === Infinity) return;
     const from = start?.keyframe.from ?? 1;
-    const part = new History(start?.opening);
+    const part = new EventLog(start?.opening);
     // Some events of that time were recorded later. A reader also reads on.
     const end = Math.max(next - 1, all.findLastIndex(({ at }) => at <= moment + 200) + 1);
     part.append(all.slice(from - 1, end), start?.keyframe);
@@ -146,8 +147,8 @@ class Picture {
     expect(part.last).toBe(last);
     const at = Math.max(moment, part.knownFrom ?? moment);
     if (at > moment + 200) return;
-    expect(modelAt(part, at), `the part around ${at}`).toEqual(modelAt(this.history, at));
-    expect(bandsUntil(bands(part), at), `bands around ${at}`).toEqual(bandsUntil(bands(this.history), at));
+    expect(modelAt(part, at), `the part around ${at}`).toEqual(modelAt(this.eventLog, at));
+    expect(bandsUntil(bands(part), at), `bands around ${at}`).toEqual(bandsUntil(bands(this.eventLog), at));
     for (const key of modelAt(part, at).keys.keys()) {
       if (!isKeyComplete(part, key))
         addEarlierEvents(
@@ -155,7 +156,7 @@ class Picture {
           key,
           this.#index.ofKey(key, from).map((id) => all[id - 1]!),
         );
-      const [held, whole] = [part, this.history].map((each) => dottedCopiesAt(each, key, at).copies);
+      const [held, whole] = [part, this.eventLog].map((each) => dottedCopiesAt(each, key, at).copies);
       expect(held, `copies of ${key} at ${at}`).toEqual(whole);
       this.#count("copies in a part");
     }
@@ -166,7 +167,7 @@ class Picture {
     const machines = this.#lab.world.machines.all();
     const keys = new Set(machines.flatMap((machine) => [...statesOf(machine).keys()]));
     for (const key of keys) {
-      const { copies } = dottedCopiesAt(this.history, key, null);
+      const { copies } = dottedCopiesAt(this.eventLog, key, null);
       for (const machine of machines) {
         const held = (statesOf(machine).get(key)?.versions ?? []).map(({ dot }) => formatDot(dot));
         const shown = copies.find(({ node }) => node === machine.node)?.versions.map(({ dot }) => dot) ?? [];
@@ -177,11 +178,11 @@ class Picture {
 
   /** Why there is a conflict: a cut that is named stood between the two when the first of them was written. */
   checkReasons(): void {
-    const causality = new Causality(this.history);
-    const conflicts = this.history.all.filter(({ name, key }) => name === "conflict" && key !== undefined);
+    const causality = new Causality(this.eventLog);
+    const conflicts = this.eventLog.all.filter(({ name, key }) => name === "conflict" && key !== undefined);
     for (const { key, detail } of conflicts) {
       for (const dots of pairsOf((detail!["dots"] as string[]).slice(0, 3))) {
-        const proof = proofOf(this.history, causality, key!, dots);
+        const proof = proofOf(this.eventLog, causality, key!, dots);
         for (const [index, { write, blindness }] of (proof?.sides ?? []).entries()) {
           if (blindness.kind !== "apart" || blindness.reason?.kind !== "cut") continue;
           const other = proof!.sides[1 - index]!.write;
@@ -198,9 +199,9 @@ class Picture {
 
   /** Requests that were answered show as many answers as their quorum asks for. */
   checkQuorums(quorum: number): void {
-    for (const { name, detail, request } of this.history.all) {
+    for (const { name, detail, request } of this.eventLog.all) {
       if (name !== "reply" || detail?.["ok"] !== true || request === undefined) continue;
-      const flow = flowOf(this.history, request);
+      const flow = flowOf(this.eventLog, request);
       if (flow === null || flow.reply?.repeated === true) continue;
       expect(countedIn(flow), `answers that made ${flow.op} ${request} done`).toBeGreaterThanOrEqual(quorum);
       this.#count("quorums");

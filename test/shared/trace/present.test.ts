@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { asKey, asNodeId } from "../../../shared/ids.ts";
 import { storedValues } from "../../../shared/pictures/story/values.ts";
 import type { Detail, EventOperation, RecordedEvent } from "../../../shared/trace/event.ts";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
 import { dottedVersionsAt } from "../../../shared/kinds/store/trace/copies.ts";
 import { placementIn } from "../../../shared/kinds/store/trace/divergence/placement.ts";
@@ -22,8 +22,8 @@ const heldValues = [
   ["z", "B:3", "other"],
 ];
 said.push(["B", "internal", "present", { held: [["y", "B:1", "B:2", "C:1"]], heldValues }]);
-const history = new History();
-history.append(
+const eventLog = new EventLog();
+eventLog.append(
   said.map(([node, op, name, detail, key], index) => {
     const place = { id: index + 1, life: 1, seq: index + 1, at: index + 1 };
     return { ...place, node, type: "local", op, name, clock: null, detail, key } as RecordedEvent;
@@ -31,8 +31,8 @@ history.append(
 );
 
 function seenAt(at: number) {
-  const model = modelAt(history, at);
-  const { hints, newest } = dottedVersionsAt(history, asKey("x"), at);
+  const model = modelAt(eventLog, at);
+  const { hints, newest } = dottedVersionsAt(eventLog, asKey("x"), at);
   const believed = [...model.beliefs.get(asNodeId("A"))!.keys()];
   return { ring: placementIn(model)!.nodes, believed, hints: hints.length, newest };
 }
@@ -43,7 +43,7 @@ it("replaces the ring, the beliefs, the copies and the hints", () => {
 });
 
 it("gives the lanes the values from before the join, and claims no write of them", () => {
-  const [held] = storedValues(history, asKey("y"), null, null).changes.get(asNodeId("B"))!;
+  const [held] = storedValues(eventLog, asKey("y"), null, null).changes.get(asNodeId("B"))!;
   expect(held!.values.map(({ text }) => text)).toEqual(["milk", "deleted", "a value"]);
-  expect(dottedVersionsAt(history, asKey("y"), null).writes.size).toBe(0);
+  expect(dottedVersionsAt(eventLog, asKey("y"), null).writes.size).toBe(0);
 });

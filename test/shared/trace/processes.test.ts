@@ -22,14 +22,14 @@ function failedLeave(): SimulatedLab {
 
 describe("a leave that fails", () => {
   it("is not a plain stop in the model, among the faults or in the story", () => {
-    const { history } = recorded(failedLeave().events);
-    const { status, failure } = modelAt(history, null).nodes.get(a)!;
+    const { eventLog } = recorded(failedLeave().events);
+    const { status, failure } = modelAt(eventLog, null).nodes.get(a)!;
     expect(status).toBe("leave failed");
     expect(failure).toMatch(
       /has not left the cluster: .* B, C did not confirm its leave. Keep its data folder/,
     );
-    expect(standingFaults(history, null).map(faultLabel)).toContain("A leave failed");
-    const { faults } = storyOf(history, choose(history, { keys: [asKey("k")] }));
+    expect(standingFaults(eventLog, null).map(faultLabel)).toContain("A leave failed");
+    const { faults } = storyOf(eventLog, choose(eventLog, { keys: [asKey("k")] }));
     expect(faults.map(({ text }) => text)).toEqual([
       "killed",
       "killed",
@@ -41,7 +41,7 @@ describe("a leave that fails", () => {
     const lab = failedLeave();
     lab.act({ name: "restart", value: { node: a, clock: "keep" } });
     lab.run(100);
-    const { history } = recorded(lab.events);
-    expect(modelAt(history, null).nodes.get(a)).toMatchObject({ status: "running", failure: null });
+    const { eventLog } = recorded(lab.events);
+    expect(modelAt(eventLog, null).nodes.get(a)).toMatchObject({ status: "running", failure: null });
   });
 });

@@ -9,8 +9,8 @@ trace.now += 12_000;
 trace.send("node-2", "node-1", "m", { op: "put", key: asKey("user:1") });
 trace.local("node-12", "reaped", { detail: { keys: ["node:7", "user:12"] } });
 trace.receive("node-1", "m");
-const { history, causality } = recorded(trace.events);
-const queried = (text: string) => queryOf(termsOf(text), { history, order: causality });
+const { eventLog, causality } = recorded(trace.events);
+const queried = (text: string) => queryOf(termsOf(text), { eventLog, order: causality });
 
 it.each([
   ["node:n2 kind:put key:user:* after:12s", [2]],
@@ -32,7 +32,7 @@ it.each([
   ["event:3 kind:", [3]],
   ["key:.*(", []],
 ])("%s finds %j", (text, ids) => {
-  expect(history.all.filter(queried(text).isMatch).map(({ id }) => id)).toEqual(ids);
+  expect(eventLog.all.filter(queried(text).isMatch).map(({ id }) => id)).toEqual(ids);
 });
 
 it("says what is wrong with a query", () => {

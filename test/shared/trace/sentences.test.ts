@@ -53,7 +53,7 @@ const ofLab: { readonly [Name in keyof LabEventDetails]: Detail } = {
 
 function told(name: string, detail: Detail): string {
   const trace = new TraceBuilder();
-  return sentenceOf(trace.lab(name, detail), recorded(trace.events).history);
+  return sentenceOf(trace.lab(name, detail), recorded(trace.events).eventLog);
 }
 
 it.each(Object.entries(ofLab))(
@@ -89,11 +89,11 @@ it("says what a limit of bandwidth is, and what a reset hit", () => {
 });
 
 it("names versions by their values, and never by their dots", () => {
-  const { history, find } = played("07-siblings-or-last-write-wins");
+  const { eventLog, find } = played("07-siblings-or-last-write-wins");
   const siblings = played("old/07-siblings-and-their-repair");
-  expect(sentenceOf(find("kind:discarded")[0]!, history)).toMatch(/threw away “milk” .* lost to “bread”/);
-  expect(sentenceOf(siblings.find("kind:conflict")[0]!, siblings.history)).toMatch(
+  expect(sentenceOf(find("kind:discarded")[0]!, eventLog)).toMatch(/threw away “milk” .* lost to “bread”/);
+  expect(sentenceOf(siblings.find("kind:conflict")[0]!, siblings.eventLog)).toMatch(
     /“(red|blue)” and “(red|blue)”/,
   );
-  for (const stored of find("kind:stored")) expect(sentenceOf(stored, history)).toMatch(/stored “[a-z +]+”/);
+  for (const stored of find("kind:stored")) expect(sentenceOf(stored, eventLog)).toMatch(/stored “[a-z +]+”/);
 });

@@ -13,7 +13,7 @@ import type { EventTable } from "../../../shared/trace/schema.ts";
 import { detailOf, fieldOf, typed } from "../../../shared/trace/typed.ts";
 import { files, pathOf, recordedLessons } from "../../assets/scenarios.ts";
 import { bands } from "../../../shared/trace/bands.ts";
-import { History } from "../../../shared/trace/history.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { modelAt } from "../../../shared/trace/model.ts";
 import { sentenceOf } from "../../../shared/trace/sentences.ts";
 import { TraceBuilder } from "./events.ts";
@@ -111,11 +111,11 @@ it.each(["store", "algorithm", "program", "system"])(
         trace.lab(name, detail);
         trace.local("A", name, { op: "put", detail });
       }
-      const [history, before] = [History.of(trace.events), JSON.stringify(trace.events)];
-      expect(modelAt(history, null).cluster?.kind).toBe(kind);
-      expect(bands(history)).toBeInstanceOf(Array);
-      for (const event of history.all) expect(sentenceOf(event, history)).toBeTypeOf("string");
-      expect(JSON.stringify(history.all)).toBe(before);
+      const [eventLog, before] = [EventLog.of(trace.events), JSON.stringify(trace.events)];
+      expect(modelAt(eventLog, null).cluster?.kind).toBe(kind);
+      expect(bands(eventLog)).toBeInstanceOf(Array);
+      for (const event of eventLog.all) expect(sentenceOf(event, eventLog)).toBeTypeOf("string");
+      expect(JSON.stringify(eventLog.all)).toBe(before);
     }
   },
 );

@@ -15,7 +15,7 @@ const story = (isScenario: boolean) => {
   trace.now += 500;
   trace.send("B", "A", "m4");
   trace.receive("A", "m4");
-  return recorded(trace.events).history;
+  return recorded(trace.events).eventLog;
 };
 
 describe("time with its waits cut short", () => {
@@ -42,12 +42,12 @@ describe("time with its waits cut short", () => {
   });
 
   it("finds the wait among messages of a millisecond, in the recording of a scenario alone", () => {
-    const history = story(true);
-    const { waits } = scaleOf(history);
+    const eventLog = story(true);
+    const { waits } = scaleOf(eventLog);
     expect(waits).toHaveLength(1);
     expect(waits[0]!.to - waits[0]!.from).toBeGreaterThan(500);
     expect(waits[0]!.end - waits[0]!.place).toBeLessThan(10);
-    expect(scaleOf(history)).toBe(scaleOf(history));
+    expect(scaleOf(eventLog)).toBe(scaleOf(eventLog));
     expect(scaleOf(story(false)).waits).toEqual([]);
   });
 
@@ -58,9 +58,9 @@ describe("time with its waits cut short", () => {
       trace.now += 500;
       trace.local(labLane, "kill", { op: "lab", detail: { node } });
     }
-    const { history } = recorded(trace.events);
-    expect(isPlayedInSteps(history)).toBe(false);
-    expect(scaleOf(history).waits).toEqual([]);
+    const { eventLog } = recorded(trace.events);
+    expect(isPlayedInSteps(eventLog)).toBe(false);
+    expect(scaleOf(eventLog).waits).toEqual([]);
   });
 
   it("lasts until somebody has news of a member, and others who hear the same do not end it", () => {
@@ -73,7 +73,7 @@ describe("time with its waits cut short", () => {
       return trace.local(node, "member", { op: "membership", detail: { about: "A", status } }).at;
     };
     const moments = [hears("B", "suspect"), hears("C", "suspect"), hears("C", "dead")];
-    const { waits } = scaleOf(recorded(trace.events).history);
+    const { waits } = scaleOf(recorded(trace.events).eventLog);
     expect(waits.map(({ to }) => to)).toEqual([moments[0], moments[2]]);
   });
 });

@@ -6,7 +6,7 @@ import { assumptionsOf } from "../../../../shared/kinds/algorithm/scenario/defau
 import { plural } from "../../../../shared/text/phrases.ts";
 import { narrate, type Told } from "../../../../shared/kinds/algorithm/story/narration.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
-import { History } from "../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { readText } from "../../../files/text.ts";
 import { shellWord } from "../../../files/path.ts";
 import { runFiles } from "../../../scenario/run-files.ts";
@@ -90,7 +90,7 @@ export function storyLines(folder: string): string[] {
   const broken = verdict.results.find((result) => result.verdict === "violated");
   if (broken === undefined) return [];
   const { lines, unrelated } = narrate(
-    History.of(events),
+    EventLog.of(events),
     broken.proof,
     !broken.words.endsWith("at the end"),
   );

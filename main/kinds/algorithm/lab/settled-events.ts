@@ -4,7 +4,7 @@
  */
 import type { TimeMs } from "../../../../shared/ids.ts";
 import { labLane, type RecordedEvent } from "../../../../shared/trace/event.ts";
-import { timeOrder } from "../../../../shared/trace/history.ts";
+import { timeOrder } from "../../../../shared/trace/event-log.ts";
 import { detailOf } from "../../../../shared/trace/typed.ts";
 
 export class SettledEvents {

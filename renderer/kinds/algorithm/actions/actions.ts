@@ -89,11 +89,11 @@ export const isOfferedBy = ({ nodes }: AlgorithmAction, node: string): boolean =
 
 /** Why the node cannot do it now; null when it can. */
 export function problemOf(action: AlgorithmAction, node: string): string | null {
-  const { lab, history } = labStore.getState();
+  const { lab, eventLog } = labStore.getState();
   const status = lab?.nodes.find(({ id }) => id === node)?.status ?? "not in the cluster";
   if (status !== "running")
     return `${node} is ${status === "failed" ? "down" : status}: ${status === "paused" ? "resume" : "restart"} it first.`;
-  if (action.id === "fault.betray" && nodeAt(history, asNodeId(node), null).snapshot?.isTraitor === true)
+  if (action.id === "fault.betray" && nodeAt(eventLog, asNodeId(node), null).snapshot?.isTraitor === true)
     return `${node} is a traitor already.`;
   return refusalOf(lab, ["node.call"], node);
 }

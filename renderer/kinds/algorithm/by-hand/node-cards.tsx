@@ -55,7 +55,7 @@ function Heading({
   betray,
   isOver,
 }: NodeChoices & { readonly isOver: boolean }) {
-  const tone = useLab(({ history }) => labelTone(history, label));
+  const tone = useLab(({ eventLog }) => labelTone(eventLog, label));
   const { strong, soft } = colourOf(tone);
   return (
     <header>

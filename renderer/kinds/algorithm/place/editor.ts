@@ -96,8 +96,8 @@ function followSelection(): void {
   const { opened, session, mistake } = useAlgorithm.getState();
   const [marked = 0] = state.marked;
   const event =
-    state.session === session?.id ? (selectedEvent(state) ?? state.history.event(marked)) : undefined;
-  const lines = event && opened ? linesOf(opened.text, handlersOf(state.history, event)) : [];
+    state.session === session?.id ? (selectedEvent(state) ?? state.eventLog.event(marked)) : undefined;
+  const lines = event && opened ? linesOf(opened.text, handlersOf(state.eventLog, event)) : [];
   editor.showLines(lines, mayScroll() && mistake === null ? lines : []);
 }
 

@@ -1,7 +1,7 @@
 /** Finds the lines of the handler that has made an event, so that the editor can mark them. It runs no code. */
 import { typescriptLanguage } from "@codemirror/lang-javascript";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
-import { type History, programOrder } from "../../../../shared/trace/history.ts";
+import { type EventLog, programOrder } from "../../../../shared/trace/event-log.ts";
 import { typed } from "../../../../shared/trace/typed.ts";
 
 /** Null for an event that does not begin a step. */
@@ -15,8 +15,8 @@ function handlerBegunBy(event: RecordedEvent): string | null {
 }
 
 /** The parts of the definition that may have run, the likeliest first: "traitor.on.ASK", then "on.ASK". */
-export function handlersOf(history: History, event: RecordedEvent): string[] {
-  const before = history.lane(event.node).filter((other) => programOrder(other, event) <= 0);
+export function handlersOf(eventLog: EventLog, event: RecordedEvent): string[] {
+  const before = eventLog.lane(event.node).filter((other) => programOrder(other, event) <= 0);
   const begun = before.flatMap((other) => handlerBegunBy(other) ?? []);
   const handler = begun.at(-1);
   if (handler === undefined || handler === "traitor") return [];

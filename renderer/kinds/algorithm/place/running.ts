@@ -31,9 +31,9 @@ function mistakeIn({ verdict }: AlgorithmRun, code: Code) {
 
 /** Shows a broken property at its events, and any other run from its beginning. */
 export function pointAtOutcome(): void {
-  const { history, detail, showSpan, session } = labStore.getState();
+  const { eventLog, detail, showSpan, session } = labStore.getState();
   if (session !== useAlgorithm.getState().session?.id || showFirstFailure()) return;
-  if (detail === "story") showSpan(history.first, history.first);
+  if (detail === "story") showSpan(eventLog.first, eventLog.first);
   else runCommand("timeline.fit");
 }
 

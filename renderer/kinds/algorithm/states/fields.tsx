@@ -10,7 +10,7 @@ import {
   snapshotBefore,
 } from "../../../../shared/kinds/algorithm/trace/states.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../../../shared/trace/event.ts";
-import type { History } from "../../../../shared/trace/history.ts";
+import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { detailOf, isLocal } from "../../../../shared/trace/typed.ts";
 import { plural } from "../../../base/format.ts";
 import type { EventProps } from "../../../base/kind-views.ts";
@@ -60,8 +60,8 @@ function Values({ title, of }: { readonly title: string; readonly of: Detail }) 
 }
 
 export function NodeState({ node }: { readonly node: NodeId }) {
-  const { history, upTo } = useMoment();
-  const { label, isDown, snapshot } = nodeAt(history, node, upTo);
+  const { eventLog, upTo } = useMoment();
+  const { label, isDown, snapshot } = nodeAt(eventLog, node, upTo);
   if (snapshot === null) return null;
   return (
     <>
@@ -78,10 +78,10 @@ export function NodeState({ node }: { readonly node: NodeId }) {
 }
 
 /** The fields of state and disk after a step. Before a node's first step, nothing is known to compare with. */
-function fieldsOf(history: History, step: readonly RecordedEvent[]): Field[] {
-  const after = snapshotAfter(history, step.at(-1)!);
+function fieldsOf(eventLog: EventLog, step: readonly RecordedEvent[]): Field[] {
+  const after = snapshotAfter(eventLog, step.at(-1)!);
   if (after === null) return [];
-  const before = (step.includes(after.event) ? snapshotBefore(history, after) : null) ?? after;
+  const before = (step.includes(after.event) ? snapshotBefore(eventLog, after) : null) ?? after;
   const ofDisk = fieldsBetween(before.disk, after.disk).map((field) => ({
     ...field,
     path: `disk.${field.path}`,
@@ -90,12 +90,12 @@ function fieldsOf(history: History, step: readonly RecordedEvent[]): Field[] {
 }
 
 /** The step that an event belongs to: what began it, the handler that ran, and what that changed and sent. */
-export function StepFacts({ history, event }: EventProps) {
+export function StepFacts({ eventLog, event }: EventProps) {
   if (event.node === labLane) return null;
   if (event.type === "lost")
-    return <Values title={`Body of ${event.name}`} of={history.send(event.message!)?.detail ?? {}} />;
-  const step = stepOf(history, event);
-  const [handler, fields] = [handlerOf(step), fieldsOf(history, step)];
+    return <Values title={`Body of ${event.name}`} of={eventLog.send(event.message!)?.detail ?? {}} />;
+  const step = stepOf(eventLog, event);
+  const [handler, fields] = [handlerOf(step), fieldsOf(eventLog, step)];
   const message = event.type === "send" ? event : step[0]!;
   if (handler === null) return null;
   const { changed = [], unchanged = [] } = Object.groupBy(fields, ({ isChanged }) =>
@@ -112,7 +112,7 @@ export function StepFacts({ history, event }: EventProps) {
         {changed.length > 0 && <Rows fields={changed} />}
       </section>
       <Printed events={step.filter((each) => isLocal(each, "print"))} />
-      <Sent history={history} sends={step.filter(({ type }) => type === "send")} />
+      <Sent eventLog={eventLog} sends={step.filter(({ type }) => type === "send")} />
       {unchanged.length > 0 && (
         <Fold title={`${plural(unchanged.length, "field")} unchanged`}>
           <Rows fields={unchanged} />

@@ -12,7 +12,7 @@ import {
 import { clusterIn } from "../../../../shared/trace/cluster.ts";
 import { isRecord } from "../../../../shared/trace/detail.ts";
 import { type Detail, labLane } from "../../../../shared/trace/event.ts";
-import { type History, timeOrder } from "../../../../shared/trace/history.ts";
+import { type EventLog, timeOrder } from "../../../../shared/trace/event-log.ts";
 import { sentenceOf } from "../../../../shared/trace/sentences.ts";
 import { valueText } from "../../../../shared/trace/words.ts";
 import { actionLabels } from "../actions/actions.ts";
@@ -26,26 +26,26 @@ import { useMoment } from "../../../base/use-moment.ts";
 import { algorithmPlace } from "../door.ts";
 
 export function AlgorithmOverview() {
-  const { history, at } = useMoment();
+  const { eventLog, at } = useMoment();
   const [isLive, isOnProcesses] = [useLab(({ mode }) => mode.kind === "live"), !useLab(isSimulated)];
   // That place has no room for the views, and shows the file itself.
   const isBesideCode = useLab(({ place }) => place === algorithmPlace);
-  const info = algorithmIn(history);
+  const info = algorithmIn(eventLog);
   if (info === null) return null;
-  const violation = violationsIn(history).findLast((each) => each.at <= at);
-  const mistake = mistakesIn(history).findLast((each) => each.at <= at);
+  const violation = violationsIn(eventLog).findLast((each) => each.at <= at);
+  const mistake = mistakesIn(eventLog).findLast((each) => each.at <= at);
   const buttons = isLive ? actionLabels() : [];
-  const changes = changesOf(info, clusterIn(history).settings);
+  const changes = changesOf(info, clusterIn(eventLog).settings);
   return (
     <article className={inspector["inspector"]} aria-label="Algorithm">
       {mistake !== undefined && (
         <header>
           <h2 className={styles["alarm"]}>A mistake crashed {mistake.node}</h2>
-          <p>{sentenceOf(mistake, history)}</p>
+          <p>{sentenceOf(mistake, eventLog)}</p>
           <Link onClick={() => selectEvent(mistake.id)}>Show the step</Link>
         </header>
       )}
-      {violation !== undefined && <Broken history={history} violation={violation} />}
+      {violation !== undefined && <Broken eventLog={eventLog} violation={violation} />}
       {isBesideCode ? (
         <Section title="States">
           <StatesView isInColumn />
@@ -94,9 +94,9 @@ function List({ title, items }: { readonly title: string; readonly items: readon
   );
 }
 
-function Broken({ history, violation }: { readonly history: History; readonly violation: Violation }) {
+function Broken({ eventLog, violation }: { readonly eventLog: EventLog; readonly violation: Violation }) {
   const { name, reason, proof, isAtEnd } = violation;
-  const events = proof.flatMap((id) => history.event(id) ?? []).sort(timeOrder);
+  const events = proof.flatMap((id) => eventLog.event(id) ?? []).sort(timeOrder);
   return (
     <>
       <header>
@@ -109,11 +109,11 @@ function Broken({ history, violation }: { readonly history: History; readonly vi
         <Section title={events.length === 1 ? "The step that led to it" : "The steps that led to it"}>
           <ol className={styles["list"]}>
             {events.map((event) => {
-              const step = event.node === labLane ? null : stepOf(history, event);
+              const step = event.node === labLane ? null : stepOf(eventLog, event);
               const cause = step?.[0] ?? event;
               return (
                 <li key={event.id}>
-                  <Link onClick={() => selectEvent(cause.id)}>{causeSentence(history, cause)}</Link>{" "}
+                  <Link onClick={() => selectEvent(cause.id)}>{causeSentence(eventLog, cause)}</Link>{" "}
                   {step && effectSentence(step)}
                 </li>
               );

@@ -9,8 +9,8 @@ import styles from "./states.module.css";
 
 /** A label in the colour of its band. */
 export function LabelChip({ label }: { readonly label: string }) {
-  const history = useLab((state) => state.history);
-  const { strong, soft } = colourOf(labelTone(history, label));
+  const eventLog = useLab((state) => state.eventLog);
+  const { strong, soft } = colourOf(labelTone(eventLog, label));
   return (
     <span className={styles["chip"]} style={{ color: strong, background: soft }}>
       {label}

@@ -21,23 +21,23 @@ interface Judged {
 }
 
 /** A lab judges what must always be true while its cluster runs. Only a scenario has an end, and chooses what it judges. */
-function judgedAt({ history, at }: Moment, isUnfolding: boolean): Judged[] {
-  const { always = [], atEnd = [] } = algorithmIn(history) ?? {};
-  const [violations, held] = [violationsIn(history), heldIn(history)];
+function judgedAt({ eventLog, at }: Moment, isUnfolding: boolean): Judged[] {
+  const { always = [], atEnd = [] } = algorithmIn(eventLog) ?? {};
+  const [violations, held] = [violationsIn(eventLog), heldIn(eventLog)];
   const isRun =
     held.length > 0 ||
     violations.some(({ isAtEnd }) => isAtEnd) ||
-    history.lab.some(({ name }) => name === "step");
+    eventLog.lab.some(({ name }) => name === "step");
   const judge = (name: string, isAtEnd: boolean): Judged => {
     const violation = violations.find((each) => each.name === name);
     if (violation !== undefined && violation.at <= at) {
-      const words = isAtEnd ? "false at the end" : `broken at ${elapsed(violation.at - history.first, 1)}`;
+      const words = isAtEnd ? "false at the end" : `broken at ${elapsed(violation.at - eventLog.first, 1)}`;
       return { name, verdict: "broken", words, violation };
     }
     // A run that is played step by step does not give its end away.
     const later = isUnfolding ? undefined : violation;
     if (isAtEnd)
-      return held.includes(name) && at >= history.last
+      return held.includes(name) && at >= eventLog.last
         ? { name, verdict: "holds", words: "true at the end" }
         : { name, verdict: "open", words: "judged at the end of a run", violation: later };
     if (isRun && violation === undefined && !held.includes(name))
@@ -45,7 +45,7 @@ function judgedAt({ history, at }: Moment, isUnfolding: boolean): Judged[] {
     return {
       name,
       verdict: "holds",
-      words: held.includes(name) && at >= history.last ? "true after every step" : "true so far",
+      words: held.includes(name) && at >= eventLog.last ? "true after every step" : "true so far",
       violation: later,
     };
   };

@@ -11,7 +11,7 @@ import {
 } from "../../../../shared/kinds/algorithm/trace/states.ts";
 import { inOwnOrder } from "../../../../shared/trace/cluster.ts";
 import type { Detail, Json } from "../../../../shared/trace/event.ts";
-import { timeOrder } from "../../../../shared/trace/history.ts";
+import { timeOrder } from "../../../../shared/trace/event-log.ts";
 import { valueText } from "../../../../shared/trace/words.ts";
 import { useNodeColours } from "../../../base/colours.ts";
 import { Aloud } from "../../../base/ui/aloud.tsx";
@@ -21,8 +21,8 @@ import { Standing, Value } from "./parts.tsx";
 import styles from "./states.module.css";
 import { type Moment, useMoment } from "../../../base/use-moment.ts";
 
-const nodesAt = ({ history, upTo }: Moment): NodeAt[] =>
-  inOwnOrder<NodeId>(history, history.lanes).map((node) => nodeAt(history, node, upTo));
+const nodesAt = ({ eventLog, upTo }: Moment): NodeAt[] =>
+  inOwnOrder<NodeId>(eventLog, eventLog.lanes).map((node) => nodeAt(eventLog, node, upTo));
 
 type Part = "state" | "disk";
 
@@ -50,7 +50,7 @@ export function StatesView(props: { readonly isLarge?: boolean; readonly isInCol
     .at(-1);
   const columns = nodes.map((node): Column => ({
     ...node,
-    before: node.snapshot && snapshotBefore(moment.history, node.snapshot),
+    before: node.snapshot && snapshotBefore(moment.eventLog, node.snapshot),
     isLatest: node.snapshot?.event === latest,
   }));
   useChangeInSight(box, latest?.id);

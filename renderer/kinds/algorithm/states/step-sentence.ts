@@ -2,20 +2,20 @@
 import { stepOf } from "../../../../shared/pictures/story/steps.ts";
 import { effectSentence, handlerOf } from "../../../../shared/kinds/algorithm/trace/sentences.ts";
 import { labLane, type RecordedEvent } from "../../../../shared/trace/event.ts";
-import type { History } from "../../../../shared/trace/history.ts";
+import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { sentenceOf } from "../../../../shared/trace/sentences.ts";
 
 /** The sentence for the event that began a step, without the body of a message. */
-export const causeSentence = (history: History, cause: RecordedEvent): string =>
+export const causeSentence = (eventLog: EventLog, cause: RecordedEvent): string =>
   cause.type === "receive"
     ? `${cause.node} received ${cause.name} from ${cause.peer === cause.node ? "itself" : (cause.peer ?? "a node")}.`
-    : sentenceOf(cause, history);
+    : sentenceOf(cause, eventLog);
 
-export function stepSentence(history: History, event: RecordedEvent): string | undefined {
+export function stepSentence(eventLog: EventLog, event: RecordedEvent): string | undefined {
   if (event.node === labLane) return undefined;
-  const step = event.type === "lost" || event.type === "send" ? null : stepOf(history, event);
-  if (step === null || handlerOf(step) === null) return sentenceOf(event, history);
+  const step = event.type === "lost" || event.type === "send" ? null : stepOf(eventLog, event);
+  if (step === null || handlerOf(step) === null) return sentenceOf(event, eventLog);
   const mistake = step.find(({ type, name }) => type === "local" && name === "error");
-  const told = mistake === undefined ? "" : ` ${sentenceOf(mistake, history)}`;
-  return `${causeSentence(history, step[0]!)}${told} ${effectSentence(step)}`;
+  const told = mistake === undefined ? "" : ` ${sentenceOf(mistake, eventLog)}`;
+  return `${causeSentence(eventLog, step[0]!)}${told} ${effectSentence(step)}`;
 }

@@ -6,7 +6,7 @@ import { momentOf } from "../../../../shared/trace/causes/moment.ts";
 import { asKey } from "../../../../shared/ids.ts";
 import { pairsOf, proofOf } from "../../../../shared/kinds/store/trace/conflict.ts";
 import { dottedCopiesAt } from "../../../../shared/kinds/store/trace/copies.ts";
-import type { History } from "../../../../shared/trace/history.ts";
+import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { describeVersion } from "../../../../shared/trace/describe-version.ts";
 import { useAskedWhy } from "../../../base/chosen-key.ts";
 import { showEvent, showEvents } from "../../../base/show-event.ts";
@@ -54,10 +54,10 @@ function PairChoice(props: {
   readonly chosen: number;
   readonly onChoose: (index: number) => void;
 }) {
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const { writes } = useMemo(
-    () => dottedCopiesAt(history, asKey(props.keyName), null),
-    [history, props.keyName],
+    () => dottedCopiesAt(eventLog, asKey(props.keyName), null),
+    [eventLog, props.keyName],
   );
   const named = (dot: string) => (writes.has(dot) ? describeVersion(writes.get(dot)!) : "an earlier value");
   return (
@@ -71,23 +71,23 @@ function PairChoice(props: {
 }
 
 function Proof({ keyName, a, b }: { readonly keyName: string; readonly a: string; readonly b: string }) {
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const causality = useLab((state) => state.causality);
   const version = useLab((state) => state.historyVersion);
   // A finished proof does not change. A proof that lacked an event is searched for again when events arrive.
   const explanation = useMemo(
     () => {
-      const proof = proofOf(history, causality, asKey(keyName), [a, b]);
+      const proof = proofOf(eventLog, causality, asKey(keyName), [a, b]);
       if (proof === null) return null;
-      const inquiry = new Inquiry(history, causality);
+      const inquiry = new Inquiry(eventLog, causality);
       const draft = describeConflict(inquiry, proof);
       const [cause, ...rest] = inquiry.sifted(draft.answer).map(({ text }) => text);
       return { cause, rest, sentences: inquiry.checked({ ...draft, question: "" }).sentences };
     },
     // oxlint-disable-next-line react/exhaustive-deps
-    [history, causality, keyName, a, b, version],
+    [eventLog, causality, keyName, a, b, version],
   );
-  if (explanation === null) return <NoProof history={history} keyName={keyName} dots={[a, b]} />;
+  if (explanation === null) return <NoProof eventLog={eventLog} keyName={keyName} dots={[a, b]} />;
   const events = eventsIn(explanation.sentences);
   return (
     <>
@@ -109,14 +109,14 @@ function Proof({ keyName, a, b }: { readonly keyName: string; readonly a: string
 }
 
 function NoProof(props: {
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly keyName: string;
   readonly dots: readonly string[];
 }) {
-  const { history, keyName, dots } = props;
+  const { eventLog, keyName, dots } = props;
   const setCursor = useLab((state) => state.setCursor);
-  const { writes } = dottedCopiesAt(history, asKey(keyName), null);
-  const earlier = dots.map((dot) => writes.get(dot)).find((write) => write && !history.holds(write.at));
+  const { writes } = dottedCopiesAt(eventLog, asKey(keyName), null);
+  const earlier = dots.map((dot) => writes.get(dot)).find((write) => write && !eventLog.holds(write.at));
   if (earlier === undefined)
     return (
       <p className={styles["hint"]}>
@@ -147,9 +147,9 @@ function ProofSentence({ sentence: { words, events } }: { readonly sentence: Sen
 
 /** Marks all these events and shows them together, with the cluster as it was then. */
 function showAll(events: readonly number[]): void {
-  const { history, select, setCursor } = labStore.getState();
+  const { eventLog, select, setCursor } = labStore.getState();
   select({ kind: "event", id: events.at(-1)! });
-  setCursor(momentOf(history, events));
+  setCursor(momentOf(eventLog, events));
   showEvents(events);
 }
 

@@ -74,11 +74,11 @@ function OneKey(props: {
 }
 
 function Replicas({ model, keyName }: { readonly model: SessionModel; readonly keyName: string }) {
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const cursor = useLab((state) => state.cursor);
   const owners = useOwners(model, keyName);
   const copies = useAtCursor(
-    () => copiesAt(history, asKey(keyName), cursor, owners),
+    () => copiesAt(eventLog, asKey(keyName), cursor, owners),
     [model, keyName, owners],
   );
   const strategy = strategyOf(model.replication?.conflicts ?? {}, keyName);

@@ -19,7 +19,7 @@ const listedMax = 12;
 export function StrongCopies(props: { readonly model: SessionModel; readonly keyName: string }) {
   const { model, keyName } = props;
   const versions = useAtCursor(
-    ({ history, cursor }) => strongVersions(history, asKey(keyName), cursor),
+    ({ eventLog, cursor }) => strongVersions(eventLog, asKey(keyName), cursor),
     [model, keyName],
   );
   const group = groupsOf(model).find(({ number }) => number === groupOfKey(model.raft, keyName));

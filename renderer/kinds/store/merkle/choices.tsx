@@ -138,9 +138,9 @@ export function KeyMenu({ focus: { others } }: Pick<Props, "focus">) {
 const isEqual = ({ ended }: MerkleExchange) => ended?.outcome === "equal";
 
 function Exchanges({ focus, now, onChoose }: Props) {
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const [onlyFound, setOnlyFound] = useState(false);
-  const recent = exchangesAt(history, now, onlyFound ? lookedThrough : exchangesMax);
+  const recent = exchangesAt(eventLog, now, onlyFound ? lookedThrough : exchangesMax);
   const listed = recent.filter((exchange) => !onlyFound || !isEqual(exchange)).slice(0, exchangesMax);
   return (
     <section aria-label="Comparisons">
@@ -161,7 +161,7 @@ function Exchanges({ focus, now, onChoose }: Props) {
                 {exchange.asker} with {exchange.peer}
               </b>
               <span className={cx(exchange.ended?.outcome === "repaired" && styles["found"])}>
-                {describeOutcome(history, exchange)}
+                {describeOutcome(eventLog, exchange)}
               </span>
               <span className={styles["ago"]}>{agoText(now - exchange.began.at)} ago</span>
             </button>

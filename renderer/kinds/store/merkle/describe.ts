@@ -6,7 +6,7 @@ import {
   foundIn,
   wasReceived,
 } from "../../../../shared/kinds/store/trace/exchange.ts";
-import type { History } from "../../../../shared/trace/history.ts";
+import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { detailOf } from "../../../../shared/trace/typed.ts";
 import type { Carrier } from "../../../../shared/trace/versions.ts";
 import { bytesText, plural } from "../../../base/format.ts";
@@ -69,12 +69,12 @@ const carriers: Readonly<Record<Carrier, readonly [one: string, many: string]>> 
 /** What repaired one key, or several. */
 export const describeCarrier = (by: Carrier, keys = 1): string => carriers[by][keys === 1 ? 0 : 1];
 
-export function describeOutcome(history: History, exchange: MerkleExchange): string {
+export function describeOutcome(eventLog: EventLog, exchange: MerkleExchange): string {
   const { ended } = exchange;
   if (ended === null) return "under way";
   if (ended.outcome === "repaired") return `${plural(ended.repaired, "key")} repaired`;
   if (ended.outcome !== "equal" || !foundIn(exchange)) return ended.outcome;
-  const mend = mendDuring(history, exchange);
+  const mend = mendDuring(eventLog, exchange);
   return mend === null ? "a write was under way" : `repaired meanwhile by ${describeCarrier(mend.by)}`;
 }
 

@@ -17,14 +17,14 @@ export function DifferButton(props: {
   readonly onAct: () => void;
 }) {
   const { shown, focus, onAct } = props;
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const [busy, setBusy] = useState<string | null>(null);
   const { pair, differing } = focus.diff;
   const refusals = {
     differ: useRefusal("merkle.differ", pair[0]),
     compare: useRefusal("merkle.compare", pair[0]),
   };
-  const kept = keptApartIn(history);
+  const kept = keptApartIn(eventLog);
   const differs = differing.length > 0 && focus.exchange === null && focus.repair === null;
   // The caption says what to do then.
   if (differs && obstacleOf(shown.model, pair) !== null) return null;

@@ -4,7 +4,7 @@ import { useMemo } from "react";
 import type { Focus } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
 import type { Key, TimeMs } from "../../../../shared/ids.ts";
 import { dottedCopiesAt } from "../../../../shared/kinds/store/trace/copies.ts";
-import { lowerBound } from "../../../../shared/trace/history.ts";
+import { lowerBound } from "../../../../shared/trace/event-log.ts";
 import { eventsOfKey, holdingsOf } from "../../../../shared/trace/subjects.ts";
 import type { KeyCopies } from "../../../../shared/trace/versions.ts";
 import { colourOf } from "../../../base/colours.ts";
@@ -61,21 +61,21 @@ export function KeyValues({
 /** Null when the focus names no key. */
 export function useCompared(focus: Focus, now: TimeMs): Compared | null {
   const { key, at } = focus;
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   useKeyPast(key === null ? [] : [key]);
   const copies = useCopies(key, now);
   const then = useCopies(at === now ? null : key, at);
-  return key === null || copies === null ? null : comparedIn(history, focus, key, then ?? copies, copies);
+  return key === null || copies === null ? null : comparedIn(eventLog, focus, key, then ?? copies, copies);
 }
 
 /** The story of a key is folded again only when it has gone on. */
 function useCopies(key: Key | null, at: TimeMs): KeyCopies | null {
-  const history = useLab((state) => state.history);
-  const counts = (key === null ? [] : [eventsOfKey(history, key), holdingsOf(history)])
+  const eventLog = useLab((state) => state.eventLog);
+  const counts = (key === null ? [] : [eventsOfKey(eventLog, key), holdingsOf(eventLog)])
     .map((events) => lowerBound(events, (event) => event.at <= at))
     .join();
   // oxlint-disable-next-line react/exhaustive-deps
-  return useMemo(() => (key === null ? null : dottedCopiesAt(history, key, at)), [history, key, counts]);
+  return useMemo(() => (key === null ? null : dottedCopiesAt(eventLog, key, at)), [eventLog, key, counts]);
 }
 
 function Values({ side, isReplaced }: { readonly side: Side; readonly isReplaced: boolean }) {

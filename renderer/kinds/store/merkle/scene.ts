@@ -15,7 +15,7 @@ import {
 import type { Pair } from "../../../../shared/kinds/store/trace/divergence/placement.ts";
 import { asKey } from "../../../../shared/ids.ts";
 import { type MerkleExchange, foundIn, treesAfter } from "../../../../shared/kinds/store/trace/exchange.ts";
-import type { History } from "../../../../shared/trace/history.ts";
+import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
 import type { Repair } from "../../../../shared/kinds/store/trace/divergence/repair.ts";
 import { listed } from "../../../../shared/text/listed.ts";
@@ -34,7 +34,7 @@ export interface Scene {
 }
 
 export interface Setting {
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly model: SessionModel;
   /** Whether the person can act on the cluster that is shown. */
   readonly canAct: boolean;
@@ -125,7 +125,12 @@ export interface Descent {
 }
 
 /** The comparison after its first `count` messages. */
-export function descentOf(focus: Focus, exchange: MerkleExchange, count: number, history: History): Descent {
+export function descentOf(
+  focus: Focus,
+  exchange: MerkleExchange,
+  count: number,
+  eventLog: EventLog,
+): Descent {
   const { diff, lead, placement } = focus;
   const digitsOf = (key: string) => placement.of(asKey(key)).digits;
   const root = treesAfter(exchange, count, digitsOf);
@@ -175,7 +180,7 @@ export function descentOf(focus: Focus, exchange: MerkleExchange, count: number,
       const sentences = ["The roots are equal.", "One hash was enough."] as const;
       return { ...scene, values: unfound, sentences };
     }
-    const mend = mendDuring(history, exchange);
+    const mend = mendDuring(eventLog, exchange);
     const how =
       mend === null ? "A write was under way." : `Repaired meanwhile by ${describeCarrier(mend.by)}.`;
     const values = mend !== null && mend.key === lead?.key ? "repaired" : null;

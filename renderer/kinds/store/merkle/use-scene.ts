@@ -43,24 +43,25 @@ export const useShownPair = create<{ readonly pair: Pair | null }>()(() => ({ pa
 export function useScene(choice: Choice): Shown {
   const isBusy = useLab((state) => state.rates.eventsPerSecond > busyEventsPerSecond);
   const model = useSteadyModel(isBusy ? 1_000 : 250);
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const cursor = useLab((state) => state.cursor);
   const isLive = useLab((state) => state.mode.kind === "live");
   const isLesson = useLab((state) => state.unfolding);
   const { key } = useSubject();
   const before = useShownPair(({ pair }) => pair);
-  const chosen = choice.exchange === null ? null : exchangeOf(history, choice.exchange, cursor);
-  const focus = focusAt(history, model, cursor, { key, pair: choice.pair, exchange: chosen, before });
+  const chosen = choice.exchange === null ? null : exchangeOf(eventLog, choice.exchange, cursor);
+  const focus = focusAt(eventLog, model, cursor, { key, pair: choice.pair, exchange: chosen, before });
   const [left, right] = focus?.diff.pair ?? [];
   useEffect(() => useShownPair.setState({ pair: left && right ? [left, right] : null }), [left, right]);
   const canAct = isLive && cursor === null;
   const exchange = focus?.exchange ?? null;
   const count = chosen === null ? null : choice.count;
-  const descent = focus && exchange && descentOf(focus, exchange, count ?? exchange.messages.length, history);
+  const descent =
+    focus && exchange && descentOf(focus, exchange, count ?? exchange.messages.length, eventLog);
   const isFresh = model.at - (exchange?.ended?.event.at ?? model.at) < freshMs;
   const stages = descent?.stages ?? 0;
   const stage = useStage(exchange, stages, count === null && (canAct || isLesson), isFresh);
-  const scene = descent?.sceneAt(stage) ?? (focus && sceneOf(focus, { history, model, canAct }));
+  const scene = descent?.sceneAt(stage) ?? (focus && sceneOf(focus, { eventLog, model, canAct }));
   const isComparing = exchange !== null && (exchange.ended === null || stage < stages);
   return { model, focus, scene, canAct, isComparing };
 }

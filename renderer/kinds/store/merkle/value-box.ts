@@ -6,7 +6,7 @@ import { valueLabel } from "../../../../shared/pictures/story/labels.ts";
 import { type ValueTone, valueTones } from "../../../../shared/pictures/story/tones.ts";
 import { abbreviateAll } from "../../../../shared/text/abbreviate.ts";
 import { isJoined } from "../../../../shared/trace/cluster.ts";
-import type { History } from "../../../../shared/trace/history.ts";
+import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { isKeyComplete } from "../../../../shared/trace/subjects.ts";
 import { contentOf, type KeyCopies } from "../../../../shared/trace/versions.ts";
 import { shortName } from "../../../base/nodes.ts";
@@ -48,18 +48,18 @@ export interface ValueBox extends Omit<Compared, "recent"> {
 
 /** `then`: the copies at the moment of the focus. Those of `now` give the colours, as in the other views. */
 export function comparedIn(
-  history: History,
+  eventLog: EventLog,
   { diff, at }: Focus,
   key: Key,
   then: KeyCopies,
   now: KeyCopies,
 ): Compared {
   const both = diff.pair.map((node) => {
-    const held = ledgerOf(history).heldAt(key, node, at);
+    const held = ledgerOf(eventLog).heldAt(key, node, at);
     if (held !== null) return dotsOf(held);
     const traced = then.copies.find((copy) => copy.node === node)?.versions.map(({ dot }) => dot);
     // In a joined cluster, the last recorded copy may have changed in a gap.
-    return isKeyComplete(history, key) && !isJoined(history) ? (traced ?? null) : null;
+    return isKeyComplete(eventLog, key) && !isJoined(eventLog) ? (traced ?? null) : null;
   });
   const sides = both.map((dots, side): Side => {
     const newest = dots?.filter((dot) => then.newest.includes(dot));
@@ -67,7 +67,7 @@ export function comparedIn(
       node: diff.pair[side]!,
       values: valuesOf(dots, now),
       gives: newest?.some((dot) => both[1 - side]?.includes(dot) !== true) === true,
-      isSource: ledgerOf(history).changeAfter(key, diff.pair[1 - side]!, at)?.from === diff.pair[side],
+      isSource: ledgerOf(eventLog).changeAfter(key, diff.pair[1 - side]!, at)?.from === diff.pair[side],
       isOutdated: newest?.length === 0,
     };
   });

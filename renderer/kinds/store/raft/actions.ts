@@ -18,7 +18,7 @@ const nobody: RaftGroup = {
   configuration: { voters: [], outgoing: [], learners: [] },
 };
 
-const groupsNow = (): RaftGroup[] => groupsOf(modelAt(labStore.getState().history, null));
+const groupsNow = (): RaftGroup[] => groupsOf(modelAt(labStore.getState().eventLog, null));
 const needsLeader = ({ leader }: RaftGroup) =>
   leader === null ? "The group has no leader now: wait for the election." : null;
 

@@ -74,8 +74,8 @@ export function LogCells(props: {
 }
 
 function showEvent(id: number, at: number): void {
-  const { history, lookAt, select } = labStore.getState();
-  if (history.event(id) === undefined) lookAt(at, at);
+  const { eventLog, lookAt, select } = labStore.getState();
+  if (eventLog.event(id) === undefined) lookAt(at, at);
   select({ kind: "event", id });
 }
 

@@ -28,7 +28,7 @@ export function RaftPanel({ isLarge = false }: { readonly isLarge?: boolean }) {
   const isNow = useLab(({ mode, cursor }) => mode.kind === "live" && cursor === null);
   const subject = useSubject();
   const marked = useAtCursor(
-    ({ history, cursor }) => markedEntries(history, subject, cursor),
+    ({ eventLog, cursor }) => markedEntries(eventLog, subject, cursor),
     [model, subject],
   );
   const own = subject.isStrong && subject.key !== null ? groupOfKey(model.raft, subject.key) : null;

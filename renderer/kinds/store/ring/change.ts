@@ -1,7 +1,7 @@
 /** Finds the join or leave that the ring shows at a moment. */
 import { asNodeId, type NodeId } from "../../../../shared/ids.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
-import { lowerBound } from "../../../../shared/trace/history.ts";
+import { lowerBound } from "../../../../shared/trace/event-log.ts";
 import type { SessionModel } from "../../../../shared/trace/model.ts";
 import type { ModelMove } from "../../../../shared/kinds/store/trace/fold.ts";
 import { detailOf } from "../../../../shared/trace/typed.ts";

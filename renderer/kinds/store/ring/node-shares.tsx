@@ -1,5 +1,5 @@
 /** A bar for each node's share of the ring, beside a line at the fair share. */
-import { naturalOrder } from "../../../../shared/trace/history.ts";
+import { naturalOrder } from "../../../../shared/trace/event-log.ts";
 import { select } from "../../../base/store.ts";
 import { cx } from "../../../base/ui/cx.ts";
 import { useRingColours } from "./ring-drawing.tsx";

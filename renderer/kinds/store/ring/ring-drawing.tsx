@@ -19,7 +19,7 @@ type Colours = (node: string) => Colour;
 
 /** The colours of the nodes, and of one that would join and has no lane yet. */
 export function useRingColours(): Colours {
-  const lanes: readonly string[] = useLab((state) => state.history.lanes);
+  const lanes: readonly string[] = useLab((state) => state.eventLog.lanes);
   const isNumbered = lanes.some((lane) => lane.startsWith("node-"));
   return (node) =>
     colourOf(isNumbered || lanes.includes(node) ? nodeTone(node, lanes) : nodeTone("", [...lanes, ""]));

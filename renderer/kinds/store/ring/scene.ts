@@ -1,5 +1,5 @@
 /** Lays out the picture of the ring around the origin. It is magnified when the discs of all places do not fit on it. */
-import { naturalOrder } from "../../../../shared/trace/history.ts";
+import { naturalOrder } from "../../../../shared/trace/event-log.ts";
 import type { Size } from "../../../base/ui/use-size.ts";
 import { onCircle, type Point } from "../../../cluster/geometry.ts";
 import { type Box, type Disc, textWidth, placeAll } from "../../../cluster/labels.ts";

@@ -60,7 +60,7 @@ export function useRingSubject(model: SessionModel, cluster: Replication, asked:
 
 /** A chosen key goes before a join or leave. While the views follow the latest request, the later of the two does. */
 function useChange(model: SessionModel, asked: Asked | null): RingChange | null {
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   const about = usePointed(({ show }) => (show?.panel === "ring" ? (show.about ?? null) : null));
   const { key, request } = useSubject();
   const isChosen = useLab((state) => state.subject !== null || selectedEvent(state)?.key !== undefined);
@@ -69,9 +69,9 @@ function useChange(model: SessionModel, asked: Asked | null): RingChange | null 
   const taught = about === null ? undefined : model.nodes.get(about);
   if (taught !== undefined)
     return { kind: taught.status === "removed" ? "leave" : "join", node: taught.node, isPreview: false };
-  const [arrival] = request === null ? [] : eventsOfRequest(history, request);
+  const [arrival] = request === null ? [] : eventsOfRequest(eventLog, request);
   const after = detailOf(arrival, "request").load === true ? undefined : arrival?.at;
-  return changeAt(history.lab, model, asked === null ? recentMs.small : recentMs.large, after);
+  return changeAt(eventLog.lab, model, asked === null ? recentMs.small : recentMs.large, after);
 }
 
 /** The same list as long as the keys are the same. */

@@ -103,12 +103,12 @@ function Item({
 }
 
 function ShowCut({ snapshot: { id, at, nodes } }: { readonly snapshot: SnapshotSummary }): ReactNode {
-  const history = useLab((state) => state.history);
+  const eventLog = useLab((state) => state.eventLog);
   useLab((state) => state.historyVersion);
-  const cut = cutsIn(history).get(epochOfSnapshot(id));
+  const cut = cutsIn(eventLog).get(epochOfSnapshot(id));
   const times = nodes.flatMap((node) => cut?.get(node)?.at ?? []);
   // A snapshot of an earlier cluster may have the same epoch.
-  if (times.length === 0 || at === null || at < history.first) return null;
+  if (times.length === 0 || at === null || at < eventLog.first) return null;
   const show = (): void => {
     const [from, to] = [Math.min(...times), Math.max(...times)];
     const margin = Math.max(1, (to - from) / 2);

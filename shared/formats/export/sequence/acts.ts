@@ -3,7 +3,7 @@ import type { NodeId } from "../../../ids.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { faultLabel, nodesLabel } from "../../../trace/fault-labels.ts";
 import { changesFaults, type Fault, standingAt } from "../../../trace/faults.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { requestNotes } from "../../../trace/names.ts";
 import { isDown } from "../../../trace/processes.ts";
 import { sentenceOf, stepText } from "../../../trace/sentences.ts";
@@ -14,9 +14,9 @@ import type { CaptionRow, FaultRow } from "./types.ts";
 /** The marks and the faults say all that these events do. */
 const silent: ReadonlySet<string> = new Set(["cluster", "sketch", "effect", "pace", ...requestNotes]);
 
-function describeBegin(history: History, fault: Fault): string {
+function describeBegin(eventLog: EventLog, fault: Fault): string {
   if (fault.kind === "process")
-    return `${laneName(history, fault.node)} ${fault.status === "failed" ? "crashed" : fault.status}`;
+    return `${laneName(eventLog, fault.node)} ${fault.status === "failed" ? "crashed" : fault.status}`;
   if (fault.kind !== "partition") return faultLabel(fault);
   const { groups, cut } = fault.partition;
   const all = groups.flat().length;
@@ -25,37 +25,40 @@ function describeBegin(history: History, fault: Fault): string {
 }
 
 /** Null when another row tells it: the mark of a restart, or the fault that takes its place. */
-function describeEnd(history: History, fault: Fault, standing: readonly Fault[]): string | null {
+function describeEnd(eventLog: EventLog, fault: Fault, standing: readonly Fault[]): string | null {
   if (fault.kind === "partition")
     return standing.some(({ kind }) => kind === "partition") ? null : "network healed";
   if (fault.kind === "rule") return `rule ended: ${fault.how}`;
   if (fault.kind !== "process") return `ended: ${faultLabel(fault)}`;
   const isReplaced = standing.some((other) => other.kind === "process" && other.node === fault.node);
-  return fault.status === "paused" && !isReplaced ? `${laneName(history, fault.node)} goes on` : null;
+  return fault.status === "paused" && !isReplaced ? `${laneName(eventLog, fault.node)} goes on` : null;
 }
 
 /** Follows the lab's events in their order. */
 export class Acts {
-  readonly #history: History;
+  readonly #eventLog: EventLog;
   #standing: readonly Fault[] = [];
   #step = "";
 
-  constructor(history: History) {
-    this.#history = history;
+  constructor(eventLog: EventLog) {
+    this.#eventLog = eventLog;
   }
 
   /** The row for all that has changed since the last one, if anything has. */
   faultsAt(moment: Pick<RecordedEvent, "at" | "id">): FaultRow[] {
-    const history = this.#history;
-    const [before, standing] = [this.#standing, standingAt(history, moment)];
+    const eventLog = this.#eventLog;
+    const [before, standing] = [this.#standing, standingAt(eventLog, moment)];
     this.#standing = standing;
     const without = (some: readonly Fault[], others: readonly Fault[]) => {
-      const known = new Set(others.map((fault) => describeBegin(history, fault)));
-      return some.filter((fault) => !known.has(describeBegin(history, fault)));
+      const known = new Set(others.map((fault) => describeBegin(eventLog, fault)));
+      return some.filter((fault) => !known.has(describeBegin(eventLog, fault)));
     };
     const changes = [
-      ...without(before, standing).map((fault) => ({ fault, phrase: describeEnd(history, fault, standing) })),
-      ...without(standing, before).map((fault) => ({ fault, phrase: describeBegin(history, fault) })),
+      ...without(before, standing).map((fault) => ({
+        fault,
+        phrase: describeEnd(eventLog, fault, standing),
+      })),
+      ...without(standing, before).map((fault) => ({ fault, phrase: describeBegin(eventLog, fault) })),
     ].filter(({ phrase }) => phrase !== null);
     if (changes.length === 0) return [];
     const nodes = new Set(changes.map(({ fault }) => ("node" in fault ? (fault.node as NodeId) : null)));
@@ -77,7 +80,7 @@ export class Acts {
       name === "note" && this.#step.includes((detailOf(event, "note").text ?? "").replace(/\.$/, ""));
     const isSingleAct =
       name === "node-removed" || detailOf(event, "disk")["power-cut"] === true || !changesFaults(event);
-    if (isSaid || !isSingleAct || silent.has(name) || isSketched(this.#history)) return [];
-    return [{ kind: "caption", text: sentenceOf(event, this.#history) }];
+    if (isSaid || !isSingleAct || silent.has(name) || isSketched(this.#eventLog)) return [];
+    return [{ kind: "caption", text: sentenceOf(event, this.#eventLog) }];
   }
 }

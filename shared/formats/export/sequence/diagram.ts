@@ -5,7 +5,7 @@ import type { Mark } from "../../../pictures/story/types.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { nodesLabel } from "../../../trace/fault-labels.ts";
-import { type History, timeOrder } from "../../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { isSketched } from "../../../trace/sketched.ts";
 import { captionsOf } from "../../../pictures/part/captions.ts";
 import type { Source } from "../source.ts";
@@ -61,14 +61,14 @@ interface Placed {
   readonly unarrived?: readonly Unarrived[];
 }
 
-function rowsOf({ history, isWanted, origin = null }: Source, partStory: PartStory): Row[] {
-  const [steps, acts] = [new Steps(history, partStory), new Acts(history)];
-  const captions = captionsOf(origin, history);
+function rowsOf({ eventLog, isWanted, origin = null }: Source, partStory: PartStory): Row[] {
+  const [steps, acts] = [new Steps(eventLog, partStory), new Acts(eventLog)];
+  const captions = captionsOf(origin, eventLog);
   const placed: Placed[] = [];
   const add = (event: RecordedEvent, rows: readonly Row[]) =>
     placed.push(...rows.map((row) => ({ row, event })));
   const items = interleaved(partStory.story.marks, partStory.acts);
-  const gaps = new GapEdges(history, partStory);
+  const gaps = new GapEdges(eventLog, partStory);
   for (const [index, item] of items.entries()) {
     const event = "lead" in item ? item.events[0]! : item;
     add(event, gaps.rowsBefore(event));
@@ -85,7 +85,7 @@ function rowsOf({ history, isWanted, origin = null }: Source, partStory: PartSto
     if (event.name !== "step" || caption !== undefined || isWanted(event))
       add(event, acts.captionOf(event, caption));
   }
-  return withJoinedFaults(withStubs(history, placed)).map(withinLimits);
+  return withJoinedFaults(withStubs(eventLog, placed)).map(withinLimits);
 }
 
 /** No row may be higher than a page: a repair may store a thousand keys in one step, and an act may change all links. */
@@ -133,7 +133,7 @@ function interleaved(marks: readonly Mark[], acts: readonly RecordedEvent[]): (M
 }
 
 /** A message that does not arrive ends at its sender, unless the lab acts before it is lost: that may be the reason. */
-function withStubs(history: History, placed: readonly Placed[]): Row[] {
+function withStubs(eventLog: EventLog, placed: readonly Placed[]): Row[] {
   const behind = placed.map((): StubRow[] => []);
   for (const [index, { unarrived = [] }] of placed.entries())
     for (const { message, end, isHidden } of unarrived) {
@@ -145,18 +145,18 @@ function withStubs(history: History, placed: readonly Placed[]): Row[] {
         kind: "stub",
         message,
         fate: isHidden ? "arrival not recorded" : end === null ? "under way" : "lost",
-        reason: end === null || isSketched(history) ? null : readerOf(history).lossReason(end),
+        reason: end === null || isSketched(eventLog) ? null : readerOf(eventLog).lossReason(end),
       });
     }
   return placed.flatMap(({ row }, index) => [row, ...behind[index]!]);
 }
 
-function lanesOf({ history }: Source, { story }: PartStory, rows: readonly Row[]) {
+function lanesOf({ eventLog }: Source, { story }: PartStory, rows: readonly Row[]) {
   const busy = new Set(
     rows.flatMap((row) => (row.kind === "stub" ? row.message.to : "node" in row ? (row.node ?? []) : [])),
   );
   const all = [...new Set([...story.order, ...busy])];
-  const keepsAll = all.length <= idleLanesUpTo || isSketched(history) || busy.size === 0;
+  const keepsAll = all.length <= idleLanesUpTo || isSketched(eventLog) || busy.size === 0;
   const drawn: readonly NodeId[] = keepsAll ? all : all.filter((node) => busy.has(node));
   return {
     lanes: (drawn.length === 0 ? [labLane] : drawn).map((node): Lane => ({ node, name: story.nameOf(node) })),

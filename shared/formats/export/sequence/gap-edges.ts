@@ -2,7 +2,7 @@
 import type { TimeMs } from "../../../ids.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { gapLabels, gapsDuring } from "../../../trace/gaps.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import type { PartStory } from "../../../pictures/part/story.ts";
 import type { FaultRow } from "./types.ts";
 
@@ -10,9 +10,9 @@ export class GapEdges {
   /** In the order of time. */
   readonly #waiting: { readonly at: TimeMs; readonly row: FaultRow }[];
 
-  constructor(history: History, { from, to }: PartStory) {
+  constructor(eventLog: EventLog, { from, to }: PartStory) {
     // A gap that is still open begins with the last event of a recording.
-    const edges = gapsDuring(history, from, to + 0.001).flatMap((gap) => {
+    const edges = gapsDuring(eventLog, from, to + 0.001).flatMap((gap) => {
       const edge = (at: TimeMs, line: string, which: "begins" | "ends") => ({
         at,
         row: { kind: "fault", node: gap.node, lines: [line], down: [], gap: which } as const,

@@ -5,7 +5,7 @@ import type { Arrow, Bar, Mark, Story } from "../../../pictures/story/types.ts";
 import { quorumLabel } from "../../../pictures/story/quorum.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { hiddenEnd } from "../../../trace/gaps.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { isWritten } from "../../../trace/imported.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import { fieldOf, isLocal } from "../../../trace/typed.ts";
@@ -26,7 +26,7 @@ export interface Unarrived {
 const isRefusal = (event: RecordedEvent): boolean => isReply(event) && fieldOf(event, "ok") === false;
 
 export class Steps {
-  readonly #history: History;
+  readonly #eventLog: EventLog;
   readonly #partStory: PartStory;
   readonly #wording: Wording;
   readonly #received = new Map<Mark, Message>();
@@ -40,12 +40,12 @@ export class Steps {
   readonly #topics = new Map<Mark, Key | undefined>();
   readonly #begun = new Set<NodeId>();
 
-  constructor(history: History, partStory: PartStory) {
+  constructor(eventLog: EventLog, partStory: PartStory) {
     const { arrows, stubs, bars } = partStory.story;
-    [this.#history, this.#partStory, this.#wording] = [
-      history,
+    [this.#eventLog, this.#partStory, this.#wording] = [
+      eventLog,
       partStory,
-      new Wording(history, partStory.keys),
+      new Wording(eventLog, partStory.keys),
     ];
     this.#asked = Map.groupBy(bars, ({ asked }) => asked);
     let topic: Key | undefined;
@@ -55,7 +55,7 @@ export class Steps {
     this.#opened = Map.groupBy(works, (work) => ("asked" in work ? work.asked : work.marks[0]!));
     this.#closed = Map.groupBy(works, lastOf);
     for (const arrow of arrows) {
-      const send = history.send(arrow.to.events[0]!.message!)!;
+      const send = eventLog.send(arrow.to.events[0]!.message!)!;
       // A duplicate is the same message. In a log, several hosts may receive one send.
       const copies = this.#messages.get(send) ?? [];
       const message =
@@ -65,7 +65,7 @@ export class Steps {
     }
     for (const { from, events, fate } of stubs)
       for (const event of events) {
-        const send = history.send(event.message!)!;
+        const send = eventLog.send(event.message!)!;
         const unarrived = {
           message: this.#messageOf(send, from),
           end: event === send ? null : event,
@@ -93,10 +93,10 @@ export class Steps {
       kind: "step",
       node,
       received,
-      lines: hasOwnText(this.#history, mark.lead)
+      lines: hasOwnText(this.#eventLog, mark.lead)
         ? [
-            ...(isRestart(this.#history, events[0]!) ? ["(after a restart)"] : []),
-            ...quotedLines(this.#history, mark, received !== null || sent.length > 0),
+            ...(isRestart(this.#eventLog, events[0]!) ? ["(after a restart)"] : []),
+            ...quotedLines(this.#eventLog, mark, received !== null || sent.length > 0),
           ]
         : [
             ...this.#stateOf(mark, earlier),
@@ -133,36 +133,36 @@ export class Steps {
     if (mark.kind === "join" && event === mark.lead) return mark.label;
     if (isRequest(event)) return this.#requestLines(event, mark);
     if (isReply(event)) return this.#replyLines(event);
-    const phrase = describeInStory(this.#history, event);
+    const phrase = describeInStory(this.#eventLog, event);
     if (phrase === "") return "event";
-    const needsText = this.#partStory.isLiteral || isForeign(this.#history);
-    return phrase ?? (needsText ? noteText(this.#history, event) : null);
+    const needsText = this.#partStory.isLiteral || isForeign(this.#eventLog);
+    return phrase ?? (needsText ? noteText(this.#eventLog, event) : null);
   }
 
   #requestLines(request: RecordedEvent, mark: Mark): string[] {
     const open = this.#asked.get(mark)?.find(({ answered }) => answered === null);
-    const phrase = describeInStory(this.#history, request)!;
+    const phrase = describeInStory(this.#eventLog, request)!;
     if (open === undefined) return [phrase];
     if (open.outcome === "failed") return [`${phrase}: no answer`];
     return [`${phrase}: ${open.to === null ? "under way" : "answer not recorded"}`];
   }
 
   #replyLines(reply: RecordedEvent): string[] {
-    const quorum = quorumLabel(requestFor(this.#history, reply), reply);
-    return [describeInStory(this.#history, reply)!, ...(quorum === null ? [] : [`(${quorum})`])];
+    const quorum = quorumLabel(requestFor(this.#eventLog, reply), reply);
+    return [describeInStory(this.#eventLog, reply)!, ...(quorum === null ? [] : [`(${quorum})`])];
   }
 
   #messageOf(send: RecordedEvent, from: Mark, arrow?: Arrow): Message {
-    if (isWritten(send)) return quotedMessage(this.#history, send, arrow);
+    if (isWritten(send)) return quotedMessage(this.#eventLog, send, arrow);
     const [atSend, atEnd] = [this.#topics.get(from), this.#topics.get(arrow?.to ?? from)];
     return this.#wording.message(send, arrow?.to.node ?? send.peer!, atSend === atEnd ? atSend : undefined);
   }
 
   #withoutArrow(receive: RecordedEvent): string {
-    const send = this.#history.send(receive.message!);
+    const send = this.#eventLog.send(receive.message!);
     const phrase = send === undefined ? receive.name : this.#wording.message(send, receive.node).phrase;
     const from = receive.peer === undefined ? "" : ` from ${this.#partStory.story.nameOf(receive.peer)}`;
-    return `${this.#partStory.story.look.ordersByBytes ? "is delivered" : "receives"} “${phrase}”${from}, sent ${hiddenEnd(this.#history, receive) ?? "before this part"}`;
+    return `${this.#partStory.story.look.ordersByBytes ? "is delivered" : "receives"} “${phrase}”${from}, sent ${hiddenEnd(this.#eventLog, receive) ?? "before this part"}`;
   }
 }
 

@@ -13,7 +13,7 @@ import { errandLabel, messageLabel, shortened, valueLabel } from "../../../pictu
 import { listed } from "../../../text/listed.ts";
 import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { isHeld } from "../../../trace/outside.ts";
 import { isRequest, requestOf } from "../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../trace/subjects.ts";
@@ -30,7 +30,7 @@ export interface Holding {
 const answers: Readonly<Record<string, string>> = { FORWARD_REPLY: "answer", PROPOSE_REPLY: "answer" };
 
 export class Wording {
-  readonly #history: History;
+  readonly #eventLog: EventLog;
   readonly #values: ReadonlyMap<Key, Values>;
   /** Of all keys. */
   readonly #written = new Map<RequestId, Value>();
@@ -39,9 +39,9 @@ export class Wording {
   /** By the id of the event that changed it. */
   readonly #holdings = new Map<number, { key: Key; values: readonly Value[] }[]>();
 
-  constructor(history: History, keys: readonly Key[]) {
-    this.#history = history;
-    this.#values = new Map(keys.map((key) => [key, valuesOf(history, key, null)]));
+  constructor(eventLog: EventLog, keys: readonly Key[]) {
+    this.#eventLog = eventLog;
+    this.#values = new Map(keys.map((key) => [key, valuesOf(eventLog, key, null)]));
     for (const [key, { written, changes }] of this.#values) {
       for (const [request, value] of written) {
         this.#written.set(request, value);
@@ -87,9 +87,9 @@ export class Wording {
   }
 
   #phraseOf(send: RecordedEvent, topic?: Key): string {
-    const { words, seesInside } = readerOf(this.#history);
+    const { words, seesInside } = readerOf(this.#eventLog);
     if (words !== undefined) {
-      const own = words(this.#history, send, lettersMax) ?? send.name;
+      const own = words(this.#eventLog, send, lettersMax) ?? send.name;
       return seesInside ? own : `${shortened(own, lettersMax)}${isHeld(send) ? " (held)" : ""}`;
     }
     const { name, key } = send;
@@ -98,7 +98,7 @@ export class Wording {
     const values = key && this.#values.get(key);
     if (name === "READ_REPLY" && values && knownAt(values, send) !== null)
       return `has ${this.describeHolding(this.#holding(key, heldAt(values, send)), topic)}`;
-    const plain = isForeign(this.#history) ? name : name.toLowerCase().replaceAll("_", " ");
+    const plain = isForeign(this.#eventLog) ? name : name.toLowerCase().replaceAll("_", " ");
     const word = messageLabel(send) ?? errandLabel(send) ?? answers[name] ?? plain;
     const carried = carriedBy(send, { written: this.#written });
     if (carried !== null)
@@ -113,7 +113,7 @@ export class Wording {
 
   #versionOf(value: Value): string {
     const request = this.#requests.get(value);
-    const asked = request && eventsOfRequest(this.#history, request).find(isRequest);
+    const asked = request && eventsOfRequest(this.#eventLog, request).find(isRequest);
     const whole = text(detailOf(asked, "request").value);
     return whole === null ? value.text : valueLabel(whole, lettersMax);
   }

@@ -8,7 +8,7 @@ import type { RunRecord } from "../../../scenario/run.types.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 import { keptLabels, labelsMax, type Sightings } from "../../../simulation/sightings.ts";
 import { Sketch } from "../../../simulation/sketch.ts";
-import { timeOrder } from "../../../trace/history.ts";
+import { timeOrder } from "../../../trace/event-log.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
 import type { Handlers, ObservedNode } from "../define.ts";
 import { PropertyCheck } from "../properties.ts";

@@ -5,22 +5,22 @@ import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { localText } from "../trace/words.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { type History, lowerBound, timeOrder } from "../../../trace/history.ts";
+import { type EventLog, lowerBound, timeOrder } from "../../../trace/event-log.ts";
 import type { TimedFault } from "../../../pictures/story/timed.ts";
 
-const betrayalsIn = memoise((history: History) => listOf(history, (event) => isLocal(event, "traitor")));
+const betrayalsIn = memoise((eventLog: EventLog) => listOf(eventLog, (event) => isLocal(event, "traitor")));
 
 export const withAlgorithmFaults = (
-  history: History,
+  eventLog: EventLog,
   chosen: Chosen,
   faults: readonly TimedFault[],
-): TimedFault[] => [...faults.map((each) => withCause(history, each)), ...traitors(history, chosen)];
+): TimedFault[] => [...faults.map((each) => withCause(eventLog, each)), ...traitors(eventLog, chosen)];
 
 /** The last event of a node that has ended itself says why. */
-function withCause(history: History, timed: TimedFault): TimedFault {
+function withCause(eventLog: EventLog, timed: TimedFault): TimedFault {
   const { fault, begin } = timed;
   if (fault.kind !== "down") return timed;
-  const lane = history.lane(fault.node);
+  const lane = eventLog.lane(fault.node);
   const end = lowerBound(lane, (event) => timeOrder(event, begin) <= 0);
   const last = lane.findLast((event, index) => index < end && event.type !== "lost");
   if (last === undefined || !isLocal(last, "crash", "error")) return timed;
@@ -29,10 +29,10 @@ function withCause(history: History, timed: TimedFault): TimedFault {
 }
 
 /** A node stays a traitor until its disk is wiped. */
-function traitors(history: History, { from, to }: Chosen): TimedFault[] {
-  const all = [...history.lasting.filter((event) => isLocal(event, "traitor")), ...betrayalsIn(history)()];
+function traitors(eventLog: EventLog, { from, to }: Chosen): TimedFault[] {
+  const all = [...eventLog.lasting.filter((event) => isLocal(event, "traitor")), ...betrayalsIn(eventLog)()];
   const wipeAfter = (event: RecordedEvent) =>
-    history.lab.find((act) => detailOf(act, "wipe").node === event.node && timeOrder(event, act) < 0);
+    eventLog.lab.find((act) => detailOf(act, "wipe").node === event.node && timeOrder(event, act) < 0);
   const distinct = Map.groupBy(all, (event) => `${event.node} ${wipeAfter(event)?.id}`);
   return [...distinct.values()].flatMap(([first]) => {
     const [begin, wipe] = [first!, wipeAfter(first!)];

@@ -11,7 +11,7 @@ import { inOwnOrder } from "../../../trace/cluster.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { blindSpot } from "../../../trace/gaps.ts";
-import { type History, lowerBound } from "../../../trace/history.ts";
+import { type EventLog, lowerBound } from "../../../trace/event-log.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
 import type { ValueTone } from "../../../pictures/story/tones.ts";
@@ -28,11 +28,11 @@ const changesLabel = (event: RecordedEvent): boolean => isLocal(event, "label", 
 const labelAfter = (event: RecordedEvent): string => detailOf(event, "label").text ?? "";
 
 /** The label with which most nodes begin. Where two are as frequent, the first nodes have the special role. */
-function restingLabel(history: History): string | undefined {
-  const firsts = inOwnOrder(history, history.lanes).flatMap((node) => {
-    const start = history.lane(node).slice(0, 3).find(changesLabel);
+function restingLabel(eventLog: EventLog): string | undefined {
+  const firsts = inOwnOrder(eventLog, eventLog.lanes).flatMap((node) => {
+    const start = eventLog.lane(node).slice(0, 3).find(changesLabel);
     return start?.name === "start"
-      ? stepOf(history, start).filter(changesLabel).slice(1).map(labelAfter)
+      ? stepOf(eventLog, start).filter(changesLabel).slice(1).map(labelAfter)
       : [];
   });
   const count = (label: string) => firsts.filter((other) => other === label).length;
@@ -61,11 +61,11 @@ class Colouring {
   }
 }
 
-const labelsIn = memoise((history: History) => {
-  const changes = listOf(history, changesLabel);
+const labelsIn = memoise((eventLog: EventLog) => {
+  const changes = listOf(eventLog, changesLabel);
   let [colouring, first] = [new Colouring(undefined), changes()[0]];
   return () => {
-    const [all, resting] = [changes(), restingLabel(history) ?? colouring.resting];
+    const [all, resting] = [changes(), restingLabel(eventLog) ?? colouring.resting];
     if (resting !== colouring.resting || first !== all[0])
       [colouring, first] = [new Colouring(resting), all[0]];
     for (; colouring.read < all.length; colouring.read++) colouring.take(all[colouring.read]!);
@@ -74,11 +74,11 @@ const labelsIn = memoise((history: History) => {
 });
 
 /** The same label has the same colour on all lanes and in all views. The resting one is grey. */
-export const labelTone = (history: History, label: string): ValueTone =>
-  labelsIn(history)().tones.get(label) ?? "value-old";
+export const labelTone = (eventLog: EventLog, label: string): ValueTone =>
+  labelsIn(eventLog)().tones.get(label) ?? "value-old";
 
-export function labelValues(history: History, { from, to, labelTones: chosen, leftOut }: Chosen): Values {
-  const { all: recorded, tones: usual } = labelsIn(history)();
+export function labelValues(eventLog: EventLog, { from, to, labelTones: chosen, leftOut }: Chosen): Values {
+  const { all: recorded, tones: usual } = labelsIn(eventLog)();
   const isDrawn = (event: RecordedEvent) => event.name === "start" || leftOut?.has(event.id) !== true;
   const all = leftOut === undefined ? recorded : recorded.filter(isDrawn);
   const valueOf = (id: string): Value | null => {
@@ -89,10 +89,10 @@ export function labelValues(history: History, { from, to, labelTones: chosen, le
     changesLabel(event) && isDrawn(event) ? valueOf(labelAfter(event)) : null;
   const [start, end] = [lowerBound(all, (each) => each.at < from), lowerBound(all, (each) => each.at <= to)];
   const changes = new Map<NodeId, Change[]>();
-  for (const node of history.lanes) {
+  for (const node of eventLog.lanes) {
     const isOwn = (event: RecordedEvent) => event.node === node && changesLabel(event);
     const before =
-      all.findLast((event, index) => index < start && isOwn(event)) ?? history.lasting.findLast(isOwn);
+      all.findLast((event, index) => index < start && isOwn(event)) ?? eventLog.lasting.findLast(isOwn);
     const events = [...(before === undefined ? [] : [before]), ...all.slice(start, end).filter(isOwn)];
     changes.set(
       node,
@@ -107,6 +107,6 @@ export function labelValues(history: History, { from, to, labelTones: chosen, le
     return id === undefined ? null : valueOf(id);
   };
   const isUnknown: Values["isUnknown"] = (event, since) =>
-    blindSpot(history, event.node, since?.event.at ?? -Infinity, event.at) !== null;
+    blindSpot(eventLog, event.node, since?.event.at ?? -Infinity, event.at) !== null;
   return { changes, written: new Map(), at, carried, isUnknown };
 }

@@ -6,7 +6,7 @@ import { isPointOfNoReturn } from "../trace/no-return.ts";
 import { diskAtStart } from "../trace/states.ts";
 import { localText } from "../trace/words.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
 import type { NodeStep } from "../../../pictures/story/marks.ts";
 import type { MarkKind, Meaning } from "../../../pictures/story/types.ts";
@@ -14,16 +14,21 @@ import type { Values } from "../../../pictures/story/values.ts";
 
 const lettersMax = 36;
 
-export function algorithmMeaning(history: History, step: NodeStep, values: Values, chosen: Chosen): Meaning {
-  const meaning = meaningOf(history, step, values, chosen);
-  if (!isPointOfNoReturn(history, step.events[0]!)) return meaning;
+export function algorithmMeaning(
+  eventLog: EventLog,
+  step: NodeStep,
+  values: Values,
+  chosen: Chosen,
+): Meaning {
+  const meaning = meaningOf(eventLog, step, values, chosen);
+  if (!isPointOfNoReturn(eventLog, step.events[0]!)) return meaning;
   const words = "point of no return";
   return meaning.label === null
     ? { ...meaning, label: words }
     : { ...meaning, note: [meaning.note, words].filter(Boolean).join("; ") };
 }
 
-function meaningOf(history: History, step: NodeStep, values: Values, chosen: Chosen): Meaning {
+function meaningOf(eventLog: EventLog, step: NodeStep, values: Values, chosen: Chosen): Meaning {
   const shown = step.events.filter((event) => chosen.hides?.(event) !== true);
   const [cause, mistake] = [step.events[0]!, shown.find((event) => isLocal(event, "error"))];
   const value = step.events.map((event) => values.at(event)).find((each) => each !== null) ?? null;
@@ -32,7 +37,7 @@ function meaningOf(history: History, step: NodeStep, values: Values, chosen: Cho
     const note = detailOf(mistake, "error").text ?? "";
     return { ...plain, lead: mistake, kind: "failure", label: localText(mistake), note };
   }
-  const [kind, label] = shown.includes(cause) ? causeOf(history, cause) : (["step", null] as const);
+  const [kind, label] = shown.includes(cause) ? causeOf(eventLog, cause) : (["step", null] as const);
   const outputs = shown.filter((event) => isLocal(event, "output"));
   const times = chosen.repeats?.get(cause.id);
   if (outputs.length === 0)
@@ -46,16 +51,16 @@ function meaningOf(history: History, step: NodeStep, values: Values, chosen: Cho
     : { ...plain, kind: kind === "start" ? kind : "output", label, note: told };
 }
 
-function causeOf(history: History, cause: RecordedEvent): readonly [MarkKind, string | null] {
+function causeOf(eventLog: EventLog, cause: RecordedEvent): readonly [MarkKind, string | null] {
   if (isLocal(cause, "action", "timer"))
     return [cause.name as MarkKind, shortened(localText(cause)!, lettersMax)];
-  if (cause.type === "receive" && history.receives(cause.message!)[0] !== cause)
+  if (cause.type === "receive" && eventLog.receives(cause.message!)[0] !== cause)
     return ["step", shortened(`a copy of the same ${cause.name}`, lettersMax)];
   if (!isLocal(cause, "start")) return ["step", null];
-  const isFirst = history.wholeFrom === null && history.lane(cause.node)[0]!.life === cause.life;
+  const isFirst = eventLog.wholeFrom === null && eventLog.lane(cause.node)[0]!.life === cause.life;
   if (isFirst) return ["start", "starts"];
   return [
     "start",
-    diskAtStart(history, cause.node, cause.at) === "lost" ? "restarted without its disk" : "restarted",
+    diskAtStart(eventLog, cause.node, cause.at) === "lost" ? "restarted without its disk" : "restarted",
   ];
 }

@@ -5,7 +5,7 @@ import { ClaimChecker } from "../../../trace/claims/checker.ts";
 import type { Claim } from "../../../trace/claims/claim.ts";
 import { type Claimed, claiming, type Refuted, sift } from "../../../trace/claims/sentence.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { labSentence } from "../../../trace/lab-sentences.ts";
 import { detailOf, fieldOf, isLab, isLocal } from "../../../trace/typed.ts";
 import { messageText, reasonOf } from "../../../trace/words.ts";
@@ -33,21 +33,21 @@ export interface Narration {
 const messageLengthMax = 30;
 
 /** `endsAtProof`: what comes after the proof does not matter, as for a property under `always`. */
-export function narrate(history: History, proof: readonly number[], endsAtProof: boolean): Narration {
-  const { steps, repeats, unrelated } = chooseSteps(history, proof, endsAtProof);
+export function narrate(eventLog: EventLog, proof: readonly number[], endsAtProof: boolean): Narration {
+  const { steps, repeats, unrelated } = chooseSteps(eventLog, proof, endsAtProof);
   const lines = steps.map((step, index): Told => {
     const [{ id, at, node }] = step;
-    const words = node === labLane ? faultText(step) : stepText(history, step, repeats.get(id));
+    const words = node === labLane ? faultText(step) : stepText(eventLog, step, repeats.get(id));
     const events = [...(index === 0 ? [] : [steps[index - 1]![0].id]), id];
     return {
       ...claiming(words, { kind: "order", events }, ...exitClaims(step)),
-      ms: at - history.first,
+      ms: at - eventLog.first,
       node: node === labLane ? "" : node,
       isProof: isMarked(step, proof),
       step,
     };
   });
-  const { kept, refuted } = sift(new ClaimChecker(history.all), lines);
+  const { kept, refuted } = sift(new ClaimChecker(eventLog.all), lines);
   return { lines: kept, unrelated, refuted };
 }
 
@@ -70,11 +70,12 @@ function faultText([act, ...more]: Step): Claimed {
 }
 
 /** `rounds`: how many rounds of a timer the step stands for. */
-function stepText(history: History, [cause, ...all]: Step, rounds: number | undefined): Claimed {
-  if (cause.type === "lost") return lossText(history, cause);
+function stepText(eventLog: EventLog, [cause, ...all]: Step, rounds: number | undefined): Claimed {
+  if (cause.type === "lost") return lossText(eventLog, cause);
   const { node } = cause;
   const effects = all.filter((effect) => effect.node !== labLane);
-  const opening = cause.type === "receive" ? arrivalText(history, cause) : causeText(history, cause, rounds);
+  const opening =
+    cause.type === "receive" ? arrivalText(eventLog, cause) : causeText(eventLog, cause, rounds);
   const results = resultsOf(effects);
   if (results.length === 0) return opening;
   const within = { after: cause.id, before: effects.at(-1)!.id };
@@ -87,10 +88,10 @@ function stepText(history: History, [cause, ...all]: Step, rounds: number | unde
   );
 }
 
-function lossText(history: History, lost: RecordedEvent): Claimed {
+function lossText(eventLog: EventLog, lost: RecordedEvent): Claimed {
   const { node, name, peer, message } = lost;
-  const send = history.send(message!)?.id ?? 0;
-  const what = history.receives(message!).length > 0 ? `a copy of its ${name}` : `its ${name}`;
+  const send = eventLog.send(message!)?.id ?? 0;
+  const what = eventLog.receives(message!).length > 0 ? `a copy of its ${name}` : `its ${name}`;
   return claiming(
     `${what} to ${peer} is lost: ${reasonOf(lost)}`,
     { kind: "is", event: send, type: "send", node, name, peer },
@@ -99,10 +100,10 @@ function lossText(history: History, lost: RecordedEvent): Claimed {
   );
 }
 
-function arrivalText(history: History, arrival: RecordedEvent): Claimed {
+function arrivalText(eventLog: EventLog, arrival: RecordedEvent): Claimed {
   const { id, node, name, peer, message, detail } = arrival;
-  const send = history.send(message!)?.id ?? 0;
-  const isCopy = history.receives(message!)[0] !== arrival;
+  const send = eventLog.send(message!)?.id ?? 0;
+  const isCopy = eventLog.receives(message!)[0] !== arrival;
   return claiming(
     `gets ${isCopy ? "a copy of " : ""}${messageText(arrival, messageLengthMax)} from ${peer}`,
     { kind: "is", event: send, type: "send", node: peer, name, peer: node, has: detail },
@@ -111,9 +112,10 @@ function arrivalText(history: History, arrival: RecordedEvent): Claimed {
   );
 }
 
-function causeText(history: History, cause: RecordedEvent, rounds: number | undefined): Claimed {
+function causeText(eventLog: EventLog, cause: RecordedEvent, rounds: number | undefined): Claimed {
   const { id, node, name, at, detail: has } = cause;
-  const hasLostDisk = history.lane(node)[0]!.life !== cause.life && diskAtStart(history, node, at) === "lost";
+  const hasLostDisk =
+    eventLog.lane(node)[0]!.life !== cause.life && diskAtStart(eventLog, node, at) === "lost";
   const text = localText(cause) ?? (hasLostDisk ? "starts without its disk" : "starts");
   const once = claiming(text, { kind: "is", event: id, type: "local", node, name, has });
   if (rounds === undefined) return once;

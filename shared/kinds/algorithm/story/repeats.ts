@@ -5,7 +5,7 @@
  * the same idle round repeats, and nothing else happens meanwhile, only the first and the last are kept.
  */
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { type History, lowerBound, timeOrder } from "../../../trace/history.ts";
+import { type EventLog, lowerBound, timeOrder } from "../../../trace/event-log.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
 import { isLocal } from "../../../trace/typed.ts";
 
@@ -25,9 +25,9 @@ export interface Thinned {
 }
 
 /** `events` are in the order of time. */
-export function withoutRepeats(history: History, events: readonly RecordedEvent[]): Thinned {
-  const roundOf = roundsOf(history, events);
-  const acts = history.lab.filter(({ name }) => !["effect", "step", "note"].includes(name));
+export function withoutRepeats(eventLog: EventLog, events: readonly RecordedEvent[]): Thinned {
+  const roundOf = roundsOf(eventLog, events);
+  const acts = eventLog.lab.filter(({ name }) => !["effect", "step", "note"].includes(name));
   const series = Map.groupBy(
     [...new Set(roundOf.values())].filter((round): round is Round => round?.isIdle === true),
     ({ timer, period, sent }) =>
@@ -48,16 +48,16 @@ export function withoutRepeats(history: History, events: readonly RecordedEvent[
 }
 
 /** By the id of each event of their steps. Null for a step that no timer has caused. */
-function roundsOf(history: History, events: readonly RecordedEvent[]): ReadonlyMap<number, Round | null> {
+function roundsOf(eventLog: EventLog, events: readonly RecordedEvent[]): ReadonlyMap<number, Round | null> {
   const roundOf = new Map<number, Round | null>();
   let period = 0;
   for (const event of events) {
     if (roundOf.has(event.id) || event.type === "lost") continue;
-    const step = stepOf(history, event);
+    const step = stepOf(eventLog, event);
     const cause = step[0]!;
     const round: Round | null = isLocal(cause, "timer")
       ? { timer: cause, period, sent: [], isIdle: true }
-      : (roundOf.get((cause.message && history.send(cause.message)?.id) || 0) ?? null);
+      : (roundOf.get((cause.message && eventLog.send(cause.message)?.id) || 0) ?? null);
     const isIdle = step.every((each) => each === cause || each.type === "send");
     if (round === null || !isIdle) period += 1;
     for (const { id } of step) roundOf.set(id, round);
@@ -65,7 +65,7 @@ function roundsOf(history: History, events: readonly RecordedEvent[]): ReadonlyM
     round.isIdle &&= isIdle;
     for (const { type, name, node, peer, detail, message } of step)
       if (type === "send")
-        round.sent.push(JSON.stringify([node, name, peer, detail, history.lost(message!) !== undefined]));
+        round.sent.push(JSON.stringify([node, name, peer, detail, eventLog.lost(message!) !== undefined]));
   }
   return roundOf;
 }

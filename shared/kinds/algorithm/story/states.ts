@@ -3,7 +3,7 @@ import type { NodeId } from "../../../ids.ts";
 import { type NodeState, none, type StateField } from "../../../pictures/story/states.ts";
 import { isRecord } from "../../../trace/detail.ts";
 import type { Detail, Json } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { isLocal } from "../../../trace/typed.ts";
 import { snapshotAfter } from "../trace/states.ts";
 
@@ -18,11 +18,11 @@ function textOf(value: Json): string {
 const fieldsIn = (record: Detail, isDurable: boolean): [string, StateField][] =>
   Object.entries(record).map(([name, value]) => [name, { value: textOf(value), isDurable }]);
 
-export const algorithmStates = (history: History, node: NodeId): NodeState[] =>
-  history
+export const algorithmStates = (eventLog: EventLog, node: NodeId): NodeState[] =>
+  eventLog
     .lane(node)
     .filter((event) => isLocal(event, "state"))
     .map((event) => {
-      const { state, disk } = snapshotAfter(history, event)!;
+      const { state, disk } = snapshotAfter(eventLog, event)!;
       return { event, fields: new Map([...fieldsIn(disk, true), ...fieldsIn(state, false)]) };
     });

@@ -1,7 +1,7 @@
 /** The steps of a run that its story tells. It keeps every step without which the failure would not happen. */
 import { canonicalText } from "../../../text/canonical.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import { type History, timeOrder } from "../../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { detailOf, fieldOf, isLab, isLocal } from "../../../trace/typed.ts";
 import { isEffect } from "../trace/session.ts";
 import { withoutRepeats } from "./repeats.ts";
@@ -28,19 +28,19 @@ export const isMarked = (step: Step, proof: readonly number[]): boolean =>
   step.some(({ id }) => proof.includes(id));
 
 /** `endsAtProof`: what comes after the proof does not matter, as for a property under `always`. */
-export function chooseSteps(history: History, proof: readonly number[], endsAtProof: boolean): Chosen {
-  const all = stepsOf(history);
+export function chooseSteps(eventLog: EventLog, proof: readonly number[], endsAtProof: boolean): Chosen {
+  const all = stepsOf(eventLog);
   const lastOfProof = all.findLastIndex((step) => isMarked(step, proof));
   const last = all.findLastIndex((step) => nodeOf(step) !== undefined);
   const isCut = endsAtProof && lastOfProof !== -1;
   const steps = all.slice(0, (isCut ? lastOfProof : Math.max(last, lastOfProof)) + 1);
   if (steps.length <= wholeMax) return { steps, repeats: new Map(), unrelated: 0 };
   const ofNodes = steps.flat().filter(({ node }) => node !== labLane);
-  const { events, repeats } = withoutRepeats(history, ofNodes);
+  const { events, repeats } = withoutRepeats(eventLog, ofNodes);
   const kept = new Set(events);
   const thinned = steps.filter(
     ([cause]) =>
-      cause.node === labLane || kept.has(cause.type === "lost" ? history.send(cause.message!)! : cause),
+      cause.node === labLane || kept.has(cause.type === "lost" ? eventLog.send(cause.message!)! : cause),
   );
   // What never happened has no past. So at the end of a run, any step may be the reason.
   const needed = isCut ? leadingTo(thinned, proof) : thinned;
@@ -77,12 +77,12 @@ function leadingTo(steps: readonly Step[], proof: readonly number[]): Step[] {
 const endsNode = (event: RecordedEvent): boolean =>
   isLab(event, "kill", "stop") || isLocal(event, "crash", "error");
 
-function stepsOf(history: History): Step[] {
+function stepsOf(eventLog: EventLog): Step[] {
   const steps: [RecordedEvent, ...RecordedEvent[]][] = [];
   /** The latest step of each node, or the lab's act that has killed it. */
   const latest = new Map<string | undefined, RecordedEvent[]>();
   const begin = (event: RecordedEvent) => steps[steps.push([event]) - 1]!;
-  for (const event of history.all.toSorted(timeOrder)) {
+  for (const event of eventLog.all.toSorted(timeOrder)) {
     const { node, type, name } = event;
     if (isLab(event, "exited")) {
       const step = latest.get(fieldOf(event, "node"));
@@ -99,7 +99,7 @@ function stepsOf(history: History): Step[] {
     else if (type === "receive" || isLocal(event, "start", "action", "timer", "traitor"))
       latest.set(node, begin(event));
   }
-  return steps.filter((step) => !isPlainStart(history, step));
+  return steps.filter((step) => !isPlainStart(eventLog, step));
 }
 
 /** A fault on all links has one event for each, and so has the heal that ends it. */
@@ -110,7 +110,7 @@ function isSameChange(first: RecordedEvent, event: RecordedEvent): boolean {
 }
 
 /** A first start is worth a line only if it does more than take its label. */
-const isPlainStart = (history: History, [cause, ...effects]: Step): boolean =>
+const isPlainStart = (eventLog: EventLog, [cause, ...effects]: Step): boolean =>
   isLocal(cause, "start") &&
-  history.lane(cause.node)[0]!.life === cause.life &&
+  eventLog.lane(cause.node)[0]!.life === cause.life &&
   effects.every((effect) => isLocal(effect, "label", "state"));

@@ -8,7 +8,7 @@ import type { MessageWords } from "../../../pictures/story/types.ts";
 import { bands } from "../../../trace/bands.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { Json, RecordedEvent } from "../../../trace/event.ts";
-import { type History, timeOrder } from "../../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { messageText } from "../../../trace/words.ts";
 import { snapshotAfter } from "../trace/states.ts";
@@ -30,9 +30,9 @@ function messageWords(send: RecordedEvent): MessageWords {
 }
 
 /** Whether the link was cut when the message was sent. Unless the message is lost, it waits there until the heal. */
-function meetsCut(history: History, send: RecordedEvent): boolean {
+function meetsCut(eventLog: EventLog, send: RecordedEvent): boolean {
   const link = `${send.node}>${send.peer}`;
-  return bands(history).some((band) => {
+  return bands(eventLog).some((band) => {
     if (timeOrder({ at: band.from, id: band.event }, send) > 0 || (band.to ?? Infinity) <= send.at)
       return false;
     if (band.kind === "link") return band.isBlocked && band.link === link;
@@ -47,39 +47,39 @@ const isPlot = (event: RecordedEvent): boolean =>
   (isLocal(event, "state") && detailOf(event, "state").handler?.includes("timers.") === true);
 
 /** The timer stands for its change of the state, so that a slide can hide it by its name. */
-const withTimers = (history: History, events: readonly RecordedEvent[]): RecordedEvent[] =>
-  events.map((event) => (isLocal(event, "state") ? stepOf(history, event)[0]! : event));
+const withTimers = (eventLog: EventLog, events: readonly RecordedEvent[]): RecordedEvent[] =>
+  events.map((event) => (isLocal(event, "state") ? stepOf(eventLog, event)[0]! : event));
 
-const plotIn = memoise((history: History) => listOf(history, isPlot));
+const plotIn = memoise((eventLog: EventLog) => listOf(eventLog, isPlot));
 
-const brokenProperty = (history: History, violation: Violation): BrokenProperty => ({
+const brokenProperty = (eventLog: EventLog, violation: Violation): BrokenProperty => ({
   at: violation.at,
-  breachOf: (markOf) => breachOf(history, violation, markOf),
+  breachOf: (markOf) => breachOf(eventLog, violation, markOf),
 });
 
-function algorithmPlot(history: History, { take, thinsRepeats }: Search): Plot {
-  const all = plotIn(history)();
-  const thinned = thinsRepeats === true ? withoutRepeats(history, take(all, repeatedMax)) : null;
+function algorithmPlot(eventLog: EventLog, { take, thinsRepeats }: Search): Plot {
+  const all = plotIn(eventLog)();
+  const thinned = thinsRepeats === true ? withoutRepeats(eventLog, take(all, repeatedMax)) : null;
   return {
-    events: withTimers(history, take(thinned?.events ?? all)),
+    events: withTimers(eventLog, take(thinned?.events ?? all)),
     repeats: thinned?.repeats,
-    violations: violationsIn(history).map((violation) => brokenProperty(history, violation)),
+    violations: violationsIn(eventLog).map((violation) => brokenProperty(eventLog, violation)),
   };
 }
 
-function leadUp(history: History, proof: readonly number[]): LeadUp {
-  const violation = violationsIn(history).find((each) => each.proof.join() === proof.join());
+function leadUp(eventLog: EventLog, proof: readonly number[]): LeadUp {
+  const violation = violationsIn(eventLog).find((each) => each.proof.join() === proof.join());
   return {
-    ...chooseSteps(history, proof, violation?.isAtEnd !== true),
-    violations: violation === undefined ? [] : [brokenProperty(history, violation)],
+    ...chooseSteps(eventLog, proof, violation?.isAtEnd !== true),
+    violations: violation === undefined ? [] : [brokenProperty(eventLog, violation)],
   };
 }
 
 /** An event also has the fields of its step: the body that began it, then the node's state and disk. */
-function fieldsOf(history: History, event: RecordedEvent): readonly (Json | undefined)[] {
-  if (event.type === "lost") return [history.send(event.message!)?.detail, event.detail];
-  const step = stepOf(history, event);
-  const { state, disk } = snapshotAfter(history, step.at(-1)!) ?? {};
+function fieldsOf(eventLog: EventLog, event: RecordedEvent): readonly (Json | undefined)[] {
+  if (event.type === "lost") return [eventLog.send(event.message!)?.detail, event.detail];
+  const step = stepOf(eventLog, event);
+  const { state, disk } = snapshotAfter(eventLog, step.at(-1)!) ?? {};
   return [event.detail, step[0]!.detail, state, disk];
 }
 
@@ -98,7 +98,7 @@ export const algorithmStyle: StoryStyle = {
   states: algorithmStates,
   leadUp,
   // The first labels and traitors come without a mark.
-  revision: (history) => history.size,
+  revision: (eventLog) => eventLog.size,
   about: (_, { repeats }) => (repeats?.size ? ["rounds that only repeat are left out"] : null),
   hasBackground: false,
 };

@@ -4,7 +4,7 @@ import { nodeAt } from "../trace/states.ts";
 import type { Violation } from "../trace/verdicts.ts";
 import { localText } from "../trace/words.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
 import type { Breach, Mark } from "../../../pictures/story/types.ts";
@@ -13,18 +13,18 @@ const lettersMax = 160;
 
 /** Nothing when the step that broke it is not drawn. */
 export function breachOf(
-  history: History,
+  eventLog: EventLog,
   violation: Violation,
   markOf: ReadonlyMap<number, Mark>,
 ): Breach[] {
   const { name, proof, isAtEnd, event } = violation;
   const marks = proof.flatMap((id) => markOf.get(id) ?? []);
-  const events = proof.flatMap((id) => history.event(id) ?? []).toReversed();
+  const events = proof.flatMap((id) => eventLog.event(id) ?? []).toReversed();
   if (!isAtEnd && events.length === 0) return [];
   // One step alone does not say with what it disagrees, so all nodes are named then.
   const isOfSteps = violation.isFalse && (events.length > 1 || (isAtEnd && events.length > 0));
   const reason = isOfSteps
-    ? events.map((each) => partOf(history, each, violation)).join("; ")
+    ? events.map((each) => partOf(eventLog, each, violation)).join("; ")
     : violation.reason;
   return [
     {
@@ -38,11 +38,11 @@ export function breachOf(
 }
 
 /** "A: inside" */
-function partOf(history: History, event: RecordedEvent, { isAtEnd, at }: Violation): string {
+function partOf(eventLog: EventLog, event: RecordedEvent, { isAtEnd, at }: Violation): string {
   if (event.node === labLane) return `${fieldOf(event, "node") ?? "a node"} crashed`;
-  const step = stepOf(history, event);
+  const step = stepOf(eventLog, event);
   const own = (name: EventName) => step.find((each) => isLocal(each, name));
   const [label, output] = [detailOf(own("label"), "label").text, own("output")];
-  const lasting = nodeAt(history, event.node, isAtEnd ? null : at).label;
+  const lasting = nodeAt(eventLog, event.node, isAtEnd ? null : at).label;
   return `${event.node}: ${label || (output && localText(output)) || lasting || "this step"}`;
 }

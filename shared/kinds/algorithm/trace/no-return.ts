@@ -1,6 +1,6 @@
 /** The point of no return in the recording of a shortest story. A note of the lab stands before its step. */
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { detailOf, isLab, isLocal } from "../../../trace/typed.ts";
 
 /** How that note begins. One before the last step has other words, because the broken property marks that step. */
@@ -14,8 +14,8 @@ const isStep = (event: RecordedEvent): boolean =>
       isLocal(event, "start", "action", "timer", "traitor");
 
 /** `cause` begins a step of a node. */
-export function isPointOfNoReturn(history: History, cause: RecordedEvent): boolean {
-  const note = history.lab.findLast((event) => event.id < cause.id && isLab(event, "note"));
+export function isPointOfNoReturn(eventLog: EventLog, cause: RecordedEvent): boolean {
+  const note = eventLog.lab.findLast((event) => event.id < cause.id && isLab(event, "note"));
   if (note === undefined || detailOf(note, "note").text?.startsWith(noReturn) !== true) return false;
-  return history.all.find((event) => event.id > note.id && isStep(event)) === cause;
+  return eventLog.all.find((event) => event.id > note.id && isStep(event)) === cause;
 }

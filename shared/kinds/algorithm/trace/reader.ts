@@ -12,8 +12,8 @@ export const algorithmReader: TraceReader = {
   sentence: algorithmSentence,
   labSentence: exitSentence,
   words: (_history, event, most) => (event.type === "local" ? localText(event) : messageText(event, most)),
-  kept(history, node, at) {
-    const disk = diskAtStart(history, node, at);
+  kept(eventLog, node, at) {
+    const disk = diskAtStart(eventLog, node, at);
     return disk === null ? "state lost" : `disk ${disk}`;
   },
 };

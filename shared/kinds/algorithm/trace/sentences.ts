@@ -2,7 +2,7 @@
 import { asNodeId } from "../../../ids.ts";
 import { listed } from "../../../text/listed.ts";
 import type { Detail, RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { detailOf, type EventName, fieldOf, isLocal, typed } from "../../../trace/typed.ts";
 import { valueText } from "../../../trace/words.ts";
 import { fieldsBetween, snapshotAfter, snapshotBefore } from "./states.ts";
@@ -15,7 +15,7 @@ const cut = (words: string): string =>
   words.length > lettersMax ? `${words.slice(0, lettersMax).toWellFormed()}…` : words;
 
 /** For a message, the sentence that follows the general one; it may be empty. Null when the general one is enough. */
-export function algorithmSentence(event: RecordedEvent, history: History): string | null {
+export function algorithmSentence(event: RecordedEvent, eventLog: EventLog): string | null {
   const { node, type, detail: body = {} } = event;
   if (type !== "local") return Object.keys(body).length === 0 ? "" : `Its body is ${cut(valueText(body))}.`;
   const { name, detail } = typed(event);
@@ -33,7 +33,7 @@ export function algorithmSentence(event: RecordedEvent, history: History): strin
     case "label":
       return detail.text ? `${node} has the label “${detail.text}” now.` : `${node} has no label now.`;
     case "state":
-      return changeSentence(event, history);
+      return changeSentence(event, eventLog);
     case "crash":
       return `${node} crashed between two sends, as it was told to. Nothing went to ${listed([...new Set(detail.unsent ?? [])])}.`;
     case "error":
@@ -44,19 +44,19 @@ export function algorithmSentence(event: RecordedEvent, history: History): strin
 }
 
 /** The end of a node, by its cause. The code with which its process ends says nothing to the reader. */
-export function exitSentence(event: RecordedEvent, history: History): string | null {
+export function exitSentence(event: RecordedEvent, eventLog: EventLog): string | null {
   const { node } = detailOf(event, "exited");
   if (node === undefined) return null;
-  const act = history.lab.findLast((each) => each.id < event.id && fieldOf(each, "node") === node);
+  const act = eventLog.lab.findLast((each) => each.id < event.id && fieldOf(each, "node") === node);
   if (act?.name === "kill") return `${node} crashed, because the lab killed it.`;
-  const last = history.lane(asNodeId(node)).findLast(({ at, type }) => at <= event.at && type !== "lost");
+  const last = eventLog.lane(asNodeId(node)).findLast(({ at, type }) => at <= event.at && type !== "lost");
   if (last === undefined || !isLocal(last, "crash", "error")) return null;
   return `${node} ${last.name === "crash" ? "" : "crashed because of a "}${localText(last)}.`;
 }
 
-function changeSentence(event: RecordedEvent, history: History): string {
-  const after = snapshotAfter(history, event);
-  const before = after && snapshotBefore(history, after);
+function changeSentence(event: RecordedEvent, eventLog: EventLog): string {
+  const after = snapshotAfter(eventLog, event);
+  const before = after && snapshotBefore(eventLog, after);
   if (after === null || before?.event.life !== event.life) {
     const { state, disk } = detailOf(event, "state");
     const parts = Object.entries({ state, disk }).flatMap(([part, fields]) =>

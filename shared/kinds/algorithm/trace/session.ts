@@ -5,9 +5,9 @@ import { memoise } from "../../../memoise.ts";
 import { clusterIn, firstOfLab } from "../../../trace/cluster.ts";
 import { isRecord, number, text, texts } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 
-const runsAlgorithm = (history: History): boolean => clusterIn(history).features.includes("algorithm");
+const runsAlgorithm = (eventLog: EventLog): boolean => clusterIn(eventLog).features.includes("algorithm");
 
 /** The part of an algorithm's description that views read. */
 export type Described = Pick<AlgorithmInfo, "name" | "about" | "nodes" | "assumptions" | "always" | "atEnd">;
@@ -33,8 +33,8 @@ const describedBy = memoise((event: RecordedEvent): Described => {
 });
 
 /** Null for a session of another kind of node. */
-export const algorithmIn = (history: History): Described | null =>
-  runsAlgorithm(history) ? describedBy(firstOfLab(history)!) : null;
+export const algorithmIn = (eventLog: EventLog): Described | null =>
+  runsAlgorithm(eventLog) ? describedBy(firstOfLab(eventLog)!) : null;
 
 /** Whether the event follows the cause of its step. Every other event begins a step. */
 export const isEffect = (event: RecordedEvent): boolean =>

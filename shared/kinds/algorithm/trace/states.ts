@@ -5,7 +5,7 @@ import { bands } from "../../../trace/bands.ts";
 import { clusterIn } from "../../../trace/cluster.ts";
 import { isRecord } from "../../../trace/detail.ts";
 import type { Detail, Json, RecordedEvent } from "../../../trace/event.ts";
-import { type History, lowerBound, programOrder, timeOrder } from "../../../trace/history.ts";
+import { type EventLog, lowerBound, programOrder, timeOrder } from "../../../trace/event-log.ts";
 import { detailOf, type EventName, isLocal } from "../../../trace/typed.ts";
 
 export interface Snapshot {
@@ -25,27 +25,27 @@ function snapshotOf(event: RecordedEvent): Snapshot {
 
 /** The last event with one of these names in the lane, up to this one. It may lie before the part that is held. */
 function lastUpTo(
-  history: History,
+  eventLog: EventLog,
   upTo: RecordedEvent,
   ...names: readonly EventName[]
 ): RecordedEvent | undefined {
-  const lane = history.lane(upTo.node);
+  const lane = eventLog.lane(upTo.node);
   for (let at = lowerBound(lane, (other) => programOrder(other, upTo) <= 0) - 1; at >= 0; at--)
     if (isLocal(lane[at]!, ...names)) return lane[at];
-  return history.lasting.findLast(
+  return eventLog.lasting.findLast(
     (event) => event.node === upTo.node && programOrder(event, upTo) <= 0 && isLocal(event, ...names),
   );
 }
 
 /** Null before the node's first step. */
-export function snapshotAfter(history: History, event: RecordedEvent): Snapshot | null {
-  const last = lastUpTo(history, event, "state");
+export function snapshotAfter(eventLog: EventLog, event: RecordedEvent): Snapshot | null {
+  const last = lastUpTo(eventLog, event, "state");
   return last === undefined ? null : snapshotOf(last);
 }
 
 /** The state before the step of this snapshot. Null for the first one that is known. */
-export function snapshotBefore(history: History, { event }: Snapshot): Snapshot | null {
-  const last = lastUpTo(history, { ...event, seq: event.seq - 0.5 }, "state");
+export function snapshotBefore(eventLog: EventLog, { event }: Snapshot): Snapshot | null {
+  const last = lastUpTo(eventLog, { ...event, seq: event.seq - 0.5 }, "state");
   return last === undefined ? null : snapshotOf(last);
 }
 
@@ -60,30 +60,30 @@ export interface NodeAt {
 }
 
 /** `moment`: an event, or a time with all its events. Null means the end of the session. */
-export function nodeAt(history: History, node: NodeId, moment: RecordedEvent | TimeMs | null): NodeAt {
+export function nodeAt(eventLog: EventLog, node: NodeId, moment: RecordedEvent | TimeMs | null): NodeAt {
   const upTo =
     typeof moment === "number" || moment === null ? { at: moment ?? Infinity, id: Infinity } : moment;
-  const lane = history.lane(node);
+  const lane = eventLog.lane(node);
   const last =
     lane[lowerBound(lane, (event) => timeOrder(event, upTo) <= 0) - 1] ??
-    history.lasting.findLast((event) => event.node === node);
-  const isDown = bands(history).some(
+    eventLog.lasting.findLast((event) => event.node === node);
+  const isDown = bands(eventLog).some(
     (band) =>
       band.kind === "down" &&
       band.node === node &&
       timeOrder({ at: band.from, id: band.event }, upTo) <= 0 &&
       (band.to === null || band.to > upTo.at),
   );
-  const labelled = last && lastUpTo(history, last, "label", "start");
+  const labelled = last && lastUpTo(eventLog, last, "label", "start");
   const label = isDown ? "" : (detailOf(labelled, "label").text ?? "");
-  return { node, label, isDown, snapshot: last === undefined ? null : snapshotAfter(history, last) };
+  return { node, label, isDown, snapshot: last === undefined ? null : snapshotAfter(eventLog, last) };
 }
 
 /** What became of the disk of the node that restarted at this time. Null when the algorithm has no disk. */
-export function diskAtStart(history: History, node: NodeId, at: TimeMs): "kept" | "lost" | null {
-  if (Object.keys(nodeAt(history, node, at).snapshot?.disk ?? {}).length === 0) return null;
-  const last = history.lab.findLast((act) => act.at <= at && detailOf(act, "wipe", "exited").node === node);
-  return last?.name === "wipe" || clusterIn(history).settings["disk"] === false ? "lost" : "kept";
+export function diskAtStart(eventLog: EventLog, node: NodeId, at: TimeMs): "kept" | "lost" | null {
+  if (Object.keys(nodeAt(eventLog, node, at).snapshot?.disk ?? {}).length === 0) return null;
+  const last = eventLog.lab.findLast((act) => act.at <= at && detailOf(act, "wipe", "exited").node === node);
+  return last?.name === "wipe" || clusterIn(eventLog).settings["disk"] === false ? "lost" : "kept";
 }
 
 /** One value of a state. `before` or `after` is undefined where the path did not exist. */

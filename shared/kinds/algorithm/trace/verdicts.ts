@@ -3,7 +3,7 @@ import type { TimeMs } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { detailOf, isLab, isLocal } from "../../../trace/typed.ts";
 import { algorithmIn } from "./session.ts";
 
@@ -26,24 +26,24 @@ export interface Violation {
   readonly event: RecordedEvent;
 }
 
-const listsIn = memoise((history: History) => ({
-  verdicts: listOf(history, isVerdict),
-  mistakes: listOf(history, (event) => isLocal(event, "error")),
+const listsIn = memoise((eventLog: EventLog) => ({
+  verdicts: listOf(eventLog, isVerdict),
+  mistakes: listOf(eventLog, (event) => isLocal(event, "error")),
 }));
 
-const verdictsIn = (history: History, name: string): RecordedEvent[] =>
-  [...history.lasting.filter(isVerdict), ...listsIn(history).verdicts()].filter(
+const verdictsIn = (eventLog: EventLog, name: string): RecordedEvent[] =>
+  [...eventLog.lasting.filter(isVerdict), ...listsIn(eventLog).verdicts()].filter(
     (event) => event.name === name,
   );
 
 /** The earliest first, and each property once. */
-export function violationsIn(history: History): Violation[] {
-  const info = algorithmIn(history);
+export function violationsIn(eventLog: EventLog): Violation[] {
+  const info = algorithmIn(eventLog);
   if (info === null) return [];
-  const all = verdictsIn(history, "property-broken").map((event): Violation => {
+  const all = verdictsIn(eventLog, "property-broken").map((event): Violation => {
     const { name = "a property", text: whole = "", proof = [] } = detailOf(event, "property-broken");
     const isAtEnd = !info.always.includes(name);
-    const at = (isAtEnd ? undefined : history.event(proof[0] ?? 0)?.at) ?? event.at;
+    const at = (isAtEnd ? undefined : eventLog.event(proof[0] ?? 0)?.at) ?? event.at;
     const opening = [".", " at the end."]
       .map((end) => `"${name}" is false${end}`)
       .find((each) => whole.startsWith(each));
@@ -56,9 +56,9 @@ export function violationsIn(history: History): Violation[] {
 }
 
 /** The names of the properties that were judged at the end of a run, and held. */
-export const heldIn = (history: History): string[] =>
-  verdictsIn(history, "property-held").flatMap((each) => detailOf(each, "property-held").name ?? []);
+export const heldIn = (eventLog: EventLog): string[] =>
+  verdictsIn(eventLog, "property-held").flatMap((each) => detailOf(each, "property-held").name ?? []);
 
 /** The events "error", with which mistakes in handlers have crashed their nodes. */
-export const mistakesIn = (history: History): readonly RecordedEvent[] =>
-  algorithmIn(history) === null ? [] : listsIn(history).mistakes();
+export const mistakesIn = (eventLog: EventLog): readonly RecordedEvent[] =>
+  algorithmIn(eventLog) === null ? [] : listsIn(eventLog).mistakes();

@@ -9,7 +9,7 @@ import { type Evidence, least, type Traced } from "../../../trace/explain/eviden
 import { deltaOf, type Miscount, sumOf } from "../../../trace/explain/miscount.ts";
 import { inOrder, is, note, type Passage, show, told } from "../../../trace/explain/told.ts";
 import { andMore, barOf, counted } from "../../../trace/explain/words.ts";
-import { lowerBound } from "../../../trace/history.ts";
+import { lowerBound } from "../../../trace/event-log.ts";
 import { atomsOf } from "../trace/atoms.ts";
 import { bodyOf } from "./bodies.ts";
 import { callsDuring, isStale, type Overwrite, overwriteOf, type ServiceCall, valueOf } from "./ledger.ts";
@@ -210,7 +210,7 @@ function talliesOf(evidence: Evidence, node: string, adds: readonly Traced[]) {
 
 /** For nodes that exchange a sum for each node: the first message in which a node's own sum is wrong for good. */
 function tellTally(evidence: Evidence, { adds }: Miscount): Passage {
-  const all = evidence.history.lanes.map((node) => talliesOf(evidence, node, adds));
+  const all = evidence.eventLog.lanes.map((node) => talliesOf(evidence, node, adds));
   const firsts = all.flatMap((tallies) => tallies.find(({ tally }) => tally !== 0) ?? []);
   const spoilt = all.filter((tallies) => tallies.at(-1)?.isRight === false);
   const wrong = least(

@@ -6,7 +6,7 @@ import { oncePer } from "../../../memoise.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { Evidence, Traced } from "../../../trace/explain/evidence.ts";
 import { listIn } from "../../../trace/explain/words.ts";
-import { lowerBound } from "../../../trace/history.ts";
+import { lowerBound } from "../../../trace/event-log.ts";
 import { atomsOf } from "../trace/atoms.ts";
 import { bodyOf } from "./bodies.ts";
 
@@ -32,14 +32,14 @@ function keyOf(request: RecordedEvent): string | null {
   return body === null ? (atomsOf(request).get("key")?.[0] ?? null) : nameOf(body["key"] ?? null);
 }
 
-function callsTo({ history }: Evidence, service: string): ServiceCall[] {
-  const lane = history.lane(asNodeId(service));
+function callsTo({ eventLog }: Evidence, service: string): ServiceCall[] {
+  const lane = eventLog.lane(asNodeId(service));
   const changes = new Map<string, ServiceCall>();
   return lane.flatMap((arrival, index) => {
     const answer = lane[index + 1];
     const isAnswered = arrival.type === "receive" && answer?.type === "send" && answer.peer === arrival.peer;
     const request =
-      isAnswered && Object.hasOwn(types, arrival.name) ? history.send(arrival.message!) : undefined;
+      isAnswered && Object.hasOwn(types, arrival.name) ? eventLog.send(arrival.message!) : undefined;
     const key = request === undefined ? null : keyOf(request);
     if (key === null) return [];
     const type = types[arrival.name as keyof typeof types];

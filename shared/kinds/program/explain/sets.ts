@@ -20,7 +20,7 @@ import {
   told,
 } from "../../../trace/explain/told.ts";
 import { andMore, barOf, listIn, nodeList, shortened, shown } from "../../../trace/explain/words.ts";
-import { lowerBound } from "../../../trace/history.ts";
+import { lowerBound } from "../../../trace/event-log.ts";
 import { atomsOf } from "../trace/atoms.ts";
 import { Carriers, elementOf } from "../trace/carriers.ts";
 import { bodyOf, contentOf } from "./bodies.ts";

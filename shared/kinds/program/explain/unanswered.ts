@@ -17,7 +17,7 @@ import {
   told,
 } from "../../../trace/explain/told.ts";
 import { counted, requestOf } from "../../../trace/explain/words.ts";
-import { programOrder } from "../../../trace/history.ts";
+import { programOrder } from "../../../trace/event-log.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import { failureOf } from "../errors.ts";
 import { bodyOf } from "./bodies.ts";
@@ -89,14 +89,14 @@ function tellDrop(evidence: Evidence, { request, reply }: Traced): Passage {
 function tellStopped(evidence: Evidence, node: string, { request, reply }: Traced): Passage {
   const end = evidence.endOf(node, request.at, reply.at);
   if (end !== undefined) return [told`${ended(evidence, node, end)}.`];
-  const band = bands(evidence.history).find(
+  const band = bands(evidence.eventLog).find(
     (each) =>
       each.kind === "paused" &&
       each.node === node &&
       each.from < reply.at &&
       (each.to ?? Infinity) >= reply.at,
   );
-  const pause = band && evidence.history.event(band.event);
+  const pause = band && evidence.eventLog.event(band.event);
   if (pause === undefined) return [];
   return [
     told`The lab had paused ${node} at ${evidence.time(pause)}.`.with(

@@ -1,7 +1,7 @@
 /** What the steps and messages of a program mean to a reader. */
 import { kindOf, lettersMax } from "../../../pictures/story/black-box.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { isLocal } from "../../../trace/typed.ts";
 import { linesOf } from "../../../trace/words.ts";
 import { outcomeText, programText, sentText } from "../trace/words.ts";
@@ -19,18 +19,18 @@ export const programMessageWords = (send: RecordedEvent): MessageWords => ({
 
 export const programOutcome = (reply: RecordedEvent): string => shortened(outcomeText(reply), lettersMax);
 
-export function programMeaning(history: History, step: NodeStep, values: Values): Meaning {
+export function programMeaning(eventLog: EventLog, step: NodeStep, values: Values): Meaning {
   const cause = step.events[0]!;
   // A step may have begun with something that the story leaves out.
   const lead = step.chosen.includes(cause) ? cause : step.chosen[0]!;
   const logs = [...step.chosen, ...step.events].filter((event) => isLocal(event, "log"));
-  const isFirstLife = history.wholeFrom === null && history.lane(lead.node)[0]?.life === lead.life;
+  const isFirstLife = eventLog.wholeFrom === null && eventLog.lane(lead.node)[0]?.life === lead.life;
   const label = isLocal(lead, "start")
     ? isFirstLife
       ? "starts"
       : "restarted"
     : isLocal(lead, "request", "misbehaved", "limited")
-      ? shortened(programText(history, lead, 0), lettersMax)
+      ? shortened(programText(eventLog, lead, 0), lettersMax)
       : null;
   return {
     lead,

@@ -10,7 +10,7 @@ import { type Plot, type Search, type Way, withOtherEnds } from "../../../pictur
 import { operationOf } from "../../../trace/clients.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { isWarning } from "../../../trace/outside.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { wayOfRequest } from "../trace/way.ts";
@@ -64,72 +64,72 @@ class News {
   }
 }
 
-const listsIn = memoise((history: History) => {
+const listsIn = memoise((eventLog: EventLog) => {
   const news = new News();
   return {
-    all: listOf(history, isPlot),
-    operations: listOf(history, isOperation),
-    samples: listOf(history, sampler()),
-    news: listOf(history, (event) => news.isNew(event)),
+    all: listOf(eventLog, isPlot),
+    operations: listOf(eventLog, isOperation),
+    samples: listOf(eventLog, sampler()),
+    news: listOf(eventLog, (event) => news.isNew(event)),
     ways: new WeakMap<RecordedEvent, Way & { readonly at: TimeMs }>(),
-    notices: listOf(history, isWarning),
-    logs: listOf(history, (event) => isLocal(event, "log")),
+    notices: listOf(eventLog, isWarning),
+    logs: listOf(eventLog, (event) => isLocal(event, "log")),
   };
 });
 
 /** While the session grows, only a way that is followed or young is searched again. */
-function wayOf(history: History, request: RecordedEvent, isFollowed: boolean): Way {
-  const { ways } = listsIn(history);
+function wayOf(eventLog: EventLog, request: RecordedEvent, isFollowed: boolean): Way {
+  const { ways } = listsIn(eventLog);
   const known = ways.get(request);
   if (
     known !== undefined &&
-    known.at >= Math.min(history.last, isFollowed ? Infinity : request.at + periodMs)
+    known.at >= Math.min(eventLog.last, isFollowed ? Infinity : request.at + periodMs)
   )
     return known;
-  const { value, steps } = wayOfRequest(history, request);
+  const { value, steps } = wayOfRequest(eventLog, request);
   const write: ProofStep = {
     event: request.id,
     role: "write",
     label: "",
     ...(value !== null && { holds: value }),
   };
-  const way = { value, steps: [write, ...steps], at: history.last };
+  const way = { value, steps: [write, ...steps], at: eventLog.last };
   ways.set(request, way);
   return way;
 }
 
 /** Its way is that of the request that somebody has selected, or else of the latest write. */
-export function programPlot(history: History, { take, moment, pointedAt, thinsRepeats }: Search): Plot {
-  const { all, operations, samples, news, notices, logs } = listsIn(history);
+export function programPlot(eventLog: EventLog, { take, moment, pointedAt, thinsRepeats }: Search): Plot {
+  const { all, operations, samples, news, notices, logs } = listsIn(eventLog);
   if (thinsRepeats !== true) return { events: take(all()) };
   const isSampled =
-    history.lanes.length > crowded.lanes ||
+    eventLog.lanes.length > crowded.lanes ||
     news().length > operations().length * crowded.messagesPerRequest + crowded.messages;
   const told = isSampled ? take(samples(), most.samples) : take(operations(), most.events);
   const writes = told.filter((event) => isRequest(event) && event.op !== "get");
-  const asked = pointedAt.flatMap((event) => operationOf(history, event).asked ?? []);
+  const asked = pointedAt.flatMap((event) => operationOf(eventLog, event).asked ?? []);
   const followed =
     asked.find(({ op }) => op !== "get") ?? asked[0] ?? writes.findLast(({ at }) => at <= moment);
   const ways = [...new Set([...(followed ? [followed] : []), ...(isSampled ? writes : [])])].map((request) =>
-    wayOf(history, request, request === followed),
+    wayOf(eventLog, request, request === followed),
   );
   const events = [
-    ...[...told, ...asked].flatMap((event) => Object.values(operationOf(history, event))),
-    ...ways.flatMap(({ steps }) => steps.flatMap(({ event }) => history.event(event) ?? [])),
+    ...[...told, ...asked].flatMap((event) => Object.values(operationOf(eventLog, event))),
+    ...ways.flatMap(({ steps }) => steps.flatMap(({ event }) => eventLog.event(event) ?? [])),
     ...take(notices(), most.events),
     ...(isSampled ? [] : take(news(), most.events)),
     // Other lines stand at the steps that printed them.
-    ...(isSampled ? [] : take(logs(), most.events * 10).filter((log) => isAlone(history, log))),
+    ...(isSampled ? [] : take(logs(), most.events * 10).filter((log) => isAlone(eventLog, log))),
   ];
   return {
-    events: events.flatMap((event) => withOtherEnds(history, event)),
+    events: events.flatMap((event) => withOtherEnds(eventLog, event)),
     way: followed && ways[0],
     isSampled,
-    barRoom: (reply) => roomFor(operationText(history, reply)),
+    barRoom: (reply) => roomFor(operationText(eventLog, reply)),
   };
 }
 
-function isAlone(history: History, log: RecordedEvent): boolean {
-  const step = stepOf(history, log);
+function isAlone(eventLog: EventLog, log: RecordedEvent): boolean {
+  const step = stepOf(eventLog, log);
   return step[0] === log && step.every(({ type }) => type !== "send");
 }

@@ -6,7 +6,7 @@ import { type Band, bands } from "../../../trace/bands.ts";
 import { faultOn } from "../../../trace/causes/hindrance.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import { type History, naturalOrder, programOrder, timeOrder } from "../../../trace/history.ts";
+import { type EventLog, naturalOrder, programOrder, timeOrder } from "../../../trace/event-log.ts";
 import type { Proof, ProofStep } from "../../../trace/proof.ts";
 import { detailOf, fieldOf, isLocal } from "../../../trace/typed.ts";
 import { workloadIn } from "../trace/session.ts";
@@ -30,63 +30,63 @@ const isTimeout = (event: RecordedEvent): boolean =>
 const isOfOperation = (event: RecordedEvent): boolean => isRequest(event) || isReply(event);
 
 /** The faults that the steps name, and those that stopped their messages. */
-function bandsOf(history: History, steps: readonly Step[]): Band[] {
+function bandsOf(eventLog: EventLog, steps: readonly Step[]): Band[] {
   const found = steps.flatMap(({ event, role }) => {
     const { id, node, peer, at, message } = event;
     if (role === "dropped" && peer !== undefined) {
-      const to = (message && history.lost(message)?.at) ?? at;
-      return faultOn(history, { sender: node, receiver: peer, from: at, to }) ?? [];
+      const to = (message && eventLog.lost(message)?.at) ?? at;
+      return faultOn(eventLog, { sender: node, receiver: peer, from: at, to }) ?? [];
     }
     const isOfNode = (band: Band) =>
       band.kind === "down" &&
       band.node === fieldOf(event, "node") &&
       band.from <= at &&
       at <= (band.to ?? Infinity);
-    return node === labLane ? bands(history).filter((band) => band.event === id || isOfNode(band)) : [];
+    return node === labLane ? bands(eventLog).filter((band) => band.event === id || isOfNode(band)) : [];
   });
-  return bands(history).filter((band) => found.includes(band));
+  return bands(eventLog).filter((band) => found.includes(band));
 }
 
 /**
  * Whether a message follows a request or a reply that it may have nothing to do with. It is tied to that operation if
  * it carries its value, or if the node has no other request open.
  */
-function isUntied(history: History, { value }: Proof, steps: readonly Step[], step: Step): boolean {
+function isUntied(eventLog: EventLog, { value }: Proof, steps: readonly Step[], step: Step): boolean {
   const { event: send, role, holds = role === "dropped" ? value : null } = step;
-  const [first] = send.type === "send" ? stepOf(history, send) : [];
+  const [first] = send.type === "send" ? stepOf(eventLog, send) : [];
   if (first === undefined || !isOfOperation(first)) return false;
   if (steps.some((other) => other.event.request === first.request && other.holds === holds)) return false;
-  return history
+  return eventLog
     .lane(send.node)
-    .slice(...history.span(send.node, send.at - openMs, send.at))
+    .slice(...eventLog.span(send.node, send.at - openMs, send.at))
     .some(
       (other) =>
         isRequest(other) &&
         other.request !== first.request &&
         programOrder(other, send) < 0 &&
-        (operationOf(history, other).reply?.at ?? Infinity) >= send.at,
+        (operationOf(eventLog, other).reply?.at ?? Infinity) >= send.at,
     );
 }
 
-function chosenOf(history: History, proof: Proof, steps: readonly Step[]): Chosen {
+function chosenOf(eventLog: EventLog, proof: Proof, steps: readonly Step[]): Chosen {
   const own = steps.flatMap(({ event }) =>
-    isOfOperation(event) ? Object.values(operationOf(history, event)) : withOtherEnds(history, event),
+    isOfOperation(event) ? Object.values(operationOf(eventLog, event)) : withOtherEnds(eventLog, event),
   );
   const [shown, times] = [
-    bandsOf(history, steps),
+    bandsOf(eventLog, steps),
     [...own, ...steps.map(({ event }) => event)].map(({ at }) => at),
   ];
   const [from, to] = [Math.min(...times, ...shown.map((band) => band.from)), Math.max(...times)];
   const starts = shown.flatMap((band) => {
     const isStart = (event: RecordedEvent) =>
       isLocal(event, "start") && band.from < event.at && event.at <= to;
-    return (band.kind === "down" && history.lane(band.node).find(isStart)) || [];
+    return (band.kind === "down" && eventLog.lane(band.node).find(isStart)) || [];
   });
   const events = [...new Set([...own, ...starts])].sort(timeOrder);
   const asked = new Set(events.map(({ id }) => id));
   const hides = ({ node, id }: RecordedEvent) => node !== labLane && !asked.has(id);
   const apart = new Set(
-    steps.filter((step) => isUntied(history, proof, steps, step)).map(({ event }) => event.id),
+    steps.filter((step) => isUntied(eventLog, proof, steps, step)).map(({ event }) => event.id),
   );
   const whole = { keys: [], until: null, hasEarlier: false, hasLater: false };
   return { ...whole, events, asked, bands: shown, from, to, hides, apart, way: proof };
@@ -127,16 +127,16 @@ function droppedWords({ label, event }: Step, steps: readonly Step[]): string | 
 }
 
 export function proofStoryOf(
-  history: History,
+  eventLog: EventLog,
   proof: Proof,
   letterRoom: number,
   tell: Tell,
 ): ProofStory | null {
   const steps = proof.steps.flatMap((step): Step[] => {
-    const event = history.event(step.event);
+    const event = eventLog.event(step.event);
     return event === undefined
       ? []
-      : [{ ...step, event: (event.message && history.send(event.message)) || event }];
+      : [{ ...step, event: (event.message && eventLog.send(event.message)) || event }];
   });
   if (steps.length === 0) return null;
   const stepOfRequest = (request: string | undefined) =>
@@ -146,8 +146,8 @@ export function proofStoryOf(
     return step === undefined ? "" : shortened(step.label, lettersMax);
   };
   const barRoom = (reply: RecordedEvent) =>
-    ((barText(reply.request) || operationText(history, reply)).length + 2) * letterRoom;
-  const plain = tell({ ...chosenOf(history, proof, steps), barRoom }, rewording(steps));
+    ((barText(reply.request) || operationText(eventLog, reply)).length + 2) * letterRoom;
+  const plain = tell({ ...chosenOf(eventLog, proof, steps), barRoom }, rewording(steps));
   const stress = new Map<Stressed, string>();
   const worded = <Part extends Arrow | Stub>(part: Part, { message }: RecordedEvent): Part => {
     const step = steps.find(({ event }) => event.message === message);
@@ -179,14 +179,14 @@ export function proofStoryOf(
     for (const part of [named, bar.asked, bar.answered ?? bar.asked]) stress.set(part, colour);
     return named;
   });
-  const lanes = proofLanesOf(plain, proof, workloadIn(history));
+  const lanes = proofLanesOf(plain, proof, workloadIn(eventLog));
   const story = {
     ...plain,
     order: lanes.flatMap(({ nodes }) => nodes),
     bars,
     arrows: plain.arrows.map((arrow) => worded(arrow, arrow.to.events[0]!)),
     stubs: plain.stubs.map((stub) => worded(stub, stub.events[0]!)),
-    bands: [...plain.bands, ...lackingBands(plain, lanes, proof, workloadIn(history))],
+    bands: [...plain.bands, ...lackingBands(plain, lanes, proof, workloadIn(eventLog))],
   };
   for (const mark of plain.marks)
     if (mark.kind === "failure" || mark.cause !== undefined) stress.set(mark, "danger");

@@ -13,8 +13,8 @@ export const programStyle: StoryStyle = {
   plot: programPlot,
   values: programValues,
   // A run has many partitions. The one that matters has stopped a message at which somebody points.
-  sidesAt: (history, { events, asked }) =>
-    events.find(({ id, message }) => asked.has(id) && message && history.lost(message))?.at,
+  sidesAt: (eventLog, { events, asked }) =>
+    events.find(({ id, message }) => asked.has(id) && message && eventLog.lost(message))?.at,
   meaning: programMeaning,
   messageWords: programMessageWords,
   clientOf: (request) => clientOf(request).replace(/^c\d+$/, "client $&"),
@@ -22,7 +22,7 @@ export const programStyle: StoryStyle = {
   answersAnywhere: true,
   proof: proofStoryOf,
   // Most log lines come without a mark.
-  revision: (history) => history.size,
+  revision: (eventLog) => eventLog.size,
   about: (_, { way, isSampled }, pace) => [
     ...(way?.value == null ? [] : [`following the value ${way.value}`]),
     isSampled === true ? "only a few requests are drawn" : "repeated messages are left out",

@@ -3,7 +3,7 @@ import type { NodeId, RequestId } from "../../../ids.ts";
 import type { Chosen } from "../../../pictures/story/chosen.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { type History, timeOrder } from "../../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import { valueText } from "../../../trace/words.ts";
 import { fieldsOf, workloadIn } from "../trace/session.ts";
@@ -15,16 +15,16 @@ import { isRequest } from "../../../trace/requests.ts";
 const tones = ["value-1", "value-2", "value-3", "value-4", "value-5", "value-6"] as const;
 
 /** The value that a request writes to a register, or reads from it. */
-function registerValueOf(history: History, asked: RecordedEvent): string | undefined {
-  const { reply = asked } = operationOf(history, asked);
+function registerValueOf(eventLog: EventLog, asked: RecordedEvent): string | undefined {
+  const { reply = asked } = operationOf(eventLog, asked);
   const value = fieldsOf(asked)["to"] ?? fieldsOf(asked)["value"] ?? fieldsOf(reply)["value"];
   return value === undefined ? undefined : valueText(value);
 }
 
-export function programValues(history: History, { way, events }: Chosen): Values {
-  const hasRegisters = workloadIn(history) === "lin-kv";
+export function programValues(eventLog: EventLog, { way, events }: Chosen): Values {
+  const hasRegisters = workloadIn(eventLog) === "lin-kv";
   const ofRequests = new Map(
-    (hasRegisters ? events.filter(isRequest) : []).map((asked) => [asked, registerValueOf(history, asked)]),
+    (hasRegisters ? events.filter(isRequest) : []).map((asked) => [asked, registerValueOf(eventLog, asked)]),
   );
   // The followed value gets the first colour, if anything is drawn in it.
   const first = way?.steps.some(({ holds, role }) => holds === way.value || role === "dropped")
@@ -44,21 +44,21 @@ export function programValues(history: History, { way, events }: Chosen): Values
     new Map<RequestId, Value>(),
   ];
   for (const { event: id, role, holds } of way?.steps ?? []) {
-    const event = history.event(id);
+    const event = eventLog.event(id);
     if (event === undefined) continue;
     const value = holds === undefined ? null : valueOf(holds);
     if (event.type === "send") {
-      const [arrival] = history.receives(event.message!);
+      const [arrival] = eventLog.receives(event.message!);
       const sent = value ?? (role === "dropped" && way!.value !== null ? valueOf(way!.value) : null);
       if (sent !== null) carried.set(id, sent);
       if (value !== null && arrival !== undefined) held.set(arrival, value);
     } else if (value !== null) {
-      held.set(role === "write" ? (operationOf(history, event).asked ?? event) : event, value);
+      held.set(role === "write" ? (operationOf(eventLog, event).asked ?? event) : event, value);
       if (role === "write" && event.request !== undefined) written.set(event.request, value);
     }
   }
   // A killed program has forgotten everything.
-  const kills = history.lab
+  const kills = eventLog.lab
     .filter(({ name }) => name === "kill")
     .map((kill) => ({ ...kill, node: detailOf(kill, "kill").node as NodeId }));
   const all = [...held.keys(), ...kills].sort(timeOrder).map((event): Change => {

@@ -12,7 +12,7 @@ import type { TimeMs } from "../../../ids.ts";
 import { atomsOf, bodyTextOf, isCut, visitAtoms } from "./atoms.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { Carrying } from "../../../trace/explain/spread.ts";
-import { lowerBound } from "../../../trace/history.ts";
+import { lowerBound } from "../../../trace/event-log.ts";
 import { detailOf } from "../../../trace/typed.ts";
 
 const tellingName = /(?:mess|msg|elem|val|item)[a-z_]*(?<!id|ids|count|index|seq)(?:\.@)?(?:\[\]|\{\})?$/i;

@@ -18,13 +18,13 @@ export function programQuestions(inquiry: Inquiry, event: RecordedEvent): Questi
   const proof = isProof(event) ? proofOf(event.detail) : null;
   if (proof !== null) return [{ kind: "failed run", event, explain: () => explainRun(inquiry, proof) }];
   if (!isRequest(event) && !isReply(event)) return [];
-  const { asked, reply } = operationOf(inquiry.history, event);
+  const { asked, reply } = operationOf(inquiry.eventLog, event);
   if (asked === undefined || reply === undefined || detailOf(reply, "reply").ok === true) return [];
   return [{ kind: "failed request", event: reply, explain: () => explainFailed(inquiry, asked, reply) }];
 }
 
 function explainRun(inquiry: Inquiry, { text, steps }: Proof): Draft {
-  const events = steps.flatMap(({ event }) => inquiry.history.event(event) ?? []);
+  const events = steps.flatMap(({ event }) => inquiry.eventLog.event(event) ?? []);
   return {
     question: "Why did the run fail?",
     answer: text,
@@ -33,11 +33,11 @@ function explainRun(inquiry: Inquiry, { text, steps }: Proof): Draft {
 }
 
 function explainFailed(inquiry: Inquiry, asked: RecordedEvent, reply: RecordedEvent): Draft {
-  const [{ history }, { node }] = [inquiry, asked];
-  const lost = history
+  const [{ eventLog }, { node }] = [inquiry, asked];
+  const lost = eventLog
     .lane(node)
-    .slice(...history.span(node, asked.at, reply.at))
-    .filter(({ type, message }) => type === "send" && history.lost(message!) !== undefined);
+    .slice(...eventLog.span(node, asked.at, reply.at))
+    .filter(({ type, message }) => type === "send" && eventLog.lost(message!) !== undefined);
   const firsts = [...Map.groupBy(lost, ({ peer }) => peer).values()].slice(0, lostMax);
   // An error that a program has sent may have nothing to do with a fault.
   const obstacles =
@@ -46,13 +46,13 @@ function explainFailed(inquiry: Inquiry, asked: RecordedEvent, reply: RecordedEv
       : [
           ...faultSentences(
             inquiry,
-            faultOn(history, { sender: node, receiver: node, from: asked.at, to: reply.at }),
+            faultOn(eventLog, { sender: node, receiver: node, from: asked.at, to: reply.at }),
           ),
           ...firsts.flatMap(([send]) => hindranceOf(inquiry, send!, reply)),
         ];
   return {
     question: `Why did “${requestText(asked)}” at ${node} fail?`,
-    answer: [...claimedCause(history, obstacles, reply), claiming(sentenceOf(reply, history))],
+    answer: [...claimedCause(eventLog, obstacles, reply), claiming(sentenceOf(reply, eventLog))],
     sentences: inquiry.inTime([inquiry.tell(asked), ...obstacles, inquiry.tell(reply)]),
   };
 }

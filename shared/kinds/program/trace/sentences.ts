@@ -3,7 +3,7 @@ import { duration } from "../../../text/time.ts";
 import { clientOf, operationOf } from "../../../trace/clients.ts";
 import { cut, linesOf, valueText } from "../../../trace/words.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { fieldsOf } from "./session.ts";
 import { outcomeText, requestText } from "./words.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
@@ -14,8 +14,8 @@ function askedText(request: RecordedEvent): string {
   return `“${cut(requestText(request))}”${about}`;
 }
 
-function replySentence(reply: RecordedEvent, history: History): string {
-  const [{ asked }, client] = [operationOf(history, reply), clientOf(reply)];
+function replySentence(reply: RecordedEvent, eventLog: EventLog): string {
+  const [{ asked }, client] = [operationOf(eventLog, reply), clientOf(reply)];
   const { error = null, body } = detailOf(reply, "reply");
   const what = asked === undefined ? "a request" : askedText(asked);
   const after = asked === undefined ? "" : ` after ${duration(reply.at - asked.at)}`;
@@ -28,14 +28,14 @@ function replySentence(reply: RecordedEvent, history: History): string {
 }
 
 /** For a message, it follows the general sentence. Null when that is enough. */
-export function programSentence(event: RecordedEvent, history: History): string | null {
+export function programSentence(event: RecordedEvent, eventLog: EventLog): string | null {
   const { type, name, node, message } = event;
   if (type !== "local") {
-    const fields = fieldsOf((message && history.send(message)) || event);
+    const fields = fieldsOf((message && eventLog.send(message)) || event);
     return Object.keys(fields).length === 0 ? null : `It says ${cut(valueText(fields))}.`;
   }
   if (name === "request") return `${clientOf(event)} sent ${askedText(event)} to ${node}.`;
-  if (name === "reply") return replySentence(event, history);
+  if (name === "reply") return replySentence(event, eventLog);
   if (name === "log") return `${node} logged: ${cut(linesOf(event).join(" ⏎ "))}`;
   return name === "misbehaved" || name === "limited" ? (fieldOf(event, "text") ?? null) : null;
 }

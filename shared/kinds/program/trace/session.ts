@@ -3,11 +3,12 @@ import { memoise } from "../../../memoise.ts";
 import { clusterIn } from "../../../trace/cluster.ts";
 import { isRecord, text } from "../../../trace/detail.ts";
 import type { Detail, Json, RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { isWarning } from "../../../trace/outside.ts";
 import { fieldOf, isLocal } from "../../../trace/typed.ts";
 
-export const workloadIn = (history: History): string | null => text(clusterIn(history).settings["workload"]);
+export const workloadIn = (eventLog: EventLog): string | null =>
+  text(clusterIn(eventLog).settings["workload"]);
 
 type Reviver = (name: string, value: Json, context: { readonly source: string }) => Json;
 const parse = JSON.parse as (text: string, reviver: Reviver) => Json;

@@ -1,7 +1,7 @@
 /** The way of one request through the cluster, for a picture: the messages that carried its value, or that followed it. */
 import { oncePer } from "../../../memoise.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { type History, lowerBound, programOrder, timeOrder } from "../../../trace/history.ts";
+import { type EventLog, lowerBound, programOrder, timeOrder } from "../../../trace/event-log.ts";
 import { Carriers, elementOf } from "./carriers.ts";
 import type { ProofStep } from "../../../trace/proof.ts";
 import { spreadOf } from "../../../trace/explain/spread.ts";
@@ -11,30 +11,30 @@ const eventsMax = 100_000;
 const droppedMax = 6;
 const followedMax = 8;
 
-const learnt = oncePer<History, { size: number; carriers: Carriers | null }>(() => ({
+const learnt = oncePer<EventLog, { size: number; carriers: Carriers | null }>(() => ({
   size: 0,
   carriers: null,
 }));
 
 /** What was learnt is kept until the session has doubled. */
-function carriersOf(history: History): Carriers {
-  const kept = learnt(history);
-  const size = Math.min(history.size, eventsMax);
+function carriersOf(eventLog: EventLog): Carriers {
+  const kept = learnt(eventLog);
+  const size = Math.min(eventLog.size, eventsMax);
   if (kept.carriers === null || size >= 2 * kept.size) {
-    kept.carriers = new Carriers(history.all.slice(0, size).sort(timeOrder));
+    kept.carriers = new Carriers(eventLog.all.slice(0, size).sort(timeOrder));
     kept.size = size;
   }
   return kept.carriers;
 }
 
-function wayOfElement(history: History, request: RecordedEvent, element: string): ProofStep[] {
-  const from = lowerBound(history.all, ({ id }) => id < request.id);
-  const events = history.all.slice(from, from + eventsMax).sort(timeOrder);
-  const carriers = carriersOf(history);
-  const { holdings, attempts } = spreadOf(history, events, request, {
+function wayOfElement(eventLog: EventLog, request: RecordedEvent, element: string): ProofStep[] {
+  const from = lowerBound(eventLog.all, ({ id }) => id < request.id);
+  const events = eventLog.all.slice(from, from + eventsMax).sort(timeOrder);
+  const carriers = carriersOf(eventLog);
+  const { holdings, attempts } = spreadOf(eventLog, events, request, {
     carries: (send) => carriers.carries(send, element),
   });
-  const dropped = attempts.filter(({ send, isSure }) => isSure && history.lost(send.message!) !== undefined);
+  const dropped = attempts.filter(({ send, isSure }) => isSure && eventLog.lost(send.message!) !== undefined);
   const firstOfLinks = Map.groupBy(dropped, ({ send }) => `${send.node}>${send.peer}`).values();
   return [
     ...holdings.flatMap(({ via }): ProofStep[] =>
@@ -47,16 +47,17 @@ function wayOfElement(history: History, request: RecordedEvent, element: string)
 }
 
 /** The messages that the node sent and got until it answered, or got the next request. */
-function messagesAfter(history: History, request: RecordedEvent): ProofStep[] {
-  const lane = history.lane(request.node);
+function messagesAfter(eventLog: EventLog, request: RecordedEvent): ProofStep[] {
+  const lane = eventLog.lane(request.node);
   const from = lowerBound(lane, (event) => programOrder(event, request) <= 0);
   const steps: ProofStep[] = [];
   for (const event of lane.slice(from, from + 10 * followedMax)) {
     const isEnd = event.name === "request" || (event.name === "reply" && event.request === request.request);
     if ((isEnd && event.type === "local") || steps.length === followedMax) break;
-    const send = event.type === "send" || event.type === "receive" ? history.send(event.message!) : undefined;
+    const send =
+      event.type === "send" || event.type === "receive" ? eventLog.send(event.message!) : undefined;
     if (send === undefined) continue;
-    const role = history.lost(send.message!) === undefined ? "hop" : "dropped";
+    const role = eventLog.lost(send.message!) === undefined ? "hop" : "dropped";
     steps.push({ event: send.id, role, label: send.name });
   }
   return steps;
@@ -64,10 +65,13 @@ function messagesAfter(history: History, request: RecordedEvent): ProofStep[] {
 
 /** `request`: the event "request". It is not among the steps. `value` is null unless it adds an element to a set. */
 export function wayOfRequest(
-  history: History,
+  eventLog: EventLog,
   request: RecordedEvent,
 ): { readonly value: string | null; readonly steps: ProofStep[] } {
   const value = elementOf(request);
-  const steps = value === null ? messagesAfter(history, request) : wayOfElement(history, request, value);
-  return { value, steps: steps.sort((a, b) => timeOrder(history.event(a.event)!, history.event(b.event)!)) };
+  const steps = value === null ? messagesAfter(eventLog, request) : wayOfElement(eventLog, request, value);
+  return {
+    value,
+    steps: steps.sort((a, b) => timeOrder(eventLog.event(a.event)!, eventLog.event(b.event)!)),
+  };
 }

@@ -4,7 +4,7 @@ import { operationOf } from "../../../trace/clients.ts";
 import { linesOf, messageText, valueText } from "../../../trace/words.ts";
 import { isRecord, itemsOf } from "../../../trace/detail.ts";
 import type { Json, RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { fieldsOf } from "./session.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
 
@@ -46,8 +46,8 @@ export function outcomeText(reply: RecordedEvent): string {
 }
 
 /** A request with its outcome. */
-export function operationText(history: History, event: RecordedEvent): string {
-  const { asked, reply } = operationOf(history, event);
+export function operationText(eventLog: EventLog, event: RecordedEvent): string {
+  const { asked, reply } = operationOf(eventLog, event);
   const outcome = reply === undefined ? "no answer" : outcomeText(reply);
   return `${asked === undefined ? "reply" : requestText(asked)}: ${outcome}`;
 }
@@ -68,11 +68,11 @@ export function readableBody(body: string): string {
 }
 
 /** The words for any event on a lane. `most`: the letters that the body of a message may take. */
-export function programText(history: History, event: RecordedEvent, most: number): string {
+export function programText(eventLog: EventLog, event: RecordedEvent, most: number): string {
   const { type, name, message } = event;
-  if (type !== "local") return sentText((message && history.send(message)) || event, most);
+  if (type !== "local") return sentText((message && eventLog.send(message)) || event, most);
   if (name === "request") return requestText(event);
-  if (name === "reply") return operationText(history, event);
+  if (name === "reply") return operationText(eventLog, event);
   if (name === "log") return `log: ${linesOf(event)[0] ?? ""}`;
   if (name === "misbehaved") return `misbehaved: ${fieldOf(event, "kind")?.replaceAll("-", " ") ?? "?"}`;
   if (name === "limited")

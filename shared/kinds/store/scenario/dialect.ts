@@ -36,8 +36,8 @@ export const storeDialect: Dialect = {
     return request.kind === "act" ? request.act.kind : request.kind;
   },
   /** For two events of the application, only its own messages count. */
-  causalityOf({ history }, a, b) {
-    const application = applicationIn(history);
+  causalityOf({ eventLog }, a, b) {
+    const application = applicationIn(eventLog);
     return application.has(a.id) && application.has(b.id) ? application.causality : undefined;
   },
   recording: storeRecording,

@@ -48,13 +48,13 @@ export function disksOf(options: DisksOptions, shot: Shot): Figure {
 }
 
 function sceneOf({ key: named, memory = true, say }: DisksOptions, shot: Shot): Scene {
-  const { scenario, history, whole, start } = shot;
-  const longer = whole.size > history.size ? whole : history;
+  const { scenario, eventLog, whole, start } = shot;
+  const longer = whole.size > eventLog.size ? whole : eventLog;
   const key = (named ?? longer.all.find(({ name }) => name === "stored")?.key ?? "") as Key;
   const all = momentsOf(longer, key, start);
   const { nodes, storage } = scenario.cluster;
   const moments = all.filter(
-    ({ event, node }) => history.event(event.id) !== undefined && nodes.includes(node),
+    ({ event, node }) => eventLog.event(event.id) !== undefined && nodes.includes(node),
   );
   const { writes } = keyPast(longer, key);
   const toneOf = tonesInTurn([...writes.keys()]);

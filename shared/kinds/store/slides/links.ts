@@ -93,8 +93,8 @@ function drawKey(pen: Pen, text: string, left: number, y: number): void {
 const describeRow = ({ name, chips }: ChipRow): string =>
   chips.length === 0 ? "" : `The ${name}: ${chips.map(({ forms }) => forms[0]).join("; ")}`;
 
-const about = ({ node, event }: Actor, { history }: Shot) =>
-  ({ event: history.event(event)!, node, message: null, note: null, isLoud: false }) as const;
+const about = ({ node, event }: Actor, { eventLog }: Shot) =>
+  ({ event: eventLog.event(event)!, node, message: null, note: null, isLoud: false }) as const;
 
 const votesOf = (cast: readonly Actor[], shot: Shot): Remark[] =>
   cast

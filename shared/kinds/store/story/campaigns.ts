@@ -3,7 +3,7 @@ import { withOtherEnds } from "../../../pictures/story/chosen.ts";
 import { sendOf } from "../../../pictures/story/marks.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import { roleSpans } from "../trace/raft/role-spans.ts";
 
@@ -11,29 +11,29 @@ const beginsCampaign = (event: RecordedEvent): boolean =>
   detailOf(event, "raft-role").role === "pre-candidate";
 
 /** The beginning of the pre-vote that led to a candidacy, and the question whose answer decided it. */
-export function campaignOf(history: History, candidacy: RecordedEvent): RecordedEvent[] {
+export function campaignOf(eventLog: EventLog, candidacy: RecordedEvent): RecordedEvent[] {
   if (detailOf(candidacy, "raft-role").role !== "candidate") return [];
-  const causeOf = (event: RecordedEvent) => sendOf(history, stepOf(history, event)[0]!);
+  const causeOf = (event: RecordedEvent) => sendOf(eventLog, stepOf(eventLog, event)[0]!);
   const answer = causeOf(candidacy);
   const question = answer && causeOf(answer);
   if (question?.name !== "PRE_VOTE") return [];
-  return [...stepOf(history, question).filter(beginsCampaign), ...withOtherEnds(history, question)];
+  return [...stepOf(eventLog, question).filter(beginsCampaign), ...withOtherEnds(eventLog, question)];
 }
 
 export const isFollowing = (event: RecordedEvent): boolean =>
   detailOf(event, "raft-role").role === "follower";
 
-export const stepsDown = (history: History, event: RecordedEvent): boolean =>
+export const stepsDown = (eventLog: EventLog, event: RecordedEvent): boolean =>
   isFollowing(event) &&
-  roleSpans(history, event.node).spans.some(
+  roleSpans(eventLog, event.node).spans.some(
     ({ role, group, to }) => role === "leader" && to === event.at && group === fieldOf(event, "group"),
   ) &&
   // In the simulator, a leader may be killed and start as a follower at one time.
-  stepOf(history, event)[0]!.name !== "start";
+  stepOf(eventLog, event)[0]!.name !== "start";
 
 /** A new group holds its first election without waiting for a timer. */
-export function campaignLabel(history: History, events: readonly RecordedEvent[]): string | null {
-  if (events.some((event) => stepsDown(history, event))) return "steps down";
+export function campaignLabel(eventLog: EventLog, events: readonly RecordedEvent[]): string | null {
+  if (events.some((event) => stepsDown(eventLog, event))) return "steps down";
   if (events.some(({ name, type }) => name === "PRE_VOTE" && type === "receive")) return "pre-vote";
   const began = events.find(beginsCampaign);
   if (began === undefined) return null;

@@ -4,21 +4,21 @@
  */
 import { withOtherEnds } from "../../../pictures/story/chosen.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { type History, lowerBound, programOrder } from "../../../trace/history.ts";
+import { type EventLog, lowerBound, programOrder } from "../../../trace/event-log.ts";
 import { isRestated } from "../../../trace/present.ts";
 import { requestOf } from "../../../trace/requests.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import { strongFlowOf } from "../trace/raft/flow.ts";
 
 /** The votes that each winner got since its candidacy. `elections` are in the order of time. */
-export function winningVotes(history: History, elections: readonly RecordedEvent[]): RecordedEvent[] {
+export function winningVotes(eventLog: EventLog, elections: readonly RecordedEvent[]): RecordedEvent[] {
   return elections.flatMap((won) => {
     const { role, term, group } = detailOf(won, "raft-role");
     if (role !== "leader" || isRestated(won)) return [];
     const isOfTerm = (event: RecordedEvent) =>
       fieldOf(event, "term") === term && fieldOf(event, "group") === group;
     const first = elections.find((event) => event.node === won.node && isOfTerm(event))!;
-    const lane = history.lane(won.node);
+    const lane = eventLog.lane(won.node);
     const placeOf = (event: RecordedEvent) => lowerBound(lane, (other) => programOrder(other, event) < 0);
     return lane
       .slice(placeOf(first), placeOf(won))
@@ -28,10 +28,10 @@ export function winningVotes(history: History, elections: readonly RecordedEvent
 }
 
 /** The answers that a strong request waited for, each with its question. `began`: its first event. */
-export function awaitedMessages(history: History, began: RecordedEvent): RecordedEvent[] {
-  return (strongFlowOf(history, requestOf(began)!)?.steps ?? [])
+export function awaitedMessages(eventLog: EventLog, began: RecordedEvent): RecordedEvent[] {
+  return (strongFlowOf(eventLog, requestOf(began)!)?.steps ?? [])
     .filter(
       ({ first, last, isLate }) => first.name === "READ_INDEX" || (last !== undefined && isLate !== true),
     )
-    .flatMap(({ first, last }) => [...withOtherEnds(history, first), ...withOtherEnds(history, last)]);
+    .flatMap(({ first, last }) => [...withOtherEnds(eventLog, first), ...withOtherEnds(eventLog, last)]);
 }

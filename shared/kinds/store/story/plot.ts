@@ -5,7 +5,7 @@ import { isForeign } from "../../../pictures/story/steps.ts";
 import { bands } from "../../../trace/bands.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { isWritten } from "../../../trace/imported.ts";
 import { beginsStrong, requestOf } from "../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../trace/subjects.ts";
@@ -45,31 +45,31 @@ function isDoubt(event: RecordedEvent): boolean {
   return event.name === "refute" || [status, previous].some((is) => is === "suspect" || is === "dead");
 }
 
-const listsIn = memoise((history: History) => ({
-  plot: listOf(history, ({ name }) => isForeign(history) || ofApplication.has(name)),
-  elections: listOf(history, isElection),
-  followings: listOf(history, isFollowing),
-  doubts: listOf(history, isDoubt),
-  snapshots: listOf(history, (event) => detailOf(event, "raft-log").reason === "snapshot"),
+const listsIn = memoise((eventLog: EventLog) => ({
+  plot: listOf(eventLog, ({ name }) => isForeign(eventLog) || ofApplication.has(name)),
+  elections: listOf(eventLog, isElection),
+  followings: listOf(eventLog, isFollowing),
+  doubts: listOf(eventLog, isDoubt),
+  snapshots: listOf(eventLog, (event) => detailOf(event, "raft-log").reason === "snapshot"),
 }));
 
-export const storePlot = (history: History, { take }: Search): Plot => ({
-  events: take(listsIn(history).plot()),
+export const storePlot = (eventLog: EventLog, { take }: Search): Plot => ({
+  events: take(listsIn(eventLog).plot()),
 });
 
 export const isTold = (event: RecordedEvent): boolean =>
   event.op !== "membership" && (isWritten(event) || !reports.has(event.name));
 
 export function storeContext(
-  history: History,
+  eventLog: EventLog,
   { keys, isStrong, span, beliefs, take, showsMajorities, isThorough }: Search,
   told: readonly RecordedEvent[],
 ): RecordedEvent[] {
-  const { plot, elections, followings, doubts, snapshots } = listsIn(history);
+  const { plot, elections, followings, doubts, snapshots } = listsIn(eventLog);
   // A busy machine makes nodes suspect each other too. That is not a story until somebody has broken something.
-  const brokenFrom = history.lab.some(({ name }) => name === "step")
+  const brokenFrom = eventLog.lab.some(({ name }) => name === "step")
     ? -Infinity
-    : (bands(history)[0]?.from ?? Infinity);
+    : (bands(eventLog)[0]?.from ?? Infinity);
   const hasBeliefs =
     beliefs === true || (keys.length === 0 && isStrong !== true && (span != null || plot().length === 0));
   const isAboutRaft =
@@ -78,13 +78,13 @@ export function storeContext(
   const majorities =
     showsMajorities !== true
       ? []
-      : [...winningVotes(history, elected), ...strong.flatMap((event) => awaitedMessages(history, event))];
+      : [...winningVotes(eventLog, elected), ...strong.flatMap((event) => awaitedMessages(eventLog, event))];
   return [
-    ...strong.flatMap((event) => eventsOfRequest(history, requestOf(event)!)),
+    ...strong.flatMap((event) => eventsOfRequest(eventLog, requestOf(event)!)),
     ...elected,
-    ...(isThorough === true ? elected.flatMap((event) => campaignOf(history, event)) : []),
+    ...(isThorough === true ? elected.flatMap((event) => campaignOf(eventLog, event)) : []),
     ...(isThorough === true && isAboutRaft
-      ? take(followings()).filter((event) => stepsDown(history, event))
+      ? take(followings()).filter((event) => stepsDown(eventLog, event))
       : []),
     ...majorities,
     // A snapshot names no key, but it brings the value to a node that lacks the log.

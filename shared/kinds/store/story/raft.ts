@@ -3,7 +3,7 @@ import type { Key, NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import { memoise } from "../../../memoise.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import { type History, timeOrder } from "../../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { holderOf } from "../../../trace/holdings.ts";
 import { modelAt } from "../../../trace/model.ts";
 import { beginsStrong, isRequest } from "../../../trace/requests.ts";
@@ -17,37 +17,40 @@ import { tonesInTurn } from "../../../pictures/story/tones.ts";
 import type { RoleBand, Value } from "../../../pictures/story/types.ts";
 import type { Change, Values } from "../../../pictures/story/values.ts";
 
-const logsIn = memoise((history: History) =>
-  listOf(history, (event) => event.name === "raft-log" && detailOf(event, "raft-log").reason !== "compacted"),
+const logsIn = memoise((eventLog: EventLog) =>
+  listOf(
+    eventLog,
+    (event) => event.name === "raft-log" && detailOf(event, "raft-log").reason !== "compacted",
+  ),
 );
 
-export function isOfStrongKey(history: History, event: RecordedEvent): boolean {
-  const request = event.request && eventsOfRequest(history, event.request).find(isRequest);
+export function isOfStrongKey(eventLog: EventLog, event: RecordedEvent): boolean {
+  const request = event.request && eventsOfRequest(eventLog, event.request).find(isRequest);
   return event.op === "consensus" || beginsStrong(request ?? event);
 }
 
 /** Where nobody says which of the two keys of a name is meant, it is the one that was written last, or else read. */
-export function isUsedAsStrong(history: History, key: Key): boolean {
-  const events = eventsOfKey(history, key);
+export function isUsedAsStrong(eventLog: EventLog, key: Key): boolean {
+  const events = eventsOfKey(eventLog, key);
   const request =
     events.findLast((event) => isRequest(event) && event.op !== "get") ?? events.findLast(isRequest);
   return request !== undefined && beginsStrong(request);
 }
 
 export function strongValues(
-  history: History,
+  eventLog: EventLog,
   key: Key,
   until: TimeMs | null,
   newFrom: RecordedEvent | null,
 ): Values {
-  const versions = strongVersions(history, key, until);
+  const versions = strongVersions(eventLog, key, until);
   const written = new Map<RequestId, Value>();
   const coloured =
     newFrom === null ? versions.slice(-1) : versions.filter(({ event }) => timeOrder(newFrom, event) < 0);
   const toneOf = tonesInTurn(coloured.map(({ request }) => request));
   for (const version of versions) {
     const tone = toneOf(version.request);
-    const label = version.value === null ? "deleted" : valueLabel(version.value, shortenerOf(history));
+    const label = version.value === null ? "deleted" : valueLabel(version.value, shortenerOf(eventLog));
     written.set(version.request, { id: String(version.index), text: label, tone });
   }
   const at = (event: RecordedEvent): Value | null => {
@@ -55,10 +58,10 @@ export function strongValues(
     const value = written.get(id as RequestId);
     return value?.id === String(index) ? value : null;
   };
-  const applied = eventsOfKey(history, key).filter((event) => at(event) !== null);
+  const applied = eventsOfKey(eventLog, key).filter((event) => at(event) !== null);
   // A start or a snapshot replaces the whole log. The node then holds what is committed in the new one.
   const group = fieldOf(versions[0]?.event, "group");
-  const replaced = logsIn(history)().filter((log) => detailOf(log, "raft-log").group === group);
+  const replaced = logsIn(eventLog)().filter((log) => detailOf(log, "raft-log").group === group);
   const heldAfter = (event: RecordedEvent): Value | null => {
     if (event.name !== "raft-log") return at(event);
     const { charter = null, commit = 0, base = 0 } = detailOf(event, "raft-log");
@@ -66,7 +69,7 @@ export function strongValues(
     return (version && written.get(version.request)) ?? null;
   };
   const changes = new Map<NodeId, Change[]>();
-  const wipes = holdingsOf(history).filter(({ node }) => node === labLane);
+  const wipes = holdingsOf(eventLog).filter(({ node }) => node === labLane);
   const all = inTime(inTime(applied, replaced), wipes).filter((event) => event.at <= (until ?? Infinity));
   for (const [node, events] of Map.groupBy(all, holderOf))
     changes.set(
@@ -78,19 +81,19 @@ export function strongValues(
 
 /** The leaders and candidates of the key's Raft group, or of the first group: in a span, and at some `earlier` moments. */
 export function roleBands(
-  history: History,
+  eventLog: EventLog,
   key: Key | null,
   nodes: readonly NodeId[],
   span: { readonly from: TimeMs; readonly to: TimeMs; readonly earlier: readonly TimeMs[] },
   placeOf: (at: TimeMs, node: NodeId, turn?: RecordedEvent) => number,
 ): RoleBand[] {
   return nodes.flatMap((node) => {
-    const { spans, hasGroups } = roleSpans(history, node);
-    const group = key !== null && hasGroups ? groupOfKey(modelAt(history, null).raft, key) : 0;
+    const { spans, hasGroups } = roleSpans(eventLog, node);
+    const group = key !== null && hasGroups ? groupOfKey(modelAt(eventLog, null).raft, key) : 0;
     const turnsAt = (at: TimeMs) =>
-      history
+      eventLog
         .lane(node)
-        .slice(...history.span(node, at, at))
+        .slice(...eventLog.span(node, at, at))
         .filter((event) => changesRole(event) && fieldOf(event, "group") === group);
     return spans
       .filter(({ group: its, role }) => its === group && role !== "pre-candidate")

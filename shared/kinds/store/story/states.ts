@@ -2,15 +2,15 @@
 import type { NodeId } from "../../../ids.ts";
 import { type Cell, type NodeState, none, type StateField } from "../../../pictures/story/states.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { type History, naturalOrder, timeOrder } from "../../../trace/history.ts";
+import { type EventLog, naturalOrder, timeOrder } from "../../../trace/event-log.ts";
 import { fieldOf } from "../../../trace/typed.ts";
 import { foldRaft, formatIndex, noRaft, type RaftMember } from "../trace/raft/state.ts";
 
 const cellsMax = 3;
 
 /** The entries that were appended after `since`, and the one before them. */
-function cellsOf(history: History, { newest, commit }: RaftMember, since: RecordedEvent): Cell[] {
-  const old = newest.findLastIndex(({ event }) => timeOrder(history.event(event)!, since) < 0);
+function cellsOf(eventLog: EventLog, { newest, commit }: RaftMember, since: RecordedEvent): Cell[] {
+  const old = newest.findLastIndex(({ event }) => timeOrder(eventLog.event(event)!, since) < 0);
   return newest
     .slice(Math.max(0, old))
     .slice(-cellsMax)
@@ -19,11 +19,11 @@ function cellsOf(history: History, { newest, commit }: RaftMember, since: Record
 
 const listed = (nodes: readonly NodeId[]): StateField => ({ value: nodes.toSorted(naturalOrder).join(", ") });
 
-export function raftStates(history: History, node: NodeId, since: RecordedEvent): NodeState[] {
+export function raftStates(eventLog: EventLog, node: NodeId, since: RecordedEvent): NodeState[] {
   let state = noRaft;
   // The fold forgets the votes of a candidate when it wins, and that is when a class wants to count them.
   let won = { term: 0, votes: new Set<NodeId>() };
-  return history
+  return eventLog
     .lane(node)
     .filter((event) => fieldOf(event, "group") === 0)
     .flatMap((event) => {
@@ -42,7 +42,7 @@ export function raftStates(history: History, node: NodeId, since: RecordedEvent)
         ["term", { value: String(term) }],
         ["vote", { value: vote ?? none }],
         ["leader", { value: leader ?? none }],
-        ["log", { value: cellsOf(history, member, since) }],
+        ["log", { value: cellsOf(eventLog, member, since) }],
         ["commit", { value: formatIndex(commit) }],
         ["votes", stands ? listed([...won.votes]) : null],
         ["copies", role === "leader" ? listed(copies) : null],

@@ -5,7 +5,7 @@ import type { Arrow } from "../../../pictures/story/types.ts";
 import { carriedBy, heldAt, storedValues, type Values } from "../../../pictures/story/values.ts";
 import { writtenMessageLabel } from "../../../pictures/story/written.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { isWritten } from "../../../trace/imported.ts";
 import { isReply } from "../../../trace/requests.ts";
 import { campaignLabel } from "./campaigns.ts";
@@ -37,8 +37,8 @@ function arrowOf(send: RecordedEvent, { from, to }: Ends, values: Values, key: s
   };
 }
 
-function stubLabel(history: History, send: RecordedEvent): string | null {
-  if (isWritten(send)) return writtenMessageLabel(history, send);
+function stubLabel(eventLog: EventLog, send: RecordedEvent): string | null {
+  if (isWritten(send)) return writtenMessageLabel(eventLog, send);
   return send.name === "TELL" ? messageLabel(send) : null;
 }
 
@@ -48,18 +48,18 @@ export const storeStyle: StoryStyle = {
   plot: storePlot,
   tells: isTold,
   context: storeContext,
-  meaning(history, step, values, chosen) {
-    const meaning = plainStyle.meaning(history, step, values, chosen);
+  meaning(eventLog, step, values, chosen) {
+    const meaning = plainStyle.meaning(eventLog, step, values, chosen);
     return chosen.isThorough === true
-      ? { ...meaning, label: meaning.label ?? campaignLabel(history, step.chosen) }
+      ? { ...meaning, label: meaning.label ?? campaignLabel(eventLog, step.chosen) }
       : meaning;
   },
   isOfStrongKey,
-  copies: (history, key, until, newFrom, isStrong = isUsedAsStrong(history, key)) => ({
-    ...(isStrong ? strongValues : storedValues)(history, key, until, newFrom),
+  copies: (eventLog, key, until, newFrom, isStrong = isUsedAsStrong(eventLog, key)) => ({
+    ...(isStrong ? strongValues : storedValues)(eventLog, key, until, newFrom),
     isStrong,
   }),
-  roles(history, chosen, { key, nodes, marks, columns, values }, placeOf) {
+  roles(eventLog, chosen, { key, nodes, marks, columns, values }, placeOf) {
     if (key !== null && chosen.isStrong === false) return [];
     const isAboutRaft =
       values.isStrong === true ||
@@ -67,9 +67,9 @@ export const storeStyle: StoryStyle = {
       marks.some(({ events }) => events.some(({ op }) => op === "consensus"));
     const earlier =
       chosen.isThorough === true ? columns.map(({ at }) => at).filter((at) => at <= chosen.from) : [];
-    return isAboutRaft ? roleBands(history, key, nodes, { ...chosen, earlier }, placeOf) : [];
+    return isAboutRaft ? roleBands(eventLog, key, nodes, { ...chosen, earlier }, placeOf) : [];
   },
-  messageWords: (send, history) => ({ label: stubLabel(history, send) }),
+  messageWords: (send, eventLog) => ({ label: stubLabel(eventLog, send) }),
   arrow: arrowOf,
   states: raftStates,
 };

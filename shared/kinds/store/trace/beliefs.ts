@@ -5,7 +5,7 @@
 import type { NodeId } from "../../../ids.ts";
 import { texts } from "../../../trace/detail.ts";
 import type { RecordedEvent, TraceEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
 
 export interface Belief {
@@ -62,8 +62,8 @@ export const carries = (event: RecordedEvent, about: string, status: string): bo
   );
 
 /** The node whose message led to this "member" event; null when the node found it out itself. */
-export function tellerOf(history: History, event: RecordedEvent): NodeId | null {
-  const lane = history.lane(event.node);
+export function tellerOf(eventLog: EventLog, event: RecordedEvent): NodeId | null {
+  const lane = eventLog.lane(event.node);
   const before = lane.slice(0, lane.indexOf(event)).findLast(({ type }) => type !== "local");
   if (before?.type !== "receive") return null;
   const { about = "", status = "alive" } = detailOf(event, "member");

@@ -25,7 +25,7 @@ import type { Causality, Relation } from "../../../trace/causality.ts";
 import type { Write } from "../../../trace/versions.ts";
 import { dottedCopiesAt, isSeen, partsOf, seenOf } from "./copies.ts";
 import { blindSpot } from "../../../trace/gaps.ts";
-import { type History, programOrder } from "../../../trace/history.ts";
+import { type EventLog, programOrder } from "../../../trace/event-log.ts";
 import { eventsOfKey } from "../../../trace/subjects.ts";
 import { detailOf } from "../../../trace/typed.ts";
 
@@ -68,24 +68,24 @@ interface Question {
 
 /** Null when the trace lacks one of the writes, or when one of them had seen the other. */
 export function proofOf(
-  history: History,
+  eventLog: EventLog,
   causality: Causality,
   key: Key,
   dots: readonly [string, string],
 ): ConflictProof | null {
-  const question = questionOf(history, causality, key, dots);
+  const question = questionOf(eventLog, causality, key, dots);
   if (question === null) return null;
   const { writes, needs, sides } = question;
   const chosen = smallest(needs);
   const settled = sides.map((side, index): Side => {
     const { blindness } = side;
     if (blindness.kind !== "apart") return side;
-    const reasons = reasonsOf(history, key, writes[index]!, writes[1 - index]!);
+    const reasons = reasonsOf(eventLog, key, writes[index]!, writes[1 - index]!);
     const reason = reasons.find(({ event }) => chosen.has(event)) ?? null;
     return { ...side, blindness: { ...blindness, reason } };
   });
   const ids = [...new Set([writes[0].stored, writes[1].stored, ...chosen])];
-  const at = (id: number) => history.event(id)?.at ?? 0;
+  const at = (id: number) => eventLog.event(id)?.at ?? 0;
   return {
     key,
     sides: settled as [Side, Side],
@@ -100,29 +100,29 @@ export function pairsOf(dots: readonly string[]): (readonly [string, string])[] 
 }
 
 export function questionOf(
-  history: History,
+  eventLog: EventLog,
   causality: Causality,
   key: Key,
   dots: readonly [string, string],
 ): Question | null {
-  const { writes: all } = dottedCopiesAt(history, key, null);
+  const { writes: all } = dottedCopiesAt(eventLog, key, null);
   const [a, b] = [all.get(dots[0]), all.get(dots[1])];
   if (a === undefined || b === undefined || !isOrigin(a) || !isOrigin(b)) return null;
   // Only part of the session may be here. Versions from before it are known, but not what led to them.
-  if ([a, b].some(({ stored }) => history.event(stored) === undefined)) return null;
+  if ([a, b].some(({ stored }) => eventLog.event(stored) === undefined)) return null;
   const needs: number[][] = [];
   const sides: Side[] = [];
   for (const [write, other] of [
     [a, b],
     [b, a],
   ] as const) {
-    const blindness = blindnessOf(history, causality, key, write, other);
+    const blindness = blindnessOf(eventLog, causality, key, write, other);
     if (blindness === null) return null;
     sides.push({ write, blindness });
     if (blindness.kind === "earlier") continue;
     if (write.request !== null) needs.push([write.request]);
     if (blindness.kind === "apart")
-      needs.push(reasonsOf(history, key, write, other).map(({ event }) => event));
+      needs.push(reasonsOf(eventLog, key, write, other).map(({ event }) => event));
   }
   return { writes: [a, b], needs, sides: sides as [Side, Side] };
 }
@@ -134,25 +134,25 @@ const isOrigin = ({ dot, node }: Write) =>
 
 /** Why `write` had not seen `other`; null when it had. */
 function blindnessOf(
-  history: History,
+  eventLog: EventLog,
   causality: Causality,
   key: Key,
   write: Write,
   other: Write,
 ): Blindness | null {
   if (causality.relation(write.stored, other.stored) === "before") return { kind: "earlier" };
-  const request = write.request === null ? undefined : history.event(write.request);
+  const request = write.request === null ? undefined : eventLog.event(write.request);
   const context = request === undefined ? null : seenOf(request);
   if (context !== null) {
     if (isSeen(other.dot, context)) return null;
     return { kind: "unread", context: [...context].map(([node, counter]) => `${node}:${counter}`) };
   }
-  const stored = history.event(write.stored)!;
-  const earlier = eventsOfKey(history, key).filter(
+  const stored = eventLog.event(write.stored)!;
+  const earlier = eventsOfKey(eventLog, key).filter(
     (event) => event.node === write.node && event.name === "stored" && programOrder(event, stored) < 0,
   );
   if (earlier.some((event) => detailOf(event, "stored").dot === other.dot)) return null;
-  if (blindSpot(history, write.node, other.at, write.at) !== null) return null;
+  if (blindSpot(eventLog, write.node, other.at, write.at) !== null) return null;
   return { kind: "apart", reason: null };
 }
 
@@ -160,14 +160,14 @@ function blindnessOf(
  * Every event that explains why `other` was not at the coordinator of `write` at the time of that write, the best
  * first.
  */
-function reasonsOf(history: History, key: Key, write: Write, other: Write): Reason[] {
+function reasonsOf(eventLog: EventLog, key: Key, write: Write, other: Write): Reason[] {
   // A version that had not been written yet needs no explanation.
   if (other.at > write.at) return [];
-  const faults = bands(history).flatMap((band) => {
+  const faults = bands(eventLog).flatMap((band) => {
     const kind = stoodBetween(band, write, other);
     return kind === null ? [] : [{ kind, event: band.event, from: band.from, to: band.to }];
   });
-  return [...faults, ...messagesTooLate(history, key, write, other)];
+  return [...faults, ...messagesTooLate(eventLog, key, write, other)];
 }
 
 /** How a fault stopped the news of `other`, which would have left for the node of `write` at once. */
@@ -184,10 +184,10 @@ function stoodBetween(band: Band, write: Write, other: Write): "cut" | "down" | 
 }
 
 /** Messages that carried `other` to the node of `write`, but were lost or arrived after that write. */
-function messagesTooLate(history: History, key: Key, write: Write, other: Write): Reason[] {
-  const stored = history.event(write.stored)!;
-  const origin = history.event(other.stored)!;
-  return eventsOfKey(history, key).flatMap((event): Reason[] => {
+function messagesTooLate(eventLog: EventLog, key: Key, write: Write, other: Write): Reason[] {
+  const stored = eventLog.event(write.stored)!;
+  const origin = eventLog.event(other.stored)!;
+  return eventsOfKey(eventLog, key).flatMap((event): Reason[] => {
     const carries = event.request !== undefined && event.request === origin.request;
     if (!carries || event.name !== "REPLICATE") return [];
     const at = { event: event.id, from: event.at, to: event.at };

@@ -12,7 +12,13 @@
  */
 import type { Key, NodeId, TimeMs } from "../../../ids.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import { type History, lowerBound, naturalOrder, programOrder, timeOrder } from "../../../trace/history.ts";
+import {
+  type EventLog,
+  lowerBound,
+  naturalOrder,
+  programOrder,
+  timeOrder,
+} from "../../../trace/event-log.ts";
 import {
   recoveredDots,
   holderOf,
@@ -74,13 +80,13 @@ class Folded {
   readonly #contexts = new Map<string, Context>();
   /** Events at which a node began or ended to keep a hint, oldest first. */
   readonly #hinted: RecordedEvent[] = [];
-  readonly #history: History;
+  readonly #eventLog: EventLog;
   readonly #key: Key;
   readonly #known: readonly RecordedEvent[];
 
   /** `known`: everything that is known of the key. */
-  constructor(history: History, key: Key, known: readonly RecordedEvent[]) {
-    this.#history = history;
+  constructor(eventLog: EventLog, key: Key, known: readonly RecordedEvent[]) {
+    this.#eventLog = eventLog;
     this.#key = key;
     this.#known = known;
     const requests = known.filter(({ name, request }) => name === "request" && request !== undefined);
@@ -122,7 +128,7 @@ class Folded {
   /** Where the node of this event had gained a version that it had at that moment. */
   gainOf(dot: string, event: RecordedEvent): RecordedEvent | undefined {
     const version = this.#storedAt(event)?.versions.find((each) => each.dot === dot);
-    if (version !== undefined) return this.#history.event(version.event);
+    if (version !== undefined) return this.#eventLog.event(version.event);
     return this.#hintsAt(event).find((each) => (fieldOf(each, "dots") ?? []).includes(dot));
   }
 
@@ -225,11 +231,11 @@ class Folded {
       event.node === said.node &&
       programOrder(event, said) < 0;
     // Both ends may be known without the events around them.
-    const received = receivedBefore(this.#history, said, name) ?? this.#known.findLast(isReceived);
+    const received = receivedBefore(this.#eventLog, said, name) ?? this.#known.findLast(isReceived);
     const message = received?.message;
     if (message === undefined) return undefined;
     const isSent = (event: RecordedEvent) => event.type === "send" && event.message === message;
-    return this.#history.send(message) ?? this.#known.find(isSent);
+    return this.#eventLog.send(message) ?? this.#known.find(isSent);
   }
 
   #reaped(event: RecordedEvent): void {
@@ -270,8 +276,8 @@ function merged(contexts: readonly Context[]): Context {
 }
 
 /** The message that a node was handling when it reported this. */
-function receivedBefore(history: History, said: RecordedEvent, name: string): RecordedEvent | undefined {
-  const lane = history.lane(said.node);
+function receivedBefore(eventLog: EventLog, said: RecordedEvent, name: string): RecordedEvent | undefined {
+  const lane = eventLog.lane(said.node);
   const place = lowerBound(lane, (event) => programOrder(event, said) < 0);
   return lane.slice(Math.max(0, place - lookedAtMax), place).findLast((event) => event.name === name);
 }
@@ -317,16 +323,16 @@ export function partsOf(dot: string): readonly [node: string, counter: number] {
  * ring at that time.
  */
 export function dottedCopiesAt(
-  history: History,
+  eventLog: EventLog,
   key: Key,
   at: TimeMs | null,
   owners: readonly NodeId[] = [],
 ): KeyCopies {
-  return copiesOf(dottedVersionsAt(history, key, at), owners);
+  return copiesOf(dottedVersionsAt(eventLog, key, at), owners);
 }
 
-export function dottedVersionsAt(history: History, key: Key, at: TimeMs | null): KeyVersions {
-  const folded = keyPast(history, key, at);
+export function dottedVersionsAt(eventLog: EventLog, key: Key, at: TimeMs | null): KeyVersions {
+  const folded = keyPast(eventLog, key, at);
   const { writes, reported, held: stored, hints, losses } = folded;
   return {
     writes,
@@ -341,10 +347,10 @@ export function dottedVersionsAt(history: History, key: Key, at: TimeMs | null):
 export type KeyPast = Omit<Folded, "take" | "copies">;
 
 /** The key over the history, or over its part up to a moment, for questions about many moments. */
-export function keyPast(history: History, key: Key, at: TimeMs | null = null): KeyPast {
-  const events = eventsOfKey(history, key);
-  const folded = new Folded(history, key, events);
-  for (const event of inTime(events, holdingsOf(history))) {
+export function keyPast(eventLog: EventLog, key: Key, at: TimeMs | null = null): KeyPast {
+  const events = eventsOfKey(eventLog, key);
+  const folded = new Folded(eventLog, key, events);
+  for (const event of inTime(events, holdingsOf(eventLog))) {
     if (at !== null && event.at > at) break;
     folded.take(event);
   }

@@ -1,7 +1,7 @@
 /** The cuts of cluster snapshots in a trace. */
 import { memoise } from "../../../memoise.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { Following, type History } from "../../../trace/history.ts";
+import { Following, type EventLog } from "../../../trace/event-log.ts";
 import { detailOf } from "../../../trace/typed.ts";
 
 /** Null for an event that is not a cut. */
@@ -11,7 +11,7 @@ export const epochOfCut = (event: RecordedEvent): number | null =>
 /** By epoch, then by node: the node's first cut. Only a node that lost its disk makes a second one. */
 type Cuts = ReadonlyMap<number, ReadonlyMap<string, RecordedEvent>>;
 
-const indexOf = memoise((history: History) => {
+const indexOf = memoise((eventLog: EventLog) => {
   const cuts = new Map<number, Map<string, RecordedEvent>>();
   const add = (event: RecordedEvent): void => {
     const epoch = epochOfCut(event);
@@ -20,13 +20,13 @@ const indexOf = memoise((history: History) => {
     if (event.life < (byNode.get(event.node)?.life ?? Infinity))
       cuts.set(epoch, byNode.set(event.node, event));
   };
-  const following = new Following(history, { again: () => cuts.clear(), later: add });
+  const following = new Following(eventLog, { again: () => cuts.clear(), later: add });
   return { cuts, following };
 });
 
 /** Reads only the events that were added since the last call. */
-export function cutsIn(history: History): Cuts {
-  const { cuts, following } = indexOf(history);
+export function cutsIn(eventLog: EventLog): Cuts {
+  const { cuts, following } = indexOf(eventLog);
   following.catchUp();
   return cuts;
 }

@@ -12,7 +12,7 @@
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import type { Mutable } from "../../../mutable.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { exchangeEvents } from "../../../trace/subjects.ts";
 import { type DetailOf, detailOf, fieldOf, typed } from "../../../trace/typed.ts";
 
@@ -82,20 +82,20 @@ export interface MerkleExchange {
 }
 
 /** Comparisons that had begun by then, newest first, at most `limit` of them. */
-export function exchangesAt(history: History, at: TimeMs | null, limit: number): MerkleExchange[] {
+export function exchangesAt(eventLog: EventLog, at: TimeMs | null, limit: number): MerkleExchange[] {
   const begun: { readonly id: string; readonly at: TimeMs }[] = [];
-  for (const [id, events] of exchangeEvents(history)) {
+  for (const [id, events] of exchangeEvents(eventLog)) {
     const [first] = events;
     if (first !== undefined && (at === null || first.at <= at)) begun.push({ id, at: first.at });
   }
   return begun
     .sort((a, b) => b.at - a.at)
     .slice(0, limit)
-    .flatMap(({ id }) => exchangeOf(history, id, at) ?? []);
+    .flatMap(({ id }) => exchangeOf(eventLog, id, at) ?? []);
 }
 
-export function exchangeOf(history: History, id: string, at: TimeMs | null = null): MerkleExchange | null {
-  const all = exchangeEvents(history).get(id) ?? [];
+export function exchangeOf(eventLog: EventLog, id: string, at: TimeMs | null = null): MerkleExchange | null {
+  const all = exchangeEvents(eventLog).get(id) ?? [];
   const events = at === null ? all : all.filter((event) => event.at <= at);
   const began = events.find(({ name, type }) => name === "exchange" && type === "local");
   if (began === undefined) return null;
@@ -109,15 +109,15 @@ export function exchangeOf(history: History, id: string, at: TimeMs | null = nul
     ranges: detailOf(began, "exchange").ranges ?? [],
     messages: events
       .filter(({ type, peer }) => type === "send" && peer !== undefined)
-      .map((send) => messageOf(history, send, at)),
+      .map((send) => messageOf(eventLog, send, at)),
     ended: end === undefined ? null : endOf(end),
   };
 }
 
-function messageOf(history: History, send: RecordedEvent, at: TimeMs | null): ExchangeMessage {
+function messageOf(eventLog: EventLog, send: RecordedEvent, at: TimeMs | null): ExchangeMessage {
   const isKnown = (event: RecordedEvent) => at === null || event.at <= at;
-  const arrived = history.receives(send.message!).find(isKnown);
-  const lost = history.lost(send.message!);
+  const arrived = eventLog.receives(send.message!).find(isKnown);
+  const lost = eventLog.lost(send.message!);
   const hashes =
     detailOf(send, "COMPARE").asked ??
     detailOf(send, "COMPARE_KEYS").keys ??

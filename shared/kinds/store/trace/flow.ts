@@ -8,7 +8,7 @@
  */
 import type { Key, NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { type History, programOrder } from "../../../trace/history.ts";
+import { type EventLog, programOrder } from "../../../trace/event-log.ts";
 import { beginsStrong } from "../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../trace/subjects.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
@@ -70,8 +70,8 @@ export interface RequestFlow {
 }
 
 /** Returns null when the history does not have the beginning of the request, or when it is strong (raft/flow.ts). */
-export function flowOf(history: History, request: RequestId): RequestFlow | null {
-  const events = eventsOfRequest(history, request);
+export function flowOf(eventLog: EventLog, request: RequestId): RequestFlow | null {
+  const events = eventsOfRequest(eventLog, request);
   const began = events.find(({ name, type }) => name === "request" && type === "local");
   if (began === undefined || began.key === undefined || beginsStrong(began)) return null;
   const { node, key, op } = began;

@@ -37,29 +37,29 @@ export const storeReader: TraceReader = {
   sentence: storeSentence,
   label: raftLabel,
   refusals: new Map([["STALE", "the ring had changed"]]),
-  roles(history, node) {
-    const { hasGroups, spans } = roleSpans(history, node);
+  roles(eventLog, node) {
+    const { hasGroups, spans } = roleSpans(eventLog, node);
     return spans.map(({ group, role, term, from, to }) => {
       const text = role === "leader" ? `leader${hasGroups ? ` of group ${group}` : ""}, term ${term}` : role;
       return { text, isLeader: role === "leader", from, to };
     });
   },
-  cuts: (history) =>
-    [...cutsIn(history)]
+  cuts: (eventLog) =>
+    [...cutsIn(eventLog)]
       .sort(([a], [b]) => a - b)
       .map(([epoch, events]) => ({
         text: `snapshot ${epoch}`,
         events,
         precedesMessage: (cut) => detailOf(cut, "snapshot-cut").from !== null,
       })),
-  kept: (history, node, at) => (startsWithLog(history, node, at) ? "Raft log as on disk" : null),
+  kept: (eventLog, node, at) => (startsWithLog(eventLog, node, at) ? "Raft log as on disk" : null),
   versionsAt: dottedVersionsAt,
-  strongCopiesAt: (history, { raft }, key, at) => strongCopies(raft, key, strongVersions(history, key, at)),
+  strongCopiesAt: (eventLog, { raft }, key, at) => strongCopies(raft, key, strongVersions(eventLog, key, at)),
   isStrong: ({ replication }, key, consistency) =>
     replication !== null && (consistency === "" ? isStrongIn(replication, key) : consistency === "strong"),
   ownersOf: ringOwners,
-  carrierOf: (history, key, { name, node, at }) =>
-    name === "raft-apply" ? "log" : (ledgerOf(history).changeAt(key, node, at)?.by ?? "other"),
+  carrierOf: (eventLog, key, { name, node, at }) =>
+    name === "raft-apply" ? "log" : (ledgerOf(eventLog).changeAt(key, node, at)?.by ?? "other"),
   leaderOf: (model, key) =>
     groupsOf(model).find(({ number }) => number === groupOfKey(model.raft, key))?.leader ?? null,
   describeLead: (model, node) => describeLedGroups(groupsOf(model), node),
@@ -69,5 +69,5 @@ export const storeReader: TraceReader = {
     const { n, r, w } = replication;
     return [isStrongIn(replication, "") ? "Raft" : `N ${n}, R ${r}, W ${w}`];
   },
-  updateIndexes: (history) => void ledgerOf(history),
+  updateIndexes: (eventLog) => void ledgerOf(eventLog),
 };

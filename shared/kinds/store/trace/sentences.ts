@@ -4,20 +4,20 @@ import { plural } from "../../../text/phrases.ts";
 import { siblingsNote, describeVersion } from "../../../trace/describe-version.ts";
 import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { type History, lowerBound } from "../../../trace/history.ts";
+import { type EventLog, lowerBound } from "../../../trace/event-log.ts";
 import { eventsOfKey, eventsOfRequest } from "../../../trace/subjects.ts";
 import { cutSentence } from "./cuts.ts";
 import { raftMeaning, raftSentence } from "./raft/sentences.ts";
 import { type DetailOf, detailOf, typed } from "../../../trace/typed.ts";
 
 /** For a message, it says what the message means. Null for an event that needs no sentence of its own. */
-export const storeSentence = (event: RecordedEvent, history: History): string | null =>
-  event.type === "local" ? (raftSentence(event) ?? localSentence(event, history)) : raftMeaning(event);
+export const storeSentence = (event: RecordedEvent, eventLog: EventLog): string | null =>
+  event.type === "local" ? (raftSentence(event) ?? localSentence(event, eventLog)) : raftMeaning(event);
 
-function localSentence(event: RecordedEvent, history: History): string | null {
+function localSentence(event: RecordedEvent, eventLog: EventLog): string | null {
   const { node, key } = event;
   const { name, detail } = typed(event);
-  const version = (dot: string | undefined) => versionAt(history, event, dot);
+  const version = (dot: string | undefined) => versionAt(eventLog, event, dot);
   switch (name) {
     case "reducer":
       return `${node} carried out a call of ${detail.module ?? "?"}.${detail.reducer ?? "?"}${callEnd(detail)}.`;
@@ -29,7 +29,7 @@ function localSentence(event: RecordedEvent, history: History): string | null {
     }
     case "conflict": {
       const dots = detail.dots ?? [];
-      const values = dots.flatMap((dot) => versionAt(history, event, dot) ?? []);
+      const values = dots.flatMap((dot) => versionAt(eventLog, event, dot) ?? []);
       const named = values.length > 0 && values.length === dots.length ? `: ${listed(values)}` : "";
       return `${node} now holds ${dots.length || "several"} concurrent versions of ${key ?? "a key"}${named}.`;
     }
@@ -107,16 +107,16 @@ const said = (detail: { readonly text?: string }) => `â€œ${detail.text ?? "?"}â€
 const searchedMax = 2_000;
 
 /** The version with this dot, which `event` speaks of. Null when its write is not among the recent events of the key. */
-function versionAt(history: History, event: RecordedEvent, dot: string | undefined): string | null {
+function versionAt(eventLog: EventLog, event: RecordedEvent, dot: string | undefined): string | null {
   if (event.key === undefined || dot === undefined) return null;
-  const events = eventsOfKey(history, event.key);
+  const events = eventsOfKey(eventLog, event.key);
   const end = lowerBound(events, ({ at }) => at <= event.at);
   for (let index = end - 1; index >= Math.max(0, end - searchedMax); index--) {
     const { node, request } = events[index]!;
     if (detailOf(events[index], "stored").dot !== dot || request === undefined) continue;
     // Only at its writer is a version stored for the request that made it.
     if (!dot.startsWith(`${node}:`) && !dot.startsWith(`${node}._`)) continue;
-    const asked = eventsOfRequest(history, request).find((each) => each.name === "request");
+    const asked = eventsOfRequest(eventLog, request).find((each) => each.name === "request");
     if (asked?.op === "put" || asked?.op === "delete")
       return describeVersion({ op: asked.op, value: text(detailOf(asked, "request").value), node });
   }

@@ -91,7 +91,7 @@ function whyMissed(evidence: Evidence, writes: readonly Traced[], read: Traced |
   if (read === null || writes.length === 0) return [];
   for (const write of writes) {
     const { isOutOfReach, successor } = betweenOf(
-      evidence.history,
+      evidence.eventLog,
       { asked: write.request, reply: write.reply },
       read.reply,
     );

@@ -3,7 +3,7 @@ import { kindOf, lettersMax } from "../../../pictures/story/black-box.ts";
 import type { Chosen } from "../../../pictures/story/chosen.ts";
 import type { Band } from "../../../trace/bands.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { isLostAnswer } from "../../../trace/outside.ts";
 import { isLocal } from "../../../trace/typed.ts";
 import { heldAmount } from "../trace/held.ts";
@@ -26,18 +26,18 @@ export function systemMessageWords(send: RecordedEvent): MessageWords {
   return { label: plain === null && line.length <= messageLettersMax ? line : shortLabel, shortLabel };
 }
 
-function labelOf(history: History, event: RecordedEvent): string | null {
-  if (isLocal(event, "start")) return history.lane(event.node)[0] === event ? "starts" : "restarted";
+function labelOf(eventLog: EventLog, event: RecordedEvent): string | null {
+  if (isLocal(event, "start")) return eventLog.lane(event.node)[0] === event ? "starts" : "restarted";
   // The band says the role.
   if (event.type !== "local" || event.name === "reply" || roleOf(event) !== null) return null;
-  return shortened(systemText(history, event), lettersMax);
+  return shortened(systemText(eventLog, event), lettersMax);
 }
 
-export function systemMeaning(history: History, step: NodeStep, values: Values): Meaning {
+export function systemMeaning(eventLog: EventLog, step: NodeStep, values: Values): Meaning {
   const lead = step.chosen.includes(step.events[0]!) ? step.events[0]! : step.chosen[0]!;
   const kind = isLostAnswer(lead) ? "failure" : kindOf(lead);
-  const label = labelOf(history, lead);
-  const isLeading = leadersIn(history, lead.node).some((role) => role === roleOf(lead));
+  const label = labelOf(eventLog, lead);
+  const isLeading = leadersIn(eventLog, lead.node).some((role) => role === roleOf(lead));
   return { lead, kind, label, isLeading, value: values.at(lead), request: lead.request ?? null };
 }
 
@@ -52,14 +52,14 @@ export function withLoner(timed: TimedFault): TimedFault {
 
 /** A fault says how much it has held. `own` are its bands: several, when one act has blocked several links. */
 export function withHeld(
-  history: History,
+  eventLog: EventLog,
   chosen: Chosen,
   timed: TimedFault,
   own: readonly Band[],
 ): TimedFault {
   const { fault, end } = timed;
   const isCounted = chosen.countsHeld === true || (chosen.countsHeld === "ended" && end !== null);
-  const amount = isCounted ? heldAmount(history, own, chosen.until ?? Infinity) : null;
+  const amount = isCounted ? heldAmount(eventLog, own, chosen.until ?? Infinity) : null;
   if (amount === null) return timed;
   return {
     ...timed,

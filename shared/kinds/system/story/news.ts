@@ -1,7 +1,7 @@
 /** Chooses the messages and notes of real servers that are news. Servers talk all the time, and most of it repeats. */
 import type { TimeMs } from "../../../ids.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { isOfNetwork } from "../../../trace/network.ts";
 import { isHeartbeat, isHeld, isLostAnswer } from "../../../trace/outside.ts";
 import { detailOf } from "../../../trace/typed.ts";
@@ -75,7 +75,7 @@ function usualReader(): (gist: string, at: TimeMs) => boolean {
  * and held ones are told with their writes. Then a leader's first held heartbeat is news too: it explains the election.
  * The returned function reads the events in their order.
  */
-export function newsReader(history: History): (event: RecordedEvent) => boolean {
+export function newsReader(eventLog: EventLog): (event: RecordedEvent) => boolean {
   const [said, held, told] = [new Map<string, TimeMs>(), new Set<string>(), new Set<string>()];
   const [isFew, isUsual, decoded] = [thinner(), usualReader(), new Set<unknown>()];
   let [first, loaded, isBroken] = [Infinity, -Infinity, false];
@@ -91,7 +91,7 @@ export function newsReader(history: History): (event: RecordedEvent) => boolean 
     const isLoaded = at - loaded < quietMs;
     const isFirstHeld = () => !held.has(node) && held.add(node).size > 0;
     if (isLoaded && isHeld(event) && isHeartbeat(event))
-      return isFirstHeld() && leadersAt(history, at).some((leader) => leader.node === node);
+      return isFirstHeld() && leadersAt(eventLog, at).some((leader) => leader.node === node);
     const { port } = detailOf(event, "send");
     if (name !== "DATA") decoded.add(port);
     // Between decoded messages, bytes without a name are only the rest of one.

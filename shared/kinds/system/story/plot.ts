@@ -9,7 +9,7 @@ import { type Chosen, type Plot, type Search, withOtherEnds } from "../../../pic
 import { operationOf } from "../../../trace/clients.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { type History, lowerBound } from "../../../trace/history.ts";
+import { type EventLog, lowerBound } from "../../../trace/event-log.ts";
 import { isRequest } from "../../../trace/requests.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import { lostAnswersTo } from "../trace/lost-answers.ts";
@@ -27,24 +27,24 @@ const most = { operations: 60, samples: 12, others: 100 };
 /** The messages of a write may leave so long after its reply. So many events of a lane are searched for them. */
 const following = { ms: 50, events: 200, messages: 4 };
 
-const listsIn = memoise((history: History) => {
+const listsIn = memoise((eventLog: EventLog) => {
   const isSample = sampler();
-  const [isCalm, isCalmToo] = [calmReader(history), calmReader(history)];
+  const [isCalm, isCalmToo] = [calmReader(eventLog), calmReader(eventLog)];
   return {
-    operations: listOf(history, (event) => isCalm(event) && isRequest(event)),
-    samples: listOf(history, (event) => isCalmToo(event) && isSample(event)),
-    outcomes: firstOutcomes(history),
-    news: listOf(history, newsReader(history)),
-    notes: listOf(history, noteReader()),
-    lostAnswers: listOf(history, lostAnswerReader()),
-    warnings: listOf(history, isWarning),
-    heartbeats: listOf(history, (event) => event.type === "send" && isHeartbeat(event)),
+    operations: listOf(eventLog, (event) => isCalm(event) && isRequest(event)),
+    samples: listOf(eventLog, (event) => isCalmToo(event) && isSample(event)),
+    outcomes: firstOutcomes(eventLog),
+    news: listOf(eventLog, newsReader(eventLog)),
+    notes: listOf(eventLog, noteReader()),
+    lostAnswers: listOf(eventLog, lostAnswerReader()),
+    warnings: listOf(eventLog, isWarning),
+    heartbeats: listOf(eventLog, (event) => event.type === "send" && isHeartbeat(event)),
   };
 });
 
 /** What the story leaves out, in a few words. */
-export function aboutPlot(history: History, { until, isSampled }: Chosen): string[] {
-  const { heartbeats, outcomes } = listsIn(history);
+export function aboutPlot(eventLog: EventLog, { until, isSampled }: Chosen): string[] {
+  const { heartbeats, outcomes } = listsIn(eventLog);
   const count = lowerBound(heartbeats(), ({ at }) => at <= (until ?? Infinity));
   const grouped = count.toLocaleString("en").replaceAll(",", "\u202f");
   const hasLoad = outcomes().length > 0;
@@ -60,15 +60,15 @@ export function aboutPlot(history: History, { until, isSampled }: Chosen): strin
  * The first bytes that the node of a write sent to each other node meanwhile, and the first that came back in time. If
  * a write of the load has failed or got nowhere, it has only the first bytes of a leader that a fault held.
  */
-function messagesOf(history: History, asked: RecordedEvent): RecordedEvent[] {
-  const [node, { reply }] = [serverOf(history, asked), operationOf(history, asked)];
-  const [start, end] = history.span(node, asked.at, (reply?.at ?? history.last) + following.ms);
+function messagesOf(eventLog: EventLog, asked: RecordedEvent): RecordedEvent[] {
+  const [node, { reply }] = [serverOf(eventLog, asked), operationOf(eventLog, asked)];
+  const [start, end] = eventLog.span(node, asked.at, (reply?.at ?? eventLog.last) + following.ms);
   // The answer to an earlier statement would look like the one that was lost.
-  const isUnanswered = lostAnswersTo(history, [node], asked.at, reply?.at).length > 0;
+  const isUnanswered = lostAnswersTo(eventLog, [node], asked.at, reply?.at).length > 0;
   const firsts = new Map<string, RecordedEvent>();
-  const events = history.lane(node).slice(start, Math.min(end, start + following.events));
+  const events = eventLog.lane(node).slice(start, Math.min(end, start + following.events));
   for (const event of events) {
-    const send = event.message === undefined ? undefined : history.send(event.message);
+    const send = event.message === undefined ? undefined : eventLog.send(event.message);
     if (send === undefined || !isPlainSend(send) || isHeld(send) || send.at < asked.at) continue;
     const isAnswer =
       !isUnanswered && firsts.has(`${node}>${send.node}`) && event.at <= (reply?.at ?? Infinity);
@@ -78,8 +78,8 @@ function messagesOf(history: History, asked: RecordedEvent): RecordedEvent[] {
   const isStuck = isOfLoad(asked) && (firsts.size === 0 || detailOf(reply, "reply").ok === false);
   if (!isStuck) return [...firsts.values()].slice(0, following.messages);
   const held = events.find((send) => isPlainSend(send) && isHeld(send));
-  const leads = leadersAt(history, asked.at).some((leader) => leader.node === node);
-  return held !== undefined && (leads || leadersIn(history, node).length === 0) ? [held] : [];
+  const leads = leadersAt(eventLog, asked.at).some((leader) => leader.node === node);
+  return held !== undefined && (leads || leadersIn(eventLog, node).length === 0) ? [held] : [];
 }
 
 function isCrowded(operations: readonly RecordedEvent[], moment: TimeMs): boolean {
@@ -90,26 +90,26 @@ function isCrowded(operations: readonly RecordedEvent[], moment: TimeMs): boolea
   );
 }
 
-export function systemPlot(history: History, { take, moment, pointedAt }: Search): Plot {
-  const { operations, samples, outcomes, news, notes, lostAnswers, warnings } = listsIn(history);
+export function systemPlot(eventLog: EventLog, { take, moment, pointedAt }: Search): Plot {
+  const { operations, samples, outcomes, news, notes, lostAnswers, warnings } = listsIn(eventLog);
   const isSampled = isCrowded(operations(), moment);
   const told = [
     ...(isSampled ? take(samples(), most.samples) : take(operations(), most.operations)),
     ...take(outcomes(), most.operations),
   ];
   const ends = [...told, ...pointedAt.filter(({ request }) => request !== undefined)].flatMap((event) =>
-    Object.values(operationOf(history, event)),
+    Object.values(operationOf(eventLog, event)),
   );
   const events = [
     ...ends,
-    ...ends.flatMap((event) => (isRequest(event) && event.op !== "get" ? messagesOf(history, event) : [])),
-    ...[samplesIn(history), news(), notes(), lostAnswers(), warnings()].flatMap((list) =>
+    ...ends.flatMap((event) => (isRequest(event) && event.op !== "get" ? messagesOf(eventLog, event) : [])),
+    ...[samplesIn(eventLog), news(), notes(), lostAnswers(), warnings()].flatMap((list) =>
       take(list, most.others),
     ),
   ];
   return {
-    events: events.flatMap((event) => withOtherEnds(history, event)),
+    events: events.flatMap((event) => withOtherEnds(eventLog, event)),
     isSampled,
-    barRoom: (reply) => roomFor(operationText(history, reply)),
+    barRoom: (reply) => roomFor(operationText(eventLog, reply)),
   };
 }

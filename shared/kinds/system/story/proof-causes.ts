@@ -2,7 +2,7 @@
 import type { NodeId } from "../../../ids.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import type { Between } from "../trace/between.ts";
 import type { Write } from "../trace/missed.ts";
@@ -11,14 +11,14 @@ type Cause = readonly [at: RecordedEvent | undefined, text: string];
 
 /** By the events at which they stand. `writes`: the words for what the read has missed. */
 export function causesOf(
-  history: History,
+  eventLog: EventLog,
   between: Between,
   write: Write,
   read: RecordedEvent,
   writes: string,
 ): ReadonlyMap<RecordedEvent | undefined, string> {
   const { isOutOfReach, reader, successor } = between;
-  const ofWrite = earlyAcknowledgement(history, between, write);
+  const ofWrite = earlyAcknowledgement(eventLog, between, write);
   if (successor !== undefined) {
     const { event, from, role } = successor;
     const isEarlier = ofWrite.length > 0 && from < write.asked.at;
@@ -27,7 +27,7 @@ export function causesOf(
       [event, isEarlier ? `takes over as ${role}` : `becomes ${role} without ${writes}`],
     ]);
   }
-  const alone = hearsNothing(history, reader, read) ? `${reader} answers alone` : null;
+  const alone = hearsNothing(eventLog, reader, read) ? `${reader} answers alone` : null;
   if (isOutOfReach)
     return new Map([
       [
@@ -38,18 +38,18 @@ export function causesOf(
   return new Map(ofWrite.length === 0 || alone === null ? ofWrite : [...ofWrite, [read, alone]]);
 }
 
-function earlyAcknowledgement(history: History, { lacking, reader }: Between, { reply }: Write): Cause[] {
+function earlyAcknowledgement(eventLog: EventLog, { lacking, reader }: Between, { reply }: Write): Cause[] {
   const { ok, value } = detailOf(reply, "reply");
   // A refused cas answers "false".
   if (ok !== true || value === false) return [];
-  if (lacking.length > 0 && lacking.length === history.lanes.length - 1)
+  if (lacking.length > 0 && lacking.length === eventLog.lanes.length - 1)
     return [[reply, "acknowledged, but no other node has it"]];
   return lacking.includes(reader) ? [[reply, `acknowledged before ${reader} has it`]] : [];
 }
 
 /** Whether no bytes were delivered to the node during the operation of this reply. */
-function hearsNothing(history: History, node: NodeId, reply: RecordedEvent): boolean {
-  const { asked = reply } = operationOf(history, reply);
-  const during = history.lane(node).slice(...history.span(node, asked.at, reply.at));
+function hearsNothing(eventLog: EventLog, node: NodeId, reply: RecordedEvent): boolean {
+  const { asked = reply } = operationOf(eventLog, reply);
+  const during = eventLog.lane(node).slice(...eventLog.span(node, asked.at, reply.at));
   return during.every(({ type }) => type !== "receive");
 }

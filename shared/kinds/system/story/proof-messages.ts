@@ -6,7 +6,7 @@ import type { NodeId } from "../../../ids.ts";
 import { withOtherEnds } from "../../../pictures/story/chosen.ts";
 import type { Arrow } from "../../../pictures/story/types.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import type { ProofOperation } from "../trace/between.ts";
 import { lostAnswersTo } from "../trace/lost-answers.ts";
@@ -18,10 +18,10 @@ const messagesMax = 6;
 const textOf = (send: RecordedEvent): string => detailOf(send, "send").text ?? "";
 
 /** Both ends of each message. A lost answer has only the event that says so. */
-export function messagesAbout(history: History, { asked, reply }: ProofOperation): RecordedEvent[] {
+export function messagesAbout(eventLog: EventLog, { asked, reply }: ProofOperation): RecordedEvent[] {
   if (asked.key === undefined || asked.op === "get" || reply === undefined) return [];
-  const node = serverOf(history, reply);
-  const sends = [...history.between(asked.at, reply.at)].filter(
+  const node = serverOf(eventLog, reply);
+  const sends = [...eventLog.between(asked.at, reply.at)].filter(
     (event) =>
       event.type === "send" &&
       (event.node === node || event.peer === node) &&
@@ -29,9 +29,9 @@ export function messagesAbout(history: History, { asked, reply }: ProofOperation
   );
   if (sends.length > messagesMax) return [];
   return sends.flatMap((send) => {
-    const ends = withOtherEnds(history, send);
+    const ends = withOtherEnds(eventLog, send);
     if (send.node === node || ends.some(({ type }) => type === "receive")) return ends;
-    return lostAnswersTo(history, [node], send.at, reply.at).find((lost) => lost.node === send.node) ?? [];
+    return lostAnswersTo(eventLog, [node], send.at, reply.at).find((lost) => lost.node === send.node) ?? [];
   });
 }
 

@@ -7,7 +7,7 @@ import type { Chosen } from "../../../pictures/story/chosen.ts";
 import type { ProofStory, Tell } from "../../../pictures/story/style.ts";
 import { bands } from "../../../trace/bands.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import { type History, timeOrder } from "../../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { isLostAnswer, isWarning } from "../../../trace/outside.ts";
 import type { Proof, ProofStep } from "../../../trace/proof.ts";
 import {
@@ -37,44 +37,44 @@ const idleLanesUpTo = 3;
 const lostAnswersMax = 4;
 const colours: Partial<Record<ProofStep["role"], string>> = { wrong: "danger", write: "value-1" };
 
-function chosenOf(history: History, own: readonly RecordedEvent[], between: Between | null): Chosen {
+function chosenOf(eventLog: EventLog, own: readonly RecordedEvent[], between: Between | null): Chosen {
   const { faults = [], successor } = between ?? {};
   const events = [...own, ...(successor ? [successor.event] : [])].sort(timeOrder);
   const [from, to] = [Math.min(events[0]!.at, ...faults.map((band) => band.from)), events.at(-1)!.at];
-  const spans = roleSpans(history).filter((span) => span.from <= to && (span.to ?? Infinity) > from);
+  const spans = roleSpans(eventLog).filter((span) => span.from <= to && (span.to ?? Infinity) > from);
   const idle = spans.filter(
     (span) => !events.some(({ at }) => span.from <= at && at < (span.to ?? Infinity)),
   );
   const isCrowded = spans.filter((span) => span.from > from).length > rolesMax;
-  const busy = new Set(events.flatMap((event) => [event.node, serverOf(history, event)]));
+  const busy = new Set(events.flatMap((event) => [event.node, serverOf(eventLog, event)]));
   const leftOut = new Set(idle.flatMap(({ node, event }) => (isCrowded || !busy.has(node) ? event.id : [])));
   const asked = new Set(events.map(({ id }) => id));
   const hides = ({ node, id }: RecordedEvent) => node !== labLane && !asked.has(id);
   const whole = { keys: [], until: null, hasEarlier: false, hasLater: false };
-  const shown = bands(history).filter((band) => faults.includes(band));
+  const shown = bands(eventLog).filter((band) => faults.includes(band));
   return { ...whole, events, asked, bands: shown, from, to, hides, leftOut, apart: asked, isRoomy: true };
 }
 
 /** The answers that the node of an operation, or a client at it, was denied while that operation ran. */
-function lostAnswersOf(history: History, operations: readonly ProofOperation[]): RecordedEvent[] {
+function lostAnswersOf(eventLog: EventLog, operations: readonly ProofOperation[]): RecordedEvent[] {
   const found = operations.flatMap(({ asked, reply }) =>
-    lostAnswersTo(history, [asked.node, serverOf(history, asked)], asked.at, reply?.at),
+    lostAnswersTo(eventLog, [asked.node, serverOf(eventLog, asked)], asked.at, reply?.at),
   );
   const [only, another] = operations;
   // A proof of one operation, such as a count that is too high, names no write. Any earlier loss may explain it.
   if (found.length === 0 && only !== undefined && another === undefined)
-    return lostAnswersIn(history)
+    return lostAnswersIn(eventLog)
       .filter(({ at }) => at < only.asked.at)
       .slice(-lostAnswersMax);
   return [...new Set(found)].slice(0, lostAnswersMax);
 }
 
 /** An answered operation has one mark, on the lane of the node that served it. Its bar says where it began. */
-function withRepliesAtServers(history: History, story: Story): Story {
+function withRepliesAtServers(eventLog: EventLog, story: Story): Story {
   const replies = new Map(
     story.bars.flatMap(({ asked, answered }): [Mark, Mark][] => {
       if (answered === null) return [];
-      const served = { ...answered, node: serverOf(history, answered.lead) };
+      const served = { ...answered, node: serverOf(eventLog, answered.lead) };
       return [asked, answered].map((mark) => [mark, served]);
     }),
   );
@@ -107,16 +107,16 @@ function rowOf(bars: readonly Bar[], bar: Bar, hasOwnRow: boolean): string {
 }
 
 export function systemProofStoryOf(
-  history: History,
+  eventLog: EventLog,
   proof: Proof,
   letterRoom: number,
   tell: Tell,
 ): ProofStory | null {
-  const operations = operationsIn(history, proof);
-  const warnings = proof.steps.flatMap(({ event }) => history.event(event) ?? []).filter(isWarning);
+  const operations = operationsIn(eventLog, proof);
+  const warnings = proof.steps.flatMap(({ event }) => eventLog.event(event) ?? []).filter(isWarning);
   const operationOfMessage = new Map(
     operations.flatMap((operation) =>
-      messagesAbout(history, operation).map((event) => [event, operation] as const),
+      messagesAbout(eventLog, operation).map((event) => [event, operation] as const),
     ),
   );
   const messages = [...operationOfMessage.keys()];
@@ -125,28 +125,28 @@ export function systemProofStoryOf(
     ...warnings,
     ...messages,
     // The answer to a COMMIT names no key.
-    ...(messages.some(isLostAnswer) ? [] : lostAnswersOf(history, operations)),
+    ...(messages.some(isLostAnswer) ? [] : lostAnswersOf(eventLog, operations)),
   ];
   if (own.length === 0) return null;
   const writes = operations.filter(({ role }) => role === "write");
   const read = operations.findLast(({ role }) => role === "wrong")?.reply;
   // Two writes that have met at a database need no link between their own nodes.
   const haveMet = messages.length > 0 && read?.op !== "get";
-  const write = read && !haveMet ? tellingWrite(history, writes, read) : undefined;
-  const between = write && read ? betweenOf(history, write, read) : null;
+  const write = read && !haveMet ? tellingWrite(eventLog, writes, read) : undefined;
+  const between = write && read ? betweenOf(eventLog, write, read) : null;
   const missed = write === writes[0] ? `the write${writes.length > 1 ? "s" : ""}` : "the later writes";
   const operationAt = (request: string | undefined) =>
     operations.find(({ asked }) => asked.request === request)!;
   const textOf = ({ label, asked, reply }: ProofOperation) =>
     label === ""
-      ? shortened(operationText(history, asked), lettersMax)
+      ? shortened(operationText(eventLog, asked), lettersMax)
       : `${shortened(label, lettersMax)}${viaText(reply ?? asked)}`;
   const barRoom = ({ request }: RecordedEvent) => (textOf(operationAt(request)).length + 2) * letterRoom;
-  const causes = write && read && between ? causesOf(history, between, write, read, missed) : undefined;
-  const told = tell({ ...chosenOf(history, own, between), barRoom }, (meaning) =>
+  const causes = write && read && between ? causesOf(eventLog, between, write, read, missed) : undefined;
+  const told = tell({ ...chosenOf(eventLog, own, between), barRoom }, (meaning) =>
     causes?.has(meaning.lead) === true ? { ...meaning, cause: causes.get(meaning.lead)! } : meaning,
   );
-  const plain = withRepliesAtServers(history, told);
+  const plain = withRepliesAtServers(eventLog, told);
   const stress = new Map<Stressed, string>();
   const bars = plain.bars.map((bar): Bar => {
     const operation = operationAt(bar.request);
@@ -157,7 +157,7 @@ export function systemProofStoryOf(
   });
   for (const mark of plain.marks) if (mark.kind === "failure") stress.set(mark, "danger");
   const arrows = plain.arrows.map((arrow) => {
-    const send = sendOf(history, arrow.to.events[0]!)!;
+    const send = sendOf(eventLog, arrow.to.events[0]!)!;
     const isAgain = isRepeat(send, messages);
     const named = isAgain ? { ...arrow, label: `${arrow.label!} again`, shortLabel: "again" } : arrow;
     const role = isAgain ? "wrong" : operationOfMessage.get(send)?.role;

@@ -5,7 +5,7 @@ import { operationOf } from "../../../trace/clients.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import { valueText } from "../../../trace/words.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { isRequest } from "../../../trace/requests.ts";
 import { roleOf, roleSpans, samplesIn } from "../trace/roles.ts";
 import { isOfLoad } from "../trace/session.ts";
@@ -20,7 +20,7 @@ const tones = ["value-2", "value-1", "value-4", "value-5"] as const;
 const still = "still ";
 
 function roleChanges(
-  history: History,
+  eventLog: EventLog,
   { until, labelTones, leftOut, isRoomy, turnsAtMarks }: Chosen,
 ): Map<NodeId, Change[]> {
   const valueOf = (id: string, tone: ValueTone): Value => ({
@@ -29,7 +29,7 @@ function roleChanges(
     text: `${isRoomy === true && id.startsWith(still) ? "thinks it is " : ""}${shortened(id, 32)}`,
     tone: labelTones?.get(id) ?? tone,
   });
-  const changes = roleSpans(history).flatMap(({ node, role, isLeader, event, rival }): Change[] =>
+  const changes = roleSpans(eventLog).flatMap(({ node, role, isLeader, event, rival }): Change[] =>
     [
       { event, values: [valueOf(role, isLeader ? "value-3" : "value-old")] },
       // Nothing happens at a node when its rival begins to lead.
@@ -39,8 +39,8 @@ function roleChanges(
     ].map((change) => (leftOut?.has(event.id) === true ? { ...change, values: [] } : change)),
   );
   const ends = [
-    ...samplesIn(history).filter((sample) => roleOf(sample) === null),
-    ...history.lab.flatMap((act) =>
+    ...samplesIn(eventLog).filter((sample) => roleOf(sample) === null),
+    ...eventLog.lab.flatMap((act) =>
       act.name === "exited" ? { ...act, node: detailOf(act, "exited").node as NodeId } : [],
     ),
   ];
@@ -51,21 +51,21 @@ function roleChanges(
 }
 
 /** The value that a request writes to a key, or reads from it. */
-function registerValueOf(history: History, asked: RecordedEvent): string | undefined {
-  const { reply } = operationOf(history, asked);
+function registerValueOf(eventLog: EventLog, asked: RecordedEvent): string | undefined {
+  const { reply } = operationOf(eventLog, asked);
   // A failure is red, and leaves the few colours to the others.
   if (detailOf(reply, "reply").ok === false && isOfLoad(asked)) return undefined;
   const { value = null } = detailOf(asked.op === "get" ? reply : asked, "request", "reply");
   return asked.key === undefined || value === null || Array.isArray(value) ? undefined : valueText(value);
 }
 
-export function systemValues(history: History, chosen: Chosen): Values {
+export function systemValues(eventLog: EventLog, chosen: Chosen): Values {
   const ofRequests = new Map(
-    chosen.events.filter(isRequest).map((asked) => [asked, registerValueOf(history, asked)]),
+    chosen.events.filter(isRequest).map((asked) => [asked, registerValueOf(eventLog, asked)]),
   );
   const ids = [...new Set(ofRequests.values())].filter((id) => id !== undefined);
   return {
-    changes: roleChanges(history, chosen),
+    changes: roleChanges(eventLog, chosen),
     written: new Map(),
     at(event) {
       const id = ofRequests.get(event);

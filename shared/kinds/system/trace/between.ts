@@ -6,7 +6,7 @@ import { faultOn } from "../../../trace/causes/hindrance.ts";
 import { ClaimChecker } from "../../../trace/claims/checker.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { type History, timeOrder } from "../../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { blindnessOf, isHeartbeat } from "../../../trace/outside.ts";
 import { heldBy } from "./held.ts";
 import type { Write } from "./missed.ts";
@@ -31,29 +31,29 @@ export interface Between {
   readonly successor: RoleSpan | undefined;
 }
 
-const checkers = oncePer<History, { version?: number; checker?: ClaimChecker }>(() => ({}));
+const checkers = oncePer<EventLog, { version?: number; checker?: ClaimChecker }>(() => ({}));
 
-function checkerOf(history: History): ClaimChecker {
-  const kept = checkers(history);
-  if (kept.version !== history.version)
-    kept.checker = new ClaimChecker([...new Set([...history.lasting, ...history.all])]);
-  kept.version = history.version;
+function checkerOf(eventLog: EventLog): ClaimChecker {
+  const kept = checkers(eventLog);
+  if (kept.version !== eventLog.version)
+    kept.checker = new ClaimChecker([...new Set([...eventLog.lasting, ...eventLog.all])]);
+  kept.version = eventLog.version;
   return kept.checker!;
 }
 
 /** A fault that begins later than this after the reply has not stopped the write. */
 const lateMs = 1_000;
 
-export function betweenOf(history: History, { asked, reply = asked }: Write, read: RecordedEvent): Between {
-  const [writer, reader] = [serverOf(history, asked), serverOf(history, read)];
+export function betweenOf(eventLog: EventLog, { asked, reply = asked }: Write, read: RecordedEvent): Between {
+  const [writer, reader] = [serverOf(eventLog, asked), serverOf(eventLog, read)];
   // The labels of the picture rest on this, so the checker of claims must agree.
   const isUnreached = (node: NodeId, { at, id }: RecordedEvent) =>
-    blindnessOf(history, asked.at, at) === null &&
-    chainOf(history, { node: writer, at: asked.at }, { node, at }) === null &&
-    checkerOf(history).refute({ kind: "unreached", cause: asked.id, effect: id, from: writer, to: node }) ===
+    blindnessOf(eventLog, asked.at, at) === null &&
+    chainOf(eventLog, { node: writer, at: asked.at }, { node, at }) === null &&
+    checkerOf(eventLog).refute({ kind: "unreached", cause: asked.id, effect: id, from: writer, to: node }) ===
       null;
-  const leaders = roleSpans(history).filter(
-    ({ isLeader, part, from }) => isLeader && part === partNameIn(history, writer) && from <= read.at,
+  const leaders = roleSpans(eventLog).filter(
+    ({ isLeader, part, from }) => isLeader && part === partNameIn(eventLog, writer) && from <= read.at,
   );
   const own = leaders.findLast(({ node, from }) => node === writer && from <= reply.at);
   const next = leaders.find(
@@ -63,16 +63,16 @@ export function betweenOf(history: History, { asked, reply = asked }: Write, rea
   const isOutOfReach = isUnreached(reader, read);
   const receiver = isOutOfReach ? reader : (successor?.node ?? reader);
   const way = { sender: writer, receiver, from: asked.at, to: Math.min(read.at, reply.at + lateMs) };
-  const fault = receiver === writer ? undefined : faultOn(history, way);
+  const fault = receiver === writer ? undefined : faultOn(eventLog, way);
   const until = isOutOfReach ? reply.at : Math.min(read.at, Math.max(successor?.from ?? Infinity, reply.at));
-  const end = bands(history).find(
+  const end = bands(eventLog).find(
     (band) => band.kind === "down" && band.node === writer && asked.at <= band.from && band.from <= until,
   );
-  const waiting = (fault === undefined ? [] : heldBy(history, fault, read.at)).filter(
+  const waiting = (fault === undefined ? [] : heldBy(eventLog, fault, read.at)).filter(
     ({ node, peer, at }) => node === writer && peer === receiver && at >= asked.at,
   );
   const held = waiting.find((send) => !isHeartbeat(send) && send.at <= reply.at + lateMs);
-  const lacking = history.lanes.filter((node) => isUnreached(node, reply));
+  const lacking = eventLog.lanes.filter((node) => isUnreached(node, reply));
   const faults = [fault ?? [], end ?? []].flat();
   return { writer, reader, faults, held, isOutOfReach, lacking, successor };
 }
@@ -80,10 +80,10 @@ export function betweenOf(history: History, { asked, reply = asked }: Write, rea
 export type ProofOperation = Write & Pick<ProofStep, "role" | "label">;
 
 /** The operations that a proof names, in the order in which they began. */
-export function operationsIn(history: History, { steps }: Proof): ProofOperation[] {
+export function operationsIn(eventLog: EventLog, { steps }: Proof): ProofOperation[] {
   const all = steps.flatMap(({ event: id, role, label }): ProofOperation[] => {
-    const event = history.event(id);
-    const { asked, reply } = event?.request === undefined ? {} : operationOf(history, event);
+    const event = eventLog.event(id);
+    const { asked, reply } = event?.request === undefined ? {} : operationOf(eventLog, event);
     return asked === undefined ? [] : [{ asked, reply, role, label }];
   });
   return [...new Map(all.map((each) => [each.asked, each])).values()].sort((a, b) =>
@@ -93,11 +93,11 @@ export function operationsIn(history: History, { steps }: Proof): ProofOperation
 
 /** The first write of a proof that provably had no way on, or else its first one. That may have begun before the fault. */
 export const tellingWrite = (
-  history: History,
+  eventLog: EventLog,
   writes: readonly Write[],
   read: RecordedEvent,
 ): Write | undefined =>
   writes.find((write) => {
-    const { isOutOfReach, successor } = betweenOf(history, write, read);
+    const { isOutOfReach, successor } = betweenOf(eventLog, write, read);
     return isOutOfReach || successor !== undefined;
   }) ?? writes[0];

@@ -5,15 +5,15 @@ import { bytesText } from "../../../text/size.ts";
 import type { Band } from "../../../trace/bands.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { type History, lowerBound } from "../../../trace/history.ts";
+import { type EventLog, lowerBound } from "../../../trace/event-log.ts";
 import { blindnessOf, isHeld } from "../../../trace/outside.ts";
 import { fieldOf } from "../../../trace/typed.ts";
 
-const heldIn = memoise((history: History) => listOf(history, isHeld));
+const heldIn = memoise((eventLog: EventLog) => listOf(eventLog, isHeld));
 
 /** The sends that were held between two moments, in the order of time. */
-function heldBetween(history: History, from: TimeMs, to: TimeMs): readonly RecordedEvent[] {
-  const all = heldIn(history)();
+function heldBetween(eventLog: EventLog, from: TimeMs, to: TimeMs): readonly RecordedEvent[] {
+  const all = heldIn(eventLog)();
   return all.slice(
     lowerBound(all, ({ at }) => at < from),
     lowerBound(all, ({ at }) => at <= to),
@@ -26,24 +26,24 @@ function holds(band: Band, { node, peer }: RecordedEvent): boolean {
   return band.kind === "paused" && band.node === peer;
 }
 
-export const heldBy = (history: History, band: Band, until: TimeMs = Infinity): readonly RecordedEvent[] =>
-  heldBetween(history, band.from, Math.min(until, band.to ?? Infinity)).filter((send) => holds(band, send));
+export const heldBy = (eventLog: EventLog, band: Band, until: TimeMs = Infinity): readonly RecordedEvent[] =>
+  heldBetween(eventLog, band.from, Math.min(until, band.to ?? Infinity)).filter((send) => holds(band, send));
 
 export const bytesOf = (event: RecordedEvent): number => fieldOf(event, "bytes") ?? 0;
 
 /** How much some faults have held: "3.1 kB". Null when that is nothing. */
 export function heldAmount(
-  history: History,
+  eventLog: EventLog,
   faults: readonly Band[],
   until: TimeMs = Infinity,
 ): string | null {
-  const sends = faults.flatMap((band) => heldBy(history, band, until));
+  const sends = faults.flatMap((band) => heldBy(eventLog, band, until));
   if (sends.length === 0) return null;
   const isPartial = faults.some(
     ({ from, to }) =>
-      from < (history.wholeFrom ?? from) ||
-      (to ?? Infinity) > (history.wholeTo ?? Infinity) ||
-      blindnessOf(history, from, to ?? Infinity) !== null,
+      from < (eventLog.wholeFrom ?? from) ||
+      (to ?? Infinity) > (eventLog.wholeTo ?? Infinity) ||
+      blindnessOf(eventLog, from, to ?? Infinity) !== null,
   );
   return `${isPartial ? "at least " : ""}${bytesText(sends.reduce((sum, send) => sum + bytesOf(send), 0))}`;
 }

@@ -1,7 +1,7 @@
 /** The answers of real servers that the lab has lost. */
 import type { TimeMs } from "../../../ids.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { type History, lowerBound } from "../../../trace/history.ts";
+import { type EventLog, lowerBound } from "../../../trace/event-log.ts";
 import { isLostAnswer, lastingList } from "../../../trace/outside.ts";
 import { detailOf } from "../../../trace/typed.ts";
 
@@ -9,12 +9,12 @@ export const lostAnswersIn = lastingList(isLostAnswer);
 
 /** Those for which one of these nodes, or a client at it, has waited in this time. */
 export function lostAnswersTo(
-  history: History,
+  eventLog: EventLog,
   nodes: readonly string[],
   from: TimeMs,
   to: TimeMs = Infinity,
 ): RecordedEvent[] {
-  const all = lostAnswersIn(history);
+  const all = lostAnswersIn(eventLog);
   return all
     .slice(
       lowerBound(all, ({ at }) => at < from),

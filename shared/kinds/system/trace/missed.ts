@@ -5,7 +5,7 @@ import { lacksOperations } from "../../../trace/outside.ts";
 import { valueText } from "../../../trace/words.ts";
 import { listOf } from "../../../trace/event-list.ts";
 import type { Json, RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { isRequest } from "../../../trace/requests.ts";
 import { detailOf } from "../../../trace/typed.ts";
 
@@ -14,8 +14,8 @@ export interface Write {
   readonly reply: RecordedEvent | undefined;
 }
 
-const requestsIn = memoise((history: History) =>
-  listOf(history, (event) => isRequest(event) && event.op !== "get"),
+const requestsIn = memoise((eventLog: EventLog) =>
+  listOf(eventLog, (event) => isRequest(event) && event.op !== "get"),
 );
 
 const isAcknowledged = ({ reply }: Write): boolean =>
@@ -33,14 +33,14 @@ export function writtenBy(asked: RecordedEvent): Json | undefined {
 }
 
 /** The writes that began before the reply, and that may have changed what it reads. */
-function writesBefore(history: History, reply: RecordedEvent, isOfSet: boolean): Write[] {
-  return requestsIn(history)()
+function writesBefore(eventLog: EventLog, reply: RecordedEvent, isOfSet: boolean): Write[] {
+  return requestsIn(eventLog)()
     .filter(
       (each) =>
         each.at <= reply.at && each.key === reply.key && (detailOf(each, "request").f === "add") === isOfSet,
     )
     .filter((asked) => writtenBy(asked) !== undefined)
-    .map((asked) => ({ asked, reply: operationOf(history, asked).reply }))
+    .map((asked) => ({ asked, reply: operationOf(eventLog, asked).reply }))
     .filter((write) => !hadNoEffect(write));
 }
 
@@ -52,12 +52,12 @@ export interface Reading {
 }
 
 /** Null unless the event is the recorded answer to a read. */
-export function readingOf(history: History, reply: RecordedEvent): Reading | null {
-  const { asked } = operationOf(history, reply);
+export function readingOf(eventLog: EventLog, reply: RecordedEvent): Reading | null {
+  const { asked } = operationOf(eventLog, reply);
   const { ok, size, value = null } = detailOf(reply, "reply");
   if (asked === undefined || reply.op !== "get" || ok !== true || size !== undefined) return null;
   const isOfSet = detailOf(asked, "request").f === "read" && Array.isArray(value);
-  const writes = writesBefore(history, reply, isOfSet);
+  const writes = writesBefore(eventLog, reply, isOfSet);
   const seen = new Set((isOfSet ? (value as Json[]) : [value]).map(valueText));
   const isSeen = (write: Write) => seen.has(valueText(writtenBy(write.asked)));
   const unseen = writes.filter(
@@ -65,7 +65,7 @@ export function readingOf(history: History, reply: RecordedEvent): Reading | nul
   );
   if (isOfSet) return { sources: [], missed: unseen };
   // A write that is left out may have written the same value.
-  if (lacksOperations(history, reply.at)) return { sources: [], missed: [] };
+  if (lacksOperations(eventLog, reply.at)) return { sources: [], missed: [] };
   const sources = writes.filter(isSeen);
   // Another client may have written the value, and a write without an answer may take effect at any time.
   if ((sources.length === 0 && value !== null) || !sources.every(isAcknowledged))

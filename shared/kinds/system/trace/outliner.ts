@@ -1,6 +1,6 @@
 /** The outline of real servers. The lab cannot see their copies, so a lost write shows only as a stale read. */
 import type { Json, RecordedEvent } from "../../../trace/event.ts";
-import { History } from "../../../trace/history.ts";
+import { EventLog } from "../../../trace/event-log.ts";
 import type { Outliner, Parts, Watcher } from "../../../trace/outline/kind.ts";
 import { RegisterReads, type RegisterValues } from "../../../trace/outline/register-reads.ts";
 import type { Request } from "../../../trace/outline/requests.ts";
@@ -48,7 +48,7 @@ function setWatcher({ journal, requests, findings }: Parts): Watcher {
 }
 
 function leaderWatcher({ journal, rows, faults, cluster }: Parts): Watcher {
-  const system = History.of([cluster!]);
+  const system = EventLog.of([cluster!]);
   const roles = journal.table<string, string>();
   /** By part, its latest leader. */
   const leaders = journal.table<string, string>();

@@ -16,7 +16,7 @@ import type { Question } from "../../../trace/causes/question.ts";
 import { claiming } from "../../../trace/claims/sentence.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { blindnessOf, coneCaveat, isHeld, isObservation } from "../../../trace/outside.ts";
 import { isProof, type Proof, proofOf } from "../../../trace/proof.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
@@ -32,7 +32,7 @@ import { requestText } from "./words.ts";
 import { detailOf } from "../../../trace/typed.ts";
 
 export function systemQuestions(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] {
-  const { history } = inquiry;
+  const { eventLog } = inquiry;
   const proof = isProof(event) ? proofOf(event.detail) : null;
   if (proof !== null) return [{ kind: "failed run", event, explain: () => explainProof(inquiry, proof) }];
   if (isObservation(event))
@@ -40,15 +40,15 @@ export function systemQuestions(inquiry: Inquiry, event: RecordedEvent): Questio
   const send = inquiry.sendOf(event);
   if (send !== undefined && isHeld(send))
     return [{ kind: "held message", event, explain: () => explainHeld(inquiry, send) }];
-  const lost = event.message === undefined ? undefined : history.lost(event.message);
-  if (lost !== undefined && (event === lost || history.receives(lost.message!).length === 0))
+  const lost = event.message === undefined ? undefined : eventLog.lost(event.message);
+  if (lost !== undefined && (event === lost || eventLog.receives(lost.message!).length === 0))
     return [{ kind: "lost message", event, explain: () => explainLost(inquiry, send ?? lost, lost) }];
-  const { asked, reply } = isRequest(event) || isReply(event) ? operationOf(history, event) : {};
+  const { asked, reply } = isRequest(event) || isReply(event) ? operationOf(eventLog, event) : {};
   if (asked === undefined || reply === undefined) return [];
   const ask = (kind: Question["kind"], explain: () => Draft) => [{ kind, event: reply, explain }];
   if (detailOf(reply, "reply").ok !== true)
     return ask("failed request", () => explainFailed(inquiry, asked, reply));
-  const reading = readingOf(history, reply);
+  const reading = readingOf(eventLog, reply);
   return reading === null || reading.missed.length === 0
     ? ask("knowledge", () => explainKnown(inquiry, reply, reading?.sources.at(-1)))
     : ask("stale read", () => explainMissed(inquiry, asked, reply, reading));
@@ -59,36 +59,40 @@ const quoted = (asked: RecordedEvent): string => `“${requestText(asked)}”`;
 /** Each with how much it held. */
 const faultsTold = (inquiry: Inquiry, faults: readonly Band[]): Sentence[] =>
   faults.flatMap((fault) => {
-    const amount = heldAmount(inquiry.history, [fault]);
+    const amount = heldAmount(inquiry.eventLog, [fault]);
     return faultSentences(inquiry, fault).map((sentence) =>
       amount === null ? sentence : { ...sentence, words: `${sentence.words} That held ${amount}.` },
     );
   });
 
 /** The faults that closed or slowed the ways into and out of a node. */
-function faultsAround(history: History, { node, at: from }: Pick<RecordedEvent, "node" | "at">, to: number) {
-  const ways = history.lanes.flatMap((other) => [
+function faultsAround(
+  eventLog: EventLog,
+  { node, at: from }: Pick<RecordedEvent, "node" | "at">,
+  to: number,
+) {
+  const ways = eventLog.lanes.flatMap((other) => [
     { sender: node, receiver: other, from, to },
     { sender: other, receiver: node, from, to },
   ]);
-  const found = new Set(ways.map((way) => faultOn(history, way)));
-  return bands(history).filter((band) => found.has(band));
+  const found = new Set(ways.map((way) => faultOn(eventLog, way)));
+  return bands(eventLog).filter((band) => found.has(band));
 }
 
 /** The sample of a node's role that was the latest at a moment. */
 const roleTold = (inquiry: Inquiry, node: string, at: number): Sentence[] =>
-  roleSpans(inquiry.history)
+  roleSpans(inquiry.eventLog)
     .filter((span) => span.node === node && span.from <= at && at < (span.to ?? Infinity))
     .map(({ event }) => inquiry.tell(event));
 
-function reachSentence(history: History, write: Write, read: RecordedEvent, between: Between): string {
+function reachSentence(eventLog: EventLog, write: Write, read: RecordedEvent, between: Between): string {
   const { writer, reader, isOutOfReach, successor } = between;
   if (isOutOfReach)
     return `No bytes that ${writer} sent after ${quoted(write.asked)} began had reached ${reader}, not even through others. So ${reader} could not have known of it.`;
   if (successor !== undefined)
     return `${successor.node} became ${successor.role} before any bytes that ${writer} sent after ${quoted(write.asked)} began could reach it.`;
   if (writer === reader) return `${reader} has served both, and the lab cannot see why it answered so.`;
-  const blindness = blindnessOf(history, write.asked.at, read.at);
+  const blindness = blindnessOf(eventLog, write.asked.at, read.at);
   return blindness === null
     ? `Bytes from ${writer} had reached ${reader} meanwhile, so it could have known of the write. The lab cannot see whether they carried it.`
     : `The lab cannot tell whether ${reader} could have known of the write, because ${blindness}.`;
@@ -96,15 +100,15 @@ function reachSentence(history: History, write: Write, read: RecordedEvent, betw
 
 /** What lay between a write and the reply of the read that missed it. */
 function explainBetween(inquiry: Inquiry, write: Write, read: RecordedEvent) {
-  const between = betweenOf(inquiry.history, write, read);
+  const between = betweenOf(inquiry.eventLog, write, read);
   const obstacles = faultsTold(inquiry, between.faults);
   const events = [write.reply, between.held, between.successor?.event, read].filter(
     (event) => event !== undefined,
   );
   return {
     answer: [
-      ...claimedCause(inquiry.history, obstacles, read),
-      claiming(reachSentence(inquiry.history, write, read, between)),
+      ...claimedCause(inquiry.eventLog, obstacles, read),
+      claiming(reachSentence(inquiry.eventLog, write, read, between)),
     ],
     sentences: [
       ...events.map((event) => inquiry.tell(event)),
@@ -120,14 +124,14 @@ function explainMissed(
   reply: RecordedEvent,
   { missed, sources }: Reading,
 ): Draft {
-  const [{ history }, write] = [inquiry, missed[0]!];
+  const [{ eventLog }, write] = [inquiry, missed[0]!];
   const { answer, sentences } = explainBetween(inquiry, write, reply);
   const more = missed.length === 1 ? "" : ` and ${plural(missed.length - 1, "later write")}`;
   return {
     question: `Why did ${quoted(asked)} at ${asked.node} miss a write?`,
     answer: [
       claiming(
-        `It missed ${quoted(write.asked)}${more}. ${serverOf(history, write.asked)} had acknowledged that write ${duration(asked.at - write.reply!.at)} before the read began.`,
+        `It missed ${quoted(write.asked)}${more}. ${serverOf(eventLog, write.asked)} had acknowledged that write ${duration(asked.at - write.reply!.at)} before the read began.`,
       ),
       ...answer,
     ],
@@ -140,10 +144,10 @@ function explainMissed(
 
 /** The proof of an older recording names only the operations, so the answer adds what lay between them. */
 export function explainProof(inquiry: Inquiry, proof: Proof): Explanation {
-  const operations = operationsIn(inquiry.history, proof);
+  const operations = operationsIn(inquiry.eventLog, proof);
   const read = operations.findLast(({ role }) => role === "wrong")?.reply;
   const writes = operations.filter(({ role }) => role === "write");
-  const write = read && tellingWrite(inquiry.history, writes, read);
+  const write = read && tellingWrite(inquiry.eventLog, writes, read);
   const { answer = [], sentences = [] } = write && read ? explainBetween(inquiry, write, read) : {};
   const steps = proof.steps.flatMap(({ event }) => sentenceAt(inquiry, event));
   return inquiry.checked({
@@ -154,15 +158,15 @@ export function explainProof(inquiry: Inquiry, proof: Proof): Explanation {
 }
 
 function explainFailed(inquiry: Inquiry, asked: RecordedEvent, reply: RecordedEvent): Draft {
-  const [{ history }, node] = [inquiry, serverOf(inquiry.history, reply)];
-  const obstacles = faultsTold(inquiry, faultsAround(history, { node, at: asked.at }, reply.at));
-  const meanwhile = claimedCause(history, obstacles, { ...reply, node }).map(({ text, claims }) =>
+  const [{ eventLog }, node] = [inquiry, serverOf(inquiry.eventLog, reply)];
+  const obstacles = faultsTold(inquiry, faultsAround(eventLog, { node, at: asked.at }, reply.at));
+  const meanwhile = claimedCause(eventLog, obstacles, { ...reply, node }).map(({ text, claims }) =>
     claiming(`Meanwhile, ${text.replace(/^The /, "the ")}`, ...claims),
   );
   return {
     question: `Why did ${quoted(asked)} at ${asked.node} fail?`,
     answer: [
-      claiming(sentenceOf(reply, history)),
+      claiming(sentenceOf(reply, eventLog)),
       ...(obstacles.length > 0 ? meanwhile : [claiming(`No fault lay on the links of ${node} meanwhile.`)]),
     ],
     sentences: inquiry.inTime([
@@ -174,14 +178,14 @@ function explainFailed(inquiry: Inquiry, asked: RecordedEvent, reply: RecordedEv
 }
 
 function explainHeld(inquiry: Inquiry, send: RecordedEvent): Draft {
-  const { history } = inquiry;
-  const fault = faultOn(history, { sender: send.node, receiver: send.peer!, from: send.at, to: send.at });
+  const { eventLog } = inquiry;
+  const fault = faultOn(eventLog, { sender: send.node, receiver: send.peer!, from: send.at, to: send.at });
   const obstacles = faultsTold(inquiry, fault === undefined ? [] : [fault]);
-  const end = history.receives(send.message!)[0] ?? history.lost(send.message!);
+  const end = eventLog.receives(send.message!)[0] ?? eventLog.lost(send.message!);
   return {
     question: `Why were the bytes from ${send.node} to ${send.peer} held?`,
     answer: [
-      ...claimedCause(history, obstacles, send),
+      ...claimedCause(eventLog, obstacles, send),
       claiming("The lab keeps such bytes in their order, and delivers them when the fault ends."),
     ],
     sentences: [...obstacles, ...[send, end ?? []].flat().map((event) => inquiry.tell(event))],
@@ -199,11 +203,11 @@ function explainsLoss(band: Band, event: RecordedEvent): boolean {
 
 /** `first`: the send, or the loss itself when the history lacks the send. */
 function explainLost(inquiry: Inquiry, first: RecordedEvent, lost: RecordedEvent): Draft {
-  const fault = bands(inquiry.history).findLast(
+  const fault = bands(inquiry.eventLog).findLast(
     (band) => band.from <= lost.at && first.at < (band.to ?? Infinity) && explainsLoss(band, lost),
   );
   const [obstacles, loss] = [faultSentences(inquiry, fault), inquiry.tell(lost)];
-  const cause = fault === undefined ? [] : claimedCause(inquiry.history, [...obstacles, loss], lost);
+  const cause = fault === undefined ? [] : claimedCause(inquiry.eventLog, [...obstacles, loss], lost);
   return {
     question: `Why were the bytes from ${lost.node} to ${lost.peer} lost?`,
     answer: [...cause, claiming(loss.words)],
@@ -215,10 +219,10 @@ function explainLost(inquiry: Inquiry, first: RecordedEvent, lost: RecordedEvent
 const silentMs = 500;
 
 /** For each other node, the latest bytes that were delivered from it in this life. */
-function latestDeliveries(history: History, node: RecordedEvent["node"], at: number): RecordedEvent[] {
-  const [lane, latest] = [history.lane(node), new Map<unknown, RecordedEvent>()];
-  const end = history.span(node, at, at)[1] - 1;
-  for (let index = end; index >= 0 && latest.size < history.lanes.length - 1; index--) {
+function latestDeliveries(eventLog: EventLog, node: RecordedEvent["node"], at: number): RecordedEvent[] {
+  const [lane, latest] = [eventLog.lane(node), new Map<unknown, RecordedEvent>()];
+  const end = eventLog.span(node, at, at)[1] - 1;
+  for (let index = end; index >= 0 && latest.size < eventLog.lanes.length - 1; index--) {
     const event = lane[index]!;
     if (event.life !== lane[end]!.life) break;
     if (event.type === "receive" && !latest.has(event.peer)) latest.set(event.peer, event);
@@ -228,11 +232,11 @@ function latestDeliveries(history: History, node: RecordedEvent["node"], at: num
 
 /** `source`: the write of the value that a read has returned. */
 export function explainKnown(inquiry: Inquiry, event: RecordedEvent, source?: Write): Draft {
-  const [{ history }, { at }] = [inquiry, event];
-  const node = isReply(event) ? serverOf(history, event) : event.node;
-  const deliveries = latestDeliveries(history, node, at);
+  const [{ eventLog }, { at }] = [inquiry, event];
+  const node = isReply(event) ? serverOf(eventLog, event) : event.node;
+  const deliveries = latestDeliveries(eventLog, node, at);
   const silent = deliveries.filter((delivery) => at - delivery.at > silentMs);
-  const obstacles = faultsTold(inquiry, faultsAround(history, { node, at }, at));
+  const obstacles = faultsTold(inquiry, faultsAround(eventLog, { node, at }, at));
   const heard =
     deliveries.length === 0
       ? `No bytes from another node are recorded at ${node} before this.`
@@ -240,17 +244,17 @@ export function explainKnown(inquiry: Inquiry, event: RecordedEvent, source?: Wr
         ? `Bytes from ${listed(deliveries.map(({ peer }) => peer!).sort())} had just been delivered to ${node}.`
         : `${node} had got nothing ${listed(silent.map(({ peer, at: last }) => `from ${peer} for ${duration(at - last)}`))}.`;
   const since = deliveries.length === 0 ? -Infinity : Math.min(...silent.map((delivery) => delivery.at));
-  const blindness = since === Infinity ? null : blindnessOf(history, since, at);
+  const blindness = since === Infinity ? null : blindnessOf(eventLog, since, at);
   const doubt = blindness === null ? "" : ` More may have come, because ${blindness}.`;
-  const writer = source && { node: serverOf(history, source.asked), at: source.asked.at };
-  const chain = writer && chainOf(history, writer, { node, at });
+  const writer = source && { node: serverOf(eventLog, source.asked), at: source.asked.at };
+  const chain = writer && chainOf(eventLog, writer, { node, at });
   const origin = source ? [claiming(`The value is that of ${quoted(source.asked)} at ${writer!.node}.`)] : [];
-  const caveat = isObservation(event) ? caveatOf(event) : coneCaveat(history);
+  const caveat = isObservation(event) ? caveatOf(event) : coneCaveat(eventLog);
   return {
     question: `What could ${node} have known?`,
     answer: [
       ...origin,
-      ...claimedCause(history, obstacles, { ...event, node }),
+      ...claimedCause(eventLog, obstacles, { ...event, node }),
       claiming(`${heard}${doubt} ${caveat}`),
     ],
     sentences: inquiry.inTime([
@@ -258,7 +262,7 @@ export function explainKnown(inquiry: Inquiry, event: RecordedEvent, source?: Wr
         .flat()
         .map((each) => inquiry.tell(each)),
       ...obstacles,
-      ...(event.name === "role" ? otherLeaders(history, event) : []).map((span) =>
+      ...(event.name === "role" ? otherLeaders(eventLog, event) : []).map((span) =>
         say(`${span.node} had last reported the role “${span.role}”.`, span.event),
       ),
     ]),

@@ -5,14 +5,14 @@
  */
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 
 /**
  * The deliveries of the earliest chain of bytes that leaves a node from a moment on, and reaches another one until a
  * later moment. Null when there is none, and empty for one node.
  */
 export function chainOf(
-  history: History,
+  eventLog: EventLog,
   from: { readonly node: NodeId; readonly at: TimeMs },
   to: { readonly node: NodeId; readonly at: TimeMs },
 ): readonly RecordedEvent[] | null {
@@ -23,13 +23,13 @@ export function chainOf(
     const { at, chain } = reached.get(node)!;
     if (node === to.node) return chain;
     unread.delete(node);
-    const [lane, [start, end]] = [history.lane(node), history.span(node, at, to.at)];
+    const [lane, [start, end]] = [eventLog.lane(node), eventLog.span(node, at, to.at)];
     for (
       let index = start;
       index < end && lane[index]!.at < (reached.get(to.node)?.at ?? Infinity);
       index++
     ) {
-      const [delivery] = lane[index]!.type === "send" ? history.receives(lane[index]!.message!) : [];
+      const [delivery] = lane[index]!.type === "send" ? eventLog.receives(lane[index]!.message!) : [];
       if (delivery === undefined || delivery.at > to.at) continue;
       if (delivery.at >= (reached.get(delivery.node)?.at ?? Infinity)) continue;
       reached.set(delivery.node, { at: delivery.at, chain: [...chain, delivery] });

@@ -16,8 +16,8 @@ export const systemReader: TraceReader = {
   words: systemText,
   messageName: sentName,
   lossReason: lossOf,
-  roles: (history, node) =>
-    roleSpans(history)
+  roles: (eventLog, node) =>
+    roleSpans(eventLog)
       .filter((span) => span.node === node)
       .flatMap(({ role, isLeader, from, to, rival }) => [
         { text: role, isLeader, from, to: rival?.at ?? to },

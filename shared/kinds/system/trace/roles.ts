@@ -2,7 +2,7 @@
 import type { NodeId, TimeMs } from "../../../ids.ts";
 import { bands } from "../../../trace/bands.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { lastingList } from "../../../trace/outside.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { leadersIn, partNameIn } from "./session.ts";
@@ -30,18 +30,18 @@ export const samplesIn = lastingList((event) => isLocal(event, "role"));
 /** Null: the node did not answer. */
 export const roleOf = (event: RecordedEvent): string | null => detailOf(event, "role").role ?? null;
 
-const isCut = (history: History, link: string, at: TimeMs): boolean =>
-  bands(history).some(
+const isCut = (eventLog: EventLog, link: string, at: TimeMs): boolean =>
+  bands(eventLog).some(
     (band) =>
       band.kind === "partition" && band.cut.includes(link) && band.from <= at && at < (band.to ?? Infinity),
   );
 
 /** In the order in which they began. A node that is down or does not answer has none. */
-export function roleSpans(history: History): RoleSpan[] {
-  const downs = bands(history).filter((band) => band.kind === "down");
-  const spans = [...Map.groupBy(samplesIn(history), ({ node }) => node)]
+export function roleSpans(eventLog: EventLog): RoleSpan[] {
+  const downs = bands(eventLog).filter((band) => band.kind === "down");
+  const spans = [...Map.groupBy(samplesIn(eventLog), ({ node }) => node)]
     .flatMap(([node, samples]) => {
-      const [leaders, part] = [leadersIn(history, node), partNameIn(history, node)];
+      const [leaders, part] = [leadersIn(eventLog, node), partNameIn(eventLog, node)];
       return samples.flatMap((event, index) => {
         const role = roleOf(event);
         const down = downs.find((band) => band.node === node && band.from >= event.at);
@@ -59,18 +59,18 @@ export function roleSpans(history: History): RoleSpan[] {
       span.part === part &&
       span.from < from &&
       from < (span.to ?? Infinity) &&
-      (from + overlapMs <= (span.to ?? history.last) || isCut(history, `${node}>${span.node}`, from));
+      (from + overlapMs <= (span.to ?? eventLog.last) || isCut(eventLog, `${node}>${span.node}`, from));
     const rival = span.isLeader && leading.find(overlaps);
     return { ...span, rival: rival ? rival.event : null };
   });
 }
 
 /** The nodes that believed at a moment that they lead. */
-export const leadersAt = (history: History, at: TimeMs): RoleSpan[] =>
-  roleSpans(history).filter(({ isLeader, from, to }) => isLeader && from <= at && at < (to ?? Infinity));
+export const leadersAt = (eventLog: EventLog, at: TimeMs): RoleSpan[] =>
+  roleSpans(eventLog).filter(({ isLeader, from, to }) => isLeader && from <= at && at < (to ?? Infinity));
 
 export const otherLeaders = (
-  history: History,
+  eventLog: EventLog,
   { node, at }: Pick<RecordedEvent, "node" | "at">,
 ): RoleSpan[] =>
-  leadersAt(history, at).filter((span) => span.node !== node && span.part === partNameIn(history, node));
+  leadersAt(eventLog, at).filter((span) => span.node !== node && span.part === partNameIn(eventLog, node));

@@ -8,7 +8,7 @@ import { operationOf } from "../../../trace/clients.ts";
 import { isHeld } from "../../../trace/outside.ts";
 import { cut, linesOf, valueText } from "../../../trace/words.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { bytesOf } from "./held.ts";
 import { otherLeaders, roleOf } from "./roles.ts";
 import { leadersIn, serverOf } from "./session.ts";
@@ -33,13 +33,13 @@ const lossReasons: ReadonlyMap<string | undefined, string> = new Map([
 export const lossOf = (event: RecordedEvent): string =>
   lossReasons.get(detailOf(event, "lost").reason) ?? "its connection ended, or nothing listened";
 
-function messageSentence(event: RecordedEvent, history: History): string {
-  const send = history.send(event.message!);
+function messageSentence(event: RecordedEvent, eventLog: EventLog): string {
+  const send = eventLog.send(event.message!);
   if (send === undefined)
     return event.type === "lost"
       ? `Bytes from ${event.node} were never delivered to ${event.peer}: ${lossOf(event)}.`
       : `The lab delivered bytes from ${event.peer} to ${event.node}.`;
-  const [[delivery], lost] = [history.receives(event.message!), history.lost(event.message!)];
+  const [[delivery], lost] = [eventLog.receives(event.message!), eventLog.lost(event.message!)];
   const [what, held] = [contentOf(send), isHeld(send) ? "held it, and " : ""];
   if (event.type === "lost")
     return `${what} from ${send.node} was never delivered to ${send.peer}: ${lossOf(event)}.`;
@@ -59,8 +59,8 @@ function messageSentence(event: RecordedEvent, history: History): string {
 /** A longer list is counted. */
 const listedMax = 12;
 
-function replySentence(reply: RecordedEvent, history: History): string {
-  const [{ asked }, server] = [operationOf(history, reply), serverOf(history, reply)];
+function replySentence(reply: RecordedEvent, eventLog: EventLog): string {
+  const [{ asked }, server] = [operationOf(eventLog, reply), serverOf(eventLog, reply)];
   const { ok, value = null, size, error, definite } = detailOf(reply, "reply");
   const what = `${asked === undefined ? "a request" : `“${cut(requestText(asked))}”`} of the client at ${reply.node}`;
   const after = asked === undefined ? "" : ` after ${duration(reply.at - asked.at)}`;
@@ -82,10 +82,10 @@ function replySentence(reply: RecordedEvent, history: History): string {
   return `${what.replace(/^a/, "A")} failed${where}${after}: ${cut(error ?? "no reason is recorded").replace(/\.$/, "")}.${effect}`;
 }
 
-function roleSentence(sample: RecordedEvent, history: History): string {
+function roleSentence(sample: RecordedEvent, eventLog: EventLog): string {
   const role = roleOf(sample);
   if (role === null) return `${sample.node} did not answer when the lab asked for its role.`;
-  const others = leadersIn(history, sample.node).includes(role) ? otherLeaders(history, sample) : [];
+  const others = leadersIn(eventLog, sample.node).includes(role) ? otherLeaders(eventLog, sample) : [];
   const rivals =
     others.length === 0 ? "" : ` By the latest samples, so did ${listed(others.map(({ node }) => node))}.`;
   return `${sample.node} reported the role “${role}”.${rivals}`;
@@ -98,14 +98,14 @@ function lostAnswerSentence(event: RecordedEvent): string {
 }
 
 /** The whole sentence. Null when the general one is enough. */
-export function systemSentence(event: RecordedEvent, history: History): string | null {
+export function systemSentence(event: RecordedEvent, eventLog: EventLog): string | null {
   const { name, node, message } = event;
   if (node === labLane) return isProof(event) ? (fieldOf(event, "text") ?? null) : null;
-  if (message !== undefined) return messageSentence(event, history);
+  if (message !== undefined) return messageSentence(event, eventLog);
   if (name === "request") return `The client at ${node} began “${cut(requestText(event))}”.`;
-  if (name === "reply") return replySentence(event, history);
+  if (name === "reply") return replySentence(event, eventLog);
   if (name === "answer-lost") return lostAnswerSentence(event);
-  if (name === "role") return roleSentence(event, history);
+  if (name === "role") return roleSentence(event, eventLog);
   if (name === "unknown-sender")
     return `An unknown sender sent ${bytesText(bytesOf(event))} to ${node}.${fieldOf(event, "held") === true ? " The lab held them." : ""}`;
   if (name === "log")

@@ -4,28 +4,28 @@ import { firstOfLab } from "../../../trace/cluster.ts";
 import { isRecord, text, texts } from "../../../trace/detail.ts";
 import type { NodeId } from "../../../ids.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { isHeartbeat, isHeld } from "../../../trace/outside.ts";
 import { detailOf, fieldOf, isLocal } from "../../../trace/typed.ts";
 
-const infoIn = (history: History) => detailOf(firstOfLab(history), "cluster").system ?? {};
+const infoIn = (eventLog: EventLog) => detailOf(firstOfLab(eventLog), "cluster").system ?? {};
 
 /** The name from its system file. Null for the other kinds. */
-export const systemNameIn = (history: History): string | null => text(infoIn(history)["name"]);
+export const systemNameIn = (eventLog: EventLog): string | null => text(infoIn(eventLog)["name"]);
 
-const partsIn = (history: History) => [infoIn(history)["parts"]].flat().filter(isRecord);
+const partsIn = (eventLog: EventLog) => [infoIn(eventLog)["parts"]].flat().filter(isRecord);
 
-const partWith = (history: History, node: string) =>
-  partsIn(history).find((part) => texts(part["nodes"]).includes(node));
+const partWith = (eventLog: EventLog, node: string) =>
+  partsIn(eventLog).find((part) => texts(part["nodes"]).includes(node));
 
 /** The name of the included system that has this node. Empty for a node of the system file itself. */
-export const partNameIn = (history: History, node: string): string =>
-  text(partWith(history, node)?.["name"]) ?? "";
+export const partNameIn = (eventLog: EventLog, node: string): string =>
+  text(partWith(eventLog, node)?.["name"]) ?? "";
 
 /** The roles that lead in the part of this node, or without a node in any part. */
-export function leadersIn(history: History, node?: string): string[] {
-  const own = infoIn(history);
-  const parts = node === undefined ? [own, ...partsIn(history)] : [partWith(history, node) ?? own];
+export function leadersIn(eventLog: EventLog, node?: string): string[] {
+  const own = infoIn(eventLog);
+  const parts = node === undefined ? [own, ...partsIn(eventLog)] : [partWith(eventLog, node) ?? own];
   return parts.flatMap((part) => texts(part["leaders"]));
 }
 
@@ -38,8 +38,8 @@ export const isNote = (event: RecordedEvent): boolean =>
   isLocal(event, "log") && detailOf(event, "log").note !== undefined;
 
 /** The node that has served the operation of a request or a reply. Their lane is only the client's location. */
-export const serverOf = (history: History, event: RecordedEvent): NodeId =>
-  (detailOf(operationOf(history, event).reply, "reply").servedBy as NodeId | undefined) ?? event.node;
+export const serverOf = (eventLog: EventLog, event: RecordedEvent): NodeId =>
+  (detailOf(operationOf(eventLog, event).reply, "reply").servedBy as NodeId | undefined) ?? event.node;
 
 /** Output that follows within this time is drawn as one step. */
 const stepGapMs = 5;

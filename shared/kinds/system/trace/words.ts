@@ -5,7 +5,7 @@ import { messageOfLine } from "../../../text/log-line.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import { linesOf, valueText } from "../../../trace/words.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import { bytesOf } from "./held.ts";
 import { roleOf } from "./roles.ts";
 import { detailOf } from "../../../trace/typed.ts";
@@ -49,8 +49,8 @@ export function viaText(event: RecordedEvent): string {
 export const outcomeText = (reply: RecordedEvent): string => `${answerText(reply)}${viaText(reply)}`;
 
 /** A request with its outcome. */
-export function operationText(history: History, event: RecordedEvent): string {
-  const { asked, reply } = operationOf(history, event);
+export function operationText(eventLog: EventLog, event: RecordedEvent): string {
+  const { asked, reply } = operationOf(eventLog, event);
   return `${asked === undefined ? "reply" : requestText(asked)}: ${reply === undefined ? "no answer" : outcomeText(reply)}`;
 }
 
@@ -79,14 +79,14 @@ const warnings: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** The words for any event on a lane. */
-export function systemText(history: History, event: RecordedEvent): string {
+export function systemText(eventLog: EventLog, event: RecordedEvent): string {
   const { type, name, message } = event;
   if (type !== "local") {
-    const send = message && history.send(message);
+    const send = message && eventLog.send(message);
     return send === undefined ? name : sentText(send);
   }
   if (name === "request") return requestText(event);
-  if (name === "reply") return operationText(history, event);
+  if (name === "reply") return operationText(eventLog, event);
   if (name === "role") return roleOf(event) ?? "no answer";
   if (name === "log") return `log: ${detailOf(event, "log").note ?? messageOfLine(linesOf(event)[0] ?? "")}`;
   if (name === "answer-lost") return `answer lost: ${detailOf(event, "answer-lost").request}`;

@@ -2,7 +2,7 @@
 import type { TimeMs } from "../../../ids.ts";
 import { quotedList } from "../../../text/listed.ts";
 import { faultsDuring } from "../../../trace/faults.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import type { DrawnStrip } from "./draw-strip.ts";
 
 /** A caption names faults up to this length, and counts the rest. */
@@ -19,11 +19,11 @@ export function readingSentences(strips: readonly DrawnStrip[]): string[] {
 
 /** Each fault in force at some time of the span, with its times: "Faults: B killed (from 1.2 s to 3.0 s)." */
 export function faultSentences(
-  history: History,
+  eventLog: EventLog,
   { from, to }: { readonly from: TimeMs; readonly to: TimeMs },
   timeText: (at: TimeMs) => string,
 ): string[] {
-  const periods = faultsDuring(history, Number.NEGATIVE_INFINITY, to);
+  const periods = faultsDuring(eventLog, Number.NEGATIVE_INFINITY, to);
   const phrases = periods.flatMap((period, index) =>
     period.faults.flatMap((fault) => {
       if (periods[index - 1]?.faults.includes(fault) === true) return [];

@@ -15,7 +15,7 @@ import { type Measure, moved, type Shape } from "../../story/picture/shapes.ts";
 import type { Mark, Story } from "../../story/types.ts";
 import { listed } from "../../../text/listed.ts";
 import { elapsed } from "../../../text/time.ts";
-import { type History, timeOrder } from "../../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { isUntimed } from "../../../trace/imported.ts";
 import { isSketched } from "../../../trace/sketched.ts";
 import type { Sheet } from "../sheet.ts";
@@ -63,25 +63,25 @@ const stripGap = em * 1.2;
 const eventsMax = 3_000;
 
 interface Book extends Job {
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly partStory: PartStory;
   readonly isOnePage: boolean;
 }
 
 export function diagramOf(source: DiagramSource, wish: DiagramWish, measure: Measure): Diagram {
-  const { history, notes = [] } = source;
+  const { eventLog, notes = [] } = source;
   const partStory = partStoryOf(source, wish);
   const story = withNamedArrows(beginningAt(partStory.story, partStory.from));
   const lanes =
     source.lanesOf?.(story) ?? story.order.map((node) => ({ name: story.nameOf(node), nodes: [node] }));
   const book: Book = {
-    history,
+    eventLog,
     partStory,
     story,
     paper: paperOf(story, lanes, Math.floor((wish.widthCm ?? diagramWidthsCm.usual) * pixelsPerCm), measure),
     notes: notes.filter(({ at }) => partStory.from <= at && at <= partStory.to),
     captions: placedCaptions(captionsIn(source, partStory, wish), story.columns),
-    timeText: timeTextOf(history, story),
+    timeText: timeTextOf(eventLog, story),
     isOnePage: wish.isOnePage === true,
   };
   const pages = pagesOf(book);
@@ -112,20 +112,20 @@ function partStoryOf(source: DiagramSource, { stepsMax = Infinity }: DiagramWish
 
 /** A step of a lesson that was under way when the part begins has no place in it. */
 function captionsIn(source: DiagramSource, partStory: PartStory, { footnotesOf }: DiagramWish) {
-  const { history, part, origin = null } = source;
-  const from = history.first + (part?.from ?? 0);
-  const until = partStory.cut === null ? history.first + (part?.to ?? Infinity) : partStory.to;
-  const captions = [...captionsOf(origin, history)].filter(([{ at }]) => from <= at && at <= until);
+  const { eventLog, part, origin = null } = source;
+  const from = eventLog.first + (part?.from ?? 0);
+  const until = partStory.cut === null ? eventLog.first + (part?.to ?? Infinity) : partStory.to;
+  const captions = [...captionsOf(origin, eventLog)].filter(([{ at }]) => from <= at && at <= until);
   const footnotes = (footnotesOf?.(partStory) ?? []).map(([{ events }, text]) => [events[0]!, text] as const);
   return [...captions, ...footnotes].sort(([a], [b]) => timeOrder(a, b));
 }
 
 /** The steps of a sketch or of a log without times have only an order. */
-function timeTextOf(history: History, { marks, columns }: Story): Job["timeText"] {
-  if (isSketched(history) || marks.some(({ lead }) => isUntimed(lead))) return null;
+function timeTextOf(eventLog: EventLog, { marks, columns }: Story): Job["timeText"] {
+  if (isSketched(eventLog) || marks.some(({ lead }) => isUntimed(lead))) return null;
   const lengthMs = (columns.at(-1)?.at ?? 0) - (columns[0]?.at ?? 0);
   // No line may end between a number and its unit.
-  return (at) => elapsed(at - history.first, lengthMs < 10 ? 0.1 : 1).replace(" ", "\u00a0");
+  return (at) => elapsed(at - eventLog.first, lengthMs < 10 ? 0.1 : 1).replace(" ", "\u00a0");
 }
 
 type Page = readonly DrawnStrip[];
@@ -153,7 +153,7 @@ function cutOf(page: Page, { story, partStory, timeText, isOnePage }: Book): str
 }
 
 function sentencesOf(page: Page, book: Book): string[] {
-  const { history, story, partStory, paper, timeText } = book;
+  const { eventLog, story, partStory, paper, timeText } = book;
   const span = {
     from: page[0]!.columns[0]?.at ?? partStory.from,
     to: page.at(-1)!.columns.at(-1)?.at ?? partStory.to,
@@ -161,7 +161,7 @@ function sentencesOf(page: Page, book: Book): string[] {
   const hidden = story.nodes.filter((node) => !paper.lanes.some(({ nodes }) => nodes.includes(node)));
   return [
     ...readingSentences(page),
-    ...(timeText === null ? [] : faultSentences(history, span, timeText)),
+    ...(timeText === null ? [] : faultSentences(eventLog, span, timeText)),
     ...guessSentences(page),
     ...partStory.leftOut.filter((sentence) => sentence !== partStory.cut),
     ...(hidden.length === 0 ? [] : [`Hidden lanes: ${listed(hidden.map(story.nameOf))}.`]),

@@ -4,7 +4,7 @@
  * Guarantees: the columns keep their order and most of their distances, and the first and the last one stay.
  */
 import type { Mark } from "../../story/types.ts";
-import { lowerBound } from "../../../trace/history.ts";
+import { lowerBound } from "../../../trace/event-log.ts";
 import { em } from "./sizes.ts";
 import type { Strip } from "./strip.ts";
 

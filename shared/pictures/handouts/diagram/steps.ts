@@ -3,7 +3,7 @@ import { heightOf, paragraph, wrap } from "../../slides/wrap.ts";
 import type { Shape } from "../../story/picture/shapes.ts";
 import type { Column } from "../../story/types.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { lowerBound } from "../../../trace/history.ts";
+import { lowerBound } from "../../../trace/event-log.ts";
 import { namesLeft, type Paper } from "./layout.ts";
 import { em, fonts } from "./sizes.ts";
 import type { Strip } from "./strip.ts";

@@ -4,7 +4,7 @@ import { styleOf } from "../../../kinds/stories.ts";
 import type { ShownField } from "../../../scenario/schema/pictures/diagram.ts";
 import { bands } from "../../../trace/bands.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { type History, programOrder, timeOrder } from "../../../trace/history.ts";
+import { type EventLog, programOrder, timeOrder } from "../../../trace/event-log.ts";
 import type { NodeState, StateField } from "../../story/states.ts";
 import { stepOf } from "../../story/steps.ts";
 import type { Script } from "./script.ts";
@@ -26,17 +26,17 @@ export interface Card {
 }
 
 /** None when the script asks for no fields. */
-export function cardsOf(history: History, script: Script, nodes: readonly NodeId[]): Card[] {
-  const { states: shown = [], whole = history, from = history.all[0], look = [] } = script;
+export function cardsOf(eventLog: EventLog, script: Script, nodes: readonly NodeId[]): Card[] {
+  const { states: shown = [], whole = eventLog, from = eventLog.all[0], look = [] } = script;
   if (shown.length === 0 || from === undefined) return [];
   return nodes.map((node) => {
-    const statesIn = (run: History) => styleOf(run).states?.(run, node, from) ?? [];
-    const [states, all] = [statesIn(history), statesIn(whole)];
+    const statesIn = (run: EventLog) => styleOf(run).states?.(run, node, from) ?? [];
+    const [states, all] = [statesIn(eventLog), statesIn(whole)];
     const first = all.findLastIndex(({ event }) => timeOrder(event, from) < 0);
     const steps = look
-      .filter((event) => event.node === node && history.event(event.id) !== undefined)
-      .map((event) => stepOf(history, event));
-    const isDown = bands(history).some(
+      .filter((event) => event.node === node && eventLog.event(event.id) !== undefined)
+      .map((event) => stepOf(eventLog, event));
+    const isDown = bands(eventLog).some(
       (band) => band.kind === "down" && band.node === node && band.to === null,
     );
     const own = shown.filter(({ at }) => at?.includes(node) ?? true);

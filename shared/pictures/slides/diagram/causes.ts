@@ -10,7 +10,7 @@
  */
 import { readerOf } from "../../../kinds/readers.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { type History, timeOrder } from "../../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { listsAllKeys } from "../../../trace/holdings.ts";
 import { isLocal } from "../../../trace/typed.ts";
 import type { Chosen } from "../../story/chosen.ts";
@@ -26,10 +26,10 @@ export interface Bounds {
   isEarlier(event: RecordedEvent): boolean;
 }
 
-export function withCauses(history: History, chosen: Chosen, bounds: Bounds): Chosen {
-  const story = storyOf(history, chosen);
-  const { seesInside } = readerOf(history);
-  const turns = turnsOf(history, chosen, story).filter(
+export function withCauses(eventLog: EventLog, chosen: Chosen, bounds: Bounds): Chosen {
+  const story = storyOf(eventLog, chosen);
+  const { seesInside } = readerOf(eventLog);
+  const turns = turnsOf(eventLog, chosen, story).filter(
     (event) => bounds.hasLane(event) && !bounds.isEarlier(event),
   );
   // A set visits what is added to it on the way.
@@ -37,8 +37,8 @@ export function withCauses(history: History, chosen: Chosen, bounds: Bounds): Ch
   const causes = new Set(turns);
   for (const effect of effects) {
     if (bounds.isEarlier(effect)) continue;
-    const first = seesInside ? stepOf(history, effect)[0]! : effect;
-    const send = sendOf(history, first);
+    const first = seesInside ? stepOf(eventLog, effect)[0]! : effect;
+    const send = sendOf(eventLog, first);
     if (send === undefined) causes.add(first);
     else if (bounds.hasLane(send)) {
       causes.add(first).add(send);
@@ -54,8 +54,8 @@ export function withCauses(history: History, chosen: Chosen, bounds: Bounds): Ch
 }
 
 /** The events at which a lane changes its value, its label or its role, or begins again after a crash. */
-function turnsOf(history: History, chosen: Chosen, story: Story): RecordedEvent[] {
-  const ofValues = [...laneValuesOf(history, chosen).changes.values()].flatMap((changes) =>
+function turnsOf(eventLog: EventLog, chosen: Chosen, story: Story): RecordedEvent[] {
+  const ofValues = [...laneValuesOf(eventLog, chosen).changes.values()].flatMap((changes) =>
     changes
       .filter(({ values }, index) => idsOf(values) !== idsOf(changes[index - 1]?.values ?? []))
       .map(({ event }) => event)
@@ -64,10 +64,10 @@ function turnsOf(history: History, chosen: Chosen, story: Story): RecordedEvent[
   );
   const starts = story.faults.flatMap((fault) => {
     if (fault.kind !== "down" || fault.to === null) return [];
-    return history.lane(fault.node).find((event) => isLocal(event, "start") && event.id > fault.event) ?? [];
+    return eventLog.lane(fault.node).find((event) => isLocal(event, "start") && event.id > fault.event) ?? [];
   });
   // The lane of a real server also changes at events of the lab, which are drawn as faults.
   return [...ofValues, ...story.roles.flatMap(({ turns }) => turns), ...starts].filter(
-    (event) => history.event(event.id) === event,
+    (event) => eventLog.event(event.id) === event,
   );
 }

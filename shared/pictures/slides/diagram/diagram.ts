@@ -5,7 +5,7 @@ import { type Lane, slideRowsOf } from "../../story/picture/rows.ts";
 import { type Frame, plotOf } from "../../story/picture/sheet.ts";
 import { descriptionOf } from "../../story/summary.ts";
 import type { Story } from "../../story/types.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type Canvas, type Counts, type Drawn, type Figure, sizeMin } from "../types.ts";
 import { type Card, cardsOf, describeCard } from "./cards.ts";
@@ -38,14 +38,14 @@ export class Diagram implements Figure {
   readonly #lanes: readonly Lane[];
   readonly #clients: readonly string[];
 
-  constructor(history: History, script: Script) {
-    const { whole = history } = script;
+  constructor(eventLog: EventLog, script: Script) {
+    const { whole = eventLog } = script;
     this.#script = script;
-    this.story = staged(tell(history, script), script);
-    this.#whole = whole.all.length > history.all.length ? staged(tell(whole, script), script) : this.story;
+    this.story = staged(tell(eventLog, script), script);
+    this.#whole = whole.all.length > eventLog.all.length ? staged(tell(whole, script), script) : this.story;
     this.#lanes = script.lanes ?? this.#whole.order.map((node) => ({ name: node, nodes: [node] }));
     this.#clients = [...new Set(this.#whole.bars.flatMap(({ client }) => client ?? []))];
-    this.cards = cardsOf(history, script, this.nodes);
+    this.cards = cardsOf(eventLog, script, this.nodes);
   }
 
   /** Those that have a lane. */

@@ -5,7 +5,7 @@ import { matches } from "../../../scenario/match.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 import type { DiagramOptions } from "../../../scenario/schema/pictures/diagram.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { type History, timeOrder } from "../../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { isRequest, requestOf } from "../../../trace/requests.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import { Diagram } from "./diagram.ts";
@@ -26,13 +26,13 @@ const tones = {
 } as const;
 
 export const diagramOf = (options: DiagramOptions, shot: Shot): Figure =>
-  new Diagram(shot.history, scriptOf(options, shot));
+  new Diagram(shot.eventLog, scriptOf(options, shot));
 
 export function scriptOf(options: DiagramOptions, shot: Shot): Script {
-  const { history, whole, scenario, look } = shot;
+  const { eventLog, whole, scenario, look } = shot;
   const one = (name = "") => shot.labelled(name);
   const all = (names: readonly string[] = []): RecordedEvent[] => names.flatMap((name) => one(name) ?? []);
-  const longer = history.all.length > whole.all.length ? history : whole;
+  const longer = eventLog.all.length > whole.all.length ? eventLog : whole;
   const from = one(options.from) ?? shot.start;
   const firstKey = whole.all.find((event) => isRequest(event) && timeOrder(from, event) <= 0)?.key;
   const matching = (wanted: DiagramOptions["hide"] = []) =>
@@ -73,13 +73,13 @@ export function scriptOf(options: DiagramOptions, shot: Shot): Script {
  * The client of each request. Nodes do not know their clients' names, so the names are taken from the scenario. An action
  * gets the first request after the beginning of its step that fits it, and that no other action has.
  */
-export function clientsOf({ steps }: Scenario, history: History): ReadonlyMap<RequestId, string> {
-  const requests = history.all.filter(isRequest).sort(timeOrder);
-  const { look, clientOf } = styleOf(history);
+export function clientsOf({ steps }: Scenario, eventLog: EventLog): ReadonlyMap<RequestId, string> {
+  const requests = eventLog.all.filter(isRequest).sort(timeOrder);
+  const { look, clientOf } = styleOf(eventLog);
   if (look.clientsAtNodes && clientOf !== undefined)
     return new Map(requests.map((event) => [requestOf(event)!, clientOf(event)]));
   const clients = new Map<RequestId, string>();
-  for (const began of history.lab.filter(({ name }) => name === "step")) {
+  for (const began of eventLog.lab.filter(({ name }) => name === "step")) {
     const step = steps[detailOf(began, "step").number! - 1];
     if (step === undefined) continue;
     for (const { name, value } of Array.from({ length: step.repeat?.times ?? 1 }, () => step.do).flat()) {

@@ -3,7 +3,7 @@ import { styleOf } from "../../../kinds/stories.ts";
 import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
 import { isRecord } from "../../../trace/detail.ts";
 import { type Json, labLane, type RecordedEvent } from "../../../trace/event.ts";
-import { timeOrder } from "../../../trace/history.ts";
+import { timeOrder } from "../../../trace/event-log.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import type { Shot } from "../shot.ts";
 import type { Panel } from "../types.ts";
@@ -22,8 +22,8 @@ export function wallClock(event: RecordedEvent, { whole, start }: Shot): string 
     .join(":");
 }
 
-export function fieldsOf(event: RecordedEvent, { history, whole }: Shot): readonly (Json | undefined)[] {
-  const run = history.event(event.id) === undefined ? whole : history;
+export function fieldsOf(event: RecordedEvent, { eventLog, whole }: Shot): readonly (Json | undefined)[] {
+  const run = eventLog.event(event.id) === undefined ? whole : eventLog;
   const isOfNode = event.node !== labLane && run.event(event.id) !== undefined;
   return (isOfNode ? styleOf(run).fieldsOf?.(run, event) : undefined) ?? [event.detail];
 }

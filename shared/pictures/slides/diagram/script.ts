@@ -3,7 +3,7 @@ import type { Key, RequestId } from "../../../ids.ts";
 import type { Said, ShownField } from "../../../scenario/schema/pictures/diagram.ts";
 import type { Lane } from "../../story/picture/rows.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { History } from "../../../trace/history.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
 import type { ValueTone } from "../../story/tones.ts";
 
 type Clocks = "none" | "lamport" | "vector";
@@ -11,7 +11,7 @@ type Clocks = "none" | "lamport" | "vector";
 /** Events that lie after the diagram's moment are ignored. */
 export interface Script {
   /** The run up to its last slide. It gives the scale, so that nothing moves when a slide adds events. */
-  readonly whole?: History;
+  readonly whole?: EventLog;
   /** Nothing before this event is drawn. */
   readonly from?: RecordedEvent;
   readonly keys?: readonly Key[];

@@ -10,34 +10,34 @@ import { storyOf } from "../../story/story.ts";
 import type { Meaning, Story } from "../../story/types.ts";
 import { carriesDataIn } from "../../../trace/data-messages.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import { type History, timeOrder } from "../../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { withCauses } from "./causes.ts";
 import type { Script } from "./script.ts";
 
-export const tell = (history: History, script: Script): Story =>
-  storyOf(history, chosenBy(history, script), (meaning, step) => reworded(history, meaning, step, script));
+export const tell = (eventLog: EventLog, script: Script): Story =>
+  storyOf(eventLog, chosenBy(eventLog, script), (meaning, step) => reworded(eventLog, meaning, step, script));
 
 const idsOf = (events: readonly RecordedEvent[]) => new Set(events.map(({ id }) => id));
 
-function chosenBy(history: History, script: Script): Chosen {
+function chosenBy(eventLog: EventLog, script: Script): Chosen {
   const { keys = [], from, look = [], also = [], said = new Map(), only, hidden = [], lanes } = script;
-  const usual = choose(history, { keys });
-  const named = [...look, ...[...said.keys()].flatMap((id: number) => history.event(id) ?? [])];
+  const usual = choose(eventLog, { keys });
+  const named = [...look, ...[...said.keys()].flatMap((id: number) => eventLog.event(id) ?? [])];
   const ends = (event: RecordedEvent): readonly RecordedEvent[] =>
     event.message === undefined
       ? [event]
-      : [history.send(event.message) ?? [], history.receives(event.message)].flat();
+      : [eventLog.send(event.message) ?? [], eventLog.receives(event.message)].flat();
   const past = (events: readonly RecordedEvent[]) =>
-    events.filter(({ id }) => history.event(id) !== undefined);
+    events.filter(({ id }) => eventLog.event(id) !== undefined);
   const asked = [...past(named), ...past(also), ...past(only ?? [])]
     .filter((event) => !isLocal(event, "traitor"))
     .flatMap(ends);
   // A step is kept with the message that began it.
   const causes = asked
-    .flatMap((event) => stepOf(history, event).slice(0, 1))
-    .filter(carriesDataIn(history))
+    .flatMap((event) => stepOf(eventLog, event).slice(0, 1))
+    .filter(carriesDataIn(eventLog))
     .flatMap(ends);
-  const kept = only && idsOf([...asked, ...causes].flatMap((event) => stepOf(history, event)));
+  const kept = only && idsOf([...asked, ...causes].flatMap((event) => stepOf(eventLog, event)));
   const [left, wanted] = [idsOf(hidden.flatMap(ends)), idsOf(past(named).flatMap(ends))];
   const isDrawn = (node: string | undefined) =>
     node === undefined || (lanes?.some((lane) => lane.nodes.some((each) => each === node)) ?? true);
@@ -72,7 +72,7 @@ function chosenBy(history: History, script: Script): Chosen {
   for (let size = -1; size < chosen.events.length;) {
     if (script.clients !== undefined) chosen = withReplies(chosen, usual.events);
     size = chosen.events.length;
-    if (script.drawsCauses === true) chosen = withCauses(history, chosen, bounds);
+    if (script.drawsCauses === true) chosen = withCauses(eventLog, chosen, bounds);
     if (script.clients === undefined) break;
   }
   return chosen;
@@ -89,11 +89,11 @@ function withReplies(chosen: Chosen, all: readonly RecordedEvent[]): Chosen {
 const isDrawnAsFault = (event: RecordedEvent): boolean => isLocal(event, "crash", "traitor");
 
 /** The script's words replace those that the kind of node has for a slide. */
-function reworded(history: History, meaning: Meaning, step: NodeStep, { said, clients }: Script): Meaning {
+function reworded(eventLog: EventLog, meaning: Meaning, step: NodeStep, { said, clients }: Script): Meaning {
   const own = step.events
     .map((event) => (isDrawnAsFault(event) ? undefined : said?.get(event.id)))
     .find((text) => text !== undefined && text.on !== "message");
-  const usual = styleOf(history).slideLabel(meaning, step, clients !== undefined, history);
+  const usual = styleOf(eventLog).slideLabel(meaning, step, clients !== undefined, eventLog);
   const label =
     own?.text === undefined || (clients !== undefined && isRequest(meaning.lead)) ? usual : own.text || null;
   // The author's words replace both usual lines.

@@ -4,7 +4,7 @@
  */
 import { readerOf } from "../../../kinds/readers.ts";
 import type { NodeId } from "../../../ids.ts";
-import { timeOrder } from "../../../trace/history.ts";
+import { timeOrder } from "../../../trace/event-log.ts";
 import type { Interval, Story } from "../../story/types.ts";
 import { Diagram } from "../diagram/diagram.ts";
 import type { Shot } from "../shot.ts";
@@ -38,8 +38,8 @@ function changesWithoutMark({ story, nodes }: Diagram): string[] {
     });
 }
 
-function marksWithoutArrow({ story, nodes, from }: Diagram, { history }: Shot): string[] {
-  const { seesInside } = readerOf(history);
+function marksWithoutArrow({ story, nodes, from }: Diagram, { eventLog }: Shot): string[] {
+  const { seesInside } = readerOf(eventLog);
   return story.marks.flatMap((mark) => {
     // What a real server sends after a message need not be an answer to it.
     const first = seesInside ? mark.events[0]! : mark.lead;

@@ -8,14 +8,14 @@ export const decidingEventHasStep: Rule = ({ scenario, run }, slides) => {
   const event = name === undefined ? undefined : run.labelled(name);
   if (event === undefined) return [];
   // All events of a node's step are one mark.
-  const same = (event.node === labLane ? [event] : [event, ...stepOf(run.history, event)]).map(
+  const same = (event.node === labLane ? [event] : [event, ...stepOf(run.eventLog, event)]).map(
     ({ id }) => id,
   );
   const isShown = slides.some(
     ({ kind, events, panels }) =>
       kind === "step" &&
       events.some((id) => same.includes(id)) &&
-      panels().some(({ origin }) => origin?.shot.history.event(event.id) !== undefined),
+      panels().some(({ origin }) => origin?.shot.eventLog.event(event.id) !== undefined),
   );
   if (isShown) return [];
   return [

@@ -9,7 +9,7 @@ import { onEachSlide, sentencesOf } from "./rule.ts";
 
 export const nodesAreDrawn = onEachSlide((slide) => {
   const panels = slide.panels();
-  const nodes = new Set(panels.flatMap(({ origin }) => origin?.shot.history.lanes ?? []));
+  const nodes = new Set(panels.flatMap(({ origin }) => origin?.shot.eventLog.lanes ?? []));
   const absent = [...nodes].filter((node) => !panels.some((panel) => shows(panel, node)));
   if (absent.length === 0) return [];
   const labels = panels.flatMap((panel) => read(panel).labels.map(({ text }) => text));
@@ -41,16 +41,16 @@ const names = (sentence: string, node: string): boolean =>
 /** Nobody knows which bytes made a real server take the lead, so everybody who sent it some may be the reason. */
 function unseenVoters({ figure, origin }: Panel): string[] {
   if (!(figure instanceof Diagram) || origin === undefined) return [];
-  const { history, start } = origin.shot;
-  if (readerOf(history).seesInside) return [];
+  const { eventLog, start } = origin.shot;
+  if (readerOf(eventLog).seesInside) return [];
   const since = (figure.from ?? start).at;
   return figure.story.marks
     .filter(({ isLeading }) => isLeading === true)
     .flatMap(({ node, lead }) =>
-      history
+      eventLog
         .lane(node)
         .filter(({ type, at }) => type === "receive" && since <= at && at <= lead.at)
-        .filter(({ peer }) => history.lanes.includes(peer!) && !figure.nodes.includes(peer!))
+        .filter(({ peer }) => eventLog.lanes.includes(peer!) && !figure.nodes.includes(peer!))
         .map(
           ({ peer }) =>
             `${node} takes the lead after messages from ${peer}, whose lane is left out: add ${peer} to "lanes"`,

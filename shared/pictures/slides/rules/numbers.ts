@@ -56,7 +56,7 @@ const nodesAtGlance = 7;
 
 /** Every figure draws each node of a small cluster, unless it says otherwise. A sentence may speak of any few. */
 function fewNodesOf({ origin }: Panel): Counts {
-  const nodes = origin?.shot.history.lanes ?? [];
+  const nodes = origin?.shot.eventLog.lanes ?? [];
   return nodes.length > nodesAtGlance ? {} : { nodes: nodes.map((_, index) => nodes.length - index) };
 }
 

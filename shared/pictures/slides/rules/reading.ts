@@ -21,7 +21,7 @@ export const read = memoise(({ origin }: Panel): Reading => {
   const figure = figureOf({
     ...shot,
     reword(text, event) {
-      if (shot.history.event(event.id) !== undefined) labels.push({ text, event });
+      if (shot.eventLog.event(event.id) !== undefined) labels.push({ text, event });
       return withoutNumbers(text);
     },
   });

@@ -3,27 +3,27 @@ import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
 import { sketchEvents, type SketchEvents } from "../../sketch/events.ts";
 import { stepsOf } from "../../sketch/steps.ts";
 import type { Item, Send, Sketch } from "../../sketch/types.ts";
-import { History } from "../../../trace/history.ts";
+import { EventLog } from "../../../trace/event-log.ts";
 import { Diagram } from "../diagram/diagram.ts";
 import type { Script } from "../diagram/script.ts";
 
 /** A sketch with its events. */
 export interface SketchRun extends SketchEvents {
   readonly sketch: Sketch;
-  readonly history: History;
+  readonly eventLog: EventLog;
 }
 
 export function runOf(sketch: Sketch): SketchRun {
   const recorded = sketchEvents(sketch);
-  return { ...recorded, sketch, history: History.of(recorded.events) };
+  return { ...recorded, sketch, eventLog: EventLog.of(recorded.events) };
 }
 
 /** A screen reader also hears the messages, which are the point of a sketch. */
 class SketchDiagram extends Diagram {
   readonly #shown: Sketch;
 
-  constructor(history: History, script: Script, shown: Sketch) {
-    super(history, script);
+  constructor(eventLog: EventLog, script: Script, shown: Sketch) {
+    super(eventLog, script);
     this.#shown = shown;
   }
 
@@ -35,10 +35,10 @@ class SketchDiagram extends Diagram {
 
 /** The whole sketch with its own clocks and its cut, unless `changes` say otherwise. `last`: nothing later is drawn. */
 export function sketchDiagram(run: SketchRun, changes: Script = {}, last?: Item): Diagram {
-  const { sketch, history, events, ofItem } = run;
-  const part = last === undefined ? history : History.of(events.slice(0, ofItem.get(last)!.at(-1)!.id));
+  const { sketch, eventLog, events, ofItem } = run;
+  const part = last === undefined ? eventLog : EventLog.of(events.slice(0, ofItem.get(last)!.at(-1)!.id));
   const script: Script = {
-    whole: history,
+    whole: eventLog,
     lanes: sketch.lanes.map(({ id, name }) => ({ name, nodes: [id] })),
     said: saidOf(run, sketch.items),
     stressesEnds: true,

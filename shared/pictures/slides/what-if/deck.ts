@@ -5,7 +5,7 @@ import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
 import type { Work } from "../../../trace/causes/work.ts";
 import { type Both, type Side, sides } from "../../../trace/compare/comparison.ts";
-import { type History, timeOrder } from "../../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import type { Mark } from "../../story/types.ts";
 import type { Diagram } from "../diagram/diagram.ts";
 import { tell } from "../diagram/story.ts";
@@ -66,8 +66,8 @@ function remarksOn(parts: readonly Part[], slide: number, count: number): string
 
 /** The two panels of each slide. */
 function* diagramsOf(runs: WhatIfRuns, scripts: Scripts): Work<Panel[][]> {
-  const marks = onBoth((side) => tell(runs[side].history, scripts[side]).marks);
-  const moments = onBoth((side) => new Moments(runs[side].history));
+  const marks = onBoth((side) => tell(runs[side].eventLog, scripts[side]).marks);
+  const moments = onBoth((side) => new Moments(runs[side].eventLog));
   const most = Math.max(marks.left.length, marks.right.length);
   const isEarlier = ({ events }: Mark) => timeOrder(events[0]!, scripts.first) <= 0;
   const begin = most <= marksMax ? 0 : Math.max(0, marks.right.filter(isEarlier).length - marksBefore);
@@ -79,13 +79,13 @@ function* diagramsOf(runs: WhatIfRuns, scripts: Scripts): Work<Panel[][]> {
     yield 1;
     const panels: Both<Panel & { figure: Diagram }> = onBoth((side) => {
       const [part, all, isChanged] = [parts[side][slide]!, marks[side], side === "right"];
-      const history = moments[side].until(part.end < all.length ? all[part.end - 1]!.events[0] : undefined);
+      const eventLog = moments[side].until(part.end < all.length ? all[part.end - 1]!.events[0] : undefined);
       const from = part.begin === begin ? opening : all[part.begin]!.events[0]!;
       const split = part.begin === begin ? scripts.first : null;
       const other = () => panels[isChanged ? "left" : "right"].figure;
       const figure = new MarkedDiagram(
-        history,
-        { ...scripts[side], whole: history, from },
+        eventLog,
+        { ...scripts[side], whole: eventLog, from },
         { isChanged, split, other },
       );
       const remarks = remarksOn(parts[side], slide, all.length);
@@ -104,9 +104,9 @@ function figuresOf(runs: WhatIfRuns): Panel[][] {
   const { diagram: _, ...figures } = scenario.picture ?? {};
   return Object.entries(figures).map(([name, options]) =>
     sides.map((side) => {
-      const { history } = runs[side];
-      const { start } = new Run(scenario, history);
-      const shot = { scenario, history, whole: history, start, look: [], labelled: () => undefined };
+      const { eventLog } = runs[side];
+      const { start } = new Run(scenario, eventLog);
+      const shot = { scenario, eventLog, whole: eventLog, start, look: [], labelled: () => undefined };
       const { figure } = panelsOf({ [name]: options }, undefined, shot)[0]!;
       return { heading: `${nameOf(runs, side)}: at its end`, figure, isChanged: side === "right" };
     }),
@@ -114,12 +114,16 @@ function figuresOf(runs: WhatIfRuns): Panel[][] {
 }
 
 function questionOf({ whatIfs, right }: WhatIfRuns): string {
-  const met = whatIfs.filter((whatIf) => hitBy(right.history, whatIf) !== undefined);
+  const met = whatIfs.filter((whatIf) => hitBy(right.eventLog, whatIf) !== undefined);
   return `What if ${listed(met.map(describeWhatIf))}`;
 }
 
 /** `recorded`: the run that the slides show. Throws an error with a sentence when there is no such what-if. */
-export function* whatIfDeck(source: Source, recorded: History, whatIfs: readonly WhatIf[]): Work<WhatIfDeck> {
+export function* whatIfDeck(
+  source: Source,
+  recorded: EventLog,
+  whatIfs: readonly WhatIf[],
+): Work<WhatIfDeck> {
   const runs = yield* playingWhatIfs(source, recorded, whatIfs);
   const scripts = yield* scriptsOf(runs);
   yield 1;

@@ -1,6 +1,6 @@
 /** The diagram of one run of a what-if: at the scale of the other run, and with a line at their first difference. */
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import { type History, timeOrder } from "../../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { moved, type Shape } from "../../story/picture/shapes.ts";
 import { Diagram, type DrawnDiagram } from "../diagram/diagram.ts";
 import type { Script } from "../diagram/script.ts";
@@ -22,8 +22,8 @@ const [behind, ahead] = [0.3, -0.8];
 export class MarkedDiagram extends Diagram {
   readonly #marking: Marking;
 
-  constructor(history: History, script: Script, marking: Marking) {
-    super(history, script);
+  constructor(eventLog: EventLog, script: Script, marking: Marking) {
+    super(eventLog, script);
     this.#marking = marking;
   }
 

@@ -58,9 +58,9 @@ const verbs: Readonly<Record<string, string>> = {
 
 const isOutput = ({ type, name }: RecordedEvent): boolean => type === "local" && Object.hasOwn(verbs, name);
 
-const outputsOf = ({ history }: Played): Results =>
+const outputsOf = ({ eventLog }: Played): Results =>
   resultsOf(
-    history.all.filter(isOutput),
+    eventLog.all.filter(isOutput),
     ({ node, name }) => `${node}\n${verbs[name]}`,
     (event) =>
       String(fieldOf(event, "text") ?? fieldOf(event, "id") ?? JSON.stringify(fieldOf(event, "value"))),
@@ -72,9 +72,9 @@ const hasClients = ({ record }: Played): boolean =>
 const crashed = "a crashed node";
 
 /** A node's last label or role. What it had before a crash does not count. */
-function endOf({ history }: Played, node: NodeId): string | undefined {
-  if (!isUpAt(history, node, history.last)) return crashed;
-  const last = history
+function endOf({ eventLog }: Played, node: NodeId): string | undefined {
+  if (!isUpAt(eventLog, node, eventLog.last)) return crashed;
+  const last = eventLog
     .lane(node)
     .findLast(({ type, name }) => type === "local" && ["start", "label", "raft-role"].includes(name));
   const text = last && (fieldOf(last, "text") ?? fieldOf(last, "role"));
@@ -90,7 +90,7 @@ const labelsOf = (played: Played, nodes: readonly NodeId[]): Results =>
     }),
   );
 
-const hasOutput = ({ history }: Played, node: NodeId) => history.lane(node).some(isOutput);
+const hasOutput = ({ eventLog }: Played, node: NodeId) => eventLog.lane(node).some(isOutput);
 
 /** "In the end, A is down, and B and C are “prepared”." Null when there is nothing to say of any node. */
 function endingOf({ left, right, scenario }: WhatIfRuns): string | null {
@@ -213,7 +213,7 @@ export function outcomeOf(runs: WhatIfRuns): Outcome {
     ...(hasClients(left) ? ["the clients' answers"] : []),
     ...(resultsIn(left).size > 0 ? [`the nodes' ${hasOutputs ? "outputs" : "last roles"}`] : []),
   ];
-  const lateMs = right.history.last - left.history.last;
+  const lateMs = right.eventLog.last - left.eventLog.last;
   return {
     kind: "same",
     headline:

@@ -14,11 +14,11 @@ import { listed } from "../../../text/listed.ts";
 import type { Work } from "../../../trace/causes/work.ts";
 import type { Both } from "../../../trace/compare/comparison.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { History } from "../../../trace/history.ts";
+import { EventLog } from "../../../trace/event-log.ts";
 import { describeWhatIf, hitBy, sendNamed } from "./aims.ts";
 
 export interface Played extends Pick<SimulationResult, "record" | "verdict"> {
-  readonly history: History;
+  readonly eventLog: EventLog;
 }
 
 /** The original run is on the left. */
@@ -48,11 +48,11 @@ function* playing(scenario: Scenario, seed: number): Work<SimulationResult> {
 }
 
 /** The moment of a what-if's last effect, as far as the original run tells. */
-function effectOf(whatIf: WhatIf, history: History): number {
-  if ("crash" in whatIf) return history.first + whatIf.crash.at;
-  if ("drop" in whatIf) return history.first;
-  const send = sendNamed(history, whatIf.delay);
-  return ((send && history.receives(send.message!)[0]?.at) ?? history.last) + whatIf.delay.by;
+function effectOf(whatIf: WhatIf, eventLog: EventLog): number {
+  if ("crash" in whatIf) return eventLog.first + whatIf.crash.at;
+  if ("drop" in whatIf) return eventLog.first;
+  const send = sendNamed(eventLog, whatIf.delay);
+  return ((send && eventLog.receives(send.message!)[0]?.at) ?? eventLog.last) + whatIf.delay.by;
 }
 
 function* sharedBy(left: readonly RecordedEvent[], right: readonly RecordedEvent[]): Work<number> {
@@ -71,7 +71,7 @@ const arrivalsOf = (events: readonly RecordedEvent[]): string =>
 /** `recorded`: the run that the slides show. Throws an error with a sentence when there is no such what-if. */
 export function* playingWhatIfs(
   { text, file, seed }: Source,
-  recorded: History,
+  recorded: EventLog,
   whatIfs: readonly WhatIf[],
 ): Work<WhatIfRuns> {
   const lesson = parseScenario(text, file);
@@ -88,17 +88,20 @@ export function* playingWhatIfs(
     );
   const right = yield* playing(scenario, seed);
   const shared = yield* sharedBy(left.record.events, right.record.events);
-  const history = History.of([...left.record.events.slice(0, shared), ...right.record.events.slice(shared)]);
+  const eventLog = EventLog.of([
+    ...left.record.events.slice(0, shared),
+    ...right.record.events.slice(shared),
+  ]);
   // An earlier one may come to nothing because of a later one.
-  if (hitBy(history, whatIfs.at(-1)!) === undefined)
+  if (hitBy(eventLog, whatIfs.at(-1)!) === undefined)
     throw new Error(`This run has no moment at which ${describeWhatIf(whatIfs.at(-1)!)}.`);
   return {
     scenario,
     seed,
     whatIfs,
     shared,
-    left: { ...left, history: History.of(left.record.events) },
-    right: { ...right, history },
+    left: { ...left, eventLog: EventLog.of(left.record.events) },
+    right: { ...right, eventLog },
   };
 }
 

@@ -13,7 +13,7 @@ import type { WhatIf } from "../../../scenario/schema/what-if.ts";
 import type { Work } from "../../../trace/causes/work.ts";
 import { type Both, compareRuns, type Side } from "../../../trace/compare/comparison.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import { type History, timeOrder } from "../../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import { fieldOf } from "../../../trace/typed.ts";
 import { choose } from "../../story/choose.ts";
 import { withOtherEnds } from "../../story/chosen.ts";
@@ -35,11 +35,11 @@ export const onBoth = <Value>(make: (side: Side) => Value): Both<Value> => ({
 });
 
 /** Without claims about the order of events, which another run may not have, and without what needs a whole slide. */
-function authorsScript({ scenario }: WhatIfRuns, history: History): Script {
-  const run = new Run(scenario, history);
+function authorsScript({ scenario }: WhatIfRuns, eventLog: EventLog): Script {
+  const run = new Run(scenario, eventLog);
   const { keys, lanes, from, hide, also, only, say, colours, clocks } = scenario.picture?.diagram ?? {};
   const labelled = (name: string) => run.labelled(name);
-  const shot = { scenario, history, whole: history, start: run.start, look: [], labelled };
+  const shot = { scenario, eventLog, whole: eventLog, start: run.start, look: [], labelled };
   return scriptOf(withoutAbsent({ keys, lanes, from, hide, also, only, say, colours, clocks }), shot);
 }
 
@@ -57,7 +57,7 @@ export interface Scripts extends Both<Script> {
 }
 
 export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
-  const histories = onBoth((side) => runs[side].history);
+  const histories = onBoth((side) => runs[side].eventLog);
   const { differences } = yield* compareRuns(histories, true);
   const lastShared = histories.left.all[runs.shared - 1]!.id;
   const hits = runs.whatIfs
@@ -77,14 +77,14 @@ export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
   );
   yield 0;
   const scripts = onBoth((side): Script => {
-    const [history, script] = [histories[side], authors[side]];
+    const [eventLog, script] = [histories[side], authors[side]];
     const differing = new Set(
       differences.flatMap((row) => row[side] ?? []).filter(({ id }) => id > lastShared),
     );
     const aimed = side === "right" ? hitEvents : hitEvents.filter(({ id }) => id <= lastShared);
     const isNew = (event: RecordedEvent) =>
-      [event, ...withOtherEnds(history, event)].some((end) => differing.has(end) || aimed.includes(end));
-    const unsaid = [...script.said!.keys()].flatMap((id) => history.event(id) ?? []);
+      [event, ...withOtherEnds(eventLog, event)].some((end) => differing.has(end) || aimed.includes(end));
+    const unsaid = [...script.said!.keys()].flatMap((id) => eventLog.event(id) ?? []);
     const sends = aimed.filter(({ node }) => node !== labLane);
     return {
       ...script,
@@ -93,7 +93,7 @@ export function* scriptsOf(runs: WhatIfRuns): Work<Scripts> {
       lanes: undefined,
       hidden: script.hidden!.filter((event) => !isNew(event)),
       also: [...script.also!, ...unsaid.filter(({ node }) => node !== labLane), ...sends],
-      only: script.only && [...script.only, ...choose(history, { keys }).events.filter(isNew)],
+      only: script.only && [...script.only, ...choose(eventLog, { keys }).events.filter(isNew)],
       accented: sends,
       namesMessages: true,
       said: new Map([
@@ -125,8 +125,8 @@ const drawnIn = ({ marks, arrows }: Story): RecordedEvent[] => [
 ];
 
 /** An early event may be drawn as the cause of a later one. The other run must have it too, or the two would not line up. */
-function withDrawn(script: Script, events: readonly RecordedEvent[], history: History): Script {
-  const ends = new Set(events.flatMap((event) => withOtherEnds(history, event)));
+function withDrawn(script: Script, events: readonly RecordedEvent[], eventLog: EventLog): Script {
+  const ends = new Set(events.flatMap((event) => withOtherEnds(eventLog, event)));
   return {
     ...script,
     also: [...script.also!, ...events],

@@ -5,7 +5,7 @@ import packageJson from "../../../../package.json" with { type: "json" };
 import { asKey, asNodeId } from "../../../../shared/ids.ts";
 import { labKindOf } from "../../../../shared/kinds/labs.ts";
 import { labLane, type TraceEvent } from "../../../../shared/trace/event.ts";
-import { History } from "../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { modelAt } from "../../../../shared/trace/model.ts";
 import { isPresent, isRestated } from "../../../../shared/trace/present.ts";
 import { dottedVersionsAt } from "../../../../shared/kinds/store/trace/copies.ts";
@@ -27,7 +27,7 @@ afterEach(closeLabs);
 afterAll(() => cluster.end());
 
 /** A session with only what the nodes said of their present state, so that no later event can mend it. */
-function historyOf(labs: readonly TestLab[], names: readonly string[]): History {
+function historyOf(labs: readonly TestLab[], names: readonly string[]): EventLog {
   const detail = { name: "", nodes: names, ...labKindOf(labs[0]!.connection.settings).recorded };
   const first = {
     node: labLane,
@@ -44,9 +44,9 @@ function historyOf(labs: readonly TestLab[], names: readonly string[]): History 
     .flatMap((lab) => lab.events)
     .filter((event) => isPresent(event) || isRestated(event))
     .sort((a, b) => a.at - b.at);
-  const history = new History();
-  history.append([first as TraceEvent, ...events].map((event, index) => ({ ...event, id: index + 1 })));
-  return history;
+  const eventLog = new EventLog();
+  eventLog.append([first as TraceEvent, ...events].map((event, index) => ({ ...event, id: index + 1 })));
+  return eventLog;
 }
 
 it("says who it is, and its clock is found", async () => {
@@ -90,16 +90,16 @@ it("tells a late lab its present state, from which the views are right", async (
   }
   expect(labs[0]!.events[0]!.detail!["heldValues"]).toContainEqual(["plain", expect.any(String), "1"]);
   const ids = nodes.map(({ id }) => asNodeId(id));
-  const history = historyOf(labs, ids);
-  const model = modelAt(history, null);
+  const eventLog = historyOf(labs, ids);
+  const model = modelAt(eventLog, null);
   for (const id of ids) expect([...model.beliefs.get(id)!.keys()]).toEqual(ids);
   expect([...model.keys.keys()].toSorted()).toEqual(["both", "plain"]);
   expect(placementIn(model)!.nodes).toEqual(ids);
   expect(model.conflicts.get(asKey("both"))!.holders.toSorted()).toEqual(ids);
-  const held = ledgerOf(history).heldBy(asKey("plain"), ids, Infinity);
+  const held = ledgerOf(eventLog).heldBy(asKey("plain"), ids, Infinity);
   expect(held).toEqual(ids.map(() => expect.stringMatching(/^node-\d:\d+$/)));
-  expect(ledgerOf(history).heldBy(asKey("never written"), ids, Infinity)).toEqual(["", "", ""]);
-  expect(dottedVersionsAt(history, asKey("both"), null).newest).toHaveLength(2);
+  expect(ledgerOf(eventLog).heldBy(asKey("never written"), ids, Infinity)).toEqual(["", "", ""]);
+  expect(dottedVersionsAt(eventLog, asKey("both"), null).newest).toHaveLength(2);
   expect(model.raft.members.map(({ node }) => node).toSorted()).toEqual(ids);
   const leader = model.raft.members.findLast(({ role }) => role === "leader")!;
   expect(leader.newest.map(({ text }) => text)).toContain("put s = 1");

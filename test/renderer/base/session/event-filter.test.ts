@@ -3,7 +3,7 @@ import { everything, matcherOf } from "../../../../shared/trace/matcher.ts";
 import { EventFilter } from "../../../../renderer/base/session/event-filter.ts";
 import { asKey, asNodeId } from "../../../../shared/ids.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
-import { History } from "../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
 
 const event = (id: number, over: Partial<RecordedEvent> = {}): RecordedEvent => ({
   id,
@@ -53,13 +53,13 @@ describe("the filter", () => {
   const opening = { from: 7, first: 1, lanes: {}, lasting: [] };
 
   it("goes on where it stopped when the history grows, and says when more is left", () => {
-    const history = new History();
-    history.append([put, ping, event(3, { key: asKey("user:1") })]);
-    const filter = new EventFilter({ ...everything, key: "user:1" }, history);
+    const eventLog = new EventLog();
+    eventLog.append([put, ping, event(3, { key: asKey("user:1") })]);
+    const filter = new EventFilter({ ...everything, key: "user:1" }, eventLog);
     expect(filter.advance(2)).toBe(true);
     expect(idsIn(filter)).toEqual([1]);
     expect(filter.advance(2)).toBe(false);
-    history.append([event(4), event(5, { key: asKey("user:12") })]);
+    eventLog.append([event(4), event(5, { key: asKey("user:12") })]);
     expect(filter.advance(10)).toBe(false);
     expect(idsIn(filter)).toEqual([1, 3, 5]);
     expect(filter.at(2)?.id).toBe(5);
@@ -67,26 +67,26 @@ describe("the filter", () => {
   });
 
   it("begins with the newest where the past is still read, and finds what is in its pieces", () => {
-    const history = new History(opening);
-    history.append([event(7, { key: asKey("user:1") }), event(8), event(9, { key: asKey("user:1") })]);
-    const filter = new EventFilter({ ...everything, key: "user:1" }, history);
+    const eventLog = new EventLog(opening);
+    eventLog.append([event(7, { key: asKey("user:1") }), event(8), event(9, { key: asKey("user:1") })]);
+    const filter = new EventFilter({ ...everything, key: "user:1" }, eventLog);
     expect(filter.advance(1)).toBe(true);
     expect(idsIn(filter)).toEqual([9]);
-    history.append([event(5, { key: asKey("user:1") }), event(6)]);
-    history.append([event(10, { key: asKey("user:1") })]);
+    eventLog.append([event(5, { key: asKey("user:1") }), event(6)]);
+    eventLog.append([event(10, { key: asKey("user:1") })]);
     filter.advance(10);
-    history.append([put, event(3)]);
+    eventLog.append([put, event(3)]);
     expect(filter.advance(10)).toBe(false);
     expect(idsIn(filter)).toEqual([1, 5, 7, 9, 10]);
     expect([filter.scanned, filter.earlier]).toEqual([8, 3]);
   });
 
   it("starts again when an event came late and moved those behind it", () => {
-    const history = new History();
-    history.append([put, event(9)]);
-    const filter = new EventFilter({ ...everything, key: "user:1" }, history);
+    const eventLog = new EventLog();
+    eventLog.append([put, event(9)]);
+    const filter = new EventFilter({ ...everything, key: "user:1" }, eventLog);
     filter.advance(10);
-    history.append([event(4, { key: asKey("user:1") })]);
+    eventLog.append([event(4, { key: asKey("user:1") })]);
     filter.advance(10);
     expect(idsIn(filter)).toEqual([1, 4]);
   });

@@ -20,7 +20,7 @@ const range = (from: number, to: number) =>
   Array.from({ length: to - from + 1 }, (_, index) => eventOf(from + index));
 const probe = (id: number) => eventOf(id, { op: "membership", type: "send", name: "PING" });
 const first = labStore.getInitialState();
-const idsShown = () => labStore.getState().history.all.map((event) => event.id);
+const idsShown = () => labStore.getState().eventLog.all.map((event) => event.id);
 const spanShown = () => [idsShown()[0], idsShown().at(-1)];
 
 const loops: SessionLoop[] = [];
@@ -136,10 +136,10 @@ describe("the window's tie to the lab", () => {
     fake.push("live", [eventOf(5, { at: 40_000 })]);
     nextSecond();
     expect(behindText(labStore.getState())).toBe("60 s");
-    const { history, skipToNow } = labStore.getState();
+    const { eventLog, skipToNow } = labStore.getState();
     skipToNow();
     await loop.settled();
-    expect(labStore.getState().history).not.toBe(history);
+    expect(labStore.getState().eventLog).not.toBe(eventLog);
     expect(idsShown()).toEqual([1, 2, 3, 4, 5]);
   });
 
@@ -166,8 +166,8 @@ describe("the window's tie to the lab", () => {
     const { fake, loop } = await start();
     fake.record("old", range(1, 7));
     const seenWhenDone: number[] = [];
-    const stop = labStore.subscribe(({ loading, history }) => {
-      if (loading === null && history.size !== 3) seenWhenDone.push(history.size);
+    const stop = labStore.subscribe(({ loading, eventLog }) => {
+      if (loading === null && eventLog.size !== 3) seenWhenDone.push(eventLog.size);
     });
     labStore.getState().openRecorded(sessionOf("old", { recording: false }));
     await loop.settled();
@@ -248,7 +248,7 @@ describe("the window's tie to the lab", () => {
         fake.push("live", events);
         await loop.settled();
       }
-      await expect.poll(() => labStore.getState().history.isPart).toBe(true);
+      await expect.poll(() => labStore.getState().eventLog.isPart).toBe(true);
       await expect.poll(() => currentOutline().rows, { timeout: 10_000 }).toHaveLength(12);
     });
 
@@ -259,12 +259,12 @@ describe("the window's tie to the lab", () => {
       await expect.poll(() => labStore.getState().cursor).toBe(1_010);
       await loop.settled();
       expect(spanShown()[0]).toBe(1);
-      expect(labStore.getState().history.holds(1_010)).toBe(true);
-      expect(labStore.getState().history.last).toBe(1_130);
+      expect(labStore.getState().eventLog.holds(1_010)).toBe(true);
+      expect(labStore.getState().eventLog.last).toBe(1_130);
       fake.push("live", range(131, 131));
       await loop.settled();
       expect(idsShown()).not.toContain(131);
-      expect(labStore.getState().history.last).toBe(1_131);
+      expect(labStore.getState().eventLog.last).toBe(1_131);
       follow(true);
       expect(idsShown()).toContain(131);
       expect(labStore.getState()).toMatchObject({ cursor: null, following: true });
@@ -324,13 +324,13 @@ describe("the window's tie to the lab", () => {
 
     it("reads what a resting view shows, unless it is more than the page can hold", async () => {
       await startLong();
-      const { follow, lookAt, history } = labStore.getState();
+      const { follow, lookAt, eventLog } = labStore.getState();
       follow(false);
       lookAt(1_000, 1_125);
       await new Promise((resolve) => setTimeout(resolve, 20));
-      expect(labStore.getState().history).toBe(history);
+      expect(labStore.getState().eventLog).toBe(eventLog);
       lookAt(1_004, 1_012);
-      await expect.poll(() => labStore.getState().history.holds(1_008)).toBe(true);
+      await expect.poll(() => labStore.getState().eventLog.holds(1_008)).toBe(true);
       expect(labStore.getState().cursor).toBe(1_008);
     });
 
@@ -348,12 +348,12 @@ describe("the window's tie to the lab", () => {
       await loop.settled();
       expect(spanShown()[0]).toBe(1);
       expect(spanShown()[1]).toBeLessThan(200);
-      expect(labStore.getState().history.last).toBe(1_300);
+      expect(labStore.getState().eventLog.last).toBe(1_300);
       labStore.getState().setCursor(null);
       await expect.poll(() => labStore.getState().cursor).toBe(1_300);
       await loop.settled();
       expect(spanShown()[1]).toBe(300);
-      expect(labStore.getState().history.wholeTo).toBeNull();
+      expect(labStore.getState().eventLog.wholeTo).toBeNull();
       labStore.getState().backToLive();
       expect(idsShown()).toEqual([1, 2, 3]);
       expect(labStore.getState()).toMatchObject({ cursor: null, following: true });
@@ -368,7 +368,7 @@ describe("the window's tie to the lab", () => {
       }
       await expect.poll(() => idsShown().at(-1)).toBeLessThan(140);
       expect(labStore.getState().cursor).toBe(1_005);
-      expect(labStore.getState().history.holds(1_005)).toBe(true);
+      expect(labStore.getState().eventLog.holds(1_005)).toBe(true);
     });
   });
 });

@@ -4,9 +4,9 @@ import { describeAlarm, rolesAt } from "../../../../renderer/kinds/system/map.ts
 import { modelAt } from "../../../../shared/trace/model.ts";
 import { SystemRun } from "../../../shared/pictures/story/system-run.ts";
 
-function captionOf({ history }: SystemRun): string | null {
-  const nodes = factsOf(modelAt(history, null), [], new Map());
-  const marksOf = rolesAt({ history, at: history.last, upTo: null, held: new Map() });
+function captionOf({ eventLog }: SystemRun): string | null {
+  const nodes = factsOf(modelAt(eventLog, null), [], new Map());
+  const marksOf = rolesAt({ eventLog, at: eventLog.last, upTo: null, held: new Map() });
   return describeAlarm(nodes.map((node) => ({ ...node, ...marksOf(node) })));
 }
 

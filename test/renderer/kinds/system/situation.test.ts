@@ -2,8 +2,8 @@ import { expect, it } from "vitest";
 import { roleSentence, situationOf } from "../../../../renderer/kinds/system/situation.ts";
 import { SystemRun } from "../../../shared/pictures/story/system-run.ts";
 
-function said({ history }: SystemRun): (string | null)[] {
-  const { headline, sentences } = situationOf(history, history.last);
+function said({ eventLog }: SystemRun): (string | null)[] {
+  const { headline, sentences } = situationOf(eventLog, eventLog.last);
   return [headline, ...sentences];
 }
 
@@ -28,7 +28,7 @@ it("tells a failover from the cut to the heal", () => {
     "B became leader 3 s later.",
     "The last write succeeded at B, and failed at A.",
   ]);
-  expect(roleSentence(run.history, "A", run.history.last)).toBe("Its role has been “no leader” for 1 s.");
+  expect(roleSentence(run.eventLog, "A", run.eventLog.last)).toBe("Its role has been “no leader” for 1 s.");
 
   run.heal();
   run.role("B", null);

@@ -7,7 +7,7 @@ import type { AxisKind, TimelineFilter } from "../../../../renderer/timeline/typ
 import { asKey, asNodeId } from "../../../../shared/ids.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
 import { labLane, operations, type RecordedEvent } from "../../../../shared/trace/event.ts";
-import { History } from "../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { Keyframes } from "../../../../shared/trace/keyframes.ts";
 import { TraceBuilder } from "../../../shared/trace/events.ts";
 import { noise, story } from "../synthetic.ts";
@@ -19,11 +19,11 @@ function tracksOf(
   axis: AxisKind = 1,
   filter: TimelineFilter = { membership: true },
 ) {
-  const history = new History();
-  history.append(events);
-  const tracks = new Tracks(history, new Causality(history));
+  const eventLog = new EventLog();
+  eventLog.append(events);
+  const tracks = new Tracks(eventLog, new Causality(eventLog));
   tracks.sync(filter, axis);
-  return { history, tracks };
+  return { eventLog, tracks };
 }
 
 const stepsIn = (track: Track) => track.events.map((_event, index) => track.stepsOf(index));
@@ -68,13 +68,13 @@ describe("tracks", () => {
     const events = story();
     const late = events.splice(60, 5).map((event, index) => ({ ...event, id: 90_000 + index }));
     for (const axis of [1, 2, 3] as const) {
-      const history = new History();
-      const tracks = new Tracks(history, new Causality(history));
+      const eventLog = new EventLog();
+      const tracks = new Tracks(eventLog, new Causality(eventLog));
       for (let from = 0; from < events.length; from += 29) {
-        history.append(events.slice(from, from + 29));
+        eventLog.append(events.slice(from, from + 29));
         tracks.sync({ membership: false }, axis);
       }
-      history.append(late);
+      eventLog.append(late);
       tracks.sync({ membership: false }, axis);
       const whole = tracksOf([...events, ...late], axis, { membership: false }).tracks;
       for (const track of whole.all()) {
@@ -93,19 +93,19 @@ describe("tracks", () => {
         keyframes.take(events.slice(0, 200));
         const { start, events: present } = keyframes.newest();
         const { opening, keyframe } = start;
-        const history = new History(opening);
-        history.append(present, keyframe);
-        const tracks = new Tracks(history, new Causality(history));
+        const eventLog = new EventLog(opening);
+        eventLog.append(present, keyframe);
+        const tracks = new Tracks(eventLog, new Causality(eventLog));
         tracks.sync({ membership }, axis);
         const [seen] = tracks.of(asNodeId("node-1"))!.events;
         const place = tracks.xOf(seen!);
         for (let before = keyframe.from - 1; before > 0; before -= 37) {
-          history.append(events.slice(Math.max(0, before - 37), before));
-          history.append(events.slice(history.all.at(-1)!.id, history.all.at(-1)!.id + 11));
+          eventLog.append(events.slice(Math.max(0, before - 37), before));
+          eventLog.append(events.slice(eventLog.all.at(-1)!.id, eventLog.all.at(-1)!.id + 11));
           tracks.sync({ membership }, axis);
           if (axis !== 3) expect(tracks.xOf(seen!)).toBe(place);
         }
-        history.append(events.slice(history.all.at(-1)!.id));
+        eventLog.append(events.slice(eventLog.all.at(-1)!.id));
         tracks.sync({ membership }, axis);
         const whole = tracksOf(events, axis, { membership }).tracks;
         for (const track of whole.all()) {
@@ -123,13 +123,13 @@ describe("tracks", () => {
   });
 
   it("lay causes left of their effects on axis 3, without holes for what is hidden", () => {
-    const { history, tracks } = tracksOf(story(), 3, { membership: false });
+    const { eventLog, tracks } = tracksOf(story(), 3, { membership: false });
     const used = new Set<number>();
     for (const track of tracks.all()) {
       for (const [index, event] of track.events.entries()) {
         used.add(track.xs[index]!);
         if (index > 0) expect(track.xs[index]!).toBeGreaterThan(track.xs[index - 1]!);
-        const send = event.type === "receive" ? history.send(event.message!) : undefined;
+        const send = event.type === "receive" ? eventLog.send(event.message!) : undefined;
         if (send !== undefined) expect(tracks.xOf(event)).toBeGreaterThan(tracks.xOf(send));
       }
     }
@@ -220,10 +220,10 @@ describe("level of detail", () => {
   });
 
   it("draws nothing after the moment at which a scenario stands, neither in the lanes nor in the overview", () => {
-    const { history, tracks } = tracksOf(noise(500, 20));
-    const middle = (history.first + history.last) / 2;
-    const whole = { from: history.first - 1, to: history.last + 1 };
-    const past = history.all.filter((event) => event.node !== labLane && event.at <= middle);
+    const { eventLog, tracks } = tracksOf(noise(500, 20));
+    const middle = (eventLog.first + eventLog.last) / 2;
+    const whole = { from: eventLog.first - 1, to: eventLog.last + 1 };
+    const past = eventLog.all.filter((event) => event.node !== labLane && event.at <= middle);
     const drawn = () => {
       const marks = [...tracks.all()].flatMap((track) =>
         lodOf(track, whole, 600, 10).clusters.flatMap(({ start, end }) => track.events.slice(start, end)),

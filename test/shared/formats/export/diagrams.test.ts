@@ -54,7 +54,7 @@ describe.each([...diagramFormats, "shiviz"] as const)("%s", (format) => {
   });
 
   it("has the same words for a part that was exported and imported again", () => {
-    const { all } = sample("write-then-read.yaml").history;
+    const { all } = sample("write-then-read.yaml").eventLog;
     expect(lettersIn(sessionOf(all.filter(({ key }) => key === "k")))).toContain(
       unspaced("write k = red: ok"),
     );
@@ -214,7 +214,7 @@ describe("a figure in TikZ", () => {
     ["a lesson", lunch],
     ["long keys", oddKeys],
   ])("has no label on a sign or on another label, with %s", (_, session) => {
-    const { messages, flaws } = readDiagram(tikzPages(exported("tikz", session)), session.history.lanes);
+    const { messages, flaws } = readDiagram(tikzPages(exported("tikz", session)), session.eventLog.lanes);
     expect(messages.length).toBeGreaterThan(3);
     expect(flaws).toEqual([]);
   });

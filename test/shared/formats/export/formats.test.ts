@@ -5,7 +5,7 @@ import { SessionHistory } from "../../../../shared/checks/session-history.ts";
 import { writers } from "../../../../shared/formats/export/writers.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
-import { History } from "../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { storm } from "../../simulation/storm.ts";
 import { recorded, TraceBuilder } from "../../trace/events.ts";
 import { Message } from "./protobuf.ts";
@@ -13,14 +13,14 @@ import { lettersOf } from "./reader.ts";
 import { exported as diagramOf } from "./sessions.ts";
 
 const lab = storm({ seed: 7, nodes: 4, stormMs: 1_500, buggify: false });
-const history = new History();
-history.append(lab.events.map((event, index) => ({ ...event, id: index + 1 })));
-const causality = new Causality(history);
+const eventLog = new EventLog();
+eventLog.append(lab.events.map((event, index) => ({ ...event, id: index + 1 })));
+const causality = new Causality(eventLog);
 const isData = ({ op }: RecordedEvent) => op !== "membership";
 
 const factsOf = (all: ReturnType<HistoryReader["end"]>) => all.map(({ f, outcome }) => ({ f, outcome }));
 
-function exported(format: keyof typeof writers, isWanted = isData, from = { history, causality }): string {
+function exported(format: keyof typeof writers, isWanted = isData, from = { eventLog, causality }): string {
   return [...writers[format]({ name: "a storm", ...from, isWanted, warn: () => undefined })].join("");
 }
 
@@ -31,7 +31,7 @@ it("gives ShiViz the true order, with clocks that count every host's events from
       clock: JSON.parse(groups!["clock"]!) as Record<string, number>,
     }),
   );
-  const wanted = history.all.filter((event) => isData(event) && event.type !== "lost");
+  const wanted = eventLog.all.filter((event) => isData(event) && event.type !== "lost");
   expect(found.length).toBe(wanted.length);
   expect(found.length).toBeGreaterThan(500);
   const counts = new Map<string, number>();
@@ -52,14 +52,14 @@ it("writes JSON Lines that hold every event as it was recorded", () => {
   const lines = exported("jsonl", () => true)
     .trimEnd()
     .split("\n");
-  expect(lines.map((line) => JSON.parse(line) as unknown)).toMatchObject(history.all);
+  expect(lines.map((line) => JSON.parse(line) as unknown)).toMatchObject(eventLog.all);
 });
 
 it("writes a Jepsen history with the operations that the clients saw", () => {
   const reader = new HistoryReader("history.edn");
   reader.push(exported("edn"));
   const session = new SessionHistory("session");
-  for (const event of history.all) session.add(event);
+  for (const event of eventLog.all) session.add(event);
   const operations = session.finish(false);
   expect(operations.length).toBeGreaterThan(20);
   expect(factsOf(reader.end())).toEqual(factsOf(operations));
@@ -84,8 +84,8 @@ describe("Chrome's trace format", () => {
     }
     const places = new Set(slices.map(({ tid, ts }) => `${tid} ${ts}`));
     const arrows = entries.filter(({ ph }) => ph === "s" || ph === "f");
-    const received = history.all.filter(
-      (event) => isData(event) && event.type === "receive" && history.send(event.message!) !== undefined,
+    const received = eventLog.all.filter(
+      (event) => isData(event) && event.type === "receive" && eventLog.send(event.message!) !== undefined,
     );
     expect(arrows.length).toBe(2 * received.length);
     expect(received.length).toBeGreaterThan(100);
@@ -102,9 +102,9 @@ describe("text that users wrote", () => {
   builder.local("A", "request", { op: "put", key: nasty as never, request: "r" as never });
   builder.send("A", "B", "m1", { op: "put", key: nasty as never });
   builder.receive("B", "m1", { key: nasty as never });
-  const made = new History();
+  const made = new EventLog();
   made.append(builder.events);
-  const small = { history: made, causality: new Causality(made) };
+  const small = { eventLog: made, causality: new Causality(made) };
 
   it("is never a formula in a spreadsheet", () => {
     const text = exported("csv", () => true, small);
@@ -163,7 +163,7 @@ describe("the faults in force", () => {
 });
 
 it("gives Perfetto one flow for each message that arrived, forwards in time, and slices that do not overlap", () => {
-  const pieces = writers.perfetto({ name: "", history, causality, isWanted: isData, warn: () => undefined });
+  const pieces = writers.perfetto({ name: "", eventLog, causality, isWanted: isData, warn: () => undefined });
   const [tracks, open, flows] = [new Set<number>(), new Set<number>(), new Map<string, number>()];
   let arrived = 0;
   for (const packet of new Message(Buffer.concat([...pieces])).messages(1)) {
@@ -180,8 +180,8 @@ it("gives Perfetto one flow for each message that arrived, forwards in time, and
       }
     }
   }
-  const received = history.all.filter(
-    (event) => isData(event) && event.type === "receive" && history.send(event.message!),
+  const received = eventLog.all.filter(
+    (event) => isData(event) && event.type === "receive" && eventLog.send(event.message!),
   );
   expect([arrived, flows.size]).toEqual([received.length, 0]);
 });
@@ -202,7 +202,7 @@ it("gives OpenTelemetry every direct cause as a parent in the same trace, or as 
       .map((span) => [Number.parseInt(span.spanId, 16), span]),
   );
   const links = (from: Span, to: Span) => from.links.some(({ spanId }) => spanId === to.spanId);
-  expect(spans.size).toBe(history.size);
+  expect(spans.size).toBe(eventLog.size);
   for (const [id, span] of spans) {
     expect(span.traceId + span.spanId).toMatch(/^[0-9a-f]{48}$/);
     for (const cause of causality.causes(id).map((other) => spans.get(other)!))

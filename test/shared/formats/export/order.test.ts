@@ -66,11 +66,11 @@ it("has the order of a storm, and of its parts", async () => {
     fc.asyncProperty(fc.noShrink(fc.nat(1_000_000)), async (seed) => {
       const session = sessionOf(storm({ seed, nodes: 4, stormMs: 800, buggify: false }).events);
       expectTrueOrder(session, 20);
-      const middle = session.history.all.filter(({ name }) => name === "request")[7]!;
+      const middle = session.eventLog.all.filter(({ name }) => name === "request")[7]!;
       for (const part of [
         { key: middle.key! },
         { node: middle.node },
-        { from: middle.at - session.history.first + 1 },
+        { from: middle.at - session.eventLog.first + 1 },
       ])
         expectTrueOrder(await partOf(session, part));
     }),
@@ -94,7 +94,7 @@ const plainLogs = importedSamples.filter((name) => !name.endsWith(".json") && !n
 
 it.each(plainLogs)("has the order of %s in TikZ", (name) => {
   const session = sample(name);
-  const reading = readDiagram(tikzPages(exported("tikz", session)), session.history.lanes);
+  const reading = readDiagram(tikzPages(exported("tikz", session)), session.eventLog.lanes);
   expect(wrongOrders({ ...session, title: name }, reading, session.causality)).toEqual([]);
 });
 

@@ -9,7 +9,7 @@ import { storyOfPart } from "../../../../shared/pictures/part/story.ts";
 import { describeInStory } from "../../../../shared/formats/export/labels.ts";
 import { isForeign, stepOf } from "../../../../shared/pictures/story/steps.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
-import { programOrder } from "../../../../shared/trace/history.ts";
+import { programOrder } from "../../../../shared/trace/event-log.ts";
 import { isReply, isRequest } from "../../../../shared/trace/requests.ts";
 import { read, type Reading, type Spot, unspaced } from "./reader.ts";
 import { type SequenceFormat, exported, type Session } from "./sessions.ts";
@@ -42,7 +42,7 @@ export function compared(
 const nameOf = ({ id, node, type, name }: RecordedEvent): string => `${id} (${node} ${type} ${name})`;
 
 function eventsIn({ lanes, arrows, notes }: Reading, session: Session, wrong: string[]): Found[] {
-  const { history } = session;
+  const { eventLog } = session;
   const { story } = storyOfPart(session, { eventsMax: 12_000 });
   const isCut = notes.some(({ words }) => unspaced(words).includes("iscuthere"));
   const found: Found[] = [];
@@ -57,13 +57,13 @@ function eventsIn({ lanes, arrows, notes }: Reading, session: Session, wrong: st
     if (isCut ? arriving.length > receives.length : arriving.length !== receives.length)
       wrong.push(`${arriving.length} arrows reach ${lane}, which receives ${receives.length} messages`);
     for (const [index, event] of receives.slice(0, arriving.length).entries()) {
-      const tail = { ...arriving[index]!.tail, event: history.send(event.message!)! };
+      const tail = { ...arriving[index]!.tail, event: eventLog.send(event.message!)! };
       if (tail.lane !== laneOf(tail.event.node)) wrong.push(`${nameOf(event)} comes from ${tail.lane}`);
       found.push(tail, { ...arriving[index]!.head!, event, tail });
     }
     if (isCut) continue;
     const sends = story.stubs
-      .flatMap(({ events }) => events.map(({ message }) => history.send(message!)!))
+      .flatMap(({ events }) => events.map(({ message }) => eventLog.send(message!)!))
       .filter(isOwn)
       .sort(programOrder);
     const tails = arrows
@@ -75,10 +75,10 @@ function eventsIn({ lanes, arrows, notes }: Reading, session: Session, wrong: st
   }
   const locals = story.marks.flatMap(({ events }) => events.filter(({ type }) => type === "local"));
   const wordsOf = (event: RecordedEvent) =>
-    isForeign(history) || /^e\d+$/.test(event.name)
+    isForeign(eventLog) || /^e\d+$/.test(event.name)
       ? event.name
       : isRequest(event) || isReply(event)
-        ? describeInStory(history, event)!
+        ? describeInStory(eventLog, event)!
         : "";
   const shown = notes.map((note) => ({
     ...note,
@@ -93,9 +93,9 @@ function eventsIn({ lanes, arrows, notes }: Reading, session: Session, wrong: st
 }
 
 /** It is enough to compare each event with those from which one piece of a lane or one arrow leads to it. */
-function falseOrders(found: readonly Found[], { history, causality }: Session): string[] {
+function falseOrders(found: readonly Found[], { eventLog, causality }: Session): string[] {
   const isTrue = (a: Found, b: Found) => {
-    const [first, last] = [stepOf(history, a.event)[0]!, stepOf(history, b.event).at(-1)!];
+    const [first, last] = [stepOf(eventLog, a.event)[0]!, stepOf(eventLog, b.event).at(-1)!];
     return ["same", "before"].includes(causality.relation(first.id, last.id));
   };
   const ways = [...Map.groupBy(found, ({ lane }) => lane).values()].flatMap((own) =>
@@ -123,14 +123,14 @@ function falseOrders(found: readonly Found[], { history, causality }: Session): 
 }
 
 /** A killed node does nothing below that note, until it starts again. */
-function falseKills({ notes }: Reading, found: readonly Found[], { history }: Session): string[] {
+function falseKills({ notes }: Reading, found: readonly Found[], { eventLog }: Session): string[] {
   return [...Map.groupBy(found, ({ lane }) => lane)].flatMap(([lane, own]) => {
     const kills = notes.filter(({ words }) => words.split("\n").includes(`${lane} killed`));
     return kills.flatMap(({ y }) => {
       const [above, below] = [own.filter((each) => each.y < y), own.filter((each) => each.y > y)];
       const life = Math.max(...above.map(({ event }) => event.life));
       const late = below.find(({ event }) => event.life <= life);
-      return late === undefined || isForeign(history)
+      return late === undefined || isForeign(eventLog)
         ? []
         : `${nameOf(late.event)} stands below “${lane} killed”`;
     });

@@ -32,7 +32,7 @@ it("OpenTelemetry: the span of a request that failed has the error and its reaso
     { code: 2, message: "timed out" },
   ]);
   expect(failed).toHaveLength(
-    oddKeys.history.all.filter(({ name, detail }) => name === "reply" && !detail!["ok"]).length,
+    oddKeys.eventLog.all.filter(({ name, detail }) => name === "reply" && !detail!["ok"]).length,
   );
 });
 
@@ -42,7 +42,7 @@ it("OpenTelemetry: a failure of an imported trace stays one", () => {
 });
 
 it("Chrome: no part has the end of a request without its beginning", () => {
-  for (const { id: from } of oddKeys.history.all.filter(({ name }) => name === "reply")) {
+  for (const { id: from } of oddKeys.eventLog.all.filter(({ name }) => name === "reply")) {
     const open = new Set<string>();
     for (const { ph, id, name } of entriesOf({ ...oddKeys, isWanted: (event) => event.id >= from })) {
       if (ph === "b") open.add(id + name);
@@ -53,7 +53,7 @@ it("Chrome: no part has the end of a request without its beginning", () => {
 
 it("Chrome: a transaction is a request too", () => {
   const session = lesson("33-consistent-cut");
-  const asked = session.history.all.filter(({ name }) => name === "request" || name === "raft-request");
+  const asked = session.eventLog.all.filter(({ name }) => name === "request" || name === "raft-request");
   expect(asked.some(({ name }) => name === "raft-request")).toBe(true);
   expect(entriesOf(session).filter(({ ph }) => ph === "b")).toHaveLength(asked.length);
 });

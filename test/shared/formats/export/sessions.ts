@@ -60,7 +60,7 @@ export function sample(name: string): Session {
 }
 
 export async function partOf(session: Session, part: SessionPart): Promise<Session> {
-  const { all } = session.history;
+  const { all } = session.eventLog;
   const pages = { last: all.length, page: (after: number, limit: number) => all.slice(after, after + limit) };
   return { ...session, ...(await choosePart(pages, part, true, async () => {})) };
 }

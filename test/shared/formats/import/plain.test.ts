@@ -176,9 +176,9 @@ describe("a log with times and request ids", () => {
     ["newest first", logOf(simple, entries.toReversed()), 0],
     ["of changing processes", logOf((e) => `${simple(e)} pid=${e.second}`), 0],
   ])("proves no order but that of one process in its file: %s", (_, text, facts) => {
-    const { history, causality } = recorded(read(text).events);
-    const inquiry = new Inquiry(history, causality);
-    const lines = history.all.filter(({ name }) => name !== "message");
+    const { eventLog, causality } = recorded(read(text).events);
+    const inquiry = new Inquiry(eventLog, causality);
+    const lines = eventLog.all.filter(({ name }) => name !== "message");
     const pairs = lines.flatMap((a, index) => lines.slice(index + 1).map((b) => [a, b] as const));
     const proven = pairs.filter(([a, b]) => explainPath(inquiry, a, b).answer.startsWith("Yes"));
     expect(proven.map(([a, b]) => a.node === b.node)).toEqual(Array.from({ length: facts }, () => true));

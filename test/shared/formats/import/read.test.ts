@@ -28,9 +28,9 @@ const read = (text: string, syntax?: LogSyntax) => readAll([text], syntax)[0]!;
 const entryOf = ({ detail, name }: Execution["events"][number]) => (detail?.["for"] ?? name) as string;
 
 function arrowsOf({ events }: Execution): string[] {
-  const { history } = recorded(events);
-  const receives = history.all.filter((event) => event.type === "receive" && carriesDataIn(history)(event));
-  return receives.map((event) => `${entryOf(history.send(event.message!)!)} > ${entryOf(event)}`).sort();
+  const { eventLog } = recorded(events);
+  const receives = eventLog.all.filter((event) => event.type === "receive" && carriesDataIn(eventLog)(event));
+  return receives.map((event) => `${entryOf(eventLog.send(event.message!)!)} > ${entryOf(event)}`).sort();
 }
 
 describe("a log with vector clocks", () => {
@@ -42,7 +42,7 @@ describe("a log with vector clocks", () => {
       "Prepare and vote yes > Decide to commit",
       "Vote yes > Decide to commit",
     ]);
-    expect(bands(recorded(read(log).events).history), "the word stop ends no process").toEqual([]);
+    expect(bands(recorded(read(log).events).eventLog), "the word stop ends no process").toEqual([]);
   });
 
   it("keeps exactly the order of the clocks, whatever the order of the lines", () => {
@@ -62,10 +62,10 @@ describe("a log with vector clocks", () => {
           latest.set(host, (clocks[index] = tick(known, asNodeId(host))));
           return `${line}\n${host} ${JSON.stringify(clocks[index])}\n`;
         });
-        const { history, causality } = recorded(read(written.sort().join("")).events);
-        const stamped = history.all.filter(({ clock }) => clock !== null);
+        const { eventLog, causality } = recorded(read(written.sort().join("")).events);
+        const stamped = eventLog.all.filter(({ clock }) => clock !== null);
         expect(stamped).toHaveLength(steps.length);
-        expect(history.all.filter(({ id }) => causality.mismatch(id) !== null)).toEqual([]);
+        expect(eventLog.all.filter(({ id }) => causality.mismatch(id) !== null)).toEqual([]);
         return stamped.every((a) =>
           stamped.every(
             (b) => a === b || (causality.relation(a.id, b.id) === "before") === descends(b.clock!, a.clock!),
@@ -100,7 +100,7 @@ describe("a log with vector clocks", () => {
   it("makes a node of its own of every host, whatever its name", () => {
     const hosts = ["<b>x</b>", "b-x-b", "__proto__", "constructor", "lab", "東京", "大阪"];
     const { events } = read(hosts.map((host) => `${host} {"${host}":1}\nHello\n`).join(""));
-    expect(recorded(events).history.lanes).toHaveLength(hosts.length);
+    expect(recorded(events).eventLog.lanes).toHaveLength(hosts.length);
     expect(events.map(({ node, detail }) => detail?.["host"] ?? node)).toEqual(hosts);
   });
 });

@@ -22,10 +22,10 @@ export interface Told {
 }
 
 export function tell(events: Events): Told[] {
-  const { history, causality } = recorded(events);
-  const inquiry = new Inquiry(history, causality);
+  const { eventLog, causality } = recorded(events);
+  const inquiry = new Inquiry(eventLog, causality);
   const failures = failuresIn(events);
-  return outlineOf(history)
+  return outlineOf(eventLog)
     .rows.flatMap((row) => [row, ...(row.rows ?? []).filter(({ status }) => status !== "ok")])
     .map((row) => {
       const explanation = explainRow(inquiry, row);

@@ -1,5 +1,5 @@
 import { beforeAll, expect, it } from "vitest";
-import { History } from "../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import type { OutlineRow, RowKind } from "../../../../shared/trace/outline/types.ts";
 import { improvise, type Session } from "../session.ts";
@@ -39,7 +39,7 @@ it.each<[string, RowKind, (row: OutlineRow) => OutlineRow[]]>([
   ["wrong span", "fault", (row) => [{ ...row, at: 1 }]],
 ])("finds “%s”", (rule, kind, falsify) => {
   const isFound = sessions.some((session) => {
-    const outline = outlineOf(History.of(session.events));
+    const outline = outlineOf(EventLog.of(session.events));
     const rows = outline.rows.flatMap((row) => (row.kind === kind ? falsify(row) : row));
     return problemsOf(session, { ...outline, rows }).some((text) => text.startsWith(`${rule}:`));
   });

@@ -1,5 +1,5 @@
 /** Every request, fault and loss is in the outline, none is invented, and the counts add up. */
-import { History } from "../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import type { Outline, OutlineRow } from "../../../../shared/trace/outline/types.ts";
 import type { Check } from "../checks.ts";
@@ -65,4 +65,4 @@ export function problemsOf(session: Session, outline: Outline): string[] {
   ];
 }
 
-export const check: Check = (session) => problemsOf(session, outlineOf(History.of(session.events)));
+export const check: Check = (session) => problemsOf(session, outlineOf(EventLog.of(session.events)));

@@ -5,10 +5,10 @@ import { exported, sessionOf } from "../../formats/export/sessions.ts";
 import { lessonOf } from "../../pictures/slides/decks.ts";
 import { storyOfKeys } from "../../pictures/story/draw-story.ts";
 
-const { history, record } = lessonOf(readFileSync(new URL("class.yaml", import.meta.url), "utf8"));
+const { eventLog, record } = lessonOf(readFileSync(new URL("class.yaml", import.meta.url), "utf8"));
 
 describe("the story", () => {
-  const cart = storyOfKeys(history, ["cart"], { isStrong: false });
+  const cart = storyOfKeys(eventLog, ["cart"], { isStrong: false });
 
   it("tells how the only copy of an acknowledged write was lost", () => {
     expect(cart.bars[1]).toMatchObject({ text: "write milk: ok", quorum: "1 of 3 copies" });
@@ -24,7 +24,7 @@ describe("the story", () => {
   });
 
   it("keeps a strong key apart from the eventual key of its name", () => {
-    const [strong, eventual] = [true, false].map((isStrong) => storyOfKeys(history, ["lock"], { isStrong }));
+    const [strong, eventual] = [true, false].map((isStrong) => storyOfKeys(eventLog, ["lock"], { isStrong }));
     expect(strong!.bars.map(({ quorum }) => quorum)).toEqual(["committed", "committed"]);
     expect(strong!.bands).not.toEqual([]);
     expect(eventual).toMatchObject({ bars: [{ text: "eventual read: nothing" }], bands: [] });

@@ -30,7 +30,7 @@ import { focusAt } from "../../../../shared/kinds/store/trace/divergence/focus.t
 import { ringNodes } from "../../../../shared/kinds/store/trace/owners.ts";
 import { groupsOf } from "../../../../shared/kinds/store/trace/raft/groups.ts";
 import { markedEntries, marksIn } from "../../../../shared/kinds/store/trace/raft/marked.ts";
-import type { History } from "../../../../shared/trace/history.ts";
+import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { modelAt, type SessionModel } from "../../../../shared/trace/model.ts";
 import type { Subject } from "../../../../shared/trace/subject.ts";
 import type { Drawing, Holding, Seen } from "./types.ts";
@@ -43,29 +43,29 @@ const textsOf = (values: readonly { readonly text: string }[]) => values.map(({ 
 const withoutNothing = (texts: readonly string[]) => texts.filter((text) => text !== "nothing");
 
 interface Moment {
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly model: SessionModel;
   readonly at: number;
   readonly shown: ShownKey | null;
 }
 
-export function see(history: History, subject: Subject, at: number): Seen {
+export function see(eventLog: EventLog, subject: Subject, at: number): Seen {
   const { key, isStrong } = subject;
-  const model = modelAt(history, at);
-  const shown = key === null ? null : shownKey(history, model, at, { key, isStrong });
-  const moment = { history, model, at, shown };
+  const model = modelAt(eventLog, at);
+  const shown = key === null ? null : shownKey(eventLog, model, at, { key, isStrong });
+  const moment = { eventLog, model, at, shown };
   const keys = shown === null ? [] : [shown];
-  const nodes = factsOf(model, keys, faultsInForce(history.lab, at));
+  const nodes = factsOf(model, keys, faultsInForce(eventLog.lab, at));
   const ring = seeRing(moment);
   const diff = shown?.isStrong === true ? null : seeDiff(moment);
   const [group] = groupsOf(model);
-  const marked = markedEntries(history, subject, at);
+  const marked = markedEntries(eventLog, subject, at);
   const columns = columnsOf(
     group?.members ?? [],
     9,
     marked.map(({ index }) => index),
   );
-  const inspected = shown === null ? [] : keyState(history, shown).holdings;
+  const inspected = shown === null ? [] : keyState(eventLog, shown).holdings;
   return {
     keys: { ...(ring && { ring: ring.key }), ...(diff && { "Merkle diff": diff.key }) },
     owners: {
@@ -151,13 +151,13 @@ function drawMaps(model: SessionModel, nodes: readonly NodeFacts[], keys: readon
   });
 }
 
-function seeRing({ history, model, shown }: Moment) {
+function seeRing({ eventLog, model, shown }: Moment) {
   const cluster = model.replication!;
   const ring = Ring.of(ringNodes(model), cluster.virtualNodes);
   if (ring.nodes.length === 0) return null;
   const keys = storedKeys(model);
   const positions = positionsOf(keys);
-  const change = changeAt(history.lab, model, 15_000);
+  const change = changeAt(eventLog.lab, model, 15_000);
   const topic = (shown
     ? keyTopic(shown, ring, cluster, keys)
     : change && changeTopic(change, ring, positions, cluster.n)) ?? { kind: "nodes" };
@@ -192,8 +192,8 @@ function seeRing({ history, model, shown }: Moment) {
   };
 }
 
-function seeDiff({ history, model, at, shown }: Moment) {
-  const focus = focusAt(history, model, at, {
+function seeDiff({ eventLog, model, at, shown }: Moment) {
+  const focus = focusAt(eventLog, model, at, {
     key: shown?.key ?? null,
     pair: null,
     exchange: null,
@@ -201,12 +201,12 @@ function seeDiff({ history, model, at, shown }: Moment) {
   });
   if (focus === null) return null;
   const { exchange, key } = focus;
-  const descent = exchange && descentOf(focus, exchange, exchange.messages.length, history);
-  const scene = descent?.sceneAt(descent.stages) ?? sceneOf(focus, { history, model, canAct: false });
+  const descent = exchange && descentOf(focus, exchange, exchange.messages.length, eventLog);
+  const scene = descent?.sceneAt(descent.stages) ?? sceneOf(focus, { eventLog, model, canAct: false });
   const compared =
     key === null
       ? null
-      : comparedIn(history, focus, key, dottedCopiesAt(history, key, focus.at), shown!.copies);
+      : comparedIn(eventLog, focus, key, dottedCopiesAt(eventLog, key, focus.at), shown!.copies);
   const isBefore = scene.values === "repaired" || scene.values === "travels";
   const holdings = compared?.sides.map(({ node, values }): Holding => ({
     view: "Merkle diff",

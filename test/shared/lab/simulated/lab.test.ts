@@ -5,7 +5,7 @@ import type { Pace } from "../../../../shared/contract/state.ts";
 import { Replica } from "../../../../shared/kinds/store/replica/replica.ts";
 import { HandEvents } from "../../../../shared/scenario/from-session/hand-events.ts";
 import { savedScenario } from "../../../../shared/scenario/from-session/saved-scenario.ts";
-import { History } from "../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { sentenceOf } from "../../../../shared/trace/sentences.ts";
 import { DrivenLab } from "./driven-lab.ts";
 
@@ -169,9 +169,9 @@ it("leaves a session that speaks of no process, and can be saved as a scenario",
   const lab = await started("slow");
   await write(lab);
   await lab.call("node.restart", { node: "node-2" });
-  const history = new History();
-  history.append(lab.recorded());
-  const sentences = history.lab.map((event) => sentenceOf(event, history)).join(" ");
+  const eventLog = new EventLog();
+  eventLog.append(lab.recorded());
+  const sentences = eventLog.lab.map((event) => sentenceOf(event, eventLog)).join(" ");
   expect(sentences).toContain("The lab killed node-2. node-2 ended. The lab restarted node-2. node-2 runs.");
   expect(sentences).not.toMatch(/process|SIGKILL/);
   const { text } = savedScenario(new HandEvents().add(lab.recorded()), { name: "By hand" });

@@ -8,7 +8,7 @@ import type { DiagramSource } from "../../../../shared/pictures/handouts/diagram
 import { diagramHandoutOf } from "../../../../shared/pictures/handouts/handout.ts";
 import type { Press } from "../../../../shared/pictures/handouts/press.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
-import type { History } from "../../../../shared/trace/history.ts";
+import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { played } from "../../trace/causes/played.ts";
 import { exported, lesson, sample } from "../../formats/export/sessions.ts";
 import { wrongOrders } from "./order.ts";
@@ -20,13 +20,13 @@ const press: Press = {
   otherScripts: { fontWith: () => null },
 };
 
-const sourceOf = (history: History, part: SessionPart = {}): DiagramSource => ({
+const sourceOf = (eventLog: EventLog, part: SessionPart = {}): DiagramSource => ({
   title: "Test",
-  history,
+  eventLog,
   part,
   isWanted: ({ at, key }) =>
-    at - history.first >= (part.from ?? 0) &&
-    at - history.first <= (part.to ?? Infinity) &&
+    at - eventLog.first >= (part.from ?? 0) &&
+    at - eventLog.first <= (part.to ?? Infinity) &&
     (part.key === undefined || key === part.key),
 });
 
@@ -35,7 +35,7 @@ async function read(source: DiagramSource, widthCm?: number, takesSeveral = true
   const { files, notes } = await diagramHandoutOf(source, wish, press);
   const reading = readDiagram(
     files.map(({ content }) => svgPage(content as string)),
-    source.history.lanes,
+    source.eventLog.lanes,
   );
   return { ...reading, notes, pages: files.length, text: reading.words.map(({ text }) => text).join(" ") };
 }
@@ -47,14 +47,14 @@ it.each(["storm-kv", "storm-requests", "storm-operators", "storm-raft", "storm-b
     let messages = 0;
     await fc.assert(
       fc.asyncProperty(fc.integer({ min: 1, max: 1e6 }), fc.tuple(look, look), async (seed, looks) => {
-        const { history } = played(name, seed);
-        const truth = new Causality(history);
-        const requests = history.all.filter((event) => ["request", "broadcast"].includes(event.name));
+        const { eventLog } = played(name, seed);
+        const truth = new Causality(eventLog);
+        const requests = eventLog.all.filter((event) => ["request", "broadcast"].includes(event.name));
         for (const { start, hasKey, widthCm } of looks) {
           const index = start % Math.max(1, requests.length - 12);
           const [from, to] = [requests[index]!, requests[index + 12] ?? requests.at(-1)!];
-          const span = { from: from.at - history.first, to: to.at - history.first };
-          const source = sourceOf(history, { ...span, ...(hasKey && from.key && { key: from.key }) });
+          const span = { from: from.at - eventLog.first, to: to.at - eventLog.first };
+          const source = sourceOf(eventLog, { ...span, ...(hasKey && from.key && { key: from.key }) });
           const reading = await read(source, widthCm);
           expect([...wrongOrders(source, reading, truth), ...reading.flaws]).toEqual([]);
           messages += reading.messages.length;
@@ -70,7 +70,7 @@ it("draws a slow message from where it was sent, in the window's words, and says
   const source = { ...lesson("02-reply-before-question"), title: "Test" };
   const reading = await read(source);
   const { signs, messages, text, flaws } = reading;
-  expect([...wrongOrders(source, reading, new Causality(source.history)), ...flaws]).toEqual([]);
+  expect([...wrongOrders(source, reading, new Causality(source.eventLog)), ...flaws]).toEqual([]);
   expect(messages.find(([, to]) => to === signs.at(-1))![0]).toBe(signs[0]);
   for (const words of [
     "broadcast Lunch at noon?",
@@ -112,17 +112,17 @@ it.each([
   ["siblings", () => lesson("07-siblings-and-their-repair")],
   ["a death", () => sample("ack-then-kill.yaml")],
   ["a log", () => sample("crossing-writes.jsonl")],
-  ["a storm", () => ({ name: "", ...sourceOf(played("storm-kv").history, { to: 250 }) })],
+  ["a storm", () => ({ name: "", ...sourceOf(played("storm-kv").eventLog, { to: 250 }) })],
 ])("in TikZ too, a reader finds only true orders, with %s", (_, make) => {
   const session = { ...make(), title: "Test" };
-  const causality = new Causality(session.history);
-  const reading = readDiagram(tikzPages(exported("tikz", { ...session, causality })), session.history.lanes);
+  const causality = new Causality(session.eventLog);
+  const reading = readDiagram(tikzPages(exported("tikz", { ...session, causality })), session.eventLog.lanes);
   expect([...wrongOrders(session, reading, causality), ...reading.flaws]).toEqual([]);
   expect(reading.messages.length).toBeGreaterThan(1);
 });
 
 it("goes on over pages, or ends with the first one and says so", async () => {
-  const source = sourceOf(played("storm-kv").history, { to: 400 });
+  const source = sourceOf(played("storm-kv").eventLog, { to: 400 });
   const [all, one] = [await read(source), await read(source, undefined, false)];
   expect(all.pages).toBeGreaterThan(1);
   expect(all.text).toContain(`Page 2 of ${all.pages}.`);

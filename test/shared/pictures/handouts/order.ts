@@ -10,7 +10,7 @@ import type { Reading, Sign } from "./reader.ts";
 function eventsOfSigns(source: DiagramSource, signs: readonly Sign[]) {
   const { story, from } = storyOfPart(source, { eventsMax: Infinity });
   const deaths = story.faults.flatMap((fault) => {
-    const event = source.history.event(fault.event)!;
+    const event = source.eventLog.event(fault.event)!;
     const isSeen = fault.kind === "down" && Number.isFinite(fault.from) && event.at >= from;
     return isSeen ? { node: fault.node, x: fault.from, events: [event] } : [];
   });
@@ -38,7 +38,7 @@ export function wrongOrders(source: DiagramSource, { signs, messages }: Reading,
   }
   for (const [from, to] of messages) {
     const { type, message, id } = first(to);
-    if (type !== "receive" || !events.get(from)!.includes(source.history.send(message!)!))
+    if (type !== "receive" || !events.get(from)!.includes(source.eventLog.send(message!)!))
       wrong.push(`no message leads from ${first(from).id} to ${id}`);
   }
   // The number of a message that spans rows may have found no room, which the caption says.

@@ -43,10 +43,10 @@ describe("the events of a sketch", () => {
   it("have its order for the lab, and one mark with its clock at the story level", () => {
     fc.assert(
       fc.property(sketches, (sketch) => {
-        const { history, ofItem, itemOf } = runOf(sketch);
+        const { eventLog, ofItem, itemOf } = runOf(sketch);
         const [causality, story, stamps, pasts] = [
-          new Causality(history),
-          storyOfKeys(history, []),
+          new Causality(eventLog),
+          storyOfKeys(eventLog, []),
           stampsOf(sketch),
           pastsOf(sketch),
         ];
@@ -71,10 +71,10 @@ describe("the events of a sketch", () => {
   });
 
   it("are told with the names that were written, and without made-up times", () => {
-    const { events, history } = runOf(
+    const { events, eventLog } = runOf(
       sketchOf("节点: a\n节点 -> Data Base: m\n节点 crashes\nData Base -> 节点\n节点 restarts"),
     );
-    expect(events.slice(1).map((event) => sentenceOf(event, history))).toEqual([
+    expect(events.slice(1).map((event) => sentenceOf(event, eventLog))).toEqual([
       "节点: a",
       "节点 sent “m” to Data Base.",
       "Data Base received “m” from 节点.",

@@ -3,18 +3,18 @@ import { describe, expect, it } from "vitest";
 import { writers } from "../../../../shared/formats/export/writers.ts";
 import { runOf } from "../../../../shared/pictures/slides/sketch/diagram.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
-import type { History } from "../../../../shared/trace/history.ts";
+import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { played } from "../../trace/causes/played.ts";
 import { outline, problems, sketchOf } from "./sketches.ts";
 
 const mermaid = (...lines: string[]) => ["sequenceDiagram", ...lines].join("\n    ");
 
-const exported = (history: History): string =>
+const exported = (eventLog: EventLog): string =>
   [
     ...writers.mermaid({
       name: "",
-      history,
-      causality: new Causality(history),
+      eventLog,
+      causality: new Causality(eventLog),
       isWanted: ({ op }) => op !== "membership",
       warn: () => {},
     }),
@@ -117,12 +117,12 @@ describe("Mermaid", () => {
 
   it("brings an exported sketch back with its names", () => {
     const text = "lanes: Zoë; <b>, 节点\n节点: 50% #1\n节点 -> Zoë; <b>: a; b<br>\nZoë; <b> -x 节点: m";
-    expect(outline(exported(runOf(sketchOf(text)).history))).toEqual(outline(text));
+    expect(outline(exported(runOf(sketchOf(text)).eventLog))).toEqual(outline(text));
   });
 
   it("brings messages that cross back in their order", () => {
     const text = "P -> Q: red ...\nQ -> P: blue ...\n... red\n... blue";
-    expect(outline(exported(runOf(sketchOf(text)).history))).toEqual([
+    expect(outline(exported(runOf(sketchOf(text)).eventLog))).toEqual([
       "Q send (1) blue to P",
       "P send red to Q",
       "Q receive red",
@@ -131,7 +131,7 @@ describe("Mermaid", () => {
   });
 
   it("reads the export of a lesson, with each of its messages", () => {
-    const text = exported(played("12-quorum-not-linearizable").history);
+    const text = exported(played("12-quorum-not-linearizable").eventLog);
     expect(problems(text).filter((each) => each.includes("error"))).toEqual([]);
     expect(sketchOf(text).items.filter(({ kind }) => kind === "receive")).toHaveLength(
       text.match(/->>/g)!.length,

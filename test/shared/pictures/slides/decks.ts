@@ -7,14 +7,14 @@ import { deckOf } from "../../../../shared/pictures/slides/deck.ts";
 import { type Doing, drawSlide, slideSize } from "../../../../shared/pictures/slides/draw-slide.ts";
 import type { Deck } from "../../../../shared/pictures/slides/types.ts";
 import type { Measure } from "../../../../shared/pictures/story/picture/shapes.ts";
-import { History } from "../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
 
 export function lessonOf(text: string, seed = 1) {
   const file = "lesson.yaml";
   const scenario = parseScenario(text, file);
   const { record, verdict } = simulate({ scenario, seed, version: "test", buggify: false, hasher: null });
-  const history = new History();
-  history.append(record.events);
+  const eventLog = new EventLog();
+  eventLog.append(record.events);
   const source: Source = {
     format: 1,
     kind: "scenario",
@@ -24,7 +24,7 @@ export function lessonOf(text: string, seed = 1) {
     holds: verdict.verdict === "holds",
   };
   const changes = playChanges(source);
-  return { scenario, record, verdict, history, source, changes, deck: deckOf(source, history, changes)! };
+  return { scenario, record, verdict, eventLog, source, changes, deck: deckOf(source, eventLog, changes)! };
 }
 
 /** About the widths of the window's font. */

@@ -11,7 +11,7 @@ import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { withVerdicts } from "../../../../shared/scenario/verdict-events.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
 import { type Detail, labLane } from "../../../../shared/trace/event.ts";
-import { History } from "../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { textOf } from "../../../assets/scenarios.ts";
 import { eventOf } from "../../../renderer/fake-lab.ts";
 
@@ -21,7 +21,7 @@ function deckOfText(text: string, changed: Partial<Source> = {}): Deck {
   const scenario = parseScenario(text, "x.yaml");
   const { record, verdict } = simulate({ scenario, seed: 1, version: "", buggify: false, hasher: null });
   const source = { ...sourceOfRun({ file: "x.yaml", text, seed: 1 }, verdict), ...changed };
-  return defaultDeck(scenario, source, History.of(withVerdicts(record, verdict)));
+  return defaultDeck(scenario, source, EventLog.of(withVerdicts(record, verdict)));
 }
 
 const drawnOn = ({ slides }: Deck, index: number) => slides.at(index)!.panels()[0]!.figure.description;
@@ -150,11 +150,16 @@ describe("a recorded step", () => {
   it("has the view that was named last, and none that this version does not know", () => {
     const show = { panel: "merkle", about: null };
     const details = [{ show: { panel: "hologram", about: null } }, { show: "merkle" }, {}, { show }];
-    expect(stepsOf(History.of(details.map(step))).map((each) => each.show)).toEqual([null, show, show, show]);
+    expect(stepsOf(EventLog.of(details.map(step))).map((each) => each.show)).toEqual([
+      null,
+      show,
+      show,
+      show,
+    ]);
   });
 
   it("is about the few keys that clients have used last", () => {
-    const history = History.of(["a", "b", "c", "d", "e", "b"].map(asked));
-    expect([2, 5, 6].map((at) => keysAt(history, at).join(""))).toEqual(["ab", "cde", "bde"]);
+    const eventLog = EventLog.of(["a", "b", "c", "d", "e", "b"].map(asked));
+    expect([2, 5, 6].map((at) => keysAt(eventLog, at).join(""))).toEqual(["ab", "cde", "bde"]);
   });
 });

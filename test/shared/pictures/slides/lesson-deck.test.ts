@@ -9,7 +9,7 @@ import { indexOf, lessonOf, measure, shapesOn, wordsOn } from "./decks.ts";
 const quorum = textOf("12-quorum-not-linearizable.yaml");
 
 describe("the slides of lesson 12", () => {
-  const { deck, source, history, changes } = lessonOf(quorum);
+  const { deck, source, eventLog, changes } = lessonOf(quorum);
   const answer = indexOf(deck, "answer");
 
   it("show the clients with what they were told, and the lanes with what they held then", () => {
@@ -73,7 +73,7 @@ describe("the slides of lesson 12", () => {
   });
 
   it("give no answer when the run did not go as expected", () => {
-    const other = deckOf({ ...source, holds: false }, history, changes)!;
+    const other = deckOf({ ...source, holds: false }, eventLog, changes)!;
     expect(other.slides.at(-1)!.caption).toContain("did not go as the lesson expects");
     expect(other.right).toBeNull();
   });

@@ -53,9 +53,9 @@ it("has the words of a program's proof, and only its lanes", () => {
   expect(description).toMatch(/^A diagram with the lanes n0, n1\./);
 });
 
-function drawnStory({ history, broken }: Story) {
+function drawnStory({ eventLog, broken }: Story) {
   const name = /^"(.*)" is /.exec(broken.words)![1]!;
-  return drawn(withJudged(history.all, [{ ...broken, name, isBroken: true }]), broken);
+  return drawn(withJudged(eventLog.all, [{ ...broken, name, isBroken: true }]), broken);
 }
 
 describe("an algorithm", () => {

@@ -108,7 +108,7 @@ describe("the diagram of a sketch", () => {
     "P crashes\nP restarts\n".repeat(40),
   ])("is whole at the limit, also at the story level (%#)", (text) => {
     const run = runOf(sketchOf(text));
-    for (const { marks, faults, hasEarlier } of [sketchDiagram(run).story, storyOfKeys(run.history, [])])
+    for (const { marks, faults, hasEarlier } of [sketchDiagram(run).story, storyOfKeys(run.eventLog, [])])
       expect([marks.length + faults.length, hasEarlier]).toEqual([run.sketch.items.length, false]);
     expect(() => sketchOf(text + text)).toThrow("A sketch can have");
   });

@@ -17,20 +17,20 @@ import type { WhatIf } from "../../../../shared/scenario/schema/what-if.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
 import { finish } from "../../../../shared/trace/causes/work.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
-import { History } from "../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { demonstrations, textOf } from "../../../assets/scenarios.ts";
 import { lessonOf, measure, wordsOn } from "./decks.ts";
 
 const eventsOf = (scenario: Scenario) =>
   simulate({ scenario, seed: 1, version: "", buggify: takesRarePaths(scenario), hasher: null }).record.events;
 const textsOf = (events: readonly RecordedEvent[]) => JSON.stringify(events);
-const lostByHand = ({ all }: History) => all.filter(({ detail }) => detail?.["reason"] === "hand");
+const lostByHand = ({ all }: EventLog) => all.filter(({ detail }) => detail?.["reason"] === "hand");
 const sourceOf = (text: string) =>
   ({ format: 1, kind: "scenario", file: "lesson.yaml", text, seed: 1, holds: true }) as const;
 
 /** What the rule about causes finds in the changed run. */
-function brokenCauses({ slides }: Deck, history: History): string[] {
-  const origin = { shot: { history } } as NonNullable<Panel["origin"]>;
+function brokenCauses({ slides }: Deck, eventLog: EventLog): string[] {
+  const origin = { shot: { eventLog } } as NonNullable<Panel["origin"]>;
   const changed = slides.map((slide) => ({ ...slide, panels: () => [{ ...slide.panels()[1]!, origin }] }));
   const findings = causesAreDrawn({} as Lesson, changed).map(({ message }) => message);
   // The heading says when there are too many nodes for their lanes.
@@ -41,20 +41,20 @@ describe.each(demonstrations.filter((file) => /^proof:/m.test(textOf(file))))("%
   it("stays the same up to a what-if, which hits nothing else, and can be drawn and saved", () => {
     const scenario = parseScenario(textOf(file), file);
     const events = eventsOf(scenario);
-    const history = History.of(events);
+    const eventLog = EventLog.of(events);
     const random = createRandom(scenario.lesson!);
     const pick = <Item>(items: readonly Item[]) => items[Math.floor(random() * items.length)]!;
-    const told = events.slice(new Run(scenario, history).start.id - 1);
-    const sends = told.filter((event) => event.type === "send" && canHit(history, event));
+    const told = events.slice(new Run(scenario, eventLog).start.id - 1);
+    const sends = told.filter((event) => event.type === "send" && canHit(eventLog, event));
     const changedBy = (whatIf: WhatIf) =>
-      History.of(eventsOf({ ...scenario, end: scenario.end + 10, whatIf: [whatIf] }));
+      EventLog.of(eventsOf({ ...scenario, end: scenario.end + 10, whatIf: [whatIf] }));
     const whatIfs: WhatIf[] = [];
 
-    const isSameUpTo = (changed: History, id: number) =>
+    const isSameUpTo = (changed: EventLog, id: number) =>
       textsOf(changed.all.slice(0, id - 1)) === textsOf(events.slice(0, id - 1));
 
     for (const send of sends.length === 0 ? [] : [pick(sends)]) {
-      const [named, message] = [nameOfSend(history, send), send.message!];
+      const [named, message] = [nameOfSend(eventLog, send), send.message!];
       const [drop, delay] = [{ drop: named }, { delay: { ...named, by: 5 } }];
       const [dropped, delayed] = [changedBy(drop), changedBy(delay)];
       // The loss is recorded where the message would have arrived.
@@ -64,30 +64,30 @@ describe.each(demonstrations.filter((file) => /^proof:/m.test(textOf(file))))("%
       expect([hitBy(dropped, drop), hitBy(delayed, delay)]).toEqual([send, send]);
       expect(dropped.receives(message)).toEqual([]);
       expect(delayed.receives(message)[0]?.at ?? Infinity).toBeGreaterThan(loss.at + 4.999);
-      if (lostByHand(history).length === 0)
+      if (lostByHand(eventLog).length === 0)
         expect([lostByHand(dropped), lostByHand(delayed)]).toEqual([[loss], []]);
       whatIfs.push(drop, delay);
     }
 
-    const { node, at } = pick(told.filter((event) => crashAfter(history, event.node, event.at) !== null));
-    const crash = crashAfter(history, node, at)!;
+    const { node, at } = pick(told.filter((event) => crashAfter(eventLog, event.node, event.at) !== null));
+    const crash = crashAfter(eventLog, node, at)!;
     const crashed = changedBy(crash);
     const kill = hitBy(crashed, crash)!;
     expect(kill.detail).toMatchObject({ node });
     expect(isSameUpTo(crashed, kill.id)).toBe(true);
     // A step is recorded after its flush, so another node's may follow the crash.
-    const upToCrash = ({ all }: History) =>
+    const upToCrash = ({ all }: EventLog) =>
       all
         .filter((event) => event.at <= at)
         .map((event) => JSON.stringify({ ...event, id: 0 }))
         .sort();
-    expect(upToCrash(crashed)).toEqual(upToCrash(history));
+    expect(upToCrash(crashed)).toEqual(upToCrash(eventLog));
 
-    const { runs, deck } = finish(whatIfDeck(sourceOf(textOf(file)), history, [pick([...whatIfs, crash])]));
+    const { runs, deck } = finish(whatIfDeck(sourceOf(textOf(file)), eventLog, [pick([...whatIfs, crash])]));
     expect(deck.slides.flatMap((_, slide) => wordsOn(deck, slide))).toContain("first difference");
-    expect(brokenCauses(deck, runs.right.history)).toEqual([]);
+    expect(brokenCauses(deck, runs.right.eventLog)).toEqual([]);
     expect(textsOf(eventsOf(parseScenario(whatIfFile(runs), "what-if.yaml")))).toBe(
-      textsOf(runs.right.history.all),
+      textsOf(runs.right.eventLog.all),
     );
   });
 });
@@ -115,8 +115,8 @@ proof: { look: [decision] }
 const vote = { message: "VOTE", from: B, to: coordinator, nth: 1 };
 
 function whatIf(text: string, ...whatIfs: WhatIf[]) {
-  const { source, history } = lessonOf(text);
-  return finish(whatIfDeck(source, history, whatIfs));
+  const { source, eventLog } = lessonOf(text);
+  return finish(whatIfDeck(source, eventLog, whatIfs));
 }
 
 it("tells another outcome, draws what the author hides if it is new, and drops the words that may not hold", () => {
@@ -149,21 +149,21 @@ it("compares the last roles in an election, and draws them", () => {
 
 it("does not count a dead leader as a leader", () => {
   const text = textOf("48-raft-election.yaml");
-  const { history } = lessonOf(text);
-  const { outcome } = whatIf(text, crashAfter(history, B, history.last - 50)!);
+  const { eventLog } = lessonOf(text);
+  const { outcome } = whatIf(text, crashAfter(eventLog, B, eventLog.last - 50)!);
   expect(outcome).toMatchObject({ kind: "other", text: "B ends as a crashed node instead of “leader”." });
 });
 
 it("ends a leader's strip at a sign", () => {
   const drop = { message: "PRE_VOTE", from: "C" as NodeId, to: B, nth: 1 };
   const { deck, runs } = whatIf(textOf("25-recovery-after-failures.yaml"), { drop });
-  expect(brokenCauses(deck, runs.right.history)).toEqual([]);
+  expect(brokenCauses(deck, runs.right.eventLog)).toEqual([]);
 });
 
 it("says first what becomes of the nodes, and then for what a script waits in vain, without the author's note", () => {
-  const { history, scenario } = lessonOf(commit);
-  const begun = new Run(scenario, history).labelled("begin")!;
-  const { outcome } = whatIf(commit, crashAfter(history, coordinator, begun.at)!);
+  const { eventLog, scenario } = lessonOf(commit);
+  const begun = new Run(scenario, eventLog).labelled("begin")!;
+  const { outcome } = whatIf(commit, crashAfter(eventLog, coordinator, begun.at)!);
   expect(outcome).toMatchObject({
     kind: "stuck",
     headline: "In the end, Coordinator is down, and A and B are “prepared”.",
@@ -175,7 +175,7 @@ it("refuses a message that the run does not have, a recording of another run, an
   expect(() => whatIf(commit, { drop: { ...vote, nth: 9 } })).toThrow(
     "no moment at which VOTE from B to Coordinator",
   );
-  const other = lessonOf(textOf("01-happens-before.yaml")).history;
+  const other = lessonOf(textOf("01-happens-before.yaml")).eventLog;
   expect(() => finish(whatIfDeck(sourceOf(commit), other, [{ drop: vote }]))).toThrow("another version");
   expect(() => parseScenario(`${commit}whatIf: [{ crash: { node: Z, at: 1s } }]`, "x.yaml")).toThrow('"Z"');
 });

@@ -7,7 +7,7 @@ import { defaultScenario } from "../../../../shared/kinds/algorithm/scenario/def
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
 import { nodeAt } from "../../../../shared/kinds/algorithm/trace/states.ts";
-import { History } from "../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { act, played, waits } from "../../kinds/algorithm/trace/runs.ts";
 import { indexOf, lessonOf, wordsOn } from "../slides/decks.ts";
 import { drawn, storyOfKeys, textsIn } from "./draw-story.ts";
@@ -88,36 +88,36 @@ it("says when a node has restarted without its disk", () => {
 });
 
 it("names a broken property with its reason, from the moment at which it breaks", () => {
-  const history = played([act("Z", "tell", "x"), act("A", "enter"), act("B", "enter"), ...waits(4)]);
-  const story = storyOfKeys(history, []);
+  const eventLog = played([act("Z", "tell", "x"), act("A", "enter"), act("B", "enter"), ...waits(4)]);
+  const story = storyOfKeys(eventLog, []);
   expect(wordsOf(story)).toEqual(expect.arrayContaining(["“one inside” is broken", "A: inside; B: inside"]));
   const [{ marks, brokenBy }] = story.breaches as [Story["breaches"][number]];
   expect(marks.map(({ node, label }) => `${node} ${label}`)).toEqual(["B enter", "A enter"]);
-  expect(storyOfKeys(history, [], { until: brokenBy!.at - 1 }).breaches).toEqual([]);
+  expect(storyOfKeys(eventLog, [], { until: brokenBy!.at - 1 }).breaches).toEqual([]);
 });
 
 it("keeps the first and the last of rounds that only repeat, on each side of anything else", () => {
-  const history = played([act("Z", "beat"), ...waits(4), act("A", "decide"), ...waits(4)]);
-  const thinned = beats(storyOfKeys(history, [], { thinsRepeats: true }));
+  const eventLog = played([act("Z", "beat"), ...waits(4), act("A", "decide"), ...waits(4)]);
+  const thinned = beats(storyOfKeys(eventLog, [], { thinsRepeats: true }));
   const count = thinned.reduce((sum, label) => sum + Number(/×(\d+)/.exec(label)?.[1] ?? 1), 0);
   expect(thinned.length).toBeLessThan(7);
   expect(thinned.filter((label) => label.includes("×"))).toHaveLength(2);
-  expect(count).toBe(beats(storyOfKeys(history, [])).length);
+  expect(count).toBe(beats(storyOfKeys(eventLog, [])).length);
 });
 
 it.each(shippedAlgorithms)(
   "shows at each mark of a storm of $kind the label that its node had",
   (algorithm) => {
     const scenario = parseScenario(defaultScenario(algorithm.kind, infoOf(algorithm)), "storm.yaml");
-    const history = History.of(
+    const eventLog = EventLog.of(
       simulate({ scenario, seed: 3, version: "test", buggify: true, hasher: null }).record.events,
     );
-    const story = storyOfKeys(history, [], { thinsRepeats: true });
+    const story = storyOfKeys(eventLog, [], { thinsRepeats: true });
     for (const { node, x, events } of story.marks) {
       const band = story.bands.find(
         (each) => each.node === node && each.from <= x && x < (each.to ?? Infinity),
       );
-      expect(band?.values[0]!.id ?? "").toBe(nodeAt(history, node, events.at(-1)!).label);
+      expect(band?.values[0]!.id ?? "").toBe(nodeAt(eventLog, node, events.at(-1)!).label);
     }
     expect(JSON.stringify(drawn(story).shapes)).not.toMatch(/null,|undefined/);
   },

@@ -8,13 +8,13 @@ import { type Focus, plotOf } from "../../../../shared/pictures/story/picture/sh
 import { latest, sightOf, type View } from "../../../../shared/pictures/story/picture/view.ts";
 import { storyOf } from "../../../../shared/pictures/story/story.ts";
 import type { Story } from "../../../../shared/pictures/story/types.ts";
-import type { History } from "../../../../shared/trace/history.ts";
+import type { EventLog } from "../../../../shared/trace/event-log.ts";
 
 export const storyOfKeys = (
-  history: History,
+  eventLog: EventLog,
   keys: readonly string[],
   more: Omit<Scope, "keys"> = {},
-): Story => storyOf(history, choose(history, { keys: keys.map(asKey), ...more }));
+): Story => storyOf(eventLog, choose(eventLog, { keys: keys.map(asKey), ...more }));
 
 export const measure = (text: string, { size }: Font) => text.length * size * 0.56;
 

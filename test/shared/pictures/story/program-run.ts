@@ -1,6 +1,6 @@
 /** Writes the events of a run of programs by hand. */
 import type { Detail, RecordedEvent } from "../../../../shared/trace/event.ts";
-import { History } from "../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
 
 type Body = { readonly type: string } & Detail;
 
@@ -16,8 +16,8 @@ export class ProgramRun {
     for (const node of nodes) this.start(node);
   }
 
-  get history(): History {
-    return History.of(this.events);
+  get eventLog(): EventLog {
+    return EventLog.of(this.events);
   }
 
   #add(node: string, name: string, rest: object): RecordedEvent {

@@ -8,8 +8,8 @@ import { sentenceOf } from "../../../../shared/trace/sentences.ts";
 import { drawn, measure, storyOfKeys, textsIn } from "./draw-story.ts";
 import { ProgramRun } from "./program-run.ts";
 
-const storyOf = ({ history }: ProgramRun, also: number[] = []) =>
-  storyOfKeys(history, [], { thinsRepeats: true, also });
+const storyOf = ({ eventLog }: ProgramRun, also: number[] = []) =>
+  storyOfKeys(eventLog, [], { thinsRepeats: true, also });
 
 const step = ({ id }: RecordedEvent, role: ProofRole, label: string, holds?: string) => ({
   event: id,
@@ -18,8 +18,8 @@ const step = ({ id }: RecordedEvent, role: ProofRole, label: string, holds?: str
   ...(holds !== undefined && { holds }),
 });
 
-function pictureOf({ history }: ProgramRun, proof: Omit<Proof, "headline" | "text">) {
-  const stories = proofStoriesOf(history, { headline: "", text: "", ...proof });
+function pictureOf({ eventLog }: ProgramRun, proof: Omit<Proof, "headline" | "text">) {
+  const stories = proofStoriesOf(eventLog, { headline: "", text: "", ...proof });
   const { story, picture } = proofPictureOf(stories, { width: 780, height: 560, measure }, null);
   return { story, picture, texts: textsIn(picture.layers.flat()) };
 }
@@ -47,7 +47,7 @@ describe("the story of programs", () => {
       "cas 1→2: failed",
       "write 3: timed out",
     ]);
-    expect(sentenceOf(forwarded, run.history)).toMatch(
+    expect(sentenceOf(forwarded, run.eventLog)).toMatch(
       /^n1 answered “cas 1→2” for key 0 of c1.*had asked n0\.$/,
     );
   });

@@ -6,7 +6,7 @@ import { played } from "../../trace/causes/played.ts";
 import { storyOfKeys } from "./draw-story.ts";
 
 describe("the story of five Raft nodes", () => {
-  const { history } = played("old/06-last-write-wins-loses", 1, (source) =>
+  const { eventLog } = played("old/06-last-write-wins-loses", 1, (source) =>
     Object.assign(source, {
       cluster: {
         nodes: ["A", "B", "C", "D", "E"],
@@ -22,7 +22,7 @@ describe("the story of five Raft nodes", () => {
       expect: [{ operations: { outcome: "ok", count: 2 } }],
     }),
   );
-  const { marks, arrows } = storyOfKeys(history, ["k"], { showsMajorities: true });
+  const { marks, arrows } = storyOfKeys(eventLog, ["k"], { showsMajorities: true });
   const atLeader = (name: string) =>
     marks.findLast(({ node, events }) => node === "B" && events.some((event) => event.name === name))!;
   const arrowsOf = (name: string) => arrows.filter(({ to }) => to.events[0]!.name === name);

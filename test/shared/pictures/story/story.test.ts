@@ -7,7 +7,7 @@ import { latestRequest } from "../../../../shared/trace/latest-request.ts";
 import { summaryOf } from "../../../../shared/pictures/story/summary.ts";
 import type { Story } from "../../../../shared/pictures/story/types.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
-import { History } from "../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { Traffic } from "../../../bench/long-session.ts";
 import { played } from "../../trace/causes/played.ts";
 import { drawn, textsIn, storyOfKeys } from "./draw-story.ts";
@@ -35,11 +35,11 @@ const shopping = (...more: readonly unknown[]) =>
       label: {},
       expect: [{ operations: { f: "put", outcome: "ok", count: 3 } }],
     }),
-  ).history;
+  ).eventLog;
 
 describe("two writes on the two sides of a cut", () => {
-  const history = shopping({ after: "20ms", do: { kill: "B" } });
-  const story = storyOfKeys(history, ["cart"]);
+  const eventLog = shopping({ after: "20ms", do: { kill: "B" } });
+  const story = storyOfKeys(eventLog, ["cart"]);
   const [milk, eggs] = [labelled(story, "write milk"), labelled(story, "write eggs")];
 
   it("each lane shows what its node holds, and the replaced value is grey", () => {
@@ -76,12 +76,14 @@ describe("two writes on the two sides of a cut", () => {
     expect(relationOf(milk, eggs)).toBe("concurrent");
     expect(coneOf(story, milk).get(eggs.node)?.firstFuture).toBeUndefined();
     const pair = [milk, eggs].map(({ lead, label }) => ({ event: lead, name: label! }));
-    expect(describePair(history, new Causality(history), [pair[0]!, pair[1]!], "concurrent", null)).toEqual({
-      title: "Two concurrent writes",
-      sentence:
-        "The network was cut between them, so neither knew of the other. After healing, cart will hold both values.",
-      caveat: null,
-    });
+    expect(describePair(eventLog, new Causality(eventLog), [pair[0]!, pair[1]!], "concurrent", null)).toEqual(
+      {
+        title: "Two concurrent writes",
+        sentence:
+          "The network was cut between them, so neither knew of the other. After healing, cart will hold both values.",
+        caveat: null,
+      },
+    );
   });
 
   it("clocks stand at the selection only, and both writes keep their colours", () => {
@@ -94,7 +96,7 @@ describe("two writes on the two sides of a cut", () => {
   });
 
   it("what has not happened yet is not drawn", () => {
-    const before = storyOfKeys(history, ["cart"], { until: milk.lead.at });
+    const before = storyOfKeys(eventLog, ["cart"], { until: milk.lead.at });
     expect(before.marks.at(-1)!.label).toBe("write milk");
     expect(before.stubs.map(({ fate, receivers }) => `${fate} ${receivers.join()}`)).toEqual([
       "under way B,C",
@@ -109,12 +111,12 @@ describe("two writes on the two sides of a cut", () => {
 });
 
 it("after healing, every owner holds both values, and the hints that brought them are drawn", () => {
-  const history = shopping(
+  const eventLog = shopping(
     { after: "1s", do: { heal: "cuts" } },
     { when: { settled: true }, do: { note: "healed" } },
     { after: "5s", do: { note: "later" } },
   );
-  const story = storyOfKeys(history, ["cart"]);
+  const story = storyOfKeys(eventLog, ["cart"]);
   for (const node of ["A", "B", "C"]) expect(bandsOf(story, node).at(-1)).toBe("milk value-1 + eggs value-2");
   for (const mark of story.marks.filter(
     ({ value, kind, lead }) => value !== null && kind === "step" && lead.name === "stored",
@@ -123,7 +125,7 @@ it("after healing, every owner holds both values, and the hints that brought the
 });
 
 it("clients are bars with their outcomes, and a read that overlaps a write lies inside its bar", () => {
-  const { bars } = storyOfKeys(played("12-quorum-not-linearizable").history, ["k"]);
+  const { bars } = storyOfKeys(played("12-quorum-not-linearizable").eventLog, ["k"]);
   expect(bars.map(({ text }) => text)).toEqual(["write v0: ok", "write v1: ok", "read: v1", "read: v0"]);
   const [, write, first, second] = bars;
   expect([write!.from < first!.from, first!.to! < second!.from, second!.to! < write!.to!]).toEqual([
@@ -134,7 +136,7 @@ it("clients are bars with their outcomes, and a read that overlaps a write lies 
 });
 
 it("a write that last-write-wins discards keeps its colour, and its end is named", () => {
-  const story = storyOfKeys(played("old/06-last-write-wins-loses").history, ["lww"]);
+  const story = storyOfKeys(played("old/06-last-write-wins-loses").eventLog, ["lww"]);
   expect(bandsOf(story, "A")).toEqual(["later value-2", "first value-1"]);
   expect(story.marks.filter(({ kind }) => kind === "discard").map(({ label }) => label)).toContain(
     "later discarded",
@@ -143,7 +145,7 @@ it("a write that last-write-wins discards keeps its colour, and its end is named
 });
 
 it("a node that lost its clock shows its own counter, and its lane has a gap", () => {
-  const story = storyOfKeys(played("18-crash-amnesia").history, []);
+  const story = storyOfKeys(played("18-crash-amnesia").eventLog, []);
   const pair = [story.marks[2]!, labelled(story, "restarted without its clock")];
   expect(pair.map((mark) => shownClock(story, pair, mark).text)).toEqual([
     `clock = ${pair[0]!.lead.clock!["A"]}`,
@@ -153,8 +155,8 @@ it("a node that lost its clock shows its own counter, and its lane has a gap", (
 });
 
 it("a strong key shows the leader of its group, and the stale value that it still holds", () => {
-  const { history } = played("27-stale-leader");
-  const story = storyOfKeys(history, [latestRequest(history, history.last)!.key!]);
+  const { eventLog } = played("27-stale-leader");
+  const story = storyOfKeys(eventLog, [latestRequest(eventLog, eventLog.last)!.key!]);
   expect(story.roles.filter(({ isLeader, to }) => isLeader && to === null).map(({ text }) => text)).toEqual([
     "leader, term 1",
     "leader, term 2",
@@ -169,13 +171,13 @@ const event = (id: number, node: string, at: number, more: object) =>
   ({ id, node, life: 1, seq: id, at, op: "internal", clock: null, name: "ORDER", ...more }) as never;
 
 it("in the log of another program each event is a mark, also with a key, and a receive follows its send", () => {
-  const history = new History();
-  history.append([
+  const eventLog = new EventLog();
+  eventLog.append([
     event(1, "shop", 50, { type: "send", message: "m", key: "café" }),
     event(2, "bank", 10, { type: "receive", message: "m" }),
     event(3, "bank", 10, { type: "local", name: "charged" }),
   ]);
-  const { marks, arrows } = storyOfKeys(history, []);
+  const { marks, arrows } = storyOfKeys(eventLog, []);
   expect(marks.map(({ node, label }) => `${node} ${label}`)).toEqual([
     "shop ORDER",
     "bank ORDER",
@@ -185,11 +187,11 @@ it("in the log of another program each event is a mark, also with a key, and a r
 });
 
 describe("under load on 16 nodes", () => {
-  const history = new History();
-  history.append(new Traffic(0, 5_000).next(200_000).map((event, index) => ({ ...event, id: index + 1 })));
+  const eventLog = new EventLog();
+  eventLog.append(new Traffic(0, 5_000).next(200_000).map((event, index) => ({ ...event, id: index + 1 })));
 
   it("the picture has few labels", () => {
-    const { shapes, plot } = drawn(storyOfKeys(history, ["key-1"]));
+    const { shapes, plot } = drawn(storyOfKeys(eventLog, ["key-1"]));
     const labels = textsIn(shapes).filter(({ at }) => at[0] >= plot.left);
     expect(labels.length).toBeGreaterThan(8);
     expect(labels.length).toBeLessThan(45);
@@ -197,11 +199,11 @@ describe("under load on 16 nodes", () => {
 });
 
 it("suspicions are drawn only after somebody has broken something", () => {
-  const { history: run } = played("old/17-dead-paused-or-cut-off");
+  const { eventLog: run } = played("old/17-dead-paused-or-cut-off");
   const without = (...names: readonly string[]) => {
-    const history = new History();
-    history.append(run.all.filter(({ name }) => !names.includes(name)));
-    return storyOfKeys(history, []).marks.map(({ label }) => label);
+    const eventLog = new EventLog();
+    eventLog.append(run.all.filter(({ name }) => !names.includes(name)));
+    return storyOfKeys(eventLog, []).marks.map(({ label }) => label);
   };
   expect(without("step")).toContain("thinks C is dead");
   expect(
@@ -221,7 +223,7 @@ it("suspicions are drawn only after somebody has broken something", () => {
 });
 
 it("the keyboard follows a write to a copy before it follows it to a hint", () => {
-  const story = storyOfKeys(played("old/13-hinted-handoff").history, ["k"]);
+  const story = storyOfKeys(played("old/13-hinted-handoff").eventLog, ["k"]);
   const arrows = story.arrows.toSorted((a, b) => b.to.x - a.to.x);
   expect(arrows.find(({ from }) => from === labelled(story, "write one"))!.to.label).toBe("hint for C");
   expect(markFrom({ ...story, arrows }, labelled(story, "write one"), "effect")!.lead.name).toBe("stored");

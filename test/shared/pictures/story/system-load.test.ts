@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { drawn, storyOfKeys, textsIn } from "./draw-story.ts";
 import { SystemRun } from "./system-run.ts";
 
-const storyOf = (run: SystemRun) => storyOfKeys(run.history, [], { thinsRepeats: true });
+const storyOf = (run: SystemRun) => storyOfKeys(run.eventLog, [], { thinsRepeats: true });
 const barsOf = (run: SystemRun) => storyOf(run).bars.map(({ asked, text }) => `${asked.node} ${text}`);
 const timedOut = { ok: false, error: "timeout" };
 

@@ -1,6 +1,6 @@
 /** Writes the events of a run of real servers by hand. */
 import type { Detail, Json, RecordedEvent } from "../../../../shared/trace/event.ts";
-import { History } from "../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
 import type { Proof } from "../../../../shared/trace/proof.ts";
 
 const nodes = ["A", "B", "C"];
@@ -20,8 +20,8 @@ export class SystemRun {
     for (const node of nodes) this.role(node, node === "A" ? "leader" : "follower");
   }
 
-  get history(): History {
-    return History.of(this.events);
+  get eventLog(): EventLog {
+    return EventLog.of(this.events);
   }
 
   #add(node: string, name: string, rest: object): RecordedEvent {

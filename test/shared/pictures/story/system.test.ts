@@ -8,7 +8,7 @@ import type { Proof } from "../../../../shared/trace/proof.ts";
 import { drawn, measure, storyOfKeys, textsIn } from "./draw-story.ts";
 import { lostWrites, proofOf, staleRead, SystemRun } from "./system-run.ts";
 
-const storyOf = (run: SystemRun) => storyOfKeys(run.history, ["k"], { thinsRepeats: true });
+const storyOf = (run: SystemRun) => storyOfKeys(run.eventLog, ["k"], { thinsRepeats: true });
 const rolesOf = ({ bands }: Story, node: string) =>
   bands.filter((band) => band.node === node).map(({ values }) => values[0]!.text);
 
@@ -99,7 +99,7 @@ describe("the story of real servers", () => {
 
   it("orders its marks by all bytes, also by the heartbeats that it folds", () => {
     const { run } = lostWrites(3);
-    const [story, truth] = [storyOf(run), new Causality(run.history)];
+    const [story, truth] = [storyOf(run), new Causality(run.eventLog)];
     const pairs = story.marks.flatMap((a) => story.marks.map((b) => [a, b] as const));
     const locals = pairs.filter((pair) => pair.every(({ lead }) => lead.type === "local"));
     expect(locals.map(([a, b]) => relationOf(a, b))).toEqual(
@@ -112,7 +112,7 @@ describe("the story of real servers", () => {
 
 function wordsOf({ run, proof }: { run: SystemRun; proof: Proof }): string[] {
   const canvas = { width: 1024, height: 600, measure };
-  const { picture } = proofPictureOf(proofStoriesOf(run.history, proof), canvas, null);
+  const { picture } = proofPictureOf(proofStoriesOf(run.eventLog, proof), canvas, null);
   expect(picture.missing).toEqual([]);
   const words = textsIn(picture.layers.flat()).map(({ text }) => text);
   return words.filter((word) => !/^([ABC]$|client at)/.test(word));
@@ -147,7 +147,7 @@ describe("the picture of a proof", () => {
     const proof = proofOf([write], run.call("B", "get", 2));
     const words = wordsOf({ run, proof }).filter((word) => /INSERT|row/.test(word));
     expect(words.sort()).toEqual(["1 row", "INSERT", "INSERT again", "answer lost: INSERT"]);
-    expect(proofStoriesOf(run.history, proof)[0]!.story.order).toEqual(["A", "C", "B"]);
+    expect(proofStoriesOf(run.eventLog, proof)[0]!.story.order).toEqual(["A", "C", "B"]);
   });
 
   it("has no more words for a thousand lost writes than for two", () => {
@@ -195,7 +195,7 @@ describe("the picture of a proof", () => {
 
   it("has one mark for each operation, on the lane of the node that answered it", () => {
     const { run, proof } = lostWrites(2);
-    const { story } = proofStoriesOf(run.history, proof)[0]!;
+    const { story } = proofStoriesOf(run.eventLog, proof)[0]!;
     expect(story.marks.flatMap(({ request, node }) => (request === null ? [] : node))).toEqual([
       "A",
       "A",

@@ -7,7 +7,7 @@ import type { Mark, Story } from "../../../../shared/pictures/story/types.ts";
 import { shortenerOf, valueLabel } from "../../../../shared/pictures/story/labels.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
 import { carriesDataIn } from "../../../../shared/trace/data-messages.ts";
-import type { History } from "../../../../shared/trace/history.ts";
+import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { modelAt } from "../../../../shared/trace/model.ts";
 import { strongVersions, versionAt } from "../../../../shared/kinds/store/trace/raft/versions.ts";
 import { played } from "../../trace/causes/played.ts";
@@ -27,11 +27,11 @@ function pastsOf({ marks, arrows }: Story): Map<Mark, Set<Mark>> {
   return pasts;
 }
 
-function wrongOrders(story: Story, history: History, truth: Causality): string[] {
+function wrongOrders(story: Story, eventLog: EventLog, truth: Causality): string[] {
   const wrong: string[] = [];
   const pasts = pastsOf(story);
   for (const { from, to } of story.arrows) {
-    const send = history.send(to.events[0]!.message!)!;
+    const send = eventLog.send(to.events[0]!.message!)!;
     if (to.events[0]!.type !== "receive" || !from.events.includes(send)) wrong.push(`arrow to ${to.lead.id}`);
   }
   for (const [index, mark] of story.marks.entries()) {
@@ -55,9 +55,9 @@ function wrongOrders(story: Story, history: History, truth: Causality): string[]
 }
 
 /** Compares the bands with what the nodes reported, and the words with what the clients sent and got. */
-function wrongValues(story: Story, history: History): string[] {
+function wrongValues(story: Story, eventLog: EventLog): string[] {
   const wrong: string[] = [];
-  const ofKey = history.all.filter(({ key }) => key === story.key);
+  const ofKey = eventLog.all.filter(({ key }) => key === story.key);
   const bandAt = ({ node, x }: Mark) =>
     story.bands.find((band) => band.node === node && band.from <= x && x < (band.to ?? Infinity));
   for (const mark of story.marks) {
@@ -82,7 +82,7 @@ function wrongValues(story: Story, history: History): string[] {
       const writes = ofKey
         .filter(({ name, detail }) => name === "stored" && detail?.["dot"] === id)
         .map(({ request }) => request);
-      const applied = history.all.filter(
+      const applied = eventLog.all.filter(
         ({ name, detail }) => name === "raft-apply" && detail?.["index"] === Number(id),
       );
       const said = [
@@ -95,7 +95,7 @@ function wrongValues(story: Story, history: History): string[] {
         text === "a value" ||
         said.some(
           (value) =>
-            (value === null ? "deleted" : valueLabel((value as string) ?? null, shortenerOf(history))) ===
+            (value === null ? "deleted" : valueLabel((value as string) ?? null, shortenerOf(eventLog))) ===
             text,
         );
       if (!isKnown) wrong.push(`value ${text} of ${id}`);
@@ -108,14 +108,14 @@ function wrongValues(story: Story, history: History): string[] {
     const values = (reply.detail!["values"] ?? []) as string[];
     if (
       values.length <= 3 &&
-      !values.every((value) => text.includes(valueLabel(value, shortenerOf(history))))
+      !values.every((value) => text.includes(valueLabel(value, shortenerOf(eventLog))))
     )
       wrong.push(`answer of ${request}: ${text} for ${values.join()}`);
   }
   for (const { events, fate, from, cause } of story.stubs) {
     // What dies with a process has no event for its loss.
     const isLost = ({ type, message }: Mark["lead"]) =>
-      type === "lost" || (cause?.kind === "down" && history.receives(message!).length === 0);
+      type === "lost" || (cause?.kind === "down" && eventLog.receives(message!).length === 0);
     if (events.some((event) => event.node !== from.node || isLost(event) === (fate === "under way")))
       wrong.push(`stub at ${from.lead.id}`);
   }
@@ -130,9 +130,9 @@ const boxOf = (points: readonly (readonly [number, number])[]): Box => ({
 });
 
 /** At the end of a story, the band of a strong key is what its node has committed. */
-function wrongStrongValues({ key, bands, hasLater }: Story, history: History, until: number): string[] {
-  const versions = key === null || hasLater ? [] : strongVersions(history, key, until);
-  const { members } = modelAt(history, until).raft;
+function wrongStrongValues({ key, bands, hasLater }: Story, eventLog: EventLog, until: number): string[] {
+  const versions = key === null || hasLater ? [] : strongVersions(eventLog, key, until);
+  const { members } = modelAt(eventLog, until).raft;
   return bands.flatMap(({ node, to, values }) => {
     const member = members.find(
       (each) => each.node === node && each.group === versions[0]?.event.detail?.["group"],
@@ -188,25 +188,27 @@ describe.each([
         fc.integer({ min: 1, max: 1e6 }),
         fc.array(fc.tuple(fc.nat(), share, share), { minLength: 4, maxLength: 4 }),
         (seed, looks) => {
-          const { history } = played(name, seed);
-          const truth = new Causality(history);
-          const requests = history.all.filter(({ name: its, key }) => its === "request" && key !== undefined);
+          const { eventLog } = played(name, seed);
+          const truth = new Causality(eventLog);
+          const requests = eventLog.all.filter(
+            ({ name: its, key }) => its === "request" && key !== undefined,
+          );
           for (const [pick, end, middle] of looks) {
-            const until = history.first + (history.last - history.first) * end;
+            const until = eventLog.first + (eventLog.last - eventLog.first) * end;
             const keys = new Set(
               [pick, pick >> 3]
                 .slice(0, 1 + (pick % 2))
                 .flatMap((index) => requests[index % requests.length]?.key ?? []),
             );
-            const story = storyOfKeys(history, [...keys], {
+            const story = storyOfKeys(eventLog, [...keys], {
               until,
-              around: history.first + (until - history.first) * middle,
+              around: eventLog.first + (until - eventLog.first) * middle,
             });
             const pair = [story.marks.at(-9), story.marks.at(-2)].filter((mark) => mark !== undefined);
             expect([
-              ...wrongOrders(story, history, truth),
-              ...wrongValues(story, history),
-              ...wrongStrongValues(story, history, until),
+              ...wrongOrders(story, eventLog, truth),
+              ...wrongValues(story, eventLog),
+              ...wrongStrongValues(story, eventLog, until),
               ...wrongPlaces(story, pair),
             ]).toEqual([]);
             expect(story.marks.filter(({ lead }) => lead.at > until)).toEqual([]);
@@ -233,9 +235,9 @@ it.each([
   ["old/02-reply-before-question", []],
   ["12-quorum-not-linearizable", ["k"]],
 ])("the marks of %s are ordered exactly as data messages order their events", (name, keys) => {
-  const { history } = played(name);
-  const truth = new Causality(history, carriesDataIn(history));
-  const { marks } = storyOfKeys(history, keys);
+  const { eventLog } = played(name);
+  const truth = new Causality(eventLog, carriesDataIn(eventLog));
+  const { marks } = storyOfKeys(eventLog, keys);
   expect(marks.length).toBeGreaterThan(6);
   for (const a of marks)
     expect(marks.map((b) => relationOf(a, b))).toEqual(

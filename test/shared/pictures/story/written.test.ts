@@ -11,8 +11,8 @@ import { epoch, imported, span } from "../../formats/import/spans/spans.ts";
 import { recorded } from "../../trace/events.ts";
 import { drawn, textsIn, storyOfKeys } from "./draw-story.ts";
 
-const ofSpans = (spans: readonly Span[]) => recorded(imported(spans).events).history;
-const ofText = (text: string) => recorded(read(text).events).history;
+const ofSpans = (spans: readonly Span[]) => recorded(imported(spans).events).eventLog;
+const ofText = (text: string) => recorded(read(text).events).eventLog;
 
 /** A call of 2 s, over a network that takes 1 ms. */
 const call = (trace: string, at: number, error: string | null = null): Span[] => [
@@ -59,15 +59,15 @@ it.each([
   ["shop", 0],
   [{ "service.name": "shop" }, 1],
 ])("marks the order in the lane of %j as a guess %i times", (process, count) => {
-  const history = ofSpans([span("A", process, 0, 1), span("B", process, 5, 6, { trace: "u" })]);
-  expect(textsIn(drawn(storyOfKeys(history, [])).shapes).filter(({ text }) => text === "?")).toHaveLength(
+  const eventLog = ofSpans([span("A", process, 0, 1), span("B", process, 5, 6, { trace: "u" })]);
+  expect(textsIn(drawn(storyOfKeys(eventLog, [])).shapes).filter(({ text }) => text === "?")).toHaveLength(
     count,
   );
 });
 
 it("leaves the words of a log as they are, and states no delay without times", () => {
-  const history = ofText(sample("own-words.log"));
-  expect(history.all.map((event) => sentenceOf(event, history))).toEqual([
+  const eventLog = ofText(sample("own-words.log"));
+  expect(eventLog.all.map((event) => sentenceOf(event, eventLog))).toEqual([
     "storefront-1: Sending order to storefront-2. Message to storefront-2.",
     "storefront-2: Received order from storefront-1. Message from storefront-1.",
   ]);
@@ -79,9 +79,9 @@ it.each([
   ["one-request-then-idle.otlp.json", "kind:failed", ["end of charge card"]],
   ["replicas.otlp.json", "request:* node:kv-3", ["PUT cart=blue", "end of PUT cart=blue"]],
 ])("in %s, %s finds %j", (file, query, names) => {
-  const { history, causality } = recorded(read(sample(file)).events);
-  const { isMatch } = queryOf(termsOf(query), { history, order: causality });
-  expect(history.all.filter(isMatch).map(({ name }) => name)).toEqual(names);
+  const { eventLog, causality } = recorded(read(sample(file)).events);
+  const { isMatch } = queryOf(termsOf(query), { eventLog, order: causality });
+  expect(eventLog.all.filter(isMatch).map(({ name }) => name)).toEqual(names);
 });
 
 it.each([

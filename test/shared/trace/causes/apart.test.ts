@@ -11,9 +11,9 @@ function apart(before: (trace: TraceBuilder) => void, between: (trace: TraceBuil
   trace.send("A", "B", "copy", { op: "put" });
   between(trace);
   const b = trace.local("B", "stored", { op: "put" });
-  const { history } = recorded(trace.events);
-  expect(whyApart(history, b, a)).toBe(whyApart(history, a, b));
-  return whyApart(history, a, b);
+  const { eventLog } = recorded(trace.events);
+  expect(whyApart(eventLog, b, a)).toBe(whyApart(eventLog, a, b));
+  return whyApart(eventLog, a, b);
 }
 
 const cut = (trace: TraceBuilder) => trace.lab("partition", { groups: [["A"], ["B"]], cut: ["A>B", "B>A"] });
@@ -55,7 +55,7 @@ it("blames no lost message that did not carry the write", () => {
   trace.send("A", "B", "other", { op: "put", request: "two" as RequestId });
   trace.lost("other", "loss");
   const b = trace.local("B", "stored", { op: "put" });
-  expect(whyApart(recorded(trace.events).history, a, b)).toBeNull();
+  expect(whyApart(recorded(trace.events).eventLog, a, b)).toBeNull();
 });
 
 it("blames no fault that had ended, or that stood elsewhere", () => {

@@ -21,7 +21,7 @@ export function weakened(source: ScenarioSource): void {
 
 /** `most`: so many questions of each kind are asked, spread over the run. */
 export function audit(name: string, seed: number, most: number, change?: typeof weakened): Audit {
-  const { history, inquiry, verdict } = played(name, seed, change);
+  const { eventLog, inquiry, verdict } = played(name, seed, change);
   const { checker } = inquiry;
   const refute = checker.refute.bind(checker);
   let claims = 0;
@@ -29,7 +29,7 @@ export function audit(name: string, seed: number, most: number, change?: typeof 
 
   const random = createRandom(seed);
   const anyOf = <Item>(items: readonly Item[]) => items[Math.floor(random() * items.length)]!;
-  const questions = history.all
+  const questions = eventLog.all
     .filter((event) => event.name !== "request")
     .flatMap((event) => questionsAbout(inquiry, event));
   const asked: (() => Explanation)[] = [
@@ -38,8 +38,8 @@ export function audit(name: string, seed: number, most: number, change?: typeof 
     ),
     ...verdict.results.map((result) => () => explainVerdict(inquiry, result)),
     ...Array.from({ length: Math.ceil(most / 10) }, () => () => {
-      const one = anyOf(history.all);
-      return explainPath(inquiry, one, anyOf(history.between(one.at - 20, one.at + 20)));
+      const one = anyOf(eventLog.all);
+      return explainPath(inquiry, one, anyOf(eventLog.between(one.at - 20, one.at + 20)));
     }),
   ];
   let sentences = 0;

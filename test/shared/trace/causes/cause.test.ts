@@ -19,8 +19,8 @@ function explained(before: Act, meanwhile: Act | null, afterwards: Act = () => {
     detail: { ok: false, error: "timed_out", answered: ["A"] },
   });
   afterwards(trace);
-  const { history, causality } = recorded(trace.events);
-  return questionsAbout(new Inquiry(history, causality), reply)[0]!.explain();
+  const { eventLog, causality } = recorded(trace.events);
+  return questionsAbout(new Inquiry(eventLog, causality), reply)[0]!.explain();
 }
 
 const headline = (...acts: Parameters<typeof explained>): string => explained(...acts).answer.split(". ")[0]!;

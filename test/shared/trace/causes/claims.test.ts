@@ -21,8 +21,8 @@ it("a sentence whose claim fails is left out, and the answer says less", () => {
   const trace = new TraceBuilder();
   const send = trace.send("A", "B", "copy");
   trace.receive("B", "copy");
-  const { history, causality } = recorded(trace.events);
-  const inquiry = new Inquiry(history, causality);
+  const { eventLog, causality } = recorded(trace.events);
+  const inquiry = new Inquiry(eventLog, causality);
   const right = claiming("It arrived.", { kind: "arrived", send: send.id });
   const wrong = claiming("A was cut off.", { kind: "cut", from: "A", to: "B", at: send.id });
   const sentences = [say(wrong, send), say(right, send)];

@@ -12,8 +12,8 @@ import { imported, span } from "../../formats/import/spans/spans.ts";
 import { recorded } from "../events.ts";
 
 function inquiryInto(spans: readonly Span[]): Inquiry {
-  const { history, causality } = recorded(imported(spans).events);
-  return new Inquiry(history, causality);
+  const { eventLog, causality } = recorded(imported(spans).events);
+  return new Inquiry(eventLog, causality);
 }
 
 it("says yes only to orders that are true, and counts the others in the light cone", () => {
@@ -22,10 +22,10 @@ it("says yes only to orders that are true, and counts the others in the light co
     fc.property(fc.noShrink(fc.nat()), fc.nat(), (seed, pick) => {
       const truth = new Execution(seed, { areReplicasAlike: true });
       const [inquiry, pasts] = [inquiryInto(truth.spans), truth.pasts()];
-      const { history, causality } = inquiry;
-      const edges = history.all.filter(({ name }) => pasts.has(name));
+      const { eventLog, causality } = inquiry;
+      const edges = eventLog.all.filter(({ name }) => pasts.has(name));
       const pastOf = (last: RecordedEvent) =>
-        history.all.filter(({ id }) => causality.relation(id, last.id) === "before");
+        eventLog.all.filter(({ id }) => causality.relation(id, last.id) === "before");
       const wrongBefore = (last: RecordedEvent) =>
         pastOf(last).filter(({ name }) => pasts.has(name) && !pasts.get(last.name)!.has(name));
       const last = edges.find((edge) => wrongBefore(edge).length > 0) ?? edges[pick % edges.length]!;
@@ -34,7 +34,7 @@ it("says yes only to orders that are true, and counts the others in the light co
         (event) => !explainPath(inquiry, event, last).answer.startsWith("Yes"),
       );
       expect(unproven).toEqual(expect.arrayContaining(wrong));
-      expect(guessedInCone(history, causality, last).past).toBe(unproven.length);
+      expect(guessedInCone(eventLog, causality, last).past).toBe(unproven.length);
       untrue += wrong.length;
     }),
     { numRuns: 60 },
@@ -44,7 +44,7 @@ it("says yes only to orders that are true, and counts the others in the light co
 
 function whyCallFailed(error: string, served: Span): string {
   const inquiry = inquiryInto([span("Call", "shop", 0, 100, { kind: "client", error }), served]);
-  const end = inquiry.history.all.find(({ name }) => name === "end of Call")!;
+  const end = inquiry.eventLog.all.find(({ name }) => name === "end of Call")!;
   return explainFailure(inquiry, end).answer;
 }
 

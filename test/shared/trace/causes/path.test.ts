@@ -18,15 +18,15 @@ it("a path has as few messages as a search through all edges finds", () => {
         // So messages arrive late, twice or never.
         if (age <= index) trace.receive(messages[index - age]![1], `m${index - age}`);
       }
-      const { history, causality } = recorded(trace.events);
-      for (const from of history.all.slice(0, 4)) {
+      const { eventLog, causality } = recorded(trace.events);
+      for (const from of eventLog.all.slice(0, 4)) {
         const costs = new Map([[from.id, 0]]);
-        for (const to of history.all.slice(from.id)) {
+        for (const to of eventLog.all.slice(from.id)) {
           const ways = causality
             .causes(to.id)
-            .map((id) => (costs.get(id) ?? Infinity) + Number(history.event(id)!.node !== to.node));
+            .map((id) => (costs.get(id) ?? Infinity) + Number(eventLog.event(id)!.node !== to.node));
           costs.set(to.id, Math.min(...ways));
-          const hops = shortestPath(history, causality, [from, to]);
+          const hops = shortestPath(eventLog, causality, [from, to]);
           expect(hops?.length ?? Infinity).toBe(costs.get(to.id));
           const chain =
             hops === null ? [] : [from, ...hops.flatMap(({ send, receive }) => [send, receive]), to];
@@ -49,8 +49,8 @@ it("concurrent events are proved so by the latest news; gossip counts unless onl
   const b = trace.local("B", "event");
   trace.send("A", "B", "ping", { op: "membership", name: "PING" });
   const later = trace.receive("B", "ping");
-  const { history, causality } = recorded(trace.events);
-  const inquiry = new Inquiry(history, causality);
+  const { eventLog, causality } = recorded(trace.events);
+  const inquiry = new Inquiry(eventLog, causality);
   expect(explainPath(inquiry, a, b).sentences.slice(2)).toEqual([
     {
       words: "By then, the latest news that B had from A was its REPLICATE, sent 1 ms before the event at A.",
@@ -61,7 +61,7 @@ it("concurrent events are proved so by the latest news; gossip counts unless onl
   expect(explainPath(inquiry, later, a).answer).toBe(
     "Yes: the event at A happened before the arrival of PING at B. The shortest path takes 1 message: A → B.",
   );
-  expect(explainPath(inquiry, a, later, new Causality(history, carriesDataIn(history))).answer).toMatch(
+  expect(explainPath(inquiry, a, later, new Causality(eventLog, carriesDataIn(eventLog))).answer).toMatch(
     /^Not by messages that carry data/,
   );
 });

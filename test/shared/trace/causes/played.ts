@@ -19,7 +19,7 @@ export function played(name: string, seed = 1, change?: (source: ScenarioSource)
     buggify: false,
     hasher: nativeHasher(),
   });
-  const { history, causality } = recorded(record.events);
-  const find = (query: string): RecordedEvent[] => history.all.filter(queryOf(termsOf(query)).isMatch);
-  return { history, inquiry: new Inquiry(history, causality), record, verdict, find };
+  const { eventLog, causality } = recorded(record.events);
+  const find = (query: string): RecordedEvent[] => eventLog.all.filter(queryOf(termsOf(query)).isMatch);
+  return { eventLog, inquiry: new Inquiry(eventLog, causality), record, verdict, find };
 }

@@ -19,9 +19,9 @@ const found = ({ inquiry }: Run, kind: Question["kind"]) =>
 const why = ({ inquiry, find }: Run, query: string, nth = 0) =>
   questionsAbout(inquiry, find(query).at(nth)!)[0]!.explain();
 /** The events that the sentences link to. */
-const subjects = ({ history }: Run, { sentences }: Explanation) =>
+const subjects = ({ eventLog }: Run, { sentences }: Explanation) =>
   sentences
-    .flatMap(({ events }) => history.event(events.at(-1) ?? 0) ?? [])
+    .flatMap(({ events }) => eventLog.event(events.at(-1) ?? 0) ?? [])
     .map(({ node, name }) => `${node} ${name}`);
 
 describe("a stale read", () => {
@@ -108,22 +108,22 @@ describe("with two owners down", () => {
     ]);
     const read = why(run, "kind:request kind:get node:D");
     expect(read.answer).toContain("A client wrote “two”");
-    expect(eventsIn(read.sentences).map((id) => run.history.event(id)!.name)).not.toContain("FORWARD_REPLY");
+    expect(eventsIn(read.sentences).map((id) => run.eventLog.event(id)!.name)).not.toContain("FORWARD_REPLY");
   });
 
   it("a trace with gaps and without details gives only links to events that it has", () => {
-    const gaps = run.history.all.filter(({ id }) => id % 3 !== 0);
+    const gaps = run.eventLog.all.filter(({ id }) => id % 3 !== 0);
     for (const events of [
       gaps,
-      run.history.all.slice(1_000),
+      run.eventLog.all.slice(1_000),
       gaps.map((event) => ({ ...event, detail: {} })),
     ]) {
-      const { history, causality } = recorded(events);
-      const inquiry = new Inquiry(history, causality);
-      const ids = history.all
+      const { eventLog, causality } = recorded(events);
+      const inquiry = new Inquiry(eventLog, causality);
+      const ids = eventLog.all
         .flatMap((event) => questionsAbout(inquiry, event))
         .flatMap(({ explain }) => eventsIn(explain().sentences));
-      expect(new Set(ids.map((id) => history.event(id) !== undefined))).toEqual(new Set([true]));
+      expect(new Set(ids.map((id) => eventLog.event(id) !== undefined))).toEqual(new Set([true]));
     }
   });
 });
@@ -148,8 +148,8 @@ it.each([
   "old/13-hinted-handoff",
   "26-one-partition-strong",
 ])("no explanation in %s names a dot or the number of an event", (name) => {
-  const { history, inquiry } = played(name);
-  const texts = history.all
+  const { eventLog, inquiry } = played(name);
+  const texts = eventLog.all
     .filter(({ key }) => key !== undefined)
     .flatMap((event) => questionsAbout(inquiry, event))
     .map(({ explain }) => explain())
@@ -169,12 +169,12 @@ it("a conflict and a refused strong write begin with the cut", () => {
 it("the moment of a proof is one at which its fault was in force", () => {
   const run = played("old/06-last-write-wins-loses");
   const [conflict] = found(run, "conflict");
-  const moment = momentOf(run.history, eventsIn(conflict!.explain().sentences))!;
-  expect(faultsAt(run.history, conflict!.event).join()).not.toContain("partition");
-  expect(faultsAt(run.history, { at: moment, id: Infinity }).join()).toContain("partition");
+  const moment = momentOf(run.eventLog, eventsIn(conflict!.explain().sentences))!;
+  expect(faultsAt(run.eventLog, conflict!.event).join()).not.toContain("partition");
+  expect(faultsAt(run.eventLog, { at: moment, id: Infinity }).join()).toContain("partition");
   const stale = played("old/10-reads-that-miss");
   const [read] = found(stale, "stale read");
-  expect(momentOf(stale.history, eventsIn(read!.explain().sentences))).toBe(read!.event.at);
+  expect(momentOf(stale.eventLog, eventsIn(read!.explain().sentences))).toBe(read!.event.at);
 });
 
 describe("a verdict", () => {

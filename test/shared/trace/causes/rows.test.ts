@@ -22,8 +22,8 @@ async function started(nodes = 3): Promise<DrivenLab> {
 }
 
 function inquiryOf(events: readonly RecordedEvent[]): Inquiry {
-  const { history, causality } = recorded(events);
-  return new Inquiry(history, causality);
+  const { eventLog, causality } = recorded(events);
+  return new Inquiry(eventLog, causality);
 }
 
 /** The answer in the last row of a kind. */
@@ -31,7 +31,7 @@ function answerOf(lab: DrivenLab, kind: RowKind): string | undefined {
   const inquiry = inquiryOf(lab.recorded());
   return explainRow(
     inquiry,
-    outlineOf(inquiry.history).rows.findLast((row) => row.kind === kind)!,
+    outlineOf(inquiry.eventLog).rows.findLast((row) => row.kind === kind)!,
   )?.answer;
 }
 
@@ -118,17 +118,17 @@ it("a repair names the fault for which the write was missed", async () => {
 it("a conflict that a failed read has found is explained as a conflict", async () => {
   const { lab } = await plant(541);
   const inquiry = inquiryOf(lab.recorded());
-  const row = outlineOf(inquiry.history).rows.find(({ title }) => title === "Conflict in seat:21A")!;
+  const row = outlineOf(inquiry.eventLog).rows.find(({ title }) => title === "Conflict in seat:21A")!;
   expect(explainRow(inquiry, row)?.question).toContain("conflict");
 });
 
 it("a part of a session links only to events that it has", async () => {
   const { events } = await improvise(8);
-  const { rows } = outlineOf(recorded(events).history);
+  const { rows } = outlineOf(recorded(events).eventLog);
   for (const part of [events.slice(events.length / 2), events.slice(0, events.length / 2)]) {
     const inquiry = inquiryOf(part);
     const ids = rows.flatMap((row) => eventsIn(explainRow(inquiry, row)?.sentences ?? []));
-    expect(new Set(ids.map((id) => inquiry.history.event(id) !== undefined))).toEqual(new Set([true]));
+    expect(new Set(ids.map((id) => inquiry.eventLog.event(id) !== undefined))).toEqual(new Set([true]));
   }
 });
 
@@ -144,7 +144,7 @@ it("a strict write gives up early, counts no hint, and is read all the same", as
   expect(answerOf(lab, "request")).toContain(
     "W 3 could no longer be reached, so node-2 gave up without waiting for node-3. The hint on node-1 does not count in a strict quorum.",
   );
-  expect(outlineOf(recorded(lab.recorded()).history).rows.at(-1)?.title).toContain("W 3, strict");
+  expect(outlineOf(recorded(lab.recorded()).eventLog).rows.at(-1)?.title).toContain("W 3, strict");
   await lab.call("data.get", { node, key: order.key });
   expect(answerOf(lab, "request")).toContain("This write had failed");
 });
@@ -171,7 +171,7 @@ it.each([node, "node-4"])(
       ],
     });
     await Promise.allSettled([lab.call("data.put", { ...write, node: asked, w: 3 })]);
-    expect(outlineOf(recorded(lab.recorded()).history).rows[0]!.title).toBe("Nodes 3, 4 cut off");
+    expect(outlineOf(recorded(lab.recorded()).eventLog).rows[0]!.title).toBe("Nodes 3, 4 cut off");
     expect(answerOf(lab, "request")).toMatch(/^node-3 and node-4 were cut off/);
   },
 );
@@ -198,8 +198,8 @@ it("a failed compare names both values, and its entry says that it changed nothi
   expect(answerOf(lab, "request")).toBe(
     "The client expected “free”, but the key had “sold”, so nothing changed.",
   );
-  const { history } = recorded(lab.recorded());
-  expect(markedEntries(history, outlineOf(history).rows.at(-1)!.subject, null)[0]?.text).toMatch(
+  const { eventLog } = recorded(lab.recorded());
+  expect(markedEntries(eventLog, outlineOf(eventLog).rows.at(-1)!.subject, null)[0]?.text).toMatch(
     /mine if it is .?free.*nothing changed/,
   );
 });

@@ -16,8 +16,8 @@ function ofPair(id: string): Comparison {
   const { left, right } = pairs.find((pair) => pair.id === id)!;
   return finish(
     compareRuns({
-      left: played(left.scenario, left.seed).history,
-      right: played(right.scenario, right.seed).history,
+      left: played(left.scenario, left.seed).eventLog,
+      right: played(right.scenario, right.seed).eventLog,
     }),
   );
 }
@@ -68,7 +68,7 @@ function runOf(story: string) {
     if (node === "|") trace.lab("step", {});
     else trace.local(node, name, { detail: { value } });
   }
-  return recorded(trace.events).history;
+  return recorded(trace.events).eventLog;
 }
 
 it.each([
@@ -87,8 +87,8 @@ it.each([
 
 it("puts every event into exactly one row, and finds no difference between a run and itself", () => {
   const runs = {
-    left: played("old/13-hinted-handoff", 1).history,
-    right: played("old/13-hinted-handoff", 2).history,
+    left: played("old/13-hinted-handoff", 1).eventLog,
+    right: played("old/13-hinted-handoff", 2).eventLog,
   };
   const { rows } = finish(compareRuns(runs, true));
   for (const side of sides)
@@ -104,6 +104,6 @@ it("leaves out what only real processes report, but not a crash", () => {
   real.local("A", "recovered");
   real.lab("exited", { node: "A", expected: true });
   const crash = real.lab("exited", { node: "B", expected: false });
-  const runs = { left: recorded(simulated.events).history, right: recorded(real.events).history };
+  const runs = { left: recorded(simulated.events).eventLog, right: recorded(real.events).eventLog };
   expect(finish(compareRuns(runs)).differences.map(({ right }) => right)).toEqual([crash]);
 });

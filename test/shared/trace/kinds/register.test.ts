@@ -13,7 +13,7 @@ import { Inquiry } from "../../../../shared/trace/causes/explanation.ts";
 import { questionsAbout } from "../../../../shared/trace/causes/questions.ts";
 import { clusterIn } from "../../../../shared/trace/cluster.ts";
 import { carriesDataIn } from "../../../../shared/trace/data-messages.ts";
-import { History } from "../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { copiesAt } from "../../../../shared/trace/key-copies.ts";
 import { Keyframes } from "../../../../shared/trace/keyframes.ts";
 import { modelAt } from "../../../../shared/trace/model.ts";
@@ -26,18 +26,21 @@ function played(change: (source: string) => string = (source) => source) {
   const source = readFileSync(new URL("stale-register.yaml", import.meta.url), "utf8");
   const scenario = scenarioSchema.parse(parse(change(source)));
   const { record } = simulate({ scenario, seed: 1, version: "test", buggify: false, hasher: nativeHasher() });
-  const { history, causality } = recorded(record.events);
-  const replies = history.all.filter(({ name }) => name === "reply");
-  return { history, questions: replies.map((each) => questionsAbout(new Inquiry(history, causality), each)) };
+  const { eventLog, causality } = recorded(record.events);
+  const replies = eventLog.all.filter(({ name }) => name === "reply");
+  return {
+    eventLog,
+    questions: replies.map((each) => questionsAbout(new Inquiry(eventLog, causality), each)),
+  };
 }
 
 const x = asKey("x");
 
 describe("a session of the register", () => {
-  const { history, questions } = played();
+  const { eventLog, questions } = played();
 
   it("has its kind and features, and nothing of the store", () => {
-    const model = modelAt(history, null);
+    const model = modelAt(eventLog, null);
     expect(model.cluster).toMatchObject({ kind: "register", features: ["keys", "storage"] });
     expect(model.replication).toBeNull();
     expect(model.operations).toMatchObject({ put: { ok: 1, failed: 1 }, get: { ok: 2, failed: 0 } });
@@ -45,19 +48,19 @@ describe("a session of the register", () => {
 
   it("is the same for a reader that begins at a keyframe", () => {
     const keyframes = new Keyframes({ delayMs: 10 });
-    keyframes.take(history.all);
+    keyframes.take(eventLog.all);
     const { start, events } = JSON.parse(JSON.stringify(keyframes.newest())) as ReturnType<
       Keyframes["newest"]
     >;
-    const late = new History(start.opening);
+    const late = new EventLog(start.opening);
     late.append(events, start.keyframe);
-    expect(late.size).toBeLessThan(history.size / 2);
-    expect(clusterIn(late)).toEqual(clusterIn(history));
-    expect(modelAt(late, null)).toEqual(modelAt(history, null));
+    expect(late.size).toBeLessThan(eventLog.size / 2);
+    expect(clusterIn(late)).toEqual(clusterIn(eventLog));
+    expect(modelAt(late, null)).toEqual(modelAt(eventLog, null));
   });
 
   it("says which version each node has, and which nodes are behind", () => {
-    const { copies, writes } = copiesAt(history, x, null);
+    const { copies, writes } = copiesAt(eventLog, x, null);
     expect(
       copies.map(({ node, versions, missing }) => [node, writes.get(versions[0]!.dot)!.value, missing]),
     ).toEqual([
@@ -68,7 +71,7 @@ describe("a session of the register", () => {
   });
 
   it("is a story with values on lanes, requests as bars, and messages by their names", () => {
-    const { bands, bars, arrows, stubs } = storyOf(history, choose(history, { keys: [x] }));
+    const { bands, bars, arrows, stubs } = storyOf(eventLog, choose(eventLog, { keys: [x] }));
     expect(bands.map(({ node, values }) => `${node} ${values[0]!.text}`)).toEqual([
       "A old",
       "A new",
@@ -88,7 +91,7 @@ describe("a session of the register", () => {
   });
 
   it("has sentences that name the versions", () => {
-    const sentences = history.all.map((event) => sentenceOf(event, history));
+    const sentences = eventLog.all.map((event) => sentenceOf(event, eventLog));
     expect(sentences).toContain("A stored “new” (version 2:A) for x.");
     expect(sentences).toContain("A sent WRITE for key x to B. It carries “old” (version 1:A).");
   });
@@ -114,7 +117,7 @@ const withSteps = (...steps: string[]) =>
         /steps:.*/s,
         `steps:\n${steps.map((step) => `  - { after: 50ms, do: { ${step} } }\n`).join("")}end: 1s`,
       ),
-  ).history;
+  ).eventLog;
 const put = (value: string, key = "x") => `put: { node: A, key: ${key}, value: ${value} }`;
 
 describe("the picture of a write and a read in a partition", () => {
@@ -175,11 +178,11 @@ it.each([
   ["an old disk", "old-disk: { node: B, of: before }", ["old"]],
   ["a wipe", "wipe: B", []],
 ])("shows only what a node has after %s", (_, fault, values) => {
-  const history = withSteps(put("old"), "snapshot: before", put("new"), "kill: B", fault, "restart: B");
-  const { copies, writes } = copiesAt(history, x, null);
+  const eventLog = withSteps(put("old"), "snapshot: before", put("new"), "kill: B", fault, "restart: B");
+  const { copies, writes } = copiesAt(eventLog, x, null);
   const versions = copies.find(({ node }) => node === "B")?.versions ?? [];
   expect(versions.map(({ dot }) => writes.get(dot)!.value)).toEqual(values);
-  const { bands, faults } = storyOfKeys(history, ["x"]);
+  const { bands, faults } = storyOfKeys(eventLog, ["x"]);
   const { from } = faults.find(({ kind }) => kind === "down")!;
   const later = bands.filter((band) => band.node === "B" && band.from >= from);
   expect(later.map((band) => band.values[0]!.text)).toEqual(values);
@@ -197,8 +200,8 @@ it.each([
   trace.lab("cluster", { nodes: ["A", "B"], ...detail });
   const send = trace.send("A", "B", "m", { op: "internal", name: "TOPOLOGY" });
   trace.receive("B", "m");
-  const { history } = recorded(trace.events);
-  expect(carriesDataIn(history)(send)).toBe(isData);
-  expect(storyOf(history, choose(history, { keys: [] })).arrows).toHaveLength(Number(isData));
-  expect(clusterIn(history).features.length > 0).toBe(!isData);
+  const { eventLog } = recorded(trace.events);
+  expect(carriesDataIn(eventLog)(send)).toBe(isData);
+  expect(storyOf(eventLog, choose(eventLog, { keys: [] })).arrows).toHaveLength(Number(isData));
+  expect(clusterIn(eventLog).features.length > 0).toBe(!isData);
 });

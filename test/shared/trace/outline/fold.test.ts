@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { drawFrom } from "../../../../shared/draw.ts";
 import { asKey, asRequestId } from "../../../../shared/ids.ts";
-import { History } from "../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { OutlineFold } from "../../../../shared/trace/outline/fold.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import { updated } from "../../../../shared/trace/outline/revisions.ts";
@@ -24,7 +24,7 @@ it.each([1, 2, 3, 4, 8, 9])(
       const update = structuredClone(fold.read().since(revision));
       [sent, revision] = [updated(sent, update), update.revision];
     }
-    expect(sent).toEqual(outlineOf(History.of(events)));
+    expect(sent).toEqual(outlineOf(EventLog.of(events)));
   },
 );
 
@@ -35,8 +35,8 @@ function ask(trace: TraceBuilder, ok = true, key = "k"): void {
 }
 
 it("keeps the objects of what has not changed", () => {
-  const [trace, history] = [new TraceBuilder(), new History()];
-  const read = () => (history.append(trace.events), outlineOf(history));
+  const [trace, eventLog] = [new TraceBuilder(), new EventLog()];
+  const read = () => (eventLog.append(trace.events), outlineOf(eventLog));
   ask(trace);
   const first = read();
   trace.now += 60_000;
@@ -50,8 +50,8 @@ it("keeps the objects of what has not changed", () => {
 it("counts all of a long load, lists its rare failures, and places a very late event", () => {
   const trace = new TraceBuilder();
   for (let number = 0; number < 8_000; number++, trace.now += 100) ask(trace, number % 100 !== 0);
-  const history = History.of(trace.events);
-  const { rows, counts, buckets } = outlineOf(history);
+  const eventLog = EventLog.of(trace.events);
+  const { rows, counts, buckets } = outlineOf(eventLog);
   expect(counts).toMatchObject({ requests: 8_000, failed: 80 });
   expect(rows).toMatchObject([{ title: "Load: 8,000 requests", outcome: "80 failed" }]);
   const { rows: listed = [], leftOut = 0 } = rows[0]!;
@@ -60,8 +60,8 @@ it("counts all of a long load, lists its rare failures, and places a very late e
   expect(Math.max(listed.length, buckets!.length)).toBeLessThan(1_100);
   trace.now = 500;
   ask(trace, false);
-  history.append(trace.events.slice(-2));
-  expect(outlineOf(history)).toEqual(outlineOf(History.of(trace.events)));
+  eventLog.append(trace.events.slice(-2));
+  expect(outlineOf(eventLog)).toEqual(outlineOf(EventLog.of(trace.events)));
 });
 
 it.each([-30, 30])(
@@ -72,7 +72,7 @@ it.each([-30, 30])(
     trace.lab("request-sent", { node: "A", op: "get", key: "mine" });
     trace.now += skew;
     ask(trace, true, "mine");
-    expect(outlineOf(History.of(trace.events)).rows).toMatchObject([
+    expect(outlineOf(EventLog.of(trace.events)).rows).toMatchObject([
       { title: "Load: 30 requests" },
       { title: "read mine, at A", status: "ok" },
     ]);

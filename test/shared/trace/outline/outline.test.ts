@@ -6,7 +6,7 @@ import { replay } from "../../../../shared/formats/recorded-lesson/replay.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
 import { faultLabel } from "../../../../shared/trace/fault-labels.ts";
 import { standingFaults } from "../../../../shared/trace/faults.ts";
-import { History } from "../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { spanDetail } from "../../../../shared/trace/imported.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
@@ -14,7 +14,7 @@ import { played } from "../causes/played.ts";
 import { TraceBuilder } from "../events.ts";
 
 const linesOf = (events: readonly RecordedEvent[]): string[] =>
-  outlineOf(History.of(events)).rows.map(({ kind, title, outcome }) =>
+  outlineOf(EventLog.of(events)).rows.map(({ kind, title, outcome }) =>
     outcome && kind !== "fault" ? `${title} → ${outcome}` : title,
   );
 
@@ -104,7 +104,7 @@ it("tells no end of a fault that has not ended", async () => {
     await lab.call("partition.make", { kind: "isolate", node });
     await lab.pass(1_000);
   }
-  expect(outlineOf(History.of(lab.recorded())).rows.map(({ outcome }) => outcome)).toEqual([
+  expect(outlineOf(EventLog.of(lab.recorded())).rows.map(({ outcome }) => outcome)).toEqual([
     undefined,
     undefined,
   ]);
@@ -118,7 +118,7 @@ it.each(["node.kill", "node.pause", "partition.make"] as const)(
     await lab.pass(10_000);
     await lab.call(fault, { node: "node-1", ...(fault === "partition.make" && { kind: "isolate" }) });
     await lab.pass(30_000);
-    const [, struck, elected] = outlineOf(History.of(lab.recorded())).rows;
+    const [, struck, elected] = outlineOf(EventLog.of(lab.recorded())).rows;
     expect(elected).toMatchObject({ kind: "leader", subject: { span: { from: struck!.at } } });
   },
 );
@@ -129,12 +129,12 @@ it("says what ended a full disk, and ends the span of the crash while the node i
   await lab.call("data.put", write);
   await lab.pass(10_000);
   await lab.call("node.restart", { node: "node-2" });
-  const history = History.of(lab.recorded());
-  const [full, crash, restart] = outlineOf(history).rows.filter(({ kind }) => kind === "fault");
+  const eventLog = EventLog.of(lab.recorded());
+  const [full, crash, restart] = outlineOf(eventLog).rows.filter(({ kind }) => kind === "fault");
   const { to } = crash!.subject.span!;
   expect(full!.outcome).toBe("until the node went down");
   expect(to).toBeLessThan(restart!.at);
-  expect(standingFaults(history, to).map(faultLabel)).toEqual([crash!.title]);
+  expect(standingFaults(eventLog, to).map(faultLabel)).toEqual([crash!.title]);
 });
 
 it("names a failed span, and not its end", () => {
@@ -194,7 +194,7 @@ it.each([
   ["34-reader-writes-back", ["stale read"]],
   ["storm-raft", []],
 ])("finds in %s: %j", (name, found) => {
-  const kinds = outlineOf(played(name).history).rows.map(({ kind }) => kind);
+  const kinds = outlineOf(played(name).eventLog).rows.map(({ kind }) => kind);
   expect(kinds.filter((kind) => /conflict|loss|stale/.test(kind))).toEqual(found);
 });
 

@@ -14,7 +14,7 @@ import type { VectorClock } from "../../../../clock/vector-clock.ts";
 import { memoise } from "../../../../memoise.ts";
 import { Causality } from "../../../../trace/causality.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import { History } from "../../../../trace/history.ts";
+import { EventLog } from "../../../../trace/event-log.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 
 /** One broadcast on one node: sent by it, or delivered there. */
@@ -69,11 +69,11 @@ export class Application {
   readonly ambiguous: readonly string[];
   readonly #ids: ReadonlySet<number>;
 
-  constructor(trace: History) {
+  constructor(trace: EventLog) {
     this.events = trace.all.filter(isOfApplication);
     this.#ids = new Set(this.events.map((event) => event.id));
-    const history = History.of(this.events.map(tied));
-    this.causality = new Causality(history);
+    const eventLog = EventLog.of(this.events.map(tied));
+    this.causality = new Causality(eventLog);
     const broadcasts = new Map<string, Broadcast>();
     const ambiguous: string[] = [];
     for (const event of this.events) {
@@ -91,7 +91,7 @@ export class Application {
     this.broadcasts = broadcasts;
     this.ambiguous = ambiguous;
     this.sentTo = sentTo(trace, broadcasts);
-    this.deliveries = new Map(history.lanes.map((node) => [node, deliveriesOf(history.lane(node))]));
+    this.deliveries = new Map(eventLog.lanes.map((node) => [node, deliveriesOf(eventLog.lane(node))]));
   }
 
   has(id: number): boolean {
@@ -130,7 +130,7 @@ function deliveriesOf(lane: readonly RecordedEvent[]): readonly Delivery[] {
 
 /** A send on the network has the stamp of its broadcast. The origin's own entry in it tells which broadcast it is. */
 function sentTo(
-  trace: History,
+  trace: EventLog,
   broadcasts: ReadonlyMap<string, Broadcast>,
 ): ReadonlyMap<NodeId, ReadonlySet<string>> {
   const byStamp = new Map<string, string>();
@@ -147,4 +147,4 @@ function sentTo(
   return sent;
 }
 
-export const applicationIn = memoise((trace: History) => new Application(trace));
+export const applicationIn = memoise((trace: EventLog) => new Application(trace));

@@ -30,7 +30,7 @@ export const judgeDeliveryViolations: Judge<"delivery-violations"> = ({ of, orde
   const range = rangeOf(numbers);
   const among = order === undefined ? "" : ` among broadcasts sent "${order}"`;
   const label = `${amountOf(range, "delivery", "deliveries")} out of ${of === "fifo" ? "FIFO" : of} order${among}`;
-  const application = applicationIn(subject.history);
+  const application = applicationIn(subject.eventLog);
   const [twice] = application.ambiguous;
   if (twice !== undefined) {
     return result(label, "unknown", `Broadcast ${twice} was sent twice, so its order has no meaning.`);
@@ -58,9 +58,9 @@ export const judgeDeliveryViolations: Judge<"delivery-violations"> = ({ of, orde
 function early(
   deliveries: ReadonlyMap<NodeId, readonly Delivery[]>,
   of: "fifo" | "causal",
-  { history, limits }: Subject,
+  { eventLog, limits }: Subject,
 ): readonly Violation[] | null {
-  const application = applicationIn(history);
+  const application = applicationIn(eventLog);
   const mustFollow = of === "fifo" ? isEarlierOfSame : isCauseOf(application);
   const violations: Violation[] = [];
   for (const [node, list] of deliveries) {
@@ -101,9 +101,9 @@ function awaitedBy(node: NodeId, list: readonly Delivery[], { broadcasts, sentTo
 /** Pairs of broadcasts that two nodes delivered in opposite orders. Each pair occurs once. */
 function totalViolations(
   deliveries: ReadonlyMap<NodeId, readonly Delivery[]>,
-  { history, limits }: Subject,
+  { eventLog, limits }: Subject,
 ): readonly Violation[] | null {
-  const application = applicationIn(history);
+  const application = applicationIn(eventLog);
   const found = new Map<string, Violation>();
   const lists = [...deliveries];
   for (const [index, [node, list]] of lists.entries()) {

@@ -84,7 +84,7 @@ export const judgeSortedBy: Judge<"sorted-by"> = ({ clock, reversals }, subject)
     subject,
     { text, range },
     keysOf[clock],
-    (earlier, later) => applicationIn(subject.history).causality.relation(later.id, earlier.id) === "before",
+    (earlier, later) => applicationIn(subject.eventLog).causality.relation(later.id, earlier.id) === "before",
   );
 };
 
@@ -96,7 +96,7 @@ export const judgeLamportWithoutCause: Judge<"lamport-without-cause"> = (numbers
     { text, range },
     lamportOf,
     (lower, higher) =>
-      applicationIn(subject.history).causality.relation(lower.id, higher.id) === "concurrent",
+      applicationIn(subject.eventLog).causality.relation(lower.id, higher.id) === "concurrent",
   );
 };
 
@@ -105,14 +105,14 @@ export const judgeLamportWithoutCause: Judge<"lamport-without-cause"> = (numbers
  * The verdict is unknown when events have no key, or when it takes too long. The proof is the first pair.
  */
 function judgePairs(
-  { history, limits }: Subject,
+  { eventLog, limits }: Subject,
   { text, range }: { readonly text: string; readonly range: Range },
   keyOf: (event: RecordedEvent) => number | null,
   isMeant: (smaller: RecordedEvent, larger: RecordedEvent) => boolean,
 ): ExpectationResult {
   const unknown = (why: string) => result(text, "unknown", why);
   const keyed: { event: RecordedEvent; key: number }[] = [];
-  for (const event of applicationIn(history).events) {
+  for (const event of applicationIn(eventLog).events) {
     const key = keyOf(event);
     if (key === null)
       return unknown(`Event ${event.id} (${event.name} on ${event.node}) bears no such stamp.`);

@@ -5,7 +5,7 @@
 import type { MessageId } from "../../../../ids.ts";
 import { cutsIn, epochOfCut } from "../../trace/cuts.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import type { History } from "../../../../trace/history.ts";
+import type { EventLog } from "../../../../trace/event-log.ts";
 import { plural } from "../../../../text/phrases.ts";
 import { result } from "../../../../scenario/expectations/subject.ts";
 import type { Judge } from "./subject.ts";
@@ -15,18 +15,18 @@ const text = "no message is sent after the cut of a snapshot and received before
 /** After these acts of the lab, a node cannot know that it has cut. */
 const losses: readonly string[] = ["wipe", "old-disk", "damage"];
 
-export const judgeCuts: Judge<"consistent-cuts"> = (_, { history }) => {
-  const cuts = cutsIn(history);
+export const judgeCuts: Judge<"consistent-cuts"> = (_, { eventLog }) => {
+  const cuts = cutsIn(eventLog);
   if (cuts.size === 0) return result(text, "violated", "No node made a cut.");
-  const sentAfter = cutsBeforeSends(history);
-  for (const node of history.lanes) {
+  const sentAfter = cutsBeforeSends(eventLog);
+  for (const node of eventLog.lanes) {
     let reached = 0;
-    for (const event of history.lane(node)) {
+    for (const event of eventLog.lane(node)) {
       reached = Math.max(reached, epochOfCut(event) ?? 0);
       const cut = event.type === "receive" ? sentAfter.get(event.message!) : undefined;
       if (cut === undefined || epochOfCut(cut)! <= reached) continue;
       const found = `${cut.node} sent ${event.name} after its cut for snapshot ${epochOfCut(cut)}, and ${node} received it before its own.`;
-      return result(text, "violated", found, [cut, history.send(event.message!)!, event]);
+      return result(text, "violated", found, [cut, eventLog.send(event.message!)!, event]);
     }
   }
   const found = `The nodes cut for ${plural(cuts.size, "snapshot")}, and no message crossed a cut backwards.`;
@@ -34,15 +34,15 @@ export const judgeCuts: Judge<"consistent-cuts"> = (_, { history }) => {
 };
 
 /** For each message: the last cut that its sender had made. */
-function cutsBeforeSends(history: History): Map<MessageId, RecordedEvent> {
+function cutsBeforeSends(eventLog: EventLog): Map<MessageId, RecordedEvent> {
   const cuts = new Map<MessageId, RecordedEvent>();
-  for (const node of history.lanes) {
-    const lost = history.lab.filter(
+  for (const node of eventLog.lanes) {
+    const lost = eventLog.lab.filter(
       (event) => losses.includes(event.name) && fieldOf(event, "node") === node,
     );
     let cut: RecordedEvent | null = null;
     let startedAt = -Infinity;
-    for (const event of history.lane(node)) {
+    for (const event of eventLog.lane(node)) {
       if (event.name === "start") {
         if (lost.some(({ at }) => at > startedAt && at <= event.at)) cut = null;
         startedAt = event.at;

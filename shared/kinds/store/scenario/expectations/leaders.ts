@@ -1,5 +1,5 @@
 /** Expectations about the progress of Raft groups: their leaders, terms and logs. */
-import { timeOrder } from "../../../../trace/history.ts";
+import { timeOrder } from "../../../../trace/event-log.ts";
 import { raftEventOf, RaftGroups } from "../raft-groups.ts";
 import { ofGroup } from "../describe.ts";
 import { amountOf, rangeOf, verdictOn } from "../../../../scenario/expectations/ranges.ts";

@@ -9,7 +9,7 @@
 import type { NodeId } from "../../../../ids.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { tellerOf } from "../../trace/beliefs.ts";
-import { timeOrder } from "../../../../trace/history.ts";
+import { timeOrder } from "../../../../trace/event-log.ts";
 import { listed } from "../../../../text/listed.ts";
 import { plural } from "../../../../text/phrases.ts";
 import { result } from "../../../../scenario/expectations/subject.ts";
@@ -63,7 +63,7 @@ function generations(arrivals: readonly RecordedEvent[], subject: Subject): read
   const generation = new Map<NodeId, number>();
   const sizes: number[] = [];
   for (const event of arrivals) {
-    const teller = tellerOf(subject.history, event);
+    const teller = tellerOf(subject.eventLog, event);
     const known = teller === null ? undefined : generation.get(teller);
     const own = known === undefined ? 0 : known + 1;
     generation.set(event.node, own);

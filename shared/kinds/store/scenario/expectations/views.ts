@@ -1,6 +1,6 @@
 /** The states of a member as another node saw them, from its "member" events. */
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import { timeOrder } from "../../../../trace/history.ts";
+import { timeOrder } from "../../../../trace/event-log.ts";
 import { listed } from "../../../../text/listed.ts";
 import { result } from "../../../../scenario/expectations/subject.ts";
 import type { Judge } from "./subject.ts";

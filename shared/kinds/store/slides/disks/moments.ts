@@ -3,7 +3,7 @@ import type { Key, NodeId } from "../../../../ids.ts";
 import { stepOf } from "../../../../pictures/story/steps.ts";
 import { keyPast } from "../../trace/copies.ts";
 import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
-import { type History, timeOrder } from "../../../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
 import { detailOf, type DetailOf } from "../../../../trace/typed.ts";
 
@@ -30,10 +30,10 @@ type Unplaced = Omit<Moment, "column">;
 
 export const isEnd = ({ kind }: Unplaced): boolean => endings.some((ending) => ending === kind);
 
-export function momentsOf(history: History, key: Key, start: RecordedEvent): Moment[] {
-  const others = history.all.flatMap((event) => otherMoment(history, key, event) ?? []);
+export function momentsOf(eventLog: EventLog, key: Key, start: RecordedEvent): Moment[] {
+  const others = eventLog.all.flatMap((event) => otherMoment(eventLog, key, event) ?? []);
   const failed = new Set(others.flatMap(({ carrier }) => carrier ?? []));
-  const copies = holdings(history, key).filter(
+  const copies = holdings(eventLog, key).filter(
     ({ carrier }) => carrier === undefined || !failed.has(carrier),
   );
   const placed: Moment[] = [];
@@ -55,37 +55,37 @@ export function momentsOf(history: History, key: Key, start: RecordedEvent): Mom
   return placed;
 }
 
-function holdings(history: History, key: Key): Unplaced[] {
-  return [...keyPast(history, key).held].flatMap(([node, changes]) =>
+function holdings(eventLog: EventLog, key: Key): Unplaced[] {
+  return [...keyPast(eventLog, key).held].flatMap(([node, changes]) =>
     changes.flatMap(({ event, versions }, index): Unplaced[] => {
       const dots = versions.map(({ dot }) => dot);
       if (event.name === "start" || event.name === "recovered" || event.node === labLane)
         return [{ kind: "found", event, node, dots }];
       if (dots.join() === changes[index - 1]?.versions.map(({ dot }) => dot).join()) return [];
-      const [first] = stepOf(history, event);
-      const carrier = first!.type === "receive" ? history.send(first!.message!) : undefined;
+      const [first] = stepOf(eventLog, event);
+      const carrier = first!.type === "receive" ? eventLog.send(first!.message!) : undefined;
       const isCopy = carrier !== undefined && carrier.name !== "FORWARD";
       if (!isCopy) return [{ kind: "write", event, node, dots }];
-      const [cause] = stepOf(history, carrier);
+      const [cause] = stepOf(eventLog, carrier);
       const isAskedFor = cause!.type === "receive" && cause!.peer === node;
       return [{ kind: "copy", event, node, dots, carrier, isAskedFor }];
     }),
   );
 }
 
-function otherMoment(history: History, key: Key, event: RecordedEvent): Unplaced | null {
+function otherMoment(eventLog: EventLog, key: Key, event: RecordedEvent): Unplaced | null {
   const [{ name }, node] = [event, holderOf(event)];
   if (name === "reply" && event.key === key) return { kind: "reply", event, node };
   if (event.node !== labLane) return name === "start" ? { kind: "start", event, node } : null;
   if (detailOf(event, "disk").rot !== undefined) return { kind: "rot", event, node };
-  const kind = name === "exited" ? endingOf(history, event) : null;
+  const kind = name === "exited" ? endingOf(eventLog, event) : null;
   if (kind !== "failed flush") return kind === null ? null : { kind, event, node };
   const isUnanswered = (send: RecordedEvent) =>
-    !history.all.some(
+    !eventLog.all.some(
       ({ name: answer, type, peer, request }) =>
         answer === "REPLICATE_ACK" && type === "receive" && peer === node && request === send.request,
     );
-  const sends = history.all.filter(
+  const sends = eventLog.all.filter(
     (send) => send.type === "send" && send.name === "REPLICATE" && send.peer === node && send.key === key,
   );
   return {
@@ -97,7 +97,7 @@ function otherMoment(history: History, key: Key, event: RecordedEvent): Unplaced
 }
 
 /** Null for the end of a process when the run is over. */
-function endingOf({ lab }: History, exited: RecordedEvent): Ending | null {
+function endingOf({ lab }: EventLog, exited: RecordedEvent): Ending | null {
   const own = lab.filter((event) => holderOf(event) === holderOf(exited) && timeOrder(event, exited) < 0);
   const life = own.slice(own.findLastIndex(({ name }) => name === "node-started") + 1);
   const had = (fault: keyof DetailOf<"disk">) =>

@@ -4,7 +4,7 @@ import { stepOf } from "../../../../pictures/story/steps.ts";
 import { outcomeLabel, requestLabel } from "../../../../pictures/story/labels.ts";
 import { listed } from "../../../../text/listed.ts";
 import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
-import { type History, timeOrder } from "../../../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
 import { filledIn } from "../../../../pictures/slides/diagram/fill-in.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
@@ -21,19 +21,19 @@ export interface Note {
 
 /** `moments`: those that the slide shows. */
 export function notesOf(moments: readonly Moment[], say: DisksOptions["say"] = {}, shot: Shot): Note[] {
-  const { history } = shot;
-  const momentOf = (event: RecordedEvent | undefined) => event && nearest(moments, event, history);
+  const { eventLog } = shot;
+  const momentOf = (event: RecordedEvent | undefined) => event && nearest(moments, event, eventLog);
   const loud = shot.look.map(momentOf);
   const notes = new Map<number, Note>();
   const add = (moment: Moment, label: Partial<Note>) =>
     notes.set(moment.column, {
       moment,
-      ...usualNote(moment, history),
+      ...usualNote(moment, eventLog),
       isLoud: loud.some((each) => each?.column === moment.column),
       ...label,
     });
   for (const moment of moments.toSorted((a, b) => a.node.localeCompare(b.node)))
-    if (moment.column > 0 && usualNote(moment, history).text !== "") add(moment, {});
+    if (moment.column > 0 && usualNote(moment, eventLog).text !== "") add(moment, {});
   for (const [name, said] of Object.entries(say)) {
     const event = shot.labelled(name);
     const moment = momentOf(event);
@@ -45,20 +45,20 @@ export function notesOf(moments: readonly Moment[], say: DisksOptions["say"] = {
 }
 
 /** The moment of the event's step, or else the next one of its node, such as the end that follows a kill. */
-function nearest(moments: readonly Moment[], event: RecordedEvent, history: History): Moment | undefined {
-  if (history.event(event.id) === undefined) return undefined;
-  const step = event.node === labLane ? [event] : stepOf(history, event);
+function nearest(moments: readonly Moment[], event: RecordedEvent, eventLog: EventLog): Moment | undefined {
+  if (eventLog.event(event.id) === undefined) return undefined;
+  const step = event.node === labLane ? [event] : stepOf(eventLog, event);
   const own = moments.filter(({ node }) => node === holderOf(event));
   return (
     own.find((each) => step.includes(each.event)) ?? own.find((each) => timeOrder(event, each.event) < 0)
   );
 }
 
-function usualNote({ kind, event }: Moment, history: History): Pick<Note, "text" | "note"> {
+function usualNote({ kind, event }: Moment, eventLog: EventLog): Pick<Note, "text" | "note"> {
   switch (kind) {
     case "write":
       return {
-        text: requestLabel(stepOf(history, event).find(({ name }) => name === "request") ?? event, false),
+        text: requestLabel(stepOf(eventLog, event).find(({ name }) => name === "request") ?? event, false),
       };
     case "reply":
       if (event.op === "get") return { text: `read: ${outcomeLabel(event)}` };

@@ -13,7 +13,7 @@ import {
   treesAfter,
   type Verdict,
 } from "../../trace/exchange.ts";
-import type { History } from "../../../../trace/history.ts";
+import type { EventLog } from "../../../../trace/event-log.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
 import { detailOf } from "../../../../trace/typed.ts";
 
@@ -59,14 +59,14 @@ const digitsOf = (key: string): string =>
     .padStart(8, "0");
 
 /** Null when the run has no such comparison. */
-export function comparisonOf({ history, whole }: Shot, nth: number): Comparison | null {
-  const longer = whole.size > history.size ? whole : history;
+export function comparisonOf({ eventLog, whole }: Shot, nth: number): Comparison | null {
+  const longer = whole.size > eventLog.size ? whole : eventLog;
   const began = longer.all.filter(({ name, type }) => name === "exchange" && type === "local")[nth - 1];
   const id = detailOf(began, "exchange").exchange ?? "";
-  const [now, last] = [exchangeOf(history, id), exchangeOf(longer, id)];
+  const [now, last] = [exchangeOf(eventLog, id), exchangeOf(longer, id)];
   if (last === null) return null;
   const [levels, lastLevels] = [levelsOf(now), levelsOf(last)];
-  const stored = history.lane(last.asker).filter(({ name }) => name === "stored");
+  const stored = eventLog.lane(last.asker).filter(({ name }) => name === "stored");
   const differing = lastLevels
     .flat()
     .flatMap(({ key, verdict }) => (verdict === "differs" ? (key ?? []) : []));
@@ -75,7 +75,7 @@ export function comparisonOf({ history, whole }: Shot, nth: number): Comparison 
     keys: new Set(stored.map(({ key }) => key)).size,
     levels,
     depth: lastLevels.length,
-    differences: differing.flatMap((key) => differenceOf(history, key as Key, last, now?.ended ?? null)),
+    differences: differing.flatMap((key) => differenceOf(eventLog, key as Key, last, now?.ended ?? null)),
     repeats: now === null ? 0 : repeatsOf(now),
     ended: now?.ended ?? null,
   };
@@ -116,12 +116,12 @@ function levelsOf(exchange: MerkleExchange | null): Twig[][] {
 }
 
 function differenceOf(
-  history: History,
+  eventLog: EventLog,
   key: Key,
   { asker, peer, began }: MerkleExchange,
   ended: MerkleExchange["ended"],
 ): Difference[] {
-  const { copies, writes, newest } = dottedCopiesAt(history, key, began.at, [asker, peer]);
+  const { copies, writes, newest } = dottedCopiesAt(eventLog, key, began.at, [asker, peer]);
   const sides = [asker, peer].map((node) => copies.find((copy) => copy.node === node)!);
   const dots = sides.map(({ versions }) => versions.map(({ dot }) => dot));
   if (dots[0]!.join() === dots[1]!.join()) return [];
@@ -139,7 +139,7 @@ function differenceOf(
       values: [first, second],
       newer: isFirstNew === isSecondNew ? null : isFirstNew ? 0 : 1,
       isRepaired: ended?.keys.includes(key) ?? false,
-      event: history.event(writes.get(newest[0] ?? "")?.stored ?? -1),
+      event: eventLog.event(writes.get(newest[0] ?? "")?.stored ?? -1),
     },
   ];
 }

@@ -26,8 +26,8 @@ export interface Actor {
 export const isOfFirstGroup = (event: RecordedEvent): boolean =>
   event.type === "local" && fieldOf(event, "group") === 0;
 
-export function castOf({ history }: Shot): Actor[] {
-  const model = modelAt(history, null);
+export function castOf({ eventLog }: Shot): Actor[] {
+  const model = modelAt(eventLog, null);
   const members = groupsOf(model)[0]?.members ?? [];
   const newest = Math.max(...members.map(({ term }) => term));
   return members.map((member) => {
@@ -35,17 +35,17 @@ export function castOf({ history }: Shot): Actor[] {
     const { status } = model.nodes.get(node)!;
     const isGone = isDown(status) || status === "starting";
     const event = isGone
-      ? history.lab.findLast((each) => turnOf(each, () => undefined)?.node === node)
-      : history.lane(node).findLast((each) => each.name === "raft-role" && isOfFirstGroup(each));
+      ? eventLog.lab.findLast((each) => turnOf(each, () => undefined)?.node === node)
+      : eventLog.lane(node).findLast((each) => each.name === "raft-role" && isOfFirstGroup(each));
     return {
       node,
-      tone: nodeTone(node, history.lanes),
+      tone: nodeTone(node, eventLog.lanes),
       member,
       isDown: isGone,
       isLeader: !isGone && role === "leader",
       role: isGone ? ["down"] : role === "follower" ? [] : [role, `term ${term}`],
       vote: !isGone && term === newest && vote !== node ? vote : null,
-      event: (event ?? history.lane(node).at(-1)!).id,
+      event: (event ?? eventLog.lane(node).at(-1)!).id,
     };
   });
 }

@@ -1,6 +1,6 @@
 /** The entries of the first Raft group over a run: which node has each, which were committed, and which were lost. */
 import type { NodeId } from "../../../../ids.ts";
-import { type History, timeOrder } from "../../../../trace/history.ts";
+import { type EventLog, timeOrder } from "../../../../trace/event-log.ts";
 import { foldRaft, noRaft, type RaftMember, termAt } from "../../trace/raft/state.ts";
 import { isOfFirstGroup } from "./cast.ts";
 
@@ -29,11 +29,11 @@ export const entriesOf = (member: RaftMember): Entry[] =>
     return term === null ? [] : [{ id: `${index} ${term} ${text}`, index, term, text, event }];
   });
 
-export function entriesIn(history: History): Entries {
+export function entriesIn(eventLog: EventLog): Entries {
   const [all, committed] = [new Map<string, Entry>(), new Set<string>()];
   const [held, lost] = [new Map<NodeId, readonly Entry[]>(), new Map<NodeId, readonly Entry[]>()];
   let state = noRaft;
-  for (const event of history.all.filter(isOfFirstGroup).sort(timeOrder)) {
+  for (const event of eventLog.all.filter(isOfFirstGroup).sort(timeOrder)) {
     state = foldRaft(state, event);
     const member = state.members.find(({ node }) => node === event.node);
     if (member === undefined) continue;

@@ -2,7 +2,7 @@
 import type { LogsOptions } from "../../scenario/schema/figures.ts";
 import { isRequest } from "../../../../trace/requests.ts";
 import { tonesInTurn, type ValueTone } from "../../../../pictures/story/tones.ts";
-import { timeOrder } from "../../../../trace/history.ts";
+import { timeOrder } from "../../../../trace/event-log.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
 import { type Actor, isOfFirstGroup } from "./cast.ts";
 import { type Entries, entriesIn, entriesOf, type Entry } from "./entries.ts";
@@ -52,12 +52,12 @@ type Span = Omit<Column, "verdict">;
 const writesMax = 4;
 
 export function logTableOf(options: LogsOptions, shot: Shot, cast: readonly Actor[]): LogTable {
-  const entries = entriesIn(shot.history);
-  const all = shot.whole.size > shot.history.size ? entriesIn(shot.whole).all : entries.all;
+  const entries = entriesIn(shot.eventLog);
+  const all = shot.whole.size > shot.eventLog.size ? entriesIn(shot.whole).all : entries.all;
   const indexes = options.indexes ?? writesOf(options, shot, all).map(({ index }) => index);
   const spans = spansOf(indexes, cast);
   const shown = all.filter(({ index }) => indexes.includes(index));
-  const isNew = ({ event }: Entry) => timeOrder(shot.start, shot.history.event(event) ?? shot.start) <= 0;
+  const isNew = ({ event }: Entry) => timeOrder(shot.start, shot.eventLog.event(event) ?? shot.start) <= 0;
   const toneOf = tonesInTurn(shown.filter(isNew).map(({ id }) => id));
   const held = cast.map(({ member }) => spans.map((span) => entryAt(span, entriesOf(member))));
   const lost = cast.map(({ node }) => spans.map((span) => entryAt(span, entries.lost.get(node))));
@@ -163,10 +163,10 @@ function verdictOf(
 }
 
 /** The node's snapshot, and the entries that it has in folded columns. */
-function blocksOf(spans: readonly Span[], { node, member }: Actor, { history }: Shot): Cell[] {
+function blocksOf(spans: readonly Span[], { node, member }: Actor, { eventLog }: Shot): Cell[] {
   const plain = { term: null, tone: "value-old" } as const;
   const covered = spans.findLastIndex(({ last }) => last <= member.base);
-  const opened = history
+  const opened = eventLog
     .lane(node)
     .findLast((event) => event.name === "raft-log" && isOfFirstGroup(event))!.id;
   const folded = spans.flatMap(({ kind, first, last }, place): Cell[] => {

@@ -8,8 +8,8 @@ import type { Actor } from "./cast.ts";
 export type Link = readonly [Actor, Actor];
 
 /** A link works when both its nodes run and messages pass in both directions, because Raft needs the answers too. */
-export function linksIn({ history }: Shot, cast: readonly Actor[]): Link[] {
-  const { partition, links } = modelAt(history, null);
+export function linksIn({ eventLog }: Shot, cast: readonly Actor[]): Link[] {
+  const { partition, links } = modelAt(eventLog, null);
   const isOpen = (pair: string) =>
     partition?.cut.includes(pair) !== true && links.get(pair)?.["blocked"] !== true;
   const running = cast.filter(({ isDown }) => !isDown);

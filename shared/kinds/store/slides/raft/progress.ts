@@ -4,7 +4,7 @@ import { isReply, isRequest, requestOf } from "../../../../trace/requests.ts";
 import { nodeTone } from "../../../../pictures/story/tones.ts";
 import { outcomeLabel } from "../../../../pictures/story/labels.ts";
 import { duration } from "../../../../text/time.ts";
-import { timeOrder } from "../../../../trace/history.ts";
+import { timeOrder } from "../../../../trace/event-log.ts";
 import { roleSpans } from "../../trace/raft/role-spans.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";
@@ -24,26 +24,26 @@ export interface ChipRow {
 
 const nobody: Chip = { forms: ["no leader", ""], tone: "value-old", event: undefined };
 
-export function leadersOf({ history, start }: Shot): ChipRow {
-  const reigns = history.lanes
-    .flatMap((node) => roleSpans(history, node).spans.map((span) => ({ ...span, node })))
+export function leadersOf({ eventLog, start }: Shot): ChipRow {
+  const reigns = eventLog.lanes
+    .flatMap((node) => roleSpans(eventLog, node).spans.map((span) => ({ ...span, node })))
     .filter(({ group, role, to }) => group === 0 && role === "leader" && (to ?? Infinity) > start.at)
     .sort((a, b) => a.from - b.from);
   const chips = reigns.flatMap(({ node, term, from, to }, place): Chip[] => {
-    const elected = history
+    const elected = eventLog
       .lane(node)
       .find((event) => event.at === from && detailOf(event, "raft-role").role === "leader");
     const forms = [`${node}, term ${term}`, `${node}, ${term}`] as const;
-    const own = { forms, tone: nodeTone(node, history.lanes), event: elected?.id };
+    const own = { forms, tone: nodeTone(node, eventLog.lanes), event: elected?.id };
     return to !== null && to < (reigns[place + 1]?.from ?? Infinity) ? [own, nobody] : [own];
   });
   return { name: reigns.length > 1 ? "leaders" : "leader", chips: chips.length === 0 ? [nobody] : chips };
 }
 
 /** Requests with the same outcome are one chip. */
-export function clientsOf({ history, start }: Shot): ChipRow {
-  const replies = new Map(history.all.filter(isReply).map((reply) => [requestOf(reply), reply]));
-  const requests = history.all
+export function clientsOf({ eventLog, start }: Shot): ChipRow {
+  const replies = new Map(eventLog.all.filter(isReply).map((reply) => [requestOf(reply), reply]));
+  const requests = eventLog.all
     .filter((event) => isRequest(event) && event.name === "request" && timeOrder(start, event) <= 0)
     .map((asked) => {
       const reply = replies.get(requestOf(asked));

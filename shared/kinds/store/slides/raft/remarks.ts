@@ -34,7 +34,7 @@ export function remarksOf(say: Readonly<Record<string, Said>> = {}, shot: Shot):
     if (event !== undefined) said.set(event, filledIn(label, event, shot));
   }
   return [...new Set([...said.keys(), ...shot.look])]
-    .filter(({ id }) => shot.history.event(id) !== undefined)
+    .filter(({ id }) => shot.eventLog.event(id) !== undefined)
     .map((event) => {
       const { text: label = null, note = null, tone, on } = said.get(event) ?? {};
       const [isLoud, message] = [shot.look.includes(event), messageOf(event, shot)];
@@ -51,10 +51,10 @@ export function remarksOf(say: Readonly<Record<string, Said>> = {}, shot: Shot):
     });
 }
 
-function messageOf({ type, node, peer, message }: RecordedEvent, { history }: Shot): Message | null {
+function messageOf({ type, node, peer, message }: RecordedEvent, { eventLog }: Shot): Message | null {
   if (peer === undefined || message === undefined) return null;
   const [from, to] = type === "receive" ? [peer, node] : [node, peer];
-  return { from, to, isLost: history.lost(message) !== undefined };
+  return { from, to, isLost: eventLog.lost(message) !== undefined };
 }
 
 /** A reply without words of the lesson says what the client was told: "read: old". */

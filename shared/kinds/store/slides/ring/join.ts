@@ -29,16 +29,16 @@ export interface Join {
   readonly toneOf: (node: string) => string;
 }
 
-export function joinOf({ scenario, history }: Shot): Join {
+export function joinOf({ scenario, eventLog }: Shot): Join {
   const { nodes: founders, virtualNodes } = scenario.cluster;
-  const additions = history.lab.filter(({ name }) => name === "node-added");
+  const additions = eventLog.lab.filter(({ name }) => name === "node-added");
   const nodes = [...new Set([...founders, ...additions.map(holderOf)])];
   const added = additions.findLast((event) => !founders.includes(holderOf(event)));
   const newcomer = added === undefined ? null : { node: holderOf(added), added };
   const after = Ring.of(nodes, virtualNodes);
   const before = newcomer === null ? after : after.without(newcomer.node);
   const [written, received] = [new Map<Key, RecordedEvent>(), new Map<string, RecordedEvent>()];
-  for (const event of history.all) {
+  for (const event of eventLog.all) {
     if (event.name === "stored" && event.key !== undefined) written.set(event.key, event);
     if (event.node === newcomer?.node)
       for (const key of detailOf(event, "handover").keys ?? []) received.set(key, event);

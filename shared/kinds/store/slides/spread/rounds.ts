@@ -3,7 +3,7 @@ import type { NodeId } from "../../../../ids.ts";
 import { membershipWith } from "../../membership/settings.ts";
 import { isBelief, statusOf } from "../../scenario/expectations/views.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import { timeOrder } from "../../../../trace/history.ts";
+import { timeOrder } from "../../../../trace/event-log.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
 import { carries, tellerOf } from "../../trace/beliefs.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
@@ -37,12 +37,12 @@ export interface Rumour {
 }
 
 /** The news that `named` is alive, or else the node that was added last. */
-export function rumourOf({ scenario, history, whole, start }: Shot, named: NodeId | undefined): Rumour {
+export function rumourOf({ scenario, eventLog, whole, start }: Shot, named: NodeId | undefined): Rumour {
   const { nodes, preset, membership } = scenario.cluster;
   const { gossipInterval, gossipNodes } = membershipWith(preset, membership);
   const added = whole.lab.findLast(({ name }) => name === "node-added");
   const about = named ?? (added === undefined ? nodes[0]! : holderOf(added));
-  const shown = history.all.filter((event) => timeOrder(start, event) < 0).sort(timeOrder);
+  const shown = eventLog.all.filter((event) => timeOrder(start, event) < 0).sort(timeOrder);
   const beliefs = shown.filter((event) => isBelief(event, about) && statusOf(event) === "alive");
   const firsts = [...Map.groupBy(beliefs, ({ node }) => node).values()].map(([first]) => first!);
   const heard = firsts.filter(({ node }) => node !== about && nodes.includes(node));
@@ -53,7 +53,7 @@ export function rumourOf({ scenario, history, whole, start }: Shot, named: NodeI
     from: indexOf(from),
     to: indexOf(event.node),
   });
-  const hearers = heard.map((event) => telling(event, tellerOf(history, event)));
+  const hearers = heard.map((event) => telling(event, tellerOf(eventLog, event)));
   const rounds = hearers.at(-1)?.round ?? 0;
   const messages = shown.filter((event) => carries(event, about, "alive"));
   const sends = messages.filter(({ type }) => type === "send");
@@ -74,6 +74,6 @@ export function rumourOf({ scenario, history, whole, start }: Shot, named: NodeI
       .map((event) => telling(event, event.peer))
       .filter(({ round }) => round <= rounds),
     sent: sends.length,
-    lost: sends.filter(({ message }) => history.lost(message!) !== undefined).length,
+    lost: sends.filter(({ message }) => eventLog.lost(message!) !== undefined).length,
   };
 }

@@ -11,7 +11,7 @@ import type { Claim } from "../../../../trace/claims/claim.ts";
 import { claiming } from "../../../../trace/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { blindSpot } from "../../../../trace/gaps.ts";
-import { timeOrder } from "../../../../trace/history.ts";
+import { timeOrder } from "../../../../trace/event-log.ts";
 import { detailOf, isLab, isLocal } from "../../../../trace/typed.ts";
 import { explainSuspicion } from "./suspicion.ts";
 
@@ -22,12 +22,12 @@ export function avoidanceOf(
   from: RecordedEvent,
   to: RecordedEvent,
 ): Sentence[] {
-  const [{ history }, { node }] = [inquiry, to];
+  const [{ eventLog }, { node }] = [inquiry, to];
   const belief = inquiry.before(to).find((each) => {
     const { about, status } = detailOf(each, "member");
     return isLocal(each, "start") || (about === avoided && (isGone(status) || timeOrder(each, from) < 0));
   });
-  if (belief === undefined || blindSpot(history, node, belief.at, to.at) !== null) return [];
+  if (belief === undefined || blindSpot(eventLog, node, belief.at, to.at) !== null) return [];
   const unchanged: Claim = {
     kind: "none",
     of: { node, name: "member", has: { about: avoided } },
@@ -44,7 +44,7 @@ export function avoidanceOf(
       node: avoided,
       state: "alive",
     };
-    const cut = obstacleOn(history, { sender: avoided, receiver: node, from: belief, to: from });
+    const cut = obstacleOn(eventLog, { sender: avoided, receiver: node, from: belief, to: from });
     return [
       ...lastOutageOf(inquiry, node, belief),
       ...obstacleSentences(inquiry, cut),
@@ -61,7 +61,7 @@ function originOf(
   from: RecordedEvent,
   unchanged: Claim,
 ): Sentence[] {
-  const [{ history }, { node }] = [inquiry, belief];
+  const [{ eventLog }, { node }] = [inquiry, belief];
   const { about: avoided = "", status = "dead" } = detailOf(belief, "member");
   const isEarlier = timeOrder(belief, from) < 0;
   const words = `${node} believed that ${avoided} ${status === "left" ? "had left" : "was dead"}, and did not ${isEarlier ? "ask" : "wait for"} it.`;
@@ -71,13 +71,13 @@ function originOf(
   );
   const moment = isEarlier ? from : belief;
   const obstacle =
-    outageOf(history, avoided, moment, moment) ??
-    obstacleOn(history, { sender: node, receiver: avoided, from: moment, to: moment, fate: "blocked" });
+    outageOf(eventLog, avoided, moment, moment) ??
+    obstacleOn(eventLog, { sender: node, receiver: avoided, from: moment, to: moment, fate: "blocked" });
   if (obstacle !== undefined) return [...obstacleSentences(inquiry, obstacle), believed];
   if (status === "left") return [...departureOf(inquiry, avoided, belief, moment), believed];
   const { sentences } = explainSuspicion(inquiry, belief);
-  const hasStarted = actsOn(history, avoided, moment).some((act) => isLab(act, "node-started", "connected"));
-  if (!hasStarted || blindSpot(history, avoided, moment.at, moment.at) !== null)
+  const hasStarted = actsOn(eventLog, avoided, moment).some((act) => isLab(act, "node-started", "connected"));
+  if (!hasStarted || blindSpot(eventLog, avoided, moment.at, moment.at) !== null)
     return [...sentences, believed];
   const claims: Claim[] = [...believed.claims!, { kind: "running", node: avoided, at: moment.id }];
   const aftermath = { opening: `${node} wrongly believed that `, node: avoided, state: "dead" };
@@ -88,26 +88,26 @@ const isGone = (status: string | undefined): boolean => status === "dead" || sta
 
 /** What had last ended the process of a node before an event, or the wipe of its disk since then. */
 export function lastOutageOf(inquiry: Inquiry, node: string, event: RecordedEvent): Sentence[] {
-  const { history } = inquiry;
-  const band = bands(history).findLast(
+  const { eventLog } = inquiry;
+  const band = bands(eventLog).findLast(
     (each) => each.kind === "down" && each.node === node && each.from <= event.at,
   );
-  const end = band && eventOf(history, band.event);
+  const end = band && eventOf(eventLog, band.event);
   if (end === undefined) return [];
-  const wipe = actsOn(history, node, event).findLast((act) => isLab(act, "wipe") && act.at >= end.at);
+  const wipe = actsOn(eventLog, node, event).findLast((act) => isLab(act, "wipe") && act.at >= end.at);
   return wipe === undefined
-    ? obstacleSentences(inquiry, outageOf(history, node, end, end))
+    ? obstacleSentences(inquiry, outageOf(eventLog, node, end, end))
     : [inquiry.tell(wipe, inOrder(wipe, event))];
 }
 
 /** The order to stop that a node was following, or had followed, at one of two events. */
 function departureOf(inquiry: Inquiry, node: string, from: RecordedEvent, to: RecordedEvent): Sentence[] {
-  const { history } = inquiry;
-  const order = orderToStop(history, node, to) ?? orderToStop(history, node, from);
+  const { eventLog } = inquiry;
+  const order = orderToStop(eventLog, node, to) ?? orderToStop(eventLog, node, from);
   if (order === undefined) return [];
   return [
     inquiry.tell(order, inOrder(order, to)),
-    ...obstacleSentences(inquiry, outageOf(history, node, order, to)),
+    ...obstacleSentences(inquiry, outageOf(eventLog, node, order, to)),
   ];
 }
 
@@ -127,10 +127,10 @@ export function unreadinessOf(
   from: RecordedEvent,
   to: RecordedEvent,
 ): Sentence[] {
-  const { history } = inquiry;
+  const { eventLog } = inquiry;
   const departure = departureOf(inquiry, node, from, to);
   if (departure.length > 0) return departure;
-  const move = history
+  const move = eventLog
     .lane(node)
     .findLast(
       (each) =>

@@ -19,19 +19,19 @@ export function describeConflict(
   proof: ConflictProof,
   outcome?: Claimed,
 ): { answer: Claimed[]; sentences: Sentence[] } {
-  const { history } = inquiry;
+  const { eventLog } = inquiry;
   const [first, second] = proof.sides.toSorted(
     (a, b) => a.write.at - b.write.at || a.write.stored - b.write.stored,
   ) as [Side, Side];
   // A fault is not to blame if the first value arrived all the same, and the second client did not read it.
-  const hadArrived = eventsOfKey(history, proof.key).some(
+  const hadArrived = eventsOfKey(eventLog, proof.key).some(
     (each) =>
       each.node === second.write.node &&
       each.at <= second.write.at &&
       detailOf(each, "stored").dot === first.write.dot,
   );
-  const [a, b] = [first, second].map(({ write }) => history.event(write.stored)!);
-  const fault = hadArrived ? null : faultBetween(history, a!, b!);
+  const [a, b] = [first, second].map(({ write }) => eventLog.event(write.stored)!);
+  const fault = hadArrived ? null : faultBetween(eventLog, a!, b!);
   const unseen = unseenClaims(proof.key, second, first.write);
   const cause =
     fault === null
@@ -59,14 +59,14 @@ export function describeConflict(
 
 /** Null unless the disk of the last write's node was wiped between the writes. */
 export function describeAmnesia(
-  { history }: Inquiry,
+  { eventLog }: Inquiry,
   writes: readonly Write[],
 ): { words: Claimed; wipe: RecordedEvent } | null {
   const [second, first] = writes.toSorted((a, b) => b.at - a.at);
   const wipe =
     first &&
     second &&
-    history.lab.findLast(
+    eventLog.lab.findLast(
       (act) => detailOf(act, "wipe").node === second.node && first.at < act.at && act.at < second.at,
     );
   if (!first || !second || !wipe) return null;
@@ -95,28 +95,28 @@ function unseenClaims(key: string, { write, blindness }: Side, other: Write): Cl
 function reasonSentences(inquiry: Inquiry, { write, blindness }: Side, other: RecordedEvent): Sentence[] {
   if (blindness.kind !== "apart" || blindness.reason === null) return [];
   const { kind, event: id } = blindness.reason;
-  const { history } = inquiry;
+  const { eventLog } = inquiry;
   if (kind !== "lost" && kind !== "late")
     return obstacleSentences(
       inquiry,
-      obstacleOn(history, { sender: other.node, receiver: write.node, from: other, to: other }),
+      obstacleOn(eventLog, { sender: other.node, receiver: write.node, from: other, to: other }),
     );
-  const end = history.event(id)!;
+  const end = eventLog.event(id)!;
   const send = inquiry.sendOf(end);
   const claims: Claim[] =
     send === undefined ? [] : [{ kind: "unarrived", send: send.id, before: write.stored }];
   return [inquiry.tell(end, is(end, { request: other.request }), ...claims)];
 }
 
-const writeSentence = ({ history }: Inquiry, key: string, write: Write, more: Claimed): Sentence =>
+const writeSentence = ({ eventLog }: Inquiry, key: string, write: Write, more: Claimed): Sentence =>
   say(
     claiming(
       `A client ${describeWrite(write)} at ${write.node}${more.text}.`,
       ...writeClaims(write, key),
       ...more.claims,
     ),
-    history.event(write.request ?? 0),
-    history.event(write.stored),
+    eventLog.event(write.request ?? 0),
+    eventLog.event(write.stored),
   );
 
 function unseenClause({ blindness }: Side, other: Write): string {

@@ -41,7 +41,7 @@ function describeVacancy(
   past: readonly RecordedEvent[],
   elected: RecordedEvent,
 ): Pick<Draft, "sentences"> & { answer: Claimed[] } {
-  const [{ history }, { node }] = [inquiry, elected];
+  const [{ eventLog }, { node }] = [inquiry, elected];
   const known = past.findLast((each) => detailOf(each, "raft-role").leader != null);
   if (known === undefined) {
     const first = claiming(`${node} knew of no earlier leader.`, {
@@ -49,7 +49,7 @@ function describeVacancy(
       of: { node, type: "receive", name: "HEARTBEAT", has: { group: fieldOf(elected, "group") ?? 0 } },
       before: elected.id,
     });
-    return { answer: history.isPart ? [] : [first], sentences: [] };
+    return { answer: eventLog.isPart ? [] : [first], sentences: [] };
   }
   const member = detailOf(known, "raft-role").leader!;
   const old = nodeOfMember(member);
@@ -62,7 +62,7 @@ function describeVacancy(
           : peer === old && ["HEARTBEAT", "TIMEOUT_NOW"].includes(name)),
     ) ?? known;
   const isHandedOver = heard.name === "TIMEOUT_NOW";
-  const others = old === node ? history.lanes : [old];
+  const others = old === node ? eventLog.lanes : [old];
   const faults = isHandedOver
     ? unreadinessOf(inquiry, old, heard, heard)
     : [
@@ -76,7 +76,7 @@ function describeVacancy(
       : `${node} no longer heard from the leader ${old}.`;
   return {
     answer: [
-      ...claimedCause(history, faults, elected),
+      ...claimedCause(eventLog, faults, elected),
       claiming(words, is(known, { has: { leader: member } }), is(heard, { node, name: heard.name })),
     ],
     sentences: [inquiry.tell(heard), ...faults],

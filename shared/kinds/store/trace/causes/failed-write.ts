@@ -11,15 +11,15 @@ import { nounOf } from "./write.ts";
 
 /** `version` tells it from the others, if the read found several. */
 export function describeFailedWrite(
-  { history }: Inquiry,
+  { eventLog }: Inquiry,
   request: RequestId | undefined,
   read: RecordedEvent,
   version?: string,
 ): Claimed[] {
-  const events = request === undefined ? [] : eventsOfRequest(history, request);
+  const events = request === undefined ? [] : eventsOfRequest(eventLog, request);
   const [began, reply] = [events.find(isRequest), events.find(isReply)];
   if (began === undefined || (reply !== undefined && fieldOf(reply, "ok") !== false)) return [];
-  const end = reply ?? interruptionOf(history, began);
+  const end = reply ?? interruptionOf(eventLog, began);
   if (end === undefined || end.at > read.at) return [];
   return [
     claiming(

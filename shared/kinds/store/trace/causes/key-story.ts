@@ -7,7 +7,7 @@ import { type Holding, isSeen, keyPast, type KeyPast, partsOf } from "../copies.
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { blindSpot } from "../../../../trace/gaps.ts";
 import { flowOf, type RequestFlow } from "../flow.ts";
-import { type History, lowerBound, timeOrder } from "../../../../trace/history.ts";
+import { type EventLog, lowerBound, timeOrder } from "../../../../trace/event-log.ts";
 import { eventsOfKey, eventsOfRequest, holdingsOf, inTime } from "../../../../trace/subjects.ts";
 import { holderOf, isEmptying, listsAllKeys } from "../../../../trace/holdings.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";
@@ -35,19 +35,19 @@ const withState = new Set(["REPLICATE", "REPAIR", "REPAIRED", "CATCH_UP"]);
 class KeyStory {
   readonly past: KeyPast;
   readonly events: readonly RecordedEvent[];
-  readonly #history: History;
+  readonly #eventLog: EventLog;
   /** By writer, in the order of time. A write is left out when a later one of its writer was acknowledged before it. */
   readonly #acknowledged = new Map<string, Acknowledged[]>();
   /** Events at which replicas forgot what they had seen of the key, as they may. */
   readonly #forgettings: readonly RecordedEvent[];
 
-  constructor(history: History, key: Key) {
-    this.#history = history;
-    this.past = keyPast(history, key);
-    this.events = eventsOfKey(history, key);
+  constructor(eventLog: EventLog, key: Key) {
+    this.#eventLog = eventLog;
+    this.past = keyPast(eventLog, key);
+    this.events = eventsOfKey(eventLog, key);
     this.#forgettings = this.events.filter(({ name }) => name === "reaped" || name === "pruned");
     const byRequest = new Map(
-      this.past.writes.values().map((write) => [history.event(write.request ?? 0)?.request, write]),
+      this.past.writes.values().map((write) => [eventLog.event(write.request ?? 0)?.request, write]),
     );
     for (const reply of this.events) {
       if (detailOf(reply, "reply").ok !== true || reply.request === undefined) continue;
@@ -67,10 +67,10 @@ class KeyStory {
   readOf(reply: RecordedEvent): Read | null {
     if (reply.op !== "get" || detailOf(reply, "reply").ok !== true || reply.request === undefined)
       return null;
-    const flow = flowOf(this.#history, reply.request);
+    const flow = flowOf(this.#eventLog, reply.request);
     if (flow === null) return null;
     const decided = flow.decided ?? reply;
-    const events = eventsOfRequest(this.#history, reply.request).filter(
+    const events = eventsOfRequest(this.#eventLog, reply.request).filter(
       (event) => timeOrder(event, decided) <= 0,
     );
     const answers: Answer[] = [];
@@ -87,7 +87,7 @@ class KeyStory {
       ({ name, type, node, peer }) =>
         name === "READ_REPLY" && type === "receive" && node === flow.coordinator && peer === replica,
     )?.message;
-    return message === undefined ? undefined : this.#history.send(message);
+    return message === undefined ? undefined : this.#eventLog.send(message);
   }
 
   /** The latest write that was acknowledged before the read began, and that none of its answers had seen. */
@@ -110,8 +110,9 @@ class KeyStory {
    * as stale only if no state of the key has travelled from the write to a replica that answered.
    */
   #mayHaveReceived(answer: Answer, write: Write): boolean {
-    const { lanes } = this.#history;
-    if (lanes.some((node) => blindSpot(this.#history, node, write.at, answer.event.at) !== null)) return true;
+    const { lanes } = this.#eventLog;
+    if (lanes.some((node) => blindSpot(this.#eventLog, node, write.at, answer.event.at) !== null))
+      return true;
     const during = (events: readonly RecordedEvent[]) =>
       events.slice(
         lowerBound(events, ({ at }) => at < write.at),
@@ -119,7 +120,7 @@ class KeyStory {
       );
     const informed = new Set<string | null>([write.node]);
     const carriers = new Set<string | undefined>();
-    for (const event of inTime(during(this.events), during(holdingsOf(this.#history)))) {
+    for (const event of inTime(during(this.events), during(holdingsOf(this.#eventLog)))) {
       const { node, type, name, message } = event;
       if (isEmptying(event) || listsAllKeys(event)) informed.delete(holderOf(event));
       else if (type === "receive" && carriers.has(message)) informed.add(node);
@@ -135,7 +136,7 @@ const stories = memoise((_inquiry: Inquiry) => new Map<Key, KeyStory>());
 
 export function keyStoryOf(inquiry: Inquiry, key: Key): KeyStory {
   const known = stories(inquiry);
-  if (!known.has(key)) known.set(key, new KeyStory(inquiry.history, key));
+  if (!known.has(key)) known.set(key, new KeyStory(inquiry.eventLog, key));
   return known.get(key)!;
 }
 

@@ -5,7 +5,7 @@ import { nodeList } from "../../../../trace/causes/cause.ts";
 import { type Draft, inOrder, type Inquiry, is } from "../../../../trace/causes/explanation.ts";
 import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import { timeOrder } from "../../../../trace/history.ts";
+import { timeOrder } from "../../../../trace/event-log.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
 import { isReply } from "../../../../trace/requests.ts";
 import { eventsOfKey, eventsOfRequest } from "../../../../trace/subjects.ts";
@@ -15,10 +15,10 @@ import { describeMisses, nounOf, storesOf } from "./write.ts";
 
 /** `end`: the event that destroyed the last copy. */
 export function explainLostWrite(inquiry: Inquiry, began: RecordedEvent, end: RecordedEvent): Draft {
-  const { history } = inquiry;
+  const { eventLog } = inquiry;
   const question = `Why was the acknowledged ${nounOf(began)} of ${began.key ?? "a key"} lost?`;
-  const events = began.request === undefined ? [] : eventsOfRequest(history, began.request);
-  const [flow, reply] = [began.request && flowOf(history, began.request), events.find(isReply)];
+  const events = began.request === undefined ? [] : eventsOfRequest(eventLog, began.request);
+  const [flow, reply] = [began.request && flowOf(eventLog, began.request), events.find(isReply)];
   const { dot } = detailOf(storesOf(events)[0], "stored");
   if (!flow || reply === undefined || dot === undefined)
     return {
@@ -26,7 +26,7 @@ export function explainLostWrite(inquiry: Inquiry, began: RecordedEvent, end: Re
       answer: [describeEnd(inquiry, [], end)],
       sentences: [inquiry.tell(began), inquiry.tell(end)],
     };
-  const copies = eventsOfKey(history, flow.key).filter(
+  const copies = eventsOfKey(eventLog, flow.key).filter(
     (each) => detailOf(each, "stored", "hint-kept").dots?.includes(dot) === true && timeOrder(each, end) < 0,
   );
   const firsts = [...Map.groupBy(copies, ({ node }) => node).values()].map(([first]) => first!);
@@ -48,7 +48,7 @@ export function explainLostWrite(inquiry: Inquiry, began: RecordedEvent, end: Re
     },
   );
   const acts = firsts.flatMap(({ node, at }) =>
-    actsOn(history, node, end).filter(
+    actsOn(eventLog, node, end).filter(
       (act) => act.at >= at && isLab(act, "wipe", "node-removed", "old-disk", "damage"),
     ),
   );

@@ -14,8 +14,8 @@ import { lastOutageOf, unreadinessOf } from "./absence.ts";
 export const nodeOfMember = (member: string): NodeId => member.split("/")[0] as NodeId;
 
 /** The events of a node in one Raft group up to an event, over all its lives. */
-export const pastOf = ({ history }: Inquiry, { node, at }: RecordedEvent, group: number): RecordedEvent[] =>
-  history
+export const pastOf = ({ eventLog }: Inquiry, { node, at }: RecordedEvent, group: number): RecordedEvent[] =>
+  eventLog
     .lane(node)
     .filter((each) => each.at <= at && each.op === "consensus" && fieldOf(each, "group") === group);
 
@@ -30,8 +30,8 @@ export function separationOf(
   const stall = stallOf(inquiry, other, from, to);
   if (stall.length > 0) return stall;
   const obstacle =
-    obstacleOn(inquiry.history, { sender: node, receiver: other, from, to }) ??
-    obstacleOn(inquiry.history, { sender: other, receiver: node, from, to });
+    obstacleOn(inquiry.eventLog, { sender: node, receiver: other, from, to }) ??
+    obstacleOn(inquiry.eventLog, { sender: other, receiver: node, from, to });
   return obstacleSentences(inquiry, obstacle);
 }
 
@@ -85,12 +85,12 @@ function* blockersOf(
   began: RecordedEvent,
   reply: RecordedEvent,
 ): Generator<Sentence[]> {
-  const [{ history }, { node }] = [inquiry, reply];
+  const [{ eventLog }, { node }] = [inquiry, reply];
   const leaders = leadersSince(past, began);
   const members = votersIn(past.findLast((each) => each.at <= began.at && votersIn(each).length > 0)).map(
     nodeOfMember,
   );
-  const voters = members.length > 0 ? members : history.lanes;
+  const voters = members.length > 0 ? members : eventLog.lanes;
   const between = (one: string, others: readonly string[], from: RecordedEvent) =>
     [...new Set(others)]
       .map((other) => separationOf(inquiry, one, other, from, reply))
@@ -111,12 +111,12 @@ function* blockersOf(
     ({ name, at }) => name === "HEARTBEAT_ACK" && at < began.at - (reply.at - began.at),
   );
   const earlier =
-    calm ?? history.lane(node)[history.span(node, began.at - (reply.at - began.at), began.at)[0]] ?? began;
+    calm ?? eventLog.lane(node)[eventLog.span(node, began.at - (reply.at - began.at), began.at)[0]] ?? began;
   if (earlier.life !== began.life || earlier.name === "start") yield lastOutageOf(inquiry, node, began);
   yield direct(earlier);
   yield [...new Set([node, ...(members.length > 0 ? leaders : voters)])].flatMap((each) =>
     unreadinessOf(inquiry, each, began, reply),
   );
   yield voters.flatMap((one) => between(one, voters, earlier)).flat();
-  yield history.lanes.flatMap((each) => unreadinessOf(inquiry, each, began, reply));
+  yield eventLog.lanes.flatMap((each) => unreadinessOf(inquiry, each, began, reply));
 }

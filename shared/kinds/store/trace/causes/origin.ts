@@ -60,7 +60,7 @@ export function explainRead(inquiry: Inquiry, { flow, reply, answers }: Read): D
     ({ value }) => value !== null && (detailOf(reply, "reply").values ?? []).includes(value),
   );
   // A replica may have got another version while the lab did not hear it.
-  const writes = shown.length > 0 || isJoined(inquiry.history) ? shown : live;
+  const writes = shown.length > 0 || isJoined(inquiry.eventLog) ? shown : live;
   const ways = writes.flatMap((write) => {
     const { node, event } = answers.find(({ dots }) => dots.includes(write.dot))!;
     const gave = claiming(
@@ -77,7 +77,7 @@ export function explainRead(inquiry: Inquiry, { flow, reply, answers }: Read): D
   const failures = writes.flatMap((write) =>
     describeFailedWrite(
       inquiry,
-      inquiry.history.event(write.request ?? 0)?.request,
+      inquiry.eventLog.event(write.request ?? 0)?.request,
       reply,
       writes.length > 1 ? describeVersion(write) : undefined,
     ),
@@ -88,7 +88,7 @@ export function explainRead(inquiry: Inquiry, { flow, reply, answers }: Read): D
     is(reply, { has: { answered: readers } }),
   );
   const nothing =
-    held.size > 0 || isJoined(inquiry.history)
+    held.size > 0 || isJoined(inquiry.eventLog)
       ? claiming(unknown)
       : claiming(
           `${listed(readers)} had no ${other.answer.length > 0 ? "eventual " : ""}version of the key.`,
@@ -128,7 +128,7 @@ function describeWriters(writes: readonly Write[], key: Key, reply: RecordedEven
 
 /** From the client's request to the event at which a node gained the version. */
 function wayTo(inquiry: Inquiry, key: Key, write: Write, last: RecordedEvent | undefined): Sentence[] {
-  const { history } = inquiry;
+  const { eventLog } = inquiry;
   const version = describeVersion(write);
   const hops: Sentence[] = [];
   const visited = new Set([write.stored]);
@@ -163,12 +163,12 @@ function wayTo(inquiry: Inquiry, key: Key, write: Write, last: RecordedEvent | u
     );
     gain = source?.gain;
   }
-  const request = history.event(write.request ?? 0);
+  const request = eventLog.event(write.request ?? 0);
   return [
     ...(request === undefined ? [] : [inquiry.tell(request)]),
     say(
       claiming(`${write.node} stored ${version}.`, ...writeClaims(write, key)),
-      history.event(write.stored),
+      eventLog.event(write.stored),
     ),
     ...hops,
   ];
@@ -183,7 +183,7 @@ interface Source {
 }
 
 function sourceOf(inquiry: Inquiry, key: Key, dot: string, gained: RecordedEvent): Source | undefined {
-  const ofRequest = gained.request === undefined ? [] : eventsOfRequest(inquiry.history, gained.request);
+  const ofRequest = gained.request === undefined ? [] : eventsOfRequest(inquiry.eventLog, gained.request);
   // A read repair brings what any replica has answered, and that need not be the last message.
   const replies = ofRequest.filter(
     ({ name, type, at }) => name === "READ_REPLY" && type === "receive" && at <= gained.at,

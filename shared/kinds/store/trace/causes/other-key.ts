@@ -13,11 +13,11 @@ export function otherKeyOf(
   reply: RecordedEvent,
   read: "strong" | "eventual",
 ): { answer: Claimed[]; sentences: Sentence[] } {
-  const { history } = inquiry;
+  const { eventLog } = inquiry;
   const isStrong = read === "strong";
   const writes = isStrong
-    ? eventsOfKey(history, key).filter(({ name }) => name === "stored")
-    : strongVersions(history, key, reply.at).map(({ event }) => event);
+    ? eventsOfKey(eventLog, key).filter(({ name }) => name === "stored")
+    : strongVersions(eventLog, key, reply.at).map(({ event }) => event);
   const write = writes.findLast(({ at }) => at < reply.at);
   if (write === undefined) return { answer: [], sentences: [] };
   const words = `This read was ${read}, but ${key} was written as ${isStrong ? "an eventual" : "a strong"} key. Strong and eventual keys are separate, even if they have the same name.`;

@@ -47,20 +47,20 @@ export function storeQuestions(inquiry: Inquiry, event: RecordedEvent): Question
 
 function failureQuestions(inquiry: Inquiry, asked: RecordedEvent): Question<Draft>[] {
   const request = requestOf(asked);
-  const events = request === undefined ? [asked] : eventsOfRequest(inquiry.history, request);
+  const events = request === undefined ? [asked] : eventsOfRequest(inquiry.eventLog, request);
   const reply = events.find(isReply);
   const began = events.find(isRequest) ?? reply;
   if (began === undefined || (reply !== undefined && fieldOf(reply, "ok") !== false)) return [];
-  const end = reply ?? interruptionOf(inquiry.history, began);
+  const end = reply ?? interruptionOf(inquiry.eventLog, began);
   if (end !== undefined)
     return [
       { kind: "failed request", event: reply ?? began, explain: () => explainRefusal(inquiry, began, end) },
     ];
-  const { history } = inquiry;
+  const { eventLog } = inquiry;
   const isWhole =
-    history.holds(began.at) &&
-    history.wholeTo === null &&
-    blindSpot(history, began.node, began.at, history.last) === null;
+    eventLog.holds(began.at) &&
+    eventLog.wholeTo === null &&
+    blindSpot(eventLog, began.node, began.at, eventLog.last) === null;
   return isWhole
     ? [{ kind: "waiting request", event: began, explain: () => explainWaiting(inquiry, began) }]
     : [];
@@ -85,13 +85,13 @@ function ownQuestions(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[]
       return ask("origin", () => explainCopy(inquiry, key, event));
     case "request": {
       const reply =
-        request && eventsOfRequest(inquiry.history, request).find((each) => each.name === "reply");
+        request && eventsOfRequest(inquiry.eventLog, request).find((each) => each.name === "reply");
       return reply ? ownQuestions(inquiry, reply) : [];
     }
     case "reply": {
       if (fieldOf(event, "ok") === false) return [];
       if (event.op !== "get") {
-        const flow = request && flowOf(inquiry.history, request);
+        const flow = request && flowOf(inquiry.eventLog, request);
         return flow ? ask("copies", () => explainWrite(inquiry, flow, event)) : [];
       }
       const read = keyStoryOf(inquiry, key).readOf(event);
@@ -116,7 +116,7 @@ function strongQuestions(inquiry: Inquiry, asked: RecordedEvent): Question<Draft
     ];
   const request = requestOf(asked);
   if (request === undefined || !(beginsStrong(asked) || isReply(asked))) return null;
-  const events = eventsOfRequest(inquiry.history, request);
+  const events = eventsOfRequest(inquiry.eventLog, request);
   const [began, event] = [events.find(beginsStrong), events.find(isReply)];
   if (began === undefined || event === undefined) return null;
   const { key, op } = event;
@@ -142,7 +142,7 @@ function dotsOf(event: RecordedEvent): string[] {
 }
 
 function explainConflict(inquiry: Inquiry, key: Key, event: RecordedEvent): Draft {
-  const { history, causality } = inquiry;
+  const { eventLog, causality } = inquiry;
   const dots = dotsOf(event);
   const isDiscarded = event.name === "discarded";
   const { writes } = keyStoryOf(inquiry, key).past;
@@ -152,7 +152,7 @@ function explainConflict(inquiry: Inquiry, key: Key, event: RecordedEvent): Draf
   });
   const question = isDiscarded ? `Why did ${key} lose ${loser}?` : `Why is there a conflict in ${key}?`;
   for (const pair of pairsOf(dots)) {
-    const proof = proofOf(history, causality, key, pair);
+    const proof = proofOf(eventLog, causality, key, pair);
     if (proof === null) continue;
     const discarding = claiming(
       `Last write wins keeps the one with the higher timestamp, ${winner}, whichever was really written last.`,
@@ -161,7 +161,7 @@ function explainConflict(inquiry: Inquiry, key: Key, event: RecordedEvent): Draf
     const { answer, sentences } = describeConflict(inquiry, proof, isDiscarded ? discarding : undefined);
     return { question, answer, sentences: [...sentences, inquiry.tell(event)] };
   }
-  const requests = dots.flatMap((dot) => history.event(writes.get(dot)?.request ?? 0) ?? []);
+  const requests = dots.flatMap((dot) => eventLog.event(writes.get(dot)?.request ?? 0) ?? []);
   const amnesia = describeAmnesia(
     inquiry,
     dots.flatMap((dot) => writes.get(dot) ?? []),

@@ -67,8 +67,8 @@ const nameOf = (began: RecordedEvent): string =>
 
 /** A request whose node still runs and has not answered: what has been in its way so far. */
 export function explainWaiting(inquiry: Inquiry, began: RecordedEvent): Draft {
-  const [{ history }, { node, request }] = [inquiry, began];
-  const now = history.lane(node).at(-1) ?? began;
+  const [{ eventLog }, { node, request }] = [inquiry, began];
+  const now = eventLog.lane(node).at(-1) ?? began;
   const found = reasonsFor(inquiry, "timed_out", began, now);
   const obstacles = namesFault(inquiry, found) ? found : [];
   const unanswered = claiming(`${node} has not answered yet.`, {
@@ -79,7 +79,7 @@ export function explainWaiting(inquiry: Inquiry, began: RecordedEvent): Draft {
   return {
     question: `Why is ${nameOf(began)} still waiting?`,
     answer: [
-      ...claimedCause(history, obstacles, began, began.at),
+      ...claimedCause(eventLog, obstacles, began, began.at),
       ...describeFounding(inquiry, began, now),
       unanswered,
     ],
@@ -88,10 +88,10 @@ export function explainWaiting(inquiry: Inquiry, began: RecordedEvent): Draft {
 }
 
 /** Without this, it would be a riddle why a single missing node blocks a strong request. */
-function describeFounding({ history }: Inquiry, began: RecordedEvent, end: RecordedEvent): Claimed[] {
+function describeFounding({ eventLog }: Inquiry, began: RecordedEvent, end: RecordedEvent): Claimed[] {
   const isBlocked = !isReply(end) || ofReplicas.has(fieldOf(end, "error") ?? "");
-  if (!beginsStrong(began) || !isBlocked || history.isPart || isJoined(history)) return [];
-  if (history.all.some(({ name, at }) => name === "raft-charter" && at <= began.at)) return [];
+  if (!beginsStrong(began) || !isBlocked || eventLog.isPart || isJoined(eventLog)) return [];
+  if (eventLog.all.some(({ name, at }) => name === "raft-charter" && at <= began.at)) return [];
   const words = "The Raft group had to be founded first, which needs every node.";
   return [claiming(words, { kind: "none", of: { name: "raft-charter" }, before: began.id })];
 }
@@ -104,12 +104,12 @@ function describeError(
   const error = fieldOf(reply, "error") ?? "unknown";
   const obstacles = reasonsFor(inquiry, error, began, reply);
   const details =
-    describeShortfall(inquiry, began, reply) ?? describeFailedCompare(inquiry.history, began, reply);
+    describeShortfall(inquiry, began, reply) ?? describeFailedCompare(inquiry.eventLog, began, reply);
   const meaning =
     (beginsStrong(began) ? strongMeanings : meanings).get(error) ?? `It was refused with the error ${error}.`;
   return {
     answer: [
-      ...claimedCause(inquiry.history, obstacles, reply, began.at),
+      ...claimedCause(inquiry.eventLog, obstacles, reply, began.at),
       ...describeFounding(inquiry, began, reply),
       ...(details ?? [meaning]).map((each) => claiming(each, is(reply, { has: { ok: false } }))),
     ],
@@ -121,7 +121,7 @@ function reasonsFor(inquiry: Inquiry, error: string, began: RecordedEvent, reply
   const request = requestOf(began);
   if (error === "leaving") return unreadinessOf(inquiry, reply.node, began, reply);
   if (request === undefined) return [];
-  const [flow, strong] = [flowOf(inquiry.history, request), strongFlowOf(inquiry.history, request)];
+  const [flow, strong] = [flowOf(inquiry.eventLog, request), strongFlowOf(inquiry.eventLog, request)];
   if (strong !== null && error === "compare_failed") return comparedVersion(inquiry, strong, reply);
   if (!ofReplicas.has(error)) return [];
   if (strong !== null) return strongObstaclesOf(inquiry, strong, reply);
@@ -130,11 +130,11 @@ function reasonsFor(inquiry: Inquiry, error: string, began: RecordedEvent, reply
 
 /** A write that failed is not taken back, which surprises most people. */
 function remainsOf(
-  { history }: Inquiry,
+  { eventLog }: Inquiry,
   began: RecordedEvent,
 ): { summary: Claimed[]; events: RecordedEvent[] } {
   const request = requestOf(began);
-  const all = request === undefined || began.op === "get" ? [] : eventsOfRequest(history, request);
+  const all = request === undefined || began.op === "get" ? [] : eventsOfRequest(eventLog, request);
   const applied = all.find(({ name }) => name === "raft-apply");
   if (applied !== undefined) {
     const words = `${applied.node} committed the write all the same, so later reads see it.`;
@@ -143,7 +143,7 @@ function remainsOf(
       events: [applied],
     };
   }
-  const overwrites = overwritesOf(history, began);
+  const overwrites = overwritesOf(eventLog, began);
   if (overwrites.length > 0) {
     const words = `A new leader later overwrote its entry on ${nodeList([...new Set(overwrites.map(({ node }) => node))])}, so it had no effect.`;
     const claims = overwrites.map((event) => is(event, { name: "raft-append" }));

@@ -25,7 +25,7 @@ const followedMax = 5;
 /** `rows`: each is about one key at one node, and its outcome is the way by which the key came. */
 export function explainRepair(inquiry: Inquiry, rows: readonly OutlineRow[]): Draft | null {
   const repairs = rows.flatMap(({ events, subject: { key }, outcome }) => {
-    const gain = inquiry.history.event(events[0] ?? -1);
+    const gain = inquiry.eventLog.event(events[0] ?? -1);
     return gain && key !== null && outcome ? { gain, key, way: outcome } : [];
   });
   const [first] = repairs;
@@ -42,7 +42,7 @@ export function explainRepair(inquiry: Inquiry, rows: readonly OutlineRow[]): Dr
   );
   return {
     question: `Why did ${nodes} need ${what}?`,
-    answer: [...claimedCause(inquiry.history, reasons, first.gain, first.gain.at), got],
+    answer: [...claimedCause(inquiry.eventLog, reasons, first.gain, first.gain.at), got],
     sentences: inquiry.inTime([...reasons, ...followed.map(({ gain }) => inquiry.tell(gain))]),
   };
 }
@@ -58,13 +58,13 @@ function moveBehind(inquiry: Inquiry, handover: RecordedEvent): Sentence[] {
 
 /** Why a node did not have a version before it stored it at this event. */
 function lackOf(inquiry: Inquiry, key: Key, gain: RecordedEvent): Sentence[] {
-  const { history } = inquiry;
-  const began = history.event(
+  const { eventLog } = inquiry;
+  const began = eventLog.event(
     keyStoryOf(inquiry, key).past.writes.get(detailOf(gain, "stored").dot ?? "")?.request ?? -1,
   );
-  const flow = began?.request && flowOf(history, began.request);
+  const flow = began?.request && flowOf(eventLog, began.request);
   if (!flow) return [];
-  const wipe = actsOn(history, gain.node, gain).findLast(
+  const wipe = actsOn(eventLog, gain.node, gain).findLast(
     (act) => isLab(act, "wipe") && act.at > flow.began.at,
   );
   const reasons = wipe

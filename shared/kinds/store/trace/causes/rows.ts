@@ -9,7 +9,7 @@ import { explainRepair } from "./repair.ts";
 import { explainStaleRead } from "./stale-read.ts";
 
 export function explainStoreRow(inquiry: Inquiry, row: OutlineRow): Draft | null {
-  const [first, second, third] = row.events.map((id) => inquiry.history.event(id));
+  const [first, second, third] = row.events.map((id) => inquiry.eventLog.event(id));
   if (row.kind === "repair") return explainRepair(inquiry, row.rows ?? [row]);
   if (row.kind === "loss" && first && second) return explainLostWrite(inquiry, second, first);
   return row.kind === "stale read" && first && third ? explainMiss(inquiry, first, third) : null;

@@ -5,7 +5,7 @@ import { obstacleOn, outageOf } from "../../../../trace/causes/hindrance.ts";
 import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
 import { firstOfLab, isJoined } from "../../../../trace/cluster.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import type { History } from "../../../../trace/history.ts";
+import type { EventLog } from "../../../../trace/event-log.ts";
 import { detailOf, isLab } from "../../../../trace/typed.ts";
 import { flowOf, type Leg, type RequestFlow } from "../flow.ts";
 import { avoidanceOf } from "./absence.ts";
@@ -17,25 +17,25 @@ export function describeShortfall(
   began: RecordedEvent,
   reply: RecordedEvent,
 ): Claimed[] | undefined {
-  const { history } = inquiry;
+  const { eventLog } = inquiry;
   const { error } = detailOf(reply, "reply");
-  const flow = began.request && flowOf(history, began.request);
+  const flow = began.request && flowOf(eventLog, began.request);
   if (!flow || (error !== "quorum_not_met" && error !== "timed_out")) return undefined;
-  const answers = describeAnswers(history, flow, reply);
-  if (answers !== undefined) return [answers, ...describeHints(history, flow, reply)];
+  const answers = describeAnswers(eventLog, flow, reply);
+  if (answers !== undefined) return [answers, ...describeHints(eventLog, flow, reply)];
   const forward = flow.legs.findLast(({ kind }) => kind === "forward");
   const isUnanswered = forward?.refused === null && (forward.answeredAt ?? Infinity) > reply.at;
   return error === "timed_out" && isUnanswered ? describeForward(inquiry, flow, forward) : undefined;
 }
 
-function describeAnswers(history: History, flow: RequestFlow, reply: RecordedEvent): Claimed | undefined {
+function describeAnswers(eventLog: EventLog, flow: RequestFlow, reply: RecordedEvent): Claimed | undefined {
   const { answered = [], error } = detailOf(reply, "reply");
   const letter = flow.op === "get" ? "R" : "W";
   const wanted = detailOf(flow.began, "request").options?.[letter.toLowerCase()];
   const isNamed = typeof wanted === "number" && wanted > answered.length;
   const open =
     error === "quorum_not_met"
-      ? openLegs(history, flow, flow.decided ?? reply).filter(({ to }) => !answered.includes(to))
+      ? openLegs(eventLog, flow, flow.decided ?? reply).filter(({ to }) => !answered.includes(to))
       : [];
   if (open.length > 0)
     return claiming(
@@ -51,11 +51,11 @@ function describeAnswers(history: History, flow: RequestFlow, reply: RecordedEve
 }
 
 /** The questions whose answers could still have come and counted when the coordinator decided. */
-const openLegs = (history: History, flow: RequestFlow, decided: RecordedEvent): Leg[] =>
+const openLegs = (eventLog: EventLog, flow: RequestFlow, decided: RecordedEvent): Leg[] =>
   flow.legs
     .filter(
       ({ kind }) =>
-        kind === "copy" || kind === "read" || (kind === "hint" && isStrict(history, flow) === false),
+        kind === "copy" || kind === "read" || (kind === "hint" && isStrict(eventLog, flow) === false),
     )
     .filter(
       ({ from, sentAt, inTime, refused }) =>
@@ -63,24 +63,24 @@ const openLegs = (history: History, flow: RequestFlow, decided: RecordedEvent): 
     )
     .filter(
       ({ to, answered, lost }) =>
-        answered !== null || (lost === null && outageOf(history, to, decided, decided) === undefined),
+        answered !== null || (lost === null && outageOf(eventLog, to, decided, decided) === undefined),
     );
 
 /** Null when it is not known: scenarios and joined nodes may not record a request's options. */
-function isStrict(history: History, { began }: RequestFlow): boolean | null {
+function isStrict(eventLog: EventLog, { began }: RequestFlow): boolean | null {
   const asked = detailOf(began, "request").options?.["sloppy"];
   if (asked !== undefined) return asked === false;
-  if (isJoined(history) || history.lab.some((act) => isLab(act, "step"))) return null;
-  return detailOf(firstOfLab(history), "cluster").replication?.["sloppy"] !== true;
+  if (isJoined(eventLog) || eventLog.lab.some((act) => isLab(act, "step"))) return null;
+  return detailOf(firstOfLab(eventLog), "cluster").replication?.["sloppy"] !== true;
 }
 
 /** A hint that was made after the time had run out would not have counted in any quorum. */
-function describeHints(history: History, flow: RequestFlow, reply: RecordedEvent): Claimed[] {
+function describeHints(eventLog: EventLog, flow: RequestFlow, reply: RecordedEvent): Claimed[] {
   const deadline = flow.reply?.error === "timed_out" ? (flow.decided ?? reply).at : Infinity;
   const hints = flow.hints.filter(
-    ({ holder, event }) => !flow.owners.includes(holder) && history.event(event)!.at < deadline,
+    ({ holder, event }) => !flow.owners.includes(holder) && eventLog.event(event)!.at < deadline,
   );
-  if (hints.length === 0 || isStrict(history, flow) !== true) return [];
+  if (hints.length === 0 || isStrict(eventLog, flow) !== true) return [];
   const holders = nodeList([...new Set(hints.map(({ holder }) => holder))]);
   return [
     claiming(
@@ -95,20 +95,20 @@ function describeForward(
   { began, owners, legs }: RequestFlow,
   { from, to, sent, lostReason }: Leg,
 ): Claimed[] {
-  const { history } = inquiry;
-  const send = history.event(sent)!;
+  const { eventLog } = inquiry;
+  const send = eventLog.event(sent)!;
   const forwarded = claiming(
     `${from}${owners.includes(from) ? "" : " is not an owner, so it"} forwarded the ${nounOf(began)} to ${to}, and got no answer in time.`,
     is(send, { name: "FORWARD", node: from, peer: to }),
   );
   const between = (sender: string, receiver: string, fate?: string) =>
-    obstacleOn(history, { sender, receiver, from: send, to: send, fate });
+    obstacleOn(eventLog, { sender, receiver, from: send, to: send, fate });
   const cut = lostReason === "blocked" ? between(from, to, lostReason) : undefined;
   if (cut === undefined || avoidanceOf(inquiry, to, send, send).length > 0) return [forwarded];
   const reachable = owners
     .filter((owner) => owner !== from && !legs.some((leg) => leg.to === owner))
     .filter(
-      (owner) => !between(from, owner) && !between(owner, from) && !outageOf(history, owner, send, send),
+      (owner) => !between(from, owner) && !between(owner, from) && !outageOf(eventLog, owner, send, send),
     );
   const instead =
     reachable.length === 0

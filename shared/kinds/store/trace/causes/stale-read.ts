@@ -4,7 +4,7 @@
  */
 import { listed } from "../../../../text/listed.ts";
 import { duration } from "../../../../text/time.ts";
-import { timeOrder } from "../../../../trace/history.ts";
+import { timeOrder } from "../../../../trace/event-log.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
 import { eventsOfRequest, holdingsOf } from "../../../../trace/subjects.ts";
 import { describeVersion } from "../../../../trace/describe-version.ts";
@@ -49,7 +49,7 @@ export function explainStaleRead(inquiry: Inquiry, read: Read, missed: Acknowled
     question: `Why did the read of ${flow.key} at ${flow.node} miss ${version}?`,
     answer: [
       ...(namesFault(inquiry, absences)
-        ? claimedCause(inquiry.history, absences, missed.reply, flow.began.at)
+        ? claimedCause(inquiry.eventLog, absences, missed.reply, flow.began.at)
         : []),
       claiming(
         `The write was acknowledged by ${listed(writers)}, and the read was answered by ${listed(readers)}.`,
@@ -89,13 +89,13 @@ const lacking = ({ reply }: Read, { write }: Acknowledged): Claim =>
 
 function absenceAt(inquiry: Inquiry, { node, event }: Answer, missed: Acknowledged): Sentence[] {
   const { write, reply } = missed;
-  const { history } = inquiry;
-  const events = eventsOfRequest(history, reply.request!);
+  const { eventLog } = inquiry;
+  const events = eventsOfRequest(eventLog, reply.request!);
   const had = events.find(
     (each) => each.node === node && timeOrder(each, event) < 0 && ["stored", "hint-kept"].includes(each.name),
   );
   if (had !== undefined) {
-    const loss = holdingsOf(history).find(
+    const loss = holdingsOf(eventLog).find(
       (each) => holderOf(each) === node && timeOrder(had, each) < 0 && timeOrder(each, event) < 0,
     );
     return [
@@ -114,7 +114,7 @@ function absenceAt(inquiry: Inquiry, { node, event }: Answer, missed: Acknowledg
     (each) =>
       each.name === "REPLICATE" && each.type === "send" && each.peer === node && timeOrder(each, event) < 0,
   );
-  const stored = history.event(write.stored);
+  const stored = eventLog.event(write.stored);
   const reasons = copy
     ? hindranceOf(inquiry, copy, event)
     : stored

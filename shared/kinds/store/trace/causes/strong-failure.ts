@@ -3,7 +3,7 @@ import { is } from "../../../../trace/causes/explanation.ts";
 import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
 import { isJoined } from "../../../../trace/cluster.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import type { History } from "../../../../trace/history.ts";
+import type { EventLog } from "../../../../trace/event-log.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 import { valueText } from "../../../../trace/words.ts";
@@ -14,16 +14,16 @@ const quoted = (value: string | null): string => (value === null ? "no value" : 
 
 /** Undefined unless a compare failed, and the history shows both of its sides. */
 export function describeFailedCompare(
-  history: History,
+  eventLog: EventLog,
   began: RecordedEvent,
   reply: RecordedEvent,
 ): Claimed[] | undefined {
   const [{ key, request }, condition] = [began, fieldOf(began, "if")];
   if (fieldOf(reply, "error") !== "compare_failed" || !key || !request || !condition) return undefined;
-  const index = strongFlowOf(history, request)?.index ?? null;
-  if (index === null || isJoined(history)) return undefined;
-  const found = strongVersions(history, key, reply.at).findLast((each) => each.index < index);
-  if (found === undefined && history.isPart) return undefined;
+  const index = strongFlowOf(eventLog, request)?.index ?? null;
+  if (index === null || isJoined(eventLog)) return undefined;
+  const found = strongVersions(eventLog, key, reply.at).findLast((each) => each.index < index);
+  if (found === undefined && eventLog.isPart) return undefined;
   const { value, version = 0 } = condition;
   const expected =
     version === 0 ? quoted(typeof value === "string" ? value : null) : `version ${valueText(version)}`;
@@ -38,15 +38,15 @@ export function describeFailedCompare(
 }
 
 /** The appends that replaced the write's entry. Empty if it was committed, or may still be in some log. */
-export function overwritesOf(history: History, { request }: RecordedEvent): RecordedEvent[] {
-  const events = request === undefined ? [] : eventsOfRequest(history, request);
+export function overwritesOf(eventLog: EventLog, { request }: RecordedEvent): RecordedEvent[] {
+  const events = request === undefined ? [] : eventsOfRequest(eventLog, request);
   if (events.some(({ name }) => name === "raft-commit")) return [];
   const overwrites = events
     .filter(({ name }) => name === "raft-append")
     .map((append) => {
       const { group, index = 0, entries = [] } = detailOf(append, "raft-append");
       const offset = entries.findIndex((entry) => entry.request === request);
-      return history.lane(append.node).find((each) => {
+      return eventLog.lane(append.node).find((each) => {
         if (each.name !== "raft-append" || each.id <= append.id) return false;
         const later = detailOf(each, "raft-append");
         const isNewer = (later.entries?.at(-1)?.term ?? 0) > (entries[offset]?.term ?? Infinity);

@@ -1,7 +1,7 @@
 /** Explains strong requests: who stored a write, where a value came from, and why a read that skipped the leader was stale. */
 import type { Key } from "../../../../ids.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import { lowerBound } from "../../../../trace/history.ts";
+import { lowerBound } from "../../../../trace/event-log.ts";
 import { type StrongFlow, strongFlowOf } from "../raft/flow.ts";
 import { formatIndex, indexIn, numberIn } from "../raft/state.ts";
 import { type StrongVersion, strongVersions } from "../raft/versions.ts";
@@ -28,19 +28,19 @@ const tellAll = (inquiry: Inquiry, ...events: readonly (RecordedEvent | undefine
 
 /** The version with which a condition was compared. */
 export function comparedVersion(
-  { history }: Inquiry,
+  { eventLog }: Inquiry,
   { index }: StrongFlow,
   { key, at }: RecordedEvent,
 ): Sentence[] {
   if (key === undefined) return [];
-  const found = strongVersions(history, key, at).findLast((version) => version.index < (index ?? 0));
+  const found = strongVersions(eventLog, key, at).findLast((version) => version.index < (index ?? 0));
   return found === undefined ? [] : [say(versionSentence(found, key), found.event)];
 }
 
 export function explainStrongWrite(inquiry: Inquiry, began: RecordedEvent, reply: RecordedEvent): Draft {
   const question = `Who stored the strong ${nounOf(began)} of ${began.key ?? "the key"}?`;
   const request = began.request!;
-  const events = eventsOfRequest(inquiry.history, request);
+  const events = eventsOfRequest(inquiry.eventLog, request);
   const commit = events.find(({ name }) => name === "raft-commit");
   if (commit === undefined) return { question, answer: [], sentences: tellAll(inquiry, began, reply) };
   const appends = events.filter(({ name, at }) => name === "raft-append" && at <= commit.at);
@@ -83,7 +83,7 @@ function versionSentence({ index, value, event, request }: StrongVersion, key: K
 /** `event`: the reply to a read, or the event at which a node applied the write. */
 export function explainStrongOrigin(inquiry: Inquiry, key: Key, event: RecordedEvent): Draft {
   const question = `Where did the value of ${key} at ${event.node} come from?`;
-  const version = strongVersions(inquiry.history, key, event.at).findLast(
+  const version = strongVersions(inquiry.eventLog, key, event.at).findLast(
     ({ index }) => index <= numberIn(event, "index"),
   );
   if (version === undefined) {
@@ -98,7 +98,7 @@ export function explainStrongOrigin(inquiry: Inquiry, key: Key, event: RecordedE
   }
   const isWhole = version.value !== null && !version.value.endsWith("…");
   const shown = isWhole && fieldOf(event, "values") !== undefined ? [version.value] : [];
-  const flow = strongFlowOf(inquiry.history, version.request);
+  const flow = strongFlowOf(inquiry.eventLog, version.request);
   const way = flow?.steps.filter(({ isLate }) => isLate !== true).map(({ last }) => last) ?? [version.event];
   const before = way.filter((each) => each !== undefined && each.at <= event.at);
   return {
@@ -116,12 +116,12 @@ const searchedMax = 500;
 
 /** The reply to a write that was acknowledged before the read began, and whose entry the read did not see. */
 export function missedStrongWrite(
-  { history }: Inquiry,
+  { eventLog }: Inquiry,
   key: Key,
   began: RecordedEvent,
   reply: RecordedEvent,
 ): RecordedEvent | undefined {
-  const events = eventsOfKey(history, key);
+  const events = eventsOfKey(eventLog, key);
   const end = lowerBound(events, ({ at }) => at < began.at);
   return events
     .slice(Math.max(0, end - searchedMax), end)
@@ -139,7 +139,7 @@ export function explainStrongStaleRead(
   reply: RecordedEvent,
   missed: RecordedEvent,
 ): Draft {
-  const obstacle = obstacleOn(inquiry.history, {
+  const obstacle = obstacleOn(inquiry.eventLog, {
     sender: missed.node,
     receiver: reply.node,
     from: missed,

@@ -107,14 +107,14 @@ export function rumourFor(inquiry: Inquiry, belief: RecordedEvent): RecordedEven
 }
 
 function failedProbe(inquiry: Inquiry, suspicion: RecordedEvent): Omit<Draft, "question"> {
-  const [{ history }, { node }, about] = [inquiry, suspicion, aboutOf(suspicion)];
+  const [{ eventLog }, { node }, about] = [inquiry, suspicion, aboutOf(suspicion)];
   const probe = unansweredPing(inquiry, suspicion);
   const time = { from: probe?.ping ?? suspicion, to: suspicion };
   // A fault of the node itself comes first, because the answer says whether it was running.
   const obstacle =
-    obstacleOn(history, { sender: about, receiver: about, ...time }) ??
-    obstacleOn(history, { sender: node, receiver: about, ...time }) ??
-    obstacleOn(history, { sender: about, receiver: node, ...time });
+    obstacleOn(eventLog, { sender: about, receiver: about, ...time }) ??
+    obstacleOn(eventLog, { sender: node, receiver: about, ...time }) ??
+    obstacleOn(eventLog, { sender: about, receiver: node, ...time });
   const span = { after: time.from.id, before: suspicion.id };
   const silent: Claim[] = [
     is(suspicion, believing(node, about, "suspect")),
@@ -129,7 +129,7 @@ function failedProbe(inquiry: Inquiry, suspicion: RecordedEvent): Omit<Draft, "q
   }));
   const helped = helpers.length === 0 ? "" : ` through ${listed(helpers, "or")} either`;
   const truth =
-    blindSpot(history, about, time.from.at, suspicion.at) === null
+    blindSpot(eventLog, about, time.from.at, suspicion.at) === null
       ? truthOf(about, obstacle, { kind: "running", node: about, at: time.from.id, until: suspicion.id })
       : claiming(`The lab does not know whether ${about} was running.`);
   return {

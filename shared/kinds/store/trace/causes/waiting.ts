@@ -15,7 +15,7 @@ import {
 import { claiming } from "../../../../trace/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { detailOf } from "../../../../trace/typed.ts";
-import { timeOrder } from "../../../../trace/history.ts";
+import { timeOrder } from "../../../../trace/event-log.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
 import type { Leg, RequestFlow } from "../flow.ts";
 import { avoidanceOf, lastOutageOf, unreadinessOf } from "./absence.ts";
@@ -24,7 +24,7 @@ export function obstaclesOf(inquiry: Inquiry, flow: RequestFlow, reply: Recorded
   const found = waitOf(inquiry, flow, flow.began, reply);
   if (namesFault(inquiry, found) || flow.reply === null) return found;
   // Nothing was in the way of a missing answer. The time went into those that came, or the ring lacked an owner.
-  const delays = eventsOfRequest(inquiry.history, flow.request).flatMap((event) => {
+  const delays = eventsOfRequest(inquiry.eventLog, flow.request).flatMap((event) => {
     const send = event.type === "receive" && timeOrder(event, reply) < 0 ? inquiry.sendOf(event) : undefined;
     return send === undefined ? [] : delayOf(inquiry, send, event);
   });
@@ -37,9 +37,9 @@ export function obstaclesOf(inquiry: Inquiry, flow: RequestFlow, reply: Recorded
     own.length === 0 &&
     (found.length === 0 ||
       flow.owners.length <
-        (detailOf(inquiry.history.lasting[0] ?? inquiry.history.lab[0], "cluster").n ?? 0) ||
+        (detailOf(inquiry.eventLog.lasting[0] ?? inquiry.eventLog.lab[0], "cluster").n ?? 0) ||
       flow.legs.some(({ refused }) => refused !== null));
-  return [...found, ...(isOfRing ? unready(inquiry.history.lanes) : own)];
+  return [...found, ...(isOfRing ? unready(inquiry.eventLog.lanes) : own)];
 }
 
 /** What the node that got the request at `from` was still waiting for at `to`. */
@@ -73,10 +73,10 @@ function waitOf(inquiry: Inquiry, flow: RequestFlow, from: RecordedEvent, to: Re
 const answerNames = ["REPLICATE_ACK", "READ_REPLY", "FORWARD_REPLY", "STALE"];
 
 function hindrancesOn(inquiry: Inquiry, flow: RequestFlow, leg: Leg, needed: RecordedEvent): Sentence[] {
-  const [{ history }, { request }] = [inquiry, flow];
+  const [{ eventLog }, { request }] = [inquiry, flow];
   const inTime = (id: number | null) =>
-    [history.event(id ?? -1)].find((event) => event && timeOrder(event, needed) < 0);
-  const [sent, arrived, refused] = [history.event(leg.sent), inTime(leg.arrived), inTime(leg.refused)];
+    [eventLog.event(id ?? -1)].find((event) => event && timeOrder(event, needed) < 0);
+  const [sent, arrived, refused] = [eventLog.event(leg.sent), inTime(leg.arrived), inTime(leg.refused)];
   if (sent === undefined) return [];
   if (refused !== undefined)
     return [
@@ -92,7 +92,7 @@ function hindrancesOn(inquiry: Inquiry, flow: RequestFlow, leg: Leg, needed: Rec
     ? []
     : silenceOf(inquiry, sent, needed, { request, name: answerNames });
   if (leg.kind === "forward" && arrived !== undefined) {
-    const answer = eventsOfRequest(history, request).find(
+    const answer = eventsOfRequest(eventLog, request).find(
       ({ name, type, node }) => name === "FORWARD_REPLY" && type === "send" && node === leg.to,
     );
     return [...silence, ...waitOf(inquiry, flow, arrived, inTime(answer?.id ?? null) ?? needed)];
@@ -103,7 +103,7 @@ function hindrancesOn(inquiry: Inquiry, flow: RequestFlow, leg: Leg, needed: Rec
 
 /** A node stops waiting when its connection breaks, or when it comes to believe that the other one is gone. */
 function reasonsToGiveUp(inquiry: Inquiry, leg: Leg, sent: RecordedEvent, needed: RecordedEvent): Sentence[] {
-  const outage = outageOf(inquiry.history, leg.to, sent, needed);
+  const outage = outageOf(inquiry.eventLog, leg.to, sent, needed);
   if (outage?.fault.kind === "down") return obstacleSentences(inquiry, outage);
   if (leg.lostReason === "unreachable") return lastOutageOf(inquiry, leg.to, sent);
   if (needed.node !== sent.node) return [];
@@ -111,6 +111,6 @@ function reasonsToGiveUp(inquiry: Inquiry, leg: Leg, sent: RecordedEvent, needed
   if (belief.length > 0) return belief;
   // Behind a cut, a connection to a process that has ended breaks only when it is used again.
   const heard = inquiry.before(needed).find(({ type, peer }) => type === "receive" && peer === leg.to);
-  const ended = heard && outageOf(inquiry.history, leg.to, heard, sent);
+  const ended = heard && outageOf(inquiry.eventLog, leg.to, heard, sent);
   return ended?.fault.kind === "down" ? obstacleSentences(inquiry, ended) : [];
 }

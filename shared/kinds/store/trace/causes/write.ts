@@ -11,7 +11,7 @@ import { hindranceOf, namesFault } from "../../../../trace/causes/hindrance.ts";
 import type { Claim } from "../../../../trace/claims/claim.ts";
 import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import { timeOrder } from "../../../../trace/history.ts";
+import { timeOrder } from "../../../../trace/event-log.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
 import { detailOf } from "../../../../trace/typed.ts";
 import type { RequestFlow } from "../flow.ts";
@@ -41,12 +41,12 @@ export function describeMisses(
   owners: readonly string[],
   until: RecordedEvent,
 ): { answer: Claimed[]; sentences: Sentence[] } {
-  const { history } = inquiry;
-  const [stored] = storesOf(eventsOfRequest(history, flow.request));
+  const { eventLog } = inquiry;
+  const [stored] = storesOf(eventsOfRequest(eventLog, flow.request));
   if (stored === undefined) return { answer: [], sentences: [] };
   const misses = owners
     .map((owner) => {
-      const copy = history.event(
+      const copy = eventLog.event(
         flow.legs.findLast(({ kind, to, sentAt }) => kind === "copy" && to === owner && sentAt < until.at)
           ?.sent ?? -1,
       );
@@ -63,7 +63,7 @@ export function describeMisses(
     after: stored.id,
     before: until.id,
   };
-  const answer = claimedCause(history, sentences, stored, flow.began.at).map((each, index, all) =>
+  const answer = claimedCause(eventLog, sentences, stored, flow.began.at).map((each, index, all) =>
     index < all.length - 1
       ? each
       : claiming(
@@ -84,7 +84,7 @@ function subjectAfter(cause: string, nodes: readonly string[]): string {
 
 export function explainWrite(inquiry: Inquiry, flow: RequestFlow, reply: RecordedEvent): Draft {
   const { request, began } = flow;
-  const events = eventsOfRequest(inquiry.history, request);
+  const events = eventsOfRequest(inquiry.eventLog, request);
   const [stores, hints] = [storesOf(events), events.filter(({ name }) => name === "hint-kept")];
   const others = flow.owners.filter((owner) => !stores.some(({ node }) => node === owner));
   const misses = describeMisses(inquiry, flow, others, events.at(-1)!);

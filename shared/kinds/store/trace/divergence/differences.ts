@@ -9,7 +9,7 @@
 import type { Key, NodeId, TimeMs } from "../../../../ids.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { blindSpot } from "../../../../trace/gaps.ts";
-import type { History } from "../../../../trace/history.ts";
+import type { EventLog } from "../../../../trace/event-log.ts";
 import { eventsOfRequest, exchangeEvents } from "../../../../trace/subjects.ts";
 import { type Change, type StoredDots, type Ledger, ledgerOf } from "./ledger.ts";
 import { isOwnedBy, type Pair, type LeafPosition, type Placement, type Range } from "./placement.ts";
@@ -51,7 +51,7 @@ const lagMsMax = 3_000;
 export class Survey {
   readonly placement: Placement;
   readonly isExact: boolean;
-  readonly #history: History;
+  readonly #eventLog: EventLog;
   readonly #ledger: Ledger;
   readonly #at: TimeMs;
   readonly #isPresent: boolean;
@@ -60,12 +60,12 @@ export class Survey {
   #differences: readonly Difference[] | null = null;
 
   /** `at` is null for the end of the history. `isExact`: writes under way count as differences too. */
-  constructor(history: History, placement: Placement, at: TimeMs | null, isExact = false) {
+  constructor(eventLog: EventLog, placement: Placement, at: TimeMs | null, isExact = false) {
     this.isExact = isExact;
     this.placement = placement;
-    this.#history = history;
-    this.#ledger = ledgerOf(history);
-    this.#at = at ?? history.last;
+    this.#eventLog = eventLog;
+    this.#ledger = ledgerOf(eventLog);
+    this.#at = at ?? eventLog.last;
     this.#isPresent = at === null;
   }
 
@@ -137,7 +137,7 @@ export class Survey {
 
   #heardUntil(node: NodeId): TimeMs {
     if (!this.#isPresent) return this.#at;
-    return Math.max(this.#history.lane(node).at(-1)?.at ?? this.#at, this.#at - lagMsMax);
+    return Math.max(this.#eventLog.lane(node).at(-1)?.at ?? this.#at, this.#at - lagMsMax);
   }
 
   /** The verdict when one copy is unknown, or both are. */
@@ -155,21 +155,21 @@ export class Survey {
   /** A node certainly lacks a write only if all its events since then are here, and none changes the key. */
   #lacks(node: NodeId, key: Key, request: RecordedEvent): boolean {
     const changedAt = this.#ledger.changeAt(key, node, this.#at)?.event.at ?? Number.NEGATIVE_INFINITY;
-    return changedAt < request.at && blindSpot(this.#history, node, request.at, this.#at) === null;
+    return changedAt < request.at && blindSpot(this.#eventLog, node, request.at, this.#at) === null;
   }
 
   /** The client's request that made this change; undefined for a repair, and when that event is not here. */
   #requestOf(change: Change | undefined): RecordedEvent | undefined {
     const request = change?.by === "write" ? change.event.request : undefined;
     if (request === undefined) return undefined;
-    return eventsOfRequest(this.#history, request).find(({ name }) => name === "request");
+    return eventsOfRequest(this.#eventLog, request).find(({ name }) => name === "request");
   }
 
   #proofOf(pair: Pair): Proof | null {
     const name = pair.join();
     if (!this.#proofs.has(name)) {
       const end = this.#ledger.agreementAt(...pair, this.#at);
-      const events = exchangeEvents(this.#history).get(detailOf(end, "exchange-ended").exchange ?? "");
+      const events = exchangeEvents(this.#eventLog).get(detailOf(end, "exchange-ended").exchange ?? "");
       const start = events?.find((event) => event.name === "exchange");
       const ranges = detailOf(start, "exchange").ranges ?? [];
       this.#proofs.set(name, end && start ? { began: start.at, ended: end.at, ranges } : null);
@@ -193,21 +193,26 @@ interface Kept {
 
 /** A view needs the moment of the cursor, and the moment before a repair. */
 const keptMax = 3;
-const kept = new WeakMap<History, readonly Kept[]>();
+const kept = new WeakMap<EventLog, readonly Kept[]>();
 
 /** The same object as long as the answers are the same, so that a quiet cluster costs nothing. */
-export function surveyAt(history: History, placement: Placement, at: TimeMs | null, isExact = false): Survey {
-  const { revision, last } = ledgerOf(history);
-  const moment = Math.min(at ?? history.last, last + underWayMs + lagMsMax + 1);
-  const known = (kept.get(history) ?? []).filter((each) => each.revision === revision);
+export function surveyAt(
+  eventLog: EventLog,
+  placement: Placement,
+  at: TimeMs | null,
+  isExact = false,
+): Survey {
+  const { revision, last } = ledgerOf(eventLog);
+  const moment = Math.min(at ?? eventLog.last, last + underWayMs + lagMsMax + 1);
+  const known = (kept.get(eventLog) ?? []).filter((each) => each.revision === revision);
   const found = known.find(
     (each) =>
       each.moment === moment && each.survey.placement === placement && each.survey.isExact === isExact,
   ) ?? {
     revision,
     moment,
-    survey: new Survey(history, placement, at, isExact),
+    survey: new Survey(eventLog, placement, at, isExact),
   };
-  kept.set(history, [found, ...known.filter((each) => each !== found)].slice(0, keptMax));
+  kept.set(eventLog, [found, ...known.filter((each) => each !== found)].slice(0, keptMax));
   return found.survey;
 }

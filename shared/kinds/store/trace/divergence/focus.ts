@@ -8,7 +8,7 @@
 import type { Key, TimeMs } from "../../../../ids.ts";
 import { texts } from "../../../../trace/detail.ts";
 import { type MerkleExchange, exchangesAt, foundIn, type ExchangeMessage } from "../exchange.ts";
-import type { History } from "../../../../trace/history.ts";
+import type { EventLog } from "../../../../trace/event-log.ts";
 import type { SessionModel } from "../../../../trace/model.ts";
 import { type Difference, type PairDiff, Survey, surveyAt } from "./differences.ts";
 import { justBefore } from "../../../../trace/subject.ts";
@@ -62,7 +62,7 @@ const mendsMax = 50;
 
 /** Null when the session has no two nodes that own the same keys. `at` is null for the end of the history. */
 export function focusAt(
-  history: History,
+  eventLog: EventLog,
   model: SessionModel,
   at: TimeMs | null,
   wishes: Wishes,
@@ -70,15 +70,15 @@ export function focusAt(
   const placement = placementIn(model);
   if (placement === null) return null;
   // A picture that stands still cannot flicker, so it shows a write under way as the lanes do.
-  const chooser = new Chooser(history, model, surveyAt(history, placement, at, at !== null), wishes);
+  const chooser = new Chooser(eventLog, model, surveyAt(eventLog, placement, at, at !== null), wishes);
   if (wishes.exchange !== null) return chooser.compared(wishes.exchange);
   return chooser.comparison() ?? chooser.difference() ?? chooser.mend() ?? chooser.agreement();
 }
 
 /** The hint or read repair that changed a key of both nodes while they were comparing; null when there was none. */
-export function mendDuring(history: History, exchange: MerkleExchange): Change | null {
+export function mendDuring(eventLog: EventLog, exchange: MerkleExchange): Change | null {
   const { asker, peer, began, ended } = exchange;
-  const ledger = ledgerOf(history);
+  const ledger = ledgerOf(eventLog);
   const mends = ledger.mendsBetween(began.at, ended?.event.at ?? began.at);
   const isOfBoth = ({ key, event: { node, at } }: Change) =>
     (node === asker || node === peer) && Boolean(ledger.heldAt(key, node === asker ? peer : asker, at));
@@ -102,7 +102,7 @@ function best<Item>(items: readonly Item[], ...wishes: ((item: Item) => boolean)
 }
 
 class Chooser {
-  readonly #history: History;
+  readonly #eventLog: EventLog;
   readonly #model: SessionModel;
   readonly #survey: Survey;
   readonly #wishes: Wishes;
@@ -110,15 +110,15 @@ class Chooser {
   readonly #place: LeafPosition | null;
   readonly #recent: readonly MerkleExchange[];
 
-  constructor(history: History, model: SessionModel, survey: Survey, wishes: Wishes) {
-    this.#history = history;
+  constructor(eventLog: EventLog, model: SessionModel, survey: Survey, wishes: Wishes) {
+    this.#eventLog = eventLog;
     this.#model = model;
     this.#survey = survey;
     this.#wishes = wishes;
     const place = wishes.key === null ? null : survey.placement.of(wishes.key);
     const pair = wishes.exchange === null ? wishes.pair : pairIn(wishes.exchange);
     this.#place = place !== null && (pair === null || isOwnedBy(place.range, pair)) ? place : null;
-    this.#recent = exchangesAt(history, model.at, exchangesMax).filter((exchange) => {
+    this.#recent = exchangesAt(eventLog, model.at, exchangesMax).filter((exchange) => {
       const last = exchange.ended?.event ?? exchange.messages.at(-1)?.send ?? exchange.began;
       const stay = exchange.ended?.outcome === "repaired" ? stayMs : briefMs;
       return model.at - last.at <= stay && this.#isAllowed(pairIn(exchange));
@@ -141,7 +141,7 @@ class Chooser {
   #isWorthShowing(exchange: MerkleExchange): boolean {
     const { ended, reason } = exchange;
     if (repairsIn(exchange).length > 0) return true;
-    if (ended?.outcome === "equal" && foundIn(exchange) && mendDuring(this.#history, exchange)) return false;
+    if (ended?.outcome === "equal" && foundIn(exchange) && mendDuring(this.#eventLog, exchange)) return false;
     if (reason === "command") return true;
     const differs = this.#survey.differences.some(({ pair }) => isSamePair(pair, pairIn(exchange)));
     return ended === null && differs && foundIn(exchange);
@@ -152,7 +152,7 @@ class Chooser {
     const [place, pair] = [this.#place, pairIn(exchange)];
     if (place === null) return true;
     if (!exchange.ranges.includes(place.range.name)) return false;
-    const ledger = ledgerOf(this.#history);
+    const ledger = ledgerOf(this.#eventLog);
     const then = pair.map((node) => ledger.heldAt(place.key, node, exchange.began.at));
     const { held, verdict } = this.#survey.keyOf(place, pair);
     const isRepaired = keysSentIn(exchange).includes(place.key);
@@ -173,7 +173,7 @@ class Chooser {
 
   /** The time of the last write that has left a difference. It ends the stay of every earlier result. */
   #newestDifference(): TimeMs {
-    const ledger = ledgerOf(this.#history);
+    const ledger = ledgerOf(this.#eventLog);
     let newest = Number.NEGATIVE_INFINITY;
     for (const { pair, keys } of this.#differences) {
       for (const key of keys) {
@@ -189,14 +189,14 @@ class Chooser {
     const { placement, isExact } = this.#survey;
     const { began, ended } = exchange;
     const pair = pairIn(exchange);
-    const diff = surveyAt(this.#history, placement, began.at, isExact).diffOf(pair);
+    const diff = surveyAt(this.#eventLog, placement, began.at, isExact).diffOf(pair);
     const repaired = keysSentIn(exchange).map((key) => placement.of(key));
     const isOver = ended?.outcome === "repaired";
     const found = isOver ? repaired : [...diff.differing, ...repaired];
     const isOfOthers = exchange === this.#wishes.exchange && !found.some((place) => place === this.#place);
     const focus = this.#focusOn(diff, (isOfOthers ? null : this.#place) ?? found[0]);
     const sent = repairsIn(exchange).find((each) => keysOf(each).includes(focus.lead!.key))?.send;
-    const mends = isOver ? ledgerOf(this.#history).mendsBetween(began.at, ended.event.at) : [];
+    const mends = isOver ? ledgerOf(this.#eventLog).mendsBetween(began.at, ended.event.at) : [];
     const mend = mends.find(({ key, event }) => key === focus.lead?.key && pair.includes(event.node));
     const repair = mend === undefined ? null : this.#repairWith(pair, mend);
     return { ...focus, at: sent === undefined ? began.at : justBefore(sent.at), exchange, repair };
@@ -215,14 +215,14 @@ class Chooser {
   mend(): Focus | null {
     const { placement } = this.#survey;
     const { at } = this.#model;
-    const ledger = ledgerOf(this.#history);
+    const ledger = ledgerOf(this.#eventLog);
     const changes = ledger.mendsBetween(at - stayMs, at).filter(({ key }) => this.#counts(key));
     const mends = changes
       .slice(-mendsMax)
       .toReversed()
       .flatMap((change) => {
         const place = placement.of(change.key);
-        const before = new Survey(this.#history, placement, justBefore(change.event.at));
+        const before = new Survey(this.#eventLog, placement, justBefore(change.event.at));
         // A read often overtakes a write that is under way. That is not a repair worth showing.
         const isMended = (pair: Pair) =>
           pair.includes(change.event.node) &&
@@ -240,7 +240,7 @@ class Chooser {
 
   agreement(): Focus | null {
     const { placement } = this.#survey;
-    const [anyKey] = ledgerOf(this.#history).keys;
+    const [anyKey] = ledgerOf(this.#eventLog).keys;
     return this.#standing(
       this.#wishes.pair ??
         best(
@@ -267,7 +267,7 @@ class Chooser {
   }
 
   #repairWith(pair: Pair, mend: Change): Repair | null {
-    return repairWith(this.#history, this.#survey, pair, mend, this.#model.at);
+    return repairWith(this.#eventLog, this.#survey, pair, mend, this.#model.at);
   }
 
   get #differences(): readonly Difference[] {

@@ -5,7 +5,7 @@
  */
 import type { Key, NodeId } from "../../../../ids.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import type { History } from "../../../../trace/history.ts";
+import type { EventLog } from "../../../../trace/event-log.ts";
 import { detailOf } from "../../../../trace/typed.ts";
 
 export const keptApartName = "keep the difference";
@@ -22,8 +22,8 @@ const concerns = (event: RecordedEvent) =>
   detailOf(event, "heal").rules === true || detailOf(event, "rule", "end-rule").name === keptApartName;
 
 /** The node and the key for which these rules are in force at the end of the history; null when they are not. */
-export function keptApartIn(history: History): { readonly node: NodeId; readonly key: Key } | null {
-  const last = history.lab.findLast(concerns) ?? history.lasting.findLast(concerns);
+export function keptApartIn(eventLog: EventLog): { readonly node: NodeId; readonly key: Key } | null {
+  const last = eventLog.lab.findLast(concerns) ?? eventLog.lasting.findLast(concerns);
   const { to: node, key } = detailOf(last, "rule");
   return node === undefined || key === undefined ? null : { node: node as NodeId, key: key as Key };
 }

@@ -15,12 +15,12 @@ import { dottedCopiesAt } from "../copies.ts";
 import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
 import {
   Following,
-  type History,
+  type EventLog,
   insertSorted,
   type Keyframe,
   lowerBound,
   timeOrder,
-} from "../../../../trace/history.ts";
+} from "../../../../trace/event-log.ts";
 import { holderOf, isEmptying, listsAllKeys } from "../../../../trace/holdings.ts";
 import { packedIn } from "../../../../trace/state.ts";
 import { justBefore } from "../../../../trace/subject.ts";
@@ -77,7 +77,7 @@ export class Ledger {
   revision = 0;
   /** The time of the newest event that was filed. */
   last: TimeMs = Number.NEGATIVE_INFINITY;
-  readonly #history: History;
+  readonly #eventLog: EventLog;
   readonly #following: Following;
   readonly #entries = new Map<Key, Entry>();
   readonly #reports = new Map<NodeId, Report[]>();
@@ -93,9 +93,9 @@ export class Ledger {
   /** For a part of a session: the keys that were stored before it, and the nodes that can hold no others. */
   #earlier = { keyframe: null as Keyframe | null, keys: new Set<Key>(), nodes: new Set<NodeId>() };
 
-  constructor(history: History) {
-    this.#history = history;
-    this.#following = new Following(history, {
+  constructor(eventLog: EventLog) {
+    this.#eventLog = eventLog;
+    this.#following = new Following(eventLog, {
       again: () => this.#clear(),
       earlier: (events) => this.#fileEarlier(events),
       later: (event) => this.#file(event),
@@ -104,7 +104,7 @@ export class Ledger {
 
   catchUp(): void {
     this.#following.catchUp();
-    const { wholeFrom, keyframes } = this.#history;
+    const { wholeFrom, keyframes } = this.#eventLog;
     const keyframe = wholeFrom === null ? null : (keyframes.at(-1) ?? null);
     if (keyframe !== this.#earlier.keyframe) this.#begin(keyframe);
   }
@@ -194,7 +194,7 @@ export class Ledger {
   #heldAfter(change: Change): StoredDots {
     if (change.held !== undefined) return change.held;
     const { node, at } = change.event;
-    const copy = dottedCopiesAt(this.#history, change.key, at).copies.find((each) => each.node === node);
+    const copy = dottedCopiesAt(this.#eventLog, change.key, at).copies.find((each) => each.node === node);
     return (change.held = copy === undefined ? null : joinedDots(copy.versions.map(({ dot }) => dot)));
   }
 
@@ -211,10 +211,10 @@ export class Ledger {
     if (keyframe === null || packedIn(keyframe).keys.length > earlierKeysMax) return;
     for (const [key, { siblings }] of packedIn(keyframe).keys) if (siblings > 0) this.#earlier.keys.add(key);
     for (const key of this.#earlier.keys) this.#entryOf(key);
-    const starts = this.#history.lasting.filter(({ name, node }) => name === "start" && node !== labLane);
+    const starts = this.#eventLog.lasting.filter(({ name, node }) => name === "start" && node !== labLane);
     const firsts = [...Map.groupBy(starts, ({ node }) => node).values()].map(([first]) => first!);
     // A cluster that was resumed began with keys that no event of this session has stored.
-    if (firsts.every(isEmptying) && !isJoined(this.#history))
+    if (firsts.every(isEmptying) && !isJoined(this.#eventLog))
       for (const { node } of firsts) this.#earlier.nodes.add(node);
   }
 
@@ -359,11 +359,11 @@ function carrierOf({ request }: RecordedEvent, received: RecordedEvent | undefin
   return received?.name === "REPAIR" || received?.name === "REPAIRED" ? "comparison" : "other";
 }
 
-const ledgers = oncePer((history: History) => new Ledger(history));
+const ledgers = oncePer((eventLog: EventLog) => new Ledger(eventLog));
 
 /** The ledger of a history, with every event that it has now. */
-export function ledgerOf(history: History): Ledger {
-  const ledger = ledgers(history);
+export function ledgerOf(eventLog: EventLog): Ledger {
+  const ledger = ledgers(eventLog);
   ledger.catchUp();
   return ledger;
 }

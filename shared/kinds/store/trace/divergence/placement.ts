@@ -1,7 +1,7 @@
 /** The placement of keys at a moment of a session: their owners, and their places in the Merkle trees. */
 import type { Key, NodeId } from "../../../../ids.ts";
 import { Ring } from "../../ring/ring.ts";
-import { naturalOrder } from "../../../../trace/history.ts";
+import { naturalOrder } from "../../../../trace/event-log.ts";
 import type { SessionModel } from "../../../../trace/model.ts";
 import { ringNodes } from "../owners.ts";
 

@@ -3,7 +3,7 @@
  * key's repair shows only the keys that were still left.
  */
 import type { TimeMs } from "../../../../ids.ts";
-import type { History } from "../../../../trace/history.ts";
+import type { EventLog } from "../../../../trace/event-log.ts";
 import type { Carrier } from "../../../../trace/versions.ts";
 import { type PairDiff, Survey, surveyAt } from "./differences.ts";
 import { justBefore } from "../../../../trace/subject.ts";
@@ -23,18 +23,18 @@ const repairMsMax = 30_000;
 
 /** The repair of which `mend` is a part. Null while one of its keys still differs in the survey, which is of `now`. */
 export function repairWith(
-  history: History,
+  eventLog: EventLog,
   survey: Survey,
   pair: Pair,
   mend: Change,
   now: TimeMs,
 ): Repair | null {
   const { placement, isExact } = survey;
-  const ledger = ledgerOf(history);
+  const ledger = ledgerOf(eventLog);
   const isPart = (change: Change) => {
     const place = placement.of(change.key);
     if (!pair.includes(change.event.node) || !isOwnedBy(place.range, pair)) return false;
-    const before = new Survey(history, placement, justBefore(change.event.at), isExact);
+    const before = new Survey(eventLog, placement, justBefore(change.event.at), isExact);
     return [place, placement.of(mend.key)].every((each) => before.keyOf(each, pair).verdict === "differs");
   };
   const earlier = pair.flatMap((node) => ledger.changeAt(mend.key, node, justBefore(mend.event.at)) ?? []);
@@ -42,7 +42,7 @@ export function repairWith(
   const from = Math.max(mend.event.at - repairMsMax, ...writtenAt);
   const first = ledger.mendsBetween(from, mend.event.at).find(isPart) ?? mend;
   const at = justBefore(first.event.at);
-  const diff = surveyAt(history, placement, at, isExact).diffOf(pair);
+  const diff = surveyAt(eventLog, placement, at, isExact).diffOf(pair);
   if (diff.differing.some((place) => survey.keyOf(place, pair).verdict === "differs")) return null;
   const changes = diff.differing.flatMap(({ key }) =>
     pair.flatMap((node) => ledger.changeAt(key, node, now) ?? []),

@@ -8,7 +8,7 @@
 import type { NodeId, RequestId } from "../../../../ids.ts";
 import { texts } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import { type History, lowerBound, programOrder } from "../../../../trace/history.ts";
+import { type EventLog, lowerBound, programOrder } from "../../../../trace/event-log.ts";
 import { modelAt } from "../../../../trace/model.ts";
 import { beginsStrong, type Flow, type FlowStep, isReply } from "../../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
@@ -30,13 +30,13 @@ type Way = Pick<StrongFlow, "steps" | "decided" | "index">;
 const patienceMs = 10_000;
 
 /** Null unless the history has the beginning of this request, and it is strong. */
-export function strongFlowOf(history: History, request: RequestId): StrongFlow | null {
-  const events = eventsOfRequest(history, request);
+export function strongFlowOf(eventLog: EventLog, request: RequestId): StrongFlow | null {
+  const events = eventsOfRequest(eventLog, request);
   const began = events.find(beginsStrong);
   if (began === undefined) return null;
   const reply = events.find(isReply);
-  const group = groupOfKey(modelAt(history, null).raft, began.key ?? texts(fieldOf(began, "keys"))[0] ?? "");
-  const lanes = new Lanes(history, group);
+  const group = groupOfKey(modelAt(eventLog, null).raft, began.key ?? texts(fieldOf(began, "keys"))[0] ?? "");
+  const lanes = new Lanes(eventLog, group);
   const way =
     began.op === "get" ? wayOfRead(lanes, began, reply) : wayOfWrite(lanes, request, events, began.node);
   return { group, began, reply, ...way };
@@ -44,11 +44,11 @@ export function strongFlowOf(history: History, request: RequestId): StrongFlow |
 
 /** Finds the messages of one group. */
 class Lanes {
-  readonly history: History;
+  readonly eventLog: EventLog;
   readonly #group: number;
 
-  constructor(history: History, group: number) {
-    this.history = history;
+  constructor(eventLog: EventLog, group: number) {
+    this.eventLog = eventLog;
     this.#group = group;
   }
 
@@ -59,7 +59,7 @@ class Lanes {
     name: string,
     until?: RecordedEvent,
   ): Generator<RecordedEvent> {
-    const lane = this.history.lane(from.node);
+    const lane = this.eventLog.lane(from.node);
     for (
       let place = lowerBound(lane, (other) => programOrder(other, from) <= 0);
       place < lane.length;
@@ -77,7 +77,7 @@ class Lanes {
   }
 
   arrival({ message }: RecordedEvent): RecordedEvent | undefined {
-    return message === undefined ? undefined : this.history.receives(message)[0];
+    return message === undefined ? undefined : this.eventLog.receives(message)[0];
   }
 
   /** One step for each receiver: the first message to it, up to the first acknowledgement that covers it. */
@@ -157,7 +157,7 @@ function wayOfRead(lanes: Lanes, began: RecordedEvent, reply: RecordedEvent | un
         (lanes.arrival(each)?.at ?? Infinity) <= answer.at,
     );
   const answer = lanes.after(began, "receive", "READ_INDEX_REPLY", reply).find(questionOf);
-  const answered = answer?.message === undefined ? undefined : lanes.history.send(answer.message);
+  const answered = answer?.message === undefined ? undefined : lanes.eventLog.send(answer.message);
   const question = answer === undefined ? questions[0] : questionOf(answer);
   const decided = answered ?? (fieldOf(reply, "ok") === true ? reply : undefined);
   const steps: FlowStep[] = [];

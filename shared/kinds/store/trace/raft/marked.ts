@@ -3,7 +3,7 @@ import type { TimeMs } from "../../../../ids.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { conditionOf } from "../../../../trace/outline/words.ts";
 import { isRequest } from "../../../../trace/requests.ts";
-import type { History } from "../../../../trace/history.ts";
+import type { EventLog } from "../../../../trace/event-log.ts";
 import type { Subject } from "../../../../trace/subject.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
 import { detailOf } from "../../../../trace/typed.ts";
@@ -18,15 +18,15 @@ export interface MarkedEntry {
 
 /** A write that was proposed again has several entries, and one that reached no leader has none. */
 export function markedEntries(
-  history: History,
+  eventLog: EventLog,
   { key, isStrong, request }: Subject,
   at: TimeMs | null,
 ): MarkedEntry[] {
   if (!isStrong || key === null) return [];
-  const isWrite = request !== null && eventsOfRequest(history, request).every(({ op }) => op !== "get");
-  const write = isWrite ? request : strongVersions(history, key, at).at(-1)?.request;
+  const isWrite = request !== null && eventsOfRequest(eventLog, request).every(({ op }) => op !== "get");
+  const write = isWrite ? request : strongVersions(eventLog, key, at).at(-1)?.request;
   const found = new Map<string, MarkedEntry>();
-  const events = (write === undefined ? [] : eventsOfRequest(history, write)).filter(
+  const events = (write === undefined ? [] : eventsOfRequest(eventLog, write)).filter(
     (event) => at === null || event.at <= at,
   );
   const comparison = describeComparison(events);

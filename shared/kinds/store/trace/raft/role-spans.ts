@@ -2,7 +2,7 @@
 import type { NodeId, TimeMs } from "../../../../ids.ts";
 import { memoise } from "../../../../memoise.ts";
 import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
-import { Following, type History, insertSorted, timeOrder } from "../../../../trace/history.ts";
+import { Following, type EventLog, insertSorted, timeOrder } from "../../../../trace/event-log.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
 import { isDown, turnOf } from "../../../../trace/processes.ts";
 import { numberIn, type RaftRole, roleIn } from "./state.ts";
@@ -43,16 +43,16 @@ class Roles {
   readonly #events = new Map<NodeId, RecordedEvent[]>();
   readonly #spans = new Map<NodeId, readonly RoleSpan[]>();
 
-  constructor(history: History) {
+  constructor(eventLog: EventLog) {
     const again = () => {
       this.#events.clear();
       this.#spans.clear();
-      for (const event of history.lasting) this.#take(event);
+      for (const event of eventLog.lasting) this.#take(event);
     };
     const later = (event: RecordedEvent) => {
-      if (!history.isLasting(event)) this.#take(event);
+      if (!eventLog.isLasting(event)) this.#take(event);
     };
-    this.#following = new Following(history, { again, later });
+    this.#following = new Following(eventLog, { again, later });
     again();
   }
 
@@ -79,20 +79,20 @@ class Roles {
   }
 }
 
-const rolesOf = memoise((history: History) => new Roles(history));
+const rolesOf = memoise((eventLog: EventLog) => new Roles(eventLog));
 
 /** `hasGroups`: the cluster has more than one group. */
 export function roleSpans(
-  history: History,
+  eventLog: EventLog,
   node: NodeId,
 ): { spans: readonly Readonly<RoleSpan>[]; hasGroups: boolean } {
-  const roles = rolesOf(history);
+  const roles = rolesOf(eventLog);
   return { spans: roles.of(node), hasGroups: roles.hasGroups };
 }
 
 /** Whether the node that started at this moment found entries of Raft on its disk. */
-export const startsWithLog = (history: History, node: NodeId, at: TimeMs): boolean =>
-  history
+export const startsWithLog = (eventLog: EventLog, node: NodeId, at: TimeMs): boolean =>
+  eventLog
     .lane(node)
-    .slice(...history.span(node, at, at))
+    .slice(...eventLog.span(node, at, at))
     .some((event) => event.name === "raft-log" && numberIn(event, "last") > 0);

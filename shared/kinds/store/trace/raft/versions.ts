@@ -2,7 +2,7 @@
 import type { Key, RequestId, TimeMs } from "../../../../ids.ts";
 import { text } from "../../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import { type History, naturalOrder } from "../../../../trace/history.ts";
+import { type EventLog, naturalOrder } from "../../../../trace/event-log.ts";
 import { eventsOfKey, eventsOfRequest } from "../../../../trace/subjects.ts";
 import type { Copy, KeyCopies, Write } from "../../../../trace/versions.ts";
 import { groupOfKey } from "./groups.ts";
@@ -22,9 +22,9 @@ export interface StrongVersion {
 }
 
 /** The versions that the session has seen up to a moment, oldest first. */
-export function strongVersions(history: History, key: Key, at: TimeMs | null): StrongVersion[] {
+export function strongVersions(eventLog: EventLog, key: Key, at: TimeMs | null): StrongVersion[] {
   const versions = new Map<string, StrongVersion>();
-  for (const event of eventsOfKey(history, key)) {
+  for (const event of eventsOfKey(eventLog, key)) {
     if (at !== null && event.at > at) break;
     if (event.name !== "raft-apply") continue;
     const { keys = [], values = [], request, index = 0, charter = null } = detailOf(event, "raft-apply");
@@ -34,7 +34,7 @@ export function strongVersions(history: History, key: Key, at: TimeMs | null): S
     const id = (text(request) ?? "") as RequestId;
     const applied = values[keys.lastIndexOf(key)] ?? null;
     // The event has only the beginning of a long value.
-    const put = eventsOfRequest(history, id).find((each) => each.name === "request" && each.op === "put");
+    const put = eventsOfRequest(eventLog, id).find((each) => each.name === "request" && each.op === "put");
     const value =
       applied === null ? null : (text(fieldOf(put, "value")) ?? fieldOf(put, "digest") ?? applied);
     versions.set(name, {

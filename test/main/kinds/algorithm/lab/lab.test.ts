@@ -7,7 +7,7 @@ import { HandEvents } from "../../../../../shared/scenario/from-session/hand-eve
 import { savedScenario } from "../../../../../shared/scenario/from-session/saved-scenario.ts";
 import { parseScenario } from "../../../../../shared/scenario/parse.ts";
 import { sha256Hex } from "../../../../../shared/text/sha256.ts";
-import { timeOrder } from "../../../../../shared/trace/history.ts";
+import { timeOrder } from "../../../../../shared/trace/event-log.ts";
 import { eventually, RunningLab } from "../../../lab/running-lab.ts";
 import { temporaryDir } from "../../../lab/temporary.ts";
 import { probe, Probes, writeProbe } from "./probe.ts";

@@ -1,7 +1,7 @@
 /** Real programs on the host: their start, their messages, and the lab's faults. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { asNodeId } from "../../../../../shared/ids.ts";
-import { History } from "../../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { sentenceOf } from "../../../../../shared/trace/sentences.ts";
 import { eventually } from "../../../../eventually.ts";
 import { flawsOf, ProgramCluster } from "./cluster.ts";
@@ -183,8 +183,8 @@ describe("three nodes without latency", () => {
     await cluster.do("n0", 'console.error("no config")');
     await eventually(async () => {
       await cluster.lab.recordAll();
-      const history = History.of(cluster.events);
-      expect(history.lane(asNodeId("n0")).map((event) => sentenceOf(event, history))).toEqual(
+      const eventLog = EventLog.of(cluster.events);
+      expect(eventLog.lane(asNodeId("n0")).map((event) => sentenceOf(event, eventLog))).toEqual(
         expect.arrayContaining(["n0 started.", "n0 logged: no config"]),
       );
     });

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { commandOf } from "../../../../../main/kinds/program/lab/command.ts";
 import type { CommandName } from "../../../../../shared/contract/contract.ts";
 import { commandText } from "../../../../../shared/text/command-text.ts";
-import { History } from "../../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { outlineOf } from "../../../../../shared/trace/outline/outline.ts";
 import { eventually, isRunning, RunningLab } from "../../../lab/running-lab.ts";
 import { temporaryDir } from "../../../lab/temporary.ts";
@@ -60,7 +60,7 @@ describe("a live cluster of programs", () => {
     expect(values).toContain(4);
     expect(new Set(values).size).toBe(values.length);
     expect((await lab.state()).load.failed).toBe(0);
-    const { rows } = outlineOf(History.of(await lab.recorded()));
+    const { rows } = outlineOf(EventLog.of(await lab.recorded()));
     expect(rows[0]).toMatchObject({ title: "broadcast 0, at n0", outcome: "ok" });
     expect(rows.slice(-2).map(({ kind }) => kind)).toEqual(["load", "request"]);
   });

@@ -4,7 +4,7 @@ import type { CommandParams } from "../../../../../shared/contract/contract.ts";
 import { keptApartIn, keptApartName } from "../../../../../shared/kinds/store/trace/divergence/kept-apart.ts";
 import { levelsOf } from "../../../../../shared/kinds/store/trace/divergence/levels.ts";
 import { asKey } from "../../../../../shared/ids.ts";
-import { History } from "../../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { pair, surveyOf } from "../../../../shared/kinds/store/trace/divergence/watched.ts";
 import { eventually, RunningLab } from "../../../lab/running-lab.ts";
 
@@ -26,8 +26,8 @@ describe("merkle.differ", () => {
     await running.untilAlive(Array.from({ length: settings.nodes }, (_, index) => `node-${index + 1}`));
   }
 
-  async function history(): Promise<History> {
-    const all = new History();
+  async function history(): Promise<EventLog> {
+    const all = new EventLog();
     all.append(await running.recorded());
     return all;
   }

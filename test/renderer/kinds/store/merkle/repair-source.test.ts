@@ -15,16 +15,16 @@ it("an owner is not the source of a repair that a third node's hint has made", a
   await lab.pass(10_000);
   await lab.call("node.restart", { node: "node-4" });
   await lab.pass(5_000);
-  const { history } = recorded(lab.recorded());
-  const focus = focusAt(history, modelAt(history, history.last), history.last, {
+  const { eventLog } = recorded(lab.recorded());
+  const focus = focusAt(eventLog, modelAt(eventLog, eventLog.last), eventLog.last, {
     key,
     pair: null,
     exchange: null,
     before: null,
   })!;
-  const copies = dottedCopiesAt(history, key, focus.at);
+  const copies = dottedCopiesAt(eventLog, key, focus.at);
   expect(focus.repair?.by).toEqual(["hint"]);
-  expect(comparedIn(history, focus, key, copies, copies).sides[0]).toMatchObject({
+  expect(comparedIn(eventLog, focus, key, copies, copies).sides[0]).toMatchObject({
     gives: true,
     isSource: false,
   });

@@ -20,11 +20,11 @@ import { onlyComparisons, pair, Watched } from "../../../../shared/kinds/store/t
 const nodes = ["A", "B", "C"];
 const [A, C] = pair("A", "C");
 
-function scenesOf({ history }: Watched, focus: Focus): Scene[] {
+function scenesOf({ eventLog }: Watched, focus: Focus): Scene[] {
   const { exchange } = focus;
-  const model = modelAt(history, null);
-  if (exchange === null) return [sceneOf(focus, { history, model, canAct: true })];
-  const descent = descentOf(focus, exchange, exchange.messages.length, history);
+  const model = modelAt(eventLog, null);
+  if (exchange === null) return [sceneOf(focus, { eventLog, model, canAct: true })];
+  const descent = descentOf(focus, exchange, exchange.messages.length, eventLog);
   return Array.from({ length: descent.stages + 1 }, (_, stage) => descent.sceneAt(stage));
 }
 
@@ -60,20 +60,20 @@ describe("the scene of the Merkle diff", () => {
   it("names no total when the nodes hold keys that the recording does not know", () => {
     const watched = Watched.of(nodes, onlyComparisons);
     watched.fill(5);
-    const joined = watched.history.last;
+    const joined = watched.eventLog.last;
     const saidAfter = (act: () => void) => {
       act();
       watched.lab.run(20_000);
       watched.lab.get("A", "key-0");
-      const history = watched.joinedAt(joined);
-      const model = modelAt(history, null);
-      const focus = focusAt(history, model, null, {
+      const eventLog = watched.joinedAt(joined);
+      const model = modelAt(eventLog, null);
+      const focus = focusAt(eventLog, model, null, {
         key: null,
         pair: [A, C],
         exchange: null,
         before: null,
       })!;
-      return sceneOf(focus, { history, model, canAct: true }).sentences[0];
+      return sceneOf(focus, { eventLog, model, canAct: true }).sentences[0];
     };
     expect(saidAfter(() => watched.compare("A", "C"))).toBe("All their keys are equal.");
     expect(saidAfter(() => watched.lab.put("A", "key-1", "new"))).toBe("All their keys are equal.");
@@ -147,9 +147,9 @@ describe("the scene of the Merkle diff", () => {
     watched.lab.run(100);
     watched.lab.get("C", "cart");
     watched.lab.run(1_000);
-    const exchange = exchangesAt(watched.history, null, 1)[0]!;
+    const exchange = exchangesAt(watched.eventLog, null, 1)[0]!;
     expect(exchange.ended?.outcome).toBe("equal");
-    expect(describeOutcome(watched.history, exchange)).toBe("repaired meanwhile by a read repair");
+    expect(describeOutcome(watched.eventLog, exchange)).toBe("repaired meanwhile by a read repair");
     const before = pair("A", "C");
     expect(said(watched, watched.focus({ before }))).toBe("1 of 1 key differed. Repaired by a read repair.");
     expect(said(watched, watched.focus({ exchange }))).toBe(

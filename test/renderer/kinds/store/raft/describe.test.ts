@@ -7,21 +7,21 @@ import { groupsOf } from "../../../../../shared/kinds/store/trace/raft/groups.ts
 import { Watched } from "../../../../shared/kinds/store/trace/divergence/watched.ts";
 
 const watched = Watched.of(["A", "B", "C"], { consistency: "strong" });
-const joined = watched.history.first - 1;
+const joined = watched.eventLog.first - 1;
 watched.lab.put("A", "key", "value");
 watched.lab.run(1_000);
-const { node, term } = groupsOf(modelAt(watched.history, null))[0]!.leader!;
+const { node, term } = groupsOf(modelAt(watched.eventLog, null))[0]!.leader!;
 
 function withoutLeader(from: number) {
   const lost = [from, "disconnected", { node }] as const;
-  const history = watched.joinedAt(joined, [lost], (event) => event.node === node && event.at > from);
-  return modelAt(history, null);
+  const eventLog = watched.joinedAt(joined, [lost], (event) => event.node === node && event.at > from);
+  return modelAt(eventLog, null);
 }
 
 const saidWithoutLeader = (from: number) => describeGroup(groupsOf(withoutLeader(from))[0]!);
 
 it("gives no crown in the cluster view to a leader that the lab has lost", () => {
-  const models = [modelAt(watched.history, null), withoutLeader(watched.history.last)];
+  const models = [modelAt(watched.eventLog, null), withoutLeader(watched.eventLog.last)];
   const leads = models.map(
     (model) => factsOf(model, [], new Map()).find((each) => each.node === node)!.leads,
   );
@@ -29,7 +29,7 @@ it("gives no crown in the cluster view to a leader that the lab has lost", () =>
 });
 
 it("does not say that a node still leads when the lab has lost it", () => {
-  expect(saidWithoutLeader(watched.history.last)).toContain(
+  expect(saidWithoutLeader(watched.eventLog.last)).toContain(
     `${node} led term ${term} when the lab last heard it.`,
   );
 });

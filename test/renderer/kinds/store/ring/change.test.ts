@@ -19,8 +19,8 @@ describe("the join or leave that the ring shows", () => {
   const done = happen("node-3", "move", { about: "node-3", kind: "join", phase: "done" });
   const leaving = happen("node-3", "move", { about: "node-3", kind: "leave", phase: "receiving" });
   const removed = happen(labLane, "node-removed", { node: "node-3" });
-  const { history } = recorded(trace.events);
-  const shown = (at: number, recentMs: number) => changeAt(history.lab, modelAt(history, at), recentMs);
+  const { eventLog } = recorded(trace.events);
+  const shown = (at: number, recentMs: number) => changeAt(eventLog.lab, modelAt(eventLog, at), recentMs);
 
   it("is the newest one before the cursor, and never the start of the cluster", () => {
     expect(shown(founded, 60_000)).toBeNull();
@@ -35,6 +35,6 @@ describe("the join or leave that the ring shows", () => {
   });
 
   it("is previewed with a number that no removed node had", () => {
-    expect(nextName(modelAt(history, null))).toBe("node-4");
+    expect(nextName(modelAt(eventLog, null))).toBe("node-4");
   });
 });

@@ -567,7 +567,7 @@ describe("five real processes of the JavaScript SDK, of which the bank's clock i
     const id = named(run, "send receipt").request!;
     const lanesFor = (asked: string) =>
       new Set(
-        recorded(run.events).history.all.flatMap((event) => (isOfRequest(event, asked) ? event.node : [])),
+        recorded(run.events).eventLog.all.flatMap((event) => (isOfRequest(event, asked) ? event.node : [])),
       );
     const lanes = new Set(["shop", "bank", "mail"]);
     expect([lanesFor(id), lanesFor(id.toUpperCase())]).toEqual([lanes, lanes]);

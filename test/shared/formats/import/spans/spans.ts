@@ -68,7 +68,7 @@ export function relationOf({ events }: Execution, a: string, b: string): string 
 
 /** The guesses that Why names for the order of two events. */
 export function guessesBetween({ events }: Execution, a: string, b: string): string[] {
-  const { history, causality } = recorded(events);
-  const eventOf = (name: string) => history.all.find((event) => event.name === name)!;
-  return (surestWay(history, causality, eventOf(a), eventOf(b)) ?? []).flatMap(({ guess }) => guess ?? []);
+  const { eventLog, causality } = recorded(events);
+  const eventOf = (name: string) => eventLog.all.find((event) => event.name === name)!;
+  return (surestWay(eventLog, causality, eventOf(a), eventOf(b)) ?? []).flatMap(({ guess }) => guess ?? []);
 }

@@ -38,15 +38,15 @@ function* falseFactsOf(
   events: readonly TraceEvent[],
   pasts: Map<string, Set<string>>,
 ): Generator<[string, string]> {
-  const { history, causality } = recorded(events);
-  const edges = history.all.filter(isEdge);
+  const { eventLog, causality } = recorded(events);
+  const edges = eventLog.all.filter(isEdge);
   for (const effect of edges.filter((_, index) => index % 5 === 0)) {
     const past = pasts.get(effect.name)!;
     const cause = edges.findLast(
       ({ id, name }) => !past.has(name) && causality.relation(id, effect.id) === "before",
     );
     if (cause === undefined) continue;
-    const way = surestWay(history, causality, cause, effect) ?? [];
+    const way = surestWay(eventLog, causality, cause, effect) ?? [];
     if (way.every(({ guess }) => guess === null)) yield [cause.name, effect.name];
   }
 }

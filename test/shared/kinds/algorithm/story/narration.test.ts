@@ -31,8 +31,8 @@ describe("a published bug", () => {
   it("that a crash reveals is told up to that crash, which is marked", () => {
     const { story } = smallest("chord.js");
     expect(textsOf(story).at(-1)).toMatch(/^\* E .*crashed before sending to A$/);
-    const { history, broken } = story;
-    expect(sentenceOf(history.event(broken.proof[0]!)!, history)).toBe("E crashed before sending to A.");
+    const { eventLog, broken } = story;
+    expect(sentenceOf(eventLog.event(broken.proof[0]!)!, eventLog)).toBe("E crashed before sending to A.");
   });
 
   it("that needs one duplicate is minimised to it, and the copy is called a copy", () => {

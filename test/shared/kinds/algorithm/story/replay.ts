@@ -24,7 +24,7 @@ class Replay {
 
   constructor(story: Story) {
     this.#story = story;
-    const all = inOrder(story.algorithm.definition, story.history.lanes);
+    const all = inOrder(story.algorithm.definition, story.eventLog.lanes);
     this.#nodes = new Map(
       all.map((id) => [
         id,
@@ -114,7 +114,7 @@ class Replay {
 }
 
 export function expectComplete(story: Story): void {
-  const { algorithm, history, broken, isAtEnd, lines, refuted } = story;
+  const { algorithm, eventLog, broken, isAtEnd, lines, refuted } = story;
   expect(refuted).toEqual([]);
   const replay = new Replay(story);
   for (const line of lines) replay.play(line);
@@ -123,12 +123,12 @@ export function expectComplete(story: Story): void {
 
   const told = new Set(lines.flatMap(({ step }) => step));
   const marked = lines.filter(({ isProof }) => isProof).flatMap(({ step }) => step.map(({ id }) => id));
-  const starts = history.lanes.map((node) => history.lane(node)[0]!.at);
+  const starts = eventLog.lanes.map((node) => eventLog.lane(node)[0]!.at);
   expect(marked).toEqual(
-    expect.arrayContaining(broken.proof.filter((id) => !starts.includes(history.event(id)!.at))),
+    expect.arrayContaining(broken.proof.filter((id) => !starts.includes(eventLog.event(id)!.at))),
   );
   const last = lines.at(-1)!.step[0];
-  const acts = history.all.filter(
+  const acts = eventLog.all.filter(
     (event) =>
       event.id < last.id &&
       (isLab(event, "exited", "partition", "rule", "pause") || isLocal(event, "action")),

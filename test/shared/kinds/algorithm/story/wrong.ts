@@ -7,7 +7,7 @@ import { parseScenario } from "../../../../../shared/scenario/parse.ts";
 import type { Scenario } from "../../../../../shared/scenario/schema.ts";
 import { minimise } from "../../../../../shared/simulation/minimise.ts";
 import { simulate } from "../../../../../shared/simulation/simulate.ts";
-import { History } from "../../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { algorithmNamed } from "../../../../published/published.ts";
 import { twins } from "../twins.ts";
 
@@ -28,8 +28,8 @@ export function wrong(name: string) {
     const { verdict, record } = run(scenario, seed);
     const broken = verdict.results.find((result) => result.verdict === "violated");
     if (broken === undefined) return null;
-    const [history, isAtEnd] = [History.of(record.events), broken.words.endsWith("at the end")];
-    return { algorithm, variant, history, broken, isAtEnd, ...narrate(history, broken.proof, !isAtEnd) };
+    const [eventLog, isAtEnd] = [EventLog.of(record.events), broken.words.endsWith("at the end")];
+    return { algorithm, variant, eventLog, broken, isAtEnd, ...narrate(eventLog, broken.proof, !isAtEnd) };
   }
 
   function minimised(seed: number): Scenario {

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { asNodeId } from "../../../../../shared/ids.ts";
 import { fieldsBetween, nodeAt } from "../../../../../shared/kinds/algorithm/trace/states.ts";
 import { heldIn, violationsIn } from "../../../../../shared/kinds/algorithm/trace/verdicts.ts";
-import { History } from "../../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { traceOf } from "../../../../../shared/trace/imported.ts";
 import { Keyframes } from "../../../../../shared/trace/keyframes.ts";
 import { modelAt } from "../../../../../shared/trace/model.ts";
@@ -13,8 +13,8 @@ import { act, played, waits } from "./runs.ts";
 const [A, B] = [asNodeId("A"), asNodeId("B")];
 
 it("says each event in plain words, and takes no field of a body for the store's or an import's", () => {
-  const history = played([act("Z", "tell", "milk"), act("A", "decide"), act("A", "enter"), ...waits(3)]);
-  const sentences = history.all.map((event) => sentenceOf(event, history));
+  const eventLog = played([act("Z", "tell", "milk"), act("A", "decide"), act("A", "enter"), ...waits(3)]);
+  const sentences = eventLog.all.map((event) => sentenceOf(event, eventLog));
   expect(sentences).toEqual(
     expect.arrayContaining([
       "Z ran the action “tell” with milk.",
@@ -27,21 +27,21 @@ it("says each event in plain words, and takes no field of a body for the store's
     ]),
   );
   expect(sentences.filter((each) => /carries|^\w+: \w+\.$|\bkeys?\b/.test(each))).toEqual([]);
-  expect(history.all.filter((event) => traceOf(event) !== null)).toEqual([]);
+  expect(eventLog.all.filter((event) => traceOf(event) !== null)).toEqual([]);
 });
 
 it("knows the label, state and disk of a node at any moment", () => {
-  const history = played([
+  const eventLog = played([
     act("Z", "tell", "x"),
     act("A", "enter"),
     "{ kill: A }",
     "{ restart: A }",
     ...waits(4),
   ]);
-  const at = (name: string) => nodeAt(history, A, history.lab.find((event) => event.name === name)!.at - 1);
+  const at = (name: string) => nodeAt(eventLog, A, eventLog.lab.find((event) => event.name === name)!.at - 1);
   expect(at("kill")).toMatchObject({ label: "inside", isDown: false });
   expect(at("restart")).toMatchObject({ label: "", isDown: true, snapshot: { disk: { saved: 1 } } });
-  expect(nodeAt(history, A, null)).toMatchObject({
+  expect(nodeAt(eventLog, A, null)).toMatchObject({
     label: "idle",
     isDown: false,
     snapshot: { state: { seen: { count: 0 } }, disk: { saved: 1 } },
@@ -49,8 +49,8 @@ it("knows the label, state and disk of a node at any moment", () => {
 });
 
 it("does not take a node that has crashed for one that was stopped", () => {
-  const history = played(["{ crash: { node: A, sends: 0 } }", act("A", "tell", "x"), act("B", "fail")]);
-  const { nodes } = modelAt(history, null);
+  const eventLog = played(["{ crash: { node: A, sends: 0 } }", act("A", "tell", "x"), act("B", "fail")]);
+  const { nodes } = modelAt(eventLog, null);
   expect([A, B].map((node) => nodes.get(node)?.status)).toEqual(["failed", "failed"]);
 });
 
@@ -71,13 +71,13 @@ it("names nested changes by their path, and takes only long lists apart", () => 
 });
 
 it("reads the verdicts from the recording", () => {
-  const history = played([act("A", "enter"), act("B", "enter"), ...waits(4)]);
-  const [always, atEnd] = violationsIn(history);
+  const eventLog = played([act("A", "enter"), act("B", "enter"), ...waits(4)]);
+  const [always, atEnd] = violationsIn(eventLog);
   expect(always).toMatchObject({ name: "one inside", isAtEnd: false, isFalse: true });
-  expect(always!.proof.map((id) => history.event(id)!.node)).toEqual(["B", "A"]);
-  expect(always!.at).toBe(history.event(always!.proof[0]!)!.at);
-  expect(atEnd).toMatchObject({ name: "all told", isAtEnd: true, at: history.last });
-  expect(heldIn(history)).toEqual([]);
+  expect(always!.proof.map((id) => eventLog.event(id)!.node)).toEqual(["B", "A"]);
+  expect(always!.at).toBe(eventLog.event(always!.proof[0]!)!.at);
+  expect(atEnd).toMatchObject({ name: "all told", isAtEnd: true, at: eventLog.last });
+  expect(heldIn(eventLog)).toEqual([]);
   expect(heldIn(played([act("Z", "tell", "x")]))).toEqual(["one inside", "all told"]);
 });
 
@@ -86,7 +86,7 @@ it("has the states of quiet nodes in a window that lacks the beginning", () => {
   const keyframes = new Keyframes({ delayMs: 10, interval: 10 });
   keyframes.take(whole.all);
   const { start, events } = keyframes.newest();
-  const part = new History(start.opening);
+  const part = new EventLog(start.opening);
   part.append(events, start.keyframe);
   expect(part.lane(A)).toEqual([]);
   for (const node of [A, B]) expect(nodeAt(part, node, null)).toEqual(nodeAt(whole, node, null));
@@ -95,7 +95,7 @@ it("has the states of quiet nodes in a window that lacks the beginning", () => {
 it("survives details of the wrong type", () => {
   const whole = played([act("Z", "tell", "x"), act("A", "enter"), act("B", "enter")]);
   for (const wrong of [null, 7, "x", [null], {}]) {
-    const history = History.of(
+    const eventLog = EventLog.of(
       whole.all.map((event) => {
         const fields = Object.keys(event.detail ?? {}).filter(
           (name) => name !== "kind" && name !== "features",
@@ -106,8 +106,8 @@ it("survives details of the wrong type", () => {
         };
       }),
     );
-    for (const event of history.all) expect(sentenceOf(event, history)).not.toMatch(/undefined|\[object/);
-    expect(violationsIn(history)).toHaveLength(1);
-    expect(nodeAt(history, A, null).snapshot?.state).toEqual({});
+    for (const event of eventLog.all) expect(sentenceOf(event, eventLog)).not.toMatch(/undefined|\[object/);
+    expect(violationsIn(eventLog)).toHaveLength(1);
+    expect(nodeAt(eventLog, A, null).snapshot?.state).toEqual({});
   }
 });

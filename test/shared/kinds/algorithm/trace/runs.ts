@@ -4,7 +4,7 @@ import { withVerdicts } from "../../../../../shared/scenario/verdict-events.ts";
 import { parseScenario } from "../../../../../shared/scenario/parse.ts";
 import { infoOf } from "../../../../../shared/kinds/algorithm/info.ts";
 import { simulate } from "../../../../../shared/simulation/simulate.ts";
-import { History } from "../../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../../shared/trace/event-log.ts";
 
 /** Its messages and their fields have the names of the store's. */
 const probe = `import { algorithm } from "lightcone";
@@ -45,7 +45,7 @@ export const act = (node: string, action: string, value?: string): string =>
   `{ act: { node: ${node}, action: ${action}${value === undefined ? "" : `, value: ${value}`} } }`;
 
 /** Each step comes 20 ms after the one before it. */
-export function played(steps: readonly string[], settings = "{}"): History {
+export function played(steps: readonly string[], settings = "{}"): EventLog {
   const text = `name: Probe
 cluster: { kind: ./probe.js, nodes: [Z, A, B], settings: ${settings} }
 steps:
@@ -60,7 +60,7 @@ expect: [{ always: one inside }, { at-end: all told }]`;
     buggify: false,
     hasher: null,
   });
-  return History.of(withVerdicts(record, verdict));
+  return EventLog.of(withVerdicts(record, verdict));
 }
 
 export const waits = (count: number): string[] => Array.from({ length: count }, () => "{ note: wait }");

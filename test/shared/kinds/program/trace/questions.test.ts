@@ -11,8 +11,8 @@ it("names the cause of a failed request only while its claims hold", () => {
   run.drop(run.send("n0", "n1", { type: "forward" }));
   run.wait(5_000);
   const reply = run.reply(asked, null);
-  const { history, causality } = recorded(run.events);
-  const inquiry = new Inquiry(history, causality);
+  const { eventLog, causality } = recorded(run.events);
+  const inquiry = new Inquiry(eventLog, causality);
   const why = () => questionsAbout(inquiry, reply)[0]!.explain().answer;
   const whole = why();
   vi.spyOn(inquiry.checker, "refute").mockImplementation(({ kind }) =>

@@ -13,7 +13,9 @@ describe("the figure of disks", () => {
       (later) => /C: disk (\w+)\.$/.exec(figureOn(rot.deck, "step", later).description)![1],
     );
     expect(states).toEqual(["damaged", "empty", "milk"]);
-    const aimed = shapesOf(figureOn(rot.deck, "answer")).map((shape) => rot.history.event(idOf(shape))?.name);
+    const aimed = shapesOf(figureOn(rot.deck, "answer")).map(
+      (shape) => rot.eventLog.event(idOf(shape))?.name,
+    );
     expect(aimed).toEqual(expect.arrayContaining(["disk", "HANDOVER", "handover", "reply"]));
   });
 

@@ -44,7 +44,7 @@ it("draws an arrow for each vote, which leads to the voter's event", () => {
     (shape) => shape.kind === "path" && shape.isClosed,
   );
   const events = heads.flatMap(({ target }) =>
-    target?.kind === "event" ? shot.history.event(target.id)! : [],
+    target?.kind === "event" ? shot.eventLog.event(target.id)! : [],
   );
   expect(events.map(({ node }) => node)).toEqual(["A", "B", "C", "D"]);
   for (const { detail } of events) expect(detail?.["vote"]).toMatch(/^hub\//);

@@ -4,7 +4,7 @@ import { lessonOf } from "../../../pictures/slides/decks.ts";
 import { circlesOf, edited, figureOn, idOf, layoutFaults, textsOf } from "./pictures.ts";
 
 const file = "15-merkle-anti-entropy.yaml";
-const { deck, history } = lessonOf(textOf(file));
+const { deck, eventLog } = lessonOf(textOf(file));
 
 describe("the figure of a Merkle tree", () => {
   it("shows no difference before there is one", () => {
@@ -20,7 +20,7 @@ describe("the figure of a Merkle tree", () => {
   });
 
   it("leads from each branch on the way to the message that asked about it", () => {
-    const asked = circlesOf(figureOn(deck, "answer"), "danger").map((mark) => history.event(idOf(mark))!);
+    const asked = circlesOf(figureOn(deck, "answer"), "danger").map((mark) => eventLog.event(idOf(mark))!);
     expect(
       asked.map(({ name, detail }) => `${name} ${JSON.stringify(detail!["level"] ?? "keys")}`).sort(),
     ).toEqual(["COMPARE 0", "COMPARE 2", "COMPARE 3", 'COMPARE_KEYS "keys"']);
@@ -35,7 +35,7 @@ describe("the figure of a Merkle tree", () => {
   });
 
   it("adds up the hashes that are drawn, and names the rest of the recorded number", () => {
-    expect(history.all.find(({ name }) => name === "exchange-ended")!.detail!["hashes"]).toBe(37 + 2);
+    expect(eventLog.all.find(({ name }) => name === "exchange-ended")!.detail!["hashes"]).toBe(37 + 2);
     expect(textsOf(figureOn(deck, "answer"))).toEqual(
       expect.arrayContaining(["37 hashes compared", "1 + 16 + 16 + 4", "2 of them twice"]),
     );

@@ -4,8 +4,8 @@ import { lessonOf } from "../../../pictures/slides/decks.ts";
 import { circlesOf, edited, figureOn, idOf, layoutFaults, shapesOf, textsOf } from "./pictures.ts";
 
 const file = "16-ring-against-modulo.yaml";
-const { deck, history } = lessonOf(textOf(file));
-const handover = history.all.find(({ name }) => name === "handover")!;
+const { deck, eventLog } = lessonOf(textOf(file));
+const handover = eventLog.all.find(({ name }) => name === "handover")!;
 
 describe("the figure of the ring", () => {
   it("shows nothing of the newcomer before it joins", () => {

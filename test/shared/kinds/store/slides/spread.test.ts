@@ -3,7 +3,7 @@ import { textOf } from "../../../../assets/scenarios.ts";
 import { lessonOf } from "../../../pictures/slides/decks.ts";
 import { circlesOf, figureOn, idOf, layoutFaults, shapesOf, textsOf } from "./pictures.ts";
 
-const { deck, history, verdict } = lessonOf(textOf("20-gossip-spreads.yaml"));
+const { deck, eventLog, verdict } = lessonOf(textOf("20-gossip-spreads.yaml"));
 const answer = figureOn(deck, "answer");
 
 describe("the figure of a rumour", () => {
@@ -17,7 +17,7 @@ describe("the figure of a rumour", () => {
   });
 
   it("has one loud dot for each node, at the event in which it heard", () => {
-    const heard = circlesOf(answer, "node-1").map((dot) => history.event(idOf(dot))!);
+    const heard = circlesOf(answer, "node-1").map((dot) => eventLog.event(idOf(dot))!);
     expect(new Set(heard.map(({ node }) => node)).size).toBe(24);
     expect(heard.map(({ name, detail }) => [name, detail!["about"]])).toEqual(
       heard.map(() => ["member", "newcomer"]),
@@ -37,13 +37,13 @@ describe("the figure of a rumour", () => {
   it("begins each line at the node whose message brought the news", () => {
     const shapes = shapesOf(answer);
     const eventAt = (point: readonly number[]) =>
-      history.event(
+      eventLog.event(
         idOf(shapes.find((shape) => shape.kind === "circle" && shape.centre.join() === point.join())!),
       )!;
     const lines = shapes.flatMap((shape) => (shape.kind === "path" ? [shape.points.map(eventAt)] : []));
     expect(lines).toHaveLength(24);
     for (const [from, to] of lines) {
-      const received = history
+      const received = eventLog
         .lane(to!.node)
         .findLast(({ type, seq }) => type === "receive" && seq < to!.seq);
       expect(received!.peer).toBe(from!.node);

@@ -9,7 +9,7 @@ import {
   questionOf,
 } from "../../../../../shared/kinds/store/trace/conflict.ts";
 import { text, texts } from "../../../../../shared/trace/detail.ts";
-import type { History } from "../../../../../shared/trace/history.ts";
+import type { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { recorded, TraceBuilder } from "../../../trace/events.ts";
 import { Driver, nodes, play, story } from "../../../trace/simulated.ts";
 
@@ -17,13 +17,13 @@ const key = asKey("k");
 
 /** Whether these events alone prove that the two versions had to stand side by side. */
 function proves(
-  history: History,
+  eventLog: EventLog,
   causality: Causality,
   key: Key,
   dots: readonly [string, string],
   events: ReadonlySet<number>,
 ): boolean {
-  const question = questionOf(history, causality, key, dots);
+  const question = questionOf(eventLog, causality, key, dots);
   if (question === null) return false;
   const { writes, needs } = question;
   return (
@@ -32,12 +32,12 @@ function proves(
   );
 }
 
-type Trace = { readonly history: History; readonly causality: Causality };
+type Trace = { readonly eventLog: EventLog; readonly causality: Causality };
 
 /** Every pair of versions of any key that some replica found side by side. */
-function conflictsOf(history: History) {
+function conflictsOf(eventLog: EventLog) {
   const found = new Map<string, { key: ReturnType<typeof asKey>; dots: readonly [string, string] }>();
-  for (const event of history.all) {
+  for (const event of eventLog.all) {
     if (event.name !== "conflict" || event.key === undefined) continue;
     for (const dots of pairsOf(texts(event.detail?.["dots"])))
       found.set(`${event.key} ${dots.join()}`, { key: event.key, dots });
@@ -45,9 +45,9 @@ function conflictsOf(history: History) {
   return [...found.values()];
 }
 
-function namesOf({ history }: Trace, { events }: ConflictProof): string[] {
+function namesOf({ eventLog }: Trace, { events }: ConflictProof): string[] {
   return events.map((id) => {
-    const { node, name } = history.event(id)!;
+    const { node, name } = eventLog.event(id)!;
     return `${node} ${name}`;
   });
 }
@@ -65,8 +65,8 @@ describe("why there is a conflict", () => {
     driver.lab.get("A", "k");
     driver.lab.run(100);
     const trace = recorded(driver.lab.events);
-    const [conflict] = conflictsOf(trace.history);
-    const proof = proofOf(trace.history, trace.causality, key, conflict!.dots)!;
+    const [conflict] = conflictsOf(trace.eventLog);
+    const proof = proofOf(trace.eventLog, trace.causality, key, conflict!.dots)!;
     expect(namesOf(trace, proof)).toEqual([
       "lab partition",
       "A request",
@@ -86,8 +86,8 @@ describe("why there is a conflict", () => {
     driver.put("A", "k", "second", {});
     driver.lab.run(100);
     const trace = recorded(driver.lab.events);
-    const [conflict] = conflictsOf(trace.history);
-    const proof = proofOf(trace.history, trace.causality, key, conflict!.dots)!;
+    const [conflict] = conflictsOf(trace.eventLog);
+    const proof = proofOf(trace.eventLog, trace.causality, key, conflict!.dots)!;
     expect(namesOf(trace, proof)).toEqual(["A stored", "A request", "A stored"]);
     expect(proof.sides.map(({ blindness }) => blindness)).toEqual([
       { kind: "earlier" },
@@ -102,8 +102,8 @@ describe("why there is a conflict", () => {
     driver.put("B", "k", "two");
     driver.lab.run(100);
     const trace = recorded(driver.lab.events);
-    const [conflict] = conflictsOf(trace.history);
-    const proof = proofOf(trace.history, trace.causality, key, conflict!.dots)!;
+    const [conflict] = conflictsOf(trace.eventLog);
+    const proof = proofOf(trace.eventLog, trace.causality, key, conflict!.dots)!;
     const reasons = proof.sides.flatMap(({ blindness }) =>
       blindness.kind === "apart" && blindness.reason !== null ? [blindness.reason.kind] : [],
     );
@@ -117,21 +117,21 @@ describe("why there is a conflict", () => {
     driver.lab.put("A", "k", "one");
     driver.lab.run(50);
     driver.lab.put("B", "k", "two");
-    const { history, causality } = recorded(driver.lab.events);
-    const dots = history.all
+    const { eventLog, causality } = recorded(driver.lab.events);
+    const dots = eventLog.all
       .filter(({ name, node, key: of }) => name === "stored" && of === "k" && (node === "A" || node === "B"))
       .map(({ detail }) => text(detail?.["dot"])!);
     const [a, b] = [...new Set(dots)];
-    expect(proofOf(history, causality, key, [a!, b!])).toBeNull();
+    expect(proofOf(eventLog, causality, key, [a!, b!])).toBeNull();
   });
 
   it("has no answer where the trace lacks one of the writes", () => {
     const trace = new TraceBuilder();
     trace.local("A", "stored", { op: "put", key, detail: { dot: "B:1", siblings: 1 } });
     trace.local("A", "stored", { op: "put", key, detail: { dot: "A:2", siblings: 2 } });
-    const { history, causality } = recorded(trace.events);
-    expect(proofOf(history, causality, key, ["A:2", "B:1"])).toBeNull();
-    expect(proves(history, causality, key, ["A:2", "B:1"], new Set([1, 2]))).toBe(false);
+    const { eventLog, causality } = recorded(trace.events);
+    expect(proofOf(eventLog, causality, key, ["A:2", "B:1"])).toBeNull();
+    expect(proves(eventLog, causality, key, ["A:2", "B:1"], new Set([1, 2]))).toBe(false);
   });
 });
 
@@ -139,17 +139,17 @@ describe("whatever led to a conflict", () => {
   it("has a proof from which nothing can be taken, and none is smaller", () => {
     let judged = 0;
     const property = fc.property(story, fc.nat(10_000), (steps, seed) => {
-      const { history, causality } = recorded(play(steps, seed).lab.events);
-      for (const { key: of, dots } of conflictsOf(history).slice(0, 6)) {
-        const proof = proofOf(history, causality, of, dots);
+      const { eventLog, causality } = recorded(play(steps, seed).lab.events);
+      for (const { key: of, dots } of conflictsOf(eventLog).slice(0, 6)) {
+        const proof = proofOf(eventLog, causality, of, dots);
         expect(proof, `${dots.join(" and ")} stand side by side for a reason`).not.toBeNull();
         const events = new Set(proof!.events);
-        expect(proves(history, causality, of, dots, events)).toBe(true);
+        expect(proves(eventLog, causality, of, dots, events)).toBe(true);
         for (const id of events) {
           const without = new Set([...events].filter((other) => other !== id));
-          expect(proves(history, causality, of, dots, without), `without ${id}`).toBe(false);
+          expect(proves(eventLog, causality, of, dots, without), `without ${id}`).toBe(false);
         }
-        expect(smallestByTrying(history, causality, of, dots), "the naive twin").toBe(events.size);
+        expect(smallestByTrying(eventLog, causality, of, dots), "the naive twin").toBe(events.size);
         judged += 1;
       }
     });
@@ -160,13 +160,13 @@ describe("whatever led to a conflict", () => {
 
 /** The size of the smallest proof among all small sets of events that could be part of one. */
 function smallestByTrying(
-  history: History,
+  eventLog: EventLog,
   causality: Causality,
   of: ReturnType<typeof asKey>,
   dots: readonly [string, string],
 ): number {
-  const holds = (ids: readonly number[]) => proves(history, causality, of, dots, new Set(ids));
-  const all = history.all.filter(({ op, key }) => op === "lab" || key === of).map(({ id }) => id);
+  const holds = (ids: readonly number[]) => proves(eventLog, causality, of, dots, new Set(ids));
+  const all = eventLog.all.filter(({ op, key }) => op === "lab" || key === of).map(({ id }) => id);
   // An event without which not even all the others are a proof is in every proof.
   const needed = all.filter((id) => !holds(all.filter((other) => other !== id)));
   if (holds(needed)) return needed.length;

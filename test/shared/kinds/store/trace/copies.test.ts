@@ -24,8 +24,8 @@ describe("the copies of a key", () => {
   it("are what the replicas themselves hold, whatever happened", () => {
     const property = fc.property(story, fc.nat(10_000), (steps, seed) => {
       const { lab } = play(steps, seed);
-      const { history } = recorded(lab.events);
-      const { copies } = dottedCopiesAt(history, key, null, nodes.map(asNodeId));
+      const { eventLog } = recorded(lab.events);
+      const { copies } = dottedCopiesAt(eventLog, key, null, nodes.map(asNodeId));
       for (const { node, versions } of copies) {
         const state = replicaAt(lab.world.machines.get(node).process)?.keys.get(key);
         const held = (state?.versions ?? []).map(({ dot }) => formatDot(dot));
@@ -42,7 +42,7 @@ describe("the copies of a key", () => {
     driver.lab.run(50);
     driver.partition(["A", "B"], ["C"]);
     driver.lab.put("A", "k", "new");
-    const cut = recorded(driver.lab.events).history;
+    const cut = recorded(driver.lab.events).eventLog;
     const behind = dottedCopiesAt(cut, key, null, nodes.map(asNodeId));
     expect(behind.newest).toHaveLength(1);
     expect(behind.copies.map(({ node, missing }) => [node, missing.length])).toEqual([
@@ -57,7 +57,7 @@ describe("the copies of a key", () => {
     driver.heal();
     driver.lab.get("C", "k");
     driver.lab.run(100);
-    const healed = dottedCopiesAt(recorded(driver.lab.events).history, key, null, nodes.map(asNodeId));
+    const healed = dottedCopiesAt(recorded(driver.lab.events).eventLog, key, null, nodes.map(asNodeId));
     expect(healed.copies.every(({ missing }) => missing.length === 0)).toBe(true);
   });
 
@@ -77,7 +77,7 @@ describe("the copies of a key", () => {
     driver.put("A", "k", "three", contextOf(two));
     driver.lab.run(3_000);
     const holds = (node: string) => {
-      const { copies } = dottedCopiesAt(recorded(driver.lab.events).history, key, null);
+      const { copies } = dottedCopiesAt(recorded(driver.lab.events).eventLog, key, null);
       return copies.find((copy) => copy.node === node)!.versions.map(({ dot }) => dot);
     };
     expect(holds("A")).toHaveLength(2);
@@ -95,9 +95,9 @@ describe("the copies of a key", () => {
     const between = trace.now;
     trace.now += 10;
     trace.local("A", "stored", stored("A:2", ["A:2"]));
-    const { history } = recorded(trace.events);
-    expect(dottedCopiesAt(history, key, between).newest).toEqual(["A:1"]);
-    expect(dottedCopiesAt(history, key, null).newest).toEqual(["A:2"]);
+    const { eventLog } = recorded(trace.events);
+    expect(dottedCopiesAt(eventLog, key, between).newest).toEqual(["A:1"]);
+    expect(dottedCopiesAt(eventLog, key, null).newest).toEqual(["A:2"]);
   });
 
   it("count a version as replaced that its writer had read, though its coordinator had not", () => {
@@ -106,7 +106,7 @@ describe("the copies of a key", () => {
     const context = { op: "put" as const, key, request: "r" as never };
     trace.local("B", "request", { ...context, detail: { coordinator: "B", replicas: [], context: ["A:1"] } });
     trace.local("B", "stored", stored("B:2", ["B:2"], { request: "r" }));
-    expect(dottedCopiesAt(recorded(trace.events).history, key, null).newest).toEqual(["B:2"]);
+    expect(dottedCopiesAt(recorded(trace.events).eventLog, key, null).newest).toEqual(["B:2"]);
   });
 
   it("show hints from their keeping to their delivery", () => {
@@ -116,12 +116,12 @@ describe("the copies of a key", () => {
     trace.local("A", "hints-delivered", { detail: { target: "C", keys: ["other"] } });
     const other = trace.now - 1;
     trace.local("A", "hints-delivered", { detail: { target: "C", keys: ["k"] } });
-    const { history } = recorded(trace.events);
+    const { eventLog } = recorded(trace.events);
     for (const at of [kept, other])
-      expect(dottedCopiesAt(history, key, at).hints).toMatchObject([
+      expect(dottedCopiesAt(eventLog, key, at).hints).toMatchObject([
         { holder: "A", target: "C", dots: ["A:1"] },
       ]);
-    expect(dottedCopiesAt(history, key, null).hints).toEqual([]);
+    expect(dottedCopiesAt(eventLog, key, null).hints).toEqual([]);
   });
 
   it("list each loss of last-write-wins once, with what it lost to", () => {
@@ -135,7 +135,7 @@ describe("the copies of a key", () => {
         detail: { dot: "A:1", by: "B:2", value: "mine" },
       });
     }
-    const { losses, newest } = dottedCopiesAt(recorded(trace.events).history, key, null);
+    const { losses, newest } = dottedCopiesAt(recorded(trace.events).eventLog, key, null);
     expect(losses).toMatchObject([{ dot: "A:1", by: "B:2", value: "mine", node: "A" }]);
     expect(newest).toEqual(["B:2"]);
   });
@@ -146,7 +146,7 @@ describe("the copies of a key", () => {
     trace.lab("wipe", { node: "B" });
     trace.local("A", "reaped", { detail: { keys: ["k"] } });
     const { copies, newest } = dottedCopiesAt(
-      recorded(trace.events).history,
+      recorded(trace.events).eventLog,
       key,
       null,
       ["A", "B"].map(asNodeId),
@@ -168,7 +168,7 @@ describe("the copies of a key", () => {
     lab.act({ name: "partition", value: { groups: [[asNodeId("C")]] } });
     lab.act({ name: "restart", value: { node: asNodeId("C"), clock: "keep" } });
     lab.run(50);
-    const { copies, writes } = dottedCopiesAt(recorded(lab.events).history, key, null);
+    const { copies, writes } = dottedCopiesAt(recorded(lab.events).eventLog, key, null);
     const valuesOf = (dots: readonly string[]) => dots.map((dot) => writes.get(dot)?.value);
     const copy = copies.find(({ node }) => node === "C")!;
     expect(valuesOf(copy.versions.map(({ dot }) => dot))).toEqual(["old"]);
@@ -180,7 +180,7 @@ describe("the copies of a key", () => {
     trace.local("A", "stored", old("A:1", 1));
     trace.local("A", "stored", old("B:1", 2));
     const versions = (at: number | null) =>
-      dottedCopiesAt(recorded(trace.events).history, key, at).copies[0]!.versions.map(({ dot }) => dot);
+      dottedCopiesAt(recorded(trace.events).eventLog, key, at).copies[0]!.versions.map(({ dot }) => dot);
     expect(versions(null)).toEqual(["A:1", "B:1"]);
     trace.local("A", "stored", old("A:3", 1));
     expect(versions(null)).toEqual(["A:3"]);

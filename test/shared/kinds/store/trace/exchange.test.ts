@@ -39,7 +39,7 @@ class Talk {
   }
 
   get exchange() {
-    return exchangeOf(recorded(this.trace.events).history, "A.1.1")!;
+    return exchangeOf(recorded(this.trace.events).eventLog, "A.1.1")!;
   }
 }
 
@@ -158,16 +158,16 @@ describe("a comparison of two nodes", () => {
 
   it("is as far as it had come at a moment, and the newest comes first", () => {
     const talk = repair();
-    const { history } = recorded(talk.trace.events);
+    const { eventLog } = recorded(talk.trace.events);
     const third = talk.exchange.messages[2]!.send.at;
-    const early = exchangeOf(history, "A.1.1", third)!;
+    const early = exchangeOf(eventLog, "A.1.1", third)!;
     expect(early.messages).toHaveLength(3);
     expect(early.messages[2]!.arrivedAt).toBeNull();
     expect(early.ended).toBeNull();
     const later = { exchange: "B.1.1", peer: "A", ranges: [], reason: "interval" };
     talk.trace.local("B", "exchange", { detail: later });
-    const all = exchangesAt(recorded(talk.trace.events).history, null, 10);
-    expect(exchangesAt(recorded(talk.trace.events).history, null, 1)).toHaveLength(1);
+    const all = exchangesAt(recorded(talk.trace.events).eventLog, null, 10);
+    expect(exchangesAt(recorded(talk.trace.events).eventLog, null, 1)).toHaveLength(1);
     expect(all.map(({ id, asker }) => [id, asker])).toEqual([
       ["B.1.1", asNodeId("B")],
       ["A.1.1", asNodeId("A")],
@@ -185,8 +185,8 @@ describe("comparisons that replicas make by themselves", () => {
     for (let number = 0; number < 120; number += 20) driver.lab.put("A", `key-${number}`, "new");
     driver.heal();
     driver.lab.run(6_000);
-    const { history } = recorded(driver.lab.events);
-    const ended = exchangesAt(history, null, 1_000).filter((exchange) => exchange.ended !== null);
+    const { eventLog } = recorded(driver.lab.events);
+    const ended = exchangesAt(eventLog, null, 1_000).filter((exchange) => exchange.ended !== null);
     const repaired = ended.filter((exchange) => exchange.ended!.outcome === "repaired");
     expect(repaired.length).toBeGreaterThan(0);
     expect(ended.some((exchange) => exchange.ended!.outcome === "equal")).toBe(true);

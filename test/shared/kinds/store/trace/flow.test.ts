@@ -2,19 +2,19 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { asRequestId } from "../../../../../shared/ids.ts";
 import { flowOf } from "../../../../../shared/kinds/store/trace/flow.ts";
-import { History } from "../../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { recorded } from "../../../trace/events.ts";
 import { Driver, nodes, play, story } from "../../../trace/simulated.ts";
 import { countedIn } from "./counted.ts";
 
-const requestsOf = (history: History) =>
-  history.all
+const requestsOf = (eventLog: EventLog) =>
+  eventLog.all
     .filter(({ name, type }) => name === "request" && type === "local")
     .map((event) => event.request!);
 
 /** One line for each leg. */
-function transcript(history: History, request: string): string {
-  const flow = flowOf(history, asRequestId(request))!;
+function transcript(eventLog: EventLog, request: string): string {
+  const flow = flowOf(eventLog, asRequestId(request))!;
   const legs = flow.legs.map(({ kind, from, to, arrived, lost, lostReason, answered, counted }) => {
     const fate = lost === null ? (arrived === null ? "under way" : "arrived") : `lost (${lostReason})`;
     const answer = answered === null ? "no answer" : counted ? "answered, counts" : "answered late";
@@ -34,8 +34,8 @@ describe("the flow of a request", () => {
     driver.lab.run(200);
     driver.lab.put("A", "k", "v");
     driver.lab.run(50);
-    const { history } = recorded(driver.lab.events);
-    expect(transcript(history, requestsOf(history)[0]!)).toMatchInlineSnapshot(`
+    const { eventLog } = recorded(driver.lab.events);
+    expect(transcript(eventLog, requestsOf(eventLog)[0]!)).toMatchInlineSnapshot(`
       "put k through A, A
       own A: counts
       copy A to B: arrived, answered late
@@ -50,8 +50,8 @@ describe("the flow of a request", () => {
     driver.lab.act({ name: "partition", value: { groups: [["A", "B"], ["C"]] as never } });
     driver.lab.put("A", "k", "v");
     driver.lab.run(50);
-    const { history } = recorded(driver.lab.events);
-    expect(transcript(history, requestsOf(history)[0]!)).toMatchInlineSnapshot(`
+    const { eventLog } = recorded(driver.lab.events);
+    expect(transcript(eventLog, requestsOf(eventLog)[0]!)).toMatchInlineSnapshot(`
       "put k through A, A
       own A: counts
       copy A to B: arrived, answered, counts
@@ -66,15 +66,15 @@ describe("the flow of a request", () => {
     driver.lab.run(200);
     driver.lab.put("A", "key-1", "v");
     driver.lab.run(50);
-    const { history } = recorded(driver.lab.events);
-    const { replicas } = history.event(requestsOf(history).length > 0 ? requestEvent(history) : 0)!
+    const { eventLog } = recorded(driver.lab.events);
+    const { replicas } = eventLog.event(requestsOf(eventLog).length > 0 ? requestEvent(eventLog) : 0)!
       .detail as {
       replicas: string[];
     };
     const outsider = names.find((name) => !replicas.includes(name))!;
     driver.lab.get(outsider, "key-1");
     driver.lab.run(50);
-    const later = recorded(driver.lab.events).history;
+    const later = recorded(driver.lab.events).eventLog;
     const flow = flowOf(later, requestsOf(later)[1]!)!;
     expect(flow.node).toBe(outsider);
     expect(replicas).toContain(flow.coordinator);
@@ -94,11 +94,11 @@ describe("the flow of a request", () => {
     driver.lab.run(200);
     driver.lab.put("A", "k", "v");
     driver.lab.run(50);
-    const { history } = recorded(driver.lab.events);
-    const request = requestsOf(history)[0]!;
-    const { began, legs, reply } = flowOf(history, request)!;
+    const { eventLog } = recorded(driver.lab.events);
+    const request = requestsOf(eventLog)[0]!;
+    const { began, legs, reply } = flowOf(eventLog, request)!;
     const flowAt = (moment: number) =>
-      flowOf(History.of(history.all.filter(({ at }) => at <= moment)), request);
+      flowOf(EventLog.of(eventLog.all.filter(({ at }) => at <= moment)), request);
     const early = flowAt(legs.at(-1)!.sentAt)!;
     expect(early.legs.every(({ arrived, answered }) => arrived === null && answered === null)).toBe(true);
     expect(early.reply).toBeNull();
@@ -108,9 +108,9 @@ describe("the flow of a request", () => {
 
   it("counts exactly a quorum's answers or more for what succeeded, fewer for what did not", () => {
     const property = fc.property(story, fc.nat(10_000), (steps, seed) => {
-      const { history } = recorded(play(steps, seed).lab.events);
-      for (const request of requestsOf(history)) {
-        const flow = flowOf(history, request)!;
+      const { eventLog } = recorded(play(steps, seed).lab.events);
+      for (const request of requestsOf(eventLog)) {
+        const flow = flowOf(eventLog, request)!;
         if (flow.reply === null) continue;
         const said = `${request}: ${flow.reply.error ?? "ok"}`;
         if (flow.reply.ok) expect(countedIn(flow), said).toBeGreaterThanOrEqual(2);
@@ -121,4 +121,4 @@ describe("the flow of a request", () => {
   });
 });
 
-const requestEvent = (history: History) => history.all.find(({ name }) => name === "request")!.id;
+const requestEvent = (eventLog: EventLog) => eventLog.all.find(({ name }) => name === "request")!.id;

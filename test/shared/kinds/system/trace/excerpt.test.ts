@@ -5,7 +5,7 @@ import { Causality } from "../../../../../shared/trace/causality.ts";
 import { Inquiry } from "../../../../../shared/trace/causes/explanation.ts";
 import { questionsAbout } from "../../../../../shared/trace/causes/questions.ts";
 import type { RecordedEvent } from "../../../../../shared/trace/event.ts";
-import { History } from "../../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { excerptOf } from "../../../../../shared/trace/excerpt.ts";
 import { betweenOf } from "../../../../../shared/kinds/system/trace/between.ts";
 import { heldAmount } from "../../../../../shared/kinds/system/trace/held.ts";
@@ -31,7 +31,7 @@ run.idle(170_000);
 run.call("B", "put", "newer");
 const read = run.call("A", "get", "new");
 const part = excerptOf(run.events, [write.id, read.id]);
-const page = History.of(part.map((event, index) => ({ ...event, id: index + 1 })));
+const page = EventLog.of(part.map((event, index) => ({ ...event, id: index + 1 })));
 const onPage = (event: RecordedEvent) => page.event(part.indexOf(event) + 1)!;
 
 it("says where it lacks bytes, whatever limits the recording had", () => {

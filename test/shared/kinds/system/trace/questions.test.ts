@@ -9,7 +9,7 @@ import { blindnessOf } from "../../../../../shared/trace/outside.ts";
 import { sentenceOf } from "../../../../../shared/trace/sentences.ts";
 import { lostWrites, staleRead, SystemRun } from "../../../pictures/story/system-run.ts";
 
-const inquiryOf = ({ history }: SystemRun) => new Inquiry(history, new Causality(history));
+const inquiryOf = ({ eventLog }: SystemRun) => new Inquiry(eventLog, new Causality(eventLog));
 const why = (run: SystemRun, event: RecordedEvent) =>
   questionsAbout(inquiryOf(run), event)[0]!.explain().answer;
 const findings = (run: SystemRun) => finish(findingsOf(inquiryOf(run))).map(({ kind }) => kind);
@@ -66,7 +66,7 @@ describe("why, for real servers", () => {
   it("says “could have known” of a path, and gives up after a bypass", () => {
     const { run, old, write, read } = staleRead();
     const path = (a: RecordedEvent, b: RecordedEvent) => explainPath(inquiryOf(run), a, b).answer;
-    expect(path(run.history.event(old.id - 5)!, write)).toMatch(
+    expect(path(run.eventLog.event(old.id - 5)!, write)).toMatch(
       /^Yes: “put k = new: ok” at B could have known of/,
     );
     expect(path(write, read)).toMatch(/^No: they are concurrent/);
@@ -85,12 +85,12 @@ describe("why, for real servers", () => {
   it("is not limited by an unknown sender while a cut stops its bytes at every node", () => {
     const run = new SystemRun();
     run.local("A", "misbehaved", { kind: "unknown-sender", text: "Somebody has dialled A." });
-    const before = run.history.last;
+    const before = run.eventLog.last;
     run.idle(100);
     run.isolate("A");
-    const during = run.history.last;
+    const during = run.eventLog.last;
     run.idle(100);
-    const blindness = (from: number) => blindnessOf(run.history, from, run.history.last);
+    const blindness = (from: number) => blindnessOf(run.eventLog, from, run.eventLog.last);
     expect([before, during].map(blindness)).toEqual(["the sender of some bytes is unknown", null]);
     run.heal();
     run.idle(100);
@@ -115,8 +115,8 @@ describe("why, for real servers", () => {
   });
 
   it("says that bytes were delivered, and never that they were received", () => {
-    const { history } = lostWrites(1).run;
-    const sentences = history.all.map((event) => sentenceOf(event, history));
+    const { eventLog } = lostWrites(1).run;
+    const sentences = eventLog.all.map((event) => sentenceOf(event, eventLog));
     expect(sentences.filter((sentence) => /receiv|arriv|clock/.test(sentence))).toEqual([]);
     expect(sentences).toContain("C reported the role “leader”. By the latest samples, so did A.");
     expect(sentences.join("\n")).toMatch(

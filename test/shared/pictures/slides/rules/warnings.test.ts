@@ -9,7 +9,7 @@ import { Diagram } from "../../../../../shared/pictures/slides/diagram/diagram.t
 import { easelFigure } from "../../../../../shared/pictures/slides/figures/easel.ts";
 import { warningsOf } from "../../../../../shared/pictures/slides/rules/warnings.ts";
 import type { ScenarioSource } from "../../../../../shared/scenario/schema.ts";
-import { History } from "../../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { pathOf, textOf } from "../../../../assets/scenarios.ts";
 import { codeBlocks, guideText } from "../../../../docs/guides/guide.ts";
 import { lessonOf } from "../decks.ts";
@@ -55,15 +55,15 @@ it("a warning has file, line and slide, and says what to do", () => {
 const drawnWith = (only: readonly string[]) =>
   faultsOf(
     redrawn(deckWith({}), (shot) => {
-      const { history, start } = shot;
-      const hidden = history.all.filter(({ name }) => name === "REPLICATE");
+      const { eventLog, start } = shot;
+      const hidden = eventLog.all.filter(({ name }) => name === "REPLICATE");
       const script = {
         from: start,
         keys: ["k" as Key],
         hidden,
         only: only.map((name) => shot.labelled(name)!),
       };
-      return new Diagram(history, script);
+      return new Diagram(eventLog, script);
     }),
   );
 
@@ -113,7 +113,7 @@ describe("nodes", () => {
       picture: { diagram: { ...source.picture.diagram, lanes: ["A", "B"] } },
     });
     const { session } = replay(file, text, recordingOf(pathOf(file)));
-    expect(faultsOf(deckOf(session.source, History.of(session.events))!)).toContain(
+    expect(faultsOf(deckOf(session.source, EventLog.of(session.events))!)).toContain(
       "B takes the lead after messages from C, whose lane is left out",
     );
   });

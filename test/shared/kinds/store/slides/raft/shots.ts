@@ -14,12 +14,12 @@ export function lesson(name: string) {
 
 /** `until` and `look` are labels of the lesson. */
 export function shotOf(name: string, until?: string, look: readonly string[] = []): Shot {
-  const { scenario, history } = lesson(name);
-  const run = new Run(scenario, history);
+  const { scenario, eventLog } = lesson(name);
+  const run = new Run(scenario, eventLog);
   return {
     scenario,
-    history: run.until(until === undefined ? undefined : run.labelled(until)!),
-    whole: history,
+    eventLog: run.until(until === undefined ? undefined : run.labelled(until)!),
+    whole: eventLog,
     start: run.start,
     look: look.map((label) => run.labelled(label)!),
     labelled: (label) => run.labelled(label),

@@ -28,9 +28,9 @@ function explained({ before, between, after, context }: Story): string[] {
   trace.local("B", "request", { ...of("two"), detail: { value: "eggs", ...(context && { context }) } });
   trace.local("B", "stored", { ...of("two"), detail: { dot: "B:9", dots: ["B:9"] } });
   after?.(trace);
-  const { history, causality } = recorded(trace.events);
-  const proof = proofOf(history, causality, key, ["B:9", "A:436"])!;
-  const inquiry = new Inquiry(history, causality);
+  const { eventLog, causality } = recorded(trace.events);
+  const proof = proofOf(eventLog, causality, key, ["B:9", "A:436"])!;
+  const inquiry = new Inquiry(eventLog, causality);
   const draft = describeConflict(inquiry, proof);
   const { sentences } = inquiry.checked({ ...draft, question: "" });
   expect(inquiry.refuted).toEqual([]);

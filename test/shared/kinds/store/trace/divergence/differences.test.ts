@@ -2,25 +2,25 @@
 import { describe, expect, it } from "vitest";
 import { isOwnedBy } from "../../../../../../shared/kinds/store/trace/divergence/placement.ts";
 import { asNodeId } from "../../../../../../shared/ids.ts";
-import { History } from "../../../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../../../shared/trace/event-log.ts";
 import { Keyframes } from "../../../../../../shared/trace/keyframes.ts";
 import { storm } from "../../../../simulation/storm.ts";
 import { replicaOf } from "../../../../../../shared/kinds/store/simulation/adapter.ts";
 import { type Act, onlyComparisons, pair, surveyOf, Watched } from "./watched.ts";
 
 /** The newest part of a history, as a page holds it of a long session. */
-function partOf({ all }: History, from: number): History {
+function partOf({ all }: EventLog, from: number): EventLog {
   const keyframes = new Keyframes({ delayMs: 100, interval: 1 });
   keyframes.take(all.filter(({ at }) => at <= from));
   const { start } = keyframes.newest();
-  const part = new History(start.opening);
+  const part = new EventLog(start.opening);
   part.append(all.slice(start.keyframe.from - 1), start.keyframe);
   return part;
 }
 
 /** Holds every pair against the disks. Returns how many keys were called different, equal and unknown. */
-function check(watched: Watched, history: History, where: string): Record<string, number> {
-  const survey = surveyOf(history);
+function check(watched: Watched, eventLog: EventLog, where: string): Record<string, number> {
+  const survey = surveyOf(eventLog);
   const seen: Record<string, number> = {};
   const { machines } = watched.lab.world;
   const wrong: string[] = [];
@@ -35,7 +35,7 @@ function check(watched: Watched, history: History, where: string): Record<string
       const verdict = verdicts.get(key) ?? (diff.isListed ? "left out" : "unknown");
       seen[verdict] = (seen[verdict] ?? 0) + 1;
       const allowed = ours!.get(key) === theirs!.get(key) ? ["equal"] : ["differs", "under way"];
-      if (!allowed.includes(verdict) && !(verdict === "unknown" && history.isPart))
+      if (!allowed.includes(verdict) && !(verdict === "unknown" && eventLog.isPart))
         wrong.push(
           `${key} on ${both.join(" and ")}: ${verdict}, but ${ours!.get(key)} and ${theirs!.get(key)}`,
         );
@@ -65,14 +65,14 @@ describe("the differences between replicas", () => {
         buggify: seed % 2 === 0,
         changes: true,
         watch(stormy) {
-          const { history } = (watched ??= new Watched(stormy));
+          const { eventLog } = (watched ??= new Watched(stormy));
           const where = `seed ${seed} at ${stormy.ms} ms`;
-          count("", check(watched, history, where));
+          count("", check(watched, eventLog, where));
           if ((checks += 1) % 10 === 0 && checks > 20)
-            count("part: ", check(watched, partOf(history, history.last - 700), `a part of ${where}`));
+            count("part: ", check(watched, partOf(eventLog, eventLog.last - 700), `a part of ${where}`));
         },
       });
-      const { placement, differences } = surveyOf(watched!.history);
+      const { placement, differences } = surveyOf(watched!.eventLog);
       const real = replicaOf(lab.world.machines.all()[0]!.process!).merkle!;
       expect(placement.nodes.toSorted(), `the ring of seed ${seed}`).toEqual(real.nodes);
       for (const range of real.forest.ranges) {
@@ -89,13 +89,13 @@ describe("the differences between replicas", () => {
   it("are the same at a past moment as they were then", () => {
     const watched = Watched.of(["A", "B", "C"], onlyComparisons);
     watched.fill(5);
-    const before = watched.history.last;
+    const before = watched.eventLog.last;
     watched.writeWithout("C", ["key-1", "key-9"]);
-    const between = watched.history.last;
+    const between = watched.eventLog.last;
     watched.compare("A", "C");
     watched.lab.run(2_000);
     const keysAt = (at: number | null) =>
-      surveyOf(watched.history, at).differences.map(
+      surveyOf(watched.eventLog, at).differences.map(
         ({ pair: both, keys }) => `${both.join("")} ${keys.join()}`,
       );
     expect([keysAt(before), keysAt(between), keysAt(null)]).toEqual([
@@ -131,9 +131,9 @@ describe("the differences between replicas", () => {
     watched.fill(10);
     watched.writeWithout("C", ["key-3"]);
     watched.lab.run(2_000);
-    const from = watched.history.last;
+    const from = watched.eventLog.last;
     watched.writeWithout("C", ["key-4", "fresh"]);
-    const diffNow = () => surveyOf(partOf(watched.history, from)).diffOf(pair("A", "C"));
+    const diffNow = () => surveyOf(partOf(watched.eventLog, from)).diffOf(pair("A", "C"));
     expect(diffNow().differing.map(({ key }) => key)).toEqual(["key-4", "fresh"]);
     expect(diffNow().unknown).toBe(9);
     watched.compare("C", "A");
@@ -154,8 +154,12 @@ describe("the differences in a joined cluster", () => {
   const to = step(() => watched.lab.put("A", "hidden", "new"));
   const end = step(() => watched.writeWithout("C", ["missed"]));
   const verdictsWith = (acts: readonly Act[], until: number) => {
-    const history = watched.joinedAt(joined, acts, ({ node, at }) => node === "C" && at > from && at < until);
-    const { keys } = surveyOf(history).diffOf(pair("A", "C"));
+    const eventLog = watched.joinedAt(
+      joined,
+      acts,
+      ({ node, at }) => node === "C" && at > from && at < until,
+    );
+    const { keys } = surveyOf(eventLog).diffOf(pair("A", "C"));
     const those = Object.entries(Object.groupBy(keys, ({ verdict }) => verdict));
     return Object.fromEntries(
       those.map(([verdict, each]) => [verdict, each.map(({ place }) => place.key).sort()]),

@@ -5,9 +5,9 @@ import { modelAt } from "../../../../../../shared/trace/model.ts";
 import { played } from "../../../../trace/causes/played.ts";
 
 it("at the cursor, a write that has reached only one replica is a difference", () => {
-  const { history } = played("12-quorum-not-linearizable");
-  const { at } = history.all.findLast(({ name, op }) => name === "reply" && op === "get")!;
+  const { eventLog } = played("12-quorum-not-linearizable");
+  const { at } = eventLog.all.findLast(({ name, op }) => name === "reply" && op === "get")!;
   const wishes = { key: asKey("k"), pair: null, exchange: null, before: null };
-  const { diff } = focusAt(history, modelAt(history, at), at, wishes)!;
+  const { diff } = focusAt(eventLog, modelAt(eventLog, at), at, wishes)!;
   expect([diff.pair, diff.differing.map(({ key }) => key)]).toEqual([["A", "B"], ["k"]]);
 });

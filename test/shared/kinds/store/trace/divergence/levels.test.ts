@@ -31,7 +31,7 @@ describe("the levels of two trees", () => {
   ])("are those of a real comparison of $keys keys on $nodes", ({ nodes, keys, kinds, asker }) => {
     const watched = Watched.of(nodes.split(""), onlyComparisons);
     watched.fill(keys);
-    const { placement } = surveyOf(watched.history);
+    const { placement } = surveyOf(watched.eventLog);
     const shared = Array.from({ length: 60 }, (_, number) => placement.of(asKey(`key-${number}`)))
       .filter(({ range }) => /A.*C/.test(range.name))
       .slice(0, 4);
@@ -39,7 +39,7 @@ describe("the levels of two trees", () => {
       "C",
       shared.map(({ key }) => key),
     );
-    const diff = surveyOf(watched.history).diffOf(pair("A", "C"));
+    const diff = surveyOf(watched.eventLog).diffOf(pair("A", "C"));
     expect(new Set(diff.differing)).toEqual(new Set(shared));
     watched.compare(asker, asker === "A" ? "C" : "A");
     watched.lab.run(2_000);

@@ -10,7 +10,7 @@ import { type Pair, placementIn } from "../../../../../../shared/kinds/store/tra
 import { asNodeId, type NodeId, type TimeMs } from "../../../../../../shared/ids.ts";
 import type { ScenarioSource } from "../../../../../../shared/scenario/schema.ts";
 import { type Detail, labLane, type TraceEvent } from "../../../../../../shared/trace/event.ts";
-import { History } from "../../../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../../../shared/trace/event-log.ts";
 import { modelAt } from "../../../../../../shared/trace/model.ts";
 import { SimulatedLab } from "../../../../simulation/lab.ts";
 
@@ -21,14 +21,14 @@ export type Act = readonly [at: TimeMs, name: string, detail: Detail];
 export const onlyComparisons: Replication = { hints: false, readRepair: "off", antiEntropyInterval: 0 };
 export const pair = (a: string, b: string): Pair => [asNodeId(a), asNodeId(b)];
 
-export const surveyOf = (history: History, at: TimeMs | null = null): Survey =>
-  new Survey(history, placementIn(modelAt(history, at))!, at);
+export const surveyOf = (eventLog: EventLog, at: TimeMs | null = null): Survey =>
+  new Survey(eventLog, placementIn(modelAt(eventLog, at))!, at);
 
 const dotsOf = ({ versions }: KeyState) => versions.map(({ dot }) => formatDot(dot)).sort();
 
 export class Watched {
   readonly lab: SimulatedLab;
-  readonly #history = new History();
+  readonly #eventLog = new EventLog();
 
   constructor(lab: SimulatedLab) {
     this.lab = lab;
@@ -39,17 +39,17 @@ export class Watched {
     return new Watched(SimulatedLab.ready(nodes, { scenario: { cluster } }));
   }
 
-  get history(): History {
-    const { size } = this.#history;
-    this.#history.append(
+  get eventLog(): EventLog {
+    const { size } = this.#eventLog;
+    this.#eventLog.append(
       this.lab.events.slice(size).map((event, index) => ({ ...event, id: size + index + 1 })),
     );
-    return this.#history;
+    return this.#eventLog;
   }
 
   /** The history of a lab that joined at `from`, if the nodes list no keys. It has these events of the lab too. */
-  joinedAt(from: TimeMs, acts: readonly Act[] = [], isHidden = (_event: TraceEvent) => false): History {
-    const { all, lab, lanes } = this.history;
+  joinedAt(from: TimeMs, acts: readonly Act[] = [], isHidden = (_event: TraceEvent) => false): EventLog {
+    const { all, lab, lanes } = this.eventLog;
     const cluster = lab.find(({ name }) => name === "cluster")!;
     const opening: Act[] = [
       [from, "cluster", { ...cluster.detail, joined: ["a:1"] }],
@@ -61,15 +61,15 @@ export class Watched {
       ...[...opening, ...acts].map(([at, name, detail], seq) => ({ ...cluster, seq, at, name, detail })),
       ...all.filter((event) => event.node !== labLane && event.at > from && !isHidden(event)),
     ].sort((a, b) => a.at - b.at);
-    const history = new History();
-    history.append(events.map((event, index) => ({ ...event, id: index + 1 })));
-    return history;
+    const eventLog = new EventLog();
+    eventLog.append(events.map((event, index) => ({ ...event, id: index + 1 })));
+    return eventLog;
   }
 
   focus(wishes: Partial<Wishes> = {}, at: TimeMs | null = null): Focus {
-    const { history } = this;
+    const { eventLog } = this;
     const all = { key: null, pair: null, exchange: null, before: null, ...wishes };
-    return focusAt(history, modelAt(history, at), at, all)!;
+    return focusAt(eventLog, modelAt(eventLog, at), at, all)!;
   }
 
   /** The versions that are really on a node's disk, by key. */

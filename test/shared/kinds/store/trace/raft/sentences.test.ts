@@ -12,8 +12,8 @@ it("shortens the indexes that a recovery begins with, in sentences and in labels
   const file = new URL("../../../../../promises/scenarios/raft/raft-majority-lost.yaml", import.meta.url);
   const scenario = scenarioSchema.parse(parse(readFileSync(file, "utf8")));
   const { record } = simulate({ scenario, seed: 1, version: "test", buggify: false, hasher: nativeHasher() });
-  const { history } = recorded(record.events);
-  const texts = history.all.flatMap((event) => [sentenceOf(event, history), raftLabel(event) ?? ""]);
+  const { eventLog } = recorded(record.events);
+  const texts = eventLog.all.flatMap((event) => [sentenceOf(event, eventLog), raftLabel(event) ?? ""]);
   expect(texts).toContainEqual(expect.stringMatching(/^append …\d{6}$/));
   expect(texts.filter((text) => /\d{10}/.test(text))).toEqual([]);
 });

@@ -18,6 +18,6 @@ export function stormy(reads: "index" | "local" = "index"): Inquiry {
     expect: [{ check: { model: "kv", is: "valid" } }],
   });
   const { record } = simulate({ scenario, seed: 2, version: "test", buggify: false, hasher: nativeHasher() });
-  const { history, causality } = recorded(record.events);
-  return new Inquiry(history, causality);
+  const { eventLog, causality } = recorded(record.events);
+  return new Inquiry(eventLog, causality);
 }

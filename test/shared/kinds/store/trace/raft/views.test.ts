@@ -4,7 +4,7 @@ import { questionsAbout } from "../../../../../../shared/trace/causes/questions.
 import { carriesDataIn } from "../../../../../../shared/trace/data-messages.ts";
 import { texts } from "../../../../../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../../../../../shared/trace/event.ts";
-import { History } from "../../../../../../shared/trace/history.ts";
+import { EventLog } from "../../../../../../shared/trace/event-log.ts";
 import { Keyframes } from "../../../../../../shared/trace/keyframes.ts";
 import { modelAt } from "../../../../../../shared/trace/model.ts";
 import { strongFlowOf } from "../../../../../../shared/kinds/store/trace/raft/flow.ts";
@@ -24,13 +24,13 @@ import { asKey } from "../../../../../../shared/ids.ts";
 import { played } from "../../../../trace/causes/played.ts";
 
 const inquiry = stormy();
-const { history } = inquiry;
+const { eventLog } = inquiry;
 
 /** The events that fit, each with the state of its member just before it. There must be some. */
 function moments(fits: (event: RecordedEvent) => boolean): [RecordedEvent, RaftMember][] {
   const found: [RecordedEvent, RaftMember][] = [];
   let state = noRaft;
-  for (const event of history.all) {
+  for (const event of eventLog.all) {
     if (fits(event))
       found.push([
         event,
@@ -69,13 +69,13 @@ describe("the state of Raft", () => {
 
   it("has the value that each read returned", () => {
     for (const [reply, member] of moments((event) => isDone(event) && event.op === "get"))
-      expect(versionAt(member, strongVersions(history, reply.key!, reply.at))?.value ?? undefined).toBe(
+      expect(versionAt(member, strongVersions(eventLog, reply.key!, reply.at))?.value ?? undefined).toBe(
         texts(reply.detail?.["values"])[0],
       );
   });
 
   it("has each node's own value where a lesson breaks Raft", () => {
-    const broken = played("28-vote-not-durable").history;
+    const broken = played("28-vote-not-durable").eventLog;
     const applied = broken.all.filter(({ name }) => name === "raft-apply");
     const { members } = modelAt(broken, null).raft;
     const versions = strongVersions(broken, asKey(texts(applied.at(-1)!.detail?.["keys"])[0]!), null);
@@ -85,8 +85,8 @@ describe("the state of Raft", () => {
   });
 
   it("tells a restart with a log from a first start", () => {
-    const starts = history.all.filter(({ name }) => name === "start");
-    expect([starts[0]!, starts.at(-1)!].map(({ node, at }) => startsWithLog(history, node, at))).toEqual([
+    const starts = eventLog.all.filter(({ name }) => name === "start");
+    expect([starts[0]!, starts.at(-1)!].map(({ node, at }) => startsWithLog(eventLog, node, at))).toEqual([
       false,
       true,
     ]);
@@ -94,15 +94,15 @@ describe("the state of Raft", () => {
 
   it("is the same for a window that begins at a keyframe, and so are the leaders on the lanes", () => {
     const keyframes = new Keyframes({ delayMs: 100 });
-    keyframes.take(history.all);
+    keyframes.take(eventLog.all);
     const { start, events } = JSON.parse(JSON.stringify(keyframes.newest())) as ReturnType<
       Keyframes["newest"]
     >;
-    const late = new History(start.opening);
+    const late = new EventLog(start.opening);
     late.append(events, start.keyframe);
-    const model = modelAt(history, null);
+    const model = modelAt(eventLog, null);
     expect(modelAt(late, null).raft).toEqual(model.raft);
-    for (const each of [history, late]) {
+    for (const each of [eventLog, late]) {
       const open = each.lanes.flatMap((node) =>
         roleSpans(each, node)
           .spans.filter(({ to }) => to === null)
@@ -117,7 +117,7 @@ describe("the state of Raft", () => {
 
 describe("the events of Raft", () => {
   it("all have a sentence", () => {
-    const mute = history.all.filter(
+    const mute = eventLog.all.filter(
       (event) =>
         event.op === "consensus" &&
         event.type !== "lost" &&
@@ -127,22 +127,22 @@ describe("the events of Raft", () => {
   });
 
   it("count a heartbeat as a cause only when it brings a commit or confirms a read", () => {
-    const heartbeats = history.all.filter(({ name, type }) => name === "HEARTBEAT" && type === "receive");
+    const heartbeats = eventLog.all.filter(({ name, type }) => name === "HEARTBEAT" && type === "receive");
     expect(
-      new Set(heartbeats.filter(carriesDataIn(history)).map(({ detail }) => detail?.["purpose"])),
+      new Set(heartbeats.filter(carriesDataIn(eventLog)).map(({ detail }) => detail?.["purpose"])),
     ).toEqual(new Set(["read", "commit"]));
     // The run is calm at its end, but for the final reads.
     const idle = heartbeats.filter(({ detail }) => detail?.["purpose"] !== "read");
-    expect(idle.slice(-20).filter(carriesDataIn(history))).toEqual([]);
+    expect(idle.slice(-20).filter(carriesDataIn(eventLog))).toEqual([]);
   });
 
   it("lead from each request to the follower whose answer completed the majority", () => {
     for (const [reply] of moments(isDone)) {
-      const { steps, decided, index } = strongFlowOf(history, reply.request!)!;
+      const { steps, decided, index } = strongFlowOf(eventLog, reply.request!)!;
       expect(decided!.at).toBeLessThanOrEqual(reply.at);
       expect(index).toBe(reply.op === "get" ? null : numberIn(reply, "index"));
       const answers = steps.flatMap(({ last, isLate }) => (isLate === false ? (last ?? []) : []));
-      expect(answers.filter(carriesDataIn(history)).length, JSON.stringify([reply, steps])).toBeGreaterThan(
+      expect(answers.filter(carriesDataIn(eventLog)).length, JSON.stringify([reply, steps])).toBeGreaterThan(
         0,
       );
     }
@@ -150,7 +150,7 @@ describe("the events of Raft", () => {
 });
 
 const asked = (of: typeof inquiry, kind: string) =>
-  of.history.all
+  of.eventLog.all
     .filter(({ name }) => name === "reply")
     .flatMap((reply) => questionsAbout(of, reply))
     .filter((question) => question.kind === kind);

@@ -103,7 +103,7 @@ export function naturalOrder(a: string, b: string): number {
   return left.length - right.length || (a < b ? -1 : a > b ? 1 : 0);
 }
 
-export class History {
+export class EventLog {
   readonly #opening: Opening | null;
   readonly #lasting: ReadonlySet<number>;
   #all: RecordedEvent[] = [];
@@ -129,10 +129,10 @@ export class History {
     for (const node of Object.keys(opening?.lanes ?? {})) if (node !== labLane) this.#laneOf(node as NodeId);
   }
 
-  static of(events: readonly RecordedEvent[]): History {
-    const history = new History();
-    history.append(events);
-    return history;
+  static of(events: readonly RecordedEvent[]): EventLog {
+    const eventLog = new EventLog();
+    eventLog.append(events);
+    return eventLog;
   }
 
   /**
@@ -390,14 +390,14 @@ export interface Follower {
 
 /** How far a follower has come. Positions count from the first event that was added to the history. */
 export class Following {
-  readonly #history: History;
+  readonly #eventLog: EventLog;
   readonly #follower: Follower;
   #epoch = 0;
   #start = 0;
   #end = 0;
 
-  constructor(history: History, follower: Follower) {
-    this.#history = history;
+  constructor(eventLog: EventLog, follower: Follower) {
+    this.#history = eventLog;
     this.#follower = follower;
   }
 

@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { asMessageId, asNodeId } from "../../../shared/ids.ts";
 import { labLane } from "../../../shared/trace/event.ts";
-import { History, naturalOrder } from "../../../shared/trace/history.ts";
+import { EventLog, naturalOrder } from "../../../shared/trace/event-log.ts";
 import { TraceBuilder } from "./events.ts";
 
 function sample(): TraceBuilder {
@@ -21,50 +21,50 @@ function sample(): TraceBuilder {
 
 describe("history", () => {
   it("is empty at first", () => {
-    const history = new History();
-    expect([history.size, history.version, history.first, history.last, history.lanes]).toEqual([
+    const eventLog = new EventLog();
+    expect([eventLog.size, eventLog.version, eventLog.first, eventLog.last, eventLog.lanes]).toEqual([
       0,
       0,
       0,
       0,
       [],
     ]);
-    expect(history.event(1)).toBeUndefined();
-    expect(history.lane(asNodeId("node-1"))).toEqual([]);
+    expect(eventLog.event(1)).toBeUndefined();
+    expect(eventLog.lane(asNodeId("node-1"))).toEqual([]);
   });
 
   it("knows a lane as soon as the lab names the node, in natural order", () => {
-    const history = new History();
+    const eventLog = new EventLog();
     const trace = new TraceBuilder();
-    history.append([trace.lab("cluster", { nodes: ["node-2", "node-10", "node-1"] })]);
-    expect(history.lanes).toEqual(["node-1", "node-2", "node-10"]);
-    history.append([trace.lab("node-added", { node: "node-3", address: "localhost:9" })]);
-    expect(history.lanes).toEqual(["node-1", "node-2", "node-3", "node-10"]);
-    expect(history.lanes).not.toContain(labLane);
+    eventLog.append([trace.lab("cluster", { nodes: ["node-2", "node-10", "node-1"] })]);
+    expect(eventLog.lanes).toEqual(["node-1", "node-2", "node-10"]);
+    eventLog.append([trace.lab("node-added", { node: "node-3", address: "localhost:9" })]);
+    expect(eventLog.lanes).toEqual(["node-1", "node-2", "node-3", "node-10"]);
+    expect(eventLog.lanes).not.toContain(labLane);
   });
 
   it("ties a message to its send, its receives and its loss", () => {
-    const history = new History();
-    history.append(sample().events);
-    expect(history.send(asMessageId("m1"))?.id).toBe(3);
-    expect(history.receives(asMessageId("m1")).map((event) => event.id)).toEqual([4, 5]);
-    expect(history.lost(asMessageId("m1"))).toBeUndefined();
-    expect(history.lost(asMessageId("m2"))?.id).toBe(7);
-    expect(history.receives(asMessageId("no such"))).toEqual([]);
+    const eventLog = new EventLog();
+    eventLog.append(sample().events);
+    expect(eventLog.send(asMessageId("m1"))?.id).toBe(3);
+    expect(eventLog.receives(asMessageId("m1")).map((event) => event.id)).toEqual([4, 5]);
+    expect(eventLog.lost(asMessageId("m1"))).toBeUndefined();
+    expect(eventLog.lost(asMessageId("m2"))?.id).toBe(7);
+    expect(eventLog.receives(asMessageId("no such"))).toEqual([]);
   });
 
   it("finds the events of a span of time", () => {
-    const history = new History();
-    history.append(sample().events);
-    expect(history.span(asNodeId("node-2"), 1_004, 1_005)).toEqual([1, 3]);
-    expect(history.between(1_000, 1_002).map((event) => event.id)).toEqual([1, 2, 3]);
-    expect(history.between(5_000, 6_000)).toEqual([]);
-    expect([history.first, history.last]).toEqual([1_000, 1_008]);
+    const eventLog = new EventLog();
+    eventLog.append(sample().events);
+    expect(eventLog.span(asNodeId("node-2"), 1_004, 1_005)).toEqual([1, 3]);
+    expect(eventLog.between(1_000, 1_002).map((event) => event.id)).toEqual([1, 2, 3]);
+    expect(eventLog.between(5_000, 6_000)).toEqual([]);
+    expect([eventLog.first, eventLog.last]).toEqual([1_000, 1_008]);
   });
 
   it("is the same whatever the order and the batches of arrival, and keeps an event once", () => {
     const events = sample().events;
-    const whole = new History();
+    const whole = new EventLog();
     whole.append(events);
     const doubled = [...events, ...events];
     fc.assert(
@@ -72,33 +72,33 @@ describe("history", () => {
         fc.shuffledSubarray(doubled, { minLength: doubled.length }),
         fc.integer({ min: 1, max: 5 }),
         (arrivals, batch) => {
-          const history = new History();
+          const eventLog = new EventLog();
           for (let start = 0; start < arrivals.length; start += batch)
-            history.append(arrivals.slice(start, start + batch));
-          expect(history.all).toEqual(whole.all);
-          expect(history.lanes).toEqual(whole.lanes);
-          for (const node of [labLane, ...whole.lanes]) expect(history.lane(node)).toEqual(whole.lane(node));
-          for (const event of events) expect(history.event(event.id)).toBe(event);
+            eventLog.append(arrivals.slice(start, start + batch));
+          expect(eventLog.all).toEqual(whole.all);
+          expect(eventLog.lanes).toEqual(whole.lanes);
+          for (const node of [labLane, ...whole.lanes]) expect(eventLog.lane(node)).toEqual(whole.lane(node));
+          for (const event of events) expect(eventLog.event(event.id)).toBe(event);
         },
       ),
     );
   });
 
   it("grows its version only when something was added", () => {
-    const history = new History();
+    const eventLog = new EventLog();
     const { events } = sample();
-    history.append(events);
-    const { version } = history;
-    history.append(events.slice(0, 3));
-    history.append([]);
-    expect(history.version).toBe(version);
+    eventLog.append(events);
+    const { version } = eventLog;
+    eventLog.append(events.slice(0, 3));
+    eventLog.append([]);
+    expect(eventLog.version).toBe(version);
   });
 
   it("finds events when ids have holes", () => {
-    const history = new History();
-    history.append(sample().events.map((event) => ({ ...event, id: event.id * 7 })));
-    expect(history.event(21)?.name).toBe("REPLICATE");
-    expect(history.event(22)).toBeUndefined();
+    const eventLog = new EventLog();
+    eventLog.append(sample().events.map((event) => ({ ...event, id: event.id * 7 })));
+    expect(eventLog.event(21)?.name).toBe("REPLICATE");
+    expect(eventLog.event(22)).toBeUndefined();
   });
 });
 
