@@ -6,7 +6,7 @@ import type { World } from "../../shared/contract/studio.ts";
 import { codeFilesOf, codePathsOf } from "../../shared/scenario/code-files.ts";
 import { whyOnlyReal } from "../../shared/scenario/only-real.ts";
 import { isSystemFile } from "../../shared/text/code-file.ts";
-import { lineOf } from "../../shared/text/escape.ts";
+import { escapeLine } from "../../shared/text/escape.ts";
 import type { ScenarioText } from "../scenario/kind-files.ts";
 import { readScenario } from "../scenario/read-scenario.ts";
 import { askYesOrNo } from "../terminal/ask.ts";
@@ -47,7 +47,9 @@ export async function agreeToCode(
     throw new LabError("bad_input", `${mentioner} names ${missing}, which does not exist: correct the path.`);
   if (files.length === 0 || allowCode === true) return;
   // A system file comes with its commands, which have commas and spaces of their own.
-  const shown = files.some(isSystemFile) ? `\n${files.map(lineOf).join("\n")}\n` : ` ${files.join(", ")}. `;
+  const shown = files.some(isSystemFile)
+    ? `\n${files.map(escapeLine).join("\n")}\n`
+    : ` ${files.join(", ")}. `;
   const fact = `${mentioner} names code, which would run with all your rights:${shown}`;
   if (!process.stdin.isTTY || !process.stderr.isTTY)
     throw new LabError("needs_agreement", `${fact}If you trust it, add --allow-code.`);

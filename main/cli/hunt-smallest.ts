@@ -1,10 +1,10 @@
 /** The words for the smallest plan of a failure on real processes. They say what was seen, and promise no repetition. */
 import { formatDuration } from "../../shared/scenario/phrases.ts";
-import type { Cut } from "../../shared/scenario/smaller/cut.ts";
+import type { Reduction } from "../../shared/scenario/smaller/reduction.ts";
 import { plural } from "../../shared/text/phrases.ts";
 import type { MinimisedFailure, SmallestPlan } from "../hunt/ledger-file.ts";
 
-export const cutText = ({ faults, from, to }: Cut): string =>
+export const cutText = ({ faults, from, to }: Reduction): string =>
   `${faults.length === 0 ? "no faults" : plural(faults.length, "fault")}${to > from ? `, load for ${formatDuration(to - from)}` : ""}`;
 
 const searchEnds: Record<SmallestPlan["searchEnd"], string> = {

@@ -10,7 +10,7 @@ import { format } from "../../shared/clock/vector-clock.ts";
 import { Causality } from "../../shared/trace/causality.ts";
 import { operations, type RecordedEvent } from "../../shared/trace/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import { lineOf } from "../../shared/text/escape.ts";
+import { escapeLine } from "../../shared/text/escape.ts";
 import { defaultDataDir } from "../lab/data-dir.ts";
 import { Sessions } from "../sessions/sessions.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
@@ -56,7 +56,7 @@ function sessionsIn(dataDir: string): SessionInfo[] {
  * prints everything.
  */
 function table(sessions: readonly SessionInfo[]): string[] {
-  const names = sessions.map(({ name }) => cut(lineOf(name)));
+  const names = sessions.map(({ name }) => cut(escapeLine(name)));
   const counts = sessions.map(({ events }) => `${events} events`);
   return sessions.map(({ createdAt, path, note }, index) =>
     [

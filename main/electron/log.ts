@@ -5,7 +5,7 @@
 import { appendFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { app } from "electron";
-import { lineOf } from "../../shared/text/escape.ts";
+import { escapeLine } from "../../shared/text/escape.ts";
 import { rename } from "../files/rename.ts";
 import { tell } from "../terminal/print.ts";
 
@@ -17,7 +17,7 @@ export const logPath = (): string => join(app.getPath("userData"), "lightcone.lo
 
 /** Never throws. */
 export function log(text: string): void {
-  const entry = text.slice(0, entryLengthMax).split("\n").map(lineOf).join("\n  ");
+  const entry = text.slice(0, entryLengthMax).split("\n").map(escapeLine).join("\n  ");
   try {
     const path = logPath();
     const bytes = statSync(path, { throwIfNoEntry: false })?.size ?? 0;

@@ -11,7 +11,7 @@ import { dirname, join } from "node:path";
 import { z } from "zod";
 import { LabError } from "../../shared/contract/errors.ts";
 import type { Source } from "../../shared/guard/types.ts";
-import { sightingsSchema } from "../../shared/simulation/sightings.ts";
+import { coverageSchema } from "../../shared/simulation/coverage.ts";
 import { parseJson } from "../../shared/text/json.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { withFile } from "../files/with-file.ts";
@@ -85,7 +85,7 @@ const batchSchema = z.object({
   runs: whole,
   reached: z.record(z.string(), whole),
   /** Only for an algorithm. */
-  saw: sightingsSchema.optional(),
+  saw: coverageSchema.optional(),
 });
 export type FinishedBatch = Readonly<z.infer<typeof batchSchema>>;
 

@@ -7,7 +7,7 @@
  */
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import type { Scenario } from "../../shared/scenario/schema.ts";
-import { type Cut, Cuttable } from "../../shared/scenario/smaller/cut.ts";
+import { type Reduction, Reducible } from "../../shared/scenario/smaller/reduction.ts";
 import { type Sighting, smallerCuts } from "../../shared/scenario/smaller/search.ts";
 import { showsFailure } from "../../shared/scenario/verdict-events.ts";
 import type { RealRunResult } from "../scenario/real-run.ts";
@@ -24,7 +24,7 @@ export interface Trial {
   /** Counts from 1 in each phase. The search may end before `of`. */
   readonly number: number;
   readonly of: number;
-  readonly cut: Cut;
+  readonly cut: Reduction;
 }
 
 export interface RealMinimiseOptions<Result extends Played> {
@@ -89,10 +89,10 @@ export const minimiseReal = <Result extends Played>(
 
 class RealMinimiser<Result extends Played> {
   readonly #options: RealMinimiseOptions<Result>;
-  readonly #cuttable: Cuttable;
+  readonly #cuttable: Reducible;
   /** Number of runs that measure the rate. */
   readonly #measuring: number;
-  #best: Cut;
+  #best: Reduction;
   #run: Result | null = null;
   #tried: number;
   /** The new runs of the smallest cut so far. */
@@ -103,7 +103,7 @@ class RealMinimiser<Result extends Played> {
     // A shorter load may violate the others, also after the bug is mended.
     const expect = failure.expectation === null ? scenario.expect : [scenario.expect[failure.expectation]!];
     this.#options = options;
-    this.#cuttable = new Cuttable({ ...scenario, expect }, failure.seed);
+    this.#cuttable = new Reducible({ ...scenario, expect }, failure.seed);
     this.#measuring = Math.min(measuredMax, Math.ceil(budget / 2));
     this.#best = earlier?.cut ?? this.#cuttable.whole;
     this.#tried = earlier?.tried ?? 0;
@@ -154,7 +154,7 @@ class RealMinimiser<Result extends Played> {
     return "done";
   }
 
-  #sightingIn(result: Result, cut: Cut): Sighting {
+  #sightingIn(result: Result, cut: Reduction): Sighting {
     const { proof } = signsOf(this.#cuttable.scenarioOf(cut), result)!;
     return { proof: proof && { from: proof.from + cut.from, to: proof.to + cut.from } };
   }

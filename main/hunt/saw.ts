@@ -1,9 +1,9 @@
 /** What a whole hunt has seen: the sightings of its batches, taken together. */
-import { keptLabels, labelsMax, type Sightings } from "../../shared/simulation/sightings.ts";
-import { Sketch } from "../../shared/simulation/sketch.ts";
+import { keptLabels, labelsMax, type Coverage } from "../../shared/simulation/coverage.ts";
+import { Sketch } from "../../shared/simulation/hyperloglog.ts";
 import type { FinishedBatch } from "./ledger-file.ts";
 
-export interface Saw extends Omit<Sightings, "states"> {
+export interface Saw extends Omit<Coverage, "states"> {
   readonly hasMoreLabels: boolean;
   /** An estimate of the number of different combinations of the nodes' states. */
   readonly states: number;
@@ -61,7 +61,7 @@ function statesIn(
 }
 
 /** For a batch of which some seeds count elsewhere: all that it has seen, with counts that cannot be too high. */
-export const uncounted = (saw: Sightings): Sightings => ({
+export const uncounted = (saw: Coverage): Coverage => ({
   ...saw,
   sometimes: saw.sometimes.map(({ name, seeds }) => ({ name, seeds: Math.min(1, seeds) })),
   searchSteps: 0,

@@ -49,7 +49,7 @@ import {
   sha256Of,
   sqliteCompanions,
 } from "./run-files.ts";
-import { aboutSeeds, runPage, runReport, type Told } from "../../shared/report/run.ts";
+import { aboutSeeds, runPage, runReport, type CommandFacts } from "../../shared/report/run.ts";
 import type { Report } from "../../shared/report/types.ts";
 import { writeReportFile } from "../transfer/report-file.ts";
 import { violationPage } from "./violation-page.ts";
@@ -77,7 +77,7 @@ export interface FinishedRun {
   /** For a simulated run: whether rare paths were switched on by seed. */
   readonly rarePaths?: boolean;
   /** For its report. Without it, the command that repeats the run names the folder's copy of the scenario. */
-  readonly told?: Told;
+  readonly told?: CommandFacts;
 }
 
 /** A run as it lies in its folder. */
@@ -222,7 +222,7 @@ function writeRunFolder(folder: string, run: FinishedRun, options: RunFolderOpti
   }
 }
 
-function toldInFolder({ world, seed, rarePaths }: FinishedRun, hasCode: boolean): Told {
+function toldInFolder({ world, seed, rarePaths }: FinishedRun, hasCode: boolean): CommandFacts {
   const paths = rarePaths === undefined ? "" : ` --${rarePaths ? "" : "no-"}rare-paths`;
   const flags = `--seed ${seed}${paths}${hasCode ? " --allow-code" : ""}`;
   const command = `lightcone ${world === "real" ? "run" : "simulate"} ${runFiles.scenario} ${flags}`;
@@ -235,7 +235,7 @@ function toldInFolder({ world, seed, rarePaths }: FinishedRun, hasCode: boolean)
 }
 
 /** The report of a run that is left in no folder. */
-export function reportOfRun({ name, verdict, record }: FinishedRun, told: Told): Report {
+export function reportOfRun({ name, verdict, record }: FinishedRun, told: CommandFacts): Report {
   const history = historiesOf(record, clientOf(record)).flatMap(([, operations]) => operations);
   return runReport(name, verdict, { record, history }, told);
 }

@@ -2,7 +2,7 @@
  * Standard output for long texts: it waits for a slow reader instead of filling the memory, and notices when the reader
  * has gone (`| head`), which is not an error.
  */
-import { jsonOf, lineOf } from "../../shared/text/escape.ts";
+import { jsonOf, escapeLine } from "../../shared/text/escape.ts";
 
 export class Output {
   #isOpen = true;
@@ -19,7 +19,7 @@ export class Output {
 
   /** Writes one line, escaped as in `print`. */
   line(text: string): Promise<void> {
-    return this.#write(lineOf(text));
+    return this.#write(escapeLine(text));
   }
 
   json(value: unknown): Promise<void> {

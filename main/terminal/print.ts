@@ -3,11 +3,11 @@
  * the terminal or look like a line that the program did not write. Each argument is one line; a line end inside of it
  * is shown, not printed. Secrets are hidden in all that goes to standard error (../files/secrets).
  */
-import { jsonOf, lineOf } from "../../shared/text/escape.ts";
+import { jsonOf, escapeLine } from "../../shared/text/escape.ts";
 import { messageOf } from "../../shared/text/phrases.ts";
 import { withoutSecrets } from "../files/secrets.ts";
 
-const written = (lines: readonly string[]) => lines.map((line) => `${lineOf(line)}\n`).join("");
+const written = (lines: readonly string[]) => lines.map((line) => `${escapeLine(line)}\n`).join("");
 
 type Level = "info" | "warn" | "error";
 
@@ -71,7 +71,7 @@ export class StatusLine {
   #isShown = false;
 
   show(text: string): void {
-    const line = lineOf(withoutSecrets(text));
+    const line = escapeLine(withoutSecrets(text));
     if (!this.isTerminal) {
       process.stderr.write(`${line}\n`);
       return;

@@ -16,7 +16,7 @@ import { isHeld } from "../../shared/trace/outside.ts";
 /** The relation of a mark to the selected event; "none" when no event is selected. */
 export type ConeSide = "past" | "self" | "future" | "concurrent" | "none";
 
-export interface Mark extends Cluster {
+export interface Dot extends Cluster {
   readonly row: Row;
   readonly track: Track;
   readonly x: number;
@@ -50,7 +50,7 @@ interface LaneColumns {
 }
 
 export interface Scene {
-  readonly marks: readonly Mark[];
+  readonly marks: readonly Dot[];
   readonly columns: readonly LaneColumns[];
   /** Width of a column. */
   readonly columnPx: number;
@@ -98,7 +98,7 @@ export function sceneOf(input: SceneInput): Scene {
   const { layout, matches, selection, thinning = 1, tracks, view } = input;
   const plot = layout.width - layout.gutter;
   const cone = coneOf(input);
-  const marks: Mark[] = [];
+  const marks: Dot[] = [];
   const columns: LaneColumns[] = [];
   const arrows: Arrow[] = [];
   const fanned = new Map<number, number>();
@@ -141,7 +141,7 @@ export function sceneOf(input: SceneInput): Scene {
   return { marks, columns, columnPx: columnWidth, hasLabels, arrows, flags: flagsOf(input), isDense, cone };
 }
 
-function markOf(input: SceneInput, row: Row, track: Track, cluster: Cluster, cone: Scene["cone"]): Mark {
+function markOf(input: SceneInput, row: Row, track: Track, cluster: Cluster, cone: Scene["cone"]): Dot {
   const { gutter } = input.layout;
   const [x1, x2] = [cluster.x1 + gutter, cluster.x2 + gutter];
   let [isWarned, isConflict, isMatch, isKey] = [false, false, false, false];

@@ -24,7 +24,7 @@ import { cutShort, shrink } from "./shrink.ts";
 import { StaleReads } from "./stale-reads.ts";
 import type { Blame, History, Limits, Operation, Refutation, Verdict } from "./types.ts";
 import { canonical, inShort, type Value } from "./value.ts";
-import { asked, blamed, deed, did, type Verdicts, verdictsOf } from "./describe.ts";
+import { asked, blamed, describeOperation, did, type Verdicts, verdictsOf } from "./describe.ts";
 
 type Kind = "CyclicCO" | "WriteCOInitRead" | "WriteCORead" | "replaced";
 
@@ -334,6 +334,6 @@ export function along(path: readonly Access[]): string[] {
     const from = path[index]!;
     return to.sources.includes(from)
       ? asSentence(`${did(to.operation)}, which process ${from.operation.process} had written`)
-      : asSentence(`${did(from.operation)} before it ${deed(to.operation)}`);
+      : asSentence(`${did(from.operation)} before it ${describeOperation(to.operation)}`);
   });
 }

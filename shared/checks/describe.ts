@@ -44,10 +44,10 @@ export const askedWhere = ({ node, process }: Operation): string =>
 export const keyName = (key: string): string => (/^\d/.test(key) ? `key ${key}` : key);
 
 /** A clause with the process: "process 0 wrote 1 to x (line 3)". */
-export const did = (operation: Operation) => `process ${operation.process} ${deed(operation)}`;
+export const did = (operation: Operation) => `process ${operation.process} ${describeOperation(operation)}`;
 
 /** The same clause without the process. */
-export function deed(operation: Operation): string {
+export function describeOperation(operation: Operation): string {
   const { line } = operation;
   return `${describeCall(operation)}${line === undefined ? "" : ` (line ${line})`}`;
 }

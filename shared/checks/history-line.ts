@@ -11,7 +11,7 @@ import { errorName, noSuchKey, preconditionFailed } from "./errors.ts";
 import { refOf } from "./event-refs.ts";
 import { isReading, isUpdating, takesCondition } from "./functions.ts";
 import { faultKinds, nemesis } from "./nemesis.ts";
-import type { Condition, EventRef, Fault } from "./types.ts";
+import type { Condition, EventRef, FaultInterval } from "./types.ts";
 import { depthMax, isList, isMap, isNumber, isShallow, Numeral, type Value } from "./value.ts";
 
 const lineTypes = ["invoke", "ok", "fail", "info"] as const;
@@ -40,7 +40,7 @@ export interface HistoryLine {
   readonly node?: string;
   readonly events?: readonly EventRef[];
   /** On a line of the nemesis that names the kind of its fault. */
-  readonly kind?: Fault["kind"] | undefined;
+  readonly kind?: FaultInterval["kind"] | undefined;
   readonly isIdle?: boolean;
 }
 

@@ -16,7 +16,7 @@ import { nameTwice } from "./json-names.ts";
 import type { LineOrder } from "./line-order.ts";
 import { isRemark, type Line, Lines } from "./lines.ts";
 import { nemesis } from "./nemesis.ts";
-import type { Fault, History, Operation } from "./types.ts";
+import type { FaultInterval, History, Operation } from "./types.ts";
 import { parseJson, type Value } from "./value.ts";
 
 const notJson = `this is not JSON; each line is one object such as ${json.example}`;
@@ -95,7 +95,7 @@ interface Written {
  *
  * Programs read this file in run folders, so it keeps the names of the clients. Jepsen's tools get ./conventions.
  */
-export function historyToJsonLines(history: History, faults: readonly Fault[] = []): string {
+export function historyToJsonLines(history: History, faults: readonly FaultInterval[] = []): string {
   const changes = changesOf(faults);
   const lines: object[] = [];
   let [next, time] = [0, 0];
@@ -116,7 +116,7 @@ export function historyToJsonLines(history: History, faults: readonly Fault[] = 
 }
 
 /** The beginnings and ends of the faults, in the order of their positions. */
-const changesOf = (faults: readonly Fault[]) =>
+const changesOf = (faults: readonly FaultInterval[]) =>
   faults
     .flatMap(({ name, kind, from, to, isIdle }) => [
       { at: from, fields: { f: "start", value: name, kind, ...(isIdle && { idle: true }) } },

@@ -9,17 +9,17 @@
  * Source: `jepsen.nemesis` and `jepsen.nemesis.combined`.
  */
 import type { Mutable } from "../mutable.ts";
-import type { Fault } from "./types.ts";
+import type { FaultInterval } from "./types.ts";
 import { inShort, type Value } from "./value.ts";
 
 export const nemesis = "nemesis";
 
-export const faultKinds: readonly Fault["kind"][] = ["network", "pause", "crash", "other"];
+export const faultKinds: readonly FaultInterval["kind"][] = ["network", "pause", "crash", "other"];
 
 export interface NemesisLine {
   readonly f: string;
   readonly value: Value;
-  readonly kind?: Fault["kind"] | undefined;
+  readonly kind?: FaultInterval["kind"] | undefined;
   readonly isIdle?: boolean | undefined;
   /** The position among the invocations and returns of the clients. */
   readonly at: number;
@@ -28,7 +28,7 @@ export interface NemesisLine {
 }
 
 /** In the order of their beginnings. */
-export function faultsOf(lines: readonly NemesisLine[]): Fault[] {
+export function faultsOf(lines: readonly NemesisLine[]): FaultInterval[] {
   const isOwn = ({ f, kind }: NemesisLine) => kind !== undefined && (f === "start" || f === "stop");
   const faults = [...ownFaults(lines.filter(isOwn)), ...jepsenFaults(lines.filter((line) => !isOwn(line)))];
   return faults.sort((a, b) => a.from - b.from);
@@ -36,8 +36,8 @@ export function faultsOf(lines: readonly NemesisLine[]): Fault[] {
 
 const textOf = (value: Value): string => (typeof value === "string" ? value : inShort(value));
 
-function ownFaults(lines: readonly NemesisLine[]): Fault[] {
-  const faults: Mutable<Fault>[] = [];
+function ownFaults(lines: readonly NemesisLine[]): FaultInterval[] {
+  const faults: Mutable<FaultInterval>[] = [];
   for (const { f, value, kind, isIdle, at } of lines) {
     const name = textOf(value);
     if (f === "start")
@@ -81,22 +81,22 @@ function actsOf(lines: readonly NemesisLine[]): Act[] {
   return acts;
 }
 
-const kindWords: readonly (readonly [RegExp, Fault["kind"]])[] = [
+const kindWords: readonly (readonly [RegExp, FaultInterval["kind"]])[] = [
   [/partition|isolat|cut\b|split|bridge|packet|network|reconnect/i, "network"],
   [/pause|suspend|resume/i, "pause"],
   [/kill|crash|restart|revive/i, "crash"],
 ];
 
-const kindIn = (text: string): Fault["kind"] | undefined =>
+const kindIn = (text: string): FaultInterval["kind"] | undefined =>
   kindWords.find(([words]) => words.test(text))?.[1];
 
 /** A bare "start" tells only in its answer what it did. */
-const kindOf = ({ first, last, verb }: Act): Fault["kind"] =>
+const kindOf = ({ first, last, verb }: Act): FaultInterval["kind"] =>
   kindIn(`${verb} ${first.f}`) ?? (first.f === "start" ? kindIn(textOf(last.value)) : undefined) ?? "other";
 
 interface Open {
   readonly act: Act;
-  readonly fault: Mutable<Fault>;
+  readonly fault: Mutable<FaultInterval>;
 }
 
 /** The open faults that an act ends: those of its subject, else those of its kind. */
@@ -110,12 +110,12 @@ function endedBy(end: Act, open: readonly Open[]): readonly Open[] {
   return kind !== undefined || end.subject === "" || end.subject === "all" ? fitting : [];
 }
 
-function jepsenFaults(lines: readonly NemesisLine[]): Fault[] {
+function jepsenFaults(lines: readonly NemesisLine[]): FaultInterval[] {
   const acts = actsOf(lines);
   const subjectsOf = (verbs: RegExp) =>
     new Set(acts.filter(({ verb }) => verbs.test(verb)).map(({ subject }) => subject));
   const [killed, stopped] = [subjectsOf(/kill|crash/), subjectsOf(/stop/)];
-  const faults: Fault[] = [];
+  const faults: FaultInterval[] = [];
   let open: Open[] = [];
   for (const act of acts) {
     const { first, last, verb, subject } = act;

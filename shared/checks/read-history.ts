@@ -10,7 +10,7 @@ import { JepsenLogReader, JepsenReader, JepsenTextReader, logPrefix, textLine } 
 import { JsonFormsReader, JsonLinesReader } from "./json-lines.ts";
 import type { LineOrder } from "./line-order.ts";
 import { faultsOf } from "./nemesis.ts";
-import type { Fault, History } from "./types.ts";
+import type { FaultInterval, History } from "./types.ts";
 import { isMap, type Value } from "./value.ts";
 
 const parsers = {
@@ -71,12 +71,12 @@ export class HistoryReader {
   }
 
   /** The faults that the lines of the nemesis tell of, once the history has ended. */
-  get faults(): readonly Fault[] {
+  get faults(): readonly FaultInterval[] {
     return faultsOf(this.#parser?.nemesisLines ?? []);
   }
 
   /** The same faults with nanoseconds for positions. Undefined when a line of the nemesis has no time. */
-  get timedFaults(): readonly Fault[] | undefined {
+  get timedFaults(): readonly FaultInterval[] | undefined {
     const lines = this.#parser?.nemesisLines ?? [];
     if (lines.some(({ time }) => time == null)) return undefined;
     return faultsOf(lines.map((line) => ({ ...line, at: line.time! })));

@@ -1,5 +1,5 @@
 /** The faults of a run or a session, from the events of the lab: when each was in force, and which messages it stopped. */
-import type { Fault, History } from "./types.ts";
+import type { FaultInterval, History } from "./types.ts";
 import { describeAnswerLoss } from "../faults/answers.ts";
 import { faultEvent } from "../faults/table.ts";
 import type { TimeMs } from "../ids.ts";
@@ -210,7 +210,7 @@ function nameOfAct(event: RecordedEvent): string {
   return `reset ${from === "" && to === "" ? "all links" : `${from || "any"} → ${to || "any"}`}`;
 }
 
-const kindsInHistory: Readonly<Record<FaultCase["kind"], Fault["kind"]>> = {
+const kindsInHistory: Readonly<Record<FaultCase["kind"], FaultInterval["kind"]>> = {
   partition: "network",
   isolate: "network",
   "one-way": "network",
@@ -230,7 +230,7 @@ export function placedFaults(
   record: Run,
   cases: readonly FaultCase[] = faultsIn(record),
   isSimulable = false,
-): Fault[] {
+): FaultInterval[] {
   if (cases.length === 0) return [];
   const { calls, events } = record;
   const returns = calls
@@ -281,7 +281,7 @@ export class SessionFaults {
   }
 
   /** `from`: the time of the events at which the first operation began. */
-  among(operations: History, from: TimeMs): Fault[] {
+  among(operations: History, from: TimeMs): FaultInterval[] {
     const calls = operations.map(({ invoked, returned, invokedNs, returnedNs }) => ({
       invoked,
       returned,

@@ -25,7 +25,7 @@ import {
   writtenBy,
 } from "./recorded-calls.ts";
 import { SessionFaults } from "./recorded-faults.ts";
-import type { Fault, History, Operation, Verdict } from "./types.ts";
+import type { FaultInterval, History, Operation, Verdict } from "./types.ts";
 import { detailOf, fieldOf, typed } from "../trace/typed.ts";
 
 /**
@@ -56,7 +56,7 @@ export class SessionHistory {
   /** Keys in transactions, whose values the events do not contain. */
   readonly #inTransactions = new Set<string>();
   readonly #recordedFaults = new SessionFaults();
-  #faults: readonly Fault[] = [];
+  #faults: readonly FaultInterval[] = [];
   #leftOut: readonly string[] = [];
   #isJoined = false;
   #reader = plainCallReader;
@@ -122,7 +122,7 @@ export class SessionHistory {
   }
 
   /** The faults among the operations that `finish` has returned. */
-  get faults(): readonly Fault[] {
+  get faults(): readonly FaultInterval[] {
     return this.#faults;
   }
 

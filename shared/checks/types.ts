@@ -77,7 +77,7 @@ export interface Operation {
 export type History = readonly Operation[];
 
 /** A fault, placed among the operations of a history. */
-export interface Fault {
+export interface FaultInterval {
   /** For people: "partition A | B C", "kill B". */
   readonly name: string;
   /**

@@ -1,6 +1,6 @@
 /** Turns a history, or the events of a run without clients, into the bars that a report's page draws. */
 import { answered, asked } from "../checks/describe.ts";
-import type { Fault, History, Operation } from "../checks/types.ts";
+import type { FaultInterval, History, Operation } from "../checks/types.ts";
 import { labLane, type RecordedEvent } from "../trace/event.ts";
 import { naturalOrder, timeOrder } from "../trace/event-log.ts";
 import { hasTimes } from "./timing.ts";
@@ -31,7 +31,7 @@ function courseOf<Item>(
   };
 }
 
-export const bandOf = ({ name, from, to }: Pick<Fault, "name" | "from" | "to">): Band => ({
+export const bandOf = ({ name, from, to }: Pick<FaultInterval, "name" | "from" | "to">): Band => ({
   name,
   from,
   to: to === Infinity ? null : to,

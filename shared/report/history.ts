@@ -1,6 +1,6 @@
 /** Makes the report of a history that was checked against a model. */
 import { evidenceRows } from "../checks/evidence/lines.ts";
-import type { Fault, History, Verdict } from "../checks/types.ts";
+import type { FaultInterval, History, Verdict } from "../checks/types.ts";
 import { lowerBound } from "../trace/event-log.ts";
 import { bandOf, courseOfHistory } from "./course.ts";
 import { hasTimes, timingOf } from "./timing.ts";
@@ -10,9 +10,9 @@ export interface Checked {
   readonly name: string;
   readonly verdict: Verdict;
   readonly history: History;
-  readonly faults: readonly Fault[];
+  readonly faults: readonly FaultInterval[];
   /** The same faults with nanoseconds for positions, if the file gives their times. */
-  readonly timedFaults?: readonly Fault[] | undefined;
+  readonly timedFaults?: readonly FaultInterval[] | undefined;
 }
 
 const verdictNames = { valid: "holds", invalid: "violated", unknown: "unknown" } as const;

@@ -1,7 +1,7 @@
 /** A report as lines of text: the verdict, what was found, the proof, the evidence, latencies and errors, and the faults. */
 import { answered, asked } from "../checks/describe.ts";
 import type { History } from "../checks/types.ts";
-import { lineOf } from "../text/escape.ts";
+import { escapeLine } from "../text/escape.ts";
 import { aligned, oneSentenceALine, wrapped } from "../text/layout.ts";
 import { hasTimes, timingRows } from "./timing.ts";
 import type { Again, Report, Row } from "./types.ts";
@@ -89,5 +89,5 @@ export function operationTable(operations: History): string[] {
   ]);
   const head = ["line", "process", "node", "operation", "answer", "invoked", "returned"];
   const isUsed = (_: string, column: number) => rows.some((row) => row[column] !== "");
-  return aligned([head, ...rows].map((row) => row.filter(isUsed).map(lineOf)));
+  return aligned([head, ...rows].map((row) => row.filter(isUsed).map(escapeLine)));
 }

@@ -14,7 +14,8 @@ import { timingOf } from "./timing.ts";
 import type { Finding, Refuted, Report, ReportPage } from "./types.ts";
 
 /** What a command knows of a run, and the run does not. */
-export type Told = Pick<Report, "again"> & Partial<Pick<Report, "word" | "figures" | "faults" | "warnings">>;
+export type CommandFacts = Pick<Report, "again"> &
+  Partial<Pick<Report, "word" | "figures" | "faults" | "warnings">>;
 
 export const aboutSeeds =
   "A seed repeats the requests and faults, not the run: real processes differ in timing.";
@@ -89,7 +90,7 @@ export function runReport(
   title: string,
   verdict: RunVerdict,
   { record, history }: Judged,
-  told: Told,
+  told: CommandFacts,
 ): Report {
   const tables = verdict.results.flatMap(({ evidence }) =>
     evidence === undefined ? [] : [evidenceRows(evidence)],

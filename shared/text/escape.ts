@@ -19,7 +19,7 @@ const short: Readonly<Record<string, string>> = { "\n": "\\n", "\r": "\\r", "\t"
 const code = (sign: string) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`;
 
 /** Makes one line for a terminal or a log. Unsafe characters are written as in JSON, for example `\n` or `\u001b`. */
-export const lineOf = (text: string): string => text.replace(unsafe, (sign) => short[sign] ?? code(sign));
+export const escapeLine = (text: string): string => text.replace(unsafe, (sign) => short[sign] ?? code(sign));
 
 /** Makes JSON that is safe to print. Parsers read the same value as from `JSON.stringify`. */
 export function jsonOf(value: unknown, indent?: number): string {
@@ -29,7 +29,7 @@ export function jsonOf(value: unknown, indent?: number): string {
 
 /** One line as text or as the value of an attribute, in HTML or SVG. XML does not allow U+FFFE and U+FFFF. */
 export const markupOf = (text: string): string =>
-  lineOf(text)
+  escapeLine(text)
     .replace(/[\uFFFE\uFFFF]/g, code)
     .replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 

@@ -1,5 +1,5 @@
 /** The output of a node as plain text, within a limit. It keeps the beginning and the end, over all lives. */
-import { lineOf } from "./escape.ts";
+import { escapeLine } from "./escape.ts";
 
 // oxlint-disable-next-line no-control-regex -- it finds the escapes for colours
 const colours = /\u001B\[[\d;]*m/g;
@@ -12,7 +12,7 @@ export const plainLines = (text: string): string =>
         .replace(colours, "")
         .replaceAll("\t", "    ")
         .split("\n")
-        .map((line) => lineOf(line.endsWith("\r") ? line.slice(0, -1) : line))
+        .map((line) => escapeLine(line.endsWith("\r") ? line.slice(0, -1) : line))
         .join("\n")
     : text;
 
@@ -22,7 +22,7 @@ export const crashLine =
 
 /** A line of output inside a sentence. */
 export const quoted = (text: string, lengthMax = 160): string =>
-  `\`${lineOf(text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text)}\``;
+  `\`${escapeLine(text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text)}\``;
 
 export class KeptLog {
   readonly #half: number;

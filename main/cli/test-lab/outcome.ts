@@ -2,7 +2,7 @@
 import { mkdtempSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { reportLines } from "../../../shared/report/lines.ts";
-import type { Told } from "../../../shared/report/run.ts";
+import type { CommandFacts } from "../../../shared/report/run.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
 import { runFiles } from "../../scenario/run-files.ts";
 import { type FinishedRun, reportOfRun } from "../../scenario/run-folder.ts";
@@ -12,7 +12,7 @@ import { runLines } from "../report.ts";
 import { againCommand, withRunFolder } from "../scenario-run.ts";
 import type { Opening, Outcome } from "./messages.ts";
 
-type ToldRun = FinishedRun & { readonly told: Told };
+type ToldRun = FinishedRun & { readonly told: CommandFacts };
 
 export async function outcomeOf(named: NamedScenario, run: ToldRun, opening: Opening): Promise<Outcome> {
   const { verdict, results } = run.verdict;

@@ -2,7 +2,7 @@
 import type { NodeId, RequestId } from "../../../shared/ids.ts";
 import type { Mutable } from "../../../shared/mutable.ts";
 import type { Misbehaviour } from "../../../shared/trace/misbehaviour.ts";
-import { lineOf } from "../../../shared/text/escape.ts";
+import { escapeLine } from "../../../shared/text/escape.ts";
 
 interface Trace {
   local(
@@ -36,7 +36,7 @@ export class Misbehaviours {
   warn(node: NodeId, kind: string, sentence: () => string, request?: RequestId): void {
     const known = this.#kinds.get(kind);
     if (known !== undefined) return void (known.count += 1);
-    const text = lineOf(sentence());
+    const text = escapeLine(sentence());
     this.#kinds.set(kind, { kind, node, text, isFatal: false, count: 1 });
     this.#trace.local(node, "misbehaved", { kind, text }, "internal", request);
     this.#notify(text);

@@ -22,7 +22,7 @@ import { Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Readable, Writable } from "node:stream";
-import { lineOf } from "../../../shared/text/escape.ts";
+import { escapeLine } from "../../../shared/text/escape.ts";
 import { messageOf } from "../../../shared/text/phrases.ts";
 import { withoutOwnVariables } from "../../terminal/environment.ts";
 import { Guard } from "../processes/guard.ts";
@@ -90,7 +90,7 @@ export class Workplace {
    * share one working directory.
    */
   spawn([program, ...args]: readonly string[], surroundings?: Surroundings): Spawned | Promise<string> {
-    const cannotStart = (error: unknown) => lineOf(sentenceOf(program!, error));
+    const cannotStart = (error: unknown) => escapeLine(sentenceOf(program!, error));
     try {
       const { folder } = this;
       const { cwd = join(folder, "work"), env = {}, account = null, isBrief = false } = surroundings ?? {};

@@ -3,10 +3,10 @@ import type { Note } from "../../../shared/contract/annotations.ts";
 import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { type Layout, rowAt, scrollBarPx } from "../lanes/layout.ts";
 import type { Flag } from "../flags.ts";
-import type { Arrow, Mark, Scene } from "../scene.ts";
+import type { Arrow, Dot, Scene } from "../scene.ts";
 
 export type Hit =
-  | { readonly kind: "mark"; readonly mark: Mark }
+  | { readonly kind: "mark"; readonly mark: Dot }
   | { readonly kind: "arrow"; readonly arrow: Arrow }
   | { readonly kind: "flag"; readonly flag: Flag }
   | { readonly kind: "name"; readonly node: string }
@@ -86,7 +86,7 @@ export function distanceToSegment(
  * The event that a click on a mark selects. If one of its events is selected, it is the next one, so that repeated
  * clicks go through all.
  */
-export function eventOf(mark: Mark, x: number, selected: number | null): RecordedEvent {
+export function eventOf(mark: Dot, x: number, selected: number | null): RecordedEvent {
   const { track, start, end } = mark;
   for (let index = start; index < end - 1; index++)
     if (track.events[index]!.id === selected) return track.events[index + 1]!;

@@ -15,7 +15,7 @@ import type { FaultStrip } from "./paint-faults.ts";
 import type { TextBox } from "./paint-losses.ts";
 import { notchText, pxOfTime } from "./paint-lanes.ts";
 import type { Row } from "../lanes/layout.ts";
-import type { Mark } from "../scene.ts";
+import type { Dot } from "../scene.ts";
 import { ribbonsIn } from "./paint-roles.ts";
 import { describeFailure, writtenText } from "../../../shared/trace/written.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";
@@ -100,7 +100,7 @@ export function stampOf(event: RecordedEvent): VectorClock | null {
 
 /** The text of a mark: above it the name, or below it the clock or the number of events. */
 interface Label {
-  readonly mark: Mark;
+  readonly mark: Dot;
   readonly parts: readonly ClockPart[];
   readonly width: number;
   readonly isMono: boolean;
@@ -125,7 +125,7 @@ export function paintLabels(picture: Picture, strips: readonly FaultStrip[]): Te
     const clear = picture.radius * (marks[0]?.standing === "self" ? 2.3 : 1.35);
     const above = new Shelves(picture, roomAbove, clear, -1, taken);
     const below = new Shelves(picture, roomBelow, clear, 1, taken);
-    const label = (mark: Mark) => {
+    const label = (mark: Dot) => {
       const isShown =
         (sparse && (row.group?.collapsed !== true || claimOf(mark) > 0)) || mark.standing === "self";
       const isAlone = isOneStep(mark) && mark.isChain !== true;
@@ -150,7 +150,7 @@ export function paintLabels(picture: Picture, strips: readonly FaultStrip[]): Te
 }
 
 /** Among a few events that share a sign: the reply to a client or a failure, or else the request. */
-function notableIn({ track, start, end }: Mark): RecordedEvent | undefined {
+function notableIn({ track, start, end }: Dot): RecordedEvent | undefined {
   const events = end - start <= togetherMax ? track.events.slice(start, end) : [];
   return events.findLast(isAnswer) ?? events.find(isOfClient);
 }
@@ -164,7 +164,7 @@ const isOfClient = ({ name }: RecordedEvent) => name === "request" || name === "
  * The priority for the room beside a mark: first the selected event, then marked events, then requests and replies of
  * clients.
  */
-function claimOf(mark: Mark): number {
+function claimOf(mark: Dot): number {
   if (mark.standing === "self") return 3;
   if (mark.isMatch) return 2;
   return notableIn(mark) === undefined ? 0 : 1;
@@ -258,10 +258,10 @@ class Shelves {
 
 const smallOf = ({ tokens }: Picture) => tokens.size * 0.8;
 
-const countLabel = (picture: Picture, mark: Mark): Label =>
+const countLabel = (picture: Picture, mark: Dot): Label =>
   monoLabel(picture, mark, [{ text: `×${mark.end - mark.start}`, isChanged: false }]);
 
-function nameLabel(picture: Picture, mark: Mark, event: RecordedEvent): Label {
+function nameLabel(picture: Picture, mark: Dot, event: RecordedEvent): Label {
   const { ctx, tokens } = picture;
   // The events of unique numbers stand close together, and the number alone is clear enough.
   const said =
@@ -280,9 +280,9 @@ function nameLabel(picture: Picture, mark: Mark, event: RecordedEvent): Label {
 }
 
 /** Whether all events of the mark happened at one reading of the node's clock. In textbooks, that is one event. */
-export const isOneStep = ({ track, start, end }: Mark) => track.stepsOf(start + 1) === track.stepsOf(end);
+export const isOneStep = ({ track, start, end }: Dot) => track.stepsOf(start + 1) === track.stepsOf(end);
 
-const monoLabel = (picture: Picture, mark: Mark, parts: readonly ClockPart[]): Label => {
+const monoLabel = (picture: Picture, mark: Dot, parts: readonly ClockPart[]): Label => {
   const length = parts.reduce((sum, part) => sum + part.text.length, 0);
   return { mark, parts, width: length * smallOf(picture) * 0.6, isMono: true };
 };
@@ -291,7 +291,7 @@ const monoLabel = (picture: Picture, mark: Mark, parts: readonly ClockPart[]): L
  * The clock as text, counted over the drawn events. Stamps of the application and wrong node clocks are shown as they
  * are.
  */
-function clockLabel(picture: Picture, mark: Mark): Label | null {
+function clockLabel(picture: Picture, mark: Dot): Label | null {
   const { countedOf, isWhole, lanes } = picture;
   if (lanes.length > countersMax) return null;
   const { events } = mark.track;

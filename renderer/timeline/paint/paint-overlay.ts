@@ -5,7 +5,7 @@
 import type { EventOperation } from "../../../shared/trace/event.ts";
 import { traceGlyph } from "../../base/ui/glyphs.ts";
 import type { Layout } from "../lanes/layout.ts";
-import type { Arrow, Mark, Scene } from "../scene.ts";
+import type { Arrow, Dot, Scene } from "../scene.ts";
 import { clipTo, fillRect, setFont, setStroke, strokeLine, type Pen } from "./canvas.ts";
 
 export interface OverlayPicture extends Pen {
@@ -15,7 +15,7 @@ export interface OverlayPicture extends Pen {
   readonly selected: number | null;
   /** The place and the sign of the selected event. It is drawn here when the filter hides the event below. */
   readonly place: { readonly x: number; readonly y: number; readonly op: EventOperation } | null;
-  readonly hoveredMark: Mark | null;
+  readonly hoveredMark: Dot | null;
   readonly hoveredArrow: Arrow | null;
   /** The time cursor with its text. */
   readonly cursor: {
@@ -108,7 +108,7 @@ function circle(ctx: CanvasRenderingContext2D, x: number, y: number, r: number):
   ctx.stroke();
 }
 
-export function pill(ctx: CanvasRenderingContext2D, { x1, x2, row }: Mark, r: number): void {
+export function pill(ctx: CanvasRenderingContext2D, { x1, x2, row }: Dot, r: number): void {
   ctx.beginPath();
   ctx.roundRect(x1 - r, row.y - r, x2 - x1 + r * 2, r * 2, r);
   ctx.stroke();

@@ -11,7 +11,7 @@ import { isOneStep, paintLabels } from "./paint-labels.ts";
 import { paintCone, paintConeLanes, paintConeLabels } from "./paint-cone.ts";
 import { paintBands, paintLanes, paintStates, paintStripes } from "./paint-lanes.ts";
 import { pill } from "./paint-overlay.ts";
-import type { Arrow, Mark } from "../scene.ts";
+import type { Arrow, Dot } from "../scene.ts";
 import { guessedMessage } from "../../../shared/trace/imported.ts";
 import { paintFailures } from "./paint-failures.ts";
 import { paintRoles } from "./paint-roles.ts";
@@ -127,7 +127,7 @@ function paintMarks(picture: Picture): void {
 }
 
 /** Paints marks with the same colour and style. Many small paths are filled much faster than one that spans the view. */
-function paintGroup({ ctx, tokens, radius, scene }: Picture, group: readonly Mark[]): void {
+function paintGroup({ ctx, tokens, radius, scene }: Picture, group: readonly Dot[]): void {
   const colour = tokens[group[0]!.op];
   const isDotted = group[0]!.standing === "concurrent";
   ctx.globalAlpha = isDotted ? 0.15 : 0.38;
@@ -167,20 +167,20 @@ function paintGroup({ ctx, tokens, radius, scene }: Picture, group: readonly Mar
 }
 
 /** A mark for several events is a little larger. */
-function sizeOf(mark: Mark, radius: number): number {
+function sizeOf(mark: Dot, radius: number): number {
   const count = mark.end - mark.start;
   return isOneStep(mark) ? radius : radius * (1.08 + Math.min(0.4, Math.log10(count) * 0.2));
 }
 
 /** Marks an event of the past on its left edge, and an event of the future on its right edge. */
-function paintEdge({ ctx, radius, tokens }: Picture, mark: Mark): void {
+function paintEdge({ ctx, radius, tokens }: Picture, mark: Dot): void {
   const x = mark.standing === "past" ? mark.x1 - radius * 1.7 : mark.x2 + radius * 1.7;
   ctx.fillStyle = tokens.accent;
   ctx.fillRect(x - tokens.stroke * 0.6, mark.row.y - radius * 0.95, tokens.stroke * 1.2, radius * 1.9);
 }
 
 /** Marks the corner of an event whose clock is wrong. */
-function paintCorner({ ctx, radius, tokens }: Picture, mark: Mark): void {
+function paintCorner({ ctx, radius, tokens }: Picture, mark: Dot): void {
   const [x, y] = [mark.x + radius * 0.7, mark.row.y - radius * 0.7];
   ctx.fillStyle = tokens.warning;
   setStroke(ctx, tokens.surface, tokens.stroke);
@@ -193,7 +193,7 @@ function paintCorner({ ctx, radius, tokens }: Picture, mark: Mark): void {
   ctx.fill();
 }
 
-function ring(ctx: CanvasRenderingContext2D, mark: Mark, colour: string, width: number, r: number): void {
+function ring(ctx: CanvasRenderingContext2D, mark: Dot, colour: string, width: number, r: number): void {
   setStroke(ctx, colour, width);
   pill(ctx, mark, r);
 }

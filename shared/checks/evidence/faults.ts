@@ -1,10 +1,10 @@
 /** Which faults have tested something, and when the last of them had healed. */
 import { isWrite, keysReadBy } from "../touches.ts";
-import type { Fault, History } from "../types.ts";
+import type { FaultInterval, History } from "../types.ts";
 import { lowerBound } from "../../trace/event-log.ts";
 
 /** The end of the last fault that has ended. A fault of one moment, such as a clock that is set, does not heal. */
-export const healedAt = (faults: readonly Fault[]): number =>
+export const healedAt = (faults: readonly FaultInterval[]): number =>
   faults.reduce(
     (latest, { kind, from, to }) =>
       Number.isFinite(to) && (kind !== "other" || to > from) ? Math.max(latest, to) : latest,
@@ -15,7 +15,11 @@ export const healedAt = (faults: readonly Fault[]): number =>
  * A fault has tested something if a write had begun by its end, so that there was something to lose, and if it met
  * an operation. A crash also tests what survives it, which any later read shows, or a look into the nodes.
  */
-export function testedFaults(history: History, faults: readonly Fault[], seesNodes = false): Fault[] {
+export function testedFaults(
+  history: History,
+  faults: readonly FaultInterval[],
+  seesNodes = false,
+): FaultInterval[] {
   if (faults.length === 0) return [];
   const writes = history.filter(isWrite);
   const firstWrite =
@@ -30,7 +34,7 @@ export function testedFaults(history: History, faults: readonly Fault[], seesNod
 }
 
 /** Whether an operation was under way during a fault. One without an answer counts only where it began. */
-function meetingIn(history: History): (fault: Fault) => boolean {
+function meetingIn(history: History): (fault: FaultInterval) => boolean {
   let latest = -Infinity;
   const reach = history.map(
     ({ invoked, returned }) => (latest = Math.max(latest, Number.isFinite(returned) ? returned : invoked)),

@@ -8,7 +8,7 @@
 import { listed } from "../../text/listed.ts";
 import { plural } from "../../text/phrases.ts";
 import { hasSucceeded, isWrite, keysReadBy, keysWrittenBy, kindOf } from "../touches.ts";
-import type { Fault, History, Operation } from "../types.ts";
+import type { FaultInterval, History, Operation } from "../types.ts";
 import { canonical, isList, type Value } from "../value.ts";
 import { healedAt } from "./faults.ts";
 import type { Circumstances } from "./types.ts";
@@ -19,8 +19,8 @@ export interface Observed extends Circumstances {
   readonly history: History;
   /** The same operations, with errors that say something turned into answers. */
   readonly answers: History;
-  readonly faults: readonly Fault[];
-  readonly tested: ReadonlySet<Fault>;
+  readonly faults: readonly FaultInterval[];
+  readonly tested: ReadonlySet<FaultInterval>;
 }
 
 /** So many operations in a row without any answer are not bad luck. */

@@ -1,9 +1,9 @@
 /** The evidence of a verdict: what the clients did, and what that leaves open. */
-import type { Fault, History } from "../types.ts";
+import type { FaultInterval, History } from "../types.ts";
 
 /** What is known of a history beyond its operations. */
 export interface Circumstances {
-  readonly faults?: readonly Fault[] | undefined;
+  readonly faults?: readonly FaultInterval[] | undefined;
   /** The nodes that should be up at the end, if each was to read everything that was written. */
   readonly nodes?: readonly string[] | undefined;
   /** True when the judge has looked into the nodes at the end, so that nothing has to be read again. */

@@ -9,7 +9,7 @@ import {
   requestLabel,
   shortened,
 } from "../../pictures/story/labels.ts";
-import { lineOf } from "../../text/escape.ts";
+import { escapeLine } from "../../text/escape.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { faultsAt } from "../../trace/faults.ts";
 import type { EventLog } from "../../trace/event-log.ts";
@@ -28,9 +28,9 @@ export const hasOwnText = (eventLog: EventLog, event: RecordedEvent): boolean =>
 
 /** A few words for an event, on one line: "send REPLICATE cart:ada to node-2". */
 export function eventText(eventLog: EventLog, event: RecordedEvent): string {
-  if (hasOwnText(eventLog, event)) return lineOf(writtenHappening(event, eventLog));
+  if (hasOwnText(eventLog, event)) return escapeLine(writtenHappening(event, eventLog));
   const own = readerOf(eventLog).seesInside ? null : observedText(eventLog, event);
-  if (own !== null) return lineOf(own);
+  if (own !== null) return escapeLine(own);
   const { node, type, key, peer, op } = event;
   const name = writtenName(eventLog, event) || event.name;
   const about = node === labLane ? fieldOf(event, "node") : undefined;
@@ -41,7 +41,7 @@ export function eventText(eventLog: EventLog, event: RecordedEvent): string {
     ...(about === undefined ? [] : [about]),
     ...(peer === undefined ? [] : [type === "receive" ? "from" : "to", laneName(eventLog, peer)]),
   ];
-  return lineOf(label.join(" "));
+  return escapeLine(label.join(" "));
 }
 
 /** Null for an act of the lab. A file has no legend, so its first event says what a flow of real servers means. */
@@ -62,7 +62,7 @@ export function noteText(eventLog: EventLog, event: RecordedEvent): string {
     sentenceOf(event, eventLog).replace(/\.$/, ""),
     `${laneName(eventLog, event.node)}: `,
   ];
-  return lineOf(sentence.startsWith(own) ? sentence.slice(own.length) : sentence);
+  return escapeLine(sentence.startsWith(own) ? sentence.slice(own.length) : sentence);
 }
 
 /** A value or a text is shortened to this many letters. */

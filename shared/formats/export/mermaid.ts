@@ -1,5 +1,5 @@
 /** A sequence diagram for Mermaid. It sets no theme, so it takes that of the page around it. */
-import { lineOf } from "../../text/escape.ts";
+import { escapeLine } from "../../text/escape.ts";
 import { beginningOf, diagramOf } from "./sequence/diagram.ts";
 import { type NoteStyle, type Statement, statementsOf } from "./sequence/sequence.ts";
 import type { Diagram } from "./sequence/types.ts";
@@ -20,7 +20,7 @@ const grounds: Partial<Record<NoteStyle, string>> = {
 
 /** These end a statement, or begin a code, a directive, a formula, a new line or a setting for line breaks. */
 const escape = (text: string): string =>
-  lineOf(text).replaceAll(/[#;<>%$&`\\]|(?<=^:?(?:no)?wrap):/g, (sign) => `#${sign.charCodeAt(0)};`);
+  escapeLine(text).replaceAll(/[#;<>%$&`\\]|(?<=^:?(?:no)?wrap):/g, (sign) => `#${sign.charCodeAt(0)};`);
 
 function linesOf(statement: Statement): string[] {
   if ("lane" in statement) return [`${statement.kind} n${statement.lane}`];

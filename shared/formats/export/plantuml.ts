@@ -1,5 +1,5 @@
 /** A sequence diagram for PlantUML. Its PNG ends at 4,096 pixels without a word, so a long diagram has pages. */
-import { lineOf } from "../../text/escape.ts";
+import { escapeLine } from "../../text/escape.ts";
 import { diagramOf } from "./sequence/diagram.ts";
 import { type NoteStyle, type Statement, statementsOf } from "./sequence/sequence.ts";
 import { cutWarning } from "../../pictures/part/left-out.ts";
@@ -16,7 +16,7 @@ const heights = { page: 3_600, statement: 24, line: 17 };
 const markup = /[<>&%$\\"'*#=~[\]{}!@^–]|([-_/.])(?=\1)|^\|/g;
 
 const escape = (text: string): string =>
-  lineOf(text).replaceAll(markup, (sign) => `<U+${sign.charCodeAt(0).toString(16).padStart(4, "0")}>`);
+  escapeLine(text).replaceAll(markup, (sign) => `<U+${sign.charCodeAt(0).toString(16).padStart(4, "0")}>`);
 
 const colours: Readonly<Record<NoteStyle, string>> = {
   step: "",

@@ -6,7 +6,7 @@
  */
 import { hasGuessedOrder } from "../../trace/highlights.ts";
 import { readerOf } from "../../kinds/readers.ts";
-import { lineOf } from "../../text/escape.ts";
+import { escapeLine } from "../../text/escape.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { coneCaveat } from "../../trace/outside.ts";
@@ -55,9 +55,9 @@ export function* shiviz({ eventLog, causality, isWanted, warn }: Source): Genera
       const known = written.get(node)![count]!;
       if (known > 0) clock[node] = known;
     }
-    const faults = lineOf(faultsText(eventLog, event));
+    const faults = escapeLine(faultsText(eventLog, event));
     // A second space keeps a description like "stored {a}" from being read as a host and its clock.
-    const phrase = lineOf(descriptionOf(eventLog, wording, event)).replace(/^(\S*) \{/, "$1  {");
+    const phrase = escapeLine(descriptionOf(eventLog, wording, event)).replace(/^(\S*) \{/, "$1  {");
     yield `${phrase}${faults === "" ? "" : ` [faults: ${faults}]`}\n${event.node} ${JSON.stringify(clock)}\n`;
   }
 }

@@ -1,5 +1,5 @@
 /** Text for pdfLaTeX with its default fonts and no package. */
-import { lineOf } from "../../text/escape.ts";
+import { escapeLine } from "../../text/escape.ts";
 
 const table = (signs: string, commands: string): [string, string][] =>
   commands.split(" ").map((command, index) => [signs[index]!, command]);
@@ -65,7 +65,7 @@ const numberOf = (sign: string): string => `[U+${sign.codePointAt(0)!.toString(1
 
 /** One line as it will be printed. pdfLaTeX stops at a sign that its fonts lack, so that is written as its number. */
 export const printable = (text: string): string =>
-  lineOf(text)
+  escapeLine(text)
     .normalize("NFC")
     .replaceAll(/[\u00a0\u202f]/g, " ")
     .replaceAll(/[^ -~]/gu, (sign) => (commandOf(sign) === null ? numberOf(sign) : sign));

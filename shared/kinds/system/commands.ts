@@ -1,5 +1,5 @@
 /** The commands of a system file as lines, for a user who must agree to them. */
-import { lineOf } from "../../text/escape.ts";
+import { escapeLine } from "../../text/escape.ts";
 import { commandsIn, wordsIn } from "./parts.ts";
 import { filled, meaningOf } from "./placeholders.ts";
 import type { System } from "./schema.ts";
@@ -7,7 +7,7 @@ import { settingsOf } from "./settings.ts";
 
 /** One line, with quotes where a word would otherwise be unclear. */
 export const commandLine = (run: readonly string[], env: Readonly<Record<string, string>>): string =>
-  lineOf(
+  escapeLine(
     [...Object.entries(env).map(([name, value]) => `${name}=${quoted(value)}`), ...run.map(quoted)].join(" "),
   );
 

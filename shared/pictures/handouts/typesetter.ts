@@ -4,7 +4,7 @@
  */
 import type { Font as FontFile } from "fontkit/core";
 import type { Font, Measure } from "../story/picture/shapes.ts";
-import { lineOf } from "../../text/escape.ts";
+import { escapeLine } from "../../text/escape.ts";
 import { facesOf } from "./fonts.ts";
 import { short } from "./path.ts";
 import type { Press } from "./press.ts";
@@ -64,7 +64,7 @@ export class Typesetter {
 
   runsOf(text: string, font: Font): readonly Run[] {
     const name = `${font.size} ${font.weight} ${font.isMono} ${text}`;
-    if (!this.#lines.has(name)) this.#lines.set(name, this.#set(lineOf(text).normalize("NFC"), font));
+    if (!this.#lines.has(name)) this.#lines.set(name, this.#set(escapeLine(text).normalize("NFC"), font));
     return this.#lines.get(name)!;
   }
 

@@ -1,6 +1,6 @@
 /** Lays out the bars of a proof. The words of an operation stand in its bar, or beside it where many follow each other. */
 import type { Operation } from "../../checks/types.ts";
-import { lineOf } from "../../text/escape.ts";
+import { escapeLine } from "../../text/escape.ts";
 import type { Measure } from "../story/picture/shapes.ts";
 import { type Span, spansOf } from "./axis.ts";
 import { badgeOf, type Block, blockOf, flowed, fonts } from "./lettering.ts";
@@ -101,7 +101,7 @@ const fontOf = ({ isQuiet }: Phrase) => (isQuiet ? fonts.plain : fonts.strong);
 
 /** On one line, and on two that are as even as they can be. */
 function widthsOf(phrase: Phrase, measure: Measure): readonly [whole: number, broken: number] {
-  const words = lineOf(phrase.text).split(" ");
+  const words = escapeLine(phrase.text).split(" ");
   const widthOf = (some: readonly string[]) => measure(some.join(" "), fontOf(phrase));
   const whole = widthOf(words);
   const halves = words.map((_, at) => Math.max(widthOf(words.slice(0, at)), widthOf(words.slice(at))));

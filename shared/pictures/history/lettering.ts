@@ -1,5 +1,5 @@
 /** The page and the type of a proof's picture. The sizes are chosen so that it can be read at 40 %. */
-import { lineOf } from "../../text/escape.ts";
+import { escapeLine } from "../../text/escape.ts";
 import { heightOf, paragraph, wrap } from "../slides/wrap.ts";
 import { type Font, type Measure, moved, type Point, type Shape } from "../story/picture/shapes.ts";
 
@@ -41,7 +41,7 @@ export function blockOf(
   widthMax: number,
   measure: Measure,
 ): Block {
-  const all = wrap(lineOf(text), font, widthMax, measure);
+  const all = wrap(escapeLine(text), font, widthMax, measure);
   const lines = all.slice(0, linesMax);
   if (all.length > linesMax) {
     const rest = all.slice(linesMax - 1, linesMax + 1).join("\u00a0");

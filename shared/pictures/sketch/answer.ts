@@ -3,7 +3,7 @@ import { compare } from "../../clock/vector-clock.ts";
 import { listed } from "../../text/listed.ts";
 import { type Stamp, stampsOf, stampText } from "./clocks.ts";
 import { nameOf } from "./names.ts";
-import type { Cut, Item, Receive, Sketch, Topic } from "./types.ts";
+import type { CutLine, Item, Receive, Sketch, Topic } from "./types.ts";
 
 export interface Answer {
   readonly choices: readonly string[];
@@ -32,7 +32,7 @@ const yesOrNo = (isSo: boolean | null): string => (isSo === null ? "" : isSo ? "
 /** A cut is consistent unless a message is received before it and sent behind it. The sentence begins in lower case. */
 export function verdictOf(
   { items }: Sketch,
-  { last }: Cut,
+  { last }: CutLine,
 ): { isConsistent: boolean; sentence: string; proof: readonly Item[] } {
   const isBefore = (item: Item) =>
     last.some((end) => end.lane === item.lane && items.indexOf(item) <= items.indexOf(end));

@@ -1,5 +1,5 @@
 /** Splits the text of a sketch into lines, and reads each one in the notation of sketches or in Mermaid's. */
-import { lineOf } from "../../text/escape.ts";
+import { escapeLine } from "../../text/escape.ts";
 import { endOfSettings, mermaidStatementsOf, otherDiagram } from "./mermaid.ts";
 import { mistake, type Statement, statementsOf, unquoted } from "./notation.ts";
 
@@ -43,7 +43,7 @@ export function readLines(text: string): Numbered[] {
       !isFence(written) &&
       (end = isMermaid ? endOfSettings(written, index === first) : null) === null
     ) {
-      for (const statement of (isMermaid ? mermaidStatementsOf : statementsOf)(lineOf(written)))
+      for (const statement of (isMermaid ? mermaidStatementsOf : statementsOf)(escapeLine(written)))
         read.push({ ...statement, line });
     }
   }

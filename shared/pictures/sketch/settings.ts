@@ -8,7 +8,7 @@ import {
   type Caption,
   type ClockKind,
   clockKinds,
-  type Cut,
+  type CutLine,
   type Item,
   type Question,
   type Sketch,
@@ -74,7 +74,7 @@ function captionsOf(read: readonly Numbered[], items: readonly Item[], problems:
 }
 
 /** A cut without names runs straight through all lanes at its line. */
-function cutOf(written: Written | undefined, items: readonly Item[], problems: Problems): Cut | null {
+function cutOf(written: Written | undefined, items: readonly Item[], problems: Problems): CutLine | null {
   if (written === undefined) return null;
   const { line, text } = written;
   if (text === "") {

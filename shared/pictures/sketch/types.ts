@@ -49,7 +49,7 @@ export interface Caption {
   readonly text: string;
 }
 
-export interface Cut {
+export interface CutLine {
   readonly line: number;
   /** The last item of each lane before the cut. A lane without one is cut at its beginning. */
   readonly last: readonly Item[];
@@ -78,7 +78,7 @@ export interface Sketch {
   /** From left to right. A send comes before its receives. */
   readonly items: readonly Item[];
   readonly captions: readonly Caption[];
-  readonly cut: Cut | null;
+  readonly cut: CutLine | null;
   readonly question: Question | null;
 }
 

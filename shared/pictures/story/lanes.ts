@@ -3,7 +3,7 @@ import type { NodeId, TimeMs } from "../../ids.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { naturalOrder } from "../../trace/event-log.ts";
 import { listsAllKeys } from "../../trace/holdings.ts";
-import type { Fault, Interval, Look, Value, ValueBand } from "./types.ts";
+import type { DrawnFault, Interval, Look, Value, ValueBand } from "./types.ts";
 import type { Change, Values } from "./values.ts";
 
 /** Whether the bands say something about their nodes, and are not values that the nodes have. */
@@ -14,7 +14,7 @@ export const idsOf = (values: readonly Value[]): string => values.map(({ id }) =
 /** A stretch that began before a gap ends there, because nobody knows how it went on. */
 export function untilGap<Stretch extends Interval & { readonly node: NodeId }>(
   stretch: Stretch,
-  faults: readonly Fault[],
+  faults: readonly DrawnFault[],
 ): Stretch {
   const { node, from, to } = stretch;
   const gap = faults.find((fault) => fault.kind === "gap" && fault.node === node && fault.from >= from);
@@ -24,7 +24,7 @@ export function untilGap<Stretch extends Interval & { readonly node: NodeId }>(
 /** A band is interrupted while its node is down: the lane shows what a node holds, not what lies on its disk. */
 export function valueBands(
   { changes, isUnknown }: Values,
-  faults: readonly Fault[],
+  faults: readonly DrawnFault[],
   to: TimeMs,
   placeOf: (event: RecordedEvent) => number,
 ): ValueBand[] {

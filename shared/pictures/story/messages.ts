@@ -11,7 +11,7 @@ import type { Chosen } from "./chosen.ts";
 import { cutBy } from "./network-faults.ts";
 import type { Ends } from "./style.ts";
 import type { TimedFault } from "./timed.ts";
-import type { Arrow, Fault, Mark, Stub } from "./types.ts";
+import type { Arrow, DrawnFault, Mark, Stub } from "./types.ts";
 import { carriedBy, type Values } from "./values.ts";
 import { writtenArrow } from "./written.ts";
 import { isHeld } from "../../trace/outside.ts";
@@ -36,7 +36,7 @@ export function arrowOf(
 }
 
 /** A fault with its place and its moments. */
-type Obstacle = TimedFault & { readonly fault: Fault };
+type Obstacle = TimedFault & { readonly fault: DrawnFault };
 type Ending = Pick<Stub, "fate" | "cause"> & { readonly event: RecordedEvent };
 
 /** A message has arrived by this time after the death of its sender, or it never will. */
@@ -44,7 +44,7 @@ const afterlifeMs = 2_000;
 
 const ends =
   (...nodes: string[]) =>
-  (fault: Fault) =>
+  (fault: DrawnFault) =>
     fault.kind === "down" && nodes.includes(fault.node);
 
 /** Null for a message that has arrived. */
@@ -59,13 +59,13 @@ function endingOf(
   const [arrivals, lost] = [eventLog.receives(message), eventLog.lost(message)];
   const arrival = arrivals.find(({ at }) => at <= until);
   const isLost = lost !== undefined && lost.at <= until;
-  const met = (by: TimeMs, stops: (fault: Fault) => boolean) => {
+  const met = (by: TimeMs, stops: (fault: DrawnFault) => boolean) => {
     const [first] = obstacles
       .filter(({ fault, begin }) => begin.at <= by && stops(fault))
       .sort((a, b) => timeOrder(a.begin, b.begin));
     return first && { cause: first.fault };
   };
-  const cuts = (fault: Fault) => cutBy(fault).includes(`${node}>${peer}`);
+  const cuts = (fault: DrawnFault) => cutBy(fault).includes(`${node}>${peer}`);
   if (isHeld(send) && !isLost && (arrival === undefined || chosen.hides?.(arrival) === true))
     return { event: send, fate: "held", ...met(send.at, cuts) };
   if (arrival !== undefined) return null;

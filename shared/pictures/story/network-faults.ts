@@ -7,13 +7,13 @@ import type { EventLog } from "../../trace/event-log.ts";
 import { isReplacement, linkOf, togetherMs } from "../../trace/network.ts";
 import { detailOf, isLab } from "../../trace/typed.ts";
 import { actsDuring, momentsOf, type TimedFault } from "./timed.ts";
-import type { Fault } from "./types.ts";
+import type { DrawnFault } from "./types.ts";
 
 type PartitionBand = Extract<Band, { kind: "partition" }>;
 type LinkBand = Extract<Band, { kind: "link" }>;
 
 /** The links "a>b" over which a fault lets nothing pass. */
-export const cutBy = (fault: Fault): readonly string[] =>
+export const cutBy = (fault: DrawnFault): readonly string[] =>
   fault.kind === "partition" ? fault.cut : fault.kind === "link" && fault.isBlocked ? fault.links : [];
 
 const isNear = (a: TimeMs | null, b: TimeMs | null) =>

@@ -33,7 +33,7 @@ import { isForeign } from "./steps.ts";
 import type { Reword } from "./style.ts";
 import type { Moment, TimedFault } from "./timed.ts";
 import { nodeTone } from "./tones.ts";
-import type { Fault, Story, Stub, Value } from "./types.ts";
+import type { DrawnFault, Story, Stub, Value } from "./types.ts";
 import { unansweredOf } from "./unanswered.ts";
 import { noValues, type Values } from "./values.ts";
 import { spanBarsOf } from "./written.ts";
@@ -179,7 +179,11 @@ const asJson = (story: Story): Record<keyof Story, unknown> => ({
 export const isSameStory = (a: Story, b: Story): boolean => a === b || isSameJson(asJson(a), asJson(b));
 
 /** A wiped disk says so if it had a version that no other node has ever had, not even as a hint. */
-function withLoss(fault: Fault, { changes, isStrong }: Values, ofKey: readonly RecordedEvent[]): Fault {
+function withLoss(
+  fault: DrawnFault,
+  { changes, isStrong }: Values,
+  ofKey: readonly RecordedEvent[],
+): DrawnFault {
   // The log of Raft has copies that no band shows.
   if (fault.kind !== "act" || isStrong === true) return fault;
   const own = changes.get(fault.node) ?? [];
@@ -198,7 +202,7 @@ function withLoss(fault: Fault, { changes, isStrong }: Values, ofKey: readonly R
 }
 
 /** Several nodes may crash at one time, each in a column of its own. A role ends at the crash of its own node. */
-function untilCrash(role: Story["roles"][number], faults: readonly Fault[]): Story["roles"][number] {
+function untilCrash(role: Story["roles"][number], faults: readonly DrawnFault[]): Story["roles"][number] {
   const { node, from, to } = role;
   const crash = faults.find(
     (fault) =>
@@ -212,7 +216,7 @@ function placed(
   { fault, begin, end }: TimedFault,
   { look, marks, markOf, columns }: Pick<Story, "look" | "marks" | "markOf" | "columns">,
   edges: ReadonlyMap<Moment, number>,
-): Fault {
+): DrawnFault {
   const [from, to] = [edges.get(begin)!, end === null ? null : (edges.get(end) ?? placeOf(columns, end.at))];
   const start =
     fault.kind === "down" &&

@@ -3,18 +3,18 @@ import type { TimeMs } from "../../ids.ts";
 import type { Band } from "../../trace/bands.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { type EventLog, lowerBound } from "../../trace/event-log.ts";
-import type { Fault } from "./types.ts";
+import type { DrawnFault } from "./types.ts";
 
 export interface Moment {
   readonly at: TimeMs;
   readonly id: number;
 }
 
-type Unplaced<Each> = Each extends Fault ? Omit<Each, "from" | "to"> : never;
+type Unplaced<Each> = Each extends DrawnFault ? Omit<Each, "from" | "to"> : never;
 
 /** `end` is null while it lasts. */
 export interface TimedFault {
-  readonly fault: Unplaced<Fault>;
+  readonly fault: Unplaced<DrawnFault>;
   readonly begin: Moment;
   readonly end: Moment | null;
 }

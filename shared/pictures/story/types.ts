@@ -104,7 +104,7 @@ export interface Stub extends Sent {
   /** "held": it waits at a cut. "unknown": the recording has a gap where they would arrive. */
   readonly fate: "cut" | "held" | "lost" | "under way" | "unknown";
   /** The cut or the end of a process that stopped them. It may have begun after they left. */
-  readonly cause?: Fault;
+  readonly cause?: DrawnFault;
   /** Their losses, or else their sends. */
   readonly events: readonly RecordedEvent[];
 }
@@ -163,7 +163,7 @@ export interface RoleBand extends Interval {
   readonly turns: readonly RecordedEvent[];
 }
 
-export type Fault = Interval & {
+export type DrawnFault = Interval & {
   readonly event: number;
   readonly text: string;
   /** The id of the node's own event that tells of the fault, such as its crash between two sends. */
@@ -261,7 +261,7 @@ export interface Story {
   readonly spans: readonly SpanBar[];
   readonly bands: readonly ValueBand[];
   readonly roles: readonly RoleBand[];
-  readonly faults: readonly Fault[];
+  readonly faults: readonly DrawnFault[];
   readonly breaches: readonly Breach[];
   readonly columns: readonly Column[];
   /** Whether the history has more of this story before its first mark, and after its last one. */

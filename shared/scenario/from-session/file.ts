@@ -1,7 +1,7 @@
 /** Writes the file of a saved scenario, with comments on everything that it leaves out. */
 import type { Expectation, Scenario } from "../schema.ts";
 import { scenarioToYaml } from "../write.ts";
-import { lineOf } from "../../text/escape.ts";
+import { escapeLine } from "../../text/escape.ts";
 
 const widthMax = 118;
 
@@ -27,7 +27,7 @@ export function fileOf(
 
 function commentOf(note: string): string[] {
   const lines = ["# -"];
-  for (const word of lineOf(note).split(" ")) {
+  for (const word of escapeLine(note).split(" ")) {
     if (lines.at(-1)!.length + word.length >= widthMax) lines.push("#  ");
     lines.push(`${lines.pop()} ${word}`);
   }

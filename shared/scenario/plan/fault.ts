@@ -4,7 +4,7 @@ import type { Action, KindFault, Scenario } from "../schema.ts";
 import type { Draw } from "../../draw.ts";
 
 /** A fault begins with `begin` and is over after `end`. No other fault may have any of its places meanwhile. */
-export interface Fault {
+export interface StormFault {
   readonly places: readonly string[];
   /** Places that later faults cannot have meanwhile, although this fault does not need them. */
   readonly spoils?: readonly string[];
@@ -31,12 +31,12 @@ export interface KindStorm {
   /** How long a fault lasts at least, unless the storm's `longest` is shorter. */
   readonly leastMs?: TimeMs;
   /** Null when there are too few nodes. */
-  faultOf(kind: KindFault, nodes: readonly NodeId[]): Fault | null;
+  faultOf(kind: KindFault, nodes: readonly NodeId[]): StormFault | null;
   /** Draws a link that carries traffic. Without it, any two nodes have one. */
   link?(): { readonly from: NodeId; readonly to: NodeId };
-  allows?(fault: Fault, at: TimeMs): boolean;
+  allows?(fault: StormFault, at: TimeMs): boolean;
   /** The fault is planned, and its nodes are back at `end`. */
-  note?(fault: Fault, at: TimeMs, end: TimeMs): void;
+  note?(fault: StormFault, at: TimeMs, end: TimeMs): void;
 }
 
 /** `repairMs`: how long lost copies take to be made again. */

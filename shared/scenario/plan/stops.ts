@@ -3,7 +3,7 @@ import { restart } from "../../faults/process.ts";
 import type { NodeId } from "../../ids.ts";
 import type { Action } from "../schema.ts";
 import type { Draw } from "../../draw.ts";
-import type { Fault } from "./fault.ts";
+import type { StormFault } from "./fault.ts";
 
 /** Time for a leave. A node can only come back after it has left. */
 export const moveMs = 3_000;
@@ -15,7 +15,7 @@ export function stopFault(
   kind: "stop" | "stop-all" | "stop-several",
   nodes: readonly NodeId[],
   draw: Draw,
-): Fault | null {
+): StormFault | null {
   switch (kind) {
     case "stop": {
       const node = draw.one(nodes);
@@ -30,7 +30,7 @@ export function stopFault(
 }
 
 /** The nodes are stopped gracefully at the same moment, and started again. */
-export const stopTogether = (nodes: readonly NodeId[], meanwhile: readonly Action[]): Fault => ({
+export const stopTogether = (nodes: readonly NodeId[], meanwhile: readonly Action[]): StormFault => ({
   places: ["ring", "network", ...nodes.map((node) => `process ${node}`)],
   rest: ringRestMs,
   least: moveMs,
@@ -40,7 +40,7 @@ export const stopTogether = (nodes: readonly NodeId[], meanwhile: readonly Actio
 });
 
 /** One change of the ring at a time, followed by a pause in which its keys can move. */
-export const ringFault = (node: NodeId, begin: Action, end: Action): Fault => ({
+export const ringFault = (node: NodeId, begin: Action, end: Action): StormFault => ({
   places: ["ring", `process ${node}`],
   rest: ringRestMs,
   least: moveMs,

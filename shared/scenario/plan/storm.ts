@@ -8,7 +8,7 @@
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Action, FaultKind, KindFault, Plan, Scenario } from "../schema.ts";
 import type { Draw } from "../../draw.ts";
-import type { Fault, KindStorm, StormMaker } from "./fault.ts";
+import type { StormFault, KindStorm, StormMaker } from "./fault.ts";
 import { stopFault } from "./stops.ts";
 import { undoingOf } from "../../faults/table.ts";
 
@@ -72,7 +72,7 @@ class Repairs {
   }
 
   /** Must be called with the faults in the order of their beginnings. */
-  allows({ isAway = false, isLoss = false }: Fault, at: TimeMs, end: TimeMs): boolean {
+  allows({ isAway = false, isLoss = false }: StormFault, at: TimeMs, end: TimeMs): boolean {
     if (at >= this.#awayUntil + repairMs) this.#isRepaired = true;
     if (!this.#isRepaired && (isLoss || (isAway && at >= this.#quietFrom))) return false;
     if (isLoss) {
@@ -91,7 +91,7 @@ function faultOf(
   { network = {} }: Scenario,
   draw: Draw,
   own: KindStorm | undefined,
-): Fault | null {
+): StormFault | null {
   switch (kind) {
     case "kill":
     case "pause":
@@ -125,7 +125,7 @@ function faultOf(
 
 type NodeFaultKind = "kill" | "pause" | "lose-clock" | "tear" | "slow-disk" | "disk-error" | "clock";
 
-function nodeFault(kind: NodeFaultKind, node: NodeId, draw: Draw): Fault {
+function nodeFault(kind: NodeFaultKind, node: NodeId, draw: Draw): StormFault {
   const process = `process ${node}`;
   const kill: Action = { name: "kill", value: node };
   const restart = (clock: "keep" | "lose"): Action => ({ name: "restart", value: { node, clock } });
@@ -183,7 +183,7 @@ function networkFault(
   network: NonNullable<Scenario["network"]>,
   draw: Draw,
   link: () => Link,
-): Fault {
+): StormFault {
   switch (kind) {
     case "partition": {
       const mixed = draw.shuffled(nodes);
@@ -227,7 +227,7 @@ const pair = (nodes: readonly NodeId[], draw: Draw): Link => {
 };
 
 /** One partition at a time, because healing cannot end a single one. */
-const cut = (begin: Action<"partition" | "isolate" | "cut" | "flap" | "clog">): Fault => ({
+const cut = (begin: Action<"partition" | "isolate" | "cut" | "flap" | "clog">): StormFault => ({
   places: ["network"],
   isAway: true,
   begin: [begin],
@@ -237,7 +237,13 @@ const cut = (begin: Action<"partition" | "isolate" | "cut" | "flap" | "clog">): 
 type LinkValue = Extract<Action, { name: "link" }>["value"];
 
 /** A fault on one link, or on all links. */
-function onLinks(kind: FaultKind, link: () => Link, draw: Draw, begin: LinkValue, end: LinkValue): Fault {
+function onLinks(
+  kind: FaultKind,
+  link: () => Link,
+  draw: Draw,
+  begin: LinkValue,
+  end: LinkValue,
+): StormFault {
   const where = draw.below(2) === 0 ? {} : link();
   return {
     places: [kind],

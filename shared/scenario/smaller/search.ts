@@ -7,7 +7,7 @@
  * gets another try once all others have had theirs. The result is small, and is never known to be the smallest.
  */
 import type { TimeMs } from "../../ids.ts";
-import type { Cut, Span } from "./cut.ts";
+import type { Reduction, Span } from "./reduction.ts";
 
 /** A run that has failed in the way that is looked for. */
 export interface Sighting {
@@ -28,7 +28,7 @@ const savingMin = 0.2;
 const triesMax = { someFaults: 3, others: 2 };
 
 interface Candidate {
-  readonly cut: Cut;
+  readonly cut: Reduction;
   /** Candidates with the same name share their tries. */
   readonly name: string;
   readonly triesMax: number;
@@ -40,9 +40,9 @@ interface Candidate {
  */
 export function* smallerCuts(
   searched: Searched,
-  start: Cut,
+  start: Reduction,
   first: Sighting,
-): Generator<Cut, void, Sighting | null> {
+): Generator<Reduction, void, Sighting | null> {
   const misses = new Map<string, number>();
   const missesOf = ({ name }: Candidate) => misses.get(name) ?? 0;
   let [best, { proof }] = [start, first];
@@ -57,7 +57,7 @@ export function* smallerCuts(
   }
 }
 
-function fewerFaults({ faults: spans }: Searched, best: Cut, proof: Span | null): Candidate[] {
+function fewerFaults({ faults: spans }: Searched, best: Reduction, proof: Span | null): Candidate[] {
   const distanceOf = (index: number) => (proof === null ? 0 : distance(spans[index]!, proof));
   // Of the faults during the proof, the one closest to its beginning is the likeliest cause.
   const offsetOf = (index: number) => Math.abs(spans[index]!.from - (proof?.from ?? 0));
@@ -85,7 +85,7 @@ function fewerFaults({ faults: spans }: Searched, best: Cut, proof: Span | null)
 const distance = (a: Span, b: Span): TimeMs => Math.max(0, a.from - b.to, b.from - a.to);
 
 /** A failure without a proof may be that too little has happened, which any shorter load would show too. */
-function shorterLoads({ faults, canBeginLater }: Searched, best: Cut, proof: Span | null): Candidate[] {
+function shorterLoads({ faults, canBeginLater }: Searched, best: Reduction, proof: Span | null): Candidate[] {
   if (proof === null) return [];
   const kept = best.faults.map((index) => faults[index]!);
   const begins = kept.map(({ from }) => from);

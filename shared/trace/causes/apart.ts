@@ -6,7 +6,7 @@ import { labLane, type RecordedEvent } from "../event.ts";
 import { gapsBetween } from "../gaps.ts";
 import { type EventLog, timeOrder } from "../event-log.ts";
 import { is, placeOf } from "./explanation.ts";
-import { obstacleOn } from "./hindrance.ts";
+import { obstacleOn } from "./undelivered.ts";
 import { detailOf } from "../typed.ts";
 
 /** A node passes news on at once, so only this many of its later events are searched for the message. */

@@ -9,7 +9,7 @@ import { type EventLog, naturalOrder } from "../event-log.ts";
 import { smallerSide } from "../network.ts";
 import { actBehind, eventOf } from "./acts.ts";
 import type { Sentence } from "./explanation.ts";
-import { effectiveIn } from "./hindrance.ts";
+import { effectiveIn } from "./undelivered.ts";
 import { readerOf } from "../../kinds/readers.ts";
 import { detailOf, fieldOf, isLab, typed } from "../typed.ts";
 

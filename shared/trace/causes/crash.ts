@@ -4,7 +4,7 @@ import type { RecordedEvent } from "../event.ts";
 import { detailOf } from "../typed.ts";
 import { claimedCause } from "./cause.ts";
 import type { Draft, Inquiry } from "./explanation.ts";
-import { obstacleSentences, outageOf } from "./hindrance.ts";
+import { obstacleSentences, outageOf } from "./undelivered.ts";
 
 export function explainCrash(inquiry: Inquiry, fault: RecordedEvent, exited: RecordedEvent): Draft {
   const { node = "a node", "power-cut": isPowerCut } = detailOf(fault, "disk");

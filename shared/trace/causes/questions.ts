@@ -9,7 +9,7 @@ import { explainCrash } from "./crash.ts";
 import { claimedCause } from "./cause.ts";
 import { type Draft, type Inquiry, is, withGaps } from "./explanation.ts";
 import { explainFailure } from "./failure.ts";
-import { hindranceOf } from "./hindrance.ts";
+import { explainUndelivered } from "./undelivered.ts";
 import type { Question } from "./question.ts";
 import { lossesOf, rowQuestions } from "./row-questions.ts";
 import { isProof } from "../proof.ts";
@@ -37,7 +37,7 @@ function questionsOf(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] 
 
 function explainLoss(inquiry: Inquiry, lost: RecordedEvent): Draft {
   const send = inquiry.sendOf(lost);
-  const sentences = send === undefined ? [] : hindranceOf(inquiry, send, lost);
+  const sentences = send === undefined ? [] : explainUndelivered(inquiry, send, lost);
   const faults = sentences.slice(0, -1);
   return {
     question: `Why was ${lost.name} from ${lost.node} lost?`,

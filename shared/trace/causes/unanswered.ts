@@ -10,7 +10,7 @@ import { fieldOf, isLab } from "../typed.ts";
 import { eventOf } from "./acts.ts";
 import { claimedCause } from "./cause.ts";
 import { type Draft, type Inquiry, is, type Sentence } from "./explanation.ts";
-import { obstacleSentences, outageOf, stallOf } from "./hindrance.ts";
+import { obstacleSentences, outageOf, stallOf } from "./undelivered.ts";
 
 /** The event from which on the node could not answer. Undefined if it still may, or if its reply may be missing here. */
 export function interruptionOf(eventLog: EventLog, began: RecordedEvent): RecordedEvent | undefined {

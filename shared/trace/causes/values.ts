@@ -12,7 +12,7 @@ import { orderedVersionsAt, versionOrder, type Write } from "../versions.ts";
 import { claimedCause } from "./cause.ts";
 import { type Draft, inOrder, type Inquiry, is } from "./explanation.ts";
 import { firstStored } from "./writes.ts";
-import { silenceOf } from "./hindrance.ts";
+import { silenceOf } from "./undelivered.ts";
 import type { Question } from "./question.ts";
 import { detailOf, fieldOf } from "../typed.ts";
 

@@ -2,10 +2,10 @@ import { expect, it } from "vitest";
 import type { FinishedBatch, LedgerContents } from "../../../main/hunt/ledger-file.ts";
 import { mergeLedgers } from "../../../main/hunt/merge.ts";
 import { neverTrue, sawIn } from "../../../main/hunt/saw.ts";
-import type { Sightings } from "../../../shared/simulation/sightings.ts";
-import { Sketch } from "../../../shared/simulation/sketch.ts";
+import type { Coverage } from "../../../shared/simulation/coverage.ts";
+import { Sketch } from "../../../shared/simulation/hyperloglog.ts";
 
-function batch(first: number, last: number, states: number[], more: Partial<Sightings> = {}): FinishedBatch {
+function batch(first: number, last: number, states: number[], more: Partial<Coverage> = {}): FinishedBatch {
   const sketch = new Sketch();
   for (const state of states) sketch.add(state, -1);
   const usual = { sometimes: [{ name: "x", seeds: 0 }], handlers: 2, unreached: ["a", "b"], labels: [] };

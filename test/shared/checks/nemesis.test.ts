@@ -3,11 +3,11 @@ import { describe, expect, it } from "vitest";
 import { historyToJsonLines } from "../../../shared/checks/json-lines.ts";
 import type { LineOrder } from "../../../shared/checks/line-order.ts";
 import { HistoryReader } from "../../../shared/checks/read-history.ts";
-import type { Fault } from "../../../shared/checks/types.ts";
+import type { FaultInterval } from "../../../shared/checks/types.ts";
 import { told } from "./histories.ts";
 import { invoke, jsonLines, ok } from "./history-files.ts";
 
-function faultsIn(text: string, order?: LineOrder): readonly Fault[] {
+function faultsIn(text: string, order?: LineOrder): readonly FaultInterval[] {
   const reader = new HistoryReader("h", order);
   reader.push(text);
   reader.end();
@@ -60,7 +60,7 @@ describe("Jepsen's nemesis", () => {
 });
 
 it("the faults of a run are read as they were written, also where they overlap", () => {
-  const faults: Fault[] = [
+  const faults: FaultInterval[] = [
     { name: "partition A | B C", kind: "network", from: -0.5, to: 2.5 },
     { name: "partition B | A C", kind: "network", from: 0.5, to: 1.5, isIdle: true },
     { name: "kill B", kind: "crash", from: 1.5, to: 3.5 },

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { fileNameOf, jsonOf, labelOf, lineOf } from "../../../shared/text/escape.ts";
+import { fileNameOf, jsonOf, labelOf, escapeLine } from "../../../shared/text/escape.ts";
 
 /** Moves a terminal's cursor, ends a line, turns the direction of text, starts a C1 command, is half a character. */
 const nasty = "a\u001B[2J\n99999 lab kill C\r\t\u202Eb\u009B1m\u2028\uD800c";
 
 describe("what users wrote", () => {
   it("is one line on a terminal, with its signs shown", () => {
-    expect(lineOf(nasty)).toBe(String.raw`a\u001b[2J\n99999 lab kill C\r\t\u202eb\u009b1m\u2028\ud800c`);
-    expect(lineOf("käse → 🦄 नमस्ते")).toBe("käse → 🦄 नमस्ते");
+    expect(escapeLine(nasty)).toBe(String.raw`a\u001b[2J\n99999 lab kill C\r\t\u202eb\u009b1m\u2028\ud800c`);
+    expect(escapeLine("käse → 🦄 नमस्ते")).toBe("käse → 🦄 नमस्ते");
   });
 
   it("is JSON that reads the same as before and steers nothing", () => {

@@ -6,7 +6,7 @@ import { setTimeout as wait } from "node:timers/promises";
 import type { NodeId } from "../../../../shared/ids.ts";
 import type { LinkFaults } from "../../../../shared/lab/network/link.ts";
 import type { PlannedProcess } from "../../../../shared/kinds/system/plan.ts";
-import { lineOf } from "../../../../shared/text/escape.ts";
+import { escapeLine } from "../../../../shared/text/escape.ts";
 import { messageOf } from "../../../../shared/text/phrases.ts";
 import type { LabToNode } from "../../../worker/control.ts";
 import type { NodeExit, NodeListener, NodeProcess } from "../../../lab/backend.ts";
@@ -277,7 +277,7 @@ export class Life implements NodeProcess, Hosted {
 
   #fail(kind: string, text: string, ending: Ending, isError = true): void {
     if (this.#hasEnded) return;
-    const sentence = lineOf(text);
+    const sentence = escapeLine(text);
     this.#host.misbehaviours.fail(this.#node, kind, sentence);
     if (isError) this.#listener.onMessage({ kind: "failed", message: sentence });
     this.#end(ending);

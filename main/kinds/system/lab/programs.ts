@@ -9,7 +9,7 @@ import { commandsIn } from "../../../../shared/kinds/system/parts.ts";
 import { planOf } from "../../../../shared/kinds/system/plan.ts";
 import type { LoadedSystem, System, SystemSettings } from "../../../../shared/kinds/system/schema.ts";
 import type { PortTable } from "../../../../shared/kinds/system/types.ts";
-import { lineOf } from "../../../../shared/text/escape.ts";
+import { escapeLine } from "../../../../shared/text/escape.ts";
 import { listed } from "../../../../shared/text/listed.ts";
 import { userPath } from "../../../files/path.ts";
 import {
@@ -30,7 +30,7 @@ export interface MissingProgram {
 /** The full path of the program, or why it cannot run. */
 export function findProgram(name: string, { system, path }: LoadedSystem): string | MissingProgram {
   const here = dirname(path);
-  const missing = (sentence: string) => ({ name, sentence: lineOf(sentence) });
+  const missing = (sentence: string) => ({ name, sentence: escapeLine(sentence) });
   const pathOf = (given: string) => resolve(here, /^~[/\\]/.test(given) ? userPath(given) : given);
   const program = Object.hasOwn(system.programs, name) ? system.programs[name] : undefined;
   let file: string | undefined = pathOf(name);

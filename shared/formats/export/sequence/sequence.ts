@@ -1,7 +1,7 @@
 /** The statements of a sequence diagram, for Mermaid and PlantUML. */
 import type { NodeId } from "../../../ids.ts";
 import { wrap } from "../../../pictures/slides/wrap.ts";
-import { lineOf } from "../../../text/escape.ts";
+import { escapeLine } from "../../../text/escape.ts";
 import { cutSentence } from "../../../pictures/part/left-out.ts";
 import { numberedSends } from "./sends.ts";
 import type { Diagram, FaultRow, Message, Row, StepRow, StubRow, Work } from "./types.ts";
@@ -29,7 +29,7 @@ const widths = { lane: 32, all: 64 };
 const lettersIn = (text: string): number => text.length + (text.match(/[\u2e80-\ud7ff]/g)?.length ?? 0);
 
 const broken = (lines: readonly string[], width: number): string[] =>
-  lines.flatMap((line) => wrap(lineOf(line), { size: 1, weight: 400 }, width, lettersIn));
+  lines.flatMap((line) => wrap(escapeLine(line), { size: 1, weight: 400 }, width, lettersIn));
 
 /** `lettersAcross`: how many fit into a line of a note across all lanes, if the note does not grow with its text. */
 export function statementsOf(diagram: Diagram, lettersAcross = Infinity): Statement[] {

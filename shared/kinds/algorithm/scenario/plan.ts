@@ -2,7 +2,7 @@
 import { restart } from "../../../faults/process.ts";
 import type { NodeId } from "../../../ids.ts";
 import type { Draw } from "../../../draw.ts";
-import type { Fault } from "../../../scenario/plan/fault.ts";
+import type { StormFault } from "../../../scenario/plan/fault.ts";
 import type { Plan, Scenario } from "../../../scenario/schema.ts";
 
 /** In the order of their times. */
@@ -33,7 +33,7 @@ export function betrayals({ storm, cluster }: Scenario, draw: Draw): Plan["fault
     .map((node) => ({ at: 0, do: { name: "betray", value: node } }));
 }
 
-export function crashFault(nodes: readonly NodeId[], draw: Draw): Fault {
+export function crashFault(nodes: readonly NodeId[], draw: Draw): StormFault {
   const node = draw.one(nodes);
   return {
     places: [`process ${node}`],

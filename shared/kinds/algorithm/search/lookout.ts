@@ -6,8 +6,8 @@
  */
 import type { RunRecord } from "../../../scenario/run.types.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
-import { keptLabels, labelsMax, type Sightings } from "../../../simulation/sightings.ts";
-import { Sketch } from "../../../simulation/sketch.ts";
+import { keptLabels, labelsMax, type Coverage } from "../../../simulation/coverage.ts";
+import { Sketch } from "../../../simulation/hyperloglog.ts";
 import { timeOrder } from "../../../trace/event-log.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
 import type { Handlers, ObservedNode } from "../define.ts";
@@ -101,7 +101,7 @@ export class Lookout {
     if (this.#seeds.size > 0) this.#recent.fill(0);
   }
 
-  get sightings(): Sightings {
+  get sightings(): Coverage {
     const { definition } = this.algorithm;
     const handlers = [...handlersIn(definition), ...handlersIn(definition.traitor ?? {}, "traitor.")];
     return {

@@ -9,7 +9,7 @@ import type { State } from "./model.ts";
 import type { Failing } from "./story.ts";
 import { shares, strategies } from "./strategies.ts";
 import { swarmOf } from "./swarm.ts";
-import type { Terrain } from "./terrain.ts";
+import type { SearchCache } from "./cache.ts";
 import { firstPlace, type Place, stepsOf, Walk } from "./walk.ts";
 
 interface Found extends Failing {
@@ -51,7 +51,7 @@ const idleWalksMax = 500;
 const confirmationsMax = 5;
 
 class Search<Result> {
-  readonly #terrain: Terrain;
+  readonly #terrain: SearchCache;
   readonly #options: SearchOptions<Result>;
   readonly #draw: Draw;
   readonly #view: View;
@@ -61,7 +61,7 @@ class Search<Result> {
   #confirmations = 0;
   #result: Result | null = null;
 
-  constructor(terrain: Terrain, options: SearchOptions<Result>) {
+  constructor(terrain: SearchCache, options: SearchOptions<Result>) {
     const { view, hasKills, decay } = settings[options.seed % settings.length]!;
     this.#draw = drawFrom(options.seed);
     this.#terrain = terrain;
@@ -122,5 +122,5 @@ class Search<Result> {
 }
 
 /** Throws NeedsDetail. */
-export const search = <Result>(terrain: Terrain, options: SearchOptions<Result>): Result | null =>
+export const search = <Result>(terrain: SearchCache, options: SearchOptions<Result>): Result | null =>
   new Search(terrain, options).run();

@@ -19,7 +19,7 @@ import { replayed } from "./replay.ts";
 import { type Rules, rulesOf } from "./rules.ts";
 import { search, type SearchOptions } from "./search.ts";
 import { type Failing, type Story, storyOf } from "./story.ts";
-import { Terrain } from "./terrain.ts";
+import { SearchCache } from "./cache.ts";
 import { mistake, Verdicts } from "./verdicts.ts";
 
 /** The effort of the seeds that these numbers divide. They are made of primes, so that shards get equal shares. */
@@ -49,7 +49,7 @@ export interface SearchFailure {
 export class Searcher {
   readonly #rules: Rules;
   readonly #isTimeUp: (() => boolean) | undefined;
-  #terrain: Terrain | null = null;
+  #terrain: SearchCache | null = null;
 
   constructor(rules: Rules, isTimeUp?: () => boolean) {
     this.#isTimeUp = isTimeUp;
@@ -74,10 +74,10 @@ export class Searcher {
   }
 
   /** That of the search before, if its model is the same. */
-  #terrainOf(model: Model): Terrain {
+  #terrainOf(model: Model): SearchCache {
     const old = this.#terrain?.model;
     const isSame = old?.detail.seed === model.detail.seed && old.detail.hasTime === model.detail.hasTime;
-    if (!isSame || old.reactions.calls > callsMax) this.#terrain = new Terrain(model);
+    if (!isSame || old.reactions.calls > callsMax) this.#terrain = new SearchCache(model);
     return this.#terrain!;
   }
 

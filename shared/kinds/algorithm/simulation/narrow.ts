@@ -12,7 +12,7 @@ import type { Plan, Scenario } from "../../../scenario/schema.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { detailOf } from "../../../trace/typed.ts";
 
-type Fault = Plan["faults"][number];
+type FaultOfPlan = Plan["faults"][number];
 
 /** A message that was lost or repeated. */
 interface Touched {
@@ -24,9 +24,9 @@ interface Touched {
 const touchedMax = 200;
 const ofMessages = new Set(["link", "partition", "isolate", "cut", "flap"]);
 
-const faultsOf = ({ planned }: Scenario): readonly Fault[] => planned?.faults ?? [];
+const faultsOf = ({ planned }: Scenario): readonly FaultOfPlan[] => planned?.faults ?? [];
 
-const withFaults = (scenario: Scenario, faults: readonly Fault[]): Scenario => ({
+const withFaults = (scenario: Scenario, faults: readonly FaultOfPlan[]): Scenario => ({
   ...scenario,
   planned: { ...scenario.planned!, faults: faults.toSorted((a, b) => a.at - b.at) },
 });
@@ -49,7 +49,7 @@ export function narrowed(scenario: Scenario, trials: Trials): Scenario {
 }
 
 /** The fault on the links from one node or to one node, and then on one link. */
-function onFewerLinks({ at, do: action }: Fault, { cluster: { nodes } }: Scenario): Fault[] {
+function onFewerLinks({ at, do: action }: FaultOfPlan, { cluster: { nodes } }: Scenario): FaultOfPlan[] {
   if (action.name !== "link") return [];
   const { value } = action;
   const ends = (["from", "to"] as const).filter((end) => value[end] === undefined);
@@ -59,8 +59,8 @@ function onFewerLinks({ at, do: action }: Fault, { cluster: { nodes } }: Scenari
 }
 
 /** The scenario with rules in place of these faults. Null when it does not fail, or is not simpler. */
-function withRules(scenario: Scenario, group: readonly Fault[], trials: Trials): Scenario | null {
-  const note: Fault = { at: 0, do: { name: "note", value: "The plan begins." } };
+function withRules(scenario: Scenario, group: readonly FaultOfPlan[], trials: Trials): Scenario | null {
+  const note: FaultOfPlan = { at: 0, do: { name: "note", value: "The plan begins." } };
   const events = trials.eventsOf(withFaults(scenario, [note, ...faultsOf(scenario)]));
   const origin = events.find((event) => detailOf(event, "note").text === note.do.value)?.at ?? Infinity;
   const touched = touchedIn(events).filter(({ send }) => send.at >= origin);
@@ -69,7 +69,10 @@ function withRules(scenario: Scenario, group: readonly Fault[], trials: Trials):
   const sends = events.filter((event) => isOnLink(event) && event.at >= origin + at);
   const others = faultsOf(scenario).filter((fault) => !group.includes(fault));
   const rebuild = (rules: readonly MessageRule[]) =>
-    withFaults(scenario, [...others, ...rules.map((value): Fault => ({ at, do: { name: "rule", value } }))]);
+    withFaults(scenario, [
+      ...others,
+      ...rules.map((value): FaultOfPlan => ({ at, do: { name: "rule", value } })),
+    ]);
   const fails = (some: readonly Touched[]) =>
     trials.fails(rebuild(some.map((each) => ruleFor([each], sends)!)));
   // A rule draws other random numbers than the fault did. So one of them may fail where all together do not.

@@ -2,7 +2,7 @@
  * A message as one line of JSON. The body stays the text that the program printed, so large integers, the order of
  * fields and the spelling of numbers arrive unchanged.
  */
-import { lineOf } from "../../../text/escape.ts";
+import { escapeLine } from "../../../text/escape.ts";
 
 export interface Message {
   readonly src: string;
@@ -28,7 +28,7 @@ export function nameOf(type: unknown): string {
   if (typeof type !== "string" || type === "") return "MESSAGE";
   const known = names.get(type);
   if (known !== undefined) return known;
-  const name = lineOf(type.slice(0, nameLengthMax).toUpperCase());
+  const name = escapeLine(type.slice(0, nameLengthMax).toUpperCase());
   if (names.size < namesMax && type.length <= nameLengthMax) names.set(type, name);
   return name;
 }

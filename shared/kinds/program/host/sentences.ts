@@ -1,6 +1,6 @@
 /** What the host says when a program misbehaves. Each sentence quotes the program, and says what to do. */
 import { inShort } from "../../../checks/value.ts";
-import { lineOf } from "../../../text/escape.ts";
+import { escapeLine } from "../../../text/escape.ts";
 import { listed } from "../../../text/listed.ts";
 import { crashLine, quoted } from "../../../text/log.ts";
 import { serviceNames } from "../settings.ts";
@@ -105,7 +105,7 @@ export function failedStart(
   silence: Silence,
 ): string {
   const handler = `Add a handler for "${type}" that replies with "${type}_ok".`;
-  const said = lineOf(message);
+  const said = escapeLine(message);
   const log = fromLog(silence.log);
   if (code === "malformed-reply") return said;
   if (code === "not-supported") return `${node} does not know ${type}. ${said} ${handler}`;

@@ -18,7 +18,7 @@ import { cutFaults, type NemesisFault, processFaults } from "./format.ts";
 
 type Storm = NonNullable<Scenario["storm"]>;
 
-interface Fault {
+interface NemesisActions {
   readonly begin: readonly Action[];
   readonly end: readonly Action[];
 }
@@ -69,9 +69,9 @@ function spansOf(count: number, { for: length, every }: Storm, draw: Draw): [Tim
   return spans;
 }
 
-const cut = (action: Action): Fault => ({ begin: [action], end: [{ name: "heal", value: "cuts" }] });
+const cut = (action: Action): NemesisActions => ({ begin: [action], end: [{ name: "heal", value: "cuts" }] });
 
-function faultOf(kind: NemesisFault, nodes: readonly NodeId[], isFirst: boolean, draw: Draw): Fault {
+function faultOf(kind: NemesisFault, nodes: readonly NodeId[], isFirst: boolean, draw: Draw): NemesisActions {
   const mixed = draw.shuffled(nodes);
   const node = mixed[0]!;
   switch (kind) {

@@ -1,7 +1,7 @@
 /** Explains a failed run by its proof, and a failed request by what happened to its node meanwhile. */
 import { claimedCause } from "../../../trace/causes/cause.ts";
 import type { Draft, Inquiry } from "../../../trace/causes/explanation.ts";
-import { faultOn, faultSentences, hindranceOf } from "../../../trace/causes/hindrance.ts";
+import { faultOn, faultSentences, explainUndelivered } from "../../../trace/causes/undelivered.ts";
 import type { Question } from "../../../trace/causes/question.ts";
 import { claiming } from "../../../trace/claims/sentence.ts";
 import { operationOf } from "../../../trace/clients.ts";
@@ -48,7 +48,7 @@ function explainFailed(inquiry: Inquiry, asked: RecordedEvent, reply: RecordedEv
             inquiry,
             faultOn(eventLog, { sender: node, receiver: node, from: asked.at, to: reply.at }),
           ),
-          ...firsts.flatMap(([send]) => hindranceOf(inquiry, send!, reply)),
+          ...firsts.flatMap(([send]) => explainUndelivered(inquiry, send!, reply)),
         ];
   return {
     question: `Why did “${requestText(asked)}” at ${node} fail?`,

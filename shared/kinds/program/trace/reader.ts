@@ -1,5 +1,5 @@
 /** How the events of programs are read. */
-import { lineOf } from "../../../text/escape.ts";
+import { escapeLine } from "../../../text/escape.ts";
 import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { isProof } from "../../../trace/proof.ts";
@@ -12,9 +12,9 @@ import { detailOf } from "../../../trace/typed.ts";
 /** A body is printed as it was sent, and a proof as its sentences. */
 function programDetail(event: RecordedEvent): string {
   const { body, ...others } = event.detail ?? {};
-  if (isProof(event)) return lineOf(detailOf(event, "workload-failed").text ?? "");
+  if (isProof(event)) return escapeLine(detailOf(event, "workload-failed").text ?? "");
   if (typeof body !== "string") return plainReader.detailText(event);
-  return `${Object.keys(others).length === 0 ? "" : `${JSON.stringify(others)} `}${lineOf(body)}`;
+  return `${Object.keys(others).length === 0 ? "" : `${JSON.stringify(others)} `}${escapeLine(body)}`;
 }
 
 export const programReader: TraceReader = {

@@ -19,7 +19,7 @@ export interface CutFacts {
   readonly groups: readonly { readonly from: string; readonly index: number }[];
 }
 
-export interface Cut {
+export interface LocalSnapshot {
   readonly facts: CutFacts;
   readonly clock: VectorClock;
   readonly keyCount: number;
@@ -28,13 +28,13 @@ export interface Cut {
   close(): void;
 }
 
-interface NodeData extends Pick<Cut, "clock">, Pick<CutFacts, "hasItsKeys"> {
+interface NodeData extends Pick<LocalSnapshot, "clock">, Pick<CutFacts, "hasItsKeys"> {
   readonly keys: ReadonlyMap<Key, KeyState>;
   readonly hints: readonly Hint[];
   readonly strong: Pick<StrongStore, "charter" | "groups">;
 }
 
-export function cutOf({ keys, hints, strong, clock, hasItsKeys }: NodeData): Cut {
+export function cutOf({ keys, hints, strong, clock, hasItsKeys }: NodeData): LocalSnapshot {
   const names = [...keys.keys()];
   const states = [...keys.values()];
   const pictures = strong.groups.map(({ machine }) => machine.tables.picture());

@@ -14,7 +14,7 @@ import type { NodeId, TimeMs } from "../../../ids.ts";
 import type { Mutation } from "../../../node/tables/types.ts";
 import { raftRow } from "../strong/rows.ts";
 import type { StoreEventDetails } from "../trace/names.ts";
-import type { Cut } from "./cut.ts";
+import type { LocalSnapshot } from "./cut.ts";
 
 /** Between hosts, about the stored parts. The core only carries and traces these messages. */
 export interface PartMessage {
@@ -31,7 +31,7 @@ export const isPartMessage = (body: { readonly kind: string }): body is PartMess
 
 export interface CutterEffects {
   /** The node's data at this moment. */
-  picture(): Cut;
+  picture(): LocalSnapshot;
   /** All later messages carry this epoch. */
   mark(epoch: number): void;
   save(mutation: Mutation): void;
@@ -46,7 +46,7 @@ export class Cutter {
   /** The epoch of the last cut; 0 before the first. */
   epoch: number;
   readonly #fx: CutterEffects;
-  #pending: Cut | null = null;
+  #pending: LocalSnapshot | null = null;
   #pendingUntil: TimeMs = Infinity;
 
   /** `saved`: the saved rows of Raft. */
@@ -68,7 +68,7 @@ export class Cutter {
   }
 
   /** Hands the cut over, once. The caller must close it. */
-  take(epoch: number): Cut | null {
+  take(epoch: number): LocalSnapshot | null {
     if (epoch !== this.epoch) return null;
     const cut = this.#pending;
     this.#pending = null;

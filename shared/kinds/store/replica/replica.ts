@@ -29,7 +29,7 @@ import type { ClientRequest, Hint, OperationLogItem } from "../replication/types
 import type { Ring } from "../ring/ring.ts";
 import { belongsToRaft } from "../tables/modules/strong.ts";
 import type { Mutation } from "../../../node/tables/types.ts";
-import type { Cut } from "../cluster-snapshots/cut.ts";
+import type { LocalSnapshot } from "../cluster-snapshots/cut.ts";
 import { Cutter, isPartMessage } from "../cluster-snapshots/cutter.ts";
 import type { StrongStore } from "../strong/store.ts";
 import { isStrongMessage } from "../strong/types.ts";
@@ -317,7 +317,7 @@ export class Replica implements NodeCore<MessageBody, StoreRequest, StoreCommand
   }
 
   /** Hands over the node's data at its cut for this epoch; null when it is gone. No output depends on this. */
-  takeCut(epoch: number): Cut | null {
+  takeCut(epoch: number): LocalSnapshot | null {
     return this.#cutter.take(epoch);
   }
 

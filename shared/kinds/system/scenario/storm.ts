@@ -2,7 +2,7 @@
 import { restart } from "../../../faults/process.ts";
 import type { NodeId } from "../../../ids.ts";
 import type { Draw } from "../../../draw.ts";
-import type { Fault, KindStorm } from "../../../scenario/plan/fault.ts";
+import type { StormFault, KindStorm } from "../../../scenario/plan/fault.ts";
 import { isLeaderFault } from "../../../scenario/run/leader-faults.ts";
 import type { Action, Scenario } from "../../../scenario/schema.ts";
 import type { PartInfo } from "../schema.ts";
@@ -25,7 +25,7 @@ export function systemStorm(
     const [from, to] = draw.two(nodes);
     return { from, to };
   };
-  const faultOf: KindStorm["faultOf"] = (kind, nodes): Fault | null => {
+  const faultOf: KindStorm["faultOf"] = (kind, nodes): StormFault | null => {
     if (isLeaderFault(kind))
       // Only the run knows which node is hit, so the action undoes itself, and no other process is hit meanwhile.
       return {
@@ -70,7 +70,7 @@ function busyLinks(instances: readonly NodeId[], parts: readonly PartInfo[]) {
  * It names no receiver, because only the run knows which node takes the writes. A caller that waits for its time-out
  * sends nothing meanwhile, so most losses are resets.
  */
-function answerLossOf(draw: Draw, hasClients: boolean, instances: readonly NodeId[]): Fault {
+function answerLossOf(draw: Draw, hasClients: boolean, instances: readonly NodeId[]): StormFault {
   const ways: Action<"lose-answers">["value"][] = [
     {},
     ...(hasClients ? [{ callers: "clients" as const }] : []),
@@ -84,7 +84,7 @@ function answerLossOf(draw: Draw, hasClients: boolean, instances: readonly NodeI
   };
 }
 
-const wipeOf = (node: NodeId): Fault => ({
+const wipeOf = (node: NodeId): StormFault => ({
   places: [`process ${node}`],
   isAway: true,
   isCrash: true,

@@ -2,7 +2,7 @@
 import type { NodeId } from "../../../ids.ts";
 import { oncePer } from "../../../memoise.ts";
 import { type Band, bands } from "../../../trace/bands.ts";
-import { faultOn } from "../../../trace/causes/hindrance.ts";
+import { faultOn } from "../../../trace/causes/undelivered.ts";
 import { ClaimChecker } from "../../../trace/claims/checker.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";

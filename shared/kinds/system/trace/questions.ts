@@ -11,7 +11,7 @@ import {
   say,
   type Sentence,
 } from "../../../trace/causes/explanation.ts";
-import { faultOn, faultSentences, sentenceAt } from "../../../trace/causes/hindrance.ts";
+import { faultOn, faultSentences, sentenceAt } from "../../../trace/causes/undelivered.ts";
 import type { Question } from "../../../trace/causes/question.ts";
 import { claiming } from "../../../trace/claims/sentence.ts";
 import { operationOf } from "../../../trace/clients.ts";

@@ -2,7 +2,7 @@
 import type { NodeId } from "../../../ids.ts";
 import { outside } from "../lanes.ts";
 import { cutBy } from "../network-faults.ts";
-import type { Arrow, Fault, Stub } from "../types.ts";
+import type { Arrow, DrawnFault, Stub } from "../types.ts";
 import type { Row } from "./rows.ts";
 import { around, crosses, type Point, type Segment } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
@@ -14,7 +14,11 @@ const middleOf = (upper: Row, lower: Row): number =>
   (upper.y + (upper.reach ?? 0) + lower.y - (lower.reach ?? 0)) / 2;
 
 /** The heights at which a fault cuts all lanes above from all lanes below, in both directions or, if that is enough, in one. */
-export function bordersOf({ rows: { rows }, story }: Sheet, fault: Fault, isOneWayEnough = false): number[] {
+export function bordersOf(
+  { rows: { rows }, story }: Sheet,
+  fault: DrawnFault,
+  isOneWayEnough = false,
+): number[] {
   const cut = new Set(cutBy(fault));
   if (cut.size === 0) return [];
   // A partition does not name a node that has left before it, or that joins later.
@@ -37,7 +41,7 @@ export function bordersOf({ rows: { rows }, story }: Sheet, fault: Fault, isOneW
 }
 
 /** The height at which a message from one height to another stops: at the first border of a cut, or before the next lane. */
-export function stopOf(sheet: Sheet, cause: Fault | undefined, from: number, to: number): number {
+export function stopOf(sheet: Sheet, cause: DrawnFault | undefined, from: number, to: number): number {
   const passed = (cause === undefined ? [] : bordersOf(sheet, cause, cause.kind === "partition")).filter(
     (y) => (y - from) * (y - to) < 0,
   );

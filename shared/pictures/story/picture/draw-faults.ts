@@ -1,12 +1,12 @@
 /** Draws faults where they act: a cut between its sides, a death on its lane. */
-import type { Fault } from "../types.ts";
+import type { DrawnFault } from "../types.ts";
 import { bordersOf, stubShare } from "./cuts.ts";
 import { beside, either, level, type Line, type Places } from "./labels.ts";
 import { around, type Box, cross, type Point, zigzag } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
-type Partition = Extract<Fault, { kind: "partition" }>;
-type OfNode = Extract<Fault, { node: unknown }>;
+type Partition = Extract<DrawnFault, { kind: "partition" }>;
+type OfNode = Extract<DrawnFault, { node: unknown }>;
 type Span = readonly [left: number, right: number];
 
 export function drawFaults(sheet: Sheet): void {
@@ -38,7 +38,7 @@ const along =
         [x, y + em * 0.3],
       ]);
 
-function drawZigzag(sheet: Sheet, { event }: Fault, [left, right]: Span, y: number): void {
+function drawZigzag(sheet: Sheet, { event }: DrawnFault, [left, right]: Span, y: number): void {
   const { em, layers, thin } = sheet;
   const target = { kind: "event", id: event } as const;
   layers.bands.push({
@@ -262,7 +262,7 @@ function drawOnLane(sheet: Sheet, fault: OfNode, span: Span): void {
   }
 }
 
-function sayAlong(sheet: Sheet, { text, event }: Fault, span: Span, y: number, fill: string): void {
+function sayAlong(sheet: Sheet, { text, event }: DrawnFault, span: Span, y: number, fill: string): void {
   sheet.labels.push({
     lines: [{ text, fill, font: sheet.font(1.05, 650) }],
     anchor: [span[0], y],
@@ -274,7 +274,7 @@ function sayAlong(sheet: Sheet, { text, event }: Fault, span: Span, y: number, f
 }
 
 /** A dotted line says how long a fault lasts that other messages may pass. */
-function drawDots(sheet: Sheet, fault: Fault, span: Span, y: number, stroke: string): void {
+function drawDots(sheet: Sheet, fault: DrawnFault, span: Span, y: number, stroke: string): void {
   const points = [
     [span[0], y],
     [span[1], y],
@@ -291,13 +291,13 @@ function drawDots(sheet: Sheet, fault: Fault, span: Span, y: number, stroke: str
   sheet.lines.push(points);
 }
 
-function drawSetting(sheet: Sheet, fault: Fault, span: Span, y: number, stroke: string): void {
+function drawSetting(sheet: Sheet, fault: DrawnFault, span: Span, y: number, stroke: string): void {
   drawDots(sheet, fault, span, y, stroke);
   sayAlong(sheet, fault, span, y, stroke);
 }
 
 /** A link's fault lies on the side of its sender that the messages leave by, unless it cuts the lanes in two. */
-function drawLink(sheet: Sheet, fault: Extract<Fault, { kind: "link" }>, span: Span): void {
+function drawLink(sheet: Sheet, fault: Extract<DrawnFault, { kind: "link" }>, span: Span): void {
   const { rows } = sheet;
   const [from, to] = [fault.node, fault.peer].map((node) => rows.rowOf.get(node)?.y);
   if (from === undefined) return;
@@ -309,7 +309,10 @@ function drawLink(sheet: Sheet, fault: Extract<Fault, { kind: "link" }>, span: S
 }
 
 /** A ring with a stroke through it, in the gap of its lane. */
-function drawAct(sheet: Sheet, { node, from, event, text, note }: Extract<Fault, { kind: "act" }>): void {
+function drawAct(
+  sheet: Sheet,
+  { node, from, event, text, note }: Extract<DrawnFault, { kind: "act" }>,
+): void {
   const centre = sheet.sees(from) ? sheet.pointOf({ node, x: from }) : null;
   if (centre === null) return;
   const [radius, fill] = [sheet.half * 0.85, text === "removed" ? "text-3" : "danger"];

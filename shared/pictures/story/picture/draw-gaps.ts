@@ -4,14 +4,14 @@
  */
 import type { NodeId } from "../../../ids.ts";
 import { errandLabel } from "../labels.ts";
-import type { Fault, Mark } from "../types.ts";
+import type { DrawnFault, Mark } from "../types.ts";
 import { drawHead, drawLine } from "./draw-messages.ts";
 import { radiusOf } from "./draw-marks.ts";
 import { beside, either, level, type Places } from "./labels.ts";
 import { between, type Box, type Point, type Shape } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
-type Gap = Extract<Fault, { kind: "gap" }>;
+type Gap = Extract<DrawnFault, { kind: "gap" }>;
 
 export function drawGaps(sheet: Sheet): void {
   const { story } = sheet;

@@ -1,6 +1,6 @@
 /** Rules about faults: each one is drawn where it was in force, and no message contradicts it. */
 import type { Point } from "../../../../shared/pictures/story/picture/shapes.ts";
-import type { Fault } from "../../../../shared/pictures/story/types.ts";
+import type { DrawnFault } from "../../../../shared/pictures/story/types.ts";
 import type { RowPicture } from "../picture.ts";
 import {
   covers,
@@ -16,7 +16,7 @@ import {
 import { diskWords, endOf, fields, isUpTo, linkWords, turnMs } from "./truth.ts";
 
 /** What a fault tells its reader, as facts of truth.ts. */
-function claimsOf(fault: Fault): string[] {
+function claimsOf(fault: DrawnFault): string[] {
   const { text } = fault;
   const said = (words: object) => (Object.values(words) as string[]).filter((word) => text.includes(word));
   if (fault.kind === "partition") return fault.cut.map((link) => `cut ${link}`);

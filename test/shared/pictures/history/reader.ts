@@ -7,7 +7,7 @@ import { colourOf, type Press } from "../../../../shared/pictures/handouts/press
 import { Typesetter } from "../../../../shared/pictures/handouts/typesetter.ts";
 import { historyProofSheet } from "../../../../shared/pictures/history/proof.ts";
 import { type Box, overlaps } from "../../../../shared/pictures/story/picture/shapes.ts";
-import { lineOf } from "../../../../shared/text/escape.ts";
+import { escapeLine } from "../../../../shared/text/escape.ts";
 
 const press: Press = {
   style: readFileSync(join(import.meta.dirname, "../../../../renderer/base/tokens.css"), "utf8"),
@@ -53,7 +53,7 @@ export function readProof(verdict: Verdict): Reading {
   const faults = [
     ...texts.flatMap(({ text, font, box }, at) => [
       ...(font.size * 0.4 < 9.5 ? [`${text} is too small`] : []),
-      ...(lineOf(text) === text ? [] : [`${lineOf(text)} has a control character`]),
+      ...(escapeLine(text) === text ? [] : [`${escapeLine(text)} has a control character`]),
       ...(isWithin(box, page) ? [] : [`${text} leaves the page`]),
       ...texts
         .slice(0, at)

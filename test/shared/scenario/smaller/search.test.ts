@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { createRandom } from "../../../../shared/random.ts";
-import type { Cut, Span } from "../../../../shared/scenario/smaller/cut.ts";
+import type { Reduction, Span } from "../../../../shared/scenario/smaller/reduction.ts";
 import { smallerCuts } from "../../../../shared/scenario/smaller/search.ts";
 
 /** Eight faults of 2 s, one every 3 s. */
@@ -8,14 +8,14 @@ const faults = Array.from({ length: 8 }, (_, index) => ({
   from: 3_000 * index + 500,
   to: 3_000 * index + 2_500,
 }));
-const whole: Cut = { faults: [...faults.keys()], from: 0, to: 25_000 };
+const whole: Reduction = { faults: [...faults.keys()], from: 0, to: 25_000 };
 const during = (index: number): Span => ({ from: faults[index]!.from + 300, to: faults[index]!.from + 600 });
-const hasSixth = (cut: Cut) => cut.faults.includes(5);
+const hasSixth = (cut: Reduction) => cut.faults.includes(5);
 const seeds = Array.from({ length: 200 }, (_, seed) => seed);
 
-function search(fails: (cut: Cut) => boolean, proof: Span | null, canBeginLater = true) {
+function search(fails: (cut: Reduction) => boolean, proof: Span | null, canBeginLater = true) {
   const cuts = smallerCuts({ faults, canBeginLater }, whole, { proof });
-  const tried: Cut[] = [];
+  const tried: Reduction[] = [];
   let best = whole;
   for (let next = cuts.next(); !next.done;) {
     const cut = next.value;

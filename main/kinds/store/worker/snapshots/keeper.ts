@@ -5,7 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { epochOfSnapshot, snapshotIdPattern } from "../../../../../shared/contract/snapshots.ts";
 import { isNodeId, type NodeId } from "../../../../../shared/ids.ts";
 import type { SchemaVersions } from "../../../../../shared/node/tables/types.ts";
-import type { Cut, CutFacts } from "../../../../../shared/kinds/store/cluster-snapshots/cut.ts";
+import type { LocalSnapshot, CutFacts } from "../../../../../shared/kinds/store/cluster-snapshots/cut.ts";
 import { SnapshotFolder, snapshotsIn } from "../../storage/cluster-snapshots/folder.ts";
 import type { Manifest, Part } from "../../storage/cluster-snapshots/manifest.ts";
 import { clusterSnapshotsFolder } from "../../../../storage/directory-contents.ts";
@@ -103,7 +103,7 @@ export class Keeper {
   }
 
   /** A part has the format of a node's snapshot, but belongs to no position of its log. */
-  async #write(id: string, cut: Cut): Promise<StoredPart> {
+  async #write(id: string, cut: LocalSnapshot): Promise<StoredPart> {
     const { node, options } = this.#subject;
     const head = { position: 0, index: 0, clock: cut.clock, at: Date.now(), versions: this.#versions };
     const encoder = new FrameEncoder();

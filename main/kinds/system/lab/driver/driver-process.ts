@@ -2,7 +2,7 @@
 import { type ChildProcess, fork } from "node:child_process";
 import type { Readable } from "node:stream";
 import type { SystemOutcome } from "../../../../../shared/kinds/system/types.ts";
-import { lineOf } from "../../../../../shared/text/escape.ts";
+import { escapeLine } from "../../../../../shared/text/escape.ts";
 import { messageOf } from "../../../../../shared/text/phrases.ts";
 import { nodeProgram } from "../../../../files/installation.ts";
 import { tellNotice } from "../../../../terminal/notices.ts";
@@ -10,7 +10,7 @@ import { LineReader } from "../../../../lab/hosting/line-reader.ts";
 import {
   type Call,
   failure,
-  type Fault,
+  type DriverFailure,
   type FromDriver,
   lastWordsFd,
   nounOf,
@@ -36,18 +36,18 @@ export class DriverProcess {
   readonly loaded: Promise<string | null>;
   hasLoaded = false;
   readonly #setup: DriverSetup;
-  readonly #report: (fault: Fault) => void;
+  readonly #report: (fault: DriverFailure) => void;
   readonly #child: ChildProcess;
   readonly #waiting = new Map<number, Waiting>();
   readonly #commands = new Map<number, AbortController>();
   #onLoaded!: (problem: string | null) => void;
   #calls = 0;
   #printedLines = 0;
-  #lastWords: Fault | null = null;
+  #lastWords: DriverFailure | null = null;
   /** The sentence about its end. */
   #end: string | null = null;
 
-  constructor(setup: DriverSetup, report: (fault: Fault) => void) {
+  constructor(setup: DriverSetup, report: (fault: DriverFailure) => void) {
     this.#setup = setup;
     this.#report = report;
     this.loaded = new Promise((resolve) => (this.#onLoaded = resolve));
@@ -176,7 +176,7 @@ export class DriverProcess {
       const isTooMuch = ++this.#printedLines > printedLinesMax;
       const noun = nounOf(this.#setup);
       tellNotice(
-        isTooMuch ? `The ${noun} prints too much. The rest is left out.` : `${noun}: ${lineOf(line)}`,
+        isTooMuch ? `The ${noun} prints too much. The rest is left out.` : `${noun}: ${escapeLine(line)}`,
       );
     }
   }
@@ -187,9 +187,9 @@ export class DriverProcess {
   }
 }
 
-function faultIn(line: Buffer): Fault | null {
+function faultIn(line: Buffer): DriverFailure | null {
   try {
-    return JSON.parse(line.toString()) as Fault;
+    return JSON.parse(line.toString()) as DriverFailure;
   } catch {
     return null;
   }

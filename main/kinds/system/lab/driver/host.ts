@@ -4,7 +4,7 @@
  */
 import type { SystemOutcome } from "../../../../../shared/kinds/system/types.ts";
 import { DriverProcess } from "./driver-process.ts";
-import { type Call, type Fault, failure } from "./messages.ts";
+import { type Call, type DriverFailure, failure } from "./messages.ts";
 import type { DriverHost, DriverSetup } from "./types.ts";
 
 const readyMsMin = 5_000;
@@ -18,7 +18,7 @@ export function startDriver(given: DriverSetup): DriverHost {
   let isClosed = false;
   let current = new DriverProcess(setup, report);
 
-  function report({ fault, sentence }: Fault): void {
+  function report({ fault, sentence }: DriverFailure): void {
     if (isClosed || reported.has(fault)) return;
     reported.add(fault);
     setup.onFault(fault, sentence);

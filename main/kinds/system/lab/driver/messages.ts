@@ -35,7 +35,7 @@ export type ToDriver =
   | { readonly kind: "answer"; readonly id: number; readonly value: number | CommandResult }
   | { readonly kind: "refusal"; readonly id: number; readonly message: string };
 
-export interface Fault {
+export interface DriverFailure {
   readonly fault: DriverFault;
   readonly sentence: string;
 }
@@ -45,7 +45,7 @@ export type FromDriver =
   | { readonly kind: "outcome"; readonly id: number; readonly outcome: SystemOutcome }
   | { readonly kind: "question"; readonly id: number; readonly question: Question }
   | { readonly kind: "cancel"; readonly id: number }
-  | ({ readonly kind: "fault" } & Fault);
+  | ({ readonly kind: "fault" } & DriverFailure);
 
 /** A process that is about to end writes one Fault to this descriptor. That needs no event loop, and any thread can. */
 export const lastWordsFd = 4;

@@ -3,14 +3,14 @@
  * lose writes, and a correct core would be accused.
  */
 import type { TimeMs } from "../../../../ids.ts";
-import type { Fault } from "../../../../scenario/plan/fault.ts";
+import type { StormFault } from "../../../../scenario/plan/fault.ts";
 import { strongSettingsOf } from "../../replication/strong-settings.ts";
 import type { Scenario } from "../../../../scenario/schema.ts";
 
 const linkPlaces: ReadonlySet<string> = new Set(["network", "loss", "delay"]);
 
 /** How many nodes the fault takes out of reach. A fault of the links can cut off any number. */
-function nodesHitBy({ places, isAway = false }: Fault): number {
+function nodesHitBy({ places, isAway = false }: StormFault): number {
   if (places.some((place) => linkPlaces.has(place))) return Infinity;
   return Math.max(Number(isAway), places.filter((place) => place.startsWith("process ")).length);
 }
@@ -31,14 +31,14 @@ export class Majority {
     this.#spare = Number(Math.min(nodes.length, strongSettingsOf(replication?.raft).voters) >= 3);
   }
 
-  allows(fault: Fault, at: TimeMs): boolean {
+  allows(fault: StormFault, at: TimeMs): boolean {
     this.#absences = this.#absences.filter(({ until }) => until > at);
     if (fault.needsMajority !== true && at >= this.#neededUntil) return true;
     return this.#absences.reduce((sum, { nodes }) => sum + nodes, nodesHitBy(fault)) <= this.#spare;
   }
 
   /** The fault is planned, and its nodes are back at `end`. */
-  note(fault: Fault, at: TimeMs, end: TimeMs): void {
+  note(fault: StormFault, at: TimeMs, end: TimeMs): void {
     if (fault.needsMajority === true) {
       // A node that is paused gets the request when it goes on.
       const askedAt = Math.max(at, ...this.#absences.map(({ until }) => until));

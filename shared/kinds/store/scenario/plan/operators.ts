@@ -4,7 +4,7 @@
  */
 import { restart } from "../../../../faults/process.ts";
 import type { NodeId } from "../../../../ids.ts";
-import type { Fault } from "../../../../scenario/plan/fault.ts";
+import type { StormFault } from "../../../../scenario/plan/fault.ts";
 import { asksForRaft } from "../../replication/strong-settings.ts";
 import { quorumOf } from "../quorum.ts";
 import type { Action, Scenario } from "../../../../scenario/schema.ts";
@@ -24,7 +24,7 @@ export function operatorFault(
   nodes: readonly NodeId[],
   cluster: Scenario["cluster"],
   draw: Draw,
-): Fault | null {
+): StormFault | null {
   // A removed node takes its disk along, and a Raft group without a leader cannot give its vote to another first.
   const isLoss = asksForRaft(cluster.replication?.consistency, cluster.replication?.raft);
   switch (kind) {
@@ -100,7 +100,7 @@ function otherSettings({ nodes: all }: Scenario["cluster"], nodes: readonly Node
 }
 
 /** Some nodes die and lose their disks. More may be lost only after the others have made new copies. */
-const disksLost = (nodes: readonly NodeId[], end: (node: NodeId) => readonly Action[]): Fault => ({
+const disksLost = (nodes: readonly NodeId[], end: (node: NodeId) => readonly Action[]): StormFault => ({
   places: ["ring", "network", ...nodes.map((node) => `process ${node}`)],
   rest: ringRestMs,
   least: moveMs,

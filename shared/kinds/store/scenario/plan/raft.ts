@@ -1,6 +1,6 @@
 /** Faults that aim at a Raft group: at its leader, its voters and its elections. */
 import type { NodeId, TimeMs } from "../../../../ids.ts";
-import type { Fault } from "../../../../scenario/plan/fault.ts";
+import type { StormFault } from "../../../../scenario/plan/fault.ts";
 import { strongSettingsOf } from "../../replication/strong-settings.ts";
 import type { Scenario } from "../../../../scenario/schema.ts";
 import type { Draw } from "../../../../draw.ts";
@@ -26,7 +26,7 @@ export function raftFault(
   nodes: readonly NodeId[],
   cluster: Scenario["cluster"],
   draw: Draw,
-): Fault {
+): StormFault {
   const { splits } = strongSettingsOf(cluster.replication?.raft);
   const aim = splits.length === 0 ? {} : { group: draw.below(splits.length + 1) };
   const asked = { node: draw.one(nodes), ...aim };

@@ -6,7 +6,7 @@ import type { NodeId } from "../../../../ids.ts";
 import { bands } from "../../../../trace/bands.ts";
 import { actsOn, eventOf, orderToStop } from "../../../../trace/causes/acts.ts";
 import { inOrder, type Inquiry, is, say, type Sentence } from "../../../../trace/causes/explanation.ts";
-import { obstacleOn, obstacleSentences, outageOf } from "../../../../trace/causes/hindrance.ts";
+import { obstacleOn, obstacleSentences, outageOf } from "../../../../trace/causes/undelivered.ts";
 import type { Claim } from "../../../../trace/claims/claim.ts";
 import { claiming } from "../../../../trace/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";

@@ -7,7 +7,7 @@ import type { RecordedEvent } from "../../../../trace/event.ts";
 import { describeWrite, describeVersion } from "../../../../trace/describe-version.ts";
 import { faultBetween } from "../../../../trace/causes/apart.ts";
 import { inOrder, type Inquiry, is, say, type Sentence } from "../../../../trace/causes/explanation.ts";
-import { obstacleOn, obstacleSentences } from "../../../../trace/causes/hindrance.ts";
+import { obstacleOn, obstacleSentences } from "../../../../trace/causes/undelivered.ts";
 import type { Claim } from "../../../../trace/claims/claim.ts";
 import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
 import { storing, writeClaims } from "../../../../trace/causes/writes.ts";

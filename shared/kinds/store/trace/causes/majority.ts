@@ -4,7 +4,7 @@
  */
 import type { NodeId } from "../../../../ids.ts";
 import { inOrder, type Inquiry, is, say, type Sentence } from "../../../../trace/causes/explanation.ts";
-import { obstacleOn, obstacleSentences, silenceOf, stallOf } from "../../../../trace/causes/hindrance.ts";
+import { obstacleOn, obstacleSentences, silenceOf, stallOf } from "../../../../trace/causes/undelivered.ts";
 import { claiming } from "../../../../trace/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";

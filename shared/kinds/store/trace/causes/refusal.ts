@@ -1,7 +1,7 @@
 /** Explains a request that failed: the fault that blocked it, what its error means, and what remains of a write. */
 import { claimedCause, nodeList } from "../../../../trace/causes/cause.ts";
 import { type Draft, type Inquiry, is, say, type Sentence } from "../../../../trace/causes/explanation.ts";
-import { namesFault } from "../../../../trace/causes/hindrance.ts";
+import { namesFault } from "../../../../trace/causes/undelivered.ts";
 import { isJoined } from "../../../../trace/cluster.ts";
 import { describeInterruption } from "../../../../trace/causes/unanswered.ts";
 import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";

@@ -1,7 +1,7 @@
 /** Says how an eventual request fell short: who answered, who was not waited for, and where it was forwarded. */
 import { nodeList } from "../../../../trace/causes/cause.ts";
 import { type Inquiry, is } from "../../../../trace/causes/explanation.ts";
-import { obstacleOn, outageOf } from "../../../../trace/causes/hindrance.ts";
+import { obstacleOn, outageOf } from "../../../../trace/causes/undelivered.ts";
 import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
 import { firstOfLab, isJoined } from "../../../../trace/cluster.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";

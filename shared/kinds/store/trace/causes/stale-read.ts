@@ -18,7 +18,7 @@ import {
 } from "../../../../trace/causes/explanation.ts";
 import { claimedCause } from "../../../../trace/causes/cause.ts";
 import { avoidanceOf } from "./absence.ts";
-import { hindranceOf, namesFault } from "../../../../trace/causes/hindrance.ts";
+import { explainUndelivered, namesFault } from "../../../../trace/causes/undelivered.ts";
 import type { Acknowledged, Answer, Read } from "./key-story.ts";
 import type { Claim } from "../../../../trace/claims/claim.ts";
 import { claiming } from "../../../../trace/claims/sentence.ts";
@@ -116,7 +116,7 @@ function absenceAt(inquiry: Inquiry, { node, event }: Answer, missed: Acknowledg
   );
   const stored = eventLog.event(write.stored);
   const reasons = copy
-    ? hindranceOf(inquiry, copy, event)
+    ? explainUndelivered(inquiry, copy, event)
     : stored
       ? avoidanceOf(inquiry, node, stored, stored)
       : [];

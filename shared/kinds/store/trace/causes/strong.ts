@@ -16,7 +16,7 @@ import {
   say,
   type Sentence,
 } from "../../../../trace/causes/explanation.ts";
-import { obstacleOn, obstacleSentences } from "../../../../trace/causes/hindrance.ts";
+import { obstacleOn, obstacleSentences } from "../../../../trace/causes/undelivered.ts";
 import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 import { describeFailedWrite } from "./failed-write.ts";

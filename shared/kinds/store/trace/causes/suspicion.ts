@@ -18,7 +18,7 @@ import {
   obstacleOn,
   obstacleSentences,
   silenceOf,
-} from "../../../../trace/causes/hindrance.ts";
+} from "../../../../trace/causes/undelivered.ts";
 import { blindSpot } from "../../../../trace/gaps.ts";
 import { isRestated } from "../../../../trace/present.ts";
 import type { Claim } from "../../../../trace/claims/claim.ts";

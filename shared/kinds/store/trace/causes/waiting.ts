@@ -11,7 +11,7 @@ import {
   outageOf,
   silenceOf,
   stallOf,
-} from "../../../../trace/causes/hindrance.ts";
+} from "../../../../trace/causes/undelivered.ts";
 import { claiming } from "../../../../trace/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { detailOf } from "../../../../trace/typed.ts";

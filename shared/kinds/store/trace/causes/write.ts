@@ -7,7 +7,7 @@ import {
   is,
   type Sentence,
 } from "../../../../trace/causes/explanation.ts";
-import { hindranceOf, namesFault } from "../../../../trace/causes/hindrance.ts";
+import { explainUndelivered, namesFault } from "../../../../trace/causes/undelivered.ts";
 import type { Claim } from "../../../../trace/claims/claim.ts";
 import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
@@ -52,7 +52,9 @@ export function describeMisses(
       );
       return {
         owner,
-        reasons: copy ? hindranceOf(inquiry, copy, until) : avoidanceOf(inquiry, owner, stored, stored),
+        reasons: copy
+          ? explainUndelivered(inquiry, copy, until)
+          : avoidanceOf(inquiry, owner, stored, stored),
       };
     })
     .filter(({ reasons }) => namesFault(inquiry, reasons));

@@ -5,7 +5,7 @@ import { Lookout } from "../../../../../shared/kinds/algorithm/search/lookout.ts
 import { Searcher } from "../../../../../shared/kinds/algorithm/search/searcher.ts";
 import type { LoadedAlgorithm } from "../../../../../shared/kinds/algorithm/types.ts";
 import { simulate } from "../../../../../shared/simulation/simulate.ts";
-import { Sketch } from "../../../../../shared/simulation/sketch.ts";
+import { Sketch } from "../../../../../shared/simulation/hyperloglog.ts";
 import { algorithmNamed, rulesFor } from "../../../../published/published.ts";
 
 /** Also counts the combinations exactly. */

@@ -203,7 +203,7 @@ function ruleClaims(rule: RecordedEvent, send: RecordedEvent): Claim[] {
 }
 
 /** Why a message had not arrived at the event `needed`, the fault first. Empty when it had arrived. */
-export function hindranceOf(inquiry: Inquiry, send: RecordedEvent, needed: RecordedEvent): Sentence[] {
+export function explainUndelivered(inquiry: Inquiry, send: RecordedEvent, needed: RecordedEvent): Sentence[] {
   const { eventLog } = inquiry;
   if (send.message === undefined || send.peer === undefined || timeOrder(needed, send) < 0) return [];
   const [arrival] = eventLog.receives(send.message);
@@ -261,7 +261,7 @@ export function silenceOf(
   answers: { readonly name?: readonly string[]; readonly request?: string | undefined },
 ): Sentence[] {
   const { eventLog } = inquiry;
-  const there = hindranceOf(inquiry, question, needed);
+  const there = explainUndelivered(inquiry, question, needed);
   const [arrival] = question.message === undefined ? [] : eventLog.receives(question.message);
   if (there.length > 0 || arrival === undefined || timeOrder(needed, arrival) <= 0) return there;
   const { node } = arrival;
@@ -275,7 +275,7 @@ export function silenceOf(
     .slice(...eventLog.span(node, arrival.at, needed.at))
     .find((event) => isAnswer(event) && timeOrder(arrival, event) < 0 && timeOrder(event, needed) < 0);
   if (answer !== undefined) {
-    const back = hindranceOf(inquiry, answer, needed);
+    const back = explainUndelivered(inquiry, answer, needed);
     return back.length === 0 ? [] : [...delayOf(inquiry, question, arrival), ...back];
   }
   if (blindSpot(eventLog, node, arrival.at, needed.at) !== null)

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { createRandom } from "../../../shared/random.ts";
-import { Sketch, sketchPattern } from "../../../shared/simulation/sketch.ts";
+import { Sketch, sketchPattern } from "../../../shared/simulation/hyperloglog.ts";
 
 function thingsOf(count: number): (readonly [number, number])[] {
   const random = createRandom(count + 1);

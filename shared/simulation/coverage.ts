@@ -1,13 +1,13 @@
 /** Sightings: what the runs of some seeds have reached. They tell how much a hunt without a failure is worth. */
 import { z } from "zod";
-import { sketchPattern } from "./sketch.ts";
+import { sketchPattern } from "./hyperloglog.ts";
 
 /** A hunt names so many labels. One more is kept, to show that there are others. */
 export const labelsMax = 30;
 
 const whole = z.int().min(0);
 
-export const sightingsSchema = z.object({
+export const coverageSchema = z.object({
   /** Each property under `sometimes`, with the number of seeds in which it was true. */
   sometimes: z.array(z.object({ name: z.string(), seeds: whole })),
   /** How many handlers the file has, and those that never ran. */
@@ -19,7 +19,7 @@ export const sightingsSchema = z.object({
   /** The sketch of the combinations of the nodes' states. */
   states: z.string().regex(sketchPattern),
 });
-export type Sightings = Readonly<z.infer<typeof sightingsSchema>>;
+export type Coverage = Readonly<z.infer<typeof coverageSchema>>;
 
 /** The first in the order of their texts, so that the order of the seeds does not matter. */
 export const keptLabels = (labels: Iterable<string>): string[] =>

@@ -12,14 +12,14 @@ export interface Span {
 }
 
 /** The run of a cut begins at `from`, and its load ends at `to`. Its faults keep their lengths and distances. */
-export interface Cut extends Span {
+export interface Reduction extends Span {
   /** Positions among the whole scenario's faults, in ascending order. */
   readonly faults: readonly number[];
 }
 
-export class Cuttable {
+export class Reducible {
   readonly faults: readonly WholeFault[];
-  readonly whole: Cut;
+  readonly whole: Reduction;
   /** False when steps or planned requests have times of their own, so that the run cannot begin later. */
   readonly canBeginLater: boolean;
   readonly #scenario: Scenario;
@@ -34,7 +34,7 @@ export class Cuttable {
   }
 
   /** The cut as a scenario with a plan instead of a storm. It is no longer a lesson. */
-  scenarioOf(cut: Cut): Scenario {
+  scenarioOf(cut: Reduction): Scenario {
     const { name, load, label, expect } = this.#scenario;
     const { storm: _storm, planned: _planned, ...played } = playedPart(this.#scenario);
     const planned = this.#planOf(cut);
@@ -48,7 +48,7 @@ export class Cuttable {
     };
   }
 
-  #planOf({ faults, from }: Cut): Plan {
+  #planOf({ faults, from }: Reduction): Plan {
     const kept = faults.map((index) => this.faults[index]!);
     const entries = new Set(kept.flatMap((fault) => fault.entries));
     const { until, ...plan } = this.#plan;

@@ -8,7 +8,7 @@ import { moveOf } from "./moves.ts";
 import type { Reaction, Seen } from "./reactions.ts";
 import { Verdicts } from "./verdicts.ts";
 
-export class Terrain {
+export class SearchCache {
   readonly model: Model;
   readonly verdicts: Verdicts;
   readonly #cells = new Map<View, Cells>();

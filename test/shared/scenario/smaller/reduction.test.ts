@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { systemFaults } from "../../../../shared/kinds/system/scenario/problems.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { planOf } from "../../../../shared/scenario/plan.ts";
-import { Cuttable } from "../../../../shared/scenario/smaller/cut.ts";
+import { Reducible } from "../../../../shared/scenario/smaller/reduction.ts";
 import { scenarioToYaml } from "../../../../shared/scenario/write.ts";
 
 const servers = (rest: string) =>
@@ -21,7 +21,7 @@ const seeds = Array.from({ length: 40 }, (_, seed) => seed + 1);
 
 it.each(Object.entries(storms))("each fault of a storm of %s has its own end", (_, scenario) => {
   for (const seed of seeds) {
-    const { faults, whole } = new Cuttable(scenario, seed);
+    const { faults, whole } = new Reducible(scenario, seed);
     expect(new Set(faults.flatMap(({ entries }) => entries)).size).toBe(planOf(scenario, seed).faults.length);
     for (const { entries, to } of faults) {
       const names = entries.map((entry) => entry.do.name).join(" ");
@@ -30,7 +30,7 @@ it.each(Object.entries(storms))("each fault of a storm of %s has its own end", (
       // The calm ends the last faults of programs.
       if (to < 30_000 || scenario === storms.servers) expect(names, `seed ${seed}`).toMatch(whole);
     }
-    expect(planOf(new Cuttable(scenario, seed).scenarioOf(whole), 0).faults).toEqual(
+    expect(planOf(new Reducible(scenario, seed).scenarioOf(whole), 0).faults).toEqual(
       planOf(scenario, seed).faults,
     );
   }
@@ -38,7 +38,7 @@ it.each(Object.entries(storms))("each fault of a storm of %s has its own end", (
 
 it.each(Object.entries(storms))("a cut of %s can be saved and read again", (_, scenario) => {
   for (const seed of seeds.slice(0, 10)) {
-    const cuttable = new Cuttable(scenario, seed);
+    const cuttable = new Reducible(scenario, seed);
     for (const faults of [[], [1], [0, 2]]) {
       const cut = cuttable.scenarioOf({ faults, from: 0, to: 2_000 });
       expect(parseScenario(scenarioToYaml(cut), "cut.yaml")).toEqual(cut);
@@ -54,7 +54,7 @@ it("a cut that begins later moves its faults, and its calm follows the last of t
     - { at: 6s, do: { heal: cuts } }
     - { at: 8s, do: { restart: B } }
   until: 30s`);
-  const { load, planned } = new Cuttable(scenario, 1).scenarioOf({ faults: [1], from: 4_000, to: 6_000 });
+  const { load, planned } = new Reducible(scenario, 1).scenarioOf({ faults: [1], from: 4_000, to: 6_000 });
   expect([load!.for, planned!.until]).toEqual([2_000, 4_000]);
   expect(planned!.faults.map(({ at, do: { name } }) => `${at} ${name}`)).toEqual([
     "1000 kill",
@@ -67,7 +67,7 @@ it("the first ten seeds of a short storm differ in their kinds of fault, and hav
   const kinds = seeds
     .slice(0, 10)
     .map((seed) =>
-      [...new Set(new Cuttable(scenario, seed).faults.map(({ entries }) => entries[0]!.do.name))].sort(),
+      [...new Set(new Reducible(scenario, seed).faults.map(({ entries }) => entries[0]!.do.name))].sort(),
     );
   expect(new Set(kinds.flat()).size).toBe(4);
   expect(new Set(kinds.map(String)).size).toBeGreaterThanOrEqual(5);
