@@ -16,6 +16,7 @@ const basics = [
   "shared/memoise.ts",
   "shared/mutable.ts",
   "shared/random.ts",
+  "shared/work.ts",
   "shared/text",
   "shared/guard",
   "shared/clock",
@@ -38,10 +39,9 @@ const allowed: Record<string, readonly string[]> = {
     "shared/kinds/readers.ts",
   ],
   // The checker of claims is a second opinion, so it may share nothing with an explainer.
-  "shared/trace/claims": ["shared/trace/event.ts"],
-  "shared/trace/explain": ["shared/trace", "shared/checks"],
-  "shared/trace/causes": [
-    "shared/trace/claims",
+  "shared/explain/claims": ["shared/trace/event.ts"],
+  "shared/explain": [
+    "shared/workloads",
     "shared/trace",
     "shared/checks",
     "shared/kinds/questions.ts",
@@ -173,7 +173,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/formats/html-page",
     "shared/formats/import/session.ts",
   ],
-  "shared/report": ["shared/trace", "shared/checks", "shared/scenario"],
+  "shared/report": ["shared/explain", "shared/trace", "shared/checks", "shared/scenario"],
   "shared/formats/html-page": ["shared/trace", "shared/contract"],
   "main/time.ts": [],
   "main/files": ["shared"],

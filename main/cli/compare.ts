@@ -1,6 +1,6 @@
 /** `lightcone compare`: the differences between two runs, step by step. */
 import { Command, Option } from "commander";
-import { finish } from "../../shared/trace/causes/work.ts";
+import { finish } from "../../shared/work.ts";
 import {
   type Both,
   compareRuns,

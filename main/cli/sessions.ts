@@ -17,7 +17,7 @@ import { print, printJson, tell } from "../terminal/print.ts";
 import { withRecorded } from "./recorded.ts";
 import { refusing } from "./refuse.ts";
 import { sessionPath } from "./session-path.ts";
-import { walkSentence } from "../../shared/trace/causes/walk.ts";
+import { walkSentence } from "../../shared/explain/causes/walk.ts";
 import { lettersWide } from "../../shared/text/abbreviate.ts";
 import { isWritten } from "../../shared/trace/imported.ts";
 import { isInLane, isOfRequest } from "../../shared/trace/matcher.ts";

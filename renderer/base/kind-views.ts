@@ -10,7 +10,7 @@ import type { NodeId, RequestId, TimeMs } from "../../shared/ids.ts";
 import type { Feature } from "../../shared/node/features.ts";
 import type { ValueTone } from "../../shared/pictures/story/tones.ts";
 import type { Mark } from "../../shared/pictures/story/types.ts";
-import type { Explanation } from "../../shared/trace/causes/explanation.ts";
+import type { Explanation } from "../../shared/explain/explanation.ts";
 import { clusterIn, defaultCluster } from "../../shared/trace/cluster.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";

@@ -1,4 +1,4 @@
-import type { Work } from "../../shared/trace/causes/work.ts";
+import type { Work } from "../../shared/work.ts";
 
 const sliceMs = 12;
 

@@ -1,9 +1,9 @@
 /** The explanation that the panel Why shows. It stays while somebody follows its links, which change the selection. */
 import { create } from "zustand";
-import { eventsIn, type Explanation, Inquiry } from "../../shared/trace/causes/explanation.ts";
-import { momentOf } from "../../shared/trace/causes/moment.ts";
-import { explainPath } from "../../shared/trace/causes/path.ts";
-import type { Question } from "../../shared/trace/causes/question.ts";
+import { eventsIn, type Explanation, Inquiry } from "../../shared/explain/explanation.ts";
+import { momentOf } from "../../shared/explain/causes/moment.ts";
+import { explainPath } from "../../shared/explain/causes/path.ts";
+import type { Question } from "../../shared/explain/causes/question.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { timeOrder } from "../../shared/trace/event-log.ts";
 import { subjectOfEvent } from "../../shared/trace/latest-request.ts";

@@ -1,7 +1,7 @@
 import { CircleHelp, Route } from "lucide-react";
 import { useMemo } from "react";
-import { questionTitles } from "../../shared/trace/causes/question.ts";
-import { questionsAbout } from "../../shared/trace/causes/questions.ts";
+import { questionTitles } from "../../shared/explain/causes/question.ts";
+import { questionsAbout } from "../../shared/explain/causes/questions.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import { eventsOfRequest } from "../../shared/trace/subjects.ts";
 import { runCommand } from "../base/commands.ts";

@@ -1,7 +1,7 @@
 /** The answer to a "why": the question, its cause in one sentence, and the chain of events that proves it. */
 import { Copy, LocateFixed } from "lucide-react";
 import { type ReactNode, useEffect, useRef } from "react";
-import { eventsIn, type Explanation, type Sentence } from "../../shared/trace/causes/explanation.ts";
+import { eventsIn, type Explanation, type Sentence } from "../../shared/explain/explanation.ts";
 import { labLane } from "../../shared/trace/event.ts";
 import { describeTime } from "../../shared/trace/times.ts";
 import { useNodeColours } from "../base/colours.ts";

@@ -11,7 +11,7 @@ import { cx } from "../base/ui/cx.ts";
 import { FailedSign } from "../base/ui/failed-sign.tsx";
 import { Sign } from "../base/ui/sign.tsx";
 import styles from "./event-log.module.css";
-import { neighboursOf } from "../../shared/trace/causes/walk.ts";
+import { neighboursOf } from "../../shared/explain/causes/walk.ts";
 
 /** The words of another program are all that it says, so no sentence repeats them. */
 export const columnTitlesOf = (isImport: boolean, hasTimes: boolean): string[] => [

@@ -1,6 +1,6 @@
 /** Compares two selected events in one sentence and a table of their clocks. */
 import { readerOf } from "../../shared/kinds/readers.ts";
-import { describePair } from "../../shared/trace/causes/pair.ts";
+import { describePair } from "../../shared/explain/causes/pair.ts";
 import { ownCounter, showsOwnCounters } from "../../shared/pictures/story/numbering.ts";
 import { relationOf } from "../../shared/pictures/story/order.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";

@@ -1,6 +1,6 @@
 /** What an import has guessed or changed at an event, in plain words. */
 import { useMemo } from "react";
-import { guessedInCone } from "../../shared/trace/causes/guesses.ts";
+import { guessedInCone } from "../../shared/explain/causes/guesses.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { guessedMessage, guessesOf, writtenAt } from "../../shared/trace/imported.ts";
 import { useLab } from "../base/store.ts";

@@ -1,6 +1,6 @@
 /** The inspector of an imported session while nothing is selected: what happened in the trace, and the other traces. */
 import { useState } from "react";
-import { explainFailure } from "../../shared/trace/causes/failure.ts";
+import { explainFailure } from "../../shared/explain/causes/failure.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { failuresIn, guessedIn, lacksMessages } from "../../shared/trace/highlights.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";

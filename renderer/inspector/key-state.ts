@@ -1,5 +1,5 @@
 /** What each node holds of a key, and one or two sentences on whether they agree. */
-import { whyApart } from "../../shared/trace/causes/apart.ts";
+import { whyApart } from "../../shared/explain/causes/apart.ts";
 import type { NodeId } from "../../shared/ids.ts";
 import { type ValueTone, valueTones } from "../../shared/pictures/story/tones.ts";
 import { listed } from "../../shared/text/listed.ts";

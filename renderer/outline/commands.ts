@@ -1,6 +1,6 @@
 /** The commands that lead to the outline, and to the explanation of what is selected or chosen. */
-import { explainRow } from "../../shared/trace/causes/rows.ts";
-import { questionsAbout } from "../../shared/trace/causes/questions.ts";
+import { explainRow } from "../../shared/explain/causes/rows.ts";
+import { questionsAbout } from "../../shared/explain/causes/questions.ts";
 import type { WindowCommand } from "../base/commands.ts";
 import { beforeNextFrame } from "../base/next-frame.ts";
 import { currentOutline } from "../base/session/use-outline.ts";

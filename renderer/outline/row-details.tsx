@@ -1,6 +1,6 @@
 /** The chosen row of the outline says why it happened, and offers what can be done about it. */
 import { useMemo } from "react";
-import { explainRow } from "../../shared/trace/causes/rows.ts";
+import { explainRow } from "../../shared/explain/causes/rows.ts";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
 import { useLab } from "../base/store.ts";
 import { Button } from "../base/ui/button.tsx";

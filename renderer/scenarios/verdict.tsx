@@ -7,7 +7,7 @@ import { plural } from "../base/format.ts";
 import { openSession, pointAt } from "./open.ts";
 import styles from "./verdict.module.css";
 import { verdictTitles, describeVerdict } from "./describe.ts";
-import { explainVerdict } from "../../shared/trace/causes/verdict.ts";
+import { explainVerdict } from "../../shared/explain/causes/verdict.ts";
 import { inquiryOf, showExplanation } from "../causes/asking.ts";
 
 const icons: Record<ExpectationResult["verdict"], LucideIcon> = {

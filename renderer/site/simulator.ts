@@ -1,7 +1,7 @@
 /** Reads and simulates scenarios. The site loads this file when the first one is played. */
 import { texts } from "virtual:site/texts";
 import { isSystemFile } from "../../shared/text/code-file.ts";
-import type { Work } from "../../shared/trace/causes/work.ts";
+import type { Work } from "../../shared/work.ts";
 import { LabError } from "../../shared/contract/errors.ts";
 import { type LoadedScenario, stepAt } from "../../shared/contract/runs.ts";
 import type { ScenarioRunState } from "../../shared/contract/studio.ts";

@@ -6,7 +6,7 @@ import { evenScale } from "../../shared/trace/waits.ts";
 import { useFeature } from "../base/features.ts";
 import { selectedId, selectedEvent } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
-import { walkSentence } from "../../shared/trace/causes/walk.ts";
+import { walkSentence } from "../../shared/explain/causes/walk.ts";
 import { Engine } from "./engine.ts";
 import { attachGestures, type Edits, type Hands } from "./navigation/gestures.ts";
 import { Signs } from "./legend.tsx";

@@ -1,5 +1,5 @@
 /** The words of the ruler between two events. */
-import { surestWay } from "../../shared/trace/causes/guesses.ts";
+import { surestWay } from "../../shared/explain/causes/guesses.ts";
 import { duration } from "../../shared/text/time.ts";
 import type { Causality } from "../../shared/trace/causality.ts";
 import { gapsBetween } from "../../shared/trace/gaps.ts";

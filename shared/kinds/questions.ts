@@ -1,6 +1,6 @@
 /** The questions that each kind can answer. Their answers quote sentences, so this index stands above ./readers.ts. */
-import type { Explainer } from "../trace/causes/question.ts";
-import { valueQuestions } from "../trace/causes/values.ts";
+import type { Explainer } from "../explain/causes/question.ts";
+import { valueQuestions } from "../explain/causes/values.ts";
 import { clusterIn, entryFor } from "../trace/cluster.ts";
 import type { EventLog } from "../trace/event-log.ts";
 import { programQuestions } from "./program/trace/questions.ts";

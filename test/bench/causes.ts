@@ -1,10 +1,10 @@
 /** Explaining, searching and comparing, over two simulated storms of about 100,000 events each. */
-import { Inquiry } from "../../shared/trace/causes/explanation.ts";
-import { explainPath } from "../../shared/trace/causes/path.ts";
-import { findingsOf, questionsAbout } from "../../shared/trace/causes/questions.ts";
-import { finish } from "../../shared/trace/causes/work.ts";
+import { Inquiry } from "../../shared/explain/explanation.ts";
+import { explainPath } from "../../shared/explain/causes/path.ts";
+import { findingsOf, questionsAbout } from "../../shared/explain/causes/questions.ts";
+import { finish } from "../../shared/work.ts";
 import { compareRuns } from "../../shared/trace/compare/comparison.ts";
-import { played } from "../shared/trace/causes/played.ts";
+import { played } from "../shared/explain/causes/played.ts";
 import { report } from "./report.ts";
 
 const storm = (seed: number) =>

@@ -1,7 +1,7 @@
 /** Whether the open session is another program's, and which of its traces the window follows. */
 import { useMemo } from "react";
 import { create } from "zustand";
-import { guessedInCone } from "../../../shared/trace/causes/guesses.ts";
+import { guessedInCone } from "../../../shared/explain/causes/guesses.ts";
 import { isForeign } from "../../../shared/pictures/story/steps.ts";
 import { firstTrace } from "../../../shared/trace/highlights.ts";
 import type { EventLog } from "../../../shared/trace/event-log.ts";

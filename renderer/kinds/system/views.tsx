@@ -8,7 +8,7 @@ import { outcomeText, requestText } from "../../../shared/kinds/system/trace/wor
 import { servedAt } from "../../../shared/kinds/system/traits.ts";
 import { isSystemFile } from "../../../shared/text/code-file.ts";
 import { Causality } from "../../../shared/trace/causality.ts";
-import { Inquiry } from "../../../shared/trace/causes/explanation.ts";
+import { Inquiry } from "../../../shared/explain/explanation.ts";
 import { detailOf } from "../../../shared/trace/typed.ts";
 import { startAgreed } from "../../base/allow-code.ts";
 import { confirm } from "../../base/ask.ts";

@@ -11,7 +11,7 @@ import {
 import { styleOf } from "../../../shared/kinds/stories.ts";
 import { summaryOf } from "../../../shared/pictures/story/summary.ts";
 import type { Story } from "../../../shared/pictures/story/types.ts";
-import { walkSentence } from "../../../shared/trace/causes/walk.ts";
+import { walkSentence } from "../../../shared/explain/causes/walk.ts";
 import { hasBusyClients } from "../../../shared/trace/latest-request.ts";
 import { sentenceOf } from "../../../shared/trace/sentences.ts";
 import { describeTime } from "../../../shared/trace/times.ts";

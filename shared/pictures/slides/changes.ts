@@ -1,5 +1,5 @@
 /** Simulates the runs of a lesson in which one thing is changed. A window loads this file only when it needs them. */
-import { finish, type Work } from "../../trace/causes/work.ts";
+import { finish, type Work } from "../../work.ts";
 import type { Source } from "../../contract/source.ts";
 import { isOnlyReal } from "../../scenario/only-real.ts";
 import { parseLesson } from "../../scenario/parse.ts";

@@ -2,7 +2,7 @@
 import type { NodeId } from "../../ids.ts";
 import { plural } from "../../text/phrases.ts";
 import { duration } from "../../text/time.ts";
-import { faultOn } from "../../trace/causes/undelivered.ts";
+import { faultOn } from "../../explain/causes/undelivered.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { nameLabel } from "./labels.ts";

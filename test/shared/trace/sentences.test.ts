@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { Detail } from "../../../shared/trace/event.ts";
 import type { LabEventDetails } from "../../../shared/trace/names.ts";
 import { sentenceOf } from "../../../shared/trace/sentences.ts";
-import { played } from "./causes/played.ts";
+import { played } from "../explain/causes/played.ts";
 import { recorded, TraceBuilder } from "./events.ts";
 
 /** The type makes this list whole: a new event of the lab does not compile without an entry. */

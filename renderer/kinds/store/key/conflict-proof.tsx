@@ -1,8 +1,8 @@
 import { CircleHelp, LocateFixed } from "lucide-react";
 import { useMemo, useState } from "react";
 import { describeConflict } from "../../../../shared/kinds/store/trace/causes/describe-conflict.ts";
-import { eventsIn, Inquiry, type Sentence } from "../../../../shared/trace/causes/explanation.ts";
-import { momentOf } from "../../../../shared/trace/causes/moment.ts";
+import { eventsIn, Inquiry, type Sentence } from "../../../../shared/explain/explanation.ts";
+import { momentOf } from "../../../../shared/explain/causes/moment.ts";
 import { asKey } from "../../../../shared/ids.ts";
 import { pairsOf, proofOf } from "../../../../shared/kinds/store/trace/conflict.ts";
 import { dottedCopiesAt } from "../../../../shared/kinds/store/trace/copies.ts";

@@ -1,9 +1,9 @@
 /** Tells a run of an algorithm as lines of text: one for each handler that ran, each fault and each loss. */
 import { describeLink } from "../../../faults/describe-network.ts";
 import { listed } from "../../../text/listed.ts";
-import { ClaimChecker } from "../../../trace/claims/checker.ts";
-import type { Claim } from "../../../trace/claims/claim.ts";
-import { type Claimed, claiming, type Refuted, sift } from "../../../trace/claims/sentence.ts";
+import { ClaimChecker } from "../../../explain/claims/checker.ts";
+import type { Claim } from "../../../explain/claims/claim.ts";
+import { type Claimed, claiming, type Refuted, sift } from "../../../explain/claims/sentence.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { labSentence } from "../../../trace/lab-sentences.ts";

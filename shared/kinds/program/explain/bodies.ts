@@ -4,7 +4,7 @@
  */
 import { canonical, isList, isMap, isShallow, parseJson, type Value } from "../../../checks/value.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { Entry } from "../../../trace/explain/anomalies.ts";
+import type { Entry } from "../../../explain/anomalies/anomalies.ts";
 import { bodyTextOf, isCut } from "../trace/atoms.ts";
 import type { Body } from "../types.ts";
 

@@ -3,8 +3,8 @@ import { withCommas } from "../../../text/phrases.ts";
 import { inShort } from "../../../checks/value.ts";
 import { duration } from "../../../text/time.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
-import { message } from "../../../trace/explain/clauses.ts";
-import { type Evidence, least } from "../../../trace/explain/evidence.ts";
+import { message } from "../../../explain/anomalies/clauses.ts";
+import { type Evidence, least } from "../../../explain/anomalies/evidence.ts";
 import {
   type Account,
   atLeast,
@@ -14,8 +14,8 @@ import {
   type Passage,
   show,
   told,
-} from "../../../trace/explain/told.ts";
-import { counted, withArticle } from "../../../trace/explain/words.ts";
+} from "../../../explain/anomalies/told.ts";
+import { counted, withArticle } from "../../../explain/anomalies/words.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import { stormAdvice } from "../host/storm.ts";
 import { bodyTextOf, isCut } from "../trace/atoms.ts";

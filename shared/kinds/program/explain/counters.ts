@@ -4,11 +4,11 @@
  */
 import { isMap, type Value } from "../../../checks/value.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { deed, ended, fate, message } from "../../../trace/explain/clauses.ts";
-import { type Evidence, least, type Traced } from "../../../trace/explain/evidence.ts";
-import { deltaOf, type Miscount, sumOf } from "../../../trace/explain/miscount.ts";
-import { inOrder, is, note, type Passage, show, told } from "../../../trace/explain/told.ts";
-import { andMore, barOf, counted } from "../../../trace/explain/words.ts";
+import { deed, ended, fate, message } from "../../../explain/anomalies/clauses.ts";
+import { type Evidence, least, type Traced } from "../../../explain/anomalies/evidence.ts";
+import { deltaOf, type Miscount, sumOf } from "../../../explain/anomalies/miscount.ts";
+import { inOrder, is, note, type Passage, show, told } from "../../../explain/anomalies/told.ts";
+import { andMore, barOf, counted } from "../../../explain/anomalies/words.ts";
 import { lowerBound } from "../../../trace/event-log.ts";
 import { atomsOf } from "../trace/atoms.ts";
 import { bodyOf } from "./bodies.ts";

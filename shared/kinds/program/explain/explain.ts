@@ -1,5 +1,5 @@
 /**
- * Explains why a run of programs has failed. The general explanation is in shared/trace/explain. This folder adds what
+ * Explains why a run of programs has failed. The general explanation is in shared/explain/anomalies. This folder adds what
  * only programs show: their bodies, their calls to services, requests without an answer, crashes and storms.
  *
  * A verdict comes from the clients' operations alone, and no explanation changes it. The method and its limits are in
@@ -10,11 +10,11 @@
  * concluded from a body that lacks them.
  */
 import type { Verdict } from "../../../checks/types.ts";
-import { explainAnomaly } from "../../../trace/explain/anomalies.ts";
-import { checkedProof } from "../../../trace/explain/checked.ts";
-import { Evidence } from "../../../trace/explain/evidence.ts";
-import { explainMiscount } from "../../../trace/explain/miscount.ts";
-import type { Account } from "../../../trace/explain/told.ts";
+import { explainAnomaly } from "../../../explain/anomalies/anomalies.ts";
+import { checkedProof } from "../../../explain/anomalies/checked.ts";
+import { Evidence } from "../../../explain/anomalies/evidence.ts";
+import { explainMiscount } from "../../../explain/anomalies/miscount.ts";
+import type { Account } from "../../../explain/anomalies/told.ts";
 import type { Proof } from "../../../trace/proof.ts";
 import { explainCrash, explainStorm, withOverload } from "./breakdowns.ts";
 import { tellMiscount } from "./counters.ts";

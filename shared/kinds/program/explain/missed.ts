@@ -3,12 +3,12 @@ import { isAnsweredPoll, polledBy, sendOf } from "../../../checks/kafka/operatio
 import { stepsOf } from "../../../checks/transactions/steps.ts";
 import type { Operation } from "../../../checks/types.ts";
 import { canonical, isMap } from "../../../checks/value.ts";
-import type { Entry, Insight } from "../../../trace/explain/anomalies.ts";
-import { ended, jsonOf } from "../../../trace/explain/clauses.ts";
-import { type Evidence, least, type Traced } from "../../../trace/explain/evidence.ts";
-import { follow } from "../../../trace/explain/follow.ts";
-import { inOrder, is, note, type Passage, told } from "../../../trace/explain/told.ts";
-import { sentBy, shown } from "../../../trace/explain/words.ts";
+import type { Entry, Insight } from "../../../explain/anomalies/anomalies.ts";
+import { ended, jsonOf } from "../../../explain/anomalies/clauses.ts";
+import { type Evidence, least, type Traced } from "../../../explain/anomalies/evidence.ts";
+import { follow } from "../../../explain/anomalies/follow.ts";
+import { inOrder, is, note, type Passage, told } from "../../../explain/anomalies/told.ts";
+import { sentBy, shown } from "../../../explain/anomalies/words.ts";
 import { bodyOf, holds, mentions } from "./bodies.ts";
 import {
   callsDuring,

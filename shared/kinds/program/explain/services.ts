@@ -1,10 +1,10 @@
 /** Tells of the usual mistakes with a key-value service: a stale read, a write after a read, a refused cas, a cache. */
 import { inShort } from "../../../checks/value.ts";
-import type { Claim } from "../../../trace/claims/claim.ts";
+import type { Claim } from "../../../explain/claims/claim.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { Entry } from "../../../trace/explain/anomalies.ts";
-import { jsonOf } from "../../../trace/explain/clauses.ts";
-import type { Evidence, Traced } from "../../../trace/explain/evidence.ts";
+import type { Entry } from "../../../explain/anomalies/anomalies.ts";
+import { jsonOf } from "../../../explain/anomalies/clauses.ts";
+import type { Evidence, Traced } from "../../../explain/anomalies/evidence.ts";
 import {
   better,
   inOrder,
@@ -16,8 +16,8 @@ import {
   show,
   type Told,
   told,
-} from "../../../trace/explain/told.ts";
-import { barOf, requestOf } from "../../../trace/explain/words.ts";
+} from "../../../explain/anomalies/told.ts";
+import { barOf, requestOf } from "../../../explain/anomalies/words.ts";
 import { bodyOf, mentions } from "./bodies.ts";
 import {
   callsBetween,

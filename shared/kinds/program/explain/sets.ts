@@ -5,10 +5,10 @@
 import type { Anomaly, Operation } from "../../../checks/types.ts";
 import { canonical } from "../../../checks/value.ts";
 import type { Detail } from "../../../trace/event.ts";
-import { claimsOf, isWholeBody, jsonOf, message } from "../../../trace/explain/clauses.ts";
-import { type Evidence, least, sampleOf, type Traced } from "../../../trace/explain/evidence.ts";
-import { type Carrier, follow, retriesOf } from "../../../trace/explain/follow.ts";
-import type { Attempt, Holding, Spread } from "../../../trace/explain/spread.ts";
+import { claimsOf, isWholeBody, jsonOf, message } from "../../../explain/anomalies/clauses.ts";
+import { type Evidence, least, sampleOf, type Traced } from "../../../explain/anomalies/evidence.ts";
+import { type Carrier, follow, retriesOf } from "../../../explain/anomalies/follow.ts";
+import type { Attempt, Holding, Spread } from "../../../explain/anomalies/spread.ts";
 import {
   type Account,
   atLeast,
@@ -18,8 +18,8 @@ import {
   type Passage,
   show,
   told,
-} from "../../../trace/explain/told.ts";
-import { andMore, barOf, listIn, nodeList, shortened, shown } from "../../../trace/explain/words.ts";
+} from "../../../explain/anomalies/told.ts";
+import { andMore, barOf, listIn, nodeList, shortened, shown } from "../../../explain/anomalies/words.ts";
 import { lowerBound } from "../../../trace/event-log.ts";
 import { atomsOf } from "../trace/atoms.ts";
 import { Carriers, elementOf } from "../trace/carriers.ts";

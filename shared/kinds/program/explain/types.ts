@@ -1,7 +1,7 @@
 /** What the explanation of a failure is made from. */
 import type { History, Verdict } from "../../../checks/types.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { Evidence, JudgedRun } from "../../../trace/explain/evidence.ts";
+import type { Evidence, JudgedRun } from "../../../explain/anomalies/evidence.ts";
 import type { WorkloadName } from "../../../workloads/all.ts";
 
 export interface FailedRun extends JudgedRun {

@@ -2,8 +2,16 @@
 import { inShort } from "../../../checks/value.ts";
 import { bands } from "../../../trace/bands.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { claimsOf, doubtAbout, ended, fate, jsonOf, message, sent } from "../../../trace/explain/clauses.ts";
-import { type Evidence, least, sampleOf, type Traced } from "../../../trace/explain/evidence.ts";
+import {
+  claimsOf,
+  doubtAbout,
+  ended,
+  fate,
+  jsonOf,
+  message,
+  sent,
+} from "../../../explain/anomalies/clauses.ts";
+import { type Evidence, least, sampleOf, type Traced } from "../../../explain/anomalies/evidence.ts";
 import {
   type Account,
   atLeast,
@@ -15,8 +23,8 @@ import {
   show,
   type Told,
   told,
-} from "../../../trace/explain/told.ts";
-import { counted, requestOf } from "../../../trace/explain/words.ts";
+} from "../../../explain/anomalies/told.ts";
+import { counted, requestOf } from "../../../explain/anomalies/words.ts";
 import { programOrder } from "../../../trace/event-log.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import { failureOf } from "../errors.ts";

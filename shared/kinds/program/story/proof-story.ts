@@ -3,7 +3,7 @@ import { type Chosen, withOtherEnds } from "../../../pictures/story/chosen.ts";
 import type { ProofStory, Reword, Tell } from "../../../pictures/story/style.ts";
 import { listed } from "../../../text/listed.ts";
 import { type Band, bands } from "../../../trace/bands.ts";
-import { faultOn } from "../../../trace/causes/undelivered.ts";
+import { faultOn } from "../../../explain/causes/undelivered.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, naturalOrder, programOrder, timeOrder } from "../../../trace/event-log.ts";

@@ -11,7 +11,7 @@
 import type { TimeMs } from "../../../ids.ts";
 import { atomsOf, bodyTextOf, isCut, visitAtoms } from "./atoms.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { Carrying } from "../../../trace/explain/spread.ts";
+import type { Carrying } from "../../../explain/anomalies/spread.ts";
 import { lowerBound } from "../../../trace/event-log.ts";
 import { detailOf } from "../../../trace/typed.ts";
 

@@ -1,9 +1,9 @@
 /** Explains a failed run by its proof, and a failed request by what happened to its node meanwhile. */
-import { claimedCause } from "../../../trace/causes/cause.ts";
-import type { Draft, Inquiry } from "../../../trace/causes/explanation.ts";
-import { faultOn, faultSentences, explainUndelivered } from "../../../trace/causes/undelivered.ts";
-import type { Question } from "../../../trace/causes/question.ts";
-import { claiming } from "../../../trace/claims/sentence.ts";
+import { claimedCause } from "../../../explain/causes/cause.ts";
+import type { Draft, Inquiry } from "../../../explain/explanation.ts";
+import { faultOn, faultSentences, explainUndelivered } from "../../../explain/causes/undelivered.ts";
+import type { Question } from "../../../explain/causes/question.ts";
+import { claiming } from "../../../explain/claims/sentence.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";

@@ -4,7 +4,7 @@ import type { RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, lowerBound, programOrder, timeOrder } from "../../../trace/event-log.ts";
 import { Carriers, elementOf } from "./carriers.ts";
 import type { ProofStep } from "../../../trace/proof.ts";
-import { spreadOf } from "../../../trace/explain/spread.ts";
+import { spreadOf } from "../../../explain/anomalies/spread.ts";
 
 /** Only so many events are read, so that a click is answered at once in a session of any length. */
 const eventsMax = 100_000;

@@ -1,5 +1,5 @@
 /**
- * Why a history of real servers is invalid. The general explanation (shared/trace/explain) follows the write through
+ * Why a history of real servers is invalid. The general explanation (shared/explain/anomalies) follows the write through
  * the bytes and the faults. This adds what servers have: counts of lost writes and stale reads, and changes of the leader.
  */
 import { answered, asked } from "../../../checks/describe.ts";
@@ -12,12 +12,12 @@ import { roughDuration } from "../../../scenario/phrases.ts";
 import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import { explainAnomaly } from "../../../trace/explain/anomalies.ts";
-import { checkedProof } from "../../../trace/explain/checked.ts";
-import { claimsOf, isWholeBody, jsonOf } from "../../../trace/explain/clauses.ts";
-import { Evidence, type Traced } from "../../../trace/explain/evidence.ts";
-import { follow } from "../../../trace/explain/follow.ts";
-import { explainMiscount } from "../../../trace/explain/miscount.ts";
+import { explainAnomaly } from "../../../explain/anomalies/anomalies.ts";
+import { checkedProof } from "../../../explain/anomalies/checked.ts";
+import { claimsOf, isWholeBody, jsonOf } from "../../../explain/anomalies/clauses.ts";
+import { Evidence, type Traced } from "../../../explain/anomalies/evidence.ts";
+import { follow } from "../../../explain/anomalies/follow.ts";
+import { explainMiscount } from "../../../explain/anomalies/miscount.ts";
 import {
   type Account,
   inOrder,
@@ -26,7 +26,7 @@ import {
   show,
   type Told,
   told,
-} from "../../../trace/explain/told.ts";
+} from "../../../explain/anomalies/told.ts";
 import type { Proof, ProofRole } from "../../../trace/proof.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { workloadOfModel } from "../../../workloads/all.ts";

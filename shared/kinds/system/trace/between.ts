@@ -2,8 +2,8 @@
 import type { NodeId } from "../../../ids.ts";
 import { oncePer } from "../../../memoise.ts";
 import { type Band, bands } from "../../../trace/bands.ts";
-import { faultOn } from "../../../trace/causes/undelivered.ts";
-import { ClaimChecker } from "../../../trace/claims/checker.ts";
+import { faultOn } from "../../../explain/causes/undelivered.ts";
+import { ClaimChecker } from "../../../explain/claims/checker.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";

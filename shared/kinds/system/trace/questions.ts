@@ -3,17 +3,17 @@ import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
 import { duration } from "../../../text/time.ts";
 import { type Band, bands } from "../../../trace/bands.ts";
-import { claimedCause } from "../../../trace/causes/cause.ts";
+import { claimedCause } from "../../../explain/causes/cause.ts";
 import {
   type Draft,
   type Explanation,
   type Inquiry,
   say,
   type Sentence,
-} from "../../../trace/causes/explanation.ts";
-import { faultOn, faultSentences, sentenceAt } from "../../../trace/causes/undelivered.ts";
-import type { Question } from "../../../trace/causes/question.ts";
-import { claiming } from "../../../trace/claims/sentence.ts";
+} from "../../../explain/explanation.ts";
+import { faultOn, faultSentences, sentenceAt } from "../../../explain/causes/undelivered.ts";
+import type { Question } from "../../../explain/causes/question.ts";
+import { claiming } from "../../../explain/claims/sentence.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";

@@ -3,7 +3,7 @@ import type { Source } from "../../../contract/source.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
 import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
-import type { Work } from "../../../trace/causes/work.ts";
+import type { Work } from "../../../work.ts";
 import { type Both, type Side, sides } from "../../../trace/compare/comparison.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
 import type { Mark } from "../../story/types.ts";

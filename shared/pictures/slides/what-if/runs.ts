@@ -11,7 +11,7 @@ import { virtualMsMax } from "../../../simulation/simulate.ts";
 import { Simulation } from "../../../simulation/simulation.ts";
 import type { SimulationResult } from "../../../simulation/types.ts";
 import { listed } from "../../../text/listed.ts";
-import type { Work } from "../../../trace/causes/work.ts";
+import type { Work } from "../../../work.ts";
 import type { Both } from "../../../trace/compare/comparison.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { EventLog } from "../../../trace/event-log.ts";

@@ -10,7 +10,7 @@ import type { NodeId } from "../../../ids.ts";
 import { formatDuration } from "../../../scenario/phrases.ts";
 import type { Said } from "../../../scenario/schema/pictures/diagram.ts";
 import type { WhatIf } from "../../../scenario/schema/what-if.ts";
-import type { Work } from "../../../trace/causes/work.ts";
+import type { Work } from "../../../work.ts";
 import { type Both, compareRuns, type Side } from "../../../trace/compare/comparison.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";

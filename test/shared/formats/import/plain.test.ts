@@ -2,8 +2,8 @@
 import { describe, expect, it } from "vitest";
 import type { Execution } from "../../../../shared/formats/import/execution.ts";
 import { readExecutions } from "../../../../shared/formats/import/read.ts";
-import { Inquiry } from "../../../../shared/trace/causes/explanation.ts";
-import { explainPath } from "../../../../shared/trace/causes/path.ts";
+import { Inquiry } from "../../../../shared/explain/explanation.ts";
+import { explainPath } from "../../../../shared/explain/causes/path.ts";
 import { failureOf, guessedOrder } from "../../../../shared/trace/imported.ts";
 import { recorded } from "../../trace/events.ts";
 import { arrowsOf, read } from "./logs.ts";

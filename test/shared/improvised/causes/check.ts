@@ -1,7 +1,7 @@
 /** Checks that Why names the true cause: in an improvised session, and in one of the same seed with a single fault. */
-import { type Explanation, Inquiry } from "../../../../shared/trace/causes/explanation.ts";
-import { questionsAbout } from "../../../../shared/trace/causes/questions.ts";
-import { explainRow } from "../../../../shared/trace/causes/rows.ts";
+import { type Explanation, Inquiry } from "../../../../shared/explain/explanation.ts";
+import { questionsAbout } from "../../../../shared/explain/causes/questions.ts";
+import { explainRow } from "../../../../shared/explain/causes/rows.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import type { OutlineRow } from "../../../../shared/trace/outline/types.ts";

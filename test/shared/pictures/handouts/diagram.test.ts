@@ -9,7 +9,7 @@ import { diagramHandoutOf } from "../../../../shared/pictures/handouts/handout.t
 import type { Press } from "../../../../shared/pictures/handouts/press.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
-import { played } from "../../trace/causes/played.ts";
+import { played } from "../../explain/causes/played.ts";
 import { exported, lesson, sample } from "../../formats/export/sessions.ts";
 import { wrongOrders } from "./order.ts";
 import { readDiagram, svgPage, tikzPages } from "./reader.ts";

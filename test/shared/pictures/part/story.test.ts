@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { storyOfPart } from "../../../../shared/pictures/part/story.ts";
-import { played } from "../../trace/causes/played.ts";
+import { played } from "../../explain/causes/played.ts";
 
 it("tells a lesson in the window's words, and says what it leaves out", () => {
   const { eventLog } = played("02-reply-before-question");

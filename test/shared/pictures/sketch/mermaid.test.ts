@@ -4,7 +4,7 @@ import { writers } from "../../../../shared/formats/export/writers.ts";
 import { runOf } from "../../../../shared/pictures/slides/sketch/diagram.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
-import { played } from "../../trace/causes/played.ts";
+import { played } from "../../explain/causes/played.ts";
 import { outline, problems, sketchOf } from "./sketches.ts";
 
 const mermaid = (...lines: string[]) => ["sequenceDiagram", ...lines].join("\n    ");

@@ -15,7 +15,7 @@ import { takesRarePaths } from "../../../../shared/scenario/rare-paths.ts";
 import type { Scenario } from "../../../../shared/scenario/schema.ts";
 import type { WhatIf } from "../../../../shared/scenario/schema/what-if.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";
-import { finish } from "../../../../shared/trace/causes/work.ts";
+import { finish } from "../../../../shared/work.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { demonstrations, textOf } from "../../../assets/scenarios.ts";

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import type { Mark } from "../../../../shared/pictures/story/types.ts";
 import { fieldOf } from "../../../../shared/trace/typed.ts";
-import { played } from "../../trace/causes/played.ts";
+import { played } from "../../explain/causes/played.ts";
 import { storyOfKeys } from "./draw-story.ts";
 
 describe("the story of five Raft nodes", () => {

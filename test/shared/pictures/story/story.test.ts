@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { describePair } from "../../../../shared/trace/causes/pair.ts";
+import { describePair } from "../../../../shared/explain/causes/pair.ts";
 import { markFrom } from "../../../../shared/pictures/story/navigate.ts";
 import { shownClock } from "../../../../shared/pictures/story/numbering.ts";
 import { coneOf, relationOf } from "../../../../shared/pictures/story/order.ts";
@@ -9,7 +9,7 @@ import type { Story } from "../../../../shared/pictures/story/types.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { Traffic } from "../../../bench/long-session.ts";
-import { played } from "../../trace/causes/played.ts";
+import { played } from "../../explain/causes/played.ts";
 import { drawn, textsIn, storyOfKeys } from "./draw-story.ts";
 
 const labelled = ({ marks }: Story, label: string) => marks.find((mark) => mark.label === label)!;

@@ -10,7 +10,7 @@ import { carriesDataIn } from "../../../../shared/trace/data-messages.ts";
 import type { EventLog } from "../../../../shared/trace/event-log.ts";
 import { modelAt } from "../../../../shared/trace/model.ts";
 import { strongVersions, versionAt } from "../../../../shared/kinds/store/trace/raft/versions.ts";
-import { played } from "../../trace/causes/played.ts";
+import { played } from "../../explain/causes/played.ts";
 import { drawn, measure, textsIn, storyOfKeys } from "./draw-story.ts";
 
 /** The naive twin of the clocks: the marks from which lanes and arrows lead to each mark. */

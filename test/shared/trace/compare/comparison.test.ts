@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { finish } from "../../../../shared/trace/causes/work.ts";
+import { finish } from "../../../../shared/work.ts";
 import {
   compareRuns,
   type Comparison,
@@ -9,7 +9,7 @@ import {
 } from "../../../../shared/trace/compare/comparison.ts";
 import { valuesOf } from "../../../../shared/trace/compare/likeness.ts";
 import { pairs } from "../../../../shared/trace/compare/pairs.ts";
-import { played } from "../causes/played.ts";
+import { played } from "../../explain/causes/played.ts";
 import { recorded, TraceBuilder } from "../events.ts";
 
 function ofPair(id: string): Comparison {

@@ -10,7 +10,7 @@ import { EventLog } from "../../../../shared/trace/event-log.ts";
 import { spanDetail } from "../../../../shared/trace/imported.ts";
 import { outlineOf } from "../../../../shared/trace/outline/outline.ts";
 import { DrivenLab } from "../../lab/simulated/driven-lab.ts";
-import { played } from "../causes/played.ts";
+import { played } from "../../explain/causes/played.ts";
 import { TraceBuilder } from "../events.ts";
 
 const linesOf = (events: readonly RecordedEvent[]): string[] =>

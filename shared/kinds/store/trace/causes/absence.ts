@@ -4,11 +4,11 @@
  */
 import type { NodeId } from "../../../../ids.ts";
 import { bands } from "../../../../trace/bands.ts";
-import { actsOn, eventOf, orderToStop } from "../../../../trace/causes/acts.ts";
-import { inOrder, type Inquiry, is, say, type Sentence } from "../../../../trace/causes/explanation.ts";
-import { obstacleOn, obstacleSentences, outageOf } from "../../../../trace/causes/undelivered.ts";
-import type { Claim } from "../../../../trace/claims/claim.ts";
-import { claiming } from "../../../../trace/claims/sentence.ts";
+import { actsOn, eventOf, orderToStop } from "../../../../explain/causes/acts.ts";
+import { inOrder, type Inquiry, is, say, type Sentence } from "../../../../explain/explanation.ts";
+import { obstacleOn, obstacleSentences, outageOf } from "../../../../explain/causes/undelivered.ts";
+import type { Claim } from "../../../../explain/claims/claim.ts";
+import { claiming } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { blindSpot } from "../../../../trace/gaps.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";

@@ -5,12 +5,12 @@ import type { ConflictProof, Reason, Side } from "../conflict.ts";
 import { eventsOfKey } from "../../../../trace/subjects.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { describeWrite, describeVersion } from "../../../../trace/describe-version.ts";
-import { faultBetween } from "../../../../trace/causes/apart.ts";
-import { inOrder, type Inquiry, is, say, type Sentence } from "../../../../trace/causes/explanation.ts";
-import { obstacleOn, obstacleSentences } from "../../../../trace/causes/undelivered.ts";
-import type { Claim } from "../../../../trace/claims/claim.ts";
-import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
-import { storing, writeClaims } from "../../../../trace/causes/writes.ts";
+import { faultBetween } from "../../../../explain/causes/apart.ts";
+import { inOrder, type Inquiry, is, say, type Sentence } from "../../../../explain/explanation.ts";
+import { obstacleOn, obstacleSentences } from "../../../../explain/causes/undelivered.ts";
+import type { Claim } from "../../../../explain/claims/claim.ts";
+import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
+import { storing, writeClaims } from "../../../../explain/causes/writes.ts";
 import { detailOf } from "../../../../trace/typed.ts";
 
 /** `outcome`: what follows, unless both versions stay. */

@@ -1,8 +1,8 @@
 /** Explains a new Raft leader: what had become of the one before it, and who voted. */
-import { claimedCause, nodeList } from "../../../../trace/causes/cause.ts";
-import { type Draft, type Inquiry, is } from "../../../../trace/causes/explanation.ts";
-import { stallOf } from "../../../../trace/causes/undelivered.ts";
-import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
+import { claimedCause, nodeList } from "../../../../explain/causes/cause.ts";
+import { type Draft, type Inquiry, is } from "../../../../explain/explanation.ts";
+import { stallOf } from "../../../../explain/causes/undelivered.ts";
+import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 import { unreadinessOf } from "./absence.ts";

@@ -1,8 +1,8 @@
 /** Says of a version that a read returned that its write had failed. */
 import type { RequestId } from "../../../../ids.ts";
-import { type Inquiry, is } from "../../../../trace/causes/explanation.ts";
-import { interruptionOf } from "../../../../trace/causes/unanswered.ts";
-import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
+import { type Inquiry, is } from "../../../../explain/explanation.ts";
+import { interruptionOf } from "../../../../explain/causes/unanswered.ts";
+import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { isReply, isRequest } from "../../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";

@@ -1,7 +1,7 @@
 /** The story of one key: its writes, when each was acknowledged, and what each replica contributed to a read. */
 import type { Key, NodeId } from "../../../../ids.ts";
 import { memoise } from "../../../../memoise.ts";
-import type { Inquiry } from "../../../../trace/causes/explanation.ts";
+import type { Inquiry } from "../../../../explain/explanation.ts";
 import type { Write } from "../../../../trace/versions.ts";
 import { type Holding, isSeen, keyPast, type KeyPast, partsOf } from "../copies.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";

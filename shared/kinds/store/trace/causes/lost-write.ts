@@ -1,9 +1,9 @@
 /** Explains the loss of an acknowledged write: why it had so few copies, and what destroyed them. */
 import { listed } from "../../../../text/listed.ts";
-import { actsOn } from "../../../../trace/causes/acts.ts";
-import { nodeList } from "../../../../trace/causes/cause.ts";
-import { type Draft, inOrder, type Inquiry, is } from "../../../../trace/causes/explanation.ts";
-import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
+import { actsOn } from "../../../../explain/causes/acts.ts";
+import { nodeList } from "../../../../explain/causes/cause.ts";
+import { type Draft, inOrder, type Inquiry, is } from "../../../../explain/explanation.ts";
+import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
 import { holderOf } from "../../../../trace/holdings.ts";

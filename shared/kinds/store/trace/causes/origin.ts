@@ -16,14 +16,14 @@ import {
   is,
   say,
   type Sentence,
-} from "../../../../trace/causes/explanation.ts";
+} from "../../../../explain/explanation.ts";
 import { isJoined } from "../../../../trace/cluster.ts";
 import { keyStoryOf, type Read } from "./key-story.ts";
 import { describeFailedWrite } from "./failed-write.ts";
 import { otherKeyOf } from "./other-key.ts";
-import type { Claim } from "../../../../trace/claims/claim.ts";
-import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
-import { firstStored, writeClaims } from "../../../../trace/causes/writes.ts";
+import type { Claim } from "../../../../explain/claims/claim.ts";
+import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
+import { firstStored, writeClaims } from "../../../../explain/causes/writes.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 
 const means: ReadonlyMap<string, string> = new Map([

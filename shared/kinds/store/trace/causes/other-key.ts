@@ -1,7 +1,7 @@
 /** Explains a read that finds nothing because the key of that name was written with the other consistency. */
 import type { Key } from "../../../../ids.ts";
-import { inOrder, type Inquiry, is, type Sentence } from "../../../../trace/causes/explanation.ts";
-import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
+import { inOrder, type Inquiry, is, type Sentence } from "../../../../explain/explanation.ts";
+import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { eventsOfKey } from "../../../../trace/subjects.ts";
 import { strongVersions } from "../raft/versions.ts";

@@ -1,7 +1,7 @@
 /** The questions about the store's own events: conflicts, stale reads, failed requests and suspicions. */
 import type { Key } from "../../../../ids.ts";
-import { type Draft, type Inquiry, is } from "../../../../trace/causes/explanation.ts";
-import type { Question } from "../../../../trace/causes/question.ts";
+import { type Draft, type Inquiry, is } from "../../../../explain/explanation.ts";
+import type { Question } from "../../../../explain/causes/question.ts";
 import { describeVersion } from "../../../../trace/describe-version.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { blindSpot } from "../../../../trace/gaps.ts";
@@ -24,8 +24,8 @@ import {
 } from "./strong.ts";
 import { explainSuspicion, isSuspicion, rumourFor } from "./suspicion.ts";
 import { explainWrite } from "./write.ts";
-import { interruptionOf } from "../../../../trace/causes/unanswered.ts";
-import { claiming } from "../../../../trace/claims/sentence.ts";
+import { interruptionOf } from "../../../../explain/causes/unanswered.ts";
+import { claiming } from "../../../../explain/claims/sentence.ts";
 import { detailOf, fieldOf, typed } from "../../../../trace/typed.ts";
 
 /** Names what an event finds, so that what several nodes report is listed once. Null when it finds nothing new. */

@@ -1,10 +1,10 @@
 /** Explains a request that failed: the fault that blocked it, what its error means, and what remains of a write. */
-import { claimedCause, nodeList } from "../../../../trace/causes/cause.ts";
-import { type Draft, type Inquiry, is, say, type Sentence } from "../../../../trace/causes/explanation.ts";
-import { namesFault } from "../../../../trace/causes/undelivered.ts";
+import { claimedCause, nodeList } from "../../../../explain/causes/cause.ts";
+import { type Draft, type Inquiry, is, say, type Sentence } from "../../../../explain/explanation.ts";
+import { namesFault } from "../../../../explain/causes/undelivered.ts";
 import { isJoined } from "../../../../trace/cluster.ts";
-import { describeInterruption } from "../../../../trace/causes/unanswered.ts";
-import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
+import { describeInterruption } from "../../../../explain/causes/unanswered.ts";
+import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { beginsStrong, isReply, requestOf } from "../../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";

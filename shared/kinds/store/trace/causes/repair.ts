@@ -1,16 +1,10 @@
 /** Explains a repair: why a node lacked what another one then gave it. */
 import type { Key, NodeId } from "../../../../ids.ts";
 import { listed } from "../../../../text/listed.ts";
-import { actsOn } from "../../../../trace/causes/acts.ts";
-import { claimedCause, nodeList } from "../../../../trace/causes/cause.ts";
-import {
-  type Draft,
-  inOrder,
-  type Inquiry,
-  is,
-  type Sentence,
-} from "../../../../trace/causes/explanation.ts";
-import { claiming } from "../../../../trace/claims/sentence.ts";
+import { actsOn } from "../../../../explain/causes/acts.ts";
+import { claimedCause, nodeList } from "../../../../explain/causes/cause.ts";
+import { type Draft, inOrder, type Inquiry, is, type Sentence } from "../../../../explain/explanation.ts";
+import { claiming } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { detailOf, isLab } from "../../../../trace/typed.ts";
 import type { OutlineRow } from "../../../../trace/outline/types.ts";

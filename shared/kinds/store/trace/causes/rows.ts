@@ -1,5 +1,5 @@
 /** Explains the store's rows of the outline that rest on several events: losses, stale reads and repairs. */
-import type { Draft, Inquiry } from "../../../../trace/causes/explanation.ts";
+import type { Draft, Inquiry } from "../../../../explain/explanation.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import type { OutlineRow } from "../../../../trace/outline/types.ts";
 import { isReply } from "../../../../trace/requests.ts";

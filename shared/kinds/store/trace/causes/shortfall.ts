@@ -1,8 +1,8 @@
 /** Says how an eventual request fell short: who answered, who was not waited for, and where it was forwarded. */
-import { nodeList } from "../../../../trace/causes/cause.ts";
-import { type Inquiry, is } from "../../../../trace/causes/explanation.ts";
-import { obstacleOn, outageOf } from "../../../../trace/causes/undelivered.ts";
-import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
+import { nodeList } from "../../../../explain/causes/cause.ts";
+import { type Inquiry, is } from "../../../../explain/explanation.ts";
+import { obstacleOn, outageOf } from "../../../../explain/causes/undelivered.ts";
+import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
 import { firstOfLab, isJoined } from "../../../../trace/cluster.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";

@@ -15,13 +15,13 @@ import {
   is,
   say,
   type Sentence,
-} from "../../../../trace/causes/explanation.ts";
-import { claimedCause } from "../../../../trace/causes/cause.ts";
+} from "../../../../explain/explanation.ts";
+import { claimedCause } from "../../../../explain/causes/cause.ts";
 import { avoidanceOf } from "./absence.ts";
-import { explainUndelivered, namesFault } from "../../../../trace/causes/undelivered.ts";
+import { explainUndelivered, namesFault } from "../../../../explain/causes/undelivered.ts";
 import type { Acknowledged, Answer, Read } from "./key-story.ts";
-import type { Claim } from "../../../../trace/claims/claim.ts";
-import { claiming } from "../../../../trace/claims/sentence.ts";
+import type { Claim } from "../../../../explain/claims/claim.ts";
+import { claiming } from "../../../../explain/claims/sentence.ts";
 import { detailOf } from "../../../../trace/typed.ts";
 
 export function explainStaleRead(inquiry: Inquiry, read: Read, missed: Acknowledged): Draft {

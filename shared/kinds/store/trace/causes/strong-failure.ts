@@ -1,6 +1,6 @@
 /** Says why a strong write changed nothing: its compare failed, or a new leader overwrote its entry. */
-import { is } from "../../../../trace/causes/explanation.ts";
-import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
+import { is } from "../../../../explain/explanation.ts";
+import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
 import { isJoined } from "../../../../trace/cluster.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";

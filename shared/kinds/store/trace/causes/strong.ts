@@ -6,7 +6,7 @@ import { type StrongFlow, strongFlowOf } from "../raft/flow.ts";
 import { formatIndex, indexIn, numberIn } from "../raft/state.ts";
 import { type StrongVersion, strongVersions } from "../raft/versions.ts";
 import { eventsOfKey, eventsOfRequest } from "../../../../trace/subjects.ts";
-import { nodeList } from "../../../../trace/causes/cause.ts";
+import { nodeList } from "../../../../explain/causes/cause.ts";
 import {
   distinct,
   type Draft,
@@ -15,9 +15,9 @@ import {
   is,
   say,
   type Sentence,
-} from "../../../../trace/causes/explanation.ts";
-import { obstacleOn, obstacleSentences } from "../../../../trace/causes/undelivered.ts";
-import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
+} from "../../../../explain/explanation.ts";
+import { obstacleOn, obstacleSentences } from "../../../../explain/causes/undelivered.ts";
+import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 import { describeFailedWrite } from "./failed-write.ts";
 import { otherKeyOf } from "./other-key.ts";

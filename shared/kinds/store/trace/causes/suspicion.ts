@@ -12,17 +12,17 @@ import {
   is,
   say,
   type Sentence,
-} from "../../../../trace/causes/explanation.ts";
+} from "../../../../explain/explanation.ts";
 import {
   type Obstacle,
   obstacleOn,
   obstacleSentences,
   silenceOf,
-} from "../../../../trace/causes/undelivered.ts";
+} from "../../../../explain/causes/undelivered.ts";
 import { blindSpot } from "../../../../trace/gaps.ts";
 import { isRestated } from "../../../../trace/present.ts";
-import type { Claim } from "../../../../trace/claims/claim.ts";
-import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
+import type { Claim } from "../../../../explain/claims/claim.ts";
+import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 
 const statusOf = (event: RecordedEvent) => detailOf(event, "member").status ?? null;

@@ -1,15 +1,9 @@
 /** Explains an acknowledged eventual write: who stored it, who missed it and why, and who kept a hint. */
-import { claimedCause, nodeList } from "../../../../trace/causes/cause.ts";
-import {
-  type Draft,
-  inOrder,
-  type Inquiry,
-  is,
-  type Sentence,
-} from "../../../../trace/causes/explanation.ts";
-import { explainUndelivered, namesFault } from "../../../../trace/causes/undelivered.ts";
-import type { Claim } from "../../../../trace/claims/claim.ts";
-import { type Claimed, claiming } from "../../../../trace/claims/sentence.ts";
+import { claimedCause, nodeList } from "../../../../explain/causes/cause.ts";
+import { type Draft, inOrder, type Inquiry, is, type Sentence } from "../../../../explain/explanation.ts";
+import { explainUndelivered, namesFault } from "../../../../explain/causes/undelivered.ts";
+import type { Claim } from "../../../../explain/claims/claim.ts";
+import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";

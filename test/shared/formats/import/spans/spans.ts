@@ -1,5 +1,5 @@
 /** Writes spans by hand, imports them, and reads the result. */
-import { surestWay } from "../../../../../shared/trace/causes/guesses.ts";
+import { surestWay } from "../../../../../shared/explain/causes/guesses.ts";
 import { type Execution, executionOf } from "../../../../../shared/formats/import/execution.ts";
 import { draftsOfSpans } from "../../../../../shared/formats/import/spans/drafts.ts";
 import type { Span } from "../../../../../shared/formats/import/spans/span.ts";

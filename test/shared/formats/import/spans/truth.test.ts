@@ -1,7 +1,7 @@
 /** Compares the import of spans with the execution that they were written about. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { surestWay } from "../../../../../shared/trace/causes/guesses.ts";
+import { surestWay } from "../../../../../shared/explain/causes/guesses.ts";
 import type { TraceEvent } from "../../../../../shared/trace/event.ts";
 import {
   guessedMessage,

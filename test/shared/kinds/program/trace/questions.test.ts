@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
-import { Inquiry } from "../../../../../shared/trace/causes/explanation.ts";
-import { questionsAbout } from "../../../../../shared/trace/causes/questions.ts";
+import { Inquiry } from "../../../../../shared/explain/explanation.ts";
+import { questionsAbout } from "../../../../../shared/explain/causes/questions.ts";
 import { ProgramRun } from "../../../pictures/story/program-run.ts";
 import { recorded } from "../../../trace/events.ts";
 

@@ -2,8 +2,8 @@
 import { expect, it } from "vitest";
 import { bands } from "../../../../../shared/trace/bands.ts";
 import { Causality } from "../../../../../shared/trace/causality.ts";
-import { Inquiry } from "../../../../../shared/trace/causes/explanation.ts";
-import { questionsAbout } from "../../../../../shared/trace/causes/questions.ts";
+import { Inquiry } from "../../../../../shared/explain/explanation.ts";
+import { questionsAbout } from "../../../../../shared/explain/causes/questions.ts";
 import type { RecordedEvent } from "../../../../../shared/trace/event.ts";
 import { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { excerptOf } from "../../../../../shared/trace/excerpt.ts";

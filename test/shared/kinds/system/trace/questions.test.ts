@@ -1,9 +1,9 @@
 import { describe, expect, it, vi } from "vitest";
 import { Causality } from "../../../../../shared/trace/causality.ts";
-import { Inquiry } from "../../../../../shared/trace/causes/explanation.ts";
-import { explainPath } from "../../../../../shared/trace/causes/path.ts";
-import { findingsOf, questionsAbout } from "../../../../../shared/trace/causes/questions.ts";
-import { finish } from "../../../../../shared/trace/causes/work.ts";
+import { Inquiry } from "../../../../../shared/explain/explanation.ts";
+import { explainPath } from "../../../../../shared/explain/causes/path.ts";
+import { findingsOf, questionsAbout } from "../../../../../shared/explain/causes/questions.ts";
+import { finish } from "../../../../../shared/work.ts";
 import type { RecordedEvent } from "../../../../../shared/trace/event.ts";
 import { blindnessOf } from "../../../../../shared/trace/outside.ts";
 import { sentenceOf } from "../../../../../shared/trace/sentences.ts";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { describeConflict } from "../../../../../../shared/kinds/store/trace/causes/describe-conflict.ts";
-import { Inquiry } from "../../../../../../shared/trace/causes/explanation.ts";
+import { Inquiry } from "../../../../../../shared/explain/explanation.ts";
 import { asKey, type RequestId } from "../../../../../../shared/ids.ts";
 import { proofOf } from "../../../../../../shared/kinds/store/trace/conflict.ts";
 import { recorded, TraceBuilder } from "../../../../trace/events.ts";

@@ -1,6 +1,6 @@
 /** A simulated strong cluster with two groups, a learner and short logs, in a storm. */
 import { nativeHasher } from "../../../../../../main/scenario/native-hasher.ts";
-import { Inquiry } from "../../../../../../shared/trace/causes/explanation.ts";
+import { Inquiry } from "../../../../../../shared/explain/explanation.ts";
 import { scenarioSchema } from "../../../../../../shared/scenario/schema.ts";
 import { simulate } from "../../../../../../shared/simulation/simulate.ts";
 import { recorded } from "../../../../trace/events.ts";

@@ -1,6 +1,6 @@
 /** What the views derive from a trace of Raft, checked against what the nodes say in other events. */
 import { describe, expect, it } from "vitest";
-import { questionsAbout } from "../../../../../../shared/trace/causes/questions.ts";
+import { questionsAbout } from "../../../../../../shared/explain/causes/questions.ts";
 import { carriesDataIn } from "../../../../../../shared/trace/data-messages.ts";
 import { texts } from "../../../../../../shared/trace/detail.ts";
 import type { RecordedEvent } from "../../../../../../shared/trace/event.ts";
@@ -21,7 +21,7 @@ import {
 import { strongVersions, versionAt } from "../../../../../../shared/kinds/store/trace/raft/versions.ts";
 import { stormy } from "./stormy.ts";
 import { asKey } from "../../../../../../shared/ids.ts";
-import { played } from "../../../../trace/causes/played.ts";
+import { played } from "../../../../explain/causes/played.ts";
 
 const inquiry = stormy();
 const { eventLog } = inquiry;

@@ -1,0 +1,49 @@
+/** Finds the acts of the lab behind the state of a node: why its process ended, and what was wrong with its disk. */
+import type { RecordedEvent } from "../../trace/event.ts";
+import { standingAt } from "../../trace/faults.ts";
+import { type EventLog, timeOrder } from "../../trace/event-log.ts";
+import { detailOf, fieldOf, isLab, isLocal } from "../../trace/typed.ts";
+
+/** The beginning of a fault may lie before the events that are held. */
+export const eventOf = (eventLog: EventLog, id: number): RecordedEvent | undefined =>
+  eventLog.event(id) ?? eventLog.lasting.find((each) => each.id === id);
+
+/** The lab's events about a node before an event, oldest first. */
+export const actsOn = (eventLog: EventLog, node: string, event: RecordedEvent): RecordedEvent[] =>
+  [...eventLog.lasting, ...eventLog.lab].filter(
+    (each) => each.op === "lab" && fieldOf(each, "node") === node && timeOrder(each, event) < 0,
+  );
+
+/** The act that gave a disk one of these faults, if it still had it just before the event. */
+export function diskFaultAt(
+  eventLog: EventLog,
+  node: string,
+  event: RecordedEvent,
+  sorts: readonly ("slow" | "full" | "fail")[],
+): RecordedEvent | undefined {
+  const faults = standingAt(eventLog, { at: event.at, id: event.id - 1 });
+  const sort = sorts.find((each) =>
+    faults.some((fault) => fault.kind === "disk" && fault.node === node && each in fault.setting),
+  );
+  return sort && actsOn(eventLog, node, event).findLast((act) => sort in detailOf(act, "disk"));
+}
+
+/** What made a process end, where `end` does not say it: the order to stop, or a fault of its disk. */
+export function actBehind(eventLog: EventLog, end: RecordedEvent): RecordedEvent | undefined {
+  if (isLocal(end, "stop")) return orderToStop(eventLog, end.node, end);
+  if (!isLab(end, "exited")) return undefined;
+  const { node = "", signal, code } = detailOf(end, "exited");
+  const last = actsOn(eventLog, node, end).at(-1);
+  if (detailOf(last, "disk")["power-cut"] === true) return last;
+  return signal == null && code !== 0 ? diskFaultAt(eventLog, node, end, ["full", "fail"]) : undefined;
+}
+
+/** The lab's order to stop, if the node had not been started again by this event. */
+export function orderToStop(
+  eventLog: EventLog,
+  node: string,
+  event: RecordedEvent,
+): RecordedEvent | undefined {
+  const act = actsOn(eventLog, node, event).findLast((each) => isLab(each, "stop", "node-started"));
+  return act?.name === "stop" ? act : undefined;
+}

@@ -1,0 +1,75 @@
+/** Names the fault that kept two concurrent events from knowing of each other. */
+import type { Claim } from "../claims/claim.ts";
+import { type Claimed, claiming } from "../claims/sentence.ts";
+import { carriesDataIn } from "../../trace/data-messages.ts";
+import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { gapsBetween } from "../../trace/gaps.ts";
+import { type EventLog, timeOrder } from "../../trace/event-log.ts";
+import { is, placeOf } from "../explanation.ts";
+import { obstacleOn } from "./undelivered.ts";
+import { detailOf } from "../../trace/typed.ts";
+
+/** A node passes news on at once, so only this many of its later events are searched for the message. */
+const searchedMax = 200;
+
+/**
+ * A sentence without a full stop, so that ", so …" can follow: "The network was cut between them". Null when no fault
+ * kept the news of the earlier event from the node of the later one.
+ */
+export const whyApart = (eventLog: EventLog, a: RecordedEvent, b: RecordedEvent): string | null =>
+  faultBetween(eventLog, a, b)?.text ?? null;
+
+/** The same with its claims, and the event that proves it: the beginning of the fault, or the loss of the message. */
+export function faultBetween(
+  eventLog: EventLog,
+  a: RecordedEvent,
+  b: RecordedEvent,
+): (Claimed & { readonly event: RecordedEvent }) | null {
+  if (a.node === b.node || a.node === labLane || b.node === labLane) return null;
+  if (gapsBetween(eventLog, a, b).length > 0) return null;
+  const [first, second] = timeOrder(a, b) <= 0 ? [a, b] : [b, a];
+  const news = newsOf(eventLog, first, second.node);
+  const [arrival] = news === undefined ? [] : eventLog.receives(news.message!);
+  const hasArrived = arrival !== undefined && timeOrder(arrival, second) <= 0;
+  const lost = news === undefined || hasArrived ? undefined : eventLog.lost(news.message!);
+  const isLost = lost !== undefined && lost.at <= second.at;
+  const way = { sender: first.node, receiver: second.node, from: first };
+  const obstacle = obstacleOn(
+    eventLog,
+    isLost ? { ...way, to: lost, fate: detailOf(lost, "lost").reason } : { ...way, to: first },
+  );
+  const fault = obstacle?.fault;
+  const blame = (words: string, ...more: Claim[]) =>
+    obstacle === undefined
+      ? null
+      : { ...claiming(words, ...obstacle.claims, ...more), event: obstacle.event };
+  if (fault?.kind === "partition") return blame("The network was cut between them");
+  if (fault?.kind === "down" || fault?.kind === "paused")
+    return blame(`${fault.node} was ${fault.kind} when ${first.node} could have told it`);
+  const link = `from ${first.node} to ${second.node}`;
+  if (fault?.kind === "link" && fault.isBlocked) return blame(`The link ${link} was blocked`);
+  if (news === undefined || hasArrived || news.at > second.at) return null;
+  const unheard: Claim[] = [
+    is(news, { node: first.node, peer: second.node, request: requestCarried(first) }),
+    { kind: "unarrived", send: news.id, before: second.id },
+  ];
+  if (!isLost) return blame(`The link ${link} held the message up`, ...unheard);
+  const fate = detailOf(lost, "lost").reason === "rule" ? "dropped" : "lost";
+  return {
+    ...claiming(`The message ${link} was ${fate}`, { kind: "dropped", send: news.id }, ...unheard),
+    event: lost,
+  };
+}
+
+/** Only a message of its request tells of a stored version. */
+const requestCarried = ({ name, request }: RecordedEvent) => (name === "stored" ? request : undefined);
+
+/** The first message that may tell another node of the event. */
+function newsOf(eventLog: EventLog, event: RecordedEvent, other: string): RecordedEvent | undefined {
+  const [start, request] = [placeOf(eventLog, event), requestCarried(event)];
+  return eventLog
+    .lane(event.node)
+    .slice(start, start + searchedMax)
+    .filter((each) => each.type === "send" && each.peer === other && each.message !== undefined)
+    .find((send) => carriesDataIn(eventLog)(send) && send.request === (request ?? send.request));
+}

@@ -1,0 +1,227 @@
+/** Names what made a request fail: "node-4 was cut off." */
+import { listed } from "../../text/listed.ts";
+import { duration } from "../../text/time.ts";
+import { type Band, bands } from "../../trace/bands.ts";
+import { type Claimed, claiming } from "../claims/sentence.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
+import { hiddenEnd } from "../../trace/gaps.ts";
+import { type EventLog, naturalOrder } from "../../trace/event-log.ts";
+import { smallerSide } from "../../trace/network.ts";
+import { actBehind, eventOf } from "./acts.ts";
+import type { Sentence } from "../explanation.ts";
+import { effectiveIn } from "./undelivered.ts";
+import { readerOf } from "../../kinds/readers.ts";
+import { detailOf, fieldOf, isLab, typed } from "../../trace/typed.ts";
+
+/** With more causes than this, the sentence would be a list. The chain below it has them all. */
+const namedMax = 3;
+const nodesNamedMax = 4;
+
+/** The subject of a sentence, with its claims. */
+interface Told {
+  readonly event: RecordedEvent;
+  readonly claims: Claimed["claims"];
+  readonly hasSend: boolean;
+}
+
+/**
+ * `obstacles`: the sentences on why answers were missing at `reply`. The faults among their events are the cause, and a
+ * second sentence has what they left behind. Without either, the cause is what became of the messages. A fault that was
+ * over at the time `since` is told as an earlier one. Each sentence rests on the claims of those that it names.
+ */
+export function claimedCause(
+  eventLog: EventLog,
+  obstacles: readonly Sentence[],
+  reply: RecordedEvent,
+  since = -Infinity,
+): Claimed[] {
+  const told = obstacles.flatMap(({ events, claims = [] }): Told[] => {
+    const event = eventOf(eventLog, events.at(-1) ?? 0);
+    return event === undefined ? [] : [{ event, claims, hasSend: events.length > 1 }];
+  });
+  const cause = [faultClauses(eventLog, told, reply.node, since), aftermathClauses(obstacles)].flatMap(
+    joined,
+  );
+  if (cause.length > 0) return cause;
+  return joined(
+    told.flatMap(({ event, hasSend }) => resting(told, fateClause(eventLog, event, hasSend), event.id)),
+  );
+}
+
+const resting = (told: readonly Told[], text: string | null, ...ids: readonly number[]): Claimed[] =>
+  text === null
+    ? []
+    : [claiming(text, ...ids.flatMap((id) => told.find(({ event }) => event.id === id)?.claims ?? []))];
+
+/** One sentence, or none. */
+function joined(all: readonly Claimed[]): Claimed[] {
+  const clauses = [...Map.groupBy(all, ({ text }) => text).values()]
+    .slice(0, namedMax)
+    .map(([first]) => first!);
+  if (clauses.length === 0) return [];
+  // The name of a node keeps its case.
+  const sentence = clauses
+    .map(({ text }, index) => (index > 0 && index === clauses.length - 1 ? `and ${text}` : text))
+    .join(", ")
+    .replace(/^the /, "The ");
+  return [claiming(`${sentence}.`, ...clauses.flatMap(({ claims }) => claims))];
+}
+
+function faultClauses(eventLog: EventLog, told: readonly Told[], asked: string, since: number): Claimed[] {
+  const events = told.map(({ event }) => event);
+  const faults = bands(eventLog).filter((band) => events.some(({ id }) => id === band.event));
+  const isOver = ({ to }: Band) => to !== null && to <= since;
+  const clausesOf = (some: readonly Band[]) => [
+    ...processClauses(eventLog, some).flatMap(([text, ids]) => resting(told, text, ...ids)),
+    ...some.flatMap((fault) => resting(told, partitionClause(fault, asked, told), fault.event)),
+  ];
+  const behind = new Set(events.map((event) => actBehind(eventLog, event)?.id));
+  return [
+    ...clausesOf(faults.filter((fault) => !isOver(fault))),
+    ...events
+      .filter(({ id }) => !behind.has(id))
+      .flatMap((event) => resting(told, linkClause(event, events) ?? actClause(event), event.id)),
+    ...clausesOf(faults.filter(isOver)).map(({ text, claims }) => ({ text: asEarlier(text), claims })),
+  ];
+}
+
+const asEarlier = (clause: string): string =>
+  clause.replace(
+    / (was|were|crashed|lost) /,
+    (_, verb: string) => ` had ${verb.startsWith("w") ? "been" : verb} `,
+  );
+
+function aftermathClauses(obstacles: readonly Sentence[]): Claimed[] {
+  const all = obstacles.flatMap(({ aftermath, claims = [] }) =>
+    aftermath ? { opening: "", ...aftermath, claims } : [],
+  );
+  return [...Map.groupBy(all, ({ opening, state }) => opening + state).values()].map((same) =>
+    claiming(
+      same[0]!.opening +
+        were(
+          same.map(({ node }) => node),
+          same[0]!.state,
+        ),
+      ...same.flatMap(({ claims }) => claims),
+    ),
+  );
+}
+
+/** "A, B and C", each once and in their natural order. */
+export const nodeList = (nodes: readonly string[]): string => listed([...new Set(nodes)].sort(naturalOrder));
+
+const were = (nodes: readonly string[], state: string): string =>
+  `${nodeList(nodes)} ${new Set(nodes).size === 1 ? "was" : "were"} ${state}`;
+
+/** Each with the events of its faults. */
+function processClauses(eventLog: EventLog, faults: readonly Band[]): [string, number[]][] {
+  const states = faults.flatMap((fault) => {
+    if (fault.kind !== "down" && fault.kind !== "paused") return [];
+    const how = fault.kind === "down" ? fault.signs[0]!.how : "paused";
+    const state = how === "failed" ? "down" : how === "leave failed" ? "stopped" : how;
+    return { node: fault.node, event: fault.event, state, crash: crashClause(eventLog, fault) };
+  });
+  return [...Map.groupBy(states, ({ state, crash }) => crash ?? state)].map(([state, same]) => [
+    same[0]!.crash ??
+      were(
+        same.map(({ node }) => node),
+        state,
+      ),
+    same.map(({ event }) => event),
+  ]);
+}
+
+/** Null unless a fault of its disk ended the process. */
+function crashClause(eventLog: EventLog, fault: Band): string | null {
+  const end = eventOf(eventLog, fault.event);
+  const { node, full, fail } = detailOf(end && actBehind(eventLog, end), "disk");
+  if (node === undefined) return null;
+  if (full === true) return `${node} crashed because its disk was full`;
+  return fail === undefined ? `${node} lost power` : `${node} crashed because its disk failed`;
+}
+
+function linkClause(event: RecordedEvent, others: readonly RecordedEvent[]): string | null {
+  if (!isLab(event, "link")) return null;
+  const { from, to, settings = {} } = detailOf(event, "link");
+  const isLossy = others.some(({ type, node, peer }) => type === "lost" && node === from && peer === to);
+  const isSlow = Object.keys(effectiveIn(event, "late")).length > 0;
+  const how =
+    settings["blocked"] === true
+      ? "was blocked"
+      : (isLossy && Boolean(settings["loss"])) || !isSlow
+        ? "lost messages"
+        : "was too slow";
+  return `the link from ${from} to ${to} ${how}`;
+}
+
+function partitionClause(fault: Band, asked: string, told: readonly Told[]): string | null {
+  if (fault.kind !== "partition") return null;
+  const nodes = fault.groups.flat();
+  if (nodes.length === 2) return `the link between ${listed(nodes.toSorted(naturalOrder))} was cut`;
+  const side = fault.shape === "one-way" ? (fault.groups[0] ?? null) : smallerSide(fault.groups);
+  if (side !== null && side.length <= nodesNamedMax)
+    return were(side, fault.shape === "one-way" ? "cut off in one direction" : "cut off");
+  const others = fault.cut.map((link) => link.split(">")).filter((ends) => ends.includes(asked));
+  const unreached = [...new Set(others.flat())].filter((node) => node !== asked);
+  const needed = told.flatMap(({ claims }) =>
+    claims.flatMap((claim) =>
+      claim.kind === "cut" && claim.by === fault.event ? [[claim.from, claim.to]] : [],
+    ),
+  );
+  // Of a large cut, or one elsewhere, only the links that were needed are named.
+  const node = needed.length === 0 || needed.flat().includes(asked) ? asked : needed[0]![0]!;
+  const wanted = needed
+    .filter((ends) => ends.includes(node))
+    .flatMap((ends) => ends.filter((end) => end !== node));
+  const isWhole = needed.length === 0 || (node === asked && unreached.length <= nodesNamedMax);
+  const apart = [...new Set(isWhole ? unreached : wanted)];
+  if (apart.length === 0) return "the network was cut";
+  return `${node} was cut off from ${apart.length > nodesNamedMax ? `${apart.length} nodes` : nodeList(apart)}`;
+}
+
+const ruleVerbs: Readonly<Record<string, string>> = { drop: "dropped", hold: "held back" };
+
+function actClause(event: RecordedEvent): string | null {
+  if (event.op !== "lab") return null;
+  const { name, detail } = typed(event);
+  if (name === "rule") return `the lab ${ruleVerbs[detail.do ?? ""] ?? "delayed"} messages on purpose`;
+  const node = fieldOf(event, "node") ?? "a node";
+  if (name === "stop") return `${node} was being stopped`;
+  if (name === "wipe") return `the disk of ${node} had been wiped`;
+  if (name !== "disk") return null;
+  return `the disk of ${node} was ${detail.slow ? `slow by ${duration(detail.slow)}` : detail.full ? "full" : "faulty"}`;
+}
+
+/** `hasSend`: the sentence is about both ends of the message, and not only about its receiver. */
+function fateClause(eventLog: EventLog, event: RecordedEvent, hasSend: boolean): string | null {
+  const { type, node, name, peer = "another node" } = event;
+  if (name === "member") {
+    const { about = null, status = null } = detailOf(event, "member");
+    return `${node} believed that ${about} ${status === "left" ? "had left" : `was ${status}`}`;
+  }
+  if (type === "local" || hiddenEnd(eventLog, event) !== null) return null;
+  const refusal = readerOf(eventLog).refusals.get(name);
+  if (refusal !== undefined) return refusal;
+  if (type === "lost") return `the message from ${node} to ${peer} was lost`;
+  if (type === "send") return `the message from ${node} to ${peer} did not arrive`;
+  if (!hasSend) return `${node} did not answer`;
+  return `the message from ${peer} to ${node} ${isUnusuallySlow(eventLog, event) ? "took too long" : "was still on its way"}`;
+}
+
+/** A message is compared with those that arrived within this time of it, at the same pace. */
+const nearMs = 10_000;
+
+/** Whether it took more than twice the median of its link. */
+function isUnusuallySlow(eventLog: EventLog, arrival: RecordedEvent): boolean {
+  const travelMs = ({ at, message }: RecordedEvent) => at - ((message && eventLog.send(message)?.at) || at);
+  const paces = eventLog.lab.filter(({ name }) => name === "pace").map(({ at }) => at);
+  const from = Math.max(arrival.at - nearMs, ...paces.filter((at) => at <= arrival.at));
+  const to = Math.min(arrival.at + nearMs, ...paces.filter((at) => at > arrival.at));
+  const others = eventLog
+    .lane(arrival.node)
+    .slice(...eventLog.span(arrival.node, from, to))
+    .filter((each) => each.type === "receive" && each.peer === arrival.peer && each !== arrival)
+    .map(travelMs)
+    .sort((a, b) => a - b);
+  return travelMs(arrival) > 2 * (others[Math.floor(others.length / 2)] ?? Infinity);
+}

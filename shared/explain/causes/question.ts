@@ -1,0 +1,40 @@
+/** A question about an event. Its answer is worked out only when somebody asks for it. */
+import type { RecordedEvent } from "../../trace/event.ts";
+import type { OutlineRow } from "../../trace/outline/types.ts";
+import type { Draft, Explanation, Inquiry } from "../explanation.ts";
+
+export const questionTitles = {
+  conflict: "Why is there a conflict?",
+  "discarded write": "Why was this write discarded?",
+  "lost write": "Why was the write lost?",
+  "stale read": "Why is this read stale?",
+  "failed request": "Why did this request fail?",
+  "waiting request": "Why is there no answer yet?",
+  "failed run": "Why did the run fail?",
+  suspicion: "Why does it believe that?",
+  "lost message": "Why was it lost?",
+  "held message": "Why was it held?",
+  copies: "Who stored the write?",
+  election: "Why is there a new leader?",
+  crash: "Why did it crash?",
+  knowledge: "What could the node have known?",
+  origin: "Where did the value come from?",
+} as const;
+
+export interface Question<Answer extends Draft = Explanation> {
+  readonly kind: keyof typeof questionTitles;
+  readonly event: RecordedEvent;
+  readonly explain: () => Answer;
+}
+
+/** What one kind of node can explain. ../../kinds/questions.ts picks the session's. */
+export interface Explainer {
+  /** Those about requests and values. The most pressing one comes first. */
+  readonly questions: (inquiry: Inquiry, event: RecordedEvent) => Question<Draft>[];
+  /** Names what an event finds, so that what several nodes report is listed once. By default, only a proof finds something. */
+  readonly findingOf?: (inquiry: Inquiry, event: RecordedEvent) => string | null;
+  /** Explains a row of the outline that says more than its first event does. Null for any other row. */
+  readonly explainRow?: (inquiry: Inquiry, row: OutlineRow) => Draft | null;
+  /** Explains a node's event about which there is no question, where its direct causes are not known. */
+  readonly explainAny?: (inquiry: Inquiry, event: RecordedEvent) => Draft;
+}

@@ -1,0 +1,84 @@
+/** The questions that can be asked about an event, and the events of a session that call for an explanation. */
+import { claiming } from "../claims/sentence.ts";
+import type { RecordedEvent } from "../../trace/event.ts";
+import { failureOf } from "../../trace/imported.ts";
+import { explainerOf } from "../../kinds/questions.ts";
+import { reasonOf } from "../../trace/words.ts";
+import { actBehind } from "./acts.ts";
+import { explainCrash } from "./crash.ts";
+import { claimedCause } from "./cause.ts";
+import { type Draft, type Inquiry, is, withGaps } from "../explanation.ts";
+import { explainFailure } from "./failure.ts";
+import { explainUndelivered } from "./undelivered.ts";
+import type { Question } from "./question.ts";
+import { lossesOf, rowQuestions } from "./row-questions.ts";
+import { isProof } from "../../trace/proof.ts";
+import { readerOf } from "../../kinds/readers.ts";
+
+/** The most pressing question comes first. A request has the questions of its reply. */
+export const questionsAbout = (inquiry: Inquiry, event: RecordedEvent): Question[] =>
+  [...rowQuestions(inquiry, event), ...questionsOf(inquiry, event)].map((question) => ({
+    ...question,
+    explain: () => withGaps(inquiry.eventLog, inquiry.checked(question.explain())),
+  }));
+
+function questionsOf(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] {
+  const ask = (kind: Question["kind"], explain: () => Draft) => [{ kind, event, explain }];
+  if (failureOf(event) !== null) return ask("failed request", () => explainFailure(inquiry, event));
+  const fault = event.name === "exited" ? actBehind(inquiry.eventLog, event) : undefined;
+  if (fault !== undefined) return ask("crash", () => explainCrash(inquiry, fault, event));
+  const own = explainerOf(inquiry.eventLog).questions(inquiry, event);
+  if (event.type !== "lost" || !readerOf(inquiry.eventLog).seesInside) return own;
+  return [
+    ...own.filter(({ kind }) => kind.endsWith(" request")),
+    ...ask("lost message", () => explainLoss(inquiry, event)),
+  ];
+}
+
+function explainLoss(inquiry: Inquiry, lost: RecordedEvent): Draft {
+  const send = inquiry.sendOf(lost);
+  const sentences = send === undefined ? [] : explainUndelivered(inquiry, send, lost);
+  const faults = sentences.slice(0, -1);
+  return {
+    question: `Why was ${lost.name} from ${lost.node} lost?`,
+    answer: [
+      ...claimedCause(inquiry.eventLog, faults, lost),
+      claiming(
+        `The message was lost on its way to ${lost.peer ?? "another node"}: ${reasonOf(lost)}.`,
+        is(lost, { type: "lost", peer: lost.peer, has: lost.detail }),
+      ),
+    ],
+    sentences: sentences.length === 0 ? [inquiry.tell(lost)] : sentences,
+  };
+}
+
+/** These are asked where nothing has gone wrong. */
+const ordinary: readonly Question["kind"][] = ["origin", "knowledge", "copies", "waiting request"];
+
+const proofFinding = (_inquiry: Inquiry, event: RecordedEvent) => (isProof(event) ? String(event.id) : null);
+
+/**
+ * Conflicts, lost and discarded writes, stale reads, failed requests and suspicions. What several nodes report is listed once.
+ * The generator pauses often, with the share of the work that is done.
+ */
+export function* findingsOf(inquiry: Inquiry): Generator<number, Question[]> {
+  const findings = new Map<string, Question>();
+  const events = inquiry.eventLog.all.slice();
+  const { findingOf = proofFinding } = explainerOf(inquiry.eventLog);
+  const losses = new Set(lossesOf(inquiry).map((row) => row.events[0]));
+  const answered = new Set(events.filter(({ name }) => name === "reply").map(({ request }) => request));
+  const isOutcome = (event: RecordedEvent) =>
+    ["reply", "request-failed"].includes(event.name) ||
+    (event.name === "request" && !answered.has(event.request)) ||
+    failureOf(event) !== null ||
+    losses.has(event.id);
+  for (const [index, event] of events.entries()) {
+    const subject = isOutcome(event) ? undefined : findingOf(inquiry, event);
+    if (subject === null || findings.has(subject ?? "")) continue;
+    yield index / events.length;
+    const [question] = questionsAbout(inquiry, event);
+    if (question !== undefined && !ordinary.includes(question.kind))
+      findings.set(subject ?? String(question.event.id), question);
+  }
+  return [...findings.values()];
+}

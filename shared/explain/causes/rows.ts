@@ -1,0 +1,50 @@
+/** Explains a row of the outline. */
+import { explainerOf } from "../../kinds/questions.ts";
+import { listed } from "../../text/listed.ts";
+import { withCommas } from "../../text/phrases.ts";
+import type { OutlineRow, RowKind } from "../../trace/outline/types.ts";
+import { type Explanation, type Inquiry, withGaps } from "../explanation.ts";
+import type { Question } from "./question.ts";
+import { questionsAbout } from "./questions.ts";
+import { explainUnanswered } from "./unanswered.ts";
+
+/** The questions that fit a row, where its event may have others too. */
+const fitting: Partial<Record<RowKind, readonly Question["kind"][]>> = {
+  fault: ["crash"],
+  conflict: ["conflict", "discarded write"],
+  "stale read": ["stale read"],
+  loss: [],
+  load: [],
+  demonstration: [],
+  membership: [],
+  repair: [],
+};
+
+/** Null if the row speaks for itself, or if the history lacks its events. */
+export function explainRow(inquiry: Inquiry, row: OutlineRow): Explanation | null {
+  if ((row.failed ?? 0) > 0) return explainFailures(row);
+  const { eventLog } = inquiry;
+  const event = eventLog.event(row.events[0] ?? -1);
+  if (event === undefined) return null;
+  const own = explainerOf(eventLog).explainRow?.(inquiry, row);
+  const question = own
+    ? undefined
+    : questionsAbout(inquiry, event).find(({ kind }) => fitting[row.kind]?.includes(kind) ?? true);
+  if (question !== undefined) return question.explain();
+  const draft = own ?? explainUnanswered(inquiry, row);
+  return draft && withGaps(eventLog, inquiry.checked(draft));
+}
+
+/** How the failures among many requests divide by outcome. */
+function explainFailures({ rows = [], failed = 0 }: OutlineRow): Explanation {
+  const known = rows.filter(({ status }) => status === "failed");
+  const parts = [...Map.groupBy(known, ({ outcome }) => outcome)]
+    .sort(([, a], [, b]) => b.length - a.length)
+    .map(([outcome, { length }]) => `${withCommas(length)} with “${outcome}”`);
+  if (failed > known.length) parts.push(`${withCommas(failed - known.length)} not listed`);
+  return {
+    question: "How did its requests fail?",
+    answer: `${withCommas(failed)} failed: ${listed(parts)}. Choose one to see why.`,
+    sentences: [],
+  };
+}

@@ -1,0 +1,295 @@
+/** Why a message did not arrive in time: what became of it, and which fault was in its way. */
+import { duration } from "../../text/time.ts";
+import { type Band, bands } from "../../trace/bands.ts";
+import type { Claim } from "../claims/claim.ts";
+import { claiming } from "../claims/sentence.ts";
+import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
+import { blindSpot } from "../../trace/gaps.ts";
+import { type EventLog, timeOrder } from "../../trace/event-log.ts";
+import { actBehind, diskFaultAt, eventOf } from "./acts.ts";
+import { inOrder, type Inquiry, is, say, type Sentence } from "../explanation.ts";
+import { detailOf, typed } from "../../trace/typed.ts";
+
+/** The way from one node to another, during a span of time. */
+interface Way {
+  readonly sender: string;
+  readonly receiver: string;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The fault that closed the way, or else one that disturbed it. */
+export const faultOn = (eventLog: EventLog, way: Way): Band | undefined => faultsOn(eventLog, way)[0];
+
+/** Those that closed the way come first. */
+function faultsOn(eventLog: EventLog, { sender, receiver, from, to }: Way): Band[] {
+  const link = `${sender}>${receiver}`;
+  const found = bands(eventLog).filter((band) => {
+    if (band.kind === "restart" || band.kind === "gap") return false;
+    if (band.from > to || (band.to !== null && band.to <= from)) return false;
+    if (band.kind === "partition") return band.cut.includes(link) && (band.opened[link] ?? Infinity) > from;
+    return band.kind === "link" ? band.link === link : band.node === receiver;
+  });
+  return [...found.filter(closes), ...found.filter((band) => !closes(band))];
+}
+
+const closes = (band: Band): boolean => band.kind !== "link" || band.isBlocked;
+
+/** The way from one node to another, between two events. */
+interface Passage {
+  readonly sender: string;
+  readonly receiver: string;
+  readonly from: RecordedEvent;
+  readonly to: RecordedEvent;
+  /** The reason for which a message was lost on it, or "late". Without it, any fault counts that loses or delays. */
+  readonly fate?: string | undefined;
+}
+
+/** A fault, with the lab's event that made it, and the claims that it lay on a way. */
+export interface Obstacle {
+  readonly fault: Band;
+  readonly event: RecordedEvent;
+  readonly claims: readonly Claim[];
+}
+
+/** The first fault on the way that can have had this effect. */
+export function obstacleOn(eventLog: EventLog, passage: Passage): Obstacle | undefined {
+  const { from, to, fate } = passage;
+  for (const fault of faultsOn(eventLog, { ...passage, from: from.at, to: to.at })) {
+    if (fate !== undefined && fate !== "late" && fate !== lossBy(fault)) continue;
+    const event = closes(fault) ? eventOf(eventLog, fault.event) : disturbanceOf(eventLog, passage);
+    if (event === undefined || timeOrder(event, to) > 0) continue;
+    return {
+      fault,
+      event,
+      claims: [...faultClaims(fault, event, passage), ...(event.id === to.id ? [] : [inOrder(event, to)])],
+    };
+  }
+  return undefined;
+}
+
+/** The change of a link that can have had this effect. Its band begins with the first of a series of changes. */
+function disturbanceOf(
+  eventLog: EventLog,
+  { sender, receiver, from, to, fate }: Passage,
+): RecordedEvent | undefined {
+  // A message gets its delay when it is sent, and is lost at the moment of its "lost".
+  const [start, end] = [fate === "loss" ? to : from, fate === "late" ? from : to];
+  const changes = [...eventLog.lasting, ...eventLog.lab].filter((each) => {
+    const link = detailOf(each, "link");
+    return link.from === sender && link.to === receiver && timeOrder(each, end) < 0;
+  });
+  const first = changes.findLastIndex((each) => timeOrder(each, start) < 0);
+  return changes.slice(Math.max(0, first)).find((each) => Object.keys(effectiveIn(each, fate)).length > 0);
+}
+
+/** The reason that is recorded when this fault loses a message. */
+const lossBy = (fault: Band): string =>
+  "node" in fault ? "unreachable" : closes(fault) ? "blocked" : "loss";
+
+function faultClaims(fault: Band, event: RecordedEvent, { sender, receiver, from, fate }: Passage): Claim[] {
+  const at = (timeOrder(event, from) > 0 ? event : from).id;
+  if (fault.kind === "down" || fault.kind === "paused") return [{ kind: fault.kind, node: receiver, at }];
+  const link = { from: sender, to: receiver };
+  if (fault.kind === "partition") return [{ kind: "cut", ...link, by: event.id, at }];
+  const change = { node: labLane, name: "link", has: link };
+  if (closes(fault)) return [is(event, change), { kind: "cut", ...link, at }];
+  return [
+    is(event, { ...change, has: { ...link, settings: effectiveIn(event, fate) } }),
+    { kind: "none", of: change, after: event.id, before: at },
+  ];
+}
+
+const delaying = ["latency", "clogged", "reorder", "bandwidth"];
+
+/** Those settings of a link that can bring a message to this fate. */
+export function effectiveIn(change: RecordedEvent, fate: string | undefined): Detail {
+  const names = fate === "loss" ? ["loss"] : fate === "late" ? delaying : ["loss", ...delaying];
+  const settings = Object.entries(detailOf(change, "link").settings ?? {});
+  return Object.fromEntries(settings.filter(([name, value]) => names.includes(name) && Boolean(value)));
+}
+
+/** `more`: further claims, without which the fault is not to blame. */
+export function obstacleSentences(
+  inquiry: Inquiry,
+  obstacle: Obstacle | undefined,
+  ...more: Claim[]
+): Sentence[] {
+  if (obstacle === undefined) return [];
+  const { event, claims } = obstacle;
+  const act = actBehind(inquiry.eventLog, event);
+  return [
+    ...(act === undefined ? [] : [inquiry.tell(act, inOrder(act, event), ...more)]),
+    inquiry.tell(event, ...claims, ...more),
+  ];
+}
+
+/** The sentence about an event. The beginning of a fault may lie before the events that are held. */
+export function sentenceAt(inquiry: Inquiry, id: number): Sentence[] {
+  const event = eventOf(inquiry.eventLog, id);
+  return event === undefined ? [] : [inquiry.tell(event)];
+}
+
+export const faultSentences = (inquiry: Inquiry, fault: Band | undefined): Sentence[] =>
+  fault === undefined ? [] : sentenceAt(inquiry, fault.event);
+
+/** The fault of a node's process between two events: it was down or paused. */
+export const outageOf = (
+  eventLog: EventLog,
+  node: string,
+  from: RecordedEvent,
+  to: RecordedEvent,
+): Obstacle | undefined => obstacleOn(eventLog, { sender: node, receiver: node, from, to });
+
+/** What held a node up between two events: it was down or paused, or its disk was slow. */
+export function stallOf(inquiry: Inquiry, node: string, from: RecordedEvent, to: RecordedEvent): Sentence[] {
+  const { eventLog } = inquiry;
+  const outage = outageOf(eventLog, node, from, to);
+  if (outage !== undefined) return obstacleSentences(inquiry, outage);
+  const slowed = diskFaultAt(eventLog, node, to, ["slow"]) ?? diskFaultAt(eventLog, node, from, ["slow"]);
+  return slowed === undefined
+    ? []
+    : [inquiry.tell(slowed, is(slowed, { has: { node } }), inOrder(slowed, to))];
+}
+
+/** The fault that delayed a message until the event `to`. A message leaves only when its sender's disk has caught up. */
+export function delayOf(inquiry: Inquiry, send: RecordedEvent, to: RecordedEvent): Sentence[] {
+  const passage = { sender: send.node, receiver: send.peer ?? "", from: send, to, fate: "late" };
+  const obstacle = obstacleOn(inquiry.eventLog, passage);
+  return obstacle === undefined
+    ? stallOf(inquiry, send.node, send, send)
+    : obstacleSentences(inquiry, obstacle);
+}
+
+/** Whether one of the sentences is about an act of the lab. */
+export const namesFault = ({ eventLog }: Inquiry, sentences: readonly Sentence[]): boolean =>
+  sentences.some(({ events }) => eventOf(eventLog, events.at(-1) ?? 0)?.node === labLane);
+
+/** The latest rule of a scenario that was in force and names this message. */
+function ruleFor(
+  eventLog: EventLog,
+  send: RecordedEvent,
+  acts: readonly string[],
+): RecordedEvent | undefined {
+  const ended = new Set<string | undefined>();
+  for (const event of eventLog.lab.toReversed()) {
+    if (event.at > send.at) continue;
+    const { name, detail } = typed(event);
+    if (name === "heal" && detail.rules === true) break;
+    if (name === "end-rule") ended.add(detail.name);
+    if (name !== "rule" || ended.has(detail.name) || !acts.includes(detail.do ?? "")) continue;
+    const { message = send.name, from = send.node, to = send.peer, key = send.key } = detail;
+    if (message === send.name && from === send.node && to === send.peer && key === send.key) return event;
+  }
+  return undefined;
+}
+
+/** That the rule was in force, and acts on this message. */
+function ruleClaims(rule: RecordedEvent, send: RecordedEvent): Claim[] {
+  const { message: name, to: peer, key, from = send.node, name: label, nth, times } = detailOf(rule, "rule");
+  const matching = { type: "send", node: from, name, peer, key } as const;
+  const span = { after: rule.id, before: send.id };
+  const least = (nth ?? 1) - 1;
+  const most = least + (times ?? 1) - 1;
+  return [
+    is(send, matching),
+    inOrder(rule, send),
+    { kind: "none", of: { node: labLane, name: "heal", has: { rules: true } }, ...span },
+    ...(label === undefined
+      ? []
+      : [{ kind: "none", of: { node: labLane, name: "end-rule", has: { name: label } }, ...span } as const]),
+    ...((nth ?? times) === undefined ? [] : [{ kind: "count", of: matching, least, most, ...span } as const]),
+  ];
+}
+
+/** Why a message had not arrived at the event `needed`, the fault first. Empty when it had arrived. */
+export function explainUndelivered(inquiry: Inquiry, send: RecordedEvent, needed: RecordedEvent): Sentence[] {
+  const { eventLog } = inquiry;
+  if (send.message === undefined || send.peer === undefined || timeOrder(needed, send) < 0) return [];
+  const [arrival] = eventLog.receives(send.message);
+  if (arrival !== undefined && timeOrder(arrival, needed) <= 0) return [];
+  const loss = arrival === undefined ? eventLog.lost(send.message) : undefined;
+  // On a slow link a message can be lost after it was needed. Until then it was only late.
+  const lost = loss !== undefined && timeOrder(loss, needed) <= 0 ? loss : undefined;
+  const fate = lost === undefined ? "late" : (detailOf(lost, "lost").reason ?? "");
+  const passage = { sender: send.node, receiver: send.peer, from: send, to: lost ?? needed, fate };
+  const obstacle = obstacleOn(eventLog, passage);
+  const acts = fate === "rule" ? ["drop"] : lost === undefined ? ["delay", "hold"] : [];
+  const rule = obstacle === undefined ? ruleFor(eventLog, send, acts) : undefined;
+  const effect: Claim =
+    lost === undefined
+      ? { kind: "unarrived", send: send.id, before: needed.id }
+      : { kind: "dropped", send: send.id, reason: obstacle === undefined ? fate : lossBy(obstacle.fault) };
+  const missing = () =>
+    loss === lost
+      ? { ...inquiry.tell(lost ?? send), events: [send.id, ...(lost === undefined ? [] : [lost.id])] }
+      : say(
+          claiming(
+            `${send.node} sent ${send.name} to ${send.peer}, and it had not arrived when it was needed.`,
+            effect,
+          ),
+          send,
+        );
+  const outcome =
+    arrival === undefined
+      ? missing()
+      : say(
+          claiming(
+            `${send.name} from ${send.node} to ${send.peer} took ${duration(arrival.at - send.at)}, and arrived ${duration(arrival.at - needed.at)} too late.`,
+            { kind: "arrived", send: send.id },
+            inOrder(send, needed, arrival),
+            effect,
+          ),
+          send,
+          arrival,
+        );
+  if (rule !== undefined) return [inquiry.tell(rule, ...ruleClaims(rule, send), effect), outcome];
+  if (obstacle !== undefined || lost !== undefined)
+    return [...obstacleSentences(inquiry, obstacle, effect), outcome];
+  // A message that still waits in its sender ends with it.
+  return [...stallOf(inquiry, send.node, send, arrival === undefined ? needed : send), outcome];
+}
+
+/**
+ * Why a question had no answer at the event `needed`: it did not arrive, was not answered, or the answer did not arrive.
+ * `answers` says which messages count as one.
+ */
+export function silenceOf(
+  inquiry: Inquiry,
+  question: RecordedEvent,
+  needed: RecordedEvent,
+  answers: { readonly name?: readonly string[]; readonly request?: string | undefined },
+): Sentence[] {
+  const { eventLog } = inquiry;
+  const there = explainUndelivered(inquiry, question, needed);
+  const [arrival] = question.message === undefined ? [] : eventLog.receives(question.message);
+  if (there.length > 0 || arrival === undefined || timeOrder(needed, arrival) <= 0) return there;
+  const { node } = arrival;
+  const isAnswer = ({ type, peer, name, request }: RecordedEvent) =>
+    type === "send" &&
+    peer === question.node &&
+    (answers.name?.includes(name) ?? true) &&
+    request === (answers.request ?? request);
+  const answer = eventLog
+    .lane(node)
+    .slice(...eventLog.span(node, arrival.at, needed.at))
+    .find((event) => isAnswer(event) && timeOrder(arrival, event) < 0 && timeOrder(event, needed) < 0);
+  if (answer !== undefined) {
+    const back = explainUndelivered(inquiry, answer, needed);
+    return back.length === 0 ? [] : [...delayOf(inquiry, question, arrival), ...back];
+  }
+  if (blindSpot(eventLog, node, arrival.at, needed.at) !== null)
+    return [say(`The recording does not show whether ${node} answered ${question.name}.`)];
+  const silence: Claim = {
+    kind: "none",
+    of: { ...answers, node, type: "send", peer: question.node },
+    after: arrival.id,
+    before: needed.id,
+  };
+  const words = `${node} received ${question.name} from ${question.node}, but did not answer in time.`;
+  return [
+    say(claiming(words, { kind: "arrived", send: question.id, before: needed.id }, silence), arrival),
+    ...delayOf(inquiry, question, arrival),
+    ...stallOf(inquiry, node, arrival, needed),
+  ];
+}

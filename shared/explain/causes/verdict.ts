@@ -1,0 +1,53 @@
+/** Explains the verdict of a checker, or on an expectation of a scenario, with the events that it rests on. */
+import { checkModel, models } from "../../checks/check-model.ts";
+import { eventAt } from "../../checks/event-refs.ts";
+import { SessionHistory } from "../../checks/session-history.ts";
+import type { Limits } from "../../checks/types.ts";
+import { timeOrder } from "../../trace/event-log.ts";
+import type { Explanation, Inquiry } from "../explanation.ts";
+
+export interface Judged {
+  readonly words: string;
+  readonly verdict: "holds" | "violated" | "unknown";
+  readonly found: string;
+  readonly proof: readonly number[];
+}
+
+const questions = {
+  holds: "Why does this hold",
+  violated: "Why is this violated",
+  unknown: "Why is this undecided",
+} as const;
+
+export function explainVerdict(inquiry: Inquiry, { words, verdict, found, proof }: Judged): Explanation {
+  const events = [...new Set(proof)].flatMap((id) => inquiry.eventLog.event(id) ?? []).sort(timeOrder);
+  return inquiry.checked({
+    question: `${questions[verdict]}: ${words}?`,
+    answer: found,
+    sentences: events.map((event) => inquiry.tell(event)),
+  });
+}
+
+/** Checks what the clients of a session were told. Throws, with `name` in the message, when that cannot be checked. */
+export function explainCheck(
+  inquiry: Inquiry,
+  name: string,
+  model: keyof typeof models,
+  limits: Limits,
+): Explanation {
+  const { eventLog } = inquiry;
+  const reader = new SessionHistory(name);
+  for (const event of eventLog.all) reader.add(event);
+  const operations = reader.finish(models[model].needsSessions, model);
+  const { verdict, summary, counterExample } = reader.limit(
+    checkModel(model, operations, limits, { faults: reader.faults }),
+  );
+  const leftOut = reader.leftOut.map((key) => `The values of ${key} were not recorded.`);
+  return explainVerdict(inquiry, {
+    words: `the history is valid under the model ${model}`,
+    verdict:
+      verdict === "invalid" ? "violated" : verdict === "valid" && leftOut.length === 0 ? "holds" : "unknown",
+    found: [summary, ...(counterExample?.why ?? []), ...leftOut].join(" "),
+    proof: (counterExample?.events ?? []).flatMap((ref) => eventAt(eventLog, ref)?.id ?? []),
+  });
+}

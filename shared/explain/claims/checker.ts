@@ -1,0 +1,135 @@
+/**
+ * The checker of claims: tests what an explanation says against the plain recorded events.
+ *
+ * It is a second opinion, so it shares no index and no helper with any explainer, and knows no kind of node. It prefers
+ * the obvious way to the fast one: a claim may cost a pass over all events, and only the few claims of the explanation
+ * that is shown are tested. A claim that something did not happen fails wherever the recording may lack events.
+ */
+import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { type BlindSpot, blindSpotsIn, isHarmless } from "./blind-spots.ts";
+import { Chains } from "./chains.ts";
+import { type Chain, type Claim, eventsOf, type Lasting, type Pattern, type Span } from "./claim.ts";
+import { changesOfLink, changesOfProcess, lasts } from "./conditions.ts";
+import { match } from "./matching.ts";
+import { inTimeOrder, Recording } from "./recording.ts";
+
+const unless = (holds: boolean, why: string): string | null => (holds ? null : why);
+
+/** The limits of a recording that may hide an event of this sort. A body that was cut says so itself. */
+function hiding({ type, name = "log" }: Pattern): string[] {
+  const ofMessages = type === "local" ? [] : type === "lost" ? ["messages", "lost"] : ["messages"];
+  return (type ?? "local") === "local" && [name].flat().includes("log") ? [...ofMessages, "log"] : ofMessages;
+}
+
+export class ClaimChecker {
+  readonly #recording: Recording;
+  #chains: Chains | undefined;
+  #blindSpots: readonly BlindSpot[] | undefined;
+
+  /** `events`: in any order. */
+  constructor(events: readonly RecordedEvent[]) {
+    this.#recording = new Recording(events);
+  }
+
+  /** Why the claim fails. Null when it holds. */
+  refute(claim: Claim): string | null {
+    const missing = eventsOf([claim]).find((id) => this.#recording.event(id) === undefined);
+    const why = missing === undefined ? this.#test(claim) : `there is no event ${missing}`;
+    return why === null ? null : `${why}: ${JSON.stringify(claim)}`;
+  }
+
+  #event(id: number): RecordedEvent {
+    return this.#recording.event(id)!;
+  }
+
+  #test(claim: Claim): string | null {
+    const recording = this.#recording;
+    switch (claim.kind) {
+      case "is":
+        return unless(match(recording, this.#event(claim.event), claim) === "yes", "the event is not so");
+      case "dropped": {
+        const losses = recording.ends(this.#event(claim.send), "lost");
+        const isIt = ({ detail }: RecordedEvent) =>
+          claim.reason === undefined || claim.reason === detail?.["reason"];
+        return unless(losses.some(isIt), "no such loss is recorded");
+      }
+      case "arrived":
+        return unless(this.#hasArrived(claim.send, claim.before), "it had not arrived");
+      case "unarrived": {
+        if (this.#hasArrived(claim.send, claim.before)) return "it had arrived";
+        const { peer } = this.#event(claim.send);
+        return this.#blindness({ type: "receive", node: peer }, { after: claim.send, before: claim.before });
+      }
+      case "cut": {
+        const isCut = (by: number[]) => (claim.by === undefined ? by.length > 0 : by.includes(claim.by));
+        const changes = changesOfLink(recording, claim.from, claim.to);
+        return unless(lasts(changes, isCut, ...this.#ends(claim)), "that link was not cut then");
+      }
+      case "down":
+      case "paused":
+      case "running": {
+        const changes = changesOfProcess(recording, claim.node);
+        const holds = lasts(changes, (status) => status === claim.kind, ...this.#ends(claim));
+        return unless(holds, `the node was not ${claim.kind} then`);
+      }
+      case "order": {
+        const events = claim.events.map((id) => this.#event(id));
+        const holds = events.slice(1).every((event, index) => inTimeOrder(events[index]!, event) < 0);
+        return unless(holds, "the order was another");
+      }
+      case "reached":
+        return unless(this.#hasChain(claim), "no chain of messages leads there");
+      case "unreached":
+        if (this.#hasChain(claim)) return "a chain of messages leads there";
+        return this.#blindness({ type: "send" }, { after: claim.cause, before: claim.effect });
+      case "none": {
+        const found = this.#within(claim).find((event) => match(recording, event, claim.of) !== "no");
+        return found === undefined ? this.#blindness(claim.of, claim) : `event ${found.id} may be one`;
+      }
+      case "count": {
+        const found = this.#within(claim).filter((event) => match(recording, event, claim.of) === "yes");
+        if (found.length < claim.least) return `there are only ${found.length}`;
+        if (claim.most === undefined) return null;
+        return found.length > claim.most ? `there are ${found.length}` : this.#blindness(claim.of, claim);
+      }
+    }
+  }
+
+  #ends({ at, until = at }: Lasting): [RecordedEvent, RecordedEvent] {
+    return [this.#event(at), this.#event(until)];
+  }
+
+  #hasChain(chain: Chain): boolean {
+    return (this.#chains ??= new Chains(this.#recording)).has(chain);
+  }
+
+  #hasArrived(send: number, before: number | undefined): boolean {
+    return this.#recording
+      .ends(this.#event(send), "receive")
+      .some((arrival) => before === undefined || inTimeOrder(arrival, this.#event(before)) < 0);
+  }
+
+  #within({ after, before }: Span): RecordedEvent[] {
+    const [from, to] = [this.#recording.event(after), this.#recording.event(before)];
+    return this.#recording.events.filter(
+      (event) => (!from || inTimeOrder(from, event) < 0) && (!to || inTimeOrder(event, to) < 0),
+    );
+  }
+
+  /** Why an event of this sort may be missing from the span. The lab's own lane is always whole. */
+  #blindness(pattern: Pattern, { after, before }: Span): string | null {
+    if (pattern.node === labLane) return null;
+    const recording = this.#recording;
+    const [from, to] = [recording.event(after), recording.event(before)];
+    const limits = hiding(pattern);
+    const spot = (this.#blindSpots ??= blindSpotsIn(recording)).find(
+      (each) =>
+        each.from <= (to?.at ?? Infinity) &&
+        each.to > (from?.at ?? -Infinity) &&
+        (each.node === undefined || [pattern.node ?? each.node].flat().includes(each.node)) &&
+        (each.what === undefined || limits.includes(each.what)) &&
+        !isHarmless(recording, each, from, to),
+    );
+    return spot?.why ?? null;
+  }
+}

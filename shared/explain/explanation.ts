@@ -1,0 +1,171 @@
+/**
+ * An explanation: the answer to one question about a session, and the sentences that lead to it. The window shows each
+ * sentence as a link to its events, and `lightcone why` prints their numbers.
+ *
+ * An explainer writes a draft, whose sentences carry the claims that they rest on. A sentence with a claim that the
+ * events do not bear out is left out of the explanation.
+ */
+import type { Causality } from "../trace/causality.ts";
+import { ClaimChecker } from "./claims/checker.ts";
+import type { Claim, Pattern } from "./claims/claim.ts";
+import { type Claimed, claiming, type Refuted, sift } from "./claims/sentence.ts";
+import type { RecordedEvent } from "../trace/event.ts";
+import { describeGaps, gapSentence, gapsDuring } from "../trace/gaps.ts";
+import { type EventLog, lowerBound, programOrder, timeOrder } from "../trace/event-log.ts";
+import { sentenceOf } from "../trace/sentences.ts";
+import type { StepList } from "./steps/types.ts";
+
+export interface Sentence {
+  readonly words: string;
+  /** The events that prove the sentence. The last one is its subject. */
+  readonly events: readonly number[];
+  /** Only in a draft. */
+  readonly claims?: readonly Claim[];
+  /** Only in a draft: a state that a fault has left behind, which the answer names after the fault. */
+  readonly aftermath?: Aftermath;
+}
+
+/** "A wrongly believed that " B was "dead". Nodes in the same state are named together. */
+interface Aftermath {
+  readonly opening?: string;
+  readonly node: string;
+  readonly state: string;
+}
+
+export interface Explanation {
+  readonly question: string;
+  readonly answer: string;
+  readonly sentences: readonly Sentence[];
+  /** Those of the sentences that say what an import has guessed. Absent when the answer rests on no guess. */
+  readonly guesses?: readonly Sentence[];
+  /** The proof of a failure. */
+  readonly list?: StepList;
+}
+
+/** An explanation that has not been checked. Its answer may be in sentences, so that one can be left out. */
+export type Draft = Omit<Explanation, "answer"> & { readonly answer: string | readonly Claimed[] };
+
+/** A sentence with its events; those that the trace lacks are left out. */
+export const say = (
+  words: string | Claimed,
+  ...events: readonly (RecordedEvent | undefined)[]
+): Sentence => ({
+  ...(typeof words === "string" ? { words } : { words: words.text, claims: words.claims }),
+  events: events.flatMap((event) => event?.id ?? []),
+});
+
+/** The claim that an event is of this sort. */
+export const is = (event: Pick<RecordedEvent, "id">, pattern: Pattern): Claim => ({
+  kind: "is",
+  event: event.id,
+  ...pattern,
+});
+
+export const inOrder = (...events: readonly Pick<RecordedEvent, "id">[]): Claim => ({
+  kind: "order",
+  events: events.map(({ id }) => id),
+});
+
+export const eventsIn = (sentences: readonly Sentence[]): number[] => [
+  ...new Set(sentences.flatMap(({ events }) => events)),
+];
+
+/** Adds the gaps that lie within the time of an explanation, and says in its answer that they limit it. */
+export function withGaps(eventLog: EventLog, explanation: Explanation): Explanation {
+  const times = eventsIn(explanation.sentences).flatMap((id) => eventLog.event(id)?.at ?? []);
+  const gaps = gapsDuring(eventLog, Math.min(...times), Math.max(...times));
+  if (gaps.length === 0) return explanation;
+  return {
+    ...explanation,
+    answer: `${explanation.answer} This answer is limited by ${describeGaps(gaps)} in the recording.`,
+    sentences: [
+      ...explanation.sentences,
+      ...gaps.map((gap) => ({ words: gapSentence(gap), events: [gap.event] })),
+    ],
+  };
+}
+
+/** Leaves out repetitions: one partition may explain the loss of many messages. */
+export const distinct = (sentences: readonly Sentence[]): Sentence[] => [
+  ...new Map(sentences.map((sentence) => [`${sentence.events.join()} ${sentence.words}`, sentence])).values(),
+];
+
+/** The position of an event in its lane. */
+export const placeOf = (eventLog: EventLog, event: RecordedEvent): number =>
+  lowerBound(eventLog.lane(event.node), (other) => programOrder(other, event) < 0);
+
+/** A session that is asked questions. What was found out is kept with it, so a session that has grown needs a new one. */
+export class Inquiry {
+  readonly eventLog: EventLog;
+  readonly causality: Causality;
+  /** What was left out of its explanations, and why. */
+  readonly refuted: Refuted[] = [];
+  #checker: ClaimChecker | undefined;
+
+  constructor(eventLog: EventLog, causality: Causality) {
+    this.eventLog = eventLog;
+    this.causality = causality;
+  }
+
+  /** It reads all events, so it is made only when somebody asks for an explanation. */
+  get checker(): ClaimChecker {
+    const { eventLog } = this;
+    const earlier = () => eventLog.lasting.filter(({ id }) => eventLog.event(id) === undefined);
+    return (this.#checker ??= new ClaimChecker([...earlier(), ...eventLog.all]));
+  }
+
+  /** Those whose claims all hold. */
+  sifted<Each extends Claimed>(sentences: readonly Each[]): Each[] {
+    const { kept, refuted } = sift(this.checker, sentences);
+    this.refuted.push(...refuted);
+    return kept;
+  }
+
+  checked({ answer, sentences, ...rest }: Draft): Explanation {
+    const said = typeof answer === "string" ? [answer] : this.sifted(answer).map(({ text }) => text);
+    const chain = sentences.map(({ words, events, claims = [] }) => ({ text: words, events, claims }));
+    return {
+      ...rest,
+      answer: said.join(" ") || "The recording does not show that.",
+      sentences: this.sifted(chain).map(({ text, events }) => ({ words: text, events })),
+    };
+  }
+
+  /** The usual sentence about an event. `more`: the claims that make it a part of this explanation. */
+  tell(event: RecordedEvent, ...more: readonly Claim[]): Sentence {
+    const { id, node, type, name, peer, key, message } = event;
+    const { eventLog } = this;
+    const fates: Claim[] = [];
+    if (type === "send" && message !== undefined) {
+      if (eventLog.receives(message).length > 0) fates.push({ kind: "arrived", send: id });
+      else if (eventLog.lost(message) !== undefined) fates.push({ kind: "dropped", send: id });
+    }
+    const claims = [is(event, { node, type, name, peer, key }), ...fates, ...more];
+    return say(claiming(sentenceOf(event, eventLog), ...claims), event);
+  }
+
+  /** Sorts sentences by the time of their subjects, and leaves out repetitions. */
+  inTime(sentences: readonly Sentence[]): Sentence[] {
+    const momentOf = ({ events }: Sentence) => this.eventLog.event(events.at(-1) ?? 0) ?? { at: 0, id: 0 };
+    return distinct(sentences).sort((a, b) => timeOrder(momentOf(a), momentOf(b)));
+  }
+
+  /** The events of the same process before this one, the latest first. */
+  *before(event: RecordedEvent): Generator<RecordedEvent> {
+    const lane = this.eventLog.lane(event.node);
+    for (let place = placeOf(this.eventLog, event) - 1; lane[place]?.life === event.life; place--)
+      yield lane[place]!;
+  }
+
+  /** The message that a node was handling at this event. All events of one step of a node have the same time. */
+  triggerOf(event: RecordedEvent): RecordedEvent | undefined {
+    const found = this.before(event).find(
+      ({ at, type }) => type === "receive" || (type !== "lost" && at < event.at),
+    );
+    return found?.at === event.at ? found : undefined;
+  }
+
+  sendOf(end: RecordedEvent | undefined): RecordedEvent | undefined {
+    return end?.message === undefined ? undefined : this.eventLog.send(end.message);
+  }
+}

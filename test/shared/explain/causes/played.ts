@@ -1,0 +1,25 @@
+/** A scenario that comes with the program, simulated, and ready to be asked questions. */
+import { nativeHasher } from "../../../../main/scenario/native-hasher.ts";
+import { Inquiry } from "../../../../shared/explain/explanation.ts";
+import { scenarioSchema, type ScenarioSource } from "../../../../shared/scenario/schema.ts";
+import { simulate } from "../../../../shared/simulation/simulate.ts";
+import type { RecordedEvent } from "../../../../shared/trace/event.ts";
+import { queryOf, termsOf } from "../../../../shared/trace/query.ts";
+import { sourceOf } from "../../../assets/scenarios.ts";
+import { recorded } from "../../trace/events.ts";
+
+export function played(name: string, seed = 1, change?: (source: ScenarioSource) => void) {
+  const source = sourceOf(`${name}.yaml`);
+  change?.(source);
+  const scenario = scenarioSchema.parse(source);
+  const { record, verdict } = simulate({
+    scenario,
+    seed,
+    version: "test",
+    buggify: false,
+    hasher: nativeHasher(),
+  });
+  const { eventLog, causality } = recorded(record.events);
+  const find = (query: string): RecordedEvent[] => eventLog.all.filter(queryOf(termsOf(query)).isMatch);
+  return { eventLog, inquiry: new Inquiry(eventLog, causality), record, verdict, find };
+}
