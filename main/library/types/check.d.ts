@@ -286,6 +286,8 @@ interface CounterExample {
 
 /** The operation whose answer the others rule out. Where two answers exclude each other, it is one of them. */
 interface Blame extends Objection {
+  /** Other operations of which one may have the wrong answer instead. The history does not show which. */
+  readonly alternatives?: readonly number[];
   /** The operation that it contradicts most directly. */
   readonly against?: number;
   /** The element or value in question, which may be a small part of a long answer. */
