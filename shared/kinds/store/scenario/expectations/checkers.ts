@@ -2,13 +2,9 @@
  * Expectations that are judged by checkers: for the histories of clients, the final states, and the trace of
  * membership.
  */
-import { checkConvergence } from "../../../../checks/convergence.ts";
-import { checkBeliefs } from "../../../../checks/invariants/beliefs.ts";
-import {
-  checkAccuracy,
-  checkCompleteness,
-  type MembershipBounds,
-} from "../../../../checks/invariants/membership.ts";
+import { checkConvergence } from "../../checks/convergence.ts";
+import { checkBeliefs } from "../../checks/beliefs.ts";
+import { checkAccuracy, checkCompleteness, type MembershipBounds } from "../../checks/membership.ts";
 import { checkUniqueIds } from "../../../../checks/unique-ids.ts";
 import { type Dot, formatDot } from "../../../../clock/dotted.ts";
 import type { Key } from "../../../../ids.ts";

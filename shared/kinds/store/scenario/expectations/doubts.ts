@@ -5,9 +5,9 @@
  * contexts. So where the dots show nothing wrong, they are compared with what clients were told and read. Values may
  * prove the loss. Otherwise a contradiction means only that the dots prove nothing.
  */
-import { unexplainedIn } from "../../../../checks/explained-reads/check.ts";
-import type { Unexplained } from "../../../../checks/explained-reads/key-history.ts";
-import type { Access } from "../../../../checks/invariants/fresh-reads.ts";
+import { unexplainedIn } from "../../checks/explained-reads/check.ts";
+import type { Unexplained } from "../../checks/explained-reads/key-history.ts";
+import type { Access } from "../../checks/fresh-reads.ts";
 import type { Operation } from "../../../../checks/types.ts";
 import { did } from "../../../../checks/describe.ts";
 import { parseDot } from "../../../../clock/dotted.ts";

@@ -11,8 +11,8 @@ import {
   isAlwaysExplained,
   type KeyKind,
   type KeyOperations,
-} from "../../../../checks/explained-reads/check.ts";
-import type { ClientOperation } from "../../../../checks/explained-reads/key-history.ts";
+} from "../../checks/explained-reads/check.ts";
+import type { ClientOperation } from "../../checks/explained-reads/key-history.ts";
 import type { Operation } from "../../../../checks/types.ts";
 import type { Key } from "../../../../ids.ts";
 import { memoise } from "../../../../memoise.ts";

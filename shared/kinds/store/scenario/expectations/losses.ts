@@ -2,8 +2,8 @@
  * Lost writes and stale reads: that there are none, or how many there are in a demonstration that breaks a promise. Dots
  * find them. What dots do not find counts only if there is no reason to doubt them (./doubts).
  */
-import { checkDurability, lostWrites } from "../../../../checks/invariants/durability.ts";
-import { checkFreshReads, staleReads } from "../../../../checks/invariants/fresh-reads.ts";
+import { checkDurability, lostWrites } from "../../checks/durability.ts";
+import { checkFreshReads, staleReads } from "../../checks/fresh-reads.ts";
 import type { Operation, Verdict } from "../../../../checks/types.ts";
 import { did } from "../../../../checks/describe.ts";
 import type { ExpectationResult } from "../../../../scenario/run.types.ts";

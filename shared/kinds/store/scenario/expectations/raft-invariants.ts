@@ -5,7 +5,7 @@
  * nothing. A member whose disk did lose something is not blamed for its own past. Only the harm to the group counts
  * then, such as two leaders in one term.
  */
-import { checkRaft, type RaftFact } from "../../../../checks/invariants/raft.ts";
+import { checkRaft, type RaftFact } from "../../checks/raft.ts";
 import { labLane, type RecordedEvent } from "../../../../trace/event.ts";
 import type { RaftEventDetails } from "../../trace/raft-names.ts";
 import { type RaftEvent, raftEventOf } from "../raft-groups.ts";

@@ -7,8 +7,8 @@
  * shows it: the dot of a version names the event that wrote it, and the earlier events in the same lane show what that
  * node had stored or had got when the ring changed.
  */
-import type { WrittenVersion } from "../../../../checks/invariants/durability.ts";
-import type { Access } from "../../../../checks/invariants/fresh-reads.ts";
+import type { WrittenVersion } from "../../checks/durability.ts";
+import type { Access } from "../../checks/fresh-reads.ts";
 import { isNameOf, parseDot } from "../../../../clock/dotted.ts";
 import { emptyClock, merge, type VectorClock } from "../../../../clock/vector-clock.ts";
 import type { NodeId } from "../../../../ids.ts";

@@ -3,7 +3,7 @@
  * and a snapshot has one command in each chunk.
  */
 import { noRarePaths } from "../../../../../shared/buggify.ts";
-import type { RaftFact } from "../../../../../shared/checks/invariants/raft.ts";
+import type { RaftFact } from "../../../../../shared/kinds/store/checks/raft.ts";
 import { noMembers } from "../../../../../shared/kinds/store/raft/quorum.ts";
 import { Raft } from "../../../../../shared/kinds/store/raft/raft.ts";
 import type {

@@ -4,7 +4,7 @@
  */
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { checkRaft, type RaftFact } from "../../../../../shared/checks/invariants/raft.ts";
+import { checkRaft, type RaftFact } from "../../../../../shared/kinds/store/checks/raft.ts";
 import { createRandom } from "../../../../../shared/random.ts";
 import { Group, timeout } from "./group.ts";
 

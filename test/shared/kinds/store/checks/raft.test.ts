@@ -1,6 +1,6 @@
 /** Raft's invariants: a sound run as a transcript, then the same run with one thing wrong. */
 import { describe, expect, it } from "vitest";
-import { checkRaft, type RaftFact } from "../../../../shared/checks/invariants/raft.ts";
+import { checkRaft, type RaftFact } from "../../../../../shared/kinds/store/checks/raft.ts";
 
 /**
  * `A term 2`, `A vote 2 B`, `A leader 2`, `A append 1 2 x` (index, term, value), `A truncate 1`, `A snapshot 3 2`,

@@ -5,7 +5,7 @@
  * Only times, values and the data that a client sent count here. Dots and contexts are the store's own view of the same
  * facts. If they are wrong, as after a lost disk, a check that believes them would repeat the store's mistake.
  */
-import type { Refutation, Operation } from "../types.ts";
+import type { Refutation, Operation } from "../../../../checks/types.ts";
 
 export interface ClientOperation {
   /** Attempts with the same token are one operation (see ../attempts). */

@@ -9,9 +9,9 @@
  * Where the last write wins, "after" depends on clocks that may be wrong, so any other write may have replaced the
  * value.
  */
-import { asSentence } from "../../text/phrases.ts";
-import { inShort } from "../value.ts";
-import { did } from "../describe.ts";
+import { asSentence } from "../../../../text/phrases.ts";
+import { inShort } from "../../../../checks/value.ts";
+import { did } from "../../../../checks/describe.ts";
 import {
   isDelete,
   isInTime,

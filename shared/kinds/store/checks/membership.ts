@@ -14,13 +14,13 @@
  *   observer that was down or paused during that time does not have to notice. But a pause of the observer does not
  *   excuse its own verdicts: a node that wakes up and calls everybody dead has a bug.
  */
-import { plural } from "../../text/phrases.ts";
-import { isRecord, number } from "../../trace/detail.ts";
-import { type Detail, labLane, type TraceEvent } from "../../trace/event.ts";
-import { refOf } from "../event-refs.ts";
-import type { Verdict } from "../types.ts";
-import { verdictsOf } from "../describe.ts";
-import { detailOf, fieldOf, typed } from "../../trace/typed.ts";
+import { plural } from "../../../text/phrases.ts";
+import { isRecord, number } from "../../../trace/detail.ts";
+import { type Detail, labLane, type TraceEvent } from "../../../trace/event.ts";
+import { refOf } from "../../../checks/event-refs.ts";
+import type { Verdict } from "../../../checks/types.ts";
+import { verdictsOf } from "../../../checks/describe.ts";
+import { detailOf, fieldOf, typed } from "../../../trace/typed.ts";
 
 export interface MembershipBounds {
   /** How long after a fault its effects may still appear. */

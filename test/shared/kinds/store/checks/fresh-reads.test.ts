@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { type Access, checkFreshReads } from "../../../shared/checks/invariants/fresh-reads.ts";
+import { type Access, checkFreshReads } from "../../../../../shared/kinds/store/checks/fresh-reads.ts";
 
 let moment = 0;
 function access(

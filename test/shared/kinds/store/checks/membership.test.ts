@@ -1,8 +1,8 @@
 /** Verdicts of a failure detector, judged against what the lab did to the members. */
 import { describe, expect, it } from "vitest";
-import { checkAccuracy, checkCompleteness } from "../../../../shared/checks/invariants/membership.ts";
-import { asNodeId } from "../../../../shared/ids.ts";
-import { type Detail, labLane, type TraceEvent } from "../../../../shared/trace/event.ts";
+import { checkAccuracy, checkCompleteness } from "../../../../../shared/kinds/store/checks/membership.ts";
+import { asNodeId } from "../../../../../shared/ids.ts";
+import { type Detail, labLane, type TraceEvent } from "../../../../../shared/trace/event.ts";
 
 const bounds = { settleMs: 1_000, noticeMs: 3_000, slowMs: 50 };
 

@@ -9,11 +9,11 @@
  *
  * Source: Ongaro and Ousterhout 2014, "In Search of an Understandable Consensus Algorithm", figure 3 and §5.
  */
-import { plural } from "../../text/phrases.ts";
-import type { Json } from "../../trace/event.ts";
-import type { EventRef, Verdict } from "../types.ts";
-import { canonical, inShort } from "../value.ts";
-import { verdictsOf } from "../describe.ts";
+import { plural } from "../../../text/phrases.ts";
+import type { Json } from "../../../trace/event.ts";
+import type { EventRef, Verdict } from "../../../checks/types.ts";
+import { canonical, inShort } from "../../../checks/value.ts";
+import { verdictsOf } from "../../../checks/describe.ts";
 
 interface Fact {
   readonly node: string;

@@ -9,11 +9,11 @@
  *
  * Source: Gifford 1979, "Weighted Voting for Replicated Data"; the regular register of Lamport 1986.
  */
-import { parseDot } from "../../clock/dotted.ts";
-import type { VectorClock } from "../../clock/vector-clock.ts";
-import { asSentence, plural } from "../../text/phrases.ts";
-import type { Operation, Verdict } from "../types.ts";
-import { blamed, did, type Verdicts, verdictsOf } from "../describe.ts";
+import { parseDot } from "../../../clock/dotted.ts";
+import type { VectorClock } from "../../../clock/vector-clock.ts";
+import { asSentence, plural } from "../../../text/phrases.ts";
+import type { Operation, Verdict } from "../../../checks/types.ts";
+import { blamed, did, type Verdicts, verdictsOf } from "../../../checks/describe.ts";
 
 /** One acknowledged put, delete or get. */
 export interface Access {

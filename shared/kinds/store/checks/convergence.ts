@@ -7,12 +7,12 @@
  * Replicas do not forget a tombstone at the same instant (see replication/purge). So a replica that has
  * forgotten a tombstone agrees with one that still holds it. A replica that never got it does not.
  */
-import { type Dot, formatDot } from "../clock/dotted.ts";
-import type { VectorClock } from "../clock/vector-clock.ts";
-import { plural } from "../text/phrases.ts";
-import { inShort } from "./value.ts";
-import type { Verdict } from "./types.ts";
-import { verdictsOf } from "./describe.ts";
+import { type Dot, formatDot } from "../../../clock/dotted.ts";
+import type { VectorClock } from "../../../clock/vector-clock.ts";
+import { plural } from "../../../text/phrases.ts";
+import { inShort } from "../../../checks/value.ts";
+import type { Verdict } from "../../../checks/types.ts";
+import { verdictsOf } from "../../../checks/describe.ts";
 
 /** The versions of one key on one replica at the end. A null value is a tombstone. */
 export interface FinalState {

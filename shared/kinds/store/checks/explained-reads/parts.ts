@@ -6,11 +6,11 @@
  * deleted by a client that had seen it. Any other part may be included or not. So a set is checked element by element.
  * For a counter, the check asks whether some choice of the open parts gives the value that was read.
  */
-import { memoise } from "../../memoise.ts";
-import { asSentence } from "../../text/phrases.ts";
-import type { Operation } from "../types.ts";
-import { canonical, isList, parseJson, type Value } from "../value.ts";
-import { did } from "../describe.ts";
+import { memoise } from "../../../../memoise.ts";
+import { asSentence } from "../../../../text/phrases.ts";
+import type { Operation } from "../../../../checks/types.ts";
+import { canonical, isList, parseJson, type Value } from "../../../../checks/value.ts";
+import { did } from "../../../../checks/describe.ts";
 import {
   isDelete,
   isInTime,

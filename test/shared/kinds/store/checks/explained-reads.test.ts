@@ -5,9 +5,9 @@ import {
   checkExplainedReads,
   isAlwaysExplained,
   type KeyKind,
-} from "../../../shared/checks/explained-reads/check.ts";
-import type { ClientOperation } from "../../../shared/checks/explained-reads/key-history.ts";
-import type { Operation, Outcome } from "../../../shared/checks/types.ts";
+} from "../../../../../shared/kinds/store/checks/explained-reads/check.ts";
+import type { ClientOperation } from "../../../../../shared/kinds/store/checks/explained-reads/key-history.ts";
+import type { Operation, Outcome } from "../../../../../shared/checks/types.ts";
 
 const kinds: readonly KeyKind[] = ["siblings", "last-write-wins", "counter", "set"];
 

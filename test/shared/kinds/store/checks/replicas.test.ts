@@ -1,8 +1,8 @@
 /** What replicas hold at the end: equal, and nothing acknowledged missing. */
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { checkConvergence, type FinalState } from "../../../../shared/checks/convergence.ts";
-import { checkDurability, type WrittenVersion } from "../../../../shared/checks/invariants/durability.ts";
+import { checkConvergence, type FinalState } from "../../../../../shared/kinds/store/checks/convergence.ts";
+import { checkDurability, type WrittenVersion } from "../../../../../shared/kinds/store/checks/durability.ts";
 import {
   absentKey,
   type Dot,
@@ -10,10 +10,10 @@ import {
   type KeyState,
   sync,
   write,
-} from "../../../../shared/clock/dotted.ts";
-import { emptyClock, type VectorClock } from "../../../../shared/clock/vector-clock.ts";
-import { asNodeId } from "../../../../shared/ids.ts";
-import { sequential } from "../histories.ts";
+} from "../../../../../shared/clock/dotted.ts";
+import { emptyClock, type VectorClock } from "../../../../../shared/clock/vector-clock.ts";
+import { asNodeId } from "../../../../../shared/ids.ts";
+import { sequential } from "../../../checks/histories.ts";
 
 const dotOf = (text: string): Dot => ({
   node: asNodeId(text.split(":")[0]!),

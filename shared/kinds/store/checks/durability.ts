@@ -7,13 +7,13 @@
  * write with an unknown outcome may be missing, but it may also have overwritten others. If it was sent without a
  * context and never answered, nobody knows which ones it replaced, and the verdict on those is unknown.
  */
-import type { VectorClock } from "../../clock/vector-clock.ts";
-import { type Dot, formatDot, isSeen, parseDot } from "../../clock/dotted.ts";
-import { asSentence, plural } from "../../text/phrases.ts";
-import type { FinalState } from "../convergence.ts";
-import { inShort, type Value } from "../value.ts";
-import type { Operation, Verdict } from "../types.ts";
-import { asked, did, type Verdicts, verdictsOf } from "../describe.ts";
+import type { VectorClock } from "../../../clock/vector-clock.ts";
+import { type Dot, formatDot, isSeen, parseDot } from "../../../clock/dotted.ts";
+import { asSentence, plural } from "../../../text/phrases.ts";
+import type { FinalState } from "./convergence.ts";
+import { inShort, type Value } from "../../../checks/value.ts";
+import type { Operation, Verdict } from "../../../checks/types.ts";
+import { asked, did, type Verdicts, verdictsOf } from "../../../checks/describe.ts";
 
 /** What a client knows about one of its puts or deletes. */
 export interface WrittenVersion {

@@ -9,9 +9,9 @@
  * It never accuses a correct store: operations that overlap may have happened in either order, and an operation without
  * an answer may have happened or not.
  */
-import { plural } from "../../text/phrases.ts";
-import type { Operation, Verdict } from "../types.ts";
-import { verdictsOf } from "../describe.ts";
+import { plural } from "../../../../text/phrases.ts";
+import type { Operation, Verdict } from "../../../../checks/types.ts";
+import { verdictsOf } from "../../../../checks/describe.ts";
 import { KeyHistory, type ClientOperation, type Unexplained } from "./key-history.ts";
 import { unexplainedElement, unexplainedSum } from "./parts.ts";
 import { unexplainedVersion } from "./versions.ts";
