@@ -13,11 +13,10 @@ const mark = '<meta name="generator" content="Lightcone report">\n';
 export function writeReportFile(path: string, page: ReportPage, rendererDir: string): void {
   const lines = [...reportLines(page), "", ...againLines(page.again)].map(markupOf);
   const text = `<noscript><pre style="white-space: pre-wrap">${lines.join("\n")}</pre></noscript>`;
-  const lazy = page.events.length > 0 ? ["../shared/pictures/slides/proof-figure.ts"] : [];
   const parts = [
     headOf(`${page.word}: ${page.title}`, text, mark),
     block(reportBlock, textOfPage(page)),
-    ...tailOf(viewerIn(rendererDir, lazy, "report.html")),
+    ...tailOf(viewerIn(rendererDir, [], "report.html")),
   ];
   writeFileSync(path, parts.join(""));
 }

@@ -5,7 +5,7 @@ import { oneSentenceALine } from "../../shared/text/layout.ts";
 import { capitalised, plural } from "../../shared/text/phrases.ts";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
 import { CourseView } from "./course-view.tsx";
-import { ProofPictures } from "./proof-pictures.tsx";
+import { HistoryPicture } from "./history-picture.tsx";
 import styles from "./report.module.css";
 import { Evidence, Section } from "./tables.tsx";
 
@@ -44,7 +44,7 @@ export function ReportView({ page }: { readonly page: ReportPage }) {
       </header>
       {failure !== undefined && (
         <Section title="Proof">
-          <ProofPictures finding={failure} events={page.events} />
+          {failure.refuted && <HistoryPicture refuted={failure.refuted} />}
           <Findings findings={[failure]} said={headline} />
           {timeline !== undefined && <a href={timeline}>Open the timeline at the proof</a>}
         </Section>

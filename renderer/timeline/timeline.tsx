@@ -19,8 +19,6 @@ import styles from "./timeline.module.css";
 import { traceCommands } from "./trace-steps.tsx";
 import type { TimelineTarget } from "./types.ts";
 import { useMatches } from "./use-matches.ts";
-import { useShownProof } from "../base/shown-proof.ts";
-import { ProofDiagram } from "./story/proof-diagram.tsx";
 
 const edits: Edits = {
   moveLane,
@@ -90,7 +88,6 @@ export function Timeline() {
   const annotations = useAnnotations();
   const found = useMatches(eventLog, search);
   const [entries, setEntries] = useState<readonly MenuEntry[]>([]);
-  const proved = useShownProof();
   useSamePlace();
   useTraceInSight();
 
@@ -132,11 +129,7 @@ export function Timeline() {
   return (
     <ContextMenu entries={entries}>
       <div className={styles["room"]} data-timeline>
-        {proved === null ? (
-          <Level ref={handle} {...level} />
-        ) : (
-          <ProofDiagram ref={handle} proved={proved} {...level} />
-        )}
+        <Level ref={handle} {...level} />
         {lanes.length > 0 && lanes.every((node) => annotations.lanes.hidden.includes(node)) && (
           <p className={styles["unread"]}>All lanes are hidden. Shift+V shows them again.</p>
         )}

@@ -2,13 +2,10 @@
 import { MessagesSquare } from "lucide-react";
 import type { CommandParams, LabState } from "../../../shared/contract/contract.ts";
 import { usualOperations } from "../../../shared/kinds/system/live-operations.ts";
-import { explainProof } from "../../../shared/kinds/system/trace/questions.ts";
 import { systemNameIn } from "../../../shared/kinds/system/trace/session.ts";
 import { outcomeText, requestText } from "../../../shared/kinds/system/trace/words.ts";
 import { servedAt } from "../../../shared/kinds/system/traits.ts";
 import { isSystemFile } from "../../../shared/text/code-file.ts";
-import { Causality } from "../../../shared/trace/causality.ts";
-import { Inquiry } from "../../../shared/explain/explanation.ts";
 import { detailOf } from "../../../shared/trace/typed.ts";
 import { startAgreed } from "../../base/allow-code.ts";
 import { confirm } from "../../base/ask.ts";
@@ -79,7 +76,6 @@ const hosting: Hosting = {
   ),
   misbehavioursOf: ({ system }) => system?.misbehaviours,
   again: { title: "Start all servers again", start: startAgain },
-  explainProof: (eventLog, proof) => explainProof(new Inquiry(eventLog, new Causality(eventLog)), proof),
 };
 
 export const systemViews: KindViews<never> = {

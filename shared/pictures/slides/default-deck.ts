@@ -4,11 +4,11 @@ import type { Scenario } from "../../scenario/schema.ts";
 import { capitalised } from "../../text/phrases.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
+import { isReply, isRequest, requestOf } from "../../trace/requests.ts";
 import { stepText } from "../../trace/sentences.ts";
 import { shortened } from "../story/labels.ts";
 import { Diagram } from "./diagram/diagram.ts";
 import { clientsOf } from "./diagram/figure.ts";
-import { proofFigureIn } from "./proof-figure.ts";
 import { Run } from "./shot.ts";
 import { keysAt, stepsOf } from "./steps.ts";
 import type { Deck, Figure, Panel, Slide } from "./types.ts";
@@ -75,15 +75,28 @@ function verdictSlide(run: Run, { holds, finding }: Source): Slide {
     .filter(({ node }) => node !== labLane)
     .toSorted(timeOrder)
     .slice(-marksMax);
-  const figure = () =>
-    proofFigureIn(run, finding.proof, { clients: clientsOf(run.scenario, run.until(undefined)) }) ??
-    diagramOf(run, undefined, []);
+  const figure = () => (proof.length === 0 ? diagramOf(run, undefined, []) : proofDiagram(run, proof));
   return {
     ...slideOf(run, undefined, proof, figure),
     kind: "answer",
     caption: answer ?? shortened(headline, lettersMax),
     text: firstSentences(answer === undefined ? finding.found : `${headline} ${finding.found}`),
   };
+}
+
+/** The story up to the end of a proof. Where that is too long for a slide, it has only the proof's own steps. */
+function proofDiagram(run: Run, proof: readonly RecordedEvent[]): Diagram {
+  const requests = new Set(proof.map(requestOf));
+  const ends = run.eventLog.all.filter(
+    (event) => (isRequest(event) || isReply(event)) && requests.has(requestOf(event)),
+  );
+  const look = [...new Set([...proof, ...ends])].sort(timeOrder);
+  const eventLog = run.until(look.at(-1));
+  const keys = [...new Set(look.flatMap(({ key }) => key ?? []))];
+  const script = { from: run.start, keys, look, clients: clientsOf(run.scenario, eventLog) };
+  const whole = new Diagram(eventLog, script);
+  if (whole.story.marks.length <= marksMax) return whole;
+  return new Diagram(eventLog, { ...script, from: look[0]!, only: look });
 }
 
 /** As many whole sentences as have room. */

@@ -64,8 +64,6 @@ export interface Chosen {
   readonly hasLater: boolean;
   /** Events that are not drawn, not even as the other end of a message. */
   readonly hides?: (event: RecordedEvent) => boolean;
-  /** Events that begin a mark of their own, although they belong to the step before them. */
-  readonly apart?: ReadonlySet<number>;
   /** The ids of those that a slide hides by name. A label among them does not change its lane. */
   readonly leftOut?: ReadonlySet<number>;
   /** Each value that is written from this event on keeps a colour of its own, also when it is replaced. */

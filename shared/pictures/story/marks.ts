@@ -15,26 +15,15 @@ export interface NodeStep {
   sender?: NodeStep;
 }
 
-/** The part of a step that has the event. See `Chosen` for `apart`. */
-function partOf(
-  step: readonly RecordedEvent[],
-  event: RecordedEvent,
-  apart: Chosen["apart"],
-): readonly RecordedEvent[] {
-  const cut = apart === undefined ? -1 : step.findIndex(({ id }) => apart.has(id));
-  if (cut <= 0) return step;
-  return programOrder(event, step[cut]!) < 0 ? step.slice(0, cut) : step.slice(cut);
-}
-
 export function stepsOf(
   eventLog: EventLog,
-  { events, asked, kept, from, hides, apart, isThorough }: Chosen,
+  { events, asked, kept, from, hides, isThorough }: Chosen,
 ): readonly NodeStep[] {
   const byEvent = new Map<number, NodeStep>();
   const add = (event: RecordedEvent): NodeStep => {
     let step = byEvent.get(event.id);
     if (step === undefined) {
-      step = { events: partOf(stepOf(eventLog, event), event, apart), chosen: [] };
+      step = { events: stepOf(eventLog, event), chosen: [] };
       for (const { id } of step.events) byEvent.set(id, step);
     }
     if (!step.chosen.includes(event)) step.chosen.push(event);

@@ -7,16 +7,13 @@ import { memoise } from "../../memoise.ts";
 import { listOf } from "../../trace/event-list.ts";
 import type { Json, RecordedEvent } from "../../trace/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
-import type { Proof } from "../../trace/proof.ts";
 import type { Chosen, Plot, Search } from "./chosen.ts";
 import type { OwnFaults } from "./faults.ts";
 import { nameLabel, outcomeLabel, type Shortener } from "./labels.ts";
 import type { NodeStep } from "./marks.ts";
 import { plainMeaning, plainSlideLabel } from "./meaning.ts";
-import type { Lane } from "./picture/rows.ts";
-import type { Stressed } from "./picture/sheet.ts";
 import type { NodeState } from "./states.ts";
-import type { Arrow, Bar, Look, Mark, Meaning, MessageWords, RoleBand, Story } from "./types.ts";
+import type { Arrow, Look, Mark, Meaning, MessageWords, RoleBand, Story } from "./types.ts";
 import { carriedBy, storedValues, type Values } from "./values.ts";
 
 export interface StoryStyle {
@@ -77,17 +74,13 @@ export interface StoryStyle {
   /** True when a node may hand a request to another one, which then answers the client. */
   readonly answersAnywhere: boolean;
 
-  // Slides and proofs.
+  // Slides.
   /** The label of a step on a slide, unless its author has written one. `hasBars`: requests are drawn as bars. */
   slideLabel(meaning: Meaning, step: NodeStep, hasBars: boolean, eventLog: EventLog): string | null;
   /** The records whose fields a lesson may put into its words about an event. Without it, that is the detail. */
   fieldsOf?(eventLog: EventLog, event: RecordedEvent): readonly (Json | undefined)[];
   /** What a node holds after each of its steps, in program order. Of a log, `since` tells which part matters. */
   states?(eventLog: EventLog, node: NodeId, since: RecordedEvent): readonly NodeState[];
-  /** `letterRoom`: the room on the axis for a letter of a bar. Null when the history has none of the proof's events. */
-  proof?(eventLog: EventLog, proof: Proof, letterRoom: number, tell: Tell): ProofStory | null;
-  /** For a kind that can tell which steps led to the events of a proof. */
-  leadUp?(eventLog: EventLog, proof: readonly number[]): LeadUp;
 
   // The window.
   /** When this changes, the story is built again at once, even without a new chosen event. */
@@ -102,26 +95,6 @@ export type Ends = Pick<Arrow, "from" | "to">;
 
 /** May change what a step means, before the step gets the room that its words need. */
 export type Reword = (meaning: Meaning, step: NodeStep) => Meaning;
-
-/** Builds the story of the chosen events. */
-export type Tell = (chosen: Chosen, reword: Reword) => Story;
-
-export interface ProofStory {
-  readonly story: Story;
-  readonly lanes: readonly Lane[];
-  /** The parts that are loud, with their colours. */
-  readonly stress: ReadonlyMap<Stressed, string>;
-  /** An operation that has ended, and the wrong one that began after it. */
-  readonly next: readonly [Bar, Bar] | null;
-  /** Says what is not drawn for lack of room. */
-  readonly leftOut?: string | undefined;
-}
-
-/** What led to a failure. */
-export interface LeadUp extends Required<Pick<Chosen, "repeats" | "violations">> {
-  /** In the order of time: each step of a node, each fault and each loss. */
-  readonly steps: readonly (readonly [cause: RecordedEvent, ...effects: RecordedEvent[]])[];
-}
 
 const messagesIn = memoise((eventLog: EventLog) =>
   listOf(eventLog, ({ key, message }) => key === undefined && message !== undefined),

@@ -34,7 +34,7 @@ export function descriptionOf({ marks, bars, faults, breaches }: Story, lanes: r
     ...marks.flatMap(({ x, node, label, cause = label }) =>
       cause === null ? [] : [{ x, text: `${node}: ${cause}` }],
     ),
-    ...bars.map(({ to, from, client, text }) => ({ x: to ?? from, text: `${client?.trimEnd()}: ${text}` })),
+    ...bars.map(({ to, from, client, text }) => ({ x: to ?? from, text: `${client}: ${text}` })),
     ...faults.map((fault) => ({
       x: fault.from,
       text: "node" in fault ? `${fault.node}: ${fault.text}` : fault.text,

@@ -41,8 +41,6 @@ export interface Mark {
   readonly label: string | null;
   /** A second line under the label. */
   readonly note?: string;
-  /** In a proof: why the run went wrong here. */
-  readonly cause?: string;
   /** The first line that a program logged in this step, with the id of its event. */
   readonly log?: { readonly event: number; readonly text: string };
   /** True where a span begins or ends. A picture that draws the span's bar needs no label. */

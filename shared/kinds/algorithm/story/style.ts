@@ -3,7 +3,7 @@ import { memoise } from "../../../memoise.ts";
 import type { BrokenProperty, Plot, Search } from "../../../pictures/story/chosen.ts";
 import { nameLabel, shortened } from "../../../pictures/story/labels.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
-import { type LeadUp, plainStyle, type StoryStyle } from "../../../pictures/story/style.ts";
+import { plainStyle, type StoryStyle } from "../../../pictures/story/style.ts";
 import type { MessageWords } from "../../../pictures/story/types.ts";
 import { bands } from "../../../trace/bands.ts";
 import { listOf } from "../../../trace/event-list.ts";
@@ -18,7 +18,6 @@ import { labelValues } from "./labels.ts";
 import { algorithmMeaning } from "./meaning.ts";
 import { withoutRepeats } from "./repeats.ts";
 import { algorithmStates } from "./states.ts";
-import { chooseSteps } from "./steps.ts";
 import { breachOf } from "./violations.ts";
 
 /** So many events are searched for repetitions. */
@@ -67,14 +66,6 @@ function algorithmPlot(eventLog: EventLog, { take, thinsRepeats }: Search): Plot
   };
 }
 
-function leadUp(eventLog: EventLog, proof: readonly number[]): LeadUp {
-  const violation = violationsIn(eventLog).find((each) => each.proof.join() === proof.join());
-  return {
-    ...chooseSteps(eventLog, proof, violation?.isAtEnd !== true),
-    violations: violation === undefined ? [] : [brokenProperty(eventLog, violation)],
-  };
-}
-
 /** An event also has the fields of its step: the body that began it, then the node's state and disk. */
 function fieldsOf(eventLog: EventLog, event: RecordedEvent): readonly (Json | undefined)[] {
   if (event.type === "lost") return [eventLog.send(event.message!)?.detail, event.detail];
@@ -96,7 +87,6 @@ export const algorithmStyle: StoryStyle = {
   waitsAtCut: meetsCut,
   fieldsOf,
   states: algorithmStates,
-  leadUp,
   // The first labels and traitors come without a mark.
   revision: (eventLog) => eventLog.size,
   about: (_, { repeats }) => (repeats?.size ? ["rounds that only repeat are left out"] : null),

@@ -4,7 +4,6 @@ import type { StoryStyle } from "../../../pictures/story/style.ts";
 import { clientOf } from "../../../trace/clients.ts";
 import { programMeaning, programMessageWords, programOutcome } from "./meaning.ts";
 import { programPlot } from "./plot.ts";
-import { proofStoryOf } from "./proof-story.ts";
 import { programValues } from "./values.ts";
 
 export const programStyle: StoryStyle = {
@@ -20,7 +19,6 @@ export const programStyle: StoryStyle = {
   clientOf: (request) => clientOf(request).replace(/^c\d+$/, "client $&"),
   outcome: programOutcome,
   answersAnywhere: true,
-  proof: proofStoryOf,
   // Most log lines come without a mark.
   revision: (eventLog) => eventLog.size,
   about: (_, { way, isSampled }, pace) => [

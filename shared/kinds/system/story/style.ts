@@ -10,7 +10,6 @@ import { roleSpans } from "../trace/roles.ts";
 import { operationText, outcomeText } from "../trace/words.ts";
 import { systemMeaning, systemMessageWords, withHeld, withLoner } from "./meaning.ts";
 import { aboutPlot, systemPlot } from "./plot.ts";
-import { systemProofStoryOf } from "./proof-story.ts";
 import { systemValues } from "./values.ts";
 
 /** The story leaves out most bytes, and any of them may have carried news. So its cones follow all recorded bytes. */
@@ -61,7 +60,6 @@ export const systemStyle: StoryStyle = {
     // Without bars, a reply says the whole operation.
     return isReply(lead) ? operationText(eventLog, lead) : null;
   },
-  proof: systemProofStoryOf,
   // Only time shows that two servers lead at once.
   revision: (eventLog) => roleSpans(eventLog).filter(({ rival }) => rival !== null).length,
   about: aboutPlot,

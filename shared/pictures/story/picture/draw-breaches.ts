@@ -45,8 +45,6 @@ function drawBreach(sheet: Sheet, { event, title, reason, marks, brokenBy }: Bre
   const x = sheet.px(from);
   const line = [top, bottom].map((y): Point => [x, y]);
   layers.lanes.push({ kind: "path", points: line, stroke: "danger", width: thin * 1.3, target });
-  // The picture of a proof has these words below its lanes.
-  if (sheet.frame.slide !== undefined && sheet.frame.paper === undefined) return;
   const places: Places = (width, height) =>
     [top + em * 0.15, bottom - height - em * 0.15, ...rows.rows.map(({ y }) => y + half + em * 0.3)].flatMap(
       (y): Point[] => [

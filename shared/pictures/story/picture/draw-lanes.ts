@@ -97,9 +97,7 @@ export const stripeOf = ({ half, em, rows, frame }: Sheet, count: number): numbe
 function drawValues(sheet: Sheet, band: ValueBand): void {
   const { em, half, layers } = sheet;
   const [row, span] = [sheet.rows.rowOf.get(band.node), sheet.spanOf(band)];
-  // A proof puts only nodes with the same band on one lane.
-  const isProof = sheet.story.look.bands === "reach" && sheet.frame.slide !== undefined;
-  if (row === undefined || (row.nodes.length > 1 && !isProof) || span === null) return;
+  if (row === undefined || row.nodes.length > 1 || span === null) return;
   const isInWindow = sheet.frame.slide === undefined;
   const [left, right] = [
     span[0],

@@ -42,7 +42,7 @@ export function drawLogs(sheet: Sheet): void {
     sheet.labels.push({
       lines: linesOf(lettersMax.whole),
       shorter: linesOf(lettersMax.short),
-      // The first line, and one that the proof names, come before those that only stand at its steps.
+      // The first line, and one that the slide names, come before those that only stand at its steps.
       importance: mark.lead.id === mark.log.event || mark === first ? 86 : 8,
       isOptional: true,
       needsClearRoom: true,

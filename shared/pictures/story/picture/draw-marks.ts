@@ -5,7 +5,7 @@ import { shownClock } from "../numbering.ts";
 import type { Mark } from "../types.ts";
 import { saysAll } from "./draw-bars.ts";
 import { stripeOf } from "./draw-lanes.ts";
-import { beside, either, type Label, level, type Line } from "./labels.ts";
+import { beside, either, level, type Line } from "./labels.ts";
 import { around, cross, type Point, type Shape } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
@@ -179,8 +179,6 @@ function labelOnSlide(
     about: centre,
     places,
   } as const;
-  if (mark.cause !== undefined)
-    sheet.labels.push(causeLabel(sheet, mark, centre, Math.max(gap, sheet.half + em * 0.2)));
   if (lines.length > 0) sheet.labels.push({ ...common, lines, importance: isStressed ? 100 : 80 });
   const clock = clocks.get(mark);
   if (clock === undefined) return;
@@ -190,25 +188,6 @@ function labelOnSlide(
     lines: [{ text: clock, fill: "accent", font }],
     importance: isStressed ? 99 : 78,
   });
-}
-
-/** It is the point of its picture, so it may move as far as it must to stay inside. */
-function causeLabel(sheet: Sheet, { cause = "", lead }: Mark, centre: Point, gap: number): Label {
-  const { plot, rows } = sheet;
-  const linesOf = (most: number) =>
-    inLines(cause, most).map((text) => ({ text, fill: "danger", font: sheet.font(1.1, 700) }));
-  const near = beside(centre, gap, centre[1] === rows.rows.at(-1)!.y);
-  return {
-    lines: linesOf(48),
-    shorter: linesOf(26),
-    importance: 105,
-    target: { kind: "event", id: lead.id },
-    places: (width, height) =>
-      near(width, height).map(([left, top]) => [
-        Math.max(plot.left, Math.min(left, plot.right - width)),
-        top,
-      ]),
-  };
 }
 
 const star = Array.from({ length: 10 }, (_, index): Point => {

@@ -6,7 +6,7 @@ import type { Arrow, Mark, Stub, Value } from "../types.ts";
 import { errandLabel } from "../labels.ts";
 import { clearOfArrows, heightOf, reachOf, stopOf } from "./cuts.ts";
 import { keepsHint, radiusOf } from "./draw-marks.ts";
-import { alongside, beside, either, type Label, level, type Line } from "./labels.ts";
+import { alongside, beside, either, level } from "./labels.ts";
 import { around, between, cross, type Point, type Shape } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
 import { type Obstacle, wayOf } from "./way.ts";
@@ -313,22 +313,6 @@ export function drawHead(sheet: Sheet, [x1, y1]: Point, tip: Point, { colour, is
   sheet.taken.push(around(between(tip, corner(0), 0.5), size * 0.62));
 }
 
-/** The words about a loss are the point of a proof. They stand beyond the cross, and on a lane only if they must. */
-function lossLabel(sheet: Sheet, line: Line, start: Point, end: Point): Label {
-  const { em } = sheet;
-  const places = either(beside(end, em * 0.5, end[1] > start[1]), level([end], em * 0.7));
-  return {
-    lines: [line],
-    shorter: line.text.split(", ").map((text) => ({ ...line, text })),
-    group: line.text,
-    importance: 102,
-    places: (width, height) => {
-      const covers = ([, top]: Point) => Number(isOnLane(sheet, top, top + height));
-      return places(width, height).toSorted((a, b) => covers(a) - covers(b));
-    },
-  };
-}
-
 /** A lesson has rules only to set its stage, so its slides do not speak of them. */
 function fateOf({ frame }: Sheet, { fate, events }: Stub): string {
   const isRuled = events.every((event) => detailOf(event, "lost").reason === "rule");
@@ -398,10 +382,6 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
       continue;
     const font = frame.slide !== undefined && pen.isLoud ? sheet.font(1.1, 650) : sheet.font(0.95, 450);
     const line = { text, fill: isOpen ? "text-3" : "cut", font };
-    if (story.look.bands === "reach" && stub.isNamed === true) {
-      sheet.labels.push({ ...lossLabel(sheet, line, start, end), target });
-      continue;
-    }
     sheet.labels.push({
       lines: [line],
       anchor: isOpen ? undefined : [Math.min(end[0], sheet.plot.right), end[1]],

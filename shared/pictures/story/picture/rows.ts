@@ -7,8 +7,6 @@ import type { Box, Measure } from "./shapes.ts";
 export interface Lane {
   readonly name: string;
   readonly nodes: readonly NodeId[];
-  /** On a slide: more room above it, as a share of the distance between two lanes. */
-  readonly gap?: number;
 }
 
 export interface Row extends Lane {
@@ -83,11 +81,10 @@ export function slideRowsOf(
   const top = names.length === 0 ? 0 : em * 0.6 + names.length * step;
   // Labels of two lines need room above the first lane and below the last one.
   const margin = Math.min(em * 4.2, Math.max(em * 2.3, (height - top) / (lanes.length + 1.2)));
-  const depthOf = (index: number) => lanes.slice(0, index + 1).reduce((sum, { gap = 0 }) => sum + gap, index);
-  const depth = depthOf(lanes.length - 1);
+  const depth = lanes.length - 1;
   const pitch = Math.min(em * 8, lanes.length < 2 ? height - top : (height - top - margin * 2) / depth);
   const first = (top + height - pitch * depth) / 2;
-  const rows = lanes.map((lane, index) => ({ ...lane, y: first + depthOf(index) * pitch }));
+  const rows = lanes.map((lane, index) => ({ ...lane, y: first + index * pitch }));
   const rowOf = new Map(rows.flatMap((row) => row.nodes.map((node) => [node, row] as const)));
   const barY = new Map(
     bars.flatMap((bar) =>
