@@ -1,5 +1,5 @@
 /** Imports point downwards only. The allow-list below is the architecture; a new arrow is a decision to make here. */
-import { globSync, readFileSync } from "node:fs";
+import { globSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { describe, expect, it } from "vitest";
 
@@ -119,7 +119,12 @@ const allowed: Record<string, readonly string[]> = {
     "shared/kinds/labs.ts",
     "shared/kinds/simulated-labs.ts",
   ],
-  "shared/pictures/story": ["shared/trace", "shared/kinds/readers.ts", "shared/kinds/stories.ts"],
+  "shared/pictures/story": [
+    "shared/trace",
+    "shared/explain",
+    "shared/kinds/readers.ts",
+    "shared/kinds/stories.ts",
+  ],
   "shared/pictures/sketch": ["shared/trace", "shared/contract"],
   "shared/pictures/slides": [
     "shared/checks/event-refs.ts",
@@ -427,6 +432,9 @@ const allowed: Record<string, readonly string[]> = {
   ],
 };
 
+/** The way from events to a picture. No line of the list above can let one of these import a later one. */
+const layers = ["shared/trace", "shared/checks", "shared/workloads", "shared/explain", "shared/pictures"];
+
 /** Packages that only one folder may name. */
 const onlyIn: Record<string, RegExp> = {
   electron: /^main\/electron\//,
@@ -454,9 +462,11 @@ const files = globSync(["shared/**/*.ts", "main/**/*.{ts,mjs}", "renderer/**/*.{
   (file) => file.replaceAll("\\", "/"),
 );
 
+const sources = new Map(files.map((file) => [file, readFileSync(join(root, file), "utf8")]));
+
 /** `target` is a path from the root, or the name of a package. */
 const imports = files.flatMap((file) =>
-  [...readFileSync(join(root, file), "utf8").matchAll(importPattern)].map(([, name]) => {
+  [...sources.get(file)!.matchAll(importPattern)].map(([, name]) => {
     const isPackage = !name!.startsWith(".");
     const path = relative(root, resolve(root, dirname(file), name!)).replaceAll("\\", "/");
     return { file, isPackage, target: isPackage ? name! : path };
@@ -478,6 +488,12 @@ describe("imports", () => {
       if (kindOf(target) !== undefined && !/^\w+\/kinds\//.test(file)) return false;
       return ![folder, ...basics, ...allowed[folder]!].some((other) => isIn(target, other));
     });
+    expect(listed(wrong)).toEqual([]);
+  });
+
+  it("a layer imports no later one", () => {
+    const layerOf = (path: string) => layers.findIndex((layer) => isIn(path, layer));
+    const wrong = imports.filter(({ file, target }) => layerOf(file) >= 0 && layerOf(target) > layerOf(file));
     expect(listed(wrong)).toEqual([]);
   });
 
@@ -509,5 +525,16 @@ describe("imports", () => {
       ({ file, target }) => kindOf(target) !== undefined && kindOf(target) !== kindOf(file) && !isIndex(file),
     );
     expect(reaching.map(({ file, target }) => `${file} → ${target}`)).toEqual([]);
+  });
+});
+
+describe("names", () => {
+  it.each(["History", "Fault", "Evidence", "Mark", "Cut"])("%s is declared once", (name) => {
+    const declaration = new RegExp(
+      String.raw`\b(interface|type|class|function|const) ${name}\b(?!,| \}| as )`,
+    );
+    // The package's declaration files are generated from the source.
+    const declaring = files.filter((file) => !file.endsWith(".d.ts") && declaration.test(sources.get(file)!));
+    expect(declaring, declaring.join(", ")).toHaveLength(1);
   });
 });

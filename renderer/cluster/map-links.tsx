@@ -34,7 +34,7 @@ export function MapLink(props: {
       <title>{title}</title>
       <path className={styles["hit"]} d={curveOf(line)} strokeWidth={em} />
       {!link.isLoud || there === undefined ? null : (
-        <Fault
+        <FaultyLink
           line={isAlike(link) ? line : beside(line, apart)}
           settings={there}
           em={em}
@@ -42,7 +42,7 @@ export function MapLink(props: {
         />
       )}
       {!link.isLoud || back === undefined || isAlike(link) ? null : (
-        <Fault line={beside(reverse, apart)} settings={back} em={em} hasArrow />
+        <FaultyLink line={beside(reverse, apart)} settings={back} em={em} hasArrow />
       )}
       {!link.isLoud && (
         <path
@@ -54,7 +54,7 @@ export function MapLink(props: {
   );
 }
 
-function Fault(props: {
+function FaultyLink(props: {
   readonly line: Route;
   readonly settings: LinkSettings;
   readonly em: number;

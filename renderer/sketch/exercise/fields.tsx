@@ -47,7 +47,7 @@ function Fields(props: {
       {blanks.map(({ item, written, checked }, index) => {
         const [left, top] = places[index]!;
         const hasHint = checked !== null && "hint" in checked;
-        const Mark = hasHint ? X : checked?.verdict === "right" ? Check : null;
+        const Icon = hasHint ? X : checked?.verdict === "right" ? Check : null;
         return (
           <span
             key={index}
@@ -66,7 +66,7 @@ function Fields(props: {
               onChange={({ target }) => answer(index, target.value)}
               onKeyDown={({ key }) => key === "Enter" && check()}
             />
-            {Mark !== null && <Mark aria-hidden />}
+            {Icon !== null && <Icon aria-hidden />}
           </span>
         );
       })}

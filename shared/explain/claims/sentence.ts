@@ -14,6 +14,9 @@ export interface Claimed {
 export const claiming = (words: string | Claimed, ...claims: readonly Claim[]): Claimed =>
   typeof words === "string" ? { text: words, claims } : { ...words, claims: [...words.claims, ...claims] };
 
+/** Words that state no fact of the run: a general rule, or what the recording cannot show. */
+export const remark = (text: string): Claimed => ({ text, claims: [] });
+
 /** A template whose parts bring their claims with them: words`${node} sent ${message}, ${fate}.` */
 export function words(
   texts: TemplateStringsArray,

@@ -1,5 +1,5 @@
 /**
- * "raft-invariants": turns the trace into the facts that checks/invariants/raft judges, for each charter and group.
+ * "raft-invariants": turns the trace into the facts that ../../checks/raft.ts judges, for each charter and group.
  *
  * A node that finds an invariant broken counts too, and so does one that has forgotten something although its disk lost
  * nothing. A member whose disk did lose something is not blamed for its own past. Only the harm to the group counts
