@@ -38,7 +38,7 @@ import { SessionFile, type SessionMeta } from "../sessions/file.ts";
 import { RealDisk } from "../storage/disk/real-disk.ts";
 import { makeDirectory } from "../storage/make-directory.ts";
 import { setAsideDirectory } from "../storage/set-aside.ts";
-import { withVerdicts } from "../../shared/scenario/verdict-events.ts";
+import { explainRun } from "../../shared/report/explained.ts";
 import {
   holdsCopy,
   type RunFacts,
@@ -76,6 +76,8 @@ export interface FinishedRun {
   readonly reached?: Readonly<Record<string, number>>;
   /** For a simulated run: whether rare paths were switched on by seed. */
   readonly rarePaths?: boolean;
+  /** A hunt or an exploration has made it as small as it can be, so its proof lists all steps. */
+  readonly isMinimised?: boolean;
   /** For its report. Without it, the command that repeats the run names the folder's copy of the scenario. */
   readonly told?: CommandFacts;
 }
@@ -237,13 +239,13 @@ function toldInFolder({ world, seed, rarePaths }: FinishedRun, hasCode: boolean)
 /** The report of a run that is left in no folder. */
 export function reportOfRun({ name, verdict, record }: FinishedRun, told: CommandFacts): Report {
   const history = historiesOf(record, clientOf(record)).flatMap(([, operations]) => operations);
-  return runReport(name, verdict, { record, history }, told);
+  return runReport(name, verdict, { record, history, ...explainRun(record, verdict) }, told);
 }
 
 function writeRun(folder: string, run: FinishedRun, options: RunFolderOptions): LeftRun {
   const { file: scenarioFile = runFiles.scenario, rendererDir } = options;
   const { name, text, world, seed, version, verdict, record, traceSha256, ms, reached, rarePaths } = run;
-  const events = withVerdicts(record, verdict);
+  const { events, explanations } = explainRun(record, verdict, run.isMinimised);
   const workload = record.workload?.source;
   const copy = workload && !holdsCopy(folder, workload) ? workload : undefined;
   if (copy !== undefined) quarantineForeignFiles(folder, copy);
@@ -302,6 +304,7 @@ function writeRun(folder: string, run: FinishedRun, options: RunFolderOptions): 
     record,
     history,
     events,
+    explanations,
     isVirtual: world === "simulated",
     mayShorten: isOnlyReal(record),
   };

@@ -6,7 +6,8 @@ import type { ExpectationResult, RunVerdict } from "../../shared/scenario/run.ty
 import { proofIn } from "../../shared/scenario/verdict-events.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { excerptOf } from "../../shared/trace/excerpt.ts";
-import { isProof, withNewIds } from "../../shared/trace/proof.ts";
+import { withNewIds } from "../../shared/explain/stored.ts";
+import { isProof } from "../../shared/trace/proof.ts";
 import { pageOf } from "../transfer/page-file.ts";
 
 type Recording = Required<Pick<WholeSession, "meta" | "source">> & { events: readonly RecordedEvent[] };

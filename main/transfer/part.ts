@@ -4,7 +4,7 @@ import { LabError } from "../../shared/contract/errors.ts";
 import type { PageView, SessionPart } from "../../shared/contract/transfer.ts";
 import { choosePart, type Chosen, isSetting } from "../../shared/formats/export/part.ts";
 import type { WholeSession } from "../../shared/formats/import/session.ts";
-import { withNewIds } from "../../shared/trace/proof.ts";
+import { withNewIds } from "../../shared/explain/stored.ts";
 import type { SessionFile } from "../sessions/file.ts";
 import type { Report } from "./recording.ts";
 

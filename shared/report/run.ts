@@ -4,12 +4,13 @@ import { evidenceRows } from "../checks/evidence/lines.ts";
 import { faultsIn, startOf } from "../checks/recorded-faults.ts";
 import type { History } from "../checks/types.ts";
 import type { ExpectationResult, RunRecord, RunVerdict } from "../scenario/run.types.ts";
-import { proofIn, showsFailure } from "../scenario/verdict-events.ts";
+import { showsFailure } from "../scenario/verdict-events.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import { excerptOf } from "../trace/excerpt.ts";
 import { EventLog } from "../trace/event-log.ts";
 import { sentenceOf } from "../trace/sentences.ts";
 import { bandOf, courseOfEvents, courseOfHistory } from "./course.ts";
+import type { ExplainedRun } from "./explained.ts";
 import { timingOf } from "./timing.ts";
 import type { Finding, Refuted, Report, ReportPage } from "./types.ts";
 
@@ -45,30 +46,19 @@ function refutedLater(refuted: Refuted | undefined, ms: number): Refuted | undef
   return proof && { ...refuted, counterExample: { ...proof, operations: later(proof.operations, ms) } };
 }
 
-/** Of many lost values, the checker and the explanation may each choose another. The sentences are the explanation's. */
-function tellsTheSame(result: ExpectationResult, { events }: RunRecord): boolean {
-  const { operations = [], anomaly } = result.refuted?.counterExample ?? {};
-  const write = operations.find(({ id }) => id === anomaly?.wrote);
-  if (write?.events === undefined || proofIn(result) === null || result.proof.length === 0) return true;
-  return operationsAt(result.proof, [write], events).length > 0;
-}
-
-function findingsOf({ results, broken }: RunVerdict, record: RunRecord): Finding[] {
+function findingsOf({ results, broken }: RunVerdict, { record, explanations }: Judged): Finding[] {
   return results
     .toSorted((a, b) => urgency[a.verdict] - urgency[b.verdict] || weightOf(b) - weightOf(a))
     .map((result) => {
       const { verdict, words, found, notes = [], proof } = result;
-      const refuted =
-        result.refuted && tellsTheSame(result, record)
-          ? refutedLater(result.refuted, clockOf(record).readyMs)
-          : undefined;
+      const refuted = result.refuted && refutedLater(result.refuted, clockOf(record).readyMs);
       const isFailure = verdict === "violated" || showsFailure(result);
       return {
         verdict,
         words,
         found: isFailure || broken === null ? found : null,
         notes,
-        ...(isFailure && { refuted, proof }),
+        ...(isFailure && { refuted, proof, explanation: explanations.get(result) }),
       };
     });
 }
@@ -80,18 +70,13 @@ function reasonsOf({ verdict, results, broken, reachedEnd }: RunVerdict): string
     : [];
 }
 
-interface Judged {
+interface Judged extends ExplainedRun {
   readonly record: RunRecord;
   /** All operations of the run. */
   readonly history: History;
 }
 
-export function runReport(
-  title: string,
-  verdict: RunVerdict,
-  { record, history }: Judged,
-  told: CommandFacts,
-): Report {
+export function runReport(title: string, verdict: RunVerdict, run: Judged, told: CommandFacts): Report {
   const tables = verdict.results.flatMap(({ evidence }) =>
     evidence === undefined ? [] : [evidenceRows(evidence)],
   );
@@ -100,9 +85,9 @@ export function runReport(
     verdict: verdict.verdict,
     word: told.word ?? verdict.verdict,
     reasons: reasonsOf(verdict),
-    findings: findingsOf(verdict, record),
+    findings: findingsOf(verdict, run),
     evidence: [...new Map(tables.map((rows) => [rows.join(), rows])).values()],
-    timing: timingOf(history),
+    timing: timingOf(run.history),
     figures: told.figures ?? [],
     faults: told.faults ?? [],
     warnings: (told.warnings ?? []).filter((warning) => warning !== verdict.broken),
@@ -114,8 +99,6 @@ export function runReport(
 const eventsMax = 60_000;
 
 interface Recorded extends Judged {
-  /** With the verdicts. */
-  readonly events: readonly RecordedEvent[];
   readonly isVirtual: boolean;
   /** Whether the picture of a proof is right without the events that are far from it. */
   readonly mayShorten: boolean;

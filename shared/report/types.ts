@@ -3,6 +3,7 @@
  * pictures. Both are plain data, so they tell the same.
  */
 import type { Outcome, Verdict } from "../checks/types.ts";
+import type { Explanation } from "../explain/explanation.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 
 export type VerdictName = "holds" | "violated" | "unknown";
@@ -19,6 +20,8 @@ export interface Finding {
   readonly found: string | null;
   readonly notes: readonly string[];
   readonly refuted?: Refuted | undefined;
+  /** Of a failure: `found` as a headline and sentences, and the list of steps. */
+  readonly explanation?: Explanation | undefined;
   /** The ids of the events that show a failure. */
   readonly proof?: readonly number[];
   /** The path of a page with more about it, from the folder of this page. */

@@ -30,28 +30,35 @@ export const showsFailure = (result: ExpectationResult): boolean =>
   proofIn(result) !== null ||
   (isRecord(result.detail) && result.detail["isBroken"] === true);
 
-/** The events of a run's recording. */
-export function withVerdicts(
+/** Null for a result that is neither about a property nor has a proof. */
+export function reportOfResult(result: ExpectationResult): Report | null {
+  const { detail, found, proof } = result;
+  const { property, isBroken } = isRecord(detail) ? detail : {};
+  const failure = proofIn(result);
+  if (failure !== null) return ["workload-failed", failure];
+  const name = text(property);
+  return name === null ? null : reportOf({ name, isBroken: isBroken === true, found, proof });
+}
+
+/** The events of a run's recording, without the explanations that ../report/explained.ts adds. */
+export const withVerdicts = (
   { events }: Pick<RunRecord, "events">,
   { results }: RunVerdict,
-): readonly RecordedEvent[] {
-  const reports = results.flatMap((result): Report[] => {
-    const { detail, found, proof } = result;
-    const { property, isBroken } = isRecord(detail) ? detail : {};
-    const failure = proofIn(result);
-    if (failure !== null) return [["workload-failed", failure]];
-    const name = text(property);
-    return name === null ? [] : [reportOf({ name, isBroken: isBroken === true, found, proof })];
-  });
-  return withReports(events, reports);
-}
+): readonly RecordedEvent[] =>
+  withReports(
+    events,
+    results.map(reportOfResult).filter((report) => report !== null),
+  );
 
 export const withJudged = (
   events: readonly RecordedEvent[],
   judged: readonly Judged[],
 ): readonly RecordedEvent[] => withReports(events, judged.map(reportOf));
 
-function withReports(events: readonly RecordedEvent[], reports: readonly Report[]): readonly RecordedEvent[] {
+export function withReports(
+  events: readonly RecordedEvent[],
+  reports: readonly Report[],
+): readonly RecordedEvent[] {
   const last = reports.length === 0 ? undefined : events.findLast(({ node }) => node === labLane);
   if (last === undefined) return events;
   const at = events.reduce((latest, event) => Math.max(latest, event.at), last.at);

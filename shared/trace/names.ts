@@ -311,10 +311,10 @@ export const labEvents = {
    * A property under an algorithm's `always` has become false. It is recorded once, a moment later. `text` has one or two
    * sentences. `proof` has the ids of the steps without which it would hold, the latest first.
    */
-  "property-broken": { name: text, text, proof: list(number) },
+  "property-broken": { name: text, text, proof: list(number), explanation: optional(json) },
   /** At the end of a run's recording: this property of its algorithm was judged, and has held. */
   "property-held": { name: text },
-  /** At the end of a run's recording: its programs have failed, and this is the proof (./proof.ts). */
+  /** At the end of a run's recording: the run has failed, and this is the proof (./proof.ts). */
   "workload-failed": {
     headline: text,
     text,
@@ -331,6 +331,8 @@ export const labEvents = {
       }),
     ),
     nodes: texts,
+    /** See ../explain/stored.ts. */
+    explanation: optional(json),
   },
   note: { text },
 };

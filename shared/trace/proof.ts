@@ -44,6 +44,10 @@ export type Proof = {
 export const isProof = ({ node, name }: RecordedEvent): boolean =>
   node === labLane && name === "workload-failed";
 
+/** Whether the lab reports a failure with this event: a proof, or a broken property. */
+export const reportsFailure = (event: RecordedEvent): boolean =>
+  isProof(event) || (event.node === labLane && event.name === "property-broken");
+
 const proofSchema = object(labEvents["workload-failed"]);
 
 /** Reads a proof from the detail of its event, which may come from any file. Null when it is not one. */
@@ -76,7 +80,7 @@ export const proofsIn = (eventLog: EventLog): (Proof & { readonly event: Recorde
   });
 
 /** The event for a session in which events have new ids. The proof loses the events that have none. */
-export function withNewIds(
+export function proofWithNewIds(
   event: RecordedEvent,
   ids: ReadonlyMap<number | undefined, number>,
 ): RecordedEvent {

@@ -1,7 +1,10 @@
 /** A question about an event. Its answer is worked out only when somebody asks for it. */
 import type { RecordedEvent } from "../../trace/event.ts";
+import type { EventLog } from "../../trace/event-log.ts";
 import type { OutlineRow } from "../../trace/outline/types.ts";
 import type { Draft, Explanation, Inquiry } from "../explanation.ts";
+import type { Failure } from "../failure.types.ts";
+import type { StepList } from "../steps/types.ts";
 
 export const questionTitles = {
   conflict: "Why is there a conflict?",
@@ -31,6 +34,8 @@ export interface Question<Answer extends Draft = Explanation> {
 export interface Explainer {
   /** Those about requests and values. The most pressing one comes first. */
   readonly questions: (inquiry: Inquiry, event: RecordedEvent) => Question<Draft>[];
+  /** The steps of a failure, for a kind that chooses them itself. Null leaves it to the general rule. */
+  readonly listFailure?: (eventLog: EventLog, failure: Failure) => StepList | null;
   /** Names what an event finds, so that what several nodes report is listed once. By default, only a proof finds something. */
   readonly findingOf?: (inquiry: Inquiry, event: RecordedEvent) => string | null;
   /** Explains a row of the outline that says more than its first event does. Null for any other row. */

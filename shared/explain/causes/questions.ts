@@ -12,15 +12,18 @@ import { explainFailure } from "./failure.ts";
 import { explainUndelivered } from "./undelivered.ts";
 import type { Question } from "./question.ts";
 import { lossesOf, rowQuestions } from "./row-questions.ts";
-import { isProof } from "../../trace/proof.ts";
+import { explainReported } from "../failure.ts";
+import { reportsFailure } from "../../trace/proof.ts";
 import { readerOf } from "../../kinds/readers.ts";
 
 /** The most pressing question comes first. A request has the questions of its reply. */
 export const questionsAbout = (inquiry: Inquiry, event: RecordedEvent): Question[] =>
-  [...rowQuestions(inquiry, event), ...questionsOf(inquiry, event)].map((question) => ({
-    ...question,
-    explain: () => withGaps(inquiry.eventLog, inquiry.checked(question.explain())),
-  }));
+  reportsFailure(event)
+    ? [{ kind: "failed run", event, explain: () => explainReported(inquiry.eventLog, event) }]
+    : [...rowQuestions(inquiry, event), ...questionsOf(inquiry, event)].map((question) => ({
+        ...question,
+        explain: () => withGaps(inquiry.eventLog, inquiry.checked(question.explain())),
+      }));
 
 function questionsOf(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] {
   const ask = (kind: Question["kind"], explain: () => Draft) => [{ kind, event, explain }];
@@ -55,7 +58,8 @@ function explainLoss(inquiry: Inquiry, lost: RecordedEvent): Draft {
 /** These are asked where nothing has gone wrong. */
 const ordinary: readonly Question["kind"][] = ["origin", "knowledge", "copies", "waiting request"];
 
-const proofFinding = (_inquiry: Inquiry, event: RecordedEvent) => (isProof(event) ? String(event.id) : null);
+const proofFinding = (_inquiry: Inquiry, event: RecordedEvent) =>
+  reportsFailure(event) ? String(event.id) : null;
 
 /**
  * Conflicts, lost and discarded writes, stale reads, failed requests and suspicions. What several nodes report is listed once.

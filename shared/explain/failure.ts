@@ -1,0 +1,89 @@
+/**
+ * The explanation of a failure, which the terminal, the report, the window, `why` and `check` all print.
+ *
+ * It is made once, when a run is written, and stored in the lab's event that reports the failure. So a page that holds
+ * only a part of a long recording shows the same steps. A live or older session is explained from its events.
+ */
+import { explainerOf } from "../kinds/questions.ts";
+import { oneSentenceALine } from "../text/layout.ts";
+import { messageOf } from "../text/phrases.ts";
+import { labLane, type RecordedEvent } from "../trace/event.ts";
+import { type EventLog, timeOrder } from "../trace/event-log.ts";
+import { isProof, proofOf, reportsFailure } from "../trace/proof.ts";
+import { sentenceOf } from "../trace/sentences.ts";
+import { detailOf } from "../trace/typed.ts";
+import { questionTitles } from "./causes/question.ts";
+import type { Explanation, Sentence } from "./explanation.ts";
+import type { Failure } from "./failure.types.ts";
+import type { Step, StepList } from "./steps/types.ts";
+import { bounded, storedExplanation } from "./stored.ts";
+
+/** The failures of a session, each with the lab's event that reports it. The first is the one to show. */
+export function failuresIn(eventLog: EventLog): { event: RecordedEvent; explanation: Explanation }[] {
+  const reports = [...eventLog.lasting, ...eventLog.lab].filter(reportsFailure);
+  const distinct = new Map(reports.map((event) => [event.id, event]));
+  return [...distinct.values()].map((event) => ({ event, explanation: explainReported(eventLog, event) }));
+}
+
+/** Explains an event for which `reportsFailure` is true. */
+export const explainReported = (eventLog: EventLog, event: RecordedEvent): Explanation =>
+  storedExplanation(event) ?? explainFailedRun(eventLog, failureReportedBy(event));
+
+function failureReportedBy(event: RecordedEvent): Failure {
+  const stored = isProof(event) ? proofOf(event.detail) : null;
+  if (stored !== null) return { found: stored.text, proof: stored.steps.map((step) => step.event), stored };
+  const { text = "The run has failed.", proof = [] } = detailOf(event, "property-broken");
+  return { found: text, proof };
+}
+
+/** Never throws: a mistake in the reading of a user's messages must not cost the run its verdict and its folder. */
+export function explainFailedRun(eventLog: EventLog, failure: Failure): Explanation {
+  const explanation = explainInWords(failure);
+  try {
+    return { ...explanation, list: bounded(listFor(eventLog, failure)) };
+  } catch (error) {
+    const words = `Lightcone could not list the steps, because of a bug of its own: ${messageOf(error)}`;
+    return { ...explanation, sentences: [...explanation.sentences, { words, events: [] }] };
+  }
+}
+
+/** The explanation without its list. */
+export function explainInWords(failure: Failure): Explanation {
+  const [headline, ...sentences] = sentencesOf(failure);
+  return { question: questionTitles["failed run"], answer: headline?.words ?? failure.found, sentences };
+}
+
+function sentencesOf({ found, stored, refuted }: Failure): Sentence[] {
+  if (stored?.sentences !== undefined && found.startsWith(stored.text)) {
+    const own = stored.sentences.map(({ text, events }) => ({ words: text, events }));
+    return [...own, ...splitSentences(found.slice(stored.text.length))];
+  }
+  const checked = refuted === undefined ? [] : [refuted.summary, ...(refuted.counterExample?.why ?? [])];
+  const opening = checked.join(" ");
+  if (!found.startsWith(opening)) return splitSentences(found);
+  return [...checked.map((words) => ({ words, events: [] })), ...splitSentences(found.slice(opening.length))];
+}
+
+const splitSentences = (text: string): Sentence[] =>
+  oneSentenceALine(text.trim())
+    .split("\n")
+    .flatMap((words) => (words === "" ? [] : { words, events: [] }));
+
+function listFor(eventLog: EventLog, failure: Failure): StepList {
+  return explainerOf(eventLog).listFailure?.(eventLog, failure) ?? listNamedEvents(eventLog, failure);
+}
+
+function listNamedEvents(eventLog: EventLog, { proof, stored }: Failure): StepList {
+  const wrong = new Set(stored?.steps.filter(({ role }) => role === "wrong").map(({ event }) => event));
+  const events = [...new Set(proof)].flatMap((id) => eventLog.event(id) ?? []).sort(timeOrder);
+  const steps = events.map((event): Step => ({
+    kind: event.node === labLane ? "fault" : event.type === "local" ? "local" : "message",
+    events: [event.id],
+    at: event.at - eventLog.first,
+    lane: event.node === labLane ? null : event.node,
+    text: sentenceOf(event, eventLog),
+    ...(wrong.has(event.id) && { verdict: "wrong" }),
+  }));
+  const lanes = [...new Set(steps.flatMap(({ lane }) => lane ?? []))].sort();
+  return { rule: "These are the steps that the verdict names.", unit: "ms", lanes, steps };
+}

@@ -1,0 +1,114 @@
+/** An explanation as it is stored in the lab's event that reports a failure: limited in size, and validated when read. */
+import type { Json, RecordedEvent } from "../trace/event.ts";
+import { proofWithNewIds, reportsFailure } from "../trace/proof.ts";
+import { list, nullable, number, object, oneOf, pair, type ReadBy, text, texts } from "../trace/schema.ts";
+import type { Explanation } from "./explanation.ts";
+import type { Step, StepList } from "./steps/types.ts";
+
+/** Maximum size of a list's steps as JSON. An import reads an event of this size in the least memory that it accepts. */
+const listCharsMax = 900_000;
+
+/** Drops steps until the list fits: unrelated ones first, then other folded ones, each time the earliest. */
+export function bounded(whole: StepList): StepList {
+  const sizeOf = (step: Step) => JSON.stringify(step).length;
+  const worthOf = ({ verdict, fold }: Step) => (verdict ? 3 : !fold ? 2 : fold === "unrelated" ? 0 : 1);
+  let excess = whole.steps.reduce((sum, step) => sum + sizeOf(step), -listCharsMax);
+  if (excess <= 0) return whole;
+  const kept = new Set(whole.steps);
+  const omitted = { ...whole.omitted };
+  for (const step of whole.steps.toSorted((a, b) => worthOf(a) - worthOf(b))) {
+    if (excess <= 0 || step.verdict !== undefined) break;
+    const fold = step.fold ?? "stretch";
+    omitted[fold] = (omitted[fold] ?? 0) + 1;
+    excess -= sizeOf(step);
+    kept.delete(step);
+  }
+  return { ...whole, steps: [...kept], omitted };
+}
+
+const stepSchema = object({
+  kind: oneOf("operation", "message", "statement", "local", "log", "fault"),
+  events: list(number),
+  at: number,
+  lane: nullable(text),
+  text,
+  fields: text,
+  answer: text,
+  effects: texts,
+  state: text,
+  details: list(pair(text, text)),
+  arrow: object({ from: text, to: text, send: number, lost: oneOf("message", "answer") }),
+  transaction: text,
+  verdict: oneOf("wrong", "last right"),
+  fold: oneOf("stretch", "unrelated", "undelivered"),
+} satisfies Record<keyof Step, unknown>);
+
+const listSchema = object({
+  rule: text,
+  unit: oneOf("step", "line", "ms"),
+  lanes: texts,
+  steps: list(stepSchema),
+  omitted: object({ stretch: number, unrelated: number, undelivered: number }),
+} satisfies Record<keyof StepList, unknown>);
+
+const explanationSchema = object({
+  question: text,
+  answer: text,
+  sentences: list(object({ words: text, events: list(number) })),
+  list: listSchema,
+});
+
+function completeList({ steps = [], ...rest }: ReadBy<typeof listSchema>): StepList {
+  const completeStep = ({ arrow, ...step }: ReadBy<typeof stepSchema>): Step => ({
+    kind: "local",
+    events: [],
+    at: 0,
+    lane: null,
+    text: "",
+    ...step,
+    ...(arrow && { arrow: { from: "", to: "", ...arrow } }),
+  });
+  return { rule: "", unit: "ms", lanes: [], ...rest, steps: steps.map(completeStep) };
+}
+
+/** Needs no other event. The event may come from any file. Null when it holds no explanation. */
+export function storedExplanation(event: RecordedEvent): Explanation | null {
+  if (!reportsFailure(event)) return null;
+  const read = explanationSchema.read(event.detail?.["explanation"] ?? null);
+  if (read?.answer === undefined) return null;
+  return {
+    question: read.question ?? "",
+    answer: read.answer,
+    sentences: (read.sentences ?? []).map(({ words = "", events = [] }) => ({ words, events })),
+    ...(read.list && { list: completeList(read.list) }),
+  };
+}
+
+export const withExplanation = (event: RecordedEvent, explanation: Explanation): RecordedEvent => ({
+  ...event,
+  detail: { ...event.detail, explanation: JSON.parse(JSON.stringify(explanation)) as Json },
+});
+
+/** The event for a session in which events have new ids. A step whose events have none keeps its text. */
+export function withNewIds(
+  event: RecordedEvent,
+  ids: ReadonlyMap<number | undefined, number>,
+): RecordedEvent {
+  const explanation = storedExplanation(event);
+  if (explanation === null) return proofWithNewIds(event, ids);
+  const renumber = (events: readonly number[]) => events.flatMap((id) => ids.get(id) ?? []);
+  const renumberStep = (step: Step): Step => {
+    const events = renumber(step.events);
+    if (step.arrow === undefined) return { ...step, events };
+    const { send, ...arrow } = step.arrow;
+    const id = send === undefined ? undefined : ids.get(send);
+    return { ...step, events, arrow: id === undefined ? arrow : { ...arrow, send: id } };
+  };
+  return withExplanation(proofWithNewIds(event, ids), {
+    ...explanation,
+    sentences: explanation.sentences.map(({ words, events }) => ({ words, events: renumber(events) })),
+    ...(explanation.list && {
+      list: { ...explanation.list, steps: explanation.list.steps.map(renumberStep) },
+    }),
+  });
+}

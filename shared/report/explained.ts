@@ -1,0 +1,60 @@
+/** Explains the failures of a finished run, once for its report and its recording. */
+import { startOf } from "../checks/recorded-faults.ts";
+import type { Explanation } from "../explain/explanation.ts";
+import { explainFailedRun } from "../explain/failure.ts";
+import { withExplanation } from "../explain/stored.ts";
+import { clientOf } from "../kinds/dialects.ts";
+import type { ExpectationResult, RunRecord, RunVerdict } from "../scenario/run.types.ts";
+import { proofIn, reportOfResult, showsFailure, withReports } from "../scenario/verdict-events.ts";
+import { historiesOf } from "../scenario/workload/history.ts";
+import type { RecordedEvent } from "../trace/event.ts";
+import { EventLog } from "../trace/event-log.ts";
+import type { Proof } from "../trace/proof.ts";
+
+export interface ExplainedRun {
+  /** For each result that is violated, or shows the failure that it expects. */
+  readonly explanations: ReadonlyMap<ExpectationResult, Explanation>;
+  /** The recording: the run's events, and then its verdicts with their explanations. */
+  readonly events: readonly RecordedEvent[];
+}
+
+export function explainRun(record: RunRecord, { results }: RunVerdict, isMinimised = false): ExplainedRun {
+  const reported = results.flatMap((result) => {
+    const report = reportOfResult(result);
+    if (report === null && result.verdict !== "violated") return [];
+    return { result, report: report ?? (["workload-failed", plainProof(result)] as const) };
+  });
+  const plain = withReports(
+    record.events,
+    reported.map(({ report }) => report),
+  );
+  const failed = results.filter((result) => result.verdict === "violated" || showsFailure(result));
+  if (failed.length === 0) return { explanations: new Map(), events: plain };
+
+  const eventLog = EventLog.of(plain);
+  const histories = historiesOf(record, clientOf(record)).map(([, history]) => history);
+  const explain = (result: ExpectationResult) => {
+    const { found, proof, refuted } = result;
+    const position = refuted?.counterExample?.operations[0]?.invoked;
+    const history =
+      histories.find((each) => each.some(({ invoked }) => invoked === position)) ?? histories[0] ?? [];
+    const stored = proofIn(result) ?? undefined;
+    const historyStart = startOf(record);
+    return explainFailedRun(eventLog, { found, proof, refuted, stored, history, historyStart, isMinimised });
+  };
+  const explanations = new Map(failed.map((result) => [result, explain(result)]));
+  const verdicts = plain.slice(record.events.length).map((event, index) => {
+    const explanation = explanations.get(reported[index]!.result);
+    return explanation === undefined ? event : withExplanation(event, explanation);
+  });
+  return { explanations, events: [...record.events, ...verdicts] };
+}
+
+/** For a violated expectation whose judge makes no proof of its own. */
+const plainProof = ({ words, found, proof }: ExpectationResult): Proof => ({
+  headline: `Violated: ${words}`,
+  text: found,
+  value: null,
+  steps: proof.map((event) => ({ event, role: "context", label: "" })),
+  nodes: [],
+});
