@@ -1,9 +1,7 @@
-/** The shortest story of a failure: few steps, as a scenario by hand, with its point of no return. */
-import type { Scenario, Step as WrittenStep } from "../../../scenario/schema.ts";
+/** The shortest story of a failure: few steps, as a scenario by hand. */
+import type { Scenario } from "../../../scenario/schema.ts";
 import { fewestSteps } from "../explore/alone.ts";
-import { noReturn } from "../trace/no-return.ts";
 import type { Model, Step } from "./model.ts";
-import { continuations, pointOfNoReturn } from "./no-return.ts";
 import { replayed, writtenSteps } from "./replay.ts";
 import { type Shortened, shortened } from "./shorten.ts";
 
@@ -30,29 +28,6 @@ const explorableSteps = 14;
 
 const lengthOf = (model: Model, steps: readonly Step[]): number => writtenSteps(model, steps).flat().length;
 
-function withNoReturn(scenario: Scenario, { model, steps, broken }: Failing): Scenario {
-  if (steps.length === 0) return scenario;
-  const point = pointOfNoReturn(model, steps, broken);
-  const at =
-    point === -1
-      ? 0
-      : writtenSteps(model, steps)
-          .slice(0, point + 1)
-          .flat().length - 1;
-  const tried = `all ${continuations} continuations that were tried`;
-  const value =
-    point === -1
-      ? `No fault is needed: from the start, ${tried} failed.`
-      : point === steps.length - 1
-        ? "Point of no return: the last step. Before it, a continuation could still hold."
-        : `${noReturn}, ${tried} failed.`;
-  const note: WrittenStep = { after: 0, do: [{ name: "note", value }] };
-  return {
-    ...scenario,
-    steps: scenario.steps.toSpliced(steps[point]?.kind === "wait" ? at + 1 : at, 0, note),
-  };
-}
-
 /** Removing steps cannot find another way to the failure. For a short one, a breadth-first search can. */
 function shortest({ model, steps, broken }: Failing, budget: number): Shortened {
   const short = shortened(model, steps, broken, budget * runsPerSimulation);
@@ -71,7 +46,7 @@ export function storyOf(failing: Failing, budget: number): Story | null {
     const scenario = replayed(model, steps, broken)?.scenario;
     if (scenario !== undefined)
       return {
-        scenario: withNoReturn(scenario, { model, steps, broken }),
+        scenario,
         steps: [lengthOf(model, failing.steps), lengthOf(model, steps)],
         isMinimal: short.isMinimal && steps === short.steps,
       };

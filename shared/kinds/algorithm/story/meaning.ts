@@ -2,7 +2,6 @@
 import type { Chosen } from "../../../pictures/story/chosen.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { valueText } from "../../../trace/words.ts";
-import { isPointOfNoReturn } from "../trace/no-return.ts";
 import { diskAtStart } from "../trace/states.ts";
 import { localText } from "../trace/words.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
@@ -20,15 +19,6 @@ export function algorithmMeaning(
   values: Values,
   chosen: Chosen,
 ): Meaning {
-  const meaning = meaningOf(eventLog, step, values, chosen);
-  if (!isPointOfNoReturn(eventLog, step.events[0]!)) return meaning;
-  const words = "point of no return";
-  return meaning.label === null
-    ? { ...meaning, label: words }
-    : { ...meaning, note: [meaning.note, words].filter(Boolean).join("; ") };
-}
-
-function meaningOf(eventLog: EventLog, step: NodeStep, values: Values, chosen: Chosen): Meaning {
   const shown = step.events.filter((event) => chosen.hides?.(event) !== true);
   const [cause, mistake] = [step.events[0]!, shown.find((event) => isLocal(event, "error"))];
   const value = step.events.map((event) => values.at(event)).find((each) => each !== null) ?? null;

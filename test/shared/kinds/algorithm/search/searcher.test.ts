@@ -96,20 +96,12 @@ const relay = (more: object) =>
     }),
   );
 
-describe("the point of no return", () => {
-  it("is the early timeout, after which each delivery follows by itself", () => {
-    const { words } = storyOf(relay({}))!;
-    const note = words.findIndex((each) => each.includes("Point of no return: after the next step"));
-    expect(words[note + 1]).toBe("fire late at A");
-    expect(words.length).toBeGreaterThan(note + 3);
-  });
-
-  it("is not claimed when the run fails by itself", () => {
-    const actions = {
-      go: ({ send }: { send: (...given: unknown[]) => void }) => send("B", "GO", { left: -2 }),
-    };
-    expect(storyOf(relay({ actions }))!.words[0]).toContain("No fault is needed");
-  });
+it("a story has only its steps, and no note that guesses which of them decides", () => {
+  expect(
+    storyOf(relay({}))!
+      .words.slice(1)
+      .filter((words) => !/^(deliver|fire) /.test(words)),
+  ).toEqual([]);
 });
 
 const courseOf = (searcher: Searcher) => {
@@ -144,7 +136,7 @@ describe("a search", () => {
     expect(storyOf(loaded(definition))!.failure).toContain("Not this order");
   });
 
-  it("tells its story although a continuation meets a handler that reads the clock", () => {
+  it("tells its story although another order meets a handler that reads the clock", () => {
     const definition = algorithm<{ GOOD: object; BAD: object }>()({
       nodes: ["A", "B"],
       links: "unordered",
