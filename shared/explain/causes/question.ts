@@ -3,6 +3,7 @@ import type { RecordedEvent } from "../../trace/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import type { OutlineRow } from "../../trace/outline/types.ts";
 import type { Draft, Explanation, Inquiry } from "../explanation.ts";
+import type { StepSource } from "../steps/source.ts";
 import type { Failure } from "../failure.types.ts";
 import type { StepList } from "../steps/types.ts";
 
@@ -38,6 +39,8 @@ export interface Explainer {
   readonly listFailure?: (eventLog: EventLog, failure: Failure) => StepList | null;
   /** Names what an event finds, so that what several nodes report is listed once. By default, only a proof finds something. */
   readonly findingOf?: (inquiry: Inquiry, event: RecordedEvent) => string | null;
+  /** What its nodes did, for the proof of a failure. */
+  readonly steps?: StepSource;
   /** Explains a row of the outline that says more than its first event does. Null for any other row. */
   readonly explainRow?: (inquiry: Inquiry, row: OutlineRow) => Draft | null;
   /** Explains a node's event about which there is no question, where its direct causes are not known. */

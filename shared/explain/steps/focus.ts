@@ -1,0 +1,136 @@
+/** The focus of a proof: the violated key or element, its last right answer, and the operations on it since then. */
+import { nameOf } from "../../checks/edn.ts";
+import { isWrite, keysReadBy } from "../../checks/touches.ts";
+import type { CounterExample, History, Operation } from "../../checks/types.ts";
+import { isList, isMap, isSame, type Value } from "../../checks/value.ts";
+import { isEverything, type Topic } from "./source.ts";
+
+export interface Focus {
+  readonly topic: Topic;
+  /** The operations that the checker names. */
+  readonly cited: History;
+  /** Those of them that it blames, by id, each with its reason if it gives one. */
+  readonly wrong: ReadonlyMap<number, string | null>;
+  /** Absent where no answer is known to be right. */
+  readonly lastRight: Operation | undefined;
+  /** The operation at whose call the span begins. */
+  readonly first: Operation | undefined;
+  /** The cited operations, all on the topic in the span, and earlier writes of unknown outcome. In the order of calls. */
+  readonly operations: History;
+}
+
+/** Maximum number of writes of unknown outcome from before the span. The latest are kept. */
+const unknownMax = 5;
+
+/** A transaction, a send and a poll have their keys in their steps. */
+function keysOf({ f, key, input, output }: Operation): string[] {
+  if (key !== null) return [key];
+  const parts = [input, output];
+  if (f === "assign") return isList(input) ? input.map(nameOf) : [];
+  if (f.endsWith("_offsets")) return parts.filter(isMap).flatMap((offsets) => Object.keys(offsets));
+  if (!["txn", "send", "poll"].includes(f)) return [];
+  const steps = parts.filter(isList).flatMap((each) => each.filter(isList));
+  return steps.flatMap(([, name]) =>
+    name === undefined ? [] : isMap(name) ? Object.keys(name) : nameOf(name),
+  );
+}
+
+export const contains = (whole: Value, part: Value): boolean =>
+  typeof whole !== "object" || whole === null
+    ? whole === part
+    : (typeof part === "object" && isSame(whole, part)) ||
+      ((isList(whole) || isMap(whole)) && Object.values(whole).some((item) => contains(item, part)));
+
+function findTopic({ anomaly, blame }: CounterExample, cited: History, guilty: Operation): Topic {
+  const element = anomaly?.value ?? blame?.value;
+  const isOfSet = isList(guilty.output) && guilty.f === "read" && !isList(element ?? null);
+  if (element != null && (isOfSet || guilty.f === "generate")) return { keys: [], elements: [element] };
+  const named = [anomaly, ...(anomaly?.cycle ?? [])].flatMap((each) => each?.key ?? []);
+  const keys = [...new Set(named.length > 0 ? named : cited.flatMap(keysOf))];
+  if (keys.length > 0) return { keys, elements: [] };
+  // Without keys, a text that was written is the name of an element. A number may be an amount.
+  const texts = cited.filter(isWrite).flatMap(({ input }) => (typeof input === "string" ? input : []));
+  return { keys, elements: [...new Set(texts)] };
+}
+
+const touches = (operation: Operation, topic: Topic): boolean =>
+  isEverything(topic) ||
+  keysOf(operation).some((key) => topic.keys.includes(key)) ||
+  topic.elements.some((element) => contains([operation.input, operation.output], element));
+
+const isAnswer = (operation: Operation): boolean =>
+  operation.outcome === "ok" && keysReadBy(operation).length > 0;
+
+/** Whether a read of a counter has all additions that had returned, and none that had not begun. */
+function isUpToDate(read: Operation, additions: History): boolean {
+  let least = 0;
+  let most = 0;
+  for (const { input, invoked, returned, outcome } of additions) {
+    if (outcome === "fail" || invoked > read.returned) continue;
+    const amount = Number(input ?? 1);
+    least += returned < read.invoked ? amount : Math.min(0, amount);
+    most += returned < read.invoked ? amount : Math.max(0, amount);
+  }
+  return typeof read.output === "number" && least <= read.output && read.output <= most;
+}
+
+/** The last read in the checker's order. Nodes may lag behind in a set or a counter, so there it is one of the guilty node. */
+function findLastRight(
+  { anomaly, order }: CounterExample,
+  { elements }: Topic,
+  related: History,
+  guilty: Operation,
+): Operation | undefined {
+  const reads = related.filter((each) => isAnswer(each) && !isWrite(each) && each.returned < guilty.invoked);
+  if (order !== undefined)
+    return reads.findLast(({ id }) => order.steps.some(({ operation }) => operation === id));
+  const own = reads.filter(({ node }) => node === guilty.node);
+  if (anomaly?.kind === "lost" && elements.length > 0) return own.at(-1);
+  if (anomaly?.kind !== "miscounted") return undefined;
+  const additions = related.filter(isWrite);
+  return own.findLast((read) => isUpToDate(read, additions));
+}
+
+/** Goes back to the last right answer, or else to the answer before the cited ones, and to the writes under way then. */
+function findFirst(related: History, cited: History, lastRight: Operation | undefined): Operation {
+  const earliest = cited[0]!;
+  const start =
+    lastRight ??
+    related.findLast((each) => isAnswer(each) && each.returned < earliest.invoked && !each.isFinal) ??
+    related[0]!;
+  const isUnderWay = (each: Operation) =>
+    isWrite(each) && each.outcome !== "unknown" && each.returned > start.invoked;
+  return related.find((each) => each === start || isUnderWay(each))!;
+}
+
+function blamedIn({ blame, anomaly }: CounterExample): Focus["wrong"] {
+  if (blame !== undefined) return new Map([[blame.operation, blame.reason]]);
+  return new Map(anomaly?.saw === undefined || anomaly.cycle ? [] : [[anomaly.saw, null]]);
+}
+
+/** Needs no events, so it serves a history file too. */
+export function focusOn(example: CounterExample, history: History): Focus {
+  const { operations: proof, failures = [], order, anomaly } = example;
+  const ids = new Set([...proof, ...failures, ...(order?.others ?? [])].map(({ id }) => id));
+  const cited = history.filter(({ id }) => ids.has(id));
+  const wrong = blamedIn(example);
+  const guilty = cited.findLast(({ id }) => wrong.has(id)) ?? cited.at(-1);
+  if (guilty === undefined) {
+    const topic = { keys: [], elements: [] };
+    return { topic, cited, wrong, lastRight: undefined, first: undefined, operations: [] };
+  }
+  const topic = findTopic(example, cited, guilty);
+  const end = Math.max(...cited.map(({ invoked, returned }) => (returned === Infinity ? invoked : returned)));
+  const related = history.filter((each) => ids.has(each.id) || (each.invoked < end && touches(each, topic)));
+  const innocent = related.filter(({ id }) => !wrong.has(id));
+  const lastRight = findLastRight(example, topic, innocent, guilty);
+  const wasNeverRight = anomaly?.kind === "miscounted" && lastRight === undefined;
+  const first = wasNeverRight ? related[0]! : findFirst(related, cited, lastRight);
+  const unknown = related
+    .filter((each) => each.invoked < first.invoked && each.outcome === "unknown" && isWrite(each))
+    .slice(-unknownMax);
+  const operations = related.filter(
+    (each) => each.invoked >= first.invoked || ids.has(each.id) || unknown.includes(each),
+  );
+  return { topic, cited, wrong, lastRight, first, operations };
+}

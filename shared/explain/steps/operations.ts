@@ -1,0 +1,113 @@
+/** The clients' operations as steps: finds their events, and words their calls and answers in full. */
+import { answered, keyName } from "../../checks/describe.ts";
+import { refKey } from "../../checks/event-refs.ts";
+import { isReading } from "../../checks/functions.ts";
+import type { History, Operation } from "../../checks/types.ts";
+import { isList, isSame, type Value } from "../../checks/value.ts";
+import type { EventLog } from "../../trace/event-log.ts";
+import { isOfClient } from "../../trace/event.ts";
+import { detailOf } from "../../trace/typed.ts";
+import { contains, type Focus } from "./focus.ts";
+import type { Candidate, Topic, TracedOperation } from "./source.ts";
+import { counted, describeValue } from "./words.ts";
+
+/** Leaves out an operation without events: its node did not run. */
+export function traceOperations(eventLog: EventLog, operations: History): TracedOperation[] {
+  const ends = eventLog.all.filter(({ type, name }) => type === "local" && isOfClient(name));
+  const byRef = new Map(ends.map((event) => [refKey(event), event]));
+  const byRequest = Map.groupBy(ends, ({ request }) => request);
+  return operations.flatMap((operation) => {
+    const events = (operation.events ?? [])
+      .flatMap((ref) => byRef.get(refKey(ref)) ?? [])
+      .flatMap((event) => (event.request === undefined ? event : byRequest.get(event.request)!));
+    const request = events.find(({ name }) => name === "request");
+    if (request === undefined) return [];
+    const reply = events.at(-1)!;
+    return { operation, request, reply, node: detailOf(reply, "reply").servedBy ?? request.node };
+  });
+}
+
+const hasSteps = ({ f, access }: Operation): boolean =>
+  access === undefined && ["txn", "send", "poll"].includes(f);
+
+/** "append 3 to key 1, read key 2: [1, 2]". */
+function describeSteps(steps: Value, isAnswered: boolean): string {
+  if (!isList(steps) || steps.length === 0 || !steps.every(isList)) return describeValue(steps);
+  const phrases = steps.map((step) => {
+    const [verb, key, value] = step.map(describeValue);
+    if (step.length !== 3) return step.map(describeValue).join(" ");
+    if (verb === "r") return `read key ${key}${isAnswered ? `: ${value}` : ""}`;
+    const sent = step[2]!;
+    if (verb === "send" && isAnswered && isList(sent)) return `offset ${describeValue(sent[0] ?? null)}`;
+    return `${verb === "w" ? "write" : verb} ${value} to key ${key}`;
+  });
+  return phrases.join(", ");
+}
+
+function describeCall(operation: Operation): string {
+  const { f, key, input, isFinal, access } = operation;
+  const object = key === null ? [] : [keyName(key)];
+  const value = input === null ? [] : [describeValue(input)];
+  let words = [f, ...object, ...value];
+  if (hasSteps(operation)) words = [describeSteps(input, false)];
+  else if (access === undefined && f === "cas" && isList(input))
+    words = [f, ...object, "from", input.map(describeValue).join(" to ")];
+  else if (access === undefined && key !== null && input !== null) words = [f, ...value, "to", ...object];
+  return (isFinal ? ["final", ...words] : words).join(" ");
+}
+
+/** A longer answer about an element is counted in its row, and whole in the row's details. */
+const elementsMax = 12;
+
+function describeAnswer(operation: Operation, { elements }: Topic): Pick<Candidate, "answer" | "details"> {
+  const { f, input, output, outcome, error, reason } = operation;
+  if (outcome !== "ok") {
+    const why = reason?.replace(/^The node answered with |\.$/g, "") ?? error;
+    return { answer: (outcome === "fail" ? "failed" : "unknown outcome") + (why ? `: ${why}` : "") };
+  }
+  if (hasSteps(operation)) return { answer: describeSteps(output, true) };
+  if (output === null || f === "cas") return { answer: answered(operation) };
+  if (operation.access === undefined && !isReading(f) && isSame(input, output)) return { answer: "ok" };
+  const whole = describeValue(output);
+  if (!isList(output) || output.length <= elementsMax || elements.length === 0) return { answer: whole };
+  const findings = elements.map((element) => {
+    const { length } = output.filter((item) => contains(item, element));
+    return `${length === 0 ? "without" : "with"} ${describeValue(element)}${length > 1 ? ` ${length} times` : ""}`;
+  });
+  return {
+    answer: [counted(output.length, "element"), ...findings].join(", "),
+    details: [["answer", whole]],
+  };
+}
+
+/** The words and the checker's mark of an operation's row. */
+export function describeOperationStep(
+  operation: Operation,
+  { topic, wrong, lastRight }: Focus,
+): Pick<Candidate, "text" | "answer" | "details" | "verdict" | "effects"> {
+  const reason = wrong.get(operation.id);
+  return {
+    text: describeCall(operation),
+    ...describeAnswer(operation, topic),
+    ...(operation === lastRight && { verdict: "last right" }),
+    ...(reason !== undefined && { verdict: "wrong" }),
+    ...(reason && { effects: [reason] }),
+  };
+}
+
+/** One step, or the call and the return if other steps lie between them. */
+export function operationSteps(traced: TracedOperation, focus: Focus, isSplit: boolean): Candidate[] {
+  const { operation, request, reply, node } = traced;
+  const words = describeOperationStep(operation, focus);
+  const common = {
+    kind: "operation",
+    lane: node,
+    touches: true,
+    group: `operation ${operation.id}`,
+  } as const;
+  if (!isSplit) return [{ ...common, ...words, events: [...new Set([request.id, reply.id])] }];
+  return [
+    { ...common, text: `${words.text} is called`, events: [request.id] },
+    { ...common, ...words, text: `${words.text} returns`, events: [reply.id] },
+  ];
+}

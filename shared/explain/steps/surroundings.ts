@@ -1,0 +1,54 @@
+/** The steps that all kinds of node have in common: faults and log lines. */
+import { faultSentence } from "../../faults/table.ts";
+import { bands } from "../../trace/bands.ts";
+import type { EventLog } from "../../trace/event-log.ts";
+import { labLane, type RecordedEvent } from "../../trace/event.ts";
+import { sentenceOf } from "../../trace/sentences.ts";
+import { detailOf, fieldOf, isLocal } from "../../trace/typed.ts";
+import { linesOf } from "../../trace/words.ts";
+import type { Candidate, Scope, TracedOperation } from "./source.ts";
+import { topicMatcher } from "./words.ts";
+
+const isFault = (event: RecordedEvent): boolean =>
+  event.node === labLane &&
+  (faultSentence(event, false) !== null || detailOf(event, "exited").expected === false);
+
+/** The faults that begin or end in the scope, and those in force at its beginning. */
+export function faultSteps(eventLog: EventLog, { from, events }: Scope): Candidate[] {
+  const inForce = bands(eventLog)
+    .filter((band) => band.from < from && (band.to ?? Infinity) > from)
+    .flatMap(({ event }) => eventLog.event(event) ?? []);
+  return [...new Set([...inForce, ...events])].filter(isFault).map((event) => ({
+    kind: "fault",
+    events: [event.id],
+    lane: fieldOf(event, "node") ?? null,
+    text: sentenceOf(event, eventLog).replace(/\.$/, ""),
+    touches: true,
+  }));
+}
+
+/** A log is read from a pipe of its own, so a line may be recorded this much after the answer that followed it. */
+export const logDelayMs = 5;
+
+/**
+ * A line touches the topic if it names it, if the system's file has chosen it, or if its node was serving a `cited`
+ * operation. The host's remarks on a broken protocol and on gaps in the recording always do.
+ */
+export function logSteps({ topic, events }: Scope, cited: readonly TracedOperation[]): Candidate[] {
+  const names = topicMatcher(topic);
+  return events.flatMap((event): Candidate[] => {
+    const isRemark = isLocal(event, "misbehaved") || isLocal(event, "limited");
+    if (!isRemark && !isLocal(event, "log")) return [];
+    const isServing = cited.some(
+      ({ node, request, reply }) =>
+        node === event.node && request.at <= event.at && event.at <= reply.at + logDelayMs,
+    );
+    return linesOf(event).map((text) => ({
+      kind: isRemark ? "local" : "log",
+      events: [event.id],
+      lane: event.node,
+      text,
+      touches: isRemark || isServing || detailOf(event, "log").note !== undefined || names(text),
+    }));
+  });
+}

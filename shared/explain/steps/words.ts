@@ -1,0 +1,67 @@
+/** The words of a list of steps: values without the quotes of JSON, the topic, and what a fold holds. */
+import { keyName } from "../../checks/describe.ts";
+import { canonical, isList, isMap, type Value } from "../../checks/value.ts";
+import { listed } from "../../text/listed.ts";
+import { withCommas } from "../../text/phrases.ts";
+import { isEverything, type Topic } from "./source.ts";
+import type { Fold, Step, StepList } from "./types.ts";
+
+/** A text keeps its quotes unless it is one word that cannot be taken for another type. */
+export function describeValue(value: Value): string {
+  if (isList(value)) return `[${value.map(describeValue).join(", ")}]`;
+  if (isMap(value)) return `{${describeFields(value, ": ")}}`;
+  const isWord = typeof value === "string" && /^(?!(?:null|true|false)$)\p{L}[\p{L}\d_:./-]*$/u.test(value);
+  return isWord ? value : canonical(value);
+}
+
+/** "term 4, entries [1, 2]". */
+export const describeFields = (fields: Readonly<Record<string, Value>>, separator = " "): string =>
+  Object.entries(fields)
+    .map(([name, value]) => name + separator + describeValue(value))
+    .join(", ");
+
+export const describeTopic = ({ keys, elements }: Topic): string =>
+  listed([...keys.map(keyName), ...elements.map(describeValue)]);
+
+/** Makes a test of whether a text has a key or element as a whole word: "lock:acct-4" names acct-4, "acct-41" does not. */
+export function topicMatcher(topic: Topic): (text: string) => boolean {
+  if (isEverything(topic)) return () => true;
+  const names = [...topic.keys, ...topic.elements]
+    .map((name) => (typeof name === "string" ? name : canonical(name)))
+    .map((name) => name.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`));
+  const pattern = new RegExp(String.raw`(?<![\p{L}\d$]|\d\.)(?:${names.join("|")})(?![\p{L}\d]|\.\d)`, "u");
+  return (text) => pattern.test(text);
+}
+
+export const counted = (count: number, noun: string): string =>
+  `${withCommas(count)} ${noun}${count === 1 ? "" : "s"}`;
+
+const nouns: Readonly<Record<Step["kind"], string>> = {
+  operation: "client step",
+  message: "message",
+  statement: "statement",
+  local: "local step",
+  log: "log line",
+  fault: "fault",
+};
+
+/** What a folded stretch holds: "12 messages, 3 lost messages and 1 log line". */
+export function describeStretch(steps: readonly Step[]): string {
+  const byNoun = Map.groupBy(steps, ({ kind, arrow }) => (arrow?.lost ? `lost ${arrow.lost}` : nouns[kind]));
+  return listed([...byNoun].map(([noun, { length }]) => counted(length, noun)));
+}
+
+const foldedNouns: Readonly<Record<Fold, string>> = {
+  stretch: "step",
+  unrelated: "unrelated step",
+  undelivered: "undelivered message",
+};
+
+/** A sentence for the foot of a list: "212 unrelated steps are folded." Null when nothing is folded for that reason. */
+export function describeFold({ steps, omitted }: StepList, fold: Fold): string | null {
+  const absent = omitted?.[fold] ?? 0;
+  const count = steps.filter((step) => step.fold === fold).length + absent;
+  if (count === 0) return null;
+  const rest = absent === 0 ? "" : `; only the timeline has ${withCommas(absent)} of them`;
+  return `${counted(count, foldedNouns[fold])} ${count === 1 ? "is" : "are"} folded${rest}.`;
+}
