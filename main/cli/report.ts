@@ -10,17 +10,19 @@ export const exitCodes: Readonly<Record<VerdictName, number>> = { holds: 0, viol
 export const terminalColumns = ({ isTTY, columns } = process.stdout): number =>
   isTTY && columns > 40 ? Math.min(readableColumns, columns - 1) : Infinity;
 
-export function runLines(left: LeftRun, columns = Infinity): string[] {
+/** `more`: lines of the command's own. The path of the report stays last. */
+export function runLines(left: LeftRun, columns = Infinity, more: readonly string[] = []): string[] {
   const { report, events, ms, world, folder, reportFile, output } = left;
   const time = `${(ms / 1_000).toFixed(1)} s${world === "simulated" ? " of virtual time" : ""}`;
   return [
     ...reportLines(report, columns),
     "",
     `${events} events in ${time}, left in ${folder}`,
-    ...(reportFile === null ? [] : [reportLine(reportFile)]),
     ...(output === null || report.verdict === "holds" ? [] : [`output:   ${output}`]),
     timelineLine(folder),
     ...againLines(report.again, columns),
+    ...more,
+    ...(reportFile === null ? [] : [reportLine(reportFile)]),
   ];
 }
 

@@ -5,7 +5,7 @@
  */
 import { Command } from "commander";
 import { sourceOfRun } from "../../shared/contract/source.ts";
-import { withVerdicts } from "../../shared/scenario/verdict-events.ts";
+import { withoutVerdicts } from "../../shared/scenario/verdict-events.ts";
 import { takesRarePaths } from "../../shared/scenario/rare-paths.ts";
 import type { ExpectationResult } from "../../shared/scenario/run.types.ts";
 import { firstDifference } from "../../shared/simulation/canonical.ts";
@@ -104,15 +104,14 @@ async function runSimulation(
     verdict: { ...verdict, results: [...verdict.results, ...differences.slice(0, 1).map(otherTrace)] },
     ms: performance.now() - startedAt,
     seed,
-    output: [...runLines(left), ...trace],
+    output: runLines(left, Infinity, trace),
   });
   if (flags.json)
     printJson({ ...summary, ...leftJson(left), differences, ...(sometimes.length > 0 && { sometimes }) });
   else
     print(
       ...(kind.printedLines?.(named, { events: result.record.events, outside: printed }, left.folder) ?? []),
-      ...runLines(left, terminalColumns()),
-      ...trace,
+      ...runLines(left, terminalColumns(), trace),
     );
   const source = sourceOfRun({ file, text, seed }, verdict);
   for (const warning of await lessonWarnings(source, () => EventLog.of(result.record.events))) tell(warning);
@@ -147,11 +146,11 @@ function differenceFromHash({ traceSha256 }: SimulationResult, expected: string 
 }
 
 function differenceFromRun(
-  { record, verdict, seed, version }: SimulationResult,
+  { record, seed, version }: SimulationResult,
   folder: string,
   earlier: ReturnType<typeof readRunFolder>,
 ): string[] {
-  const difference = firstDifference(withVerdicts(record, verdict), earlier.events);
+  const difference = firstDifference(record.events, withoutVerdicts(earlier.events));
   if (difference === null) return [];
   const { index, ours, theirs } = difference;
   const seeds = seed === earlier.seed ? "" : ` It had seed ${earlier.seed}, this one has ${seed}.`;

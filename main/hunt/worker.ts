@@ -76,15 +76,25 @@ function postStep(event: RecordedEvent): void {
   if (step !== null) post({ kind: "playing", ...step });
 }
 
-function keep(folder: string, source: string, result: SimulationResult, rarePaths: boolean): void {
+function keep(
+  folder: string,
+  source: string,
+  result: SimulationResult,
+  rarePaths: boolean,
+  isMinimised = false,
+): void {
   const name = `${scenario.name}, seed ${result.seed}, simulated`;
-  leaveRun(folder, simulatedRun(name, source, result, rarePaths), {
-    force: true,
-    rendererDir,
-    hasCode: codeFilesOf(scenario).length > 0,
-    source: code,
-    ...(source === text && { file }),
-  });
+  leaveRun(
+    folder,
+    { ...simulatedRun(name, source, result, rarePaths), isMinimised },
+    {
+      force: true,
+      rendererDir,
+      hasCode: codeFilesOf(scenario).length > 0,
+      source: code,
+      ...(source === text && { file }),
+    },
+  );
 }
 
 /** Runs one seed for its verdict. */

@@ -5,13 +5,14 @@ import { list, nullable, number, object, oneOf, pair, type ReadBy, text, texts }
 import type { Explanation } from "./explanation.ts";
 import type { Step, StepList } from "./steps/types.ts";
 
-/** Maximum size of a list's steps as JSON. An import reads an event of this size in the least memory that it accepts. */
+/** Maximum size of a list's steps as JSON. Its event stays below a mebibyte, which pages and imports read at once. */
 const listCharsMax = 900_000;
+
+const sizeOf = (step: Step) => JSON.stringify(step).length;
+const worthOf = ({ verdict, fold }: Step) => (verdict ? 3 : !fold ? 2 : fold === "unrelated" ? 0 : 1);
 
 /** Drops steps until the list fits: unrelated ones first, then other folded ones, each time the earliest. */
 export function bounded(whole: StepList): StepList {
-  const sizeOf = (step: Step) => JSON.stringify(step).length;
-  const worthOf = ({ verdict, fold }: Step) => (verdict ? 3 : !fold ? 2 : fold === "unrelated" ? 0 : 1);
   let excess = whole.steps.reduce((sum, step) => sum + sizeOf(step), -listCharsMax);
   if (excess <= 0) return whole;
   const kept = new Set(whole.steps);
@@ -58,16 +59,17 @@ const explanationSchema = object({
   list: listSchema,
 });
 
+const completeStep = ({ arrow, ...step }: ReadBy<typeof stepSchema>): Step => ({
+  kind: "local",
+  events: [],
+  at: 0,
+  lane: null,
+  text: "",
+  ...step,
+  ...(arrow && { arrow: { from: "", to: "", ...arrow } }),
+});
+
 function completeList({ steps = [], ...rest }: ReadBy<typeof listSchema>): StepList {
-  const completeStep = ({ arrow, ...step }: ReadBy<typeof stepSchema>): Step => ({
-    kind: "local",
-    events: [],
-    at: 0,
-    lane: null,
-    text: "",
-    ...step,
-    ...(arrow && { arrow: { from: "", to: "", ...arrow } }),
-  });
   return { rule: "", unit: "ms", lanes: [], ...rest, steps: steps.map(completeStep) };
 }
 
@@ -95,7 +97,16 @@ export function withNewIds(
   ids: ReadonlyMap<number | undefined, number>,
 ): RecordedEvent {
   const explanation = storedExplanation(event);
-  if (explanation === null) return proofWithNewIds(event, ids);
+  const renumbered = proofWithNewIds(event, ids);
+  return explanation === null
+    ? renumbered
+    : withExplanation(renumbered, explanationWithNewIds(explanation, ids));
+}
+
+export function explanationWithNewIds(
+  explanation: Explanation,
+  ids: ReadonlyMap<number | undefined, number>,
+): Explanation {
   const renumber = (events: readonly number[]) => events.flatMap((id) => ids.get(id) ?? []);
   const renumberStep = (step: Step): Step => {
     const events = renumber(step.events);
@@ -104,11 +115,11 @@ export function withNewIds(
     const id = send === undefined ? undefined : ids.get(send);
     return { ...step, events, arrow: id === undefined ? arrow : { ...arrow, send: id } };
   };
-  return withExplanation(proofWithNewIds(event, ids), {
+  return {
     ...explanation,
     sentences: explanation.sentences.map(({ words, events }) => ({ words, events: renumber(events) })),
     ...(explanation.list && {
       list: { ...explanation.list, steps: explanation.list.steps.map(renumberStep) },
     }),
-  });
+  };
 }

@@ -18,8 +18,18 @@ export interface ExplainedRun {
   readonly events: readonly RecordedEvent[];
 }
 
+const urgency = { violated: 0, unknown: 1, holds: 2 } as const;
+
+/** Among results with one verdict, an expected failure is the point of the run, and then the check of its history. */
+const weightOf = (result: ExpectationResult) =>
+  Number(showsFailure(result)) * 2 + Number(result.evidence !== undefined);
+
+/** The report and the recording have this order, so both begin with the same failure. */
+export const byUrgency = (results: readonly ExpectationResult[]): ExpectationResult[] =>
+  results.toSorted((a, b) => urgency[a.verdict] - urgency[b.verdict] || weightOf(b) - weightOf(a));
+
 export function explainRun(record: RunRecord, { results }: RunVerdict, isMinimised = false): ExplainedRun {
-  const reported = results.flatMap((result) => {
+  const reported = byUrgency(results).flatMap((result) => {
     const report = reportOfResult(result);
     if (report === null && result.verdict !== "violated") return [];
     return { result, report: report ?? (["workload-failed", plainProof(result)] as const) };

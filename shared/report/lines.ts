@@ -1,10 +1,8 @@
-/** A report as lines of text: the verdict, what was found, the proof, the evidence, latencies and errors, and the faults. */
-import { answered, asked } from "../checks/describe.ts";
-import type { History } from "../checks/types.ts";
-import { escapeLine } from "../text/escape.ts";
-import { aligned, oneSentenceALine, wrapped } from "../text/layout.ts";
-import { hasTimes, timingRows } from "./timing.ts";
-import type { Again, Report, Row } from "./types.ts";
+/** A report as lines of text: the failure with its proof, the verdict, the evidence, latencies and errors, and the faults. */
+import { oneSentenceALine, wrapped } from "../text/layout.ts";
+import { explanationLines } from "./explanation-lines.ts";
+import { timingRows } from "./timing.ts";
+import type { Again, Finding, Report, Row } from "./types.ts";
 
 export const readableColumns = 100;
 const nameColumns = 13;
@@ -18,11 +16,11 @@ export const labelled = ([label, text]: Row, columns = Infinity): string[] =>
 export function reportLines(report: Report, columns = Infinity): string[] {
   const { word, reasons, findings, figures } = report;
   const laidOut = (rows: readonly Row[]) => rows.flatMap((row) => labelled(row, columns));
-  const proof = findings.find(({ refuted }) => refuted)?.refuted?.counterExample?.operations ?? [];
+  const failure = findings.find(({ explanation }) => explanation !== undefined);
   const paragraphs = [
+    failure?.explanation === undefined ? [] : explanationLines(failure.explanation, columns),
     [`verdict: ${word}`, ...reasons.flatMap((text) => wrapped(oneSentenceALine(text), columns, "  ", "  "))],
-    laidOut(findingRows(report)),
-    operationTable(proof).map((line, index) => (index === 0 ? "proof" : "").padEnd(margin.length - 2) + line),
+    laidOut(findingRows(findings.map((each) => (each === failure ? { ...each, found: null } : each)))),
     evidenceLines(report, "evidence".padEnd(margin.length)),
     laidOut(timingRows(report.timing)),
     figures,
@@ -36,7 +34,7 @@ export const againLines = ({ command, caveat }: Again, columns = Infinity): stri
   ...(caveat === undefined ? [] : labelled(["", caveat], columns)),
 ];
 
-const findingRows = ({ findings }: Report): Row[] =>
+const findingRows = (findings: readonly Finding[]): Row[] =>
   findings.flatMap(({ verdict, words, found, notes }): Row[] => [
     [verdict, words],
     ...(found === null ? [] : [["", found] as const]),
@@ -68,26 +66,4 @@ function faultRows({ faults, warnings }: Report): Row[] {
     ...shown.map((fault) => ["fault", fault] as const),
     ...warnings.map((text) => ["warning", text] as const),
   ];
-}
-
-const milliseconds = (ns: number) => `${(ns / 1e6).toFixed(3)} ms`;
-
-/** A column that says nothing is left out. */
-export function operationTable(operations: History): string[] {
-  if (operations.length === 0) return [];
-  const isTimed = hasTimes(operations);
-  const rows = operations.map((operation) => [
-    String(operation.line ?? ""),
-    operation.process,
-    operation.node ?? "",
-    asked(operation),
-    answered(operation),
-    isTimed ? milliseconds(operation.invokedNs) : "",
-    !isTimed || operation.outcome === "unknown" || operation.returnedNs === null
-      ? ""
-      : milliseconds(operation.returnedNs),
-  ]);
-  const head = ["line", "process", "node", "operation", "answer", "invoked", "returned"];
-  const isUsed = (_: string, column: number) => rows.some((row) => row[column] !== "");
-  return aligned([head, ...rows].map((row) => row.filter(isUsed).map(escapeLine)));
 }

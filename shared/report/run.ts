@@ -3,16 +3,17 @@ import { refKey } from "../checks/event-refs.ts";
 import { evidenceRows } from "../checks/evidence/lines.ts";
 import { faultsIn, startOf } from "../checks/recorded-faults.ts";
 import type { History } from "../checks/types.ts";
-import type { ExpectationResult, RunRecord, RunVerdict } from "../scenario/run.types.ts";
+import type { RunRecord, RunVerdict } from "../scenario/run.types.ts";
 import { showsFailure } from "../scenario/verdict-events.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import { excerptOf } from "../trace/excerpt.ts";
 import { EventLog } from "../trace/event-log.ts";
 import { sentenceOf } from "../trace/sentences.ts";
+import { later, refutedLater } from "./clock.ts";
 import { bandOf, courseOfEvents, courseOfHistory } from "./course.ts";
-import type { ExplainedRun } from "./explained.ts";
+import { byUrgency, type ExplainedRun } from "./explained.ts";
 import { timingOf } from "./timing.ts";
-import type { Finding, Refuted, Report, ReportPage } from "./types.ts";
+import type { Finding, Report, ReportPage } from "./types.ts";
 
 /** What a command knows of a run, and the run does not. */
 export type CommandFacts = Pick<Report, "again"> &
@@ -21,46 +22,26 @@ export type CommandFacts = Pick<Report, "again"> &
 export const aboutSeeds =
   "A seed repeats the requests and faults, not the run: real processes differ in timing.";
 
-const urgency = { violated: 0, unknown: 1, holds: 2 } as const;
-
-/** Among results with one verdict, an expected failure is the point of the run, and then the check of its history. */
-const weightOf = (result: ExpectationResult) =>
-  Number(showsFailure(result)) * 2 + Number(result.evidence !== undefined);
-
 /** Calls count their times from the moment when the cluster was ready. Explanations and the timeline count from the first event. */
-function clockOf(record: RunRecord): { first: number; readyMs: number } {
+export function clockOf(record: RunRecord): { first: number; readyMs: number } {
   const { events } = record;
   const first = events.reduce((least, { at }) => Math.min(least, at), events[0]?.at ?? 0);
   return { first, readyMs: startOf(record) - first };
 }
 
-const later = (operations: History, ms: number): History =>
-  operations.map((operation) => ({
-    ...operation,
-    invokedNs: operation.invokedNs + ms * 1e6,
-    returnedNs: operation.returnedNs === null ? null : operation.returnedNs + ms * 1e6,
-  }));
-
-function refutedLater(refuted: Refuted | undefined, ms: number): Refuted | undefined {
-  const proof = refuted?.counterExample;
-  return proof && { ...refuted, counterExample: { ...proof, operations: later(proof.operations, ms) } };
-}
-
 function findingsOf({ results, broken }: RunVerdict, { record, explanations }: Judged): Finding[] {
-  return results
-    .toSorted((a, b) => urgency[a.verdict] - urgency[b.verdict] || weightOf(b) - weightOf(a))
-    .map((result) => {
-      const { verdict, words, found, notes = [], proof } = result;
-      const refuted = result.refuted && refutedLater(result.refuted, clockOf(record).readyMs);
-      const isFailure = verdict === "violated" || showsFailure(result);
-      return {
-        verdict,
-        words,
-        found: isFailure || broken === null ? found : null,
-        notes,
-        ...(isFailure && { refuted, proof, explanation: explanations.get(result) }),
-      };
-    });
+  return byUrgency(results).map((result) => {
+    const { verdict, words, found, notes = [], proof } = result;
+    const refuted = result.refuted && refutedLater(result.refuted, clockOf(record).readyMs);
+    const isFailure = verdict === "violated" || showsFailure(result);
+    return {
+      verdict,
+      words,
+      found: isFailure || broken === null ? found : null,
+      notes,
+      ...(isFailure && { refuted, proof, explanation: explanations.get(result) }),
+    };
+  });
 }
 
 function reasonsOf({ verdict, results, broken, reachedEnd }: RunVerdict): string[] {

@@ -6,6 +6,7 @@
 import { isRecord, text } from "../trace/detail.ts";
 import { type Detail, labLane, type RecordedEvent } from "../trace/event.ts";
 import { type Proof, proofOf } from "../trace/proof.ts";
+import { isLab } from "../trace/typed.ts";
 import type { ExpectationResult, RunRecord, RunVerdict } from "./run.types.ts";
 
 interface Judged {
@@ -49,6 +50,10 @@ export const withVerdicts = (
     events,
     results.map(reportOfResult).filter((report) => report !== null),
   );
+
+/** The trace of a run, from its recording. */
+export const withoutVerdicts = (events: readonly RecordedEvent[]): readonly RecordedEvent[] =>
+  events.filter((event) => !isLab(event, "workload-failed", "property-broken", "property-held"));
 
 export const withJudged = (
   events: readonly RecordedEvent[],
