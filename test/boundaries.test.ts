@@ -2,6 +2,8 @@
 import { globSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { describe, expect, it } from "vitest";
+import { storeMessages } from "../shared/kinds/store/trace/names.ts";
+import { raftMessages } from "../shared/kinds/store/trace/raft-names.ts";
 
 const root = resolve(import.meta.dirname, "..");
 
@@ -124,6 +126,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/explain",
     "shared/kinds/readers.ts",
     "shared/kinds/stories.ts",
+    "shared/kinds/messages.ts",
   ],
   "shared/pictures/sketch": ["shared/trace", "shared/contract"],
   "shared/pictures/slides": [
@@ -145,6 +148,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/pictures/story",
     "shared/pictures/slides",
     "shared/pictures/part",
+    "shared/kinds/messages.ts",
   ],
   "shared/pictures/history": [
     "shared/checks",
@@ -161,6 +165,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/kinds/readers.ts",
     "shared/pictures/handouts",
     "shared/pictures/part",
+    "shared/kinds/messages.ts",
   ],
   "shared/formats/import": [
     "shared/trace",
@@ -451,6 +456,8 @@ const onlyIn: Record<string, RegExp> = {
 
 const isIn = (path: string, place: string) => path === place || path.startsWith(`${place}/`);
 
+const layerOf = (path: string) => layers.findIndex((layer) => isIn(path, layer));
+
 /** The kind whose folder has this path, if any. */
 const kindOf = (path: string): string | undefined => /^\w+\/kinds\/([^/]+)\//.exec(path)?.[1];
 /** Two entries of the package list what a kind offers to other programs. */
@@ -499,7 +506,6 @@ describe("imports", () => {
   });
 
   it("a layer imports no later one", () => {
-    const layerOf = (path: string) => layers.findIndex((layer) => isIn(path, layer));
     const wrong = imports.filter(({ file, target }) => layerOf(file) >= 0 && layerOf(target) > layerOf(file));
     expect(listed(wrong)).toEqual([]);
   });
@@ -543,5 +549,20 @@ describe("names", () => {
     // The package's declaration files are generated from the source.
     const declaring = files.filter((file) => !file.endsWith(".d.ts") && declaration.test(sources.get(file)!));
     expect(declaring, declaring.join(", ")).toHaveLength(1);
+  });
+
+  it("general drawing code names no message of the store", () => {
+    const messages = Object.keys({ ...storeMessages, ...raftMessages });
+    const naming = new RegExp(String.raw`\b(${messages.join("|")})\b`, "g");
+    const drawing = /^(shared\/(pictures|formats\/export)|renderer\/(timeline|slides|cluster|report))\//;
+    // It draws nothing: it records a sketch as a session of the store.
+    const exception = "shared/pictures/sketch/events.ts";
+    const found = files
+      .filter((file) => drawing.test(file) && file !== exception)
+      .flatMap((file) => {
+        const code = sources.get(file)!.replaceAll(/^\s*(\/\/|\/?\*).*/gm, "");
+        return (code.match(naming) ?? []).map((name) => `${file} names ${name}`);
+      });
+    expect(found).toEqual([]);
   });
 });

@@ -12,7 +12,8 @@ const slow = [
   "kinds/algorithm/by-hand/**",
   "kinds/store/{replica,strong}/**",
   "kinds/store/replication/{rebalance/**,write-path/overtaking.test.ts}",
-  "trace/{truth.test.ts,causes/questions.test.ts}",
+  "trace/truth.test.ts",
+  "explain/causes/questions.test.ts",
   "kinds/store/trace/{conflict.test.ts,divergence/**}",
 ];
 

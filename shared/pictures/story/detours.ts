@@ -8,6 +8,7 @@ import { isReply, requestOf } from "../../trace/requests.ts";
 import { eventsOfRequest } from "../../trace/subjects.ts";
 import { detailOf, fieldOf } from "../../trace/typed.ts";
 import { stepOf } from "./steps.ts";
+import { messageStyleOf } from "../../kinds/messages.ts";
 
 const isHint = (event: RecordedEvent) =>
   event.name === "hint-kept" || fieldOf(event, "hintFor") !== undefined;
@@ -28,7 +29,7 @@ export function withoutDetours(
   const delivered = new Set(
     events.flatMap((event) => {
       const [first] = event.name === "stored" ? stepOf(eventLog, event) : [];
-      return first?.name === "HINTS" ? [`${first.peer}>${first.node}`] : [];
+      return first && messageStyleOf(first).role === "handoff" ? [`${first.peer}>${first.node}`] : [];
     }),
   );
   const lostBefore = new Set<string>();
@@ -36,14 +37,14 @@ export function withoutDetours(
     const { name, type, node, peer } = event;
     const request = requestOf(event);
     if (request === undefined) return true;
+    const isAck = messageStyleOf(event).role === "ack";
     // Nobody waits for the acknowledgement of a read repair.
-    if (name === "REPLICATE_ACK" && event.op === "get") return false;
+    if (isAck && event.op === "get") return false;
     if (!isHint(event))
       return (
         lostOf(event) === undefined ||
         lostBefore.size < lostBefore.add(`${node} ${name} ${peer} ${request}`).size
       );
-    const isAck = name === "REPLICATE_ACK";
     const holder = type !== "local" && (type === "send") !== isAck ? peer : node;
     const { answered = [] } = detailOf(eventsOfRequest(eventLog, request).find(isReply), "reply");
     if (answered.includes(holder ?? "") && type !== "local") return true;

@@ -8,6 +8,7 @@ import { nodesLabel } from "../../trace/fault-labels.ts";
 import { Following, type EventLog } from "../../trace/event-log.ts";
 import { isRequest } from "../../trace/requests.ts";
 import { detailOf, fieldOf, typed } from "../../trace/typed.ts";
+import { messageStyleOf } from "../../kinds/messages.ts";
 
 const valueMax = 18;
 const labelMax = 32;
@@ -149,28 +150,8 @@ export function beliefLabel(event: RecordedEvent): string | null {
 /** The name of an event that has no words of its own, such as gossip. */
 export const nameLabel = ({ name }: RecordedEvent): string => shortened(name, labelMax);
 
-const carriers: Readonly<Record<string, string>> = {
-  HINTS: "hinted handoff",
-  REPAIR: "anti-entropy",
-  REPAIRED: "anti-entropy",
-  HANDOVER: "handover",
-  SNAPSHOT: "snapshot",
-};
-
-const errands: Readonly<Record<string, string>> = {
-  FORWARD: "forward",
-  READ: "ask",
-  REPLICATE_ACK: "ack",
-  APPEND_ACK: "ack",
-};
-
-/** A word for a message that carries no value. It is shown for the request that somebody looks at. */
-export const errandLabel = ({ name }: RecordedEvent): string | null => errands[name] ?? null;
-
 /** The words along a message; null for the plain way of a request. */
 export function messageLabel(event: RecordedEvent): string | null {
-  const { name, op } = event;
-  if (name === "TELL") return shortened(detailOf(event, name).text ?? "", labelMax);
-  if (name === "REPLICATE" && op === "get") return "read repair";
-  return carriers[name] ?? null;
+  const label = messageStyleOf(event).label?.(event) ?? null;
+  return label === null ? null : shortened(label, labelMax);
 }

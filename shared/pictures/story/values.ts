@@ -9,6 +9,7 @@ import { contentOf, copiesOf, versionOf } from "../../trace/versions.ts";
 import { tonesInTurn, valueTones } from "./tones.ts";
 import type { Value } from "./types.ts";
 import { type Shortener, shortenerOf, valueLabel } from "./labels.ts";
+import { messageStyleOf } from "../../kinds/messages.ts";
 
 /** From this event on, a node held these versions. */
 export interface Change {
@@ -121,11 +122,9 @@ function gainedAt(own: readonly Change[], event: RecordedEvent): Value | null {
   return own[index]?.values.findLast((value) => own[index - 1]?.values.includes(value) !== true) ?? null;
 }
 
-/** The messages that take a client's value to the replicas. */
-const ofWrite: ReadonlySet<string> = new Set(["FORWARD", "REPLICATE", "PROPOSE", "APPEND"]);
-
 export function carriedBy(send: RecordedEvent, values: Pick<Values, "written" | "carried">): Value | null {
   const request = requestOf(send);
-  if (request !== undefined && ofWrite.has(send.name)) return values.written.get(request) ?? null;
+  if (request !== undefined && messageStyleOf(send).role === "write")
+    return values.written.get(request) ?? null;
   return values.carried?.(send) ?? null;
 }

@@ -9,7 +9,7 @@ import { isForeign } from "../../../pictures/story/steps.ts";
 import { valuesOf } from "../../../pictures/story/story.ts";
 import type { Value } from "../../../pictures/story/types.ts";
 import { carriedBy, heldAt, knownAt, type Values } from "../../../pictures/story/values.ts";
-import { errandLabel, messageLabel, shortened, valueLabel } from "../../../pictures/story/labels.ts";
+import { messageLabel, shortened, valueLabel } from "../../../pictures/story/labels.ts";
 import { listed } from "../../../text/listed.ts";
 import { text } from "../../../trace/detail.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
@@ -20,14 +20,13 @@ import { eventsOfRequest } from "../../../trace/subjects.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import { lettersMax } from "../labels.ts";
 import type { Message } from "./types.ts";
+import { messageStyleOf } from "../../../kinds/messages.ts";
 
 export interface Holding {
   readonly key: Key;
   /** Each in as many letters as a diagram has room for. */
   readonly versions: readonly string[];
 }
-
-const answers: Readonly<Record<string, string>> = { FORWARD_REPLY: "answer", PROPOSE_REPLY: "answer" };
 
 export class Wording {
   readonly #eventLog: EventLog;
@@ -93,13 +92,14 @@ export class Wording {
       return seesInside ? own : `${shortened(own, lettersMax)}${isHeld(send) ? " (held)" : ""}`;
     }
     const { name, key } = send;
-    const said = detailOf(send, "BROADCAST", "TELL").text;
+    const { text, role, errand } = messageStyleOf(send);
+    const said = text?.(send);
     if (said !== undefined) return said;
     const values = key && this.#values.get(key);
-    if (name === "READ_REPLY" && values && knownAt(values, send) !== null)
+    if (role === "copies" && values && knownAt(values, send) !== null)
       return `has ${this.describeHolding(this.#holding(key, heldAt(values, send)), topic)}`;
     const plain = isForeign(this.#eventLog) ? name : name.toLowerCase().replaceAll("_", " ");
-    const word = messageLabel(send) ?? errandLabel(send) ?? answers[name] ?? plain;
+    const word = messageLabel(send) ?? errand ?? (role === "answer" ? "answer" : plain);
     const carried = carriedBy(send, { written: this.#written });
     if (carried !== null)
       return `${word} ${this.describeHolding(this.#holding(this.#keys.get(requestOf(send)!)!, [carried]), topic)}`;

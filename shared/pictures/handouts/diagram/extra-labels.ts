@@ -3,16 +3,17 @@ import { isRequest } from "../../../trace/requests.ts";
 import type { NodeStep } from "../../story/marks.ts";
 import type { Arrow, Meaning, Story } from "../../story/types.ts";
 import { eventLabel, messageLabel, requestLabel, type Shortener } from "../../story/labels.ts";
+import { messageStyleOf } from "../../../kinds/messages.ts";
 
 /** A key, a value or a text is shortened to this many letters. A longer label seldom finds room. */
 const lettersMax = 40;
 
 /** The label of a mark is less shortened, and an election has one. */
 export function relabel(meaning: Meaning, { chosen }: NodeStep, shorten: Shortener): Meaning {
-  const asksForVotes = chosen.some(
-    ({ type, op, name }) => type === "send" && op === "consensus" && name === "VOTE",
-  );
-  if (asksForVotes && meaning.label === null) return { ...meaning, label: "asks for votes" };
+  const [sent] = chosen
+    .filter(({ type }) => type === "send")
+    .flatMap((send) => messageStyleOf(send).senderLabel?.(send) ?? []);
+  if (sent !== undefined && meaning.label === null) return { ...meaning, label: sent };
   const { lead, label } = meaning;
   // A part that was exported and imported again is told like a foreign log, which calls a request only "request".
   if (isRequest(lead) && label === lead.name)

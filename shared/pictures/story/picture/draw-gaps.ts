@@ -3,13 +3,13 @@
  * happened in the cluster. Messages with one end in a gap are dashed, and never crossed out.
  */
 import type { NodeId } from "../../../ids.ts";
-import { errandLabel } from "../labels.ts";
 import type { DrawnFault, Mark } from "../types.ts";
 import { drawHead, drawLine } from "./draw-messages.ts";
 import { radiusOf } from "./draw-marks.ts";
 import { beside, either, level, type Places } from "./labels.ts";
 import { between, type Box, type Point, type Shape } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
+import { messageStyleOf } from "../../../kinds/messages.ts";
 
 type Gap = Extract<DrawnFault, { kind: "gap" }>;
 
@@ -137,7 +137,7 @@ function drawHalfKnown(sheet: Sheet, mark: Mark, node: NodeId, direction: 1 | -1
   const text =
     direction === 1
       ? "arrival not recorded"
-      : `${errandLabel(mark.events[0]!) ?? "message"} from ${sheet.story.nameOf(node)}`;
+      : `${messageStyleOf(mark.events[0]!).errand ?? "message"} from ${sheet.story.nameOf(node)}`;
   sheet.labels.push({
     lines: [{ text, fill: pen.colour, font: sheet.font(1, pen.isLoud ? 600 : 450) }],
     importance: pen.isLoud ? 58 : 14,

@@ -3,7 +3,6 @@ import { nodesLabel } from "../../../trace/fault-labels.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import { orphansOf, relationOf, wayBetween } from "../order.ts";
 import type { Arrow, Mark, Stub, Value } from "../types.ts";
-import { errandLabel } from "../labels.ts";
 import { clearOfArrows, heightOf, reachOf, stopOf } from "./cuts.ts";
 import { keepsHint, radiusOf } from "./draw-marks.ts";
 import { alongside, beside, either, level } from "./labels.ts";
@@ -11,6 +10,8 @@ import { around, between, cross, type Point, type Shape } from "./shapes.ts";
 import type { Sheet } from "./sheet.ts";
 import { type Obstacle, wayOf } from "./way.ts";
 import { detourOf, drawHeld } from "./draw-detours.ts";
+import { messageStyleOf } from "../../../kinds/messages.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
 
 interface Pen {
   readonly colour: string;
@@ -18,6 +19,9 @@ interface Pen {
 }
 
 const isNew = (value: Value | null): value is Value => value !== null && value.tone !== "value-old";
+
+const answersClient = (event: RecordedEvent): boolean =>
+  event.name === "reply" || (event.type === "send" && messageStyleOf(event).role === "answer");
 
 const matterAlike = ({ story }: Sheet): boolean => story.look.messagesMatterAlike;
 
@@ -28,14 +32,13 @@ export function drawMessages(sheet: Sheet): void {
   if (focus.slide !== undefined) return drawOnSlide(sheet, way);
   // The coordinator of a read decides in the step in which it answers the client, or the node that the client asked.
   const decided = story.marks.find(
-    ({ request, events }) =>
-      request === focus.request &&
-      events.some(({ name, type }) => name === "reply" || (name === "FORWARD_REPLY" && type === "send")),
+    ({ request, events }) => request === focus.request && events.some(answersClient),
   );
   const said = new Set<string>();
   for (const arrow of story.arrows) {
     const { from, to, value, label } = arrow;
-    const isAnswer = /^(READ|FORWARD)_REPLY$/.test(to.events[0]!.name);
+    const { role, errand = null } = messageStyleOf(to.events[0]!);
+    const isAnswer = role === "copies" || role === "answer";
     const isAsked = to.request !== null && to.request === focus.request;
     const isMarked = focus.marked.has(from) && focus.marked.has(to);
     // An answer that comes after the client's has no part in it.
@@ -53,7 +56,7 @@ export function drawMessages(sheet: Sheet): void {
     const isSilent = isAnswer
       ? !counts
       : story.look.namesMessages && story.key !== null && !isLoud && !isAsked;
-    const phrase = isSilent ? null : (label ?? (isAsked ? errandLabel(to.events[0]!) : null));
+    const phrase = isSilent ? null : (label ?? (isAsked ? errand : null));
     // Arrows side by side share their word, except for the values of a read.
     const isRepeated =
       (!isAnswer || story.look.namesMessages) &&
@@ -128,10 +131,11 @@ function drawOnSlide(sheet: Sheet, way: ReadonlySet<Arrow>): void {
       drawArrow(sheet, arrow, pen, arrow.label, arrow.isNamed !== true && stress?.has(arrow) !== true);
       continue;
     }
-    const isSaid = pen.isLoud || arrow.isNamed === true || arrow.to.events[0]!.name !== "READ_REPLY";
+    const { role } = messageStyleOf(arrow.to.events[0]!);
+    const isSaid = pen.isLoud || arrow.isNamed === true || role !== "copies";
     // Where clients have bars, these say that it is a read.
     const asks =
-      arrow.to.events[0]!.name === "READ" && arrow.isNamed !== true && story.bars.length === 0
+      role === "read" && arrow.isNamed !== true && story.bars.length === 0
         ? `read asks ${arrow.to.node}`
         : null;
     drawArrow(sheet, arrow, pen, isSaid ? (arrow.label ?? asks) : null, asks !== null);
