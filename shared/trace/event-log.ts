@@ -397,7 +397,7 @@ export class Following {
   #end = 0;
 
   constructor(eventLog: EventLog, follower: Follower) {
-    this.#history = eventLog;
+    this.#eventLog = eventLog;
     this.#follower = follower;
   }
 
@@ -406,7 +406,7 @@ export class Following {
    * everything passed so far. This is for followers to which each piece of the past means much work.
    */
   catchUp({ isPatient = false } = {}): void {
-    const { all, earlier, epoch, size, wholeFrom } = this.#history;
+    const { all, earlier, epoch, size, wholeFrom } = this.#eventLog;
     if (epoch !== this.#epoch) this.#follower.again?.();
     if (epoch !== this.#epoch || this.#start === this.#end) this.#start = this.#end = -earlier;
     this.#epoch = epoch;
