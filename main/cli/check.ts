@@ -11,8 +11,9 @@ import { givenValue } from "../../shared/checks/edn.ts";
 import { lineOrders } from "../../shared/checks/line-order.ts";
 import { consistencyModels } from "../../shared/checks/transactions/consistency.ts";
 import type { Verdict } from "../../shared/checks/types.ts";
+import { proofLines } from "../../shared/report/explanation-lines.ts";
 import { type Checked, historyPage, historyReport } from "../../shared/report/history.ts";
-import { evidenceLines, labelled, operationTable } from "../../shared/report/lines.ts";
+import { evidenceLines, labelled } from "../../shared/report/lines.ts";
 import { timingRows } from "../../shared/report/timing.ts";
 import type { Report, ReportPage } from "../../shared/report/types.ts";
 import { messageOf, plural } from "../../shared/text/phrases.ts";
@@ -30,9 +31,10 @@ import {
 import { isTaken, writeReportFile } from "../transfer/report-file.ts";
 import { builtRenderer } from "../transfer/viewer.ts";
 import { choiceOf, typedPath } from "./arguments.ts";
+import { withRecording } from "./check-run.ts";
 import { consistencyModelsOption, maelstromRulesOption } from "./model-options.ts";
 import { refusing } from "./refuse.ts";
-import { exitCodes, reportLine } from "./report.ts";
+import { exitCodes, reportLine, terminalColumns } from "./report.ts";
 import { memorySize, timeLimit } from "./typed-values.ts";
 
 const modelIn = (text: string): string =>
@@ -96,9 +98,10 @@ async function check(
   let told: string | undefined;
   const onInvalid = (summary: string) => void (flags.json || print((told = `invalid: ${summary}`)));
   const file = historyIn(path);
-  const checked = isCodeFile(flags.model)
+  const judged = isCodeFile(flags.model)
     ? await checkOwn(file, flags)
     : await checkFile(file, { ...flags, onInvalid, warn: tell });
+  const checked = flags.json && page === undefined ? judged : withRecording(judged, file);
   const { verdict } = checked;
   const again = { command: commandOf(path, flags) };
   const report = historyReport(checked, again);
@@ -106,9 +109,9 @@ async function check(
   else {
     const [first, ...rest] = readable(verdict, report) as [string, ...string[]];
     // The proof may have made the summary more exact.
-    print(...(told === undefined ? [first] : first === told ? [] : [verdict.summary]), ...rest);
+    print(...(told === undefined ? [first] : first === told ? [] : [headlineOf(verdict, report)]), ...rest);
   }
-  if (page !== undefined) writePage(page, historyPage(checked, again));
+  if (page !== undefined) writePage(page, historyPage(checked, again, report));
   if (!flags.json) print("", reportLine(page ?? "add --report report.html for a page with pictures"));
   return exitCodes[report.verdict];
 }
@@ -171,22 +174,17 @@ A line of the history is an invocation or a return:
   key, value, time, index and token may be left out. A process does one operation at a time.
   A read that finds nothing answers null; one that finds concurrent versions answers with the list of them.`;
 
-function readable(
-  { verdict, checker, summary, operations, counterExample, notes }: Verdict,
-  report: Report,
-): string[] {
-  const lines = [`${verdict}: ${summary}`, `Model ${checker}, ${plural(operations, "operation")}.`];
-  if (counterExample !== undefined) {
-    const { operations, why, events } = counterExample;
-    if (operations.length > 0) {
-      lines.push("", "The smallest part that shows it:", ...operationTable(operations));
-    }
-    lines.push("", "Why:", ...why.map((sentence, index) => `  ${index + 1}. ${sentence}`));
-    if (events.length > 0) {
-      const refs = events.map(({ node, life, seq }) => `${node} ${life}/${seq}`).join(", ");
-      lines.push("", `On the timeline (node life/event): ${refs}`);
-    }
-  }
+const headlineOf = ({ summary }: Verdict, { findings }: Report): string =>
+  findings[0]!.explanation?.answer ?? summary;
+
+function readable(checked: Verdict, report: Report): string[] {
+  const { verdict, checker, operations, notes } = checked;
+  const { explanation } = report.findings[0]!;
+  const lines = [
+    `${verdict}: ${headlineOf(checked, report)}`,
+    ...(explanation === undefined ? [] : [...proofLines(explanation, terminalColumns()), ""]),
+    `Model ${checker}, ${plural(operations, "operation")}.`,
+  ];
   if (report.evidence.length > 0) lines.push("", "Evidence:", ...evidenceLines(report, "  "));
   const timing = timingRows(report.timing).flatMap((row) => labelled(row));
   if (timing.length > 0) lines.push("", ...timing);

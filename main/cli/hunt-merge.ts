@@ -19,7 +19,8 @@ import {
   printedMax,
   verdictOf,
 } from "./hunt-outcome.ts";
-import { keptLines, keptRun } from "./hunt-real.ts";
+import { keptRun, leadingFailure, leadingLines } from "./hunt-real.ts";
+import { reportLine } from "./report.ts";
 import { sawLines } from "./hunt-saw.ts";
 import type { JunitReport } from "./junit.ts";
 import { aboutSeeds } from "../../shared/report/run.ts";
@@ -58,11 +59,14 @@ export function runMerge(
     tell(`The merge that was in ${folder} has other results, and was moved to ${movedTo}.`);
   const file = merged.origin === undefined ? unknownScenario : join(folder, runFiles.scenario);
   const report = { merged, folder, file, sources: ledgers.map((ledger) => ledger.folder) };
+  const leading = leadingFailure(folder, merged.groups);
   const output = [
+    ...leadingLines(leading),
     ...failureLines(report),
     ...gapLines(report),
     ...sawLines(merged, merged.gaps.length > 0),
     ...summaryLines(report, version),
+    ...(leading?.run.report === undefined ? [] : [reportLine(leading.run.report)]),
   ];
   junit.add({ name: merged.hunt.name, verdict: casesOf(merged, merged.gaps.length > 0), ms: 0, output });
   if (flags.json) printJson(asJson(report));
@@ -112,12 +116,11 @@ function asJson({ merged, folder, file, sources }: Report) {
 
 const hasTasks = ({ origin, hunt }: MergedHunt) => origin?.array?.of === hunt.shard.of;
 
-function failureLines({ merged, folder, file }: Report): string[] {
+function failureLines({ merged, file }: Report): string[] {
   const scenario = scenarioOf(merged);
-  return groupLines(merged.groups, ({ example, minimised, kept }) => [
-    ...keptLines(kept === undefined ? null : keptRun(folder, example.seed)),
-    ...againLines(example, minimised, { file, scenario }),
-  ]);
+  return groupLines(merged.groups, ({ example, minimised }) =>
+    againLines(example, minimised, { file, scenario }),
+  );
 }
 
 function gapLines({ merged, file }: Report): string[] {

@@ -11,7 +11,7 @@ import type { HuntProgress } from "../hunt/hunt.ts";
 import type { FoundFailure, MinimisedFailure } from "../hunt/ledger-file.ts";
 import { neverTrue } from "../hunt/saw.ts";
 import { playingOf } from "../kinds/playing.ts";
-import { keptLines, smallestRun } from "./hunt-real.ts";
+import { smallestRun } from "./hunt-real.ts";
 import { smallestTexts } from "./hunt-smallest.ts";
 import { neverTrueFindings, type Results } from "./hunt-saw.ts";
 import type { JunitSuite } from "./junit.ts";
@@ -106,12 +106,12 @@ export function againLines(
     const path = run === null ? file : join(run.folder, "scenario.yaml");
     return [
       ...smallestTexts(small).map((line) => `  ${line}`),
-      ...keptLines(run),
       `  again: lightcone run ${shellWord(path)} --seed ${seed}${codeFlag(scenario)}`,
     ];
   }
-  const story = scenario === null ? undefined : playingOf(scenario.cluster).storyLines;
-  const rarePaths = scenario !== null && huntsRarePaths(scenario) && !(story && takesRarePaths(scenario));
+  const hasActions = scenario !== null && playingOf(scenario.cluster).hasActions;
+  const rarePaths =
+    scenario !== null && huntsRarePaths(scenario) && !(hasActions && takesRarePaths(scenario));
   const again = (path: string, flags = codeFlag(scenario)) =>
     `  again: lightcone simulate ${shellWord(path)} --seed ${seed}${rarePaths ? " --rare-paths" : ""}${flags}`;
   const flags = flagsOfArgument({ scenario, variant });
@@ -123,12 +123,11 @@ export function againLines(
     `${before[part]} → ${after[part]} ${words}`;
   const sizes = steps
     ? `${steps[0]} → ${plural(steps[1], "step")}`
-    : story
+    : hasActions
       ? `${size("faults")}, ${size("operations", "actions")}`
       : `${size("nodes")}, ${size("faults")}, ${size("operations")}`;
   return [
     `  minimised: ${sizes}${isMinimal ? "" : " (the --budget was spent first)"}`,
-    ...(story?.(small.folder) ?? []).map((line) => `  ${line}`),
     again(join(small.folder, "scenario.yaml")),
   ];
 }

@@ -1,16 +1,20 @@
 /** What `lightcone hunt` does in another way on real servers and programs: its defaults, its progress and its lines. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import type { Explanation } from "../../shared/explain/explanation.ts";
+import { explanationLines } from "../../shared/report/explanation-lines.ts";
 import { plural } from "../../shared/text/phrases.ts";
 import { usableCores } from "../hunt/cores.ts";
+import type { FailureGroup } from "../hunt/groups.ts";
 import type { HuntProgress } from "../hunt/hunt.ts";
 import { type MinimisedFailure, runFolderName } from "../hunt/ledger-file.ts";
 import { realHunt, type RealHuntOptions } from "../hunt/real-hunt.ts";
 import type { Trial, TrialOutcome } from "../hunt/real-minimise.ts";
+import { readExplanation } from "../scenario/run-explanation.ts";
 import { runFiles } from "../scenario/run-files.ts";
 import { StatusLine, tell } from "../terminal/print.ts";
 import { cutText } from "./hunt-smallest.ts";
-import { reportLine, timelineLine } from "./report.ts";
+import { terminalColumns } from "./report.ts";
 
 export const realSeeds = { from: 1, to: 10 };
 /** Runs for minimising one failure. Each takes seconds. */
@@ -91,10 +95,21 @@ function runIn(folder: string, seed: number): KeptRun | null {
   return { seed, folder, ...(existsSync(page) && { page }), ...(existsSync(report) && { report }) };
 }
 
-export const keptLines = (kept: KeptRun | null): string[] =>
-  kept === null
-    ? []
-    : [
-        ...(kept.report === undefined ? [] : [`  ${reportLine(kept.report)}`]),
-        `  ${timelineLine(kept.folder)}`,
-      ];
+/** The failure with which a hunt's output begins. */
+export interface LeadingFailure {
+  readonly run: KeptRun;
+  readonly explanation: Explanation;
+}
+
+/** The smallest violated run that the hunt in `folder` has kept of its first group with one. */
+export function leadingFailure(folder: string, groups: readonly FailureGroup[]): LeadingFailure | undefined {
+  for (const { example, minimised } of groups.filter((group) => group.example.verdict === "violated")) {
+    const run = smallestRun(minimised) ?? keptRun(folder, example.seed);
+    const explanation = run && readExplanation(run.folder);
+    if (run && explanation) return { run, explanation };
+  }
+  return undefined;
+}
+
+export const leadingLines = (leading: LeadingFailure | undefined): string[] =>
+  leading === undefined ? [] : [...explanationLines(leading.explanation, terminalColumns()), ""];

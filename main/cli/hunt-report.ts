@@ -1,4 +1,4 @@
-/** The page of a hunt: its verdict, each group of failures with a link to the report of a run, and what was covered. */
+/** The page of a hunt: its verdict, a proof, each group of failures with a link to the report of a run, and what was covered. */
 import { basename, join } from "node:path";
 import type { Finding, ReportPage, Row, VerdictName } from "../../shared/report/types.ts";
 import { asSentence, plural } from "../../shared/text/phrases.ts";
@@ -8,7 +8,7 @@ import { runFiles } from "../scenario/run-files.ts";
 import { isTaken, writeReportFile } from "../transfer/report-file.ts";
 import { builtRenderer } from "../transfer/viewer.ts";
 import { failedText, needsTexts, printedMax, seedsText } from "./hunt-outcome.ts";
-import { type KeptRun, keptRun, smallestRun } from "./hunt-real.ts";
+import { type KeptRun, keptRun, type LeadingFailure, smallestRun } from "./hunt-real.ts";
 import { smallestTexts } from "./hunt-smallest.ts";
 import { neverTrueFindings, sawRows } from "./hunt-saw.ts";
 
@@ -17,6 +17,7 @@ interface Hunted extends Pick<ReportPage, "title" | "again"> {
   readonly progress: Pick<HuntProgress, "done" | "total" | "failures" | "reached" | "saw">;
   readonly groups: readonly FailureGroup[];
   readonly folder: string;
+  readonly leading: LeadingFailure | undefined;
 }
 
 function sentenceOf({ verdict, progress }: Hunted): string {
@@ -49,9 +50,14 @@ function findingsOf(group: FailureGroup, folder: string): Finding[] {
   if (link === undefined) return [{ ...first, notes: [...notes, ...smallest] }];
   return [
     first,
-    { verdict, words: `${words} (seed ${seed}, smallest plan)`, found: smallest.join(" "), notes: [], link },
+    { verdict, words: `${words} (seed ${seed}, smallest plan)`, found: null, notes: smallest, link },
   ];
 }
+
+const withProof = (finding: Finding, leading: LeadingFailure | undefined): Finding =>
+  leading?.run.report !== undefined && finding.link === linkTo(leading.run)
+    ? { ...finding, explanation: leading.explanation }
+    : finding;
 
 /** Returns the path of the page. Null when a file of the user has its name. */
 export function writeHuntReport(hunted: Hunted): string | null {
@@ -61,7 +67,8 @@ export function writeHuntReport(hunted: Hunted): string | null {
   if (isTaken(path)) return null;
   const all = groups.map((group) => findingsOf(group, folder));
   const shown = all.toSorted(([a], [b]) => Number(!a!.link) - Number(!b!.link)).slice(0, printedMax);
-  const [findings, more] = [shown.flat(), all.length - shown.length];
+  const findings = shown.flat().map((finding) => withProof(finding, hunted.leading));
+  const more = all.length - shown.length;
   const paths = Object.entries(reached).toSorted((a, b) => a[1] - b[1]);
   const covered: Row[] = [
     [
@@ -80,7 +87,6 @@ export function writeHuntReport(hunted: Hunted): string | null {
     faults: [],
     warnings: [],
     course: null,
-    events: [],
   };
   const page = {
     ...empty,

@@ -39,8 +39,10 @@ import {
 } from "./hunt-outcome.ts";
 import {
   huntWithProgress,
-  keptLines,
   keptRun,
+  type LeadingFailure,
+  leadingFailure,
+  leadingLines,
   planLine,
   realBudget,
   realJobs,
@@ -316,8 +318,17 @@ async function huntNamed(
   const verdict = verdictOf(progress, wasCut);
   const groups = groupFailures(progress.failures, [...progress.minimised.values()], scenario.cluster);
   const again = { command: huntCommandOf(named, flags, shard), caveat: isReal ? aboutSeeds : undefined };
-  const page = writeHuntReport({ title: `Hunt: ${scenario.name}`, again, verdict, folder, progress, groups });
-  const outcome = { progress, groups, verdict, ended, shard, folder, named, page };
+  const leading = leadingFailure(folder, groups);
+  const page = writeHuntReport({
+    title: `Hunt: ${scenario.name}`,
+    again,
+    verdict,
+    folder,
+    progress,
+    groups,
+    leading,
+  });
+  const outcome = { progress, groups, verdict, ended, shard, folder, named, page, leading };
   const output = outcomeLines(outcome, flags);
   report.add({
     name: scenario.name,
@@ -393,6 +404,7 @@ interface Outcome {
   readonly shard: Shard;
   readonly folder: string;
   readonly named: NamedScenario;
+  readonly leading: LeadingFailure | undefined;
   /** The path of its report. */
   readonly page: string | null;
 }
@@ -427,23 +439,19 @@ function asJson({ progress, groups, verdict, ended, shard, folder, named, page }
 }
 
 /** The lines that lead to the run of a failure. */
-function runLines({ progress, folder, named }: Outcome, failure: FoundFailure): string[] {
-  const kept = keptRun(folder, failure.seed);
-  const again = againLines(failure, progress.minimised.get(failure.seed) ?? null, named);
-  if (isOnlyReal(named.scenario.cluster)) return [...keptLines(kept), ...again];
-  return [...again, ...(kept?.report === undefined ? [] : [`  ${reportLine(kept.report)}`])];
-}
+const runLines = ({ progress, named }: Outcome, failure: FoundFailure): string[] =>
+  againLines(failure, progress.minimised.get(failure.seed) ?? null, named);
 
 function seedLines(outcome: Outcome): string[] {
   const { progress, folder, named } = outcome;
   const { failures, minimised } = progress;
-  // An algorithm's first failure has a story, which seeds that happened to run beside it would push off the screen.
+  // An algorithm's first failure has its steps listed, which seeds that happened to run beside it would push off the screen.
   const first = named.info ? failures.filter(({ seed }) => minimised.has(seed)) : [];
   const shown = first.length > 0 ? first : failures.slice(0, printedMax);
   const isReal = isOnlyReal(named.scenario.cluster);
   const lines = shown.flatMap((failure) => {
     const { seed, found } = failure;
-    const line = `seed ${seed}: ${failureText(failure)}${first.length > 0 ? "" : `: ${found}`}`;
+    const line = `seed ${seed}: ${failureText(failure)}${seed === outcome.leading?.run.seed ? "" : `: ${found}`}`;
     return [...(isReal ? line.replaceAll("\n", "\n  ").split("\n") : [line]), ...runLines(outcome, failure)];
   });
   const more = failures.length - shown.length;
@@ -451,7 +459,7 @@ function seedLines(outcome: Outcome): string[] {
 }
 
 function outcomeLines(outcome: Outcome, { resumeOrBegin, collect }: HuntFlags): string[] {
-  const { progress, groups, ended, shard, folder, named, page } = outcome;
+  const { progress, groups, ended, shard, folder, named, page, leading } = outcome;
   const { done, total, failures, reached } = progress;
   const isReal = isOnlyReal(named.scenario.cluster);
   const isGrouped = collect === true && failures.length > 1;
@@ -465,7 +473,6 @@ function outcomeLines(outcome: Outcome, { resumeOrBegin, collect }: HuntFlags): 
   }
   lines.push(...sawLines(progress, shard.of > 1));
   if (isReal) lines.push(aboutSeeds);
-  if (page !== null) lines.push(reportLine(page));
   const part = shard.of > 1 ? ` of shard ${shard.index}/${shard.of}` : "";
   lines.push(
     `${done} of ${total} seeds${part} run, ${failedText(failures, isGrouped ? groups : [])}. Kept in ${folder}.`,
@@ -474,7 +481,10 @@ function outcomeLines(outcome: Outcome, { resumeOrBegin, collect }: HuntFlags): 
     lines.push(
       `Ended because ${ended === "interrupted" ? "it was interrupted" : ended}: go on with the same command${resumeOrBegin === true ? "" : " and --resume"}.`,
     );
-  return [`verdict: ${outcome.verdict}`, ...lines];
+  // The hunt's own page has the same proof, and leads to the runs of all groups.
+  const path = isGrouped ? page : (leading?.run.report ?? page);
+  if (path !== null) lines.push(reportLine(path));
+  return [...leadingLines(leading), `verdict: ${outcome.verdict}`, ...lines];
 }
 
 /** A rough time: people only want to know whether to wait. */

@@ -37,8 +37,8 @@ export interface KindPlaying {
     run: { readonly events: readonly RecordedEvent[]; readonly outside: readonly Printed[] },
     folder: string,
   ): string[];
-  /** The story of the minimised run in a folder. */
-  readonly storyLines?: (folder: string) => string[];
+  /** Its nodes are fixed, and have actions in place of clients' operations. */
+  readonly hasActions?: true;
   /** What the faults of a real run did. */
   faultsOf?(scenario: Scenario, result: Omit<RealRunResult, "ms">): FaultFigures;
 }

@@ -18,7 +18,10 @@ import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import { faultsAt } from "../../shared/trace/faults.ts";
 import { describeGaps, gapsDuring } from "../../shared/trace/gaps.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
-import { isProof } from "../../shared/trace/proof.ts";
+import { failuresIn } from "../../shared/explain/failure.ts";
+import { explanationLines } from "../../shared/report/explanation-lines.ts";
+import { isOnlyReal } from "../../shared/scenario/only-real.ts";
+import { clusterIn } from "../../shared/trace/cluster.ts";
 import { queryOf, termsOf } from "../../shared/trace/query.ts";
 import { describeTime } from "../../shared/trace/times.ts";
 import { readJsonFile } from "../files/json.ts";
@@ -26,6 +29,8 @@ import { runFiles } from "../scenario/run-files.ts";
 import { print, printJson, tell } from "../terminal/print.ts";
 import { withRecorded } from "./recorded.ts";
 import { refusing } from "./refuse.ts";
+import { reportLine, terminalColumns } from "./report.ts";
+import { isReportFile } from "../transfer/report-file.ts";
 import { sessionPath } from "./session-path.ts";
 import { explainerOf } from "../../shared/kinds/questions.ts";
 
@@ -38,7 +43,7 @@ interface WhyFlags {
 
 const examples = `
 Examples:
-  lightcone why run                        lists what calls for an explanation, or says why a program failed
+  lightcone why run                        says why the run failed, and lists what calls for an explanation
   lightcone why run 212                    explains event 212
   lightcone why run "kind:reply key:cart"  explains the first event that matches
   lightcone why run 198 212                the shortest causal path between two events`;
@@ -74,7 +79,6 @@ export function whyCommand(): Command {
 function answer(inquiry: Inquiry, path: string, named: readonly string[], flags: WhyFlags): void {
   const { eventLog } = inquiry;
   const [event, other] = named.map((words) => eventNamed(inquiry, words));
-  const failures = eventLog.lab.filter(isProof);
   const show = (explanations: readonly Explanation[], faults?: readonly string[]) => {
     if (flags.json) return explanations.forEach((explanation) => printJson({ ...explanation, faults }));
     print(...explanations.flatMap((explanation) => linesOf(eventLog, explanation)));
@@ -86,9 +90,7 @@ function answer(inquiry: Inquiry, path: string, named: readonly string[], flags:
     const deadline = performance.now() + 30_000;
     const limits = { states: 2_000_000, isTimeUp: () => performance.now() > deadline };
     show([explainCheck(inquiry, basename(path), flags.model, limits)]);
-  } else if (event === undefined && failures.length > 0)
-    show(failures.flatMap((failure) => explainEvent(inquiry, failure)));
-  else if (event === undefined) list(inquiry, flags);
+  } else if (event === undefined) explainSession(inquiry, path, flags);
   else if (other === undefined) show(explainEvent(inquiry, event), faultsAt(eventLog, event));
   else
     show([
@@ -137,8 +139,24 @@ function explainEvent(inquiry: Inquiry, event: RecordedEvent): Explanation[] {
   ];
 }
 
-function list(inquiry: Inquiry, { json }: WhyFlags): void {
-  const findings = finish(findingsOf(inquiry));
+/** The failures of the run, and what else calls for an explanation. Programs and servers have too many failed requests for both. */
+function explainSession(inquiry: Inquiry, path: string, flags: WhyFlags): void {
+  const failures = failuresIn(inquiry.eventLog);
+  for (const { event, explanation } of failures) {
+    if (flags.json)
+      printJson({ kind: "failed run", event: event.id, words: explanation.answer, ...explanation });
+    else print(...linesOf(inquiry.eventLog, explanation));
+  }
+  const hasFailed = failures.length > 0;
+  if (!hasFailed || !isOnlyReal(clusterIn(inquiry.eventLog) ?? {})) list(inquiry, flags, hasFailed);
+  const page = join(dirname(path), runFiles.report);
+  if (hasFailed && !flags.json && basename(path) === runFiles.session && isReportFile(page))
+    print(reportLine(page));
+}
+
+function list(inquiry: Inquiry, { json }: WhyFlags, hasFailed: boolean): void {
+  const findings = finish(findingsOf(inquiry)).filter(({ kind }) => kind !== "failed run");
+  if (hasFailed && findings.length === 0) return;
   for (const { kind, event } of findings) {
     const lost =
       kind === "lost write" ? lossesOf(inquiry).filter(({ events }) => events[0] === event.id) : [];
@@ -180,9 +198,10 @@ function idAndTime(eventLog: EventLog, id: number | undefined): string {
   return `${String(id ?? "").padStart(7)} ${time.padStart(9)}`;
 }
 
-const linesOf = (eventLog: EventLog, explanation: Explanation): string[] => [
-  explanation.question,
-  explanation.answer,
-  ...explanation.sentences.map(({ words, events }) => `${idAndTime(eventLog, events.at(-1))}  ${words}`),
-  "",
-];
+function linesOf(eventLog: EventLog, explanation: Explanation): string[] {
+  const { question, sentences } = explanation;
+  if (explanation.list !== undefined)
+    return [question, ...explanationLines(explanation, terminalColumns()), ""];
+  const chain = sentences.map(({ words, events }) => `${idAndTime(eventLog, events.at(-1))}  ${words}`);
+  return [question, explanation.answer, ...chain, ""];
+}

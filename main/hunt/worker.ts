@@ -186,7 +186,7 @@ function minimiseFailure(job: MinimiseJob): void {
       isMinimal: false,
     };
   const { source, result, before, after, isMinimal } = small;
-  keep(folder, source, result, buggify);
+  keep(folder, source, result, buggify, source !== text);
   const { results } = result.verdict;
   const steps = "steps" in small && { steps: small.steps };
   const proof = results.find(({ verdict }) => verdict === "violated")?.proof[0] ?? null;

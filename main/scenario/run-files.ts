@@ -64,6 +64,8 @@ const runSchema = z.object({
   traceSha256: z.string().nullable(),
   events: z.number().optional(),
   ms: z.number().optional(),
+  /** The time since the first event from which the times in history.jsonl count. */
+  historyStartMs: z.number().optional(),
   rarePaths: z.boolean().optional(),
   reached: z.record(z.string(), z.number()).optional(),
   /** SHA-256 of the other files, by their names (with slashes). */

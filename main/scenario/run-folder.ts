@@ -49,10 +49,10 @@ import {
   sha256Of,
   sqliteCompanions,
 } from "./run-files.ts";
-import { aboutSeeds, runPage, runReport, type CommandFacts } from "../../shared/report/run.ts";
+import { aboutSeeds, clockOf, runPage, runReport, type CommandFacts } from "../../shared/report/run.ts";
 import type { Report } from "../../shared/report/types.ts";
 import { writeReportFile } from "../transfer/report-file.ts";
-import { violationPage } from "./violation-page.ts";
+import { linkedTo, violationPage } from "./violation-page.ts";
 import { clientOf, dialectOf } from "../../shared/kinds/dialects.ts";
 import { placedFaults } from "../../shared/checks/recorded-faults.ts";
 import { historiesOf } from "../../shared/scenario/workload/history.ts";
@@ -295,7 +295,7 @@ function writeRun(folder: string, run: FinishedRun, options: RunFolderOptions): 
       ? null
       : violationPage({ meta, events, source }, verdict, rendererDir, isOnlyReal(record));
   if (page !== null) {
-    writeFileSync(join(folder, pageName), page);
+    writeFileSync(join(folder, pageName), page.html);
     left.push(pageName);
   }
   const history = histories.flatMap(([, operations]) => operations);
@@ -306,14 +306,17 @@ function writeRun(folder: string, run: FinishedRun, options: RunFolderOptions): 
     events,
     explanations,
     isVirtual: world === "simulated",
-    mayShorten: isOnlyReal(record),
   };
   let report = runReport(name, verdict, recorded, told);
   let reportFile: string | null = null;
   try {
     if (rendererDir !== undefined) {
       const timeline = page === null ? undefined : pageName;
-      writeReportFile(join(folder, reportName), { ...runPage(report, recorded), timeline }, rendererDir);
+      writeReportFile(
+        join(folder, reportName),
+        { ...runPage(linkedTo(page, report), recorded), timeline },
+        rendererDir,
+      );
       reportFile = join(folder, reportName);
       left.push(reportName);
     }
@@ -334,6 +337,7 @@ function writeRun(folder: string, run: FinishedRun, options: RunFolderOptions): 
     traceSha256,
     events: events.length,
     ms,
+    historyStartMs: clockOf(record).readyMs,
     rarePaths,
     reached,
     files: Object.fromEntries(left.map((file) => [file, sha256Of(join(folder, file))])),

@@ -1,33 +1,35 @@
-/** The page of a violation, or of an invalid history that was expected. It opens at the proof. */
+/** The page of a violation, or of an invalid history that was expected: the timeline, which opens at the proof. */
+import { noAnnotations } from "../../shared/contract/annotations.ts";
+import { explanationWithNewIds, storedExplanation, withNewIds } from "../../shared/explain/stored.ts";
 import { pageEventsMax } from "../../shared/formats/html-page/blocks.ts";
-import { noAnnotations, noteLengthMax } from "../../shared/contract/annotations.ts";
 import type { WholeSession } from "../../shared/formats/import/session.ts";
-import type { ExpectationResult, RunVerdict } from "../../shared/scenario/run.types.ts";
+import type { Report } from "../../shared/report/types.ts";
+import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import { proofIn } from "../../shared/scenario/verdict-events.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { excerptOf } from "../../shared/trace/excerpt.ts";
-import { withNewIds } from "../../shared/explain/stored.ts";
-import { isProof } from "../../shared/trace/proof.ts";
 import { pageOf } from "../transfer/page-file.ts";
 
 type Recording = Required<Pick<WholeSession, "meta" | "source">> & { events: readonly RecordedEvent[] };
-type Violated = Pick<ExpectationResult, "words" | "found" | "proof">;
+
+interface ViolationPage {
+  readonly html: string;
+  /** For a page with only a part of the run: its ids of the run's events. */
+  readonly ids?: ReadonlyMap<number, number> | undefined;
+}
 
 /** Programs and real servers send so many messages that the page of a long run has only the part around its proof. */
-function shortened(whole: Recording, violated: readonly Violated[]): [Recording, readonly Violated[]] {
-  const part = excerptOf(
-    whole.events,
-    violated.flatMap(({ proof }) => proof),
-  );
-  if (part === whole.events) return [whole, violated];
+function shortened(whole: Recording, proof: readonly number[]): Recording & Pick<ViolationPage, "ids"> {
+  const listed = whole.events
+    .flatMap((event) => storedExplanation(event)?.list?.steps ?? [])
+    .flatMap(({ fold, events }) => (fold === undefined ? events.slice(0, 1) : []));
+  const part = excerptOf(whole.events, [...proof, ...listed]);
+  if (part === whole.events) return whole;
   const ids = new Map(part.map(({ id }, index) => [id, index + 1]));
   const [kept, all] = [part, whole.events].map(({ length }) => length.toLocaleString("en"));
   const note = `This page has only a part of the run: ${kept} of its ${all} events, around the proof. session.lightcone has them all.`;
   const events = part.map((event, index) => ({ ...withNewIds(event, ids), id: index + 1 }));
-  return [
-    { meta: { ...whole.meta, note }, events, source: null },
-    violated.map((result) => ({ ...result, proof: result.proof.flatMap((id) => ids.get(id) ?? []) })),
-  ];
+  return { meta: { ...whole.meta, note }, events, source: null, ids };
 }
 
 /** Returns null when there is nothing to show, or when the run is too long for a page and `mayShorten` is false. */
@@ -36,34 +38,31 @@ export function violationPage(
   verdict: RunVerdict,
   rendererDir: string,
   mayShorten = false,
-): string | null {
-  const all = verdict.results.filter((result) => result.verdict === "violated" || proofIn(result) !== null);
-  if (all.length === 0) return null;
-  const [{ meta, events, source }, violated] = mayShorten ? shortened(whole, all) : [whole, all];
+): ViolationPage | null {
+  const failed = verdict.results.filter(
+    (result) => result.verdict === "violated" || proofIn(result) !== null,
+  );
+  if (failed.length === 0) return null;
+  const proof = failed.flatMap((result) => result.proof);
+  const { meta, events, source, ids } = mayShorten ? shortened(whole, proof) : { ...whole, ids: undefined };
   if (events.length > pageEventsMax) return null;
-  // The picture names a broken property or a program's failure itself, and the page opens there.
-  if (events.some((event) => event.name === "property-broken" || isProof(event))) {
-    // With the source of a lesson that holds, it would open at the lesson's question.
-    const recording = {
-      meta,
-      events,
-      annotations: noAnnotations,
-      source: source?.holds === true ? null : source,
-    };
-    return [...pageOf(recording, {}, rendererDir)].join("");
-  }
-  const notes = violated.map(({ words, found, proof }, index) => {
-    const event = events.findLast(({ id }) => proof.includes(id));
-    const text = `Violated: ${words}. ${found}`.slice(0, noteLengthMax);
-    return { id: `violation-${index + 1}`, at: (event ?? events.at(-1)!).at, event: event?.id, text };
-  });
+  // With the source of a lesson that holds, it would open at the lesson's question.
   const recording = {
-    meta: { ...meta, note: [notes[0]!.text, meta.note ?? []].flat().join(" ") },
+    meta,
     events,
-    annotations: { ...noAnnotations, notes },
-    source,
+    annotations: noAnnotations,
+    source: source?.holds === true ? null : source,
   };
-  return [
-    ...pageOf(recording, { event: notes[0]!.event, marked: [...violated[0]!.proof] }, rendererDir),
-  ].join("");
+  return { html: [...pageOf(recording, {}, rendererDir)].join(""), ids };
+}
+
+/** The report whose steps name the events as the page does, so that a row can link to its event. */
+export function linkedTo(page: ViolationPage | null, report: Report): Report {
+  const ids = page?.ids;
+  if (ids === undefined) return report;
+  const findings = report.findings.map((finding) => ({
+    ...finding,
+    explanation: finding.explanation && explanationWithNewIds(finding.explanation, ids),
+  }));
+  return { ...report, findings };
 }

@@ -29,6 +29,14 @@ export function failuresIn(eventLog: EventLog): { event: RecordedEvent; explanat
 export const explainReported = (eventLog: EventLog, event: RecordedEvent): Explanation =>
   storedExplanation(event) ?? explainFailedRun(eventLog, failureReportedBy(event));
 
+/** The explanation of the result that has `found` this, if the recording reports it. A judge may add to a proof's text. */
+export function explainFound(eventLog: EventLog, found: string): Explanation | undefined {
+  const report = eventLog.lab.find(
+    (event) => reportsFailure(event) && found.startsWith(failureReportedBy(event).found),
+  );
+  return report && explainReported(eventLog, report);
+}
+
 function failureReportedBy(event: RecordedEvent): Failure {
   const stored = isProof(event) ? proofOf(event.detail) : null;
   if (stored !== null) return { found: stored.text, proof: stored.steps.map((step) => step.event), stored };
@@ -36,21 +44,23 @@ function failureReportedBy(event: RecordedEvent): Failure {
   return { found: text, proof };
 }
 
+export const explainFailedRun = (eventLog: EventLog, failure: Failure): Explanation =>
+  explainWithList(failure, () => listFor(eventLog, failure));
+
 /** Never throws: a mistake in the reading of a user's messages must not cost the run its verdict and its folder. */
-export function explainFailedRun(eventLog: EventLog, failure: Failure): Explanation {
-  const explanation = explainInWords(failure);
+export function explainWithList(failure: Failure, makeList: () => StepList): Explanation {
+  const [headline, ...sentences] = sentencesOf(failure);
+  const explanation = {
+    question: questionTitles["failed run"],
+    answer: headline?.words ?? failure.found,
+    sentences,
+  };
   try {
-    return { ...explanation, list: bounded(listFor(eventLog, failure)) };
+    return { ...explanation, list: bounded(makeList()) };
   } catch (error) {
     const words = `Lightcone could not list the steps, because of a bug of its own: ${messageOf(error)}`;
     return { ...explanation, sentences: [...explanation.sentences, { words, events: [] }] };
   }
-}
-
-/** The explanation without its list. */
-export function explainInWords(failure: Failure): Explanation {
-  const [headline, ...sentences] = sentencesOf(failure);
-  return { question: questionTitles["failed run"], answer: headline?.words ?? failure.found, sentences };
 }
 
 function sentencesOf({ found, stored, refuted }: Failure): Sentence[] {

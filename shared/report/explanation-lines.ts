@@ -1,17 +1,21 @@
 /** The explanation of a failure as lines of text. Every command prints it with these functions. */
 import type { Explanation } from "../explain/explanation.ts";
-import type { Step, StepList } from "../explain/steps/types.ts";
+import type { Fold, Step, StepList } from "../explain/steps/types.ts";
+import { describeFold, describeStretch } from "../explain/steps/words.ts";
 import { escapeLine } from "../text/escape.ts";
 import { wrapped } from "../text/layout.ts";
-import { plural } from "../text/phrases.ts";
 
 /** Number of steps printed from each end of a list that is too long for a terminal. */
 const endSteps = 150;
 
-/** The headline, the sentences, and the steps that are not folded. */
-export function explanationLines({ answer, sentences, list }: Explanation, columns = Infinity): string[] {
+export const explanationLines = (explanation: Explanation, columns = Infinity): string[] => [
+  ...wrapped(explanation.answer, columns, "", ""),
+  ...proofLines(explanation, columns),
+];
+
+/** What stands below the headline: the sentences, and the steps that are not folded. */
+export function proofLines({ sentences, list }: Explanation, columns = Infinity): string[] {
   return [
-    ...wrapped(answer, columns, "", ""),
     ...sentences.flatMap(({ words }) => wrapped(words, columns, "  ", "  ")),
     ...(list === undefined || list.steps.length === 0 ? [] : ["", ...listLines(list, columns)]),
   ];
@@ -19,8 +23,8 @@ export function explanationLines({ answer, sentences, list }: Explanation, colum
 
 function listLines(list: StepList, columns: number): string[] {
   const rows = foldedRows(list.steps);
-  const steps = rows.filter((row) => typeof row !== "number");
-  const position = ({ at }: Step) => (list.unit === "ms" ? `${(at / 1_000).toFixed(3)} s` : String(at));
+  const steps = rows.filter((row): row is Step => !Array.isArray(row));
+  const position = (step: Step) => positionText(list, step);
   const positionWidth = Math.max(0, ...steps.map((step) => position(step).length));
   const laneWidth = Math.max(0, ...steps.map((step) => laneText(step).length));
   const indent = " ".repeat(positionWidth + laneWidth + 6);
@@ -36,24 +40,22 @@ function listLines(list: StepList, columns: number): string[] {
   const legend = steps.some(({ verdict }) => verdict === "wrong") ? " * marks the contradiction." : "";
   return [
     ...wrapped(escapeLine(list.rule) + legend, columns, "", ""),
-    ...rows.flatMap((row) =>
-      typeof row === "number" ? `${indent}(${plural(row, "more step")})` : stepLines(row),
-    ),
+    ...rows.flatMap((row) => (Array.isArray(row) ? `${indent}(${describeStretch(row)})` : stepLines(row))),
     ...hiddenLines(list),
   ];
 }
 
-/** A number stands for a stretch of so many steps. */
-function foldedRows(steps: readonly Step[]): (Step | number)[] {
+/** An array is a folded stretch. */
+function foldedRows(steps: readonly Step[]): (Step | Step[])[] {
   const middle = new Set(steps.filter(({ fold }) => fold === undefined).slice(endSteps, -endSteps));
-  const rows: (Step | number)[] = [];
+  const rows: (Step | Step[])[] = [];
   for (const step of steps) {
     if (step.fold !== undefined && step.fold !== "stretch") continue;
     const isFolded = step.fold === "stretch" || (middle.has(step) && step.verdict === undefined);
     const last = rows.at(-1);
     if (!isFolded) rows.push(step);
-    else if (typeof last === "number") rows[rows.length - 1] = last + 1;
-    else rows.push(1);
+    else if (Array.isArray(last)) last.push(step);
+    else rows.push([step]);
   }
   return rows;
 }
@@ -63,9 +65,9 @@ function laneText({ lane, arrow }: Step): string {
   return escapeLine(lane === arrow.to ? `${arrow.to} ← ${arrow.from}` : `${arrow.from} → ${arrow.to}`);
 }
 
-function stepText({ text, fields, answer, arrow, verdict }: Step): string {
+function stepText({ kind, text, fields, answer, arrow, verdict }: Step): string {
   return [
-    text,
+    kind === "log" ? `log: ${text}` : text,
     fields && `(${fields})`,
     answer && `⇒ ${answer}`,
     arrow?.lost && `[${arrow.lost} lost]`,
@@ -75,16 +77,16 @@ function stepText({ text, fields, answer, arrow, verdict }: Step): string {
     .join(" ");
 }
 
-function hiddenLines({ steps, omitted = {} }: StepList): string[] {
-  const count = (fold: "unrelated" | "undelivered") =>
-    steps.filter((step) => step.fold === fold).length + (omitted[fold] ?? 0);
-  const counts = {
-    "further step": omitted.stretch ?? 0,
-    "unrelated step": count("unrelated"),
-    "undelivered message": count("undelivered"),
-  };
-  const parts = Object.entries(counts).flatMap(([noun, number]) =>
-    number === 0 ? [] : plural(number, noun),
-  );
-  return parts.length === 0 ? [] : [`Not shown: ${parts.join(", ")}.`];
+function hiddenLines(list: StepList): string[] {
+  const folds: Fold[] = list.omitted?.stretch
+    ? ["stretch", "unrelated", "undelivered"]
+    : ["unrelated", "undelivered"];
+  return folds.flatMap((fold) => describeFold(list, fold) ?? []);
+}
+
+/** Seconds, with enough digits for a history that is over in a few milliseconds. */
+function positionText({ unit, steps }: StepList, { at }: Step): string {
+  if (unit !== "ms") return String(at);
+  const isBrief = steps.at(-1)!.at < 10;
+  return `${(at / 1_000).toFixed(isBrief ? 6 : 3)} s`;
 }

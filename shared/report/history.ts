@@ -1,7 +1,11 @@
 /** Makes the report of a history that was checked against a model. */
 import { evidenceRows } from "../checks/evidence/lines.ts";
-import type { FaultInterval, History, Verdict } from "../checks/types.ts";
+import type { CounterExample, FaultInterval, History, Verdict } from "../checks/types.ts";
+import type { Explanation } from "../explain/explanation.ts";
+import { explainWithList } from "../explain/failure.ts";
+import { listHistory } from "../explain/history-steps.ts";
 import { lowerBound } from "../trace/event-log.ts";
+import { later, refutedLater } from "./clock.ts";
 import { bandOf, courseOfHistory } from "./course.ts";
 import { hasTimes, timingOf } from "./timing.ts";
 import type { Again, Band, Report, ReportPage } from "./types.ts";
@@ -13,22 +17,44 @@ export interface Checked {
   readonly faults: readonly FaultInterval[];
   /** The same faults with nanoseconds for positions, if the file gives their times. */
   readonly timedFaults?: readonly FaultInterval[] | undefined;
+  /** For a history with a recording: when it began there, and its explanation with the steps of the nodes. */
+  readonly startMs?: number | undefined;
+  readonly explanation?: Explanation;
 }
 
 const verdictNames = { valid: "holds", invalid: "violated", unknown: "unknown" } as const;
 
-export function historyReport({ name, verdict: checked, history }: Checked, again: Again): Report {
+const onRecordedClock = ({ history, startMs }: Checked): History =>
+  startMs ? later(history, startMs) : history;
+
+function explainHistory(file: Checked, example: CounterExample): Explanation {
+  if (file.explanation?.list?.steps.length) return file.explanation;
+  const bands = bandsOf(file);
+  const faults = file.faults.map((fault, index) => ({
+    ...fault,
+    fromMs: bands[index]!.from,
+    toMs: bands[index]!.to ?? Infinity,
+  }));
+  const found = [file.verdict.summary, ...example.why].join(" ");
+  return explainWithList({ found, proof: [], refuted: file.verdict }, () =>
+    listHistory(example, onRecordedClock(file), faults, hasTimes(file.history)),
+  );
+}
+
+export function historyReport(file: Checked, again: Again): Report {
+  const { name, verdict: checked, history, startMs = 0 } = file;
   const { checker, summary, counterExample, evidence, notes = [] } = checked;
   const verdict = verdictNames[checked.verdict];
   const words = `the history is valid under the model ${checker}`;
   const found = [summary, ...(counterExample?.why ?? [])].join("\n");
-  const refuted = counterExample && { checker, summary, counterExample };
+  const refuted = counterExample && refutedLater({ checker, summary, counterExample }, startMs);
+  const explanation = counterExample && explainHistory(file, counterExample);
   return {
     title: name,
     verdict,
     word: checked.verdict,
     reasons: [],
-    findings: [{ verdict, words, found, notes, refuted }],
+    findings: [{ verdict, words, found, notes, refuted, explanation }],
     evidence: evidence === undefined ? [] : [evidenceRows(evidence)],
     timing: timingOf(history),
     figures: [],
@@ -39,19 +65,26 @@ export function historyReport({ name, verdict: checked, history }: Checked, agai
 }
 
 /** A fault without times of its own is drawn from the last invocation before it. */
-function bandsOf({ history, faults, timedFaults }: Checked): Band[] {
+function bandsOf({ history, faults, timedFaults, startMs = 0 }: Checked): Band[] {
   if (!hasTimes(history)) return faults.map(bandOf);
   const nsAt = (position: number) =>
     position === Infinity
       ? position
       : history[Math.max(0, lowerBound(history, ({ invoked }) => invoked < position) - 1)]!.invokedNs;
   const timed = timedFaults ?? faults.map(({ name, from, to }) => ({ name, from: nsAt(from), to: nsAt(to) }));
-  return timed.map(({ name, from, to }) => bandOf({ name, from: from / 1e6, to: to / 1e6 }));
+  return timed.map(({ name, from, to }) =>
+    bandOf({ name, from: startMs + from / 1e6, to: startMs + to / 1e6 }),
+  );
 }
 
-export function historyPage(checked: Checked, again: Again): ReportPage {
-  const { history, verdict } = checked;
-  const proof = verdict.counterExample?.operations ?? [];
-  const course = history.length === 0 ? null : courseOfHistory(history, proof, bandsOf(checked));
-  return { ...historyReport(checked, again), course, events: [] };
+export function historyPage(
+  checked: Checked,
+  again: Again,
+  report = historyReport(checked, again),
+): ReportPage {
+  const { history } = checked;
+  const proof = report.findings[0]!.refuted?.counterExample?.operations ?? [];
+  const course =
+    history.length === 0 ? null : courseOfHistory(onRecordedClock(checked), proof, bandsOf(checked));
+  return { ...report, course };
 }

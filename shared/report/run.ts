@@ -6,7 +6,6 @@ import type { History } from "../checks/types.ts";
 import type { RunRecord, RunVerdict } from "../scenario/run.types.ts";
 import { showsFailure } from "../scenario/verdict-events.ts";
 import type { RecordedEvent } from "../trace/event.ts";
-import { excerptOf } from "../trace/excerpt.ts";
 import { EventLog } from "../trace/event-log.ts";
 import { sentenceOf } from "../trace/sentences.ts";
 import { later, refutedLater } from "./clock.ts";
@@ -76,25 +75,16 @@ export function runReport(title: string, verdict: RunVerdict, run: Judged, told:
   };
 }
 
-/** A page with more events would open slowly, so it has only a link to the timeline. */
-const eventsMax = 60_000;
-
 interface Recorded extends Judged {
   readonly isVirtual: boolean;
-  /** Whether the picture of a proof is right without the events that are far from it. */
-  readonly mayShorten: boolean;
 }
 
-export function runPage(
-  report: Report,
-  { record, history, events, isVirtual, mayShorten }: Recorded,
-): ReportPage {
+export function runPage(report: Report, { record, history, events, isVirtual }: Recorded): ReportPage {
   const { refuted, proof = [] } = report.findings.find((finding) => finding.proof !== undefined) ?? {};
   const { first, readyMs } = clockOf(record);
   const faults = faultsIn(record).map(({ name, from, to }) =>
     bandOf({ name, from: from + readyMs, to: to + readyMs }),
   );
-  const needed = proof.length === 0 ? [] : mayShorten ? excerptOf(events, proof) : events;
   let trace: EventLog | undefined;
   const course =
     history.length > 0
@@ -107,7 +97,7 @@ export function runPage(
       : courseOfEvents(events, proof, { start: first, faults, isVirtual }, (event) =>
           sentenceOf(event, (trace ??= EventLog.of(events))),
         );
-  return { ...report, course, events: needed.length > eventsMax ? [] : needed };
+  return { ...report, course };
 }
 
 /** The operations whose request or reply is one of these events. */

@@ -4,7 +4,6 @@
  */
 import type { Outcome, Verdict } from "../checks/types.ts";
 import type { Explanation } from "../explain/explanation.ts";
-import type { RecordedEvent } from "../trace/event.ts";
 
 export type VerdictName = "holds" | "violated" | "unknown";
 
@@ -119,8 +118,6 @@ export interface Course {
 
 export interface ReportPage extends Report {
   readonly course: Course | null;
-  /** What the picture of the nodes needs of the run. Empty when no finding has one, or the run is too long. */
-  readonly events: readonly RecordedEvent[];
   /** The page beside this one that has the run's timeline. */
   readonly timeline?: string | undefined;
 }

@@ -3,7 +3,7 @@ import { infoOf } from "../../../shared/kinds/algorithm/info.ts";
 import { shippedAlgorithm } from "../../../shared/kinds/algorithm/shipped.ts";
 import { parseScenario } from "../../../shared/scenario/parse.ts";
 import type { KindPlaying } from "../../cli/kind-playing.ts";
-import { aboutAlgorithm, printedLines, storyLines } from "./cli/lines.ts";
+import { aboutAlgorithm, printedLines } from "./cli/lines.ts";
 import { describeAlgorithm, simulateAlgorithm } from "./jobs.ts";
 
 export const algorithmPlaying: KindPlaying = {
@@ -17,5 +17,5 @@ export const algorithmPlaying: KindPlaying = {
   aboutLines: aboutAlgorithm,
   printedLines: ({ source }, { events, outside }, folder) =>
     source === undefined ? [] : printedLines(source.file, events, outside, folder),
-  storyLines,
+  hasActions: true,
 };

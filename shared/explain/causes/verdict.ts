@@ -2,9 +2,10 @@
 import { checkModel, models } from "../../checks/check-model.ts";
 import { eventAt } from "../../checks/event-refs.ts";
 import { SessionHistory } from "../../checks/session-history.ts";
-import type { Limits } from "../../checks/types.ts";
-import { timeOrder } from "../../trace/event-log.ts";
+import type { History, Limits, Verdict } from "../../checks/types.ts";
+import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import type { Explanation, Inquiry } from "../explanation.ts";
+import { explainFailedRun, explainFound } from "../failure.ts";
 
 export interface Judged {
   readonly words: string;
@@ -20,12 +21,31 @@ const questions = {
 } as const;
 
 export function explainVerdict(inquiry: Inquiry, { words, verdict, found, proof }: Judged): Explanation {
+  const question = `${questions[verdict]}: ${words}?`;
+  const reported = explainFound(inquiry.eventLog, found);
+  if (reported !== undefined) return { ...reported, question };
   const events = [...new Set(proof)].flatMap((id) => inquiry.eventLog.event(id) ?? []).sort(timeOrder);
   return inquiry.checked({
-    question: `${questions[verdict]}: ${words}?`,
+    question,
     answer: found,
     sentences: events.map((event) => inquiry.tell(event)),
   });
+}
+
+/** Explains an invalid history of a session. `foundByRun`: the run's own words for the same violation. */
+export function explainRefuted(
+  eventLog: EventLog,
+  refuted: Verdict,
+  history: History,
+  foundByRun?: string,
+): Explanation {
+  const { why = [], events = [] } = refuted.counterExample ?? {};
+  const found = [refuted.summary, ...why].join(" ");
+  const proof = events.flatMap((ref) => eventAt(eventLog, ref)?.id ?? []);
+  return (
+    explainFound(eventLog, foundByRun ?? found) ??
+    explainFailedRun(eventLog, { found, proof, refuted, history })
+  );
 }
 
 /** Checks what the clients of a session were told. Throws, with `name` in the message, when that cannot be checked. */
@@ -39,15 +59,16 @@ export function explainCheck(
   const reader = new SessionHistory(name);
   for (const event of eventLog.all) reader.add(event);
   const operations = reader.finish(models[model].needsSessions, model);
-  const { verdict, summary, counterExample } = reader.limit(
-    checkModel(model, operations, limits, { faults: reader.faults }),
-  );
+  const checked = reader.limit(checkModel(model, operations, limits, { faults: reader.faults }));
+  const { verdict, summary, counterExample } = checked;
   const leftOut = reader.leftOut.map((key) => `The values of ${key} were not recorded.`);
-  return explainVerdict(inquiry, {
+  const explanation = explainVerdict(inquiry, {
     words: `the history is valid under the model ${model}`,
     verdict:
       verdict === "invalid" ? "violated" : verdict === "valid" && leftOut.length === 0 ? "holds" : "unknown",
     found: [summary, ...(counterExample?.why ?? []), ...leftOut].join(" "),
     proof: (counterExample?.events ?? []).flatMap((ref) => eventAt(eventLog, ref)?.id ?? []),
   });
+  const list = verdict === "invalid" && explainRefuted(eventLog, checked, operations).list;
+  return list ? { ...explanation, list } : explanation;
 }

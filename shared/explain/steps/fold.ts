@@ -103,7 +103,7 @@ function withinLimits(steps: readonly Candidate[]): Candidate[] {
 
 /** Puts candidates into the order of time, and folds them. */
 export function foldSteps(
-  eventLog: EventLog,
+  eventLog: Pick<EventLog, "first"> & { event(id: number): { id: number; at: number } | undefined },
   rule: string,
   candidates: readonly Candidate[],
   emphasis: Emphasis,

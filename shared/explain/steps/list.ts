@@ -13,7 +13,7 @@ import { faultSteps, logDelayMs, logSteps } from "./surroundings.ts";
 import type { StepList } from "./types.ts";
 import { describeTopic } from "./words.ts";
 
-function describeRule({ topic, lastRight }: Focus): string {
+export function describeRule({ topic, lastRight }: Focus): string {
   const steps = isEverything(topic) ? "all steps" : `all steps that touch ${describeTopic(topic)}`;
   return lastRight === undefined
     ? `These are ${steps} in the time of the violation.`

@@ -1,0 +1,91 @@
+/** The steps of a history without a recording: the operations on the violated key, and the faults. Each process is a lane. */
+import { isWrite } from "../checks/touches.ts";
+import type { CounterExample, FaultInterval, History, Operation } from "../checks/types.ts";
+import { type Focus, focusOn } from "./steps/focus.ts";
+import { foldSteps } from "./steps/fold.ts";
+import { describeRule } from "./steps/list.ts";
+import { describeOperationStep } from "./steps/operations.ts";
+import type { Candidate } from "./steps/source.ts";
+import type { StepList } from "./steps/types.ts";
+
+/** A fault with its positions among the operations, and its times. */
+export interface TimedFault extends FaultInterval {
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+interface Row {
+  readonly position: number;
+  readonly ms: number;
+  readonly operation?: Operation;
+  readonly step: Omit<Candidate, "events" | "touches">;
+}
+
+/** Without times, the steps are numbered. */
+export function listHistory(
+  example: CounterExample,
+  history: History,
+  faults: readonly TimedFault[],
+  isTimed: boolean,
+): StepList {
+  const focus = focusOn(example, history);
+  const rows = rowsOf(focus, faults);
+  const cited = new Set([...focus.cited, focus.lastRight]);
+  // While the list is folded, the number of a row stands for its event and its time.
+  const rowsWhere = (test: (operation: Operation) => boolean) =>
+    new Set(rows.flatMap(({ operation }, index) => (operation && test(operation) ? index : [])));
+  const list = foldSteps(
+    { first: 0, event: (id) => ({ id, at: id }) },
+    describeRule(focus),
+    rows.map(({ step }, index) => ({ ...step, events: [index], touches: true })),
+    { landmarks: rowsWhere((each) => cited.has(each)), minor: rowsWhere((each) => !isWrite(each)) },
+  );
+  const steps = list.steps.map((step) => ({
+    ...step,
+    events: [],
+    at: isTimed ? rows[step.at]!.ms : step.at + 1,
+  }));
+  return { ...list, unit: isTimed ? "ms" : "step", steps };
+}
+
+function rowsOf(focus: Focus, faults: readonly TimedFault[]): Row[] {
+  const ends = focus.operations
+    .flatMap(({ invoked, returned }) => [invoked, returned])
+    .filter(Number.isFinite);
+  const from = ends[0] ?? Infinity;
+  const to = ends.reduce((latest, position) => Math.max(latest, position), -Infinity);
+  const ofFaults = faults
+    .filter((fault) => fault.to > from)
+    .flatMap(faultRows)
+    .filter(({ position }) => position < to);
+  const positions = [...ends, ...ofFaults.map(({ position }) => position)].sort((a, b) => a - b);
+  const next = new Map(positions.map((position, index) => [position, positions[index + 1]]));
+  const ofOperations = focus.operations.flatMap((each) =>
+    operationRows(each, focus, each.returned !== Infinity && next.get(each.invoked) !== each.returned),
+  );
+  return [...ofOperations, ...ofFaults].sort((a, b) => a.position - b.position);
+}
+
+const faultRows = ({ name, from, to, fromMs, toMs }: TimedFault): Row[] => [
+  { position: from, ms: fromMs, step: { kind: "fault", lane: null, text: `A fault begins: ${name}` } },
+  { position: to, ms: toMs, step: { kind: "fault", lane: null, text: `A fault ends: ${name}` } },
+];
+
+/** One row, or the call and the return if other rows lie between them. */
+function operationRows(operation: Operation, focus: Focus, isSplit: boolean): Row[] {
+  const { id, process, line, node, invoked, returned, invokedNs, returnedNs } = operation;
+  const words = describeOperationStep(operation, focus);
+  const lane = /^\d+$/.test(process) ? `process ${process}` : process;
+  const common = { kind: "operation", lane, group: String(id) } as const;
+  const fields = [line && `line ${line}`, node && `at ${node}`].filter(Boolean).join(", ");
+  const called = isSplit ? { text: `${words.text} is called` } : words;
+  const call = {
+    operation,
+    position: invoked,
+    ms: invokedNs / 1e6,
+    step: { ...common, ...called, ...(fields && { fields }) },
+  };
+  if (!isSplit) return [call];
+  const step = { ...common, ...words, text: `${words.text} returns` };
+  return [call, { operation, position: returned, ms: (returnedNs ?? invokedNs) / 1e6, step }];
+}
