@@ -15,6 +15,8 @@ import { detailOf } from "../trace/typed.ts";
 import { questionTitles } from "./causes/question.ts";
 import type { Explanation, Sentence } from "./explanation.ts";
 import type { Failure } from "./failure.types.ts";
+import { focusOn } from "./steps/focus.ts";
+import { listSteps } from "./steps/list.ts";
 import type { Step, StepList } from "./steps/types.ts";
 import { bounded, storedExplanation } from "./stored.ts";
 
@@ -80,7 +82,12 @@ const splitSentences = (text: string): Sentence[] =>
     .flatMap((words) => (words === "" ? [] : { words, events: [] }));
 
 function listFor(eventLog: EventLog, failure: Failure): StepList {
-  return explainerOf(eventLog).listFailure?.(eventLog, failure) ?? listNamedEvents(eventLog, failure);
+  const { listFailure, steps } = explainerOf(eventLog);
+  const { refuted, history = [] } = failure;
+  const example = refuted?.counterExample;
+  const list =
+    listFailure?.(eventLog, failure) ?? (example && listSteps(eventLog, focusOn(example, history), steps));
+  return list !== undefined && list.steps.length > 0 ? list : listNamedEvents(eventLog, failure);
 }
 
 function listNamedEvents(eventLog: EventLog, { proof, stored }: Failure): StepList {

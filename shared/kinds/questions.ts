@@ -3,6 +3,8 @@ import type { Explainer } from "../explain/causes/question.ts";
 import { valueQuestions } from "../explain/causes/values.ts";
 import { clusterIn, entryFor } from "../trace/cluster.ts";
 import type { EventLog } from "../trace/event-log.ts";
+import { listBreakdown } from "./program/trace/breakdown-steps.ts";
+import { programSteps } from "./program/trace/steps.ts";
 import { programQuestions } from "./program/trace/questions.ts";
 import { explainStoreRow } from "./store/trace/causes/rows.ts";
 import { findingOf, storeQuestions } from "./store/trace/causes/questions.ts";
@@ -10,7 +12,7 @@ import { explainKnown, systemQuestions } from "./system/trace/questions.ts";
 
 const explainers: Readonly<Record<string, Explainer>> = {
   store: { questions: storeQuestions, findingOf, explainRow: explainStoreRow },
-  program: { questions: programQuestions },
+  program: { questions: programQuestions, steps: programSteps, listFailure: listBreakdown },
   system: { questions: systemQuestions, explainAny: explainKnown },
 };
 const plainExplainer: Explainer = { questions: valueQuestions };

@@ -1,5 +1,6 @@
 /** The focus of a proof: the violated key or element, its last right answer, and the operations on it since then. */
 import { nameOf } from "../../checks/edn.ts";
+import { suspectsOf } from "../../checks/suspects.ts";
 import { isWrite, keysReadBy } from "../../checks/touches.ts";
 import type { CounterExample, History, Operation } from "../../checks/types.ts";
 import { isList, isMap, isSame, type Value } from "../../checks/value.ts";
@@ -74,17 +75,17 @@ function isUpToDate(read: Operation, additions: History): boolean {
   return typeof read.output === "number" && least <= read.output && read.output <= most;
 }
 
-/** The last read in the checker's order. Nodes may lag behind in a set or a counter, so there it is one of the guilty node. */
+const isReadBefore = (read: Operation, later: Operation): boolean =>
+  isAnswer(read) && !isWrite(read) && read.returned < later.invoked;
+
+/** For a set or a counter, whose checker gives no order. Their nodes may lag behind, so it is a read at the guilty node. */
 function findLastRight(
-  { anomaly, order }: CounterExample,
+  { anomaly }: CounterExample,
   { elements }: Topic,
   related: History,
   guilty: Operation,
 ): Operation | undefined {
-  const reads = related.filter((each) => isAnswer(each) && !isWrite(each) && each.returned < guilty.invoked);
-  if (order !== undefined)
-    return reads.findLast(({ id }) => order.steps.some(({ operation }) => operation === id));
-  const own = reads.filter(({ node }) => node === guilty.node);
+  const own = related.filter((each) => each.node === guilty.node && isReadBefore(each, guilty));
   if (anomaly?.kind === "lost" && elements.length > 0) return own.at(-1);
   if (anomaly?.kind !== "miscounted") return undefined;
   const additions = related.filter(isWrite);
@@ -103,18 +104,23 @@ function findFirst(related: History, cited: History, lastRight: Operation | unde
   return related.find((each) => each === start || isUnderWay(each))!;
 }
 
-function blamedIn({ blame, anomaly }: CounterExample): Focus["wrong"] {
-  if (blame !== undefined) return new Map([[blame.operation, blame.reason]]);
-  return new Map(anomaly?.saw === undefined || anomaly.cycle ? [] : [[anomaly.saw, null]]);
-}
-
-/** Needs no events, so it serves a history file too. */
+/** Needs no events, so it serves a history file too. A checker may renumber operations, so they are found by their calls. */
 export function focusOn(example: CounterExample, history: History): Focus {
-  const { operations: proof, failures = [], order, anomaly } = example;
-  const ids = new Set([...proof, ...failures, ...(order?.others ?? [])].map(({ id }) => id));
+  const { operations: proof, failures = [], order, anomaly, blame } = example;
+  const named = [...proof, ...failures, ...(order?.others ?? [])];
+  const byCall = new Map(history.map((operation) => [operation.invoked, operation]));
+  const originals = (some: History) => some.flatMap(({ invoked }) => byCall.get(invoked) ?? []);
+  const ids = new Set(originals(named).map(({ id }) => id));
   const cited = history.filter(({ id }) => ids.has(id));
-  const wrong = blamedIn(example);
-  const guilty = cited.findLast(({ id }) => wrong.has(id)) ?? cited.at(-1);
+  const ordered =
+    order && originals(named.filter(({ id }) => order.steps.some((step) => step.operation === id)));
+  const [blamed] = originals(proof.filter(({ id }) => id === blame?.operation));
+  const suspects = originals(proof.length === 1 && blame === undefined ? proof : suspectsOf(example));
+  // Of several suspects, none is known to have the wrong answer.
+  const wrong = new Map(
+    suspects.map((each) => [each.id, each === blamed && suspects.length === 1 ? blame!.reason : null]),
+  );
+  const guilty = blamed ?? cited.at(-1);
   if (guilty === undefined) {
     const topic = { keys: [], elements: [] };
     return { topic, cited, wrong, lastRight: undefined, first: undefined, operations: [] };
@@ -123,7 +129,9 @@ export function focusOn(example: CounterExample, history: History): Focus {
   const end = Math.max(...cited.map(({ invoked, returned }) => (returned === Infinity ? invoked : returned)));
   const related = history.filter((each) => ids.has(each.id) || (each.invoked < end && touches(each, topic)));
   const innocent = related.filter(({ id }) => !wrong.has(id));
-  const lastRight = findLastRight(example, topic, innocent, guilty);
+  const lastRight = ordered
+    ? ordered.findLast((each) => innocent.includes(each) && isReadBefore(each, guilty))
+    : findLastRight(example, topic, innocent, guilty);
   const wasNeverRight = anomaly?.kind === "miscounted" && lastRight === undefined;
   const first = wasNeverRight ? related[0]! : findFirst(related, cited, lastRight);
   const unknown = related

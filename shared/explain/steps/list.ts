@@ -3,7 +3,6 @@
  * at every node, with the faults of that time. It knows no particular bug, and no kind of node.
  */
 import { isWrite } from "../../checks/touches.ts";
-import type { TimeMs } from "../../ids.ts";
 import { type EventLog, lowerBound, timeOrder } from "../../trace/event-log.ts";
 import type { Focus } from "./focus.ts";
 import { foldSteps, touching } from "./fold.ts";
@@ -49,8 +48,8 @@ export function listSteps(eventLog: EventLog, focus: Focus, source: StepSource |
   );
   if (cited.length === 0)
     return { rule: "The recording has none of the steps.", unit: "ms", lanes: [], steps: [] };
-  const from = operations.reduce((least, { request }) => Math.min(least, request.at), Infinity) as TimeMs;
-  const to = Math.max(...cited.map(({ reply }) => reply.at)) as TimeMs;
+  const from = operations.reduce((least, { request }) => Math.min(least, request.at), Infinity);
+  const to = Math.max(...cited.map(({ reply }) => reply.at));
   const momentOf = ({ events }: Candidate) => eventLog.event(events[0]!)!;
   // An operation from before the span brings only the steps of its own time.
   const earlier = operations.filter(({ operation }) => operation.invoked < first!.invoked);

@@ -1,62 +1,46 @@
-/** Makes the public proof of a failure: the judge's words, the sentences that the recording bears out, and the steps. */
+/**
+ * Makes the public proof of a failure: the judge's words, the sentences that the recording bears out, and the events that
+ * the judge names. Each judged run gets one. The list of steps is made later, for a run that is shown.
+ */
 import type { History, Verdict } from "../../checks/types.ts";
 import { inShort } from "../../checks/value.ts";
 import { messageOf } from "../../text/phrases.ts";
-import { EventLog } from "../../trace/event-log.ts";
+import { EventLog, timeOrder } from "../../trace/event-log.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import type { Proof, ProofStep } from "../../trace/proof.ts";
 import { cut } from "../../trace/words.ts";
 import { ClaimChecker } from "../claims/checker.ts";
 import { eventsOf } from "../claims/claim.ts";
-import { type Claimed, claiming, sift } from "../claims/sentence.ts";
+import { type Claimed, remark, sift } from "../claims/sentence.ts";
 import { isWrite } from "../../checks/touches.ts";
 import { type Focus, focusOn } from "./focus.ts";
-import { listSteps } from "./list.ts";
-import { traceOperations } from "./operations.ts";
-import type { StepSource } from "./source.ts";
-import type { Step, StepList } from "./types.ts";
+import { describeOperationStep, traceOperations } from "./operations.ts";
+import { faultSteps } from "./surroundings.ts";
 
-interface ProofParts {
-  /** They follow the headline. A plain text claims nothing of the recording: it is advice, or the judge's. */
+export interface ProofParts extends Pick<Proof, "steps" | "nodes"> {
+  /** They follow the headline. A plain text claims nothing of the recording: it is the judge's. */
   readonly sentences: readonly (Claimed | string)[];
-  readonly list: StepList;
   readonly value?: string | null;
-  /** The replies to the writes that the checker cites. */
-  readonly writes?: readonly number[];
-}
-
-/** An open row, as the timeline marks it. An operation is named by its reply, and a message by its "send". */
-function markOf(step: Step, writes: readonly number[]): ProofStep {
-  const { kind, events, text, answer, arrow, verdict } = step;
-  const event = kind === "operation" ? events.at(-1)! : (arrow?.send ?? events[0]!);
-  const label = cut(answer === undefined ? text : `${text.replace(/ returns$/, "")}: ${answer}`);
-  if (verdict === "wrong") return { event, label, role: "wrong" };
-  if (kind === "fault") return { event, label, role: "fault" };
-  if (arrow !== undefined) return { event, label, role: arrow.lost ? "dropped" : "hop" };
-  return { event, label, role: writes.includes(event) ? "write" : "context" };
 }
 
 function assemble(events: readonly RecordedEvent[], headline: string, parts: ProofParts): Proof {
-  const { list, value = null, writes = [] } = parts;
-  const all = parts.sentences.map((each) => (typeof each === "string" ? claiming(each) : each));
+  const { steps, nodes, value = null } = parts;
+  const all = parts.sentences.map((each) => (typeof each === "string" ? remark(each) : each));
   const tested = all.flatMap(({ claims }) => claims).length;
   const { kept, refuted } = sift(new ClaimChecker(tested === 0 ? [] : events), all);
-  const open = list.steps.filter(({ fold }) => fold === undefined);
-  const wrong = open.filter(({ verdict }) => verdict === "wrong");
+  const wrong = steps.filter(({ role }) => role === "wrong");
   const sentences = [
-    { text: `${headline}.`, events: wrong.flatMap((step) => step.events) },
+    { text: `${headline}.`, events: wrong.map(({ event }) => event) },
     ...kept.map(({ text, claims }) => ({ text, events: eventsOf(claims) })),
   ];
-  const marks = open.map((step) => markOf(step, writes));
   return {
     headline,
     text: sentences.map(({ text }) => text).join(" "),
     sentences,
     claims: { tested, failed: refuted.map(({ why }) => why) },
     value,
-    steps: [...new Map(marks.map((mark) => [mark.event, mark])).values()],
-    nodes: [...new Set(wrong.flatMap(({ lane }) => lane ?? []))],
-    list,
+    steps,
+    nodes: [...new Set(nodes)],
   };
 }
 
@@ -75,12 +59,35 @@ export function prove(
   }
 }
 
+/** Maximum number of faults among the events of a proof. */
+const faultsMax = 4;
+
+/** The replies to the checker's operations, and the first faults of their time. */
+function markCited(eventLog: EventLog, focus: Focus): Pick<Proof, "steps" | "nodes"> {
+  const cited = traceOperations(eventLog, focus.cited);
+  const replies = cited.map(({ operation, reply }): ProofStep => {
+    const { text, answer, verdict } = describeOperationStep(operation, focus);
+    const role = verdict === "wrong" ? verdict : isWrite(operation) ? "write" : "context";
+    return { event: reply.id, role, label: cut(`${text}: ${answer}`) };
+  });
+  const from = Math.min(...cited.map(({ request }) => request.at));
+  const to = Math.max(...cited.map(({ reply }) => reply.at));
+  const faults = faultSteps(eventLog, { from, to })
+    .slice(0, faultsMax)
+    .map(({ events, text }): ProofStep => ({ event: events[0]!, role: "fault", label: text }));
+  return {
+    steps: [...replies, ...faults].sort((a, b) =>
+      timeOrder(eventLog.event(a.event)!, eventLog.event(b.event)!),
+    ),
+    nodes: cited.filter(({ operation }) => focus.wrong.has(operation.id)).map(({ node }) => node),
+  };
+}
+
 /** The proof of an invalid history. `remarks`: the kind's own sentences, which follow the checker's. */
 export const proveInvalid = (
   { summary, counterExample = { operations: [], why: [], events: [] } }: Verdict,
   history: History,
   events: readonly RecordedEvent[],
-  source: StepSource | undefined,
   remarks?: (eventLog: EventLog, focus: Focus) => ProofParts["sentences"],
 ): Proof =>
   prove(events, summary, (eventLog) => {
@@ -88,8 +95,7 @@ export const proveInvalid = (
     const value = counterExample.anomaly?.value;
     return {
       sentences: [...counterExample.why, ...(remarks?.(eventLog, focus) ?? [])],
-      list: listSteps(eventLog, focus, source),
       value: value === undefined ? null : inShort(value),
-      writes: traceOperations(eventLog, focus.cited.filter(isWrite)).map(({ reply }) => reply.id),
+      ...markCited(eventLog, focus),
     };
   });

@@ -14,7 +14,8 @@ const isFault = (event: RecordedEvent): boolean =>
   (faultSentence(event, false) !== null || detailOf(event, "exited").expected === false);
 
 /** The faults that begin or end in the scope, and those in force at its beginning. */
-export function faultSteps(eventLog: EventLog, { from, events }: Scope): Candidate[] {
+export function faultSteps(eventLog: EventLog, { from, to }: Pick<Scope, "from" | "to">): Candidate[] {
+  const events = eventLog.lab.filter(({ at }) => from <= at && at <= to);
   const inForce = bands(eventLog)
     .filter((band) => band.from < from && (band.to ?? Infinity) > from)
     .flatMap(({ event }) => eventLog.event(event) ?? []);

@@ -4,19 +4,23 @@
  */
 import { unluckyMax } from "../../../checks/final-reads.ts";
 import type { History } from "../../../checks/types.ts";
-import type { Failure } from "../explain/types.ts";
 import { plural } from "../../../text/phrases.ts";
 import { countedIn } from "./figures.ts";
 
-type Unavailable = Extract<Failure, { readonly kind: "unavailable" }>;
+/** Operations that did not succeed, and the sentences that say why this fails the run. */
+export interface Unavailable {
+  readonly summary: string;
+  readonly failed: History;
+}
 
 /** The answers that a correct store gives to a read or cas that comes too early, or expects another value. */
-const properErrors: ReadonlySet<string | undefined> = new Set(["key-does-not-exist", "precondition-failed"]);
+export const properErrors: ReadonlySet<string | undefined> = new Set([
+  "key-does-not-exist",
+  "precondition-failed",
+]);
 
 const noneOf = (what: string, failed: History): Unavailable => ({
-  kind: "unavailable",
   summary: `No ${what} succeeded in ${plural(failed.length, "attempt")}.${commonestOf(failed)}`,
-  rule: `and no ${failed[0]!.f} ever succeeded`,
   failed,
 });
 
@@ -50,9 +54,7 @@ export function belowDemand(history: History, demand: "total" | number = 0): Una
   if (failed.length === 0 || (demand !== "total" && share >= demand)) return null;
   const wanted = demand === "total" ? "all must" : `at least ${Number((demand * 100).toFixed(4))} % must`;
   return {
-    kind: "unavailable",
     summary: `${failed.length} of ${plural(all.length, "operation")} did not succeed, but ${wanted}.${commonestOf(failed)}`,
-    rule: demand === "total" ? "but all requests must succeed" : "and too few requests succeeded",
     failed,
   };
 }
@@ -74,7 +76,7 @@ export function malformed(history: History): Unavailable | null {
   const failed = history.filter(({ error }) => error === "malformed-reply");
   if (failed.length === 0) return null;
   const summary = `${plural(failed.length, "reply is", "replies are")} malformed. ${failed[0]!.reason}`;
-  return { kind: "unavailable", summary, rule: "which breaks the protocol", failed };
+  return { summary, failed };
 }
 
 /** Begins with a space, unless it is empty. */

@@ -1,5 +1,5 @@
 /** A program as a workload's client sees it. It answers the one workload for which it was started. */
-import { explainFailure } from "../explain/explain.ts";
+import { proveInvalid } from "../../../explain/steps/proof.ts";
 import { protocols } from "../protocols/all.ts";
 import type { Completion, ProgramRequest } from "../types.ts";
 import { workloads } from "../../../workloads/all.ts";
@@ -7,6 +7,7 @@ import type { CallAnswer, ClientCall } from "../../../scenario/run.types.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 import type { Client } from "../../../scenario/workload/client.ts";
 import { catchUpMs } from "../../../scenario/workload/final-readers.ts";
+import { warnOfOverload } from "./breakdowns.ts";
 import { programSettingsOf } from "./cluster.ts";
 
 const completionOf = (answer: CallAnswer | null): Completion | null =>
@@ -40,6 +41,6 @@ export function programClient(cluster: Pick<Scenario["cluster"], "settings">): C
         : null;
     },
     explain: (verdict, history, record) =>
-      explainFailure({ ...record, workload, history }, { kind: "invalid", verdict }),
+      proveInvalid(verdict, history, record.events, (eventLog) => warnOfOverload(eventLog, history)),
   };
 }

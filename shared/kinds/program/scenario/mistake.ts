@@ -1,13 +1,9 @@
 /** The misbehaviour of programs: a fatal one fails every scenario at once, and the others are warnings. */
 import { fatalIn, warningsIn } from "../../../trace/misbehaviour.ts";
 import { countsIn } from "../counts.ts";
-import { explainFailure } from "../explain/explain.ts";
-import type { Failure } from "../explain/types.ts";
 import { withNotes } from "../../../scenario/expectations/subject.ts";
 import type { ExpectationResult, RunRecord } from "../../../scenario/run.types.ts";
-import { programSettingsOf } from "./cluster.ts";
-import { programClient } from "./client.ts";
-import { historyOf } from "../../../scenario/workload/history.ts";
+import { proveCrash, proveStorm } from "./breakdowns.ts";
 import { resultFieldsOf } from "../../../trace/proof.ts";
 import { detailOf } from "../../../trace/typed.ts";
 
@@ -15,15 +11,8 @@ export function programMistake(record: RunRecord): ExpectationResult | null {
   const event = record.events.find((each) => fatalIn(each) !== null);
   if (event === undefined) return null;
   const summary = fatalIn(event)!;
-  const failure: Failure =
-    detailOf(event, "misbehaved").kind === "storm"
-      ? { kind: "storm", summary }
-      : { kind: "crash", summary, event };
-  const { workload } = programSettingsOf(record);
-  const proof = explainFailure(
-    { ...record, workload, history: historyOf(record, programClient(record)) },
-    failure,
-  );
+  const isStorm = detailOf(event, "misbehaved").kind === "storm";
+  const proof = isStorm ? proveStorm(record.events, summary) : proveCrash(record.events, summary, event);
   const words = "every node runs and keeps to the protocol";
   return withNotes({ words, verdict: "violated", ...resultFieldsOf(proof) }, warningsOf(record));
 }

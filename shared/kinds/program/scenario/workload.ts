@@ -3,8 +3,6 @@ import { passesMaelstrom, stricterThanMaelstrom } from "../../../checks/check-mo
 import { isRetry } from "../../../checks/final-reads.ts";
 import type { History } from "../../../checks/types.ts";
 import { fatalIn } from "../../../trace/misbehaviour.ts";
-import { explainFailure } from "../explain/explain.ts";
-import type { Failure } from "../explain/types.ts";
 import { workloads } from "../../../workloads/all.ts";
 import type { Workload } from "../../../workloads/types.ts";
 import { checkRun, isCutShort, resultOfCheck } from "../../../scenario/expectations/check.ts";
@@ -16,8 +14,10 @@ import {
   neverSucceeded,
   failingKinds,
   unanswered,
+  type Unavailable,
   withoutFinalPoll,
 } from "./availability.ts";
+import { proveUnavailable } from "./breakdowns.ts";
 import { programSettingsOf } from "./cluster.ts";
 import { untestedKind } from "./fault-figures.ts";
 import { warningsOf } from "./mistake.ts";
@@ -60,7 +60,7 @@ export const judgeWorkload: Judge<"workload"> = (wanted, subject) => {
       ? {
           ...judged,
           verdict: "violated" as const,
-          ...resultFieldsOf(explainFailure({ ...record, workload: name, history }, failure)),
+          ...resultFieldsOf(proveUnavailable(record.events, history, failure)),
         }
       : judged.verdict === "holds"
         ? { ...judged, found: [judged.found, ...sentences].join(" ") }
@@ -80,7 +80,7 @@ function demandMissed(
   { availability }: Wanted,
   history: History,
   subject: Subject,
-): Failure | null {
+): Unavailable | null {
   const stops = subject.faults.flatMap(({ kind, from, to }) =>
     kind === "pause" || kind === "kill" ? [[from * 1e6, (to + restartMs) * 1e6] as const] : [],
   );

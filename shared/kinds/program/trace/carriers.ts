@@ -11,9 +11,11 @@
 import type { TimeMs } from "../../../ids.ts";
 import { atomsOf, bodyTextOf, isCut, visitAtoms } from "./atoms.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { Carrying } from "../../../explain/anomalies/spread.ts";
 import { lowerBound } from "../../../trace/event-log.ts";
 import { detailOf } from "../../../trace/typed.ts";
+
+/** "maybe": the body was not recorded whole, or has the element in a doubtful field. */
+type Carrying = "yes" | "no" | "maybe";
 
 const tellingName = /(?:mess|msg|elem|val|item)[a-z_]*(?<!id|ids|count|index|seq)(?:\.@)?(?:\[\]|\{\})?$/i;
 /** Among fewer elements, every one is among the newest. */
@@ -85,20 +87,6 @@ export class Carriers {
       this.#newOnes.set(name, newOnes);
       if (newOnes.size >= newMin) this.#fields.set(name, "yes");
     });
-  }
-
-  /** The fields that are not known to hold elements, as a claim names them: "GOSSIP.pairs.*.1". */
-  get others(): string[] {
-    return [...this.#fields].flatMap(([name, carrying]) =>
-      carrying !== "yes"
-        ? name
-            .replace(/ (?=\{)/, "")
-            .replace(" ", ".")
-            .replaceAll(/\[(\d?)\]/g, (_, index: string) => `.${index || "*"}`)
-            .replaceAll(/[@#]/g, "*")
-            .replace("{}", ".{}")
-        : [],
-    );
   }
 
   carries(send: RecordedEvent, element: string): Carrying {

@@ -1,4 +1,4 @@
-/** Explains a failed run by its proof, and a failed request by what happened to its node meanwhile. */
+/** Explains a failed request by what happened to its node meanwhile. */
 import { claimedCause } from "../../../explain/causes/cause.ts";
 import type { Draft, Inquiry } from "../../../explain/explanation.ts";
 import { faultOn, faultSentences, explainUndelivered } from "../../../explain/causes/undelivered.ts";
@@ -8,28 +8,16 @@ import { operationOf } from "../../../trace/clients.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import { sentenceOf } from "../../../trace/sentences.ts";
-import { isProof, type Proof, proofOf } from "../../../trace/proof.ts";
 import { requestText } from "./words.ts";
 import { detailOf } from "../../../trace/typed.ts";
 
 const lostMax = 3;
 
 export function programQuestions(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] {
-  const proof = isProof(event) ? proofOf(event.detail) : null;
-  if (proof !== null) return [{ kind: "failed run", event, explain: () => explainRun(inquiry, proof) }];
   if (!isRequest(event) && !isReply(event)) return [];
   const { asked, reply } = operationOf(inquiry.eventLog, event);
   if (asked === undefined || reply === undefined || detailOf(reply, "reply").ok === true) return [];
   return [{ kind: "failed request", event: reply, explain: () => explainFailed(inquiry, asked, reply) }];
-}
-
-function explainRun(inquiry: Inquiry, { text, steps }: Proof): Draft {
-  const events = steps.flatMap(({ event }) => inquiry.eventLog.event(event) ?? []);
-  return {
-    question: "Why did the run fail?",
-    answer: text,
-    sentences: events.map((event) => inquiry.tell(event)),
-  };
 }
 
 function explainFailed(inquiry: Inquiry, asked: RecordedEvent, reply: RecordedEvent): Draft {

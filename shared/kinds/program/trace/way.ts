@@ -4,7 +4,7 @@ import type { RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, lowerBound, programOrder, timeOrder } from "../../../trace/event-log.ts";
 import { Carriers, elementOf } from "./carriers.ts";
 import type { ProofStep } from "../../../trace/proof.ts";
-import { spreadOf } from "../../../explain/anomalies/spread.ts";
+import { fieldOf } from "../../../trace/typed.ts";
 
 /** Only so many events are read, so that a click is answered at once in a session of any length. */
 const eventsMax = 100_000;
@@ -17,7 +17,7 @@ const learnt = oncePer<EventLog, { size: number; carriers: Carriers | null }>(()
 }));
 
 /** What was learnt is kept until the session has doubled. */
-function carriersOf(eventLog: EventLog): Carriers {
+export function carriersOf(eventLog: EventLog): Carriers {
   const kept = learnt(eventLog);
   const size = Math.min(eventLog.size, eventsMax);
   if (kept.carriers === null || size >= 2 * kept.size) {
@@ -27,23 +27,33 @@ function carriersOf(eventLog: EventLog): Carriers {
   return kept.carriers;
 }
 
+/** The message that first brought the element to each node, and the first that each link dropped on its way. */
 function wayOfElement(eventLog: EventLog, request: RecordedEvent, element: string): ProofStep[] {
   const from = lowerBound(eventLog.all, ({ id }) => id < request.id);
   const events = eventLog.all.slice(from, from + eventsMax).sort(timeOrder);
   const carriers = carriersOf(eventLog);
-  const { holdings, attempts } = spreadOf(eventLog, events, request, {
-    carries: (send) => carriers.carries(send, element),
-  });
-  const dropped = attempts.filter(({ send, isSure }) => isSure && eventLog.lost(send.message!) !== undefined);
-  const firstOfLinks = Map.groupBy(dropped, ({ send }) => `${send.node}>${send.peer}`).values();
-  return [
-    ...holdings.flatMap(({ via }): ProofStep[] =>
-      via === null ? [] : [{ event: via.send.id, role: "hop", label: element, holds: element }],
-    ),
-    ...firstOfLinks
-      .take(droppedMax)
-      .map(([first]): ProofStep => ({ event: first!.send.id, role: "dropped", label: `${element} dropped` })),
-  ];
+  const holders = new Set<unknown>([request.node]);
+  const underWay = new Map<unknown, RecordedEvent>();
+  const lossyLinks = new Set<string>();
+  const steps: ProofStep[] = [];
+  for (const event of events) {
+    const { type, node, peer, message, name } = event;
+    // A program starts again without memory.
+    if (event.op === "lab" && (name === "kill" || name === "exited")) holders.delete(fieldOf(event, "node"));
+    if (type === "receive" && underWay.has(message) && !holders.has(node)) {
+      holders.add(node);
+      steps.push({ event: underWay.get(message)!.id, role: "hop", label: element, holds: element });
+    }
+    if (type !== "send" || !holders.has(node) || holders.has(peer)) continue;
+    if (carriers.carries(event, element) !== "yes") continue;
+    underWay.set(message, event);
+    const link = `${node}>${peer}`;
+    if (eventLog.lost(message!) === undefined || lossyLinks.has(link) || lossyLinks.size === droppedMax)
+      continue;
+    lossyLinks.add(link);
+    steps.push({ event: event.id, role: "dropped", label: `${element} dropped` });
+  }
+  return steps;
 }
 
 /** The messages that the node sent and got until it answered, or got the next request. */

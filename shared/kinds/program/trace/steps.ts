@@ -1,0 +1,212 @@
+/** The steps of programs: their messages with whole bodies, and their calls of services with the answers. */
+import { canonical, isList, isMap, isShallow, parseJson, type Value } from "../../../checks/value.ts";
+import {
+  arrowOf,
+  type Candidate,
+  isEverything,
+  type Scope,
+  type StepSource,
+} from "../../../explain/steps/source.ts";
+import { describeFields, describeTopic, topicMatcher } from "../../../explain/steps/words.ts";
+import { memoise } from "../../../memoise.ts";
+import { duration } from "../../../text/time.ts";
+import type { EventLog } from "../../../trace/event-log.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { isLocal } from "../../../trace/typed.ts";
+import { reasonOf } from "../../../trace/words.ts";
+import { failureOf } from "../errors.ts";
+import { serviceNames } from "../settings.ts";
+import type { Body } from "../types.ts";
+import { bodyTextOf, isCut } from "./atoms.ts";
+import { carriersOf } from "./way.ts";
+
+/** Empty when the recording lacks the body, or its end. */
+export const parseBody = memoise((event: RecordedEvent): Body => {
+  try {
+    const body = isCut(event) ? null : parseJson(bodyTextOf(event)!);
+    return isMap(body) && isShallow(body) ? body : {};
+  } catch {
+    // A number is out of any range.
+    return {};
+  }
+});
+
+/** The fields of a body, without those of the protocol. */
+export function describeBody(event: RecordedEvent): string {
+  if (isCut(event)) {
+    const beginning = (bodyTextOf(event) ?? "").replaceAll(/^\{|"/g, "").replaceAll(/([,:]) ?/g, "$1 ");
+    return `${beginning}… (the rest is not recorded)`;
+  }
+  const { type: _type, msg_id: _id, in_reply_to: _call, ...fields } = parseBody(event);
+  return describeFields(fields);
+}
+
+export function describeReply(event: RecordedEvent): string {
+  const body = parseBody(event);
+  if (body["type"] !== "error") return describeBody(event) || "ok";
+  return failureOf(body).message.replaceAll(/^The node answered with |\.$/g, "");
+}
+
+const isService = (lane: string | undefined): boolean => serviceNames.some((name) => name === lane);
+
+/** Reads the text, so that it also finds an id in the beginning of a long body. */
+function idIn(send: RecordedEvent, field: "msg_id" | "in_reply_to"): string | undefined {
+  if (isCut(send)) return new RegExp(String.raw`"${field}":\s*(\d+)\D`).exec(bodyTextOf(send) ?? "")?.[1];
+  const id = parseBody(send)[field];
+  return id === undefined ? undefined : canonical(id);
+}
+
+/** The answer of each message that got one. */
+function pairAnswers(sends: readonly RecordedEvent[]): Map<RecordedEvent, RecordedEvent> {
+  const waiting = new Map<string, RecordedEvent>();
+  const answers = new Map<RecordedEvent, RecordedEvent>();
+  for (const send of sends) {
+    const call = waiting.get(`${send.peer} ${send.node} ${idIn(send, "in_reply_to")}`);
+    const id = idIn(send, "msg_id");
+    if (call !== undefined && !answers.has(call)) answers.set(call, send);
+    else if (id !== undefined) waiting.set(`${send.node} ${send.peer} ${id}`, send);
+  }
+  return answers;
+}
+
+/** Keys are small numbers, which occur everywhere. So only `{key: "log-3"}`, `{3: …}`, `["w", 3, …]` and `[[3, …]]` count. */
+function keysIn(value: Value): string[] {
+  const numbersIn = (name: Value = null) => canonical(name).match(/(?<![\dn])\d+/g) ?? [];
+  if (isMap(value))
+    return Object.entries(value).flatMap(([name, item]) =>
+      /^(?:k|keys?)$/i.test(name) ? numbersIn(item) : [...numbersIn(name), ...keysIn(item)],
+    );
+  if (!isList(value)) return [];
+  if (value.length === 3 && typeof value[0] === "string") return numbersIn(value[1]);
+  return value.flatMap((item) => (isList(item) && item.length === 2 ? numbersIn(item[0]) : keysIn(item)));
+}
+
+/** The calls of services by nodes whose open requests are all on the topic. Programs name their keys there as they like. */
+function callsOnBehalf({ events, operations }: Scope): Set<RecordedEvent> {
+  const onTopic = new Set(operations.map(({ request }) => request.request));
+  const open = new Map<unknown, RecordedEvent>();
+  const calls = new Set<RecordedEvent>();
+  for (const event of events) {
+    if (isLocal(event, "request")) open.set(event.request, event);
+    if (isLocal(event, "reply")) open.delete(event.request);
+    if (event.type !== "send" || !isService(event.peer)) continue;
+    const own = [...open.values()].filter(({ node }) => node === event.node);
+    if (own.length > 0 && own.every(({ request }) => onTopic.has(request))) calls.add(event);
+  }
+  return calls;
+}
+
+/** How the bodies of one step relate to the topic. */
+type Relate = (sends: readonly RecordedEvent[]) => Pick<Candidate, "touches" | "likeness" | "effects">;
+
+/** A message without any key, such as a vote, concerns all keys. Those of one type are repeats of each other. */
+function relateToKeys(scope: Scope): Relate {
+  const onBehalf = callsOnBehalf(scope);
+  return (sends) => {
+    const send = sends[0]!;
+    const ofCall = keysIn(isService(send.peer) ? { key: parseBody(send)["key"] ?? null } : null);
+    const keys = ofCall.length > 0 ? ofCall : sends.flatMap((each) => keysIn(parseBody(each)));
+    const isAnswer = idIn(send, "in_reply_to") !== undefined;
+    if (keys.length === 0)
+      return { touches: !isAnswer, ...(!isService(send.peer) && !isAnswer && { likeness: send.name }) };
+    return { touches: onBehalf.has(send) || keys.some((key) => scope.topic.keys.includes(key)) };
+  };
+}
+
+/** A list that lacks the element matters too, in a type of message that has carried it: it may replace one that has it. */
+function relateToElements(eventLog: EventLog, { topic, events, operations }: Scope): Relate {
+  const names = topicMatcher(topic);
+  // An id may be made of parts that no message names.
+  if (operations[0]?.operation.f === "generate") {
+    const isServing = ({ node, at }: RecordedEvent) =>
+      operations.some((each) => each.node === node && each.request.at <= at && at <= each.reply.at);
+    return (sends) => ({ touches: sends.some((send) => isServing(send) || names(describeBody(send))) });
+  }
+  const carriers = carriersOf(eventLog);
+  const elements = topic.elements.map((element) =>
+    typeof element === "string" ? element : canonical(element),
+  );
+  const carrying = new Set(
+    events.filter(
+      (event) => event.type === "send" && elements.some((each) => carriers.carries(event, each) !== "no"),
+    ),
+  );
+  const types = new Set([...carrying].map(({ name }) => name));
+  return (sends) => {
+    const { name } = sends[0]!;
+    if (sends.some((send) => carrying.has(send))) return { touches: true, likeness: name };
+    const touches = sends.some((send) => types.has(send.name) && bodyTextOf(send)?.includes("["));
+    return touches
+      ? { touches, likeness: `${name} without`, effects: [`without ${describeTopic(topic)}`] }
+      : { touches };
+  };
+}
+
+/** A row mentions the time that its message took, if that is longer. */
+const promptMs = 20;
+
+function describeFate(eventLog: EventLog, send: RecordedEvent, subject = ""): string[] {
+  const lost = eventLog.lost(send.message!);
+  if (lost !== undefined) return [`${subject}is lost: ${reasonOf(lost)}`];
+  const [arrival] = eventLog.receives(send.message!);
+  const ms = (arrival ?? send).at - send.at;
+  return ms > promptMs ? [`${subject}takes ${duration(ms)} to arrive`] : [];
+}
+
+/** A call of a service stands where the service got it, because that is the order of the effects. */
+function messageStep(
+  eventLog: EventLog,
+  relate: Relate,
+  send: RecordedEvent,
+  answer?: RecordedEvent,
+): Candidate {
+  const sends = answer === undefined ? [send] : [send, answer];
+  const isCall = isService(send.peer);
+  const { effects: remarks = [], ...relation } = relate(sends);
+  const effects = [
+    ...remarks,
+    ...describeFate(eventLog, send),
+    ...(answer ? describeFate(eventLog, answer, "the answer ") : []),
+  ];
+  const fields = describeBody(send);
+  return {
+    kind: "message",
+    events: [...(isCall ? eventLog.receives(send.message!) : []), ...sends].map(({ id }) => id),
+    lane: send.node,
+    text: isCall ? `asks ${send.peer} to ${send.name.toLowerCase()}` : `sends ${send.name} to ${send.peer}`,
+    arrow: {
+      ...arrowOf(eventLog, send),
+      ...(answer && arrowOf(eventLog, answer).lost && { lost: "answer" }),
+    },
+    ...(fields !== "" && { fields }),
+    ...(answer && { answer: describeReply(answer) }),
+    ...(effects.length > 0 && { effects }),
+    ...relation,
+  };
+}
+
+/** A service's answer and a prompt acknowledgement stand in the row of their call. Other answers have their own. */
+export const programSteps: StepSource = (eventLog, scope) => {
+  const sends = scope.events.filter(({ type }) => type === "send");
+  const answers = pairAnswers(sends);
+  const paired = new Set(answers.values());
+  const relate: Relate = isEverything(scope.topic)
+    ? () => ({ touches: true })
+    : scope.topic.keys.length > 0
+      ? relateToKeys(scope)
+      : relateToElements(eventLog, scope);
+  return sends.flatMap((send) => {
+    if (paired.has(send)) return [];
+    const answer = answers.get(send);
+    if (
+      answer === undefined ||
+      isService(send.peer) ||
+      (describeBody(answer) === "" && answer.at - send.at <= promptMs)
+    )
+      return messageStep(eventLog, relate, send, answer);
+    return [send, answer].map((each) => ({
+      ...messageStep(eventLog, relate, each),
+      group: `call ${send.id}`,
+    }));
+  });
+};
