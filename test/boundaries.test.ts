@@ -330,10 +330,10 @@ const allowed: Record<string, readonly string[]> = {
     "renderer/causes",
     "renderer/cluster",
     "renderer/data",
-    "renderer/hosting",
     "renderer/timeline",
   ],
-  "renderer/causes": ["shared", "renderer/base"],
+  "renderer/proof": ["shared", "renderer/base/ui"],
+  "renderer/causes": ["shared", "renderer/base", "renderer/proof"],
   "renderer/outline": ["shared", "renderer/base", "renderer/causes", "renderer/data"],
   "renderer/catalogue": [
     "shared",
@@ -354,7 +354,13 @@ const allowed: Record<string, readonly string[]> = {
     "renderer/timeline",
     "renderer/transfer",
   ],
-  "renderer/report": ["shared", "renderer/base", "renderer/slides/use-measure.ts", "renderer/timeline"],
+  "renderer/report": [
+    "shared",
+    "renderer/base",
+    "renderer/proof",
+    "renderer/slides/use-measure.ts",
+    "renderer/timeline",
+  ],
   "renderer/history": ["shared", "renderer/base", "renderer/compare/comparing.ts", "renderer/report"],
   "renderer/sql": ["shared", "renderer/base"],
   "renderer/transfer": [
@@ -366,7 +372,7 @@ const allowed: Record<string, readonly string[]> = {
     "renderer/slides",
     "renderer/timeline",
   ],
-  "renderer/page": ["shared", "renderer/base", "renderer/slides", "renderer/transfer"],
+  "renderer/page": ["shared", "renderer/base", "renderer/causes", "renderer/slides", "renderer/transfer"],
   "renderer/site": [
     "shared",
     "renderer/base",

@@ -10,12 +10,10 @@ import type { NodeId, RequestId, TimeMs } from "../../shared/ids.ts";
 import type { Feature } from "../../shared/node/features.ts";
 import type { ValueTone } from "../../shared/pictures/story/tones.ts";
 import type { Mark } from "../../shared/pictures/story/types.ts";
-import type { Explanation } from "../../shared/explain/explanation.ts";
 import { clusterIn, defaultCluster } from "../../shared/trace/cluster.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
 import type { SessionModel } from "../../shared/trace/model.ts";
-import type { Proof } from "../../shared/trace/proof.ts";
 import type { Subject } from "../../shared/trace/subject.ts";
 import type { Spot, WindowCommand } from "./commands.ts";
 import { featuresOf } from "./features.ts";
@@ -275,8 +273,6 @@ export interface Hosting {
     readonly title: string;
     readonly start: (lab: LabState, params: CommandParams<"cluster.new">) => Promise<boolean>;
   };
-  /** Tells a proof in other sentences than those that were recorded with it. */
-  readonly explainProof?: (eventLog: EventLog, proof: Proof) => Explanation | null;
 }
 
 /** The shell fills it from kinds/index.ts. The kinds use the floors below the shell, so those cannot import the index. */

@@ -1,92 +1,81 @@
-/** The proof of a program's failure, and whether the timeline shows it instead of the whole run. */
+/** The proof of the session's failure, and whether the window shows it in the place of the timeline. */
 import { create } from "zustand";
-import type { EventLog } from "../../shared/trace/event-log.ts";
-import { type Proof, proofsIn } from "../../shared/trace/proof.ts";
+import { eventsIn, type Explanation } from "../../shared/explain/explanation.ts";
+import { failuresIn } from "../../shared/explain/failure.ts";
 import { kindIn } from "./kind-views.ts";
+import { isPageRun } from "./session/page-runs.ts";
 import { readProof } from "./session/read-proof.ts";
-import { showEvent } from "./show-event.ts";
-import { labStore, type LabStore, useLab } from "./store.ts";
+import { labStore, type LabStore } from "./store.ts";
 
-export interface Proved {
-  readonly proof: Proof;
-  /** It has the events of the proof, also when the page holds another part of a long session. */
-  readonly eventLog: EventLog;
+interface ShownProof {
+  /** Null in a session without a failure. */
+  readonly explanation: Explanation | null;
+  readonly isShown: boolean;
 }
 
-/** `proved` is null in a session without a proof. */
-export const useProof = create<{ readonly proved: Proved | null; readonly isShown: boolean }>()(() => ({
-  proved: null,
-  isShown: false,
-}));
+const noProof: ShownProof = { explanation: null, isShown: false };
 
-/** A search and the finer levels draw the whole run. */
-const leavesRoom = ({ detail, search }: LabStore): boolean => detail === "story" && search.trim() === "";
+export const useProof = create<ShownProof>()(() => noProof);
 
-/** Null while the timeline shows the whole run. */
-export function useShownProof(): Proved | null {
-  const [{ proved, isShown }, hasRoom] = [useProof(), useLab(leavesRoom)];
-  return isShown && hasRoom ? proved : null;
+export const useIsProofShown = (): boolean => useProof((state) => state.isShown);
+
+/** The events that the timeline marks for an explanation. Of a list, those are its red steps and the last right one. */
+export function markedBy({ sentences, list }: Explanation): number[] {
+  const open = list?.steps.filter(({ fold }) => fold === undefined) ?? [];
+  const judged = open.filter(({ verdict }) => verdict !== undefined);
+  const steps = judged.length > 0 ? judged : open;
+  return [...eventsIn(sentences), ...steps.flatMap(({ events }) => events.slice(0, 1))];
 }
 
-export function showProof(): void {
-  labStore.setState({
-    detail: "story",
-    search: "",
-    subject: null,
-    selection: null,
-    anchor: null,
-    isAsking: false,
-  });
-  useProof.setState({ isShown: true });
+/** The proof that was shown last, or else that of the session's first failure. */
+export const currentProof = (): Explanation | null =>
+  useProof.getState().explanation ?? failuresIn(labStore.getState().eventLog)[0]?.explanation ?? null;
+
+/** Does nothing in a session without a failure. */
+export function showProof(explanation = currentProof()): void {
+  if (explanation === null) return;
+  labStore.setState({ search: "", subject: null, selection: null, anchor: null, isAsking: false });
+  useProof.setState({ explanation, isShown: true });
 }
-
-export const leaveProof = (): void => useProof.setState({ isShown: false });
-
-/** Shows the steps of the proof among all other events, at the one that matters most. */
-export function showWholeRun(): void {
-  const { steps = [] } = useProof.getState().proved?.proof ?? {};
-  const step = steps.find(({ role }) => role === "dropped") ?? steps.find(({ role }) => role === "wrong");
-  leaveProof();
-  labStore.getState().mark(steps.map(({ event }) => event));
-  if (step !== undefined) requestAnimationFrame(() => void showEvent(step.event));
-}
-
-async function provedIn({ eventLog, connection, mode }: LabStore): Promise<Proved | null> {
-  if (eventLog.isPart && mode.kind === "recorded" && connection !== null)
-    return readProof(connection, mode.session, kindIn(eventLog).streams !== undefined);
-  const [proof] = proofsIn(eventLog);
-  return proof === undefined ? null : { proof, eventLog };
-}
-
-const canBeDrawn = ({ proof, eventLog }: Proved): boolean =>
-  proof.steps.some(({ event }) => eventLog.event(event) !== undefined);
 
 /** Whether somebody has moved the time cursor. In a part of a long session it is always set. */
 const isAtMoment = ({ cursor, eventLog }: LabStore): boolean => cursor !== null && !eventLog.isPart;
 
-async function open(state: LabStore): Promise<void> {
-  const proved = await provedIn(state);
-  const { mode, selection } = labStore.getState();
-  if (mode !== state.mode || proved === null) return;
-  useProof.setState({
-    proved,
-    isShown: canBeDrawn(proved) && !isAtMoment(labStore.getState()) && selection === null,
-  });
+/** Whether somebody has just asked for something that only the timeline shows. */
+const needsTimeline = (state: LabStore, before: LabStore): boolean =>
+  (isAtMoment(state) && state.cursor !== before.cursor) ||
+  state.subject?.row != null ||
+  state.selection?.kind === "event" ||
+  state.isAsking ||
+  state.detail !== before.detail ||
+  state.search.trim() !== "";
+
+async function load({ eventLog, connection, mode }: LabStore, opensAtProof: boolean): Promise<void> {
+  const isLong = eventLog.isPart && mode.kind === "recorded" && connection !== null;
+  const explanation = await (isLong ? readProof(connection, mode.session) : currentProof());
+  const now = labStore.getState();
+  if (now.mode !== mode || explanation === null || useProof.getState().explanation !== null) return;
+  useProof.setState({ explanation, isShown: opensAtProof && !isAtMoment(now) && !needsTimeline(now, now) });
 }
 
-/** A recording of a failed run opens at its proof, unless a link leads elsewhere. Returns the function that stops this. */
+/**
+ * A recording of a failed run offers its proof. One of programs or servers opens there, unless a link leads elsewhere,
+ * because thousands of other events lie between its steps. Returns the function that stops this.
+ */
 export function watchProofs(): () => void {
   let opened: LabStore["mode"] | null = null;
   const look = (state: LabStore, before: LabStore) => {
-    const { mode, eventLog, loading, session, cursor } = state;
-    if (mode !== before.mode) useProof.setState({ proved: null, isShown: false });
-    else if (isAtMoment(state) && cursor !== before.cursor) leaveProof();
-    else if (state.subject?.row != null) leaveProof();
+    const { mode, eventLog, loading, session, slides } = state;
+    if (mode !== before.mode || session !== before.session) useProof.setState(noProof);
+    else if (useProof.getState().isShown && needsTimeline(state, before))
+      useProof.setState({ isShown: false });
     const isRead =
       mode.kind === "recorded" && session === mode.session.id && loading === null && eventLog.size > 0;
-    if (!isRead || opened === mode || kindIn(eventLog).hosting === undefined) return;
+    if (!isRead || opened === mode || slides === "wanted") return;
     opened = mode;
-    void open(state);
+    const isHosted = kindIn(eventLog).hosting !== undefined;
+    // A simulated lesson and the place Algorithm show their failures themselves.
+    if (isHosted || (slides === "off" && !isPageRun(session))) void load(state, isHosted);
   };
   look(labStore.getState(), labStore.getState());
   return labStore.subscribe(look);

@@ -4,14 +4,17 @@ import { eventsIn, type Explanation, Inquiry } from "../../shared/explain/explan
 import { momentOf } from "../../shared/explain/causes/moment.ts";
 import { explainPath } from "../../shared/explain/causes/path.ts";
 import type { Question } from "../../shared/explain/causes/question.ts";
+import type { Step } from "../../shared/explain/steps/types.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { timeOrder } from "../../shared/trace/event-log.ts";
 import { subjectOfEvent } from "../../shared/trace/latest-request.ts";
 import type { WindowCommand } from "../base/commands.ts";
-import { showEvents } from "../base/show-event.ts";
+import { showEvent, showEvents } from "../base/show-event.ts";
+import { currentProof, markedBy, useProof } from "../base/shown-proof.ts";
 import { labStore, type LabStore, selectedEvent } from "../base/store.ts";
 import { chooseSubject } from "../base/subject.ts";
 import { showToast } from "../base/toasts.ts";
+import { decidingStep } from "../proof/rows.ts";
 
 export const useExplained = create<{
   readonly session: string | null;
@@ -26,17 +29,18 @@ export function shownExplanation(): Explanation | null {
 export const inquiryOf = ({ eventLog, causality }: LabStore = labStore.getState()): Inquiry =>
   new Inquiry(eventLog, causality);
 
-/** Opens the panel, and changes nothing else. */
+/** Opens the panel, and leaves the timeline where it is. */
 export function openExplanation(explanation: Explanation): void {
   const { session, openInspector } = labStore.getState();
   useExplained.setState({ session, explanation });
+  if (explanation.list !== undefined) useProof.setState({ explanation, isShown: false });
   openInspector(true);
 }
 
 /** Opens the panel, and marks the proof in the subject that is shown. */
 export function showSteps(explanation: Explanation): void {
   openExplanation(explanation);
-  showEvents(eventsIn(explanation.sentences));
+  showEvents(markedBy(explanation));
 }
 
 /**
@@ -46,7 +50,7 @@ export function showSteps(explanation: Explanation): void {
  */
 export function showExplanation(explanation: Explanation, about?: RecordedEvent): void {
   const { eventLog, setCursor } = labStore.getState();
-  const proof = eventsIn(explanation.sentences);
+  const proof = markedBy(explanation);
   const events = proof.flatMap((id) => eventLog.event(id) ?? []).sort(timeOrder);
   if (events.length > 0) {
     const explained = about ?? events.findLast(({ key }) => key !== undefined) ?? events[0]!;
@@ -57,12 +61,22 @@ export function showExplanation(explanation: Explanation, about?: RecordedEvent)
   showSteps(explanation);
 }
 
+/** Shows a step of the proof among all other events, with the list beside them. By default, that is the deciding step. */
+export function openInTimeline(step?: Step): void {
+  const explanation = currentProof();
+  if (explanation === null) return;
+  const [event] = (step ?? (explanation.list && decidingStep(explanation.list)))?.events ?? [];
+  openExplanation(explanation);
+  labStore.getState().mark(markedBy(explanation));
+  if (event !== undefined) requestAnimationFrame(() => void showEvent(event));
+}
+
 export const askQuestion = ({ explain, event }: Question): void => showExplanation(explain(), event);
 
-// An explanation never stands beside the picture of a key that it does not speak of.
+// An explanation never stands beside the picture of a key that it does not speak of. A list has steps of other keys too.
 labStore.subscribe((state, before) => {
   const explanation = state.selection === before.selection ? null : shownExplanation();
-  const key = explanation && selectedEvent(state)?.key;
+  const key = explanation !== null && explanation.list === undefined && selectedEvent(state)?.key;
   if (key && !eventsIn(explanation.sentences).some((id) => state.eventLog.event(id)?.key === key))
     state.closeWhy();
 });

@@ -1,11 +1,13 @@
 /** The answer to a "why": the question, its cause in one sentence, and the chain of events that proves it. */
 import { Copy, LocateFixed } from "lucide-react";
 import { type ReactNode, useEffect, useRef } from "react";
-import { eventsIn, type Explanation, type Sentence } from "../../shared/explain/explanation.ts";
+import type { Explanation, Sentence } from "../../shared/explain/explanation.ts";
+import { explanationLines } from "../../shared/report/explanation-lines.ts";
 import { labLane } from "../../shared/trace/event.ts";
 import { describeTime } from "../../shared/trace/times.ts";
 import { useNodeColours } from "../base/colours.ts";
 import { showEvent, showEvents } from "../base/show-event.ts";
+import { markedBy } from "../base/shown-proof.ts";
 import { labStore, useLab } from "../base/store.ts";
 import { showToast } from "../base/toasts.ts";
 import { Button } from "../base/ui/button.tsx";
@@ -15,6 +17,7 @@ import { cx } from "../base/ui/cx.ts";
 import { WholeNames } from "../base/ui/whole-names.tsx";
 import { useExplained } from "./asking.ts";
 import styles from "./causes.module.css";
+import { SessionProof } from "./proof-panel.tsx";
 
 /** The answer to the last question. */
 export function WhyPanel() {
@@ -27,13 +30,12 @@ export function WhyPanel() {
 const chainMax = 6;
 
 function Explained({ explanation }: { readonly explanation: Explanation }) {
-  const { question, answer, sentences } = explanation;
+  const { question, answer, sentences, list } = explanation;
   const head = useRef<HTMLElement>(null);
   // So a screen reader reads the answer, and Tab leads on to its sentences.
   useEffect(() => head.current?.focus(), []);
   // A full stop within a quoted value does not end the sentence.
   const [cause = answer] = /^(?:“[^”]*”|[^“])*?\.(?= |$)/.exec(answer) ?? [];
-  const shown = sentences.length > chainMax + 1 ? chainMax : sentences.length;
   return (
     <article className={cx(frame["inspector"], styles["panel"])} aria-label="Explanation">
       <header ref={head} tabIndex={-1}>
@@ -49,15 +51,14 @@ function Explained({ explanation }: { readonly explanation: Explanation }) {
           <WholeNames text={answer.slice(cause.length)} />
         </p>
       </header>
-      <Chain sentences={sentences.slice(0, shown)} />
-      {shown < sentences.length && (
-        <Fold title={`The rest of the chain (${sentences.length - shown})`}>
-          <Chain sentences={sentences.slice(shown)} />
-        </Fold>
+      {list === undefined ? (
+        <FoldedChain sentences={sentences} />
+      ) : (
+        <SessionProof explanation={explanation} />
       )}
       <Fold title="More">
         <div className={styles["more"]}>
-          <Button icon={LocateFixed} onClick={() => showEvents(eventsIn(sentences))}>
+          <Button icon={LocateFixed} onClick={() => showEvents(markedBy(explanation))}>
             Show all its events
           </Button>
           <Button icon={Copy} onClick={() => void copy(explanation)}>
@@ -66,6 +67,20 @@ function Explained({ explanation }: { readonly explanation: Explanation }) {
         </div>
       </Fold>
     </article>
+  );
+}
+
+function FoldedChain({ sentences }: { readonly sentences: readonly Sentence[] }) {
+  const shown = sentences.length > chainMax + 1 ? chainMax : sentences.length;
+  return (
+    <>
+      <Chain sentences={sentences.slice(0, shown)} />
+      {shown < sentences.length && (
+        <Fold title={`The rest of the chain (${sentences.length - shown})`}>
+          <Chain sentences={sentences.slice(shown)} />
+        </Fold>
+      )}
+    </>
   );
 }
 
@@ -81,14 +96,16 @@ function Chain({ sentences }: { readonly sentences: readonly Sentence[] }) {
   );
 }
 
-async function copy({ question, answer, sentences }: Explanation): Promise<void> {
+async function copy(explanation: Explanation): Promise<void> {
+  const { question, answer, sentences, list } = explanation;
   const { eventLog } = labStore.getState();
   const lines = sentences.map(({ words, events }, index) => {
     const event = eventLog.event(events.at(-1) ?? 0);
     return `${index + 1}. ${words}${event ? ` (${[`event ${event.id}`, describeTime(eventLog, event)].filter(Boolean).join(", ")})` : ""}`;
   });
+  const body = list === undefined ? [answer, "", ...lines] : explanationLines(explanation);
   try {
-    await navigator.clipboard.writeText([question, answer, "", ...lines].join("\n"));
+    await navigator.clipboard.writeText([question, ...body].join("\n"));
     showToast({ level: "info", text: "The explanation was copied." });
   } catch {
     showToast({

@@ -11,13 +11,10 @@ import { ImportOverview } from "./import-overview.tsx";
 import { KeyInspector } from "./key-inspector.tsx";
 import { LinkInspector } from "./link-inspector.tsx";
 import { NodeInspector } from "./node-inspector.tsx";
-import { useProof } from "../base/shown-proof.ts";
-import { ProofOverview } from "../hosting/proof-parts.tsx";
 
 export function Inspector() {
   const selection = useLateSelection();
   const isImport = useLab(isImported);
-  const { proved } = useProof();
   const { Overview, LiveOverview } = useKind();
   const isLive = useLab(({ mode }) => mode.kind === "live");
   switch (selection?.kind) {
@@ -30,7 +27,6 @@ export function Inspector() {
     case "link":
       return <LinkInspector from={selection.from} to={selection.to} />;
     case undefined:
-      if (proved !== null) return <ProofOverview {...proved} />;
       if (isImport) return <ImportOverview />;
       if (Overview) return <Overview />;
       if (LiveOverview && isLive) return <LiveOverview />;

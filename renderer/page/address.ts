@@ -3,7 +3,10 @@ import type { Source } from "../../shared/contract/source.ts";
 import type { PageView } from "../../shared/contract/transfer.ts";
 import { drawn } from "../base/idle.ts";
 import { showFirstFailure } from "../base/kind-views.ts";
+import { currentProof, showProof, useProof } from "../base/shown-proof.ts";
 import { labStore } from "../base/store.ts";
+import { showToast } from "../base/toasts.ts";
+import { openInTimeline } from "../causes/asking.ts";
 import { showSlide, useSlides } from "../slides/store.ts";
 import { showView, shownView } from "../transfer/view.ts";
 
@@ -78,7 +81,20 @@ const opened = (): Promise<void> =>
     const stops = [labStore.subscribe(check), useSlides.subscribe(check)];
   });
 
-/** Without a place of its own, a failed run opens at the step that broke it. */
+/** `step` is an index in the list of the proof. A report links to it, and the timeline opens there, beside the list. */
+function showFailure(step: string | null): void {
+  showFirstFailure();
+  if (step === null) return showProof();
+  const linked = currentProof()?.list?.steps[Number(step)];
+  if (linked?.events.length === 0)
+    showToast({
+      level: "warning",
+      text: "This page lacks the events of that step. session.lightcone has them.",
+    });
+  openInTimeline(linked);
+}
+
+/** Without a place of its own, a failed run opens at its proof. */
 const namesPlace = ({ event, node, key, at, from, marked = [], why }: PageView): boolean =>
   marked.length > 0 || (event ?? node ?? key ?? at ?? from ?? why) !== undefined;
 
@@ -88,11 +104,12 @@ export async function followAddress(saved: PageView, source: Source | null): Pro
   let [written, following] = ["", 0];
   const showLinked = async () => {
     const view = { marked, axis, membership, detail, why, ...(viewIn(location.hash) ?? saved) };
+    const step = new URLSearchParams(location.hash.slice(1)).get("step");
     following += 1;
     // The timeline can go to a place only after it has laid out the events.
     await drawn();
     showView(view);
-    if (!namesPlace(view)) showFirstFailure();
+    if (!namesPlace(view)) showFailure(step);
     following -= 1;
   };
   chooseOpening(source);
@@ -110,7 +127,7 @@ export async function followAddress(saved: PageView, source: Source | null): Pro
     if (following > 0) return;
     const now = isOnSlides()
       ? slideFragment(useSlides.getState().slide)
-      : fragmentOf(shownView(labStore.getState()));
+      : fragmentOf(useProof.getState().isShown ? {} : shownView(labStore.getState()));
     if (written !== now) history.replaceState(null, "", (written = now));
   }, writeEveryMs);
 }

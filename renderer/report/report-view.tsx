@@ -4,10 +4,12 @@ import type { Finding, ReportPage } from "../../shared/report/types.ts";
 import { oneSentenceALine } from "../../shared/text/layout.ts";
 import { capitalised, plural } from "../../shared/text/phrases.ts";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
+import { ExplanationView } from "../proof/explanation-view.tsx";
+import type { TimelineLink } from "../proof/step-view.tsx";
 import { CourseView } from "./course-view.tsx";
 import { HistoryPicture } from "./history-picture.tsx";
 import styles from "./report.module.css";
-import { Evidence, Section } from "./tables.tsx";
+import { EvidenceSection, Section } from "./tables.tsx";
 
 const icons = { holds: CircleCheck, violated: CircleX, unknown: CircleHelp };
 
@@ -24,8 +26,9 @@ function headlineOf({ verdict, reasons, findings }: ReportPage): string[] {
 
 export function ReportView({ page }: { readonly page: ReportPage }) {
   const { title, verdict, word, findings, course, again, timeline } = page;
-  const [headline, ...more] = headlineOf(page);
-  const failure = findings.find(({ refuted, proof }) => (refuted ?? proof) !== undefined);
+  const failure = findings.find(({ explanation }) => explanation !== undefined);
+  const [headline, ...more] =
+    failure === undefined ? headlineOf(page) : [failure.explanation!.answer, ...page.reasons];
   const others = findings.filter((finding) => finding !== failure);
   const Icon = icons[verdict];
   const scrolled = useScrollFocus<HTMLElement>();
@@ -42,13 +45,7 @@ export function ReportView({ page }: { readonly page: ReportPage }) {
         <h1>{headline}</h1>
         {more.length > 0 && <p>{more.join(" ")}</p>}
       </header>
-      {failure !== undefined && (
-        <Section title="Proof">
-          {failure.refuted && <HistoryPicture refuted={failure.refuted} />}
-          <Findings findings={[failure]} said={headline} />
-          {timeline !== undefined && <a href={timeline}>Open the timeline at the proof</a>}
-        </Section>
-      )}
+      {failure !== undefined && <Proof finding={failure} timeline={timeline} />}
       {others.length > 0 && (
         <Section
           title={failure === undefined ? "What was checked" : plural(others.length, "other expectation")}
@@ -56,13 +53,35 @@ export function ReportView({ page }: { readonly page: ReportPage }) {
           <Findings findings={others} said={headline} />
         </Section>
       )}
-      <Evidence report={page} />
+      <EvidenceSection report={page} />
       {course !== null && course.bars.length > 0 && <CourseView course={course} timing={page.timing} />}
       <Section title="To repeat it">
         <pre className={styles["command"]}>{again.command}</pre>
         {again.caveat !== undefined && <p>{again.caveat}</p>}
       </Section>
     </article>
+  );
+}
+
+function Proof({ finding, timeline }: { readonly finding: Finding; readonly timeline: string | undefined }) {
+  const { explanation, refuted, words, notes, link } = finding;
+  const timelineLink: TimelineLink = (step, text) => (
+    <a href={`${timeline}#step=${explanation!.list!.steps.indexOf(step)}`}>{text}</a>
+  );
+  return (
+    <section className={styles["proof"]} aria-label="Proof">
+      <ExplanationView
+        explanation={explanation!}
+        picture={refuted && <HistoryPicture refuted={refuted} />}
+        timelineLink={timeline === undefined ? undefined : timelineLink}
+      />
+      {[`Expected: ${words}.`, ...notes].map((note, index) => (
+        <p key={index} className={styles["note"]}>
+          {note}
+        </p>
+      ))}
+      {link !== undefined && <a href={link}>Open the report of this run</a>}
+    </section>
   );
 }
 

@@ -17,7 +17,11 @@ export function Section({ title, children }: { readonly title: string; readonly 
 const rowsOf = (label: string, texts: readonly string[]): Row[] =>
   texts.map((text, index) => [index === 0 ? label : "", text]);
 
-export function Evidence({ report: { evidence, faults, warnings, figures } }: { readonly report: Report }) {
+export function EvidenceSection({
+  report: { evidence, faults, warnings, figures },
+}: {
+  readonly report: Report;
+}) {
   const rows = [...evidence.flat(), ...rowsOf("effects", faults), ...rowsOf("warnings", warnings)];
   if (rows.length + figures.length === 0) return null;
   return (

@@ -2,6 +2,7 @@ import { Play, X } from "lucide-react";
 import type { HuntFailure, HuntState } from "../../shared/contract/studio.ts";
 import { Button } from "../base/ui/button.tsx";
 import { groupedCount, plural } from "../base/format.ts";
+import { showProof } from "../base/shown-proof.ts";
 import { labStore } from "../base/store.ts";
 import { openSession, pointAt } from "./open.ts";
 import styles from "./hunt.module.css";
@@ -58,6 +59,7 @@ async function openAtProof({ session, recording, proof }: HuntFailure): Promise<
   if (id === undefined) return;
   await openSession(id, () => {
     if (!showFirstFailure() && proof !== null) pointAt([proof], proof);
+    showProof();
   });
 }
 

@@ -4,7 +4,6 @@ import type { ReactNode } from "react";
 import { useKind } from "../base/kind-views.ts";
 import { isImported } from "../base/session/imported.ts";
 import { useOutline } from "../base/session/use-outline.ts";
-import { useProof } from "../base/shown-proof.ts";
 import { labStore, type LabStore, select, useLab } from "../base/store.ts";
 import { IconButton } from "../base/ui/button.tsx";
 import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
@@ -40,11 +39,7 @@ function useParts() {
   const { lesson, isListed } = useProgress();
   const [hasSlides, isOut] = [useSlides(hasWrittenSlides), useSlides(isAnswered)];
   const { Overview, LiveOverview } = useKind();
-  const hasOverview =
-    useProof().proved !== null ||
-    isImport ||
-    Overview !== undefined ||
-    (isLive && LiveOverview !== undefined);
+  const hasOverview = isImport || Overview !== undefined || (isLive && LiveOverview !== undefined);
 
   const isInCard = isLive && lesson !== null;
   // The outline would give away what a lesson has not shown yet.

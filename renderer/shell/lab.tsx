@@ -16,7 +16,7 @@ import { RecordingBar } from "./recording-bar.tsx";
 import { Split } from "./split.tsx";
 import { TimelinePanel } from "./timeline-panel.tsx";
 import { openViewOf, usualViews } from "./views.ts";
-import { useShownProof } from "../base/shown-proof.ts";
+import { useIsProofShown } from "../base/shown-proof.ts";
 
 // One element, so that the timeline is not drawn again when a view opens.
 const timeline = (
@@ -85,8 +85,8 @@ function Layout() {
   const usual = usualViews(contents);
   const shown = usual.filter(({ id }) => id !== "cluster" || !hidden.cluster);
   const isCovered = open !== null && enlarged === "view";
-  // The picture of a proof takes the room of the usual views.
-  const isProof = useShownProof() !== null;
+  // A proof takes the room of the usual views.
+  const isProof = useIsProofShown();
   const hasViews =
     !hidden.views && enlarged !== "timeline" && (open !== null || (shown.length > 0 && !isProof));
   // Enlarged, the view stays where it is in the tree, and so keeps its filters and what was typed into it.

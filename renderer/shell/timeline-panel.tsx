@@ -17,8 +17,8 @@ import styles from "./timeline-panel.module.css";
 import { Overview } from "../session/overview.tsx";
 import { BackToPresent, Transport } from "../session/transport.tsx";
 import { TraceSteps } from "../timeline/trace-steps.tsx";
-import { useShownProof } from "../base/shown-proof.ts";
-import { ProofHeadline } from "../hosting/proof-parts.tsx";
+import { useIsProofShown } from "../base/shown-proof.ts";
+import { WithProof } from "../causes/proof-panel.tsx";
 
 const axes = ["1", "2", "3"] as const;
 const axisLabels = { "1": "Time", "2": "Events", "3": "Depth" } as const;
@@ -102,24 +102,22 @@ function Time() {
 }
 
 export function TimelinePanel() {
-  // A proof has no time cursor.
-  const isProof = useShownProof() !== null;
+  const isProof = useIsProofShown();
   const hasKeys = useFeature("keys");
   return (
     <Panel
       name="timeline"
       title="Timeline"
       choice={hasKeys && !isProof && <KeyChoice />}
-      subtitle={<About />}
+      subtitle={isProof ? "only the steps of the proof" : <About />}
       toolbar={<Tools />}
     >
-      <div className={styles["column"]}>
-        <ProofHeadline />
+      <WithProof>
         <div className={styles["canvas"]}>
           <Timeline />
         </div>
-        {!isProof && <Time />}
-      </div>
+        <Time />
+      </WithProof>
     </Panel>
   );
 }

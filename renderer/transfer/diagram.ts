@@ -36,16 +36,12 @@ function sourceOf(story: Story, span: TimeRange = { from: -Infinity, to: Infinit
     ...(hasOthers && keys.size > 0 && { key: [...keys].join(", ") }),
   };
   const common = { eventLog, title: sessionName(), notes };
-  const { proved, isShown } = useProof.getState();
-  if (proved !== null && isShown) {
-    const ids = new Set(story.marks.map(({ lead }) => lead.id));
-    for (const { event } of proved.proof.steps) ids.add(event);
-    return {
-      ...common,
-      eventLog: proved.eventLog,
-      part: { events: [...ids] },
-      isWanted: ({ id }) => ids.has(id),
-    };
+  const { explanation, isShown } = useProof.getState();
+  if (isShown && explanation?.list !== undefined) {
+    const ids = new Set(
+      explanation.list.steps.flatMap(({ events, fold }) => (fold === undefined ? events : [])),
+    );
+    return { ...common, part: { events: [...ids] }, isWanted: ({ id }) => ids.has(id) };
   }
   return {
     ...common,

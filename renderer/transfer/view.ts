@@ -1,5 +1,6 @@
 /** What the window shows, in the form in which an exported page keeps it. */
 import type { PageView } from "../../shared/contract/transfer.ts";
+import { failuresIn } from "../../shared/explain/failure.ts";
 import { labStore, type LabStore, type Selection } from "../base/store.ts";
 import { chooseKey } from "../base/subject.ts";
 import { showToast } from "../base/toasts.ts";
@@ -33,7 +34,11 @@ export function shownView({
     membership: detail === "everything",
     detail,
     ...(why !== null && {
-      why: { ...why, sentences: why.sentences.map(({ words, events }) => ({ words, events: [...events] })) },
+      why: {
+        question: why.question,
+        answer: why.answer,
+        sentences: why.sentences.map(({ words, events }) => ({ words, events: [...events] })),
+      },
     }),
   };
 }
@@ -57,7 +62,10 @@ export function showView(view: PageView): void {
     detail:
       event?.op === "membership" ? "everything" : (view.detail ?? (membership ? "everything" : "story")),
   });
-  if (view.why !== undefined) openExplanation(view.why);
+  const { why } = view;
+  // The list of a failure is a part of the recording, so a view does not repeat it.
+  const failure = why && failuresIn(eventLog).find(({ explanation }) => explanation.answer === why.answer);
+  if (why !== undefined) openExplanation(failure?.explanation ?? why);
   setCursor(at === undefined ? null : Math.min(eventLog.first + at, eventLog.last));
   const around = event === undefined ? (at ?? Number.NaN) : Number.NaN;
   const { from = around - aroundMs, to = around + aroundMs } = view;

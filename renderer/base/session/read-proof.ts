@@ -1,51 +1,32 @@
-/** Reads the proof of a session that is too long for the page, with only the events that its picture needs. */
+/** Reads the proof of a session that is too long for the page. */
 import type { LabConnection } from "../../../shared/contract/contract.ts";
 import type { SessionInfo } from "../../../shared/contract/state.ts";
-import { labLane, type RecordedEvent } from "../../../shared/trace/event.ts";
+import type { Explanation } from "../../../shared/explain/explanation.ts";
+import { explainReported } from "../../../shared/explain/failure.ts";
+import { storedExplanation } from "../../../shared/explain/stored.ts";
+import type { RecordedEvent } from "../../../shared/trace/event.ts";
 import { EventLog } from "../../../shared/trace/event-log.ts";
-import { isBlindSpot } from "../../../shared/trace/outside.ts";
-import { isProof, type Proof, proofOf } from "../../../shared/trace/proof.ts";
+import { proofOf, reportsFailure } from "../../../shared/trace/proof.ts";
 
-const pageEvents = 10_000;
-/** So many events around each step are kept, for what its node did in the same step. */
+/** Number of events that are read at each end of the session, and on each side of a step. */
 const reach = 100;
 
-/** Null when the session has no proof, or cannot be read to its end. */
+/** Null when the session has no proof, or cannot be read. */
 export async function readProof(
   connection: LabConnection,
   { id: session, events: last }: SessionInfo,
-  hasStreams: boolean,
-): Promise<{ readonly proof: Proof; readonly eventLog: EventLog } | null> {
-  const page = async (after: number, limit: number): Promise<readonly RecordedEvent[]> =>
-    (await connection.call("events.page", { session, after, limit }).catch(() => null))?.events ?? [];
-  const proof = proofOf((await page(Math.max(0, last - reach), reach)).find(isProof)?.detail);
-  if (proof === null) return null;
-  const steps = (await Promise.all(proof.steps.map(({ event }) => page(event - 1, 1)))).flatMap(
-    ([step]) => step ?? [],
-  );
-  const subjects = new Set<string | undefined>(
-    steps.flatMap(({ message, request }) => message ?? request ?? []),
-  );
-  const [first, end] = [steps[0]!.id - reach, steps.at(-1)!.id];
-  const isNeeded = (event: RecordedEvent) => {
-    const { id, node, name, message, request } = event;
-    return (
-      node === labLane ||
-      name === "start" ||
-      name === "role" ||
-      isBlindSpot(event) ||
-      // In a stream, any bytes may have carried the write.
-      (hasStreams && message !== undefined && first <= id && id <= end) ||
-      subjects.has(message ?? request) ||
-      steps.some((step) => step.node === node && Math.abs(step.id - id) <= reach)
-    );
+): Promise<Explanation | null> {
+  const around = async (id: number): Promise<readonly RecordedEvent[]> => {
+    const page = { session, after: Math.max(0, id - reach), limit: reach * 2 };
+    return (await connection.call("events.page", page).catch(() => null))?.events ?? [];
   };
-  const eventLog = new EventLog();
-  for (let after = 0; after < last;) {
-    const events = await page(after, pageEvents);
-    if (events.length === 0) return null;
-    eventLog.append(events.filter(isNeeded));
-    after = events.at(-1)!.id;
-  }
-  return { proof, eventLog };
+  const report = (await around(last)).find(reportsFailure);
+  if (report === undefined) return null;
+  const stored = storedExplanation(report);
+  const proof = proofOf(report.detail);
+  if (stored !== null || proof === null) return stored;
+  // An older recording only names the events of its proof. Its first events tell its kind and start its clock.
+  const pages = await Promise.all([0, ...proof.steps.map(({ event }) => event)].map(around));
+  const events = new Map(pages.flat().map((event) => [event.id, event]));
+  return explainReported(EventLog.of([...events.values()].sort((a, b) => a.id - b.id)), report);
 }

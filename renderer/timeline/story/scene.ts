@@ -26,8 +26,7 @@ export interface Scene {
   readonly room: Room;
   readonly sight: Sight;
   readonly picture: Picture;
-  /** Absent in a proof, which is seen as a whole. */
-  readonly beyond?: Beyond;
+  readonly beyond: Beyond;
   /** All lanes from top to bottom, hidden ones included. */
   readonly order: readonly NodeId[];
 }

@@ -46,7 +46,7 @@ export function StoryFoot({ scene, stage, element }: FootProps) {
   const unfold = () => move(stage, { factor: 2, pivot: folded[0]!.anchor[0] - plot.left });
   return (
     <div className={styles["foot"]} style={{ fontSize: size.em, height: footHeight * size.em }}>
-      {beyond?.earlier != null && <Sign onClick={() => pan(-1)} text={`← ${beyond.earlier} earlier`} />}
+      {beyond.earlier !== null && <Sign onClick={() => pan(-1)} text={`← ${beyond.earlier} earlier`} />}
       <span>{picture.idle.length > 0 && idleSentence(scene)}</span>
       {folded.length > 0 && (
         <Sign onClick={unfold} text={`Zoom in for ${plural(folded.length, "more label")}`} />
@@ -55,7 +55,7 @@ export function StoryFoot({ scene, stage, element }: FootProps) {
       {reachesBelow(picture, top + height) && (
         <Sign onClick={() => scroll(1)} text={`↓ ${below === 0 ? "more" : plural(below, "lane")} below`} />
       )}
-      {beyond?.later != null && <Sign onClick={() => pan(1)} text={`${beyond.later} later →`} />}
+      {beyond.later !== null && <Sign onClick={() => pan(1)} text={`${beyond.later} later →`} />}
     </div>
   );
 }

@@ -103,13 +103,14 @@ export function StoryStage({
         <svg
           aria-hidden="true"
           style={{
-            height: scene?.beyond && Math.floor(scene.picture.plot.bottom + footHeight * scene.size.em),
+            height:
+              scene === null ? undefined : Math.floor(scene.picture.plot.bottom + footHeight * scene.size.em),
           }}
         >
           {scene !== null && <Shapes layers={scene.picture.layers} />}
         </svg>
       </div>
-      {scene?.beyond !== undefined && <StoryFoot {...{ scene, stage, element }} />}
+      {scene !== null && <StoryFoot {...{ scene, stage, element }} />}
       {(story.look.isStepwise ? story.marks : story.columns).length === 0 && !isByHand && (
         <Empty waitsFor={waitsFor} />
       )}

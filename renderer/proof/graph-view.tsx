@@ -1,0 +1,48 @@
+/** Draws the lanes, arrows and transaction bars of a list of steps. Each is laid over the rows of the grid that it spans. */
+import { useId } from "react";
+import type { Segment } from "./graph.ts";
+import { laneStyle, type Layout, percentAt } from "./layout.ts";
+import styles from "./graph.module.css";
+
+export function GraphView(props: { readonly segments: readonly Segment[]; readonly layout: Layout }) {
+  const { segments, layout } = props;
+  return (
+    <>
+      <svg className={styles["lanes"]} aria-hidden>
+        {layout.lanes.map((lane, x) => (
+          <line key={lane} x1={percentAt(layout, x)} x2={percentAt(layout, x)} y2="100%" />
+        ))}
+      </svg>
+      {segments.map((segment) => (
+        <SegmentView key={`${segment.kind} ${segment.toRow}`} segment={segment} layout={layout} />
+      ))}
+    </>
+  );
+}
+
+function SegmentView({ segment, layout }: { readonly segment: Segment; readonly layout: Layout }) {
+  const { kind, fromRow, toRow, fromX, toX, lane } = segment;
+  const marker = useId();
+  const isLevel = fromRow === toRow;
+  const gridRow = `${fromRow + 1} / span ${Math.max(1, toRow - fromRow)}`;
+  return (
+    <svg
+      className={styles["segment"]}
+      data-segment={kind}
+      style={{ ...laneStyle(layout, lane), gridRow }}
+      aria-hidden
+    >
+      <marker id={marker} orient="auto" markerUnits="userSpaceOnUse" overflow="visible">
+        {/* The head stops short of the dot at the end of the line. */}
+        {kind === "arrow" && <path d="M-7 0l-7 -3v6z" />}
+        {(kind === "lost message" || kind === "lost answer") && <path d="M-4 -4l8 8m0 -8l-8 8" />}
+      </marker>
+      <line
+        x1={percentAt(layout, fromX)}
+        x2={percentAt(layout, toX)}
+        y2={isLevel ? 0 : "100%"}
+        markerEnd={`url(#${marker})`}
+      />
+    </svg>
+  );
+}

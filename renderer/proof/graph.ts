@@ -1,0 +1,106 @@
+/**
+ * The graph beside a list of steps: its dots, arrows and transaction bars. Positions are counted in rows and lanes, and
+ * the browser's grid turns them into pixels. So they stay right however the text wraps, also in print.
+ */
+import type { Step } from "../../shared/explain/steps/types.ts";
+import { isShown, type Row } from "./rows.ts";
+
+export interface Segment {
+  readonly fromRow: number;
+  readonly toRow: number;
+  readonly fromX: number;
+  readonly toX: number;
+  /** The lane whose colour it has. Null is grey. */
+  readonly lane: string | null;
+  readonly kind: "arrow" | "lost message" | "lost answer" | "transaction";
+}
+
+export interface Graph {
+  readonly segments: readonly Segment[];
+  /** By row. */
+  readonly dots: ReadonlyMap<number, number>;
+  /** By row, a number for each transaction that shares its lane with another open one. */
+  readonly transactions: ReadonlyMap<number, number>;
+}
+
+interface Placed {
+  readonly row: number;
+  readonly step: Step;
+}
+
+/** In lanes: the positions of transactions that are open on one lane at the same time. */
+const barOffsets = [0, 0.2, -0.2, 0.4, -0.4];
+/** In lanes: what is lost ends so far before its goal. */
+const lossGap = 0.45;
+
+export function graphOf(rows: readonly Row[], lanes: readonly string[], opened: ReadonlySet<string>): Graph {
+  const shown = rows.flatMap((each, row) =>
+    "step" in each && isShown(each, opened) ? [{ row, step: each.step }] : [],
+  );
+  const onLanes = shown.filter(({ step }) => step.lane !== null && lanes.includes(step.lane));
+  const dots = new Map(onLanes.map(({ row, step }) => [row, lanes.indexOf(step.lane!)]));
+  const segments: Segment[] = [];
+  const transactions = new Map<number, number>();
+  let number = 0;
+  for (const { members, slot, isOverlapped } of barsOf(onLanes)) {
+    const { row: fromRow, step } = members[0]!;
+    const x = dots.get(fromRow)! + barOffsets[slot % barOffsets.length]!;
+    const toRow = members.at(-1)!.row;
+    segments.push({ kind: "transaction", fromRow, toRow, fromX: x, toX: x, lane: step.lane });
+    if (isOverlapped) number += 1;
+    for (const { row } of members) {
+      dots.set(row, x);
+      if (isOverlapped) transactions.set(row, number);
+    }
+  }
+  return { segments: [...segments, ...arrowsOf(shown, lanes, dots)], dots, transactions };
+}
+
+interface Bar {
+  readonly members: readonly Placed[];
+  readonly slot: number;
+  isOverlapped: boolean;
+}
+
+/** Each bar takes the first slot of its lane that is free. */
+function barsOf(placed: readonly Placed[]): Bar[] {
+  const groups = Map.groupBy(
+    placed.filter(({ step }) => step.transaction !== undefined),
+    ({ step }) => JSON.stringify([step.lane, step.transaction]),
+  );
+  const bars: Bar[] = [];
+  for (const members of groups.values().filter(({ length }) => length > 1)) {
+    const { row, step } = members[0]!;
+    const open = bars.filter(
+      (bar) => bar.members[0]!.step.lane === step.lane && bar.members.at(-1)!.row > row,
+    );
+    const taken = new Set(open.map((bar) => bar.slot));
+    let slot = 0;
+    while (taken.has(slot)) slot += 1;
+    for (const bar of open) bar.isOverlapped = true;
+    bars.push({ members, slot, isOverlapped: open.length > 0 });
+  }
+  return bars;
+}
+
+function arrowsOf(shown: readonly Placed[], lanes: readonly string[], dots: Graph["dots"]): Segment[] {
+  // Of several rows that name an event, the first one counts.
+  const byEvent = new Map(shown.toReversed().flatMap((each) => each.step.events.map((id) => [id, each])));
+  const xOf = ({ row, step }: Placed, lane: string) =>
+    step.lane === lane ? dots.get(row)! : lanes.indexOf(lane);
+  return shown.flatMap((end): Segment[] => {
+    const { arrow, kind } = end.step;
+    if (arrow === undefined || !lanes.includes(arrow.from) || !lanes.includes(arrow.to)) return [];
+    const sender = arrow.send === undefined ? undefined : byEvent.get(arrow.send);
+    const start = sender !== undefined && sender.row < end.row ? sender : end;
+    if (start === end && arrow.from === arrow.to) return [];
+    const fromX = xOf(start, arrow.from);
+    const toX = xOf(end, arrow.to);
+    const gap = Math.sign(toX - fromX) * lossGap;
+    const lane = kind === "statement" ? arrow.from : null;
+    const whole: Segment = { kind: "arrow", fromRow: start.row, toRow: end.row, fromX, toX, lane };
+    if (arrow.lost === undefined) return [whole];
+    if (arrow.lost === "message") return [{ ...whole, kind: "lost message", toX: toX - gap }];
+    return [whole, { ...whole, kind: "lost answer", fromRow: end.row, fromX: toX, toX: fromX + gap }];
+  });
+}
