@@ -12,6 +12,9 @@ export interface PortNumbers {
 /** By node, and by the name of the port. They stay the same over restarts. */
 export type PortTable = Readonly<Record<string, Readonly<Record<string, PortNumbers>>>>;
 
+/** The text of a statement or of its answer. Both have the statement's number within its connection. */
+export type StatementPart = { readonly number: number; readonly text: string };
+
 /** A message that a decoder has recognised. */
 export interface Decoded {
   /** In capitals, with the protocol's own word: "SET", "POST", "MSG_APP". */
@@ -21,6 +24,10 @@ export interface Decoded {
   readonly isHeartbeat?: true;
   /** It only leads up to another message, which names a transfer that has both. */
   readonly isPreamble?: true;
+  /** A whole statement or command with its parameters. Its number is 0 if no answer is due, as in replication. */
+  readonly statement?: StatementPart;
+  /** A statement can have several, such as a warning and a result. */
+  readonly answer?: StatementPart;
 }
 
 /**

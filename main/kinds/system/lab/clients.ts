@@ -1,6 +1,7 @@
 /** The clients of a cluster of real servers. Each operation goes to the driver, and is recorded at the client's location. */
 import { withoutAbsent } from "../../../../shared/fields.ts";
 import { asKey, asRequestId, type NodeId, type RequestId } from "../../../../shared/ids.ts";
+import { hidePasswords } from "../../../../shared/kinds/system/passwords.ts";
 import type { SystemOperation, SystemOutcome } from "../../../../shared/kinds/system/types.ts";
 import type { EventOperation } from "../../../../shared/trace/event.ts";
 import type { OwnWorkload } from "../../../../shared/workloads/types.ts";
@@ -63,7 +64,7 @@ export class Clients {
     this.#underWay.set(end, node);
     void (own?.driver ?? this.#drivers.get(node)!)
       .invoke(node, client, operation, this.#timeoutMsAt(node))
-      .then(end);
+      .then((outcome) => end(outcome.ok ? outcome : { ...outcome, message: hidePasswords(outcome.message) }));
     return promise;
   }
 

@@ -1,5 +1,6 @@
 /** A process of a node, or a command of its set-up, with its output. Servers log on either stream, so both count alike. */
 import { setTimeout as wait } from "node:timers/promises";
+import { hidePasswords } from "../../../../shared/kinds/system/passwords.ts";
 import { LogTail, plainLines } from "../../../../shared/text/log.ts";
 import { LineReader } from "../../../lab/hosting/line-reader.ts";
 import type { ProcessTree } from "../../../lab/hosting/process-tree.ts";
@@ -29,7 +30,7 @@ export class Command {
     this.pid = spawned.pid;
     this.tree = spawned.tree;
     const take = (text: string) => {
-      const lines = plainLines(text);
+      const lines = hidePasswords(plainLines(text));
       this.#tail.add(lines);
       log.add(name, lines);
     };

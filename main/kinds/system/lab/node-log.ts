@@ -1,5 +1,6 @@
 /** The output of all processes of one node, over all its lives: as events, as its last lines, and for a run's folder. */
 import type { NodeId } from "../../../../shared/ids.ts";
+import { hidePasswords } from "../../../../shared/kinds/system/passwords.ts";
 import type { LogLine } from "../../../../shared/kinds/system/view.ts";
 import type { KeptLog } from "../../../../shared/text/log.ts";
 import { copyOf } from "../../../lab/hosting/trace.ts";
@@ -37,7 +38,7 @@ export class NodeLog {
   /** Shows the command with its placeholders filled in, which is the first thing to check when it fails. */
   begin(process: string, command: readonly string[]): void {
     const words = command.map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : JSON.stringify(word)));
-    this.#keep(process, [`$ ${words.join(" ")}`]);
+    this.#keep(process, [`$ ${hidePasswords(words.join(" "))}`]);
   }
 
   /** Takes whole lines of plain text, without the end of the last one. */

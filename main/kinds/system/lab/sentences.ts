@@ -1,5 +1,6 @@
 /** What the lab says when a server misbehaves. Each text quotes the end of the server's output, and says what to do. */
 import { listed } from "../../../../shared/text/listed.ts";
+import { hidePasswords } from "../../../../shared/kinds/system/passwords.ts";
 import { crashLine, plainLines, quoted } from "../../../../shared/text/log.ts";
 import type { Exit } from "./command.ts";
 import type { CommandResult } from "./driver/types.ts";
@@ -112,7 +113,7 @@ export function checkFailed(
       : code === null
         ? "does not end"
         : `ends with exit code ${code}`;
-  const lines = plainLines(`${stdout.slice(-2_000)}\n${stderr.slice(-2_000)}`)
+  const lines = hidePasswords(plainLines(`${stdout.slice(-2_000)}\n${stderr.slice(-2_000)}`))
     .split("\n")
     .filter((line) => line.trim() !== "");
   return `${name} ${how}${lines.length === 0 ? "" : `, and says ${show(lines.slice(-2))}`}`;

@@ -17,12 +17,15 @@ export const recordingLimits = {
   heartbeats: 100_000,
   held: 50_000,
   values: 32 * megabyte,
+  statements: 32 * megabyte,
   log: 16 * megabyte,
   notes: 2 * megabyte,
 };
 export type RecordingLimits = typeof recordingLimits;
 
 const endedMax = 5_000;
+/** The size of a recorded statement without its text. */
+const statementChars = 25;
 const valueCharsMax = 16_384;
 /** So much of each value is always recorded. */
 const shortValueChars = 120;
@@ -33,6 +36,10 @@ const marks: Readonly<Record<keyof RecordingLimits, SystemEventDetails["limited"
   held: { what: "messages", text: "Too many messages are held: the recording now leaves them out." },
   // A value that was cut says so itself.
   values: null,
+  statements: {
+    what: "messages",
+    text: "There are too many statements: the recording now has only their beginnings.",
+  },
   log: { what: "log", text: "The nodes log too much: the recording now has only their notes." },
   notes: { what: "log", text: "There are too many notes: the recording now leaves them out." },
 };
@@ -92,12 +99,13 @@ export class SystemTrace extends HostTrace<keyof RecordingLimits> {
     const [op, message] = [fields.heartbeat ? "membership" : "internal", asMessageId(`m${number}`)] as const;
     const transfer = { from, to, name, op, message };
     this.#underWay.set(number, transfer);
-    this.addMessage(at, "send", transfer, fields);
+    this.addMessage(at, "send", transfer, this.#withinLimit(fields, from, at));
     return number;
   }
 
   sentByUnknown(at: number, to: NodeId, first: string, fields: SystemEventDetails["send"]): void {
-    if (this.allows("messages", 1, to, at)) this.#localAt(at, to, "unknown-sender", { ...fields, first });
+    if (this.allows("messages", 1, to, at))
+      this.#localAt(at, to, "unknown-sender", { ...this.#withinLimit(fields, to, at), first });
   }
 
   merging(at: number, node: NodeId, isMerging: boolean): void {
@@ -131,6 +139,17 @@ export class SystemTrace extends HostTrace<keyof RecordingLimits> {
     let chars = 0;
     const end = value.findIndex((element) => (chars += JSON.stringify(element).length + 1) >= kept);
     return { value: value.slice(0, end), size: value.length };
+  }
+
+  #withinLimit(fields: SystemEventDetails["send"], node: NodeId, at: number): SystemEventDetails["send"] {
+    if (fields.connection === undefined) return fields;
+    const { statements = [], answers = [], connection: _, ...rest } = fields;
+    const chars = [...statements, ...answers].reduce(
+      (sum, { text }) => sum + text.length + statementChars,
+      0,
+    );
+    this.#lacksMessages = !this.allows("statements", chars, node, at);
+    return this.#lacksMessages ? rest : fields;
   }
 
   #end(number: number): TracedMessage | undefined {

@@ -2,6 +2,7 @@
  * The decoder of HTTP/1.1 (RFC 9112). A request is named by its method, and a response by its status. The text of a
  * response repeats its request, so that one pattern in `heartbeats` folds both. HTTP/2 and TLS get no names.
  */
+import { hidePasswords } from "../passwords.ts";
 import type { Decoded, Decoder } from "../types.ts";
 import { decoded, decoderOf, demand, type Found, Input, type Parser, Unanswered } from "./input.ts";
 import { readable } from "./text.ts";
@@ -36,7 +37,7 @@ export function httpDecoder(read = ({ message }: Head): Reading => ({ message })
   function* out(input: Input, found: Found): Parser {
     for (;;) {
       const [, method = "", target = ""] = yield* firstLine(input, requestLine);
-      const request = { method, target: readable(target) };
+      const request = { method, target: readable(hidePasswords(target)) };
       const length = (yield* headers(input)) ?? 0;
       unanswered.add(request);
       const message = decoded(method, `${method} ${request.target}`);

@@ -2,8 +2,8 @@
  * The input of a decoder: one direction of a connection. A parser is a generator that reads it as if all bytes were
  * there, and is suspended when they are not. So no parser can depend on where one chunk ends and the next begins.
  */
-import type { Decoded, Decoder } from "../types.ts";
-import { latin1 } from "./text.ts";
+import type { Decoded, Decoder, StatementPart } from "../types.ts";
+import { latin1, readable, statementLettersMax } from "./text.ts";
 
 /** It yields when it needs more bytes. */
 export type Parser<Result = void> = Generator<void, Result, void>;
@@ -139,6 +139,11 @@ export function decoderOf(parsers: Record<"out" | "back", (input: Input, found: 
 
 export const decoded = (name: string, text: string, isHeartbeat = false): Decoded =>
   isHeartbeat ? { name, text, isHeartbeat } : { name, text };
+
+export const statementPart = (number: number, bytes: string): StatementPart => ({
+  number,
+  text: readable(bytes, statementLettersMax).trimEnd(),
+});
 
 /** The requests that wait for their replies, oldest first. After too many, it no longer knows which reply is whose. */
 export class Unanswered<Request> {

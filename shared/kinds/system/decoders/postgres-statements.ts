@@ -1,61 +1,200 @@
 /**
- * The statements of one connection in PostgreSQL's extended protocol, which client libraries use. It sends the text of
- * a statement and its values in different messages, and this puts them together. Texts have a letter for each byte.
+ * The statements of one connection to PostgreSQL, with their parameters and answers. The extended protocol sends the
+ * text of a statement, its values and the order to run it in different messages, and this puts them together. The server
+ * answers in the order of the requests, also in a pipeline. Texts have a letter for each byte.
  */
-import { readable } from "./text.ts";
+import { plural } from "../../../text/phrases.ts";
+import { cutAtPassword, hidden, hidePasswords, mentionsPassword } from "../passwords.ts";
+import { FieldReader } from "./postgres-values.ts";
+import { statementLettersMax } from "./text.ts";
 
-const preparedMax = 200;
+const namesMax = 1_000;
+const pendingMax = 4_096;
 
-export const statementText = (statement: string): string =>
-  /password/iu.test(statement) ? "a statement with a password" : readable(statement);
+interface Prepared {
+  readonly text: string;
+  /** Neither its values nor those of its answer are recorded. */
+  readonly isSecret: boolean;
+  parameterTypes: readonly number[];
+  /** Without them no row is recorded, because a column may hold passwords. */
+  columns?: readonly { readonly isSecret: boolean; readonly type: number }[];
+}
+
+export interface Execution {
+  readonly number: number;
+  readonly text: string;
+  readonly prepared: Prepared;
+  readonly isBinaryColumn: (index: number) => boolean;
+}
+
+/** A request whose answer has not ended. */
+interface Pending {
+  readonly name: string;
+  readonly prepared?: Prepared | undefined;
+  readonly execution?: Execution | undefined;
+}
+
+const endsWithReady = ({ name }: Pending): boolean => ["QUERY", "SYNC", "FUNCTION_CALL"].includes(name);
 
 export class Statements {
-  /** The bound statement that the server answers now. Null also when several are under way. */
-  running: string | null = null;
-  readonly #prepared = new Map<string, string>();
-  /** The server owes so many READY. */
-  #awaited = 0;
-  #isIdle = true;
+  readonly #prepared = new Map<string, Prepared>();
+  readonly #portals = new Map<string, Execution>();
+  /** Null after too many: then it is no longer known which answer is whose. */
+  #pending: Pending[] | null = [];
+  #count = 0;
+  #rows = "";
+  /** The statement that has just completed. Its implicit commit can still fail. */
+  #completed: Execution | undefined;
+  #isStarting = false;
 
-  /** Returns the statement with its values for a BIND whose statement is known. */
-  takeRequest(name: string, body: string): string | null {
-    const [first = "", second = ""] = body.split("\0", 2);
-    if (name === "PARSE") this.#prepare(first, second, body.length > first.length + second.length + 1);
-    if (name === "QUERY" || name === "SYNC") this.#awaited += 1;
-    if (name !== "QUERY" && name !== "BIND") return null;
-    const text = name === "BIND" ? this.#prepared.get(second) : undefined;
-    const bound = text === undefined ? null : filled(text, body.slice(first.length + second.length + 2));
-    this.running = this.#isIdle ? bound : null;
-    this.#isIdle = false;
-    return bound;
+  /** The statement that the server answers now. */
+  get running(): Execution | undefined {
+    const next = this.#pending?.find(({ name }) => name !== "DESCRIBE");
+    return next?.execution ?? this.#completed;
   }
 
-  takeReady(): void {
-    this.#awaited = Math.max(0, this.#awaited - 1);
-    this.#isIdle = this.#awaited === 0;
-    this.running = null;
+  get isSimpleQuery(): boolean {
+    return this.#pending?.[0]?.name === "QUERY";
   }
 
-  /** The rest of a text that is not whole may tell that a value is a password, so it gets no values. */
-  #prepare(name: string, text: string, isWhole: boolean): void {
-    if (this.#prepared.size >= preparedMax) this.#prepared.clear();
-    this.#prepared.set(name, isWhole ? text.trim() : text.trim().replaceAll(/\$\d+/gu, "?"));
+  /** Returns the statement of a QUERY or a BIND. */
+  takeRequest(name: string, body: string): Execution | undefined {
+    const fields = new FieldReader(body);
+    if (name === "BIND") return remember(this.#portals, fields.string(), this.#bind(fields));
+    if (name === "QUERY") {
+      const prepared = parse(fields);
+      const execution = {
+        number: (this.#count += 1),
+        text: prepared.text,
+        prepared,
+        isBinaryColumn: () => false,
+      };
+      this.#await({ name, prepared, execution });
+      return execution;
+    }
+    if (name === "PARSE") remember(this.#prepared, fields.string(), parse(fields));
+    else if (name === "EXECUTE") this.#await({ name, execution: this.#portals.get(fields.string()) });
+    else if (name === "DESCRIBE") {
+      const isPortal = fields.bytes(1) === "P";
+      const target = fields.string();
+      this.#await({
+        name,
+        prepared: isPortal ? this.#portals.get(target)?.prepared : this.#prepared.get(target),
+      });
+    } else if (endsWithReady({ name })) this.#await({ name });
+    return undefined;
+  }
+
+  /** Returns the words of a result, an error or a notice. They belong to the statement that was `running` before. */
+  takeAnswer(name: string, body: string): string | undefined {
+    const fields = new FieldReader(body);
+    if (name === "ERROR" || name === "NOTICE") return describeError(body, this.running);
+    if (name === "COMPLETE" || name === "SUSPENDED" || name === "EMPTY_QUERY")
+      return this.#complete(fields.string());
+    if (name === "ROW") this.#takeRow(fields);
+    else if (name === "READY") this.#takeReady();
+    else if (name === "AUTHENTICATION") this.#isStarting = true;
+    else if (name === "COLUMNS" || name === "NO_DATA" || name === "PARAMETER_TYPES")
+      this.#takeDescription(name, fields);
+    // The server ignores a SYNC during a copy.
+    else if (name === "COPY_IN" && this.#pending?.[1]?.name === "SYNC") this.#pending.splice(1, 1);
+    return undefined;
+  }
+
+  #await(request: Pending): void {
+    if (this.#pending && this.#pending.push(request) > pendingMax) this.#pending = null;
+  }
+
+  /** A value beyond the kept bytes stays as $1. */
+  #bind(fields: FieldReader): Execution {
+    const prepared = this.#prepared.get(fields.string()) ?? secretStatement("a prepared statement");
+    const isBinary = fields.formats();
+    const values = fields.list((index) =>
+      toLiteral(fields.value(isBinary(index), prepared.parameterTypes[index])),
+    );
+    const text = prepared.isSecret
+      ? prepared.text
+      : prepared.text.replaceAll(
+          /--.*|'[^']*'|\$(\d+)/gu,
+          (mark, position?: string) => values[Number(position) - 1] ?? mark,
+        );
+    return { number: (this.#count += 1), text, prepared, isBinaryColumn: fields.formats() };
+  }
+
+  #takeDescription(name: string, fields: FieldReader): void {
+    const [request] = this.#pending ?? [];
+    if (request?.name === "DESCRIBE" && name !== "PARAMETER_TYPES") this.#pending?.shift();
+    if (request?.prepared === undefined) return;
+    if (name === "PARAMETER_TYPES") request.prepared.parameterTypes = fields.list(() => fields.number(4));
+    else
+      request.prepared.columns = fields.list(() => {
+        const isSecret = mentionsPassword(fields.string());
+        // The type follows the table and the column's number, and is followed by size, modifier and format.
+        return { isSecret, type: new FieldReader(fields.bytes(18).slice(6)).number(4) };
+      });
+  }
+
+  #takeRow(fields: FieldReader): void {
+    const { running } = this;
+    if (!running?.prepared.columns || running.prepared.isSecret || this.#rows.length > statementLettersMax)
+      return;
+    const { columns } = running.prepared;
+    const values = fields.list((index) => {
+      const value = fields.value(running.isBinaryColumn(index), columns[index]?.type);
+      return columns[index]?.isSecret === false ? (value ?? "null") : hidden;
+    });
+    const row = cutAtPassword([...values, ...(fields.isPastEnd ? ["..."] : [])].join(", ")) || "''";
+    this.#rows += `${this.#rows === "" ? "" : ", "}${columns.length > 1 ? `(${row})` : row}`;
+  }
+
+  /** `tag` is "UPDATE 1" or "COMMIT". */
+  #complete(tag: string): string {
+    const rows = this.#rows;
+    this.#rows = "";
+    if (this.#pending?.[0]?.name === "EXECUTE") this.#completed = this.#pending.shift()?.execution;
+    const [, count] = / (\d+)$/u.exec(tag) ?? [];
+    return rows || (count === undefined ? tag : plural(Number(count), "row"));
+  }
+
+  /** After an error, the server has skipped the requests up to the next SYNC. */
+  #takeReady(): void {
+    if (!this.#isStarting) this.#pending?.splice(0, this.#pending.findIndex(endsWithReady) + 1);
+    this.#isStarting = false;
+    this.#completed = undefined;
+    this.#rows = "";
   }
 }
 
-/** `rest` is a BIND after its two names. A value that is binary, or beyond the kept bytes, stays as $1. */
-function filled(text: string, rest: string): string {
-  let at = 0;
-  const take = (bytes: number) => rest.slice(at, (at += bytes));
-  const number = (bytes: number) =>
-    Array.from(take(bytes)).reduce((value, byte) => value * 256 + byte.charCodeAt(0), 0);
-  const count = () => Math.min(number(2), rest.length);
-  const formats = Array.from({ length: count() }, () => number(2));
-  const values = Array.from({ length: count() }, (_, index) => {
-    const length = number(4);
-    if (length === 0xffff_ffff) return "null";
-    const value = take(length);
-    return at > rest.length || (formats[index] ?? formats[0]) === 1 ? null : `'${value}'`;
-  });
-  return text.replaceAll(/\$(\d+)/gu, (mark, position: string) => values[Number(position) - 1] ?? mark);
+function remember<Value>(byName: Map<string, Value>, name: string, value: Value): Value {
+  byName.set(name, value);
+  if (byName.size > namesMax) byName.delete(byName.keys().next().value!);
+  return value;
+}
+
+const secretStatement = (text: string): Prepared => ({ text, isSecret: true, parameterTypes: [] });
+
+function parse(fields: FieldReader): Prepared {
+  const text = fields.string();
+  if (mentionsPassword(text) || /crypt ?\(/iu.test(text))
+    return secretStatement("a statement with a password");
+  const shown = hidePasswords(text.replace(/^[ \t\r\n]+/u, "").replaceAll(/\n[ \t]+/gu, "\n"));
+  // The rest of a text that is not whole may tell that a value is a password.
+  if (fields.isPastEnd) return secretStatement(shown);
+  return { text: shown, isSecret: false, parameterTypes: fields.list(() => fields.number(4)) };
+}
+
+function toLiteral(value: string | null): string {
+  if (value === null) return "null";
+  return /^-?(?:0|[1-9]\d*)(?:\.\d+)?$/u.test(value)
+    ? value
+    : `'${cutAtPassword(value).replaceAll("'", "''")}'`;
+}
+
+/** A message may quote its statement, so that of a secret statement is replaced by its SQLSTATE code. */
+function describeError(body: string, execution: Execution | undefined): string {
+  const parts = new Map(body.split("\0").map((part) => [part.charAt(0), part.slice(1)]));
+  const message = parts.get("M") ?? "";
+  // A statement that fails while it is prepared is not known here.
+  const shown = execution === undefined ? message.replace(/(at or near ).*/su, `$1${hidden}`) : message;
+  return `${parts.get("S") ?? "ERROR"}: ${execution?.prepared.isSecret ? (parts.get("C") ?? hidden) : hidePasswords(shown)}`;
 }

@@ -4,8 +4,8 @@
  */
 import { bytesText } from "../../../text/size.ts";
 import type { Decoded, Decoder } from "../types.ts";
-import { decoded, decoderOf, demand, type Found, type Input, type Parser } from "./input.ts";
-import { Statements, statementText } from "./postgres-statements.ts";
+import { decoded, decoderOf, demand, type Found, type Input, type Parser, statementPart } from "./input.ts";
+import { type Execution, Statements } from "./postgres-statements.ts";
 import { latin1, readable } from "./text.ts";
 
 const byLetter = (pairs: string) =>
@@ -26,7 +26,9 @@ const requestNames = new Map([
 const replicationCommand = /^(?:IDENTIFY_SYSTEM|START_REPLICATION|BASE_BACKUP|TIMELINE_HISTORY|\w+_SLOT)\b/u;
 /** The parts of an answer that come before its result. */
 const preambles = /^(?:PARSE_COMPLETE|BIND_COMPLETE|NO_DATA|COLUMNS|ROW)$/u;
-const keptBytes = 256;
+const keptBytes = 16_384;
+/** Of the log and of copied data, only the header is read. */
+const copyHeaderBytes = 32;
 
 export function postgresDecoder(): Decoder {
   let isEncryptionAsked = false;
@@ -46,10 +48,9 @@ export function postgresDecoder(): Decoder {
     }
     for (;;) {
       const { name, body } = yield* frame(input, clientNames);
-      const bound = statements.takeRequest(name, body);
-      if (name === "QUERY") found(queryOf(body));
+      const execution = statements.takeRequest(name, body);
+      if (execution !== undefined) found(requestOf(name, execution));
       else if (name === "PARSE") found({ name, isPreamble: true });
-      else if (bound !== null) found(decoded(name, statementText(bound)));
       else found(isStreaming && name === "COPY_DATA" ? fromStandby(body) : { name });
     }
   }
@@ -73,9 +74,8 @@ export function postgresDecoder(): Decoder {
       }
       const { name, body, length } = yield* frame(input, serverNames);
       if (name === "COPY_BOTH" || name === "READY") isStreaming = name === "COPY_BOTH";
-      if (name === "READY") statements.takeReady();
       if (isStreaming && name === "COPY_DATA") found(fromPrimary(body, length));
-      else found(answerOf(name, body, statements.running));
+      else found(answerOf(name, body, statements));
     }
   }
 
@@ -87,23 +87,29 @@ function* frame(input: Input, names: ReadonlyMap<string, string>) {
   demand(name !== undefined);
   const length = (yield* input.number(4)) - 4;
   demand(length >= 0);
-  return { name, length, body: latin1(yield* input.take(length, keptBytes)) };
+  return {
+    name,
+    length,
+    body: latin1(yield* input.take(length, name === "COPY_DATA" ? copyHeaderBytes : keptBytes)),
+  };
 }
 
-function queryOf(body: string): Decoded {
-  const [query = ""] = body.split("\0", 1);
-  return decoded(replicationCommand.exec(query)?.[0] ?? "QUERY", statementText(query));
+function requestOf(name: string, { number, text }: Execution): Decoded {
+  const statement = statementPart(number, text);
+  return { name: replicationCommand.exec(text)?.[0] ?? name, text: readable(text).trimEnd(), statement };
 }
 
 /** A pool has many connections, so the result of a bound statement names that statement. */
-function answerOf(name: string, body: string, statement: string | null): Decoded {
-  const parts = body.split("\0");
-  if (statement !== null && preambles.test(name)) return { name, isPreamble: true };
-  if (statement !== null && name === "COMPLETE")
-    return decoded(name, statementText(`${parts[0] ?? ""} for ${statement}`));
-  if (name === "COMPLETE") return decoded(name, readable(parts[0] ?? ""));
-  const said = name === "ERROR" || name === "NOTICE" ? parts.find((part) => part.startsWith("M")) : undefined;
-  return said === undefined ? { name } : decoded(name, readable(said.slice(1)));
+function answerOf(name: string, body: string, statements: Statements): Decoded {
+  const { running, isSimpleQuery } = statements;
+  const isBound = running !== undefined && !isSimpleQuery;
+  const said = statements.takeAnswer(name, body);
+  if (said === undefined) return isBound && preambles.test(name) ? { name, isPreamble: true } : { name };
+  const text =
+    name === "COMPLETE"
+      ? `${body.slice(0, -1)}${isBound ? ` for ${running.text}` : ""}`
+      : said.replace(/^\w+: /u, "");
+  return { name, text: readable(text), ...(running && { answer: statementPart(running.number, said) }) };
 }
 
 /** WAL data has a letter and three numbers of eight bytes in front. */

@@ -3,22 +3,41 @@
  * a snapshot comes back, and after it the master's commands. A reply is a heartbeat when its command was.
  */
 import { bytesText } from "../../../text/size.ts";
+import { cutAtPassword, hidden, mentionsPassword } from "../passwords.ts";
 import type { Decoded, Decoder } from "../types.ts";
-import { decoded, decoderOf, demand, type Found, type Input, type Parser, Unanswered } from "./input.ts";
-import { latin1, readable, textLettersMax } from "./text.ts";
+import {
+  decoded,
+  decoderOf,
+  demand,
+  type Found,
+  type Input,
+  type Parser,
+  statementPart,
+  Unanswered,
+} from "./input.ts";
+import { latin1, readable, statementLettersMax } from "./text.ts";
 
-/** `type`: its first character. `words`: the first few of its strings and numbers. */
+/** `type`: its first character. `words`: its strings and numbers, as far as a statement has room. */
 interface Value {
   readonly type: string;
   readonly words: readonly string[];
 }
 
+interface Command extends Decoded {
+  /** Its answer can have a password, or quote one. */
+  readonly isSecret?: boolean;
+}
+
+/** Maximum number of words in the short text of a message. */
 const wordsMax = 8;
+/** A longer script is left out, so that its keys and arguments can be read. */
+const scriptLettersMax = 600;
+const scriptCommand = /^EVAL(?:_RO)?$/iu;
 const nameShape = /^[A-Z][A-Z0-9_.-]{0,31}$/u;
 /** What replicas and sentinels send all the time, and what a sentinel sends on each new connection. */
 const routine = /^(?:PING\b|INFO\b|REPLCONF ACK |CLIENT SETNAME sentinel-|\w+ __sentinel__:hello)/iu;
 /** Their arguments can be passwords, which must not get into a recording. */
-const secret = /^(?:AUTH|HELLO|ACL|MIGRATE)$|pass$|auth$/iu;
+const secret = /^(?:AUTH|HELLO|ACL|MIGRATE)$|pass(?:word)?$|auth$/iu;
 const subscription = /^[PS]?(?:UN)?SUBSCRIBE$/u;
 const pushed = /^[ps]?(?:message|subscribe|unsubscribe)$/u;
 /** After the last, which is Redis 8's, the snapshot comes on a second connection. */
@@ -26,7 +45,10 @@ const syncAnswers = new Set(["FULLRESYNC", "CONTINUE", "RDBCHANNELSYNC"]);
 const keepAlive = decoded("NEWLINE", "keeps the connection alive", true);
 
 export function respDecoder(): Decoder {
-  const unanswered = new Unanswered<Decoded>();
+  const unanswered = new Unanswered<Command>();
+  let count = 0;
+  /** The answer to EXEC has the answers to all commands since MULTI. */
+  let hasSecretQueued = false;
   let isSubscriber = false;
   let isReplica = false;
   /** WAIT makes the master ask with GETACK. The ACK after that is a confirmation, and not a heartbeat. */
@@ -36,16 +58,17 @@ export function respDecoder(): Decoder {
   function* out(input: Input, found: Found): Parser {
     for (;;) {
       const value = yield* valueOf(input);
-      let message = value ? commandOf(value) : keepAlive;
+      let message: Command = value ? commandOf(value, isReplica ? 0 : (count += 1)) : keepAlive;
       if (isAckWanted && message.name === "REPLCONF") {
         message = decoded(message.name, message.text ?? "");
         isAckWanted = false;
       }
       if (isPoll(message)) message = question(message);
+      hasSecretQueued = message.name !== "MULTI" && (hasSecretQueued || message.isSecret === true);
+      if (message.name === "EXEC") message = { ...message, isSecret: hasSecretQueued };
       if (subscription.test(message.name)) isSubscriber = true;
       else if (value && !isReplica) unanswered.add(message);
-      // A transaction is one chunk, and is named after what it does.
-      if (message.name !== "MULTI") found(message);
+      found(message);
     }
   }
 
@@ -70,10 +93,9 @@ export function respDecoder(): Decoder {
     }
     for (;;) {
       const value = yield* valueOf(input);
-      const message = value ? commandOf(value) : keepAlive;
+      const message = value ? commandOf(value, 0) : keepAlive;
       isAckWanted ||= message.name === "REPLCONF";
-      if (message.name === "SELECT") found({ ...message, isHeartbeat: true });
-      else if (message.name !== "MULTI") found(message);
+      found(message.name === "SELECT" ? { ...message, isHeartbeat: true } : message);
     }
   }
 
@@ -100,12 +122,13 @@ function* valueOf(input: Input): Parser<Value | null> {
   if (head === "") return null;
   return head.startsWith("*")
     ? yield* valueAfter(head, input)
-    : { type: "", words: head.trim().split(/ +/u, wordsMax) };
+    : { type: "", words: head.trim().split(/ +/u) };
 }
 
 /** Reads the rest of a value. It counts the parts that are missing, so that deep nesting needs no memory. */
 function* valueAfter(first: string, input: Input): Parser<Value> {
   const words: string[] = [];
+  let room = statementLettersMax + 2;
   for (let head = first, missing = 1; ; head = yield* input.line()) {
     const type = head.charAt(0);
     let word: string | undefined = head.slice(1);
@@ -115,40 +138,75 @@ function* valueAfter(first: string, input: Input): Parser<Value> {
       demand(word !== "" && Number.isSafeInteger(count) && count >= 0);
       word = undefined;
       if ("$=!".includes(type)) {
-        word = latin1(yield* input.take(count, words.length < wordsMax ? textLettersMax + 1 : 0));
+        word = latin1(yield* input.take(count, Math.max(0, room)));
+        if (words.length === 1 && scriptCommand.test(words[0]!)) word = describeScript(word, count);
         demand((yield* input.line()) === "");
       }
       // Attributes ("|") are a map that stands before the value.
       else missing += type === "%" ? 2 * count : type === "|" ? 2 * count + 1 : count;
     } else if (type === "_") word = "nil";
     else demand("+-:,#(".includes(type));
-    if (word !== undefined && words.length < wordsMax) words.push(word);
+    if (word !== undefined && room > 0) {
+      words.push(word);
+      room -= word.length + 1;
+    }
     missing -= 1;
     if (missing === 0) return { type: first.charAt(0), words };
   }
 }
 
-function commandOf({ words }: Value): Decoded {
+function describeScript(script: string, bytes: number): string {
+  if (mentionsPassword(script)) return "a script with a password";
+  return bytes > scriptLettersMax
+    ? `a script of ${bytesText(bytes)}`
+    : script.replaceAll(/[ \t\r\n]+/gu, " ");
+}
+
+const shortText = (words: readonly string[]): string =>
+  readable(cutAtPassword(words.slice(0, wordsMax).join(" ")));
+
+/** Quotes show where an empty word is, and where one with spaces ends. */
+const wholeText = (words: readonly string[]): string =>
+  cutAtPassword(words.map((word) => (word === "" || word.includes(" ") ? `"${word}"` : word)).join(" "));
+
+function commandOf({ words }: Value, number: number): Command {
   const name = (words[0] ?? "").toUpperCase();
   demand(nameShape.test(name));
   const isSetting = name === "CONFIG" || name === "SENTINEL";
-  const isSecret = secret.test(name) || (isSetting && words.some((word) => secret.test(word)));
-  const text = isSecret ? name : readable([name, ...words.slice(1)].join(" "));
-  return decoded(name, text, routine.test(text));
+  const hasPassword = secret.test(name) || (isSetting && words.some((word) => secret.test(word)));
+  const shown = hasPassword ? [name] : [name, ...words.slice(1)];
+  const text = shortText(shown);
+  if (routine.test(text)) return decoded(name, text, true);
+  return {
+    name,
+    text,
+    statement: statementPart(subscription.test(name) ? 0 : number, wholeText(shown)),
+    isSecret: hasPassword || words.some(mentionsPassword),
+    // A transaction is one chunk, and is named after what it does.
+    ...(name === "MULTI" && { isPreamble: true }),
+  };
 }
 
-/** A status or an error is named by its first word, such as OK or READONLY. */
-function replyOf({ type, words }: Value, command: Decoded | undefined): Decoded {
-  const said = words.join(" ");
-  const [first = ""] = "+-!".includes(type) ? said.split(" ", 1) : [];
-  const text = `${readable(said) || "nothing"}${command ? ` for ${command.name}` : ""}`;
-  return decoded(nameShape.test(first) ? first : "REPLY", text, command?.isHeartbeat);
+/** A status or an error is named by its first word, such as OK or READONLY. An unknown command may be a secret one. */
+function replyOf({ type, words }: Value, command: Command | undefined): Decoded {
+  const isStatus = "+-!".includes(type);
+  const [first = ""] = isStatus ? (words[0] ?? "").split(" ", 1) : [];
+  const name = nameShape.test(first) ? first : "REPLY";
+  const isSecret = command === undefined || command.isSecret === true;
+  const shown = !isSecret ? words : [name === "REPLY" ? hidden : name];
+  const text = `${shortText(shown) || "nothing"}${command ? ` for ${command.name}` : ""}`;
+  if (command?.statement === undefined) return decoded(name, text, command?.isHeartbeat);
+  const whole = isStatus ? cutAtPassword(shown.join(" ")) : wholeText(shown);
+  return { name, text, answer: statementPart(command.statement.number, whole || "nothing") };
 }
 
 function pushOf({ words }: Value): Decoded {
-  const name = (words[0] ?? "").toUpperCase();
-  const text = readable(words.join(" "));
-  return decoded(nameShape.test(name) ? name : "PUSH", text, routine.test(text));
+  const first = (words[0] ?? "").toUpperCase();
+  const name = nameShape.test(first) ? first : "PUSH";
+  const text = shortText(words);
+  return routine.test(text)
+    ? decoded(name, text, true)
+    : { name, text, statement: statementPart(0, wholeText(words)) };
 }
 
 /** A snapshot from disk has its length in front. One that is streamed has a random mark in front, and again behind. */

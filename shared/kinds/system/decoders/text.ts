@@ -1,6 +1,8 @@
 /** The texts of decoded messages: short, on one line, and readable whatever the bytes were. */
 
 export const textLettersMax = 100;
+/** For a whole statement, and for its answer. */
+export const statementLettersMax = 4_000;
 
 /** One character for each byte. */
 export function latin1(bytes: Uint8Array, from = 0, to = bytes.length): string {
@@ -21,8 +23,8 @@ function letterOf(sequence: string): string {
 }
 
 /** Reads the result of `latin1` as UTF-8, and shortens it. A byte that is not part of a letter becomes a dot. */
-export function readable(bytes: string): string {
-  const kept = bytes.slice(0, textLettersMax);
+export function readable(bytes: string, lettersMax = textLettersMax): string {
+  const kept = bytes.slice(0, lettersMax);
   const text = unprintable.test(kept) ? kept.replaceAll(sequences, letterOf) : kept;
-  return bytes.length > textLettersMax ? `${text}…` : text;
+  return bytes.length > lettersMax ? `${text}…` : text;
 }

@@ -9,18 +9,24 @@
 import {
   boolean,
   json,
+  list,
   mark,
   nullable,
   number,
+  object,
   oneOf,
   optional,
   text,
   type WrittenDetails,
 } from "../../../trace/schema.ts";
 
+const statementParts = optional(list(object({ number, text })));
+
 /**
  * `messages`: how many it has, when more than one. `held`: a cut or a pause kept it waiting from the start.
  * `chunks`: under load, it stands for this many transfers, of which it was the last.
+ * `statements` and `answers`: those of a database that end in it. An answer has the `connection` and the number of its
+ * statement.
  */
 const transfer = {
   port: text,
@@ -30,6 +36,9 @@ const transfer = {
   messages: optional(number),
   heartbeat: mark,
   held: mark,
+  connection: optional(number),
+  statements: statementParts,
+  answers: statementParts,
 };
 
 export const systemEvents = {

@@ -4,9 +4,10 @@
  *
  * Busy servers make more transfers than a recording can take. Then the last transfer of each name, link and port stands
  * for the others of its batch. So every arrow is still a real transfer, with its own times.
- * But it may hide an earlier one, so the event `limited` marks where merging begins and ends.
+ * But it may hide an earlier one, so the event `limited` marks where merging begins and ends. A proof needs each
+ * statement to a database, so these are merged only in a long flood.
  */
-import type { Decoded, Decoder } from "../../../../../shared/kinds/system/types.ts";
+import type { Decoded, Decoder, StatementPart } from "../../../../../shared/kinds/system/types.ts";
 import { now } from "../../../../time.ts";
 import type { TrafficListener } from "./types.ts";
 
@@ -15,6 +16,8 @@ const batchMs = 20;
 const batchBytesMax = 4 * 1024 * 1024;
 /** Merging begins above this many transfers in a second, and ends after a second with less than half of them. */
 const transfersPerSecondMax = 1_000;
+/** Maximum number of transfers with statements or answers that are exempt from merging. */
+const exemptTransfersMax = 50_000;
 /** How much of a chunk without a decoder is compared with the pattern of heartbeats. */
 const patternBytes = 200;
 
@@ -59,6 +62,8 @@ interface Summary {
   readonly name: string;
   readonly text: string | undefined;
   readonly isHeartbeat: boolean;
+  readonly statements: readonly StatementPart[];
+  readonly answers: readonly StatementPart[];
   bytes: number;
   messages: number;
   chunks: number;
@@ -72,8 +77,13 @@ export class Journal {
   #second = { since: 0, transfers: 0 };
   #isMerging = false;
   #isClosed = false;
+  #exemptionsLeft: number;
+  /** Each connection has its own decoder. */
+  readonly #connections = new WeakMap<Decoder, number>();
+  #connectionCount = 0;
 
-  constructor(listener: TrafficListener) {
+  constructor(listener: TrafficListener, exemptions = exemptTransfersMax) {
+    this.#exemptionsLeft = exemptions;
     this.#listener = listener;
   }
 
@@ -104,7 +114,9 @@ export class Journal {
     for (const note of notes) {
       if (note.stream === null) continue;
       note.summary = summaryOf(note);
-      if (this.#isMerging) merge(note, latest);
+      if (!this.#isMerging) continue;
+      if (hasStatements(note.summary) && this.#exemptionsLeft > 0) this.#exemptionsLeft -= 1;
+      else merge(note, latest);
     }
     for (const note of notes) {
       if (note.stream === null) this.#tellEnd(note);
@@ -148,7 +160,7 @@ export class Journal {
 
   #tellSend({ at, stream, transfer, isHeld, summary }: Send): void {
     if (summary === null) return;
-    const { name, text, bytes, messages, chunks, isHeartbeat } = summary;
+    const { name, text, bytes, messages, chunks, isHeartbeat, statements, answers } = summary;
     const detail = {
       port: stream.port,
       bytes,
@@ -157,11 +169,19 @@ export class Journal {
       ...(chunks > 1 && { chunks }),
       ...(isHeartbeat && { heartbeat: true as const }),
       ...(isHeld && { held: true as const }),
+      ...(hasStatements(summary) && { connection: this.#connectionNumber(stream.decoder!) }),
+      ...(statements.length > 0 && { statements }),
+      ...(answers.length > 0 && { answers }),
     };
     if (stream.from === null) return this.#listener.sentByUnknown(at, stream.to, name, detail);
     const number = this.#listener.sent(at, stream.from, stream.to, name, detail);
     if (transfer !== null) transfer.number = number;
     else if (number !== null) this.#listener.delivered(at, number);
+  }
+
+  #connectionNumber(decoder: Decoder): number {
+    if (!this.#connections.has(decoder)) this.#connections.set(decoder, (this.#connectionCount += 1));
+    return this.#connections.get(decoder)!;
   }
 
   /** The second copy of a duplicated datagram is only counted. */
@@ -173,6 +193,8 @@ export class Journal {
     else this.#listener.lost(at, number, fate);
   }
 }
+
+const hasStatements = ({ statements, answers }: Summary): boolean => statements.length + answers.length > 0;
 
 function summaryOf({ stream: { decoder, direction, heartbeats }, chunk }: Send): Summary {
   const messages = decoder?.read(direction, chunk) ?? [];
@@ -189,6 +211,8 @@ function summaryOf({ stream: { decoder, direction, heartbeats }, chunk }: Send):
     name: shown?.name ?? "DATA",
     text: shown?.text,
     isHeartbeat,
+    statements: unfolded.flatMap(({ statement }) => statement ?? []),
+    answers: unfolded.flatMap(({ answer }) => answer ?? []),
     bytes: chunk.length,
     messages: messages.length,
     chunks: 1,

@@ -18,7 +18,7 @@ test("under load, the last transfer of each name stands for the others, until th
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const { listener, transfers, merging } = listening();
-  const journal = new Journal(listener);
+  const journal = new Journal(listener, 0);
   const stream = streamOf({ decoder: respDecoder() });
   const pass = (name: string) => journal.passed(stream, Buffer.from(`*2\r\n$3\r\n${name}\r\n$1\r\nk\r\n`));
   for (let count = 0; count < 3_000; count++) pass(count === 5 ? "DEL" : "GET");
@@ -31,6 +31,17 @@ test("under load, the last transfer of each name stands for the others, until th
   for (const name of ["GET", "GET"]) pass(name);
   journal.flush();
   expect(transfers).toHaveLength(4);
+});
+
+test("under load, statements keep their own transfers as long as the exemptions last", () => {
+  const { listener, transfers } = listening();
+  const journal = new Journal(listener, 2_000);
+  const streams = [streamOf({ decoder: respDecoder() }), streamOf({ decoder: respDecoder() })];
+  for (let count = 0; count < 3_000; count++) journal.passed(streams[count % 2]!, Buffer.from(`GET k${count}\r\n`));
+  journal.flush();
+  journal.close();
+  expect(transfers).toHaveLength(2_001);
+  expect(transfers[5]).toMatchObject({ connection: 2, statements: [{ number: 3, text: "GET k5" }] });
 });
 
 test("without a decoder, the pattern of heartbeats is compared with the beginning of the bytes", () => {

@@ -1,0 +1,28 @@
+import { expect, it } from "vitest";
+import { hidePasswords } from "../../../../shared/kinds/system/passwords.ts";
+
+it.each([
+  ["cannot reach postgres://ann:hunter2@db:5432/shop", "cannot reach postgres://ann:***@db:5432/shop"],
+  ["redis://:hun@ter2@cache", "redis://:***@cache"],
+  ["host=db password=hunter2\nready", "host=db password=***\nready"],
+  ["PGPASSWORD=hunter2 psql", "PGPASSWORD=***"],
+  ["DB_PASS=hunter2", "DB_PASS=***"],
+  ['{"user":"ann","password":"hunter2"}', '{"user":"ann","password":***'],
+  ["STATEMENT:  ALTER ROLE ann PASSWORD 'hunter2'", "STATEMENT:  ALTER ROLE ann PASSWORD ***"],
+  ["ALTER ROLE ann PASSWORD $$hunter2$$", "ALTER ROLE ann PASSWORD ***"],
+  ["INSERT INTO users (password) VALUES ('hunter2')", "INSERT INTO users (password) VALUES (***"],
+  ["redis-server --requirepass hunter2", "redis-server --requirepass ***"],
+  ["redis-cli -p 1 -a hunter2 ping", "redis-cli -p 1 -a ***"],
+  ["command: { name: 'auth', args: [ 'hunter2' ] }", "command: { name: 'auth', ***"],
+])("hides the password in %j", (line, shown) => {
+  expect(hidePasswords(line)).toBe(shown);
+});
+
+it.each([
+  'password authentication failed for user "ann"',
+  "postgres://lab@127.0.0.1:5432/postgres",
+  "3 checks passed: all",
+  "Password: ",
+])("leaves %j as it is", (line) => {
+  expect(hidePasswords(line)).toBe(line);
+});
