@@ -9,11 +9,12 @@ import { programQuestions } from "./program/trace/questions.ts";
 import { explainStoreRow } from "./store/trace/causes/rows.ts";
 import { findingOf, storeQuestions } from "./store/trace/causes/questions.ts";
 import { explainKnown, systemQuestions } from "./system/trace/questions.ts";
+import { systemSteps } from "./system/trace/steps.ts";
 
 const explainers: Readonly<Record<string, Explainer>> = {
   store: { questions: storeQuestions, findingOf, explainRow: explainStoreRow },
   program: { questions: programQuestions, steps: programSteps, listFailure: listBreakdown },
-  system: { questions: systemQuestions, explainAny: explainKnown },
+  system: { questions: systemQuestions, explainAny: explainKnown, steps: systemSteps },
 };
 const plainExplainer: Explainer = { questions: valueQuestions };
 

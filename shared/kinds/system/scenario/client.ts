@@ -6,7 +6,7 @@ import type { ClientCall } from "../../../scenario/run.types.ts";
 import type { Action } from "../../../scenario/schema.ts";
 import { asText, type Client, type ClientSetting, dataAction } from "../../../scenario/workload/client.ts";
 import { clientNodesOf } from "../traits.ts";
-import { proofOfInvalid } from "./proof.ts";
+import { proveInvalid } from "../../../explain/steps/proof.ts";
 
 const types = Object.keys(systemFunctions) as SystemType[];
 
@@ -61,6 +61,6 @@ export function systemClient({ system, workload }: ClientSetting): Client {
       const known = own === "read" && answer !== null && outcome === "unknown" ? "fail" : outcome;
       return { f, key, input, output: result, outcome: known, rare: { access: own! } };
     },
-    explain: (verdict, history, { events }) => proofOfInvalid(verdict, history, events),
+    explain: (verdict, history, { events }) => proveInvalid(verdict, history, events),
   };
 }

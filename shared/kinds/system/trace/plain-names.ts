@@ -56,6 +56,7 @@ const preparing = [
   /^MSG_(PRE_VOTE|READ_INDEX|HEARTBEAT)/u,
   /^SENTINEL .*is-master-down.* \*$|^REPLY \d \* |^REPLCONF \w+ (listening|ip-|capa)| for (REPLCONF|MULTI)$|^(PSYNC|CONTINUE) /u,
   /^(SSL_REQUEST|GSS_REQUEST|NO_ENCRYPTION|STARTUP|AUTHENTICATION|IDENTIFY_SYSTEM|COLUMNS|COPY_BOTH) /u,
+  /^(PASSWORD|PARAMETER|PARSE|PARSE_COMPLETE|DESCRIBE|EXECUTE|SYNC|READY|TERMINATE) $/u,
 ];
 
 /** Whether the story does without the message. */

@@ -4,26 +4,18 @@ import { plural } from "../../../text/phrases.ts";
 import { duration } from "../../../text/time.ts";
 import { type Band, bands } from "../../../trace/bands.ts";
 import { claimedCause } from "../../../explain/causes/cause.ts";
-import {
-  type Draft,
-  type Explanation,
-  type Inquiry,
-  say,
-  type Sentence,
-} from "../../../explain/explanation.ts";
-import { faultOn, faultSentences, sentenceAt } from "../../../explain/causes/undelivered.ts";
+import { type Draft, inOrder, is, type Inquiry, say, type Sentence } from "../../../explain/explanation.ts";
+import { faultOn, faultSentences } from "../../../explain/causes/undelivered.ts";
 import type { Question } from "../../../explain/causes/question.ts";
-import { claiming } from "../../../explain/claims/sentence.ts";
+import type { Claim } from "../../../explain/claims/claim.ts";
+import { type Claimed, claiming, remark } from "../../../explain/claims/sentence.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { blindnessOf, coneCaveat, isHeld, isObservation } from "../../../trace/outside.ts";
-import { isProof, type Proof, proofOf } from "../../../trace/proof.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
-import { sentenceOf } from "../../../trace/sentences.ts";
-import { type Between, betweenOf, operationsIn, tellingWrite } from "./between.ts";
 import { heldAmount } from "./held.ts";
-import { type Reading, readingOf, type Write } from "./missed.ts";
+import { type Reading, readingOf, type Write, writtenBy } from "./missed.ts";
 import { chainOf } from "./reach.ts";
 import { otherLeaders, roleSpans } from "./roles.ts";
 import { caveatOf } from "./sentences.ts";
@@ -33,8 +25,6 @@ import { detailOf } from "../../../trace/typed.ts";
 
 export function systemQuestions(inquiry: Inquiry, event: RecordedEvent): Question<Draft>[] {
   const { eventLog } = inquiry;
-  const proof = isProof(event) ? proofOf(event.detail) : null;
-  if (proof !== null) return [{ kind: "failed run", event, explain: () => explainProof(inquiry, proof) }];
   if (isObservation(event))
     return [{ kind: "knowledge", event, explain: () => explainKnown(inquiry, event) }];
   const send = inquiry.sendOf(event);
@@ -85,76 +75,42 @@ const roleTold = (inquiry: Inquiry, node: string, at: number): Sentence[] =>
     .filter((span) => span.node === node && span.from <= at && at < (span.to ?? Infinity))
     .map(({ event }) => inquiry.tell(event));
 
-function reachSentence(eventLog: EventLog, write: Write, read: RecordedEvent, between: Between): string {
-  const { writer, reader, isOutOfReach, successor } = between;
-  if (isOutOfReach)
-    return `No bytes that ${writer} sent after ${quoted(write.asked)} began had reached ${reader}, not even through others. So ${reader} could not have known of it.`;
-  if (successor !== undefined)
-    return `${successor.node} became ${successor.role} before any bytes that ${writer} sent after ${quoted(write.asked)} began could reach it.`;
-  if (writer === reader) return `${reader} has served both, and the lab cannot see why it answered so.`;
-  const blindness = blindnessOf(eventLog, write.asked.at, read.at);
-  return blindness === null
-    ? `Bytes from ${writer} had reached ${reader} meanwhile, so it could have known of the write. The lab cannot see whether they carried it.`
-    : `The lab cannot tell whether ${reader} could have known of the write, because ${blindness}.`;
+/** The usual sentence about an event, as a part of an answer. */
+function stating(inquiry: Inquiry, event: RecordedEvent): Claimed {
+  const { words, claims = [] } = inquiry.tell(event);
+  return { text: words, claims };
 }
 
-/** What lay between a write and the reply of the read that missed it. */
-function explainBetween(inquiry: Inquiry, write: Write, read: RecordedEvent) {
-  const between = betweenOf(inquiry.eventLog, write, read);
-  const obstacles = faultsTold(inquiry, between.faults);
-  const events = [write.reply, between.held, between.successor?.event, read].filter(
-    (event) => event !== undefined,
-  );
-  return {
-    answer: [
-      ...claimedCause(inquiry.eventLog, obstacles, read),
-      claiming(reachSentence(inquiry.eventLog, write, read, between)),
-    ],
-    sentences: [
-      ...events.map((event) => inquiry.tell(event)),
-      ...obstacles,
-      ...roleTold(inquiry, between.reader, read.at),
-    ],
-  };
-}
-
+/** Names the write, and the faults and new leaders between it and the read. It does not choose a cause among them. */
 function explainMissed(
   inquiry: Inquiry,
   asked: RecordedEvent,
   reply: RecordedEvent,
-  { missed, sources }: Reading,
+  { missed }: Reading,
 ): Draft {
-  const [{ eventLog }, write] = [inquiry, missed[0]!];
-  const { answer, sentences } = explainBetween(inquiry, write, reply);
+  const { eventLog } = inquiry;
+  const write = missed[0]!;
+  const node = serverOf(eventLog, write.asked);
+  const obstacles = faultsTold(inquiry, faultsAround(eventLog, { node, at: write.asked.at }, reply.at));
+  const leaders = roleSpans(eventLog).filter(
+    ({ isLeader, from }) => isLeader && write.asked.at <= from && from <= reply.at,
+  );
   const more = missed.length === 1 ? "" : ` and ${plural(missed.length - 1, "later write")}`;
   return {
     question: `Why did ${quoted(asked)} at ${asked.node} miss a write?`,
     answer: [
       claiming(
-        `It missed ${quoted(write.asked)}${more}. ${serverOf(eventLog, write.asked)} had acknowledged that write ${duration(asked.at - write.reply!.at)} before the read began.`,
+        `It missed ${quoted(write.asked)}${more}. ${node} had acknowledged that write ${duration(asked.at - write.reply!.at)} before the read began.`,
+        is(write.reply!, { has: { ok: true } }),
+        inOrder(write.reply!, asked),
       ),
-      ...answer,
+      ...claimedCause(eventLog, obstacles, reply),
     ],
     sentences: inquiry.inTime([
-      ...sources.slice(-1).map((source) => inquiry.tell(source.reply!)),
-      ...sentences,
+      ...[write.reply!, ...leaders.map(({ event }) => event), reply].map((event) => inquiry.tell(event)),
+      ...obstacles,
     ]),
   };
-}
-
-/** The proof of an older recording names only the operations, so the answer adds what lay between them. */
-export function explainProof(inquiry: Inquiry, proof: Proof): Explanation {
-  const operations = operationsIn(inquiry.eventLog, proof);
-  const read = operations.findLast(({ role }) => role === "wrong")?.reply;
-  const writes = operations.filter(({ role }) => role === "write");
-  const write = read && tellingWrite(inquiry.eventLog, writes, read);
-  const { answer = [], sentences = [] } = write && read ? explainBetween(inquiry, write, read) : {};
-  const steps = proof.steps.flatMap(({ event }) => sentenceAt(inquiry, event));
-  return inquiry.checked({
-    question: "What did the check find?",
-    answer: [claiming(proof.text), ...(proof.sentences ? [] : answer)],
-    sentences: inquiry.inTime([...steps, ...sentences]),
-  });
 }
 
 function explainFailed(inquiry: Inquiry, asked: RecordedEvent, reply: RecordedEvent): Draft {
@@ -166,7 +122,7 @@ function explainFailed(inquiry: Inquiry, asked: RecordedEvent, reply: RecordedEv
   return {
     question: `Why did ${quoted(asked)} at ${asked.node} fail?`,
     answer: [
-      claiming(sentenceOf(reply, eventLog)),
+      stating(inquiry, reply),
       ...(obstacles.length > 0 ? meanwhile : [claiming(`No fault lay on the links of ${node} meanwhile.`)]),
     ],
     sentences: inquiry.inTime([
@@ -186,7 +142,7 @@ function explainHeld(inquiry: Inquiry, send: RecordedEvent): Draft {
     question: `Why were the bytes from ${send.node} to ${send.peer} held?`,
     answer: [
       ...claimedCause(eventLog, obstacles, send),
-      claiming("The lab keeps such bytes in their order, and delivers them when the fault ends."),
+      remark("The lab keeps such bytes in their order, and delivers them when the fault ends."),
     ],
     sentences: [...obstacles, ...[send, end ?? []].flat().map((event) => inquiry.tell(event))],
   };
@@ -210,7 +166,7 @@ function explainLost(inquiry: Inquiry, first: RecordedEvent, lost: RecordedEvent
   const cause = fault === undefined ? [] : claimedCause(inquiry.eventLog, [...obstacles, loss], lost);
   return {
     question: `Why were the bytes from ${lost.node} to ${lost.peer} lost?`,
-    answer: [...cause, claiming(loss.words)],
+    answer: [...cause, stating(inquiry, lost)],
     sentences: [...obstacles, loss],
   };
 }
@@ -230,6 +186,13 @@ function latestDeliveries(eventLog: EventLog, node: RecordedEvent["node"], at: n
   return [...latest.values()];
 }
 
+/** Each is the last delivery from its sender before the event. */
+const deliveryClaims = (deliveries: readonly RecordedEvent[], event: RecordedEvent): Claim[] =>
+  deliveries.flatMap(({ id, node, peer }): Claim[] => {
+    const of = { node, peer, type: "receive" } as const;
+    return [is({ id }, of), { kind: "none", of, after: id, before: event.id }];
+  });
+
 /** `source`: the write of the value that a read has returned. */
 export function explainKnown(inquiry: Inquiry, event: RecordedEvent, source?: Write): Draft {
   const [{ eventLog }, { at }] = [inquiry, event];
@@ -248,14 +211,23 @@ export function explainKnown(inquiry: Inquiry, event: RecordedEvent, source?: Wr
   const doubt = blindness === null ? "" : ` More may have come, because ${blindness}.`;
   const writer = source && { node: serverOf(eventLog, source.asked), at: source.asked.at };
   const chain = writer && chainOf(eventLog, writer, { node, at });
-  const origin = source ? [claiming(`The value is that of ${quoted(source.asked)} at ${writer!.node}.`)] : [];
+  const origin = source
+    ? [
+        claiming(
+          `The value is that of ${quoted(source.asked)} at ${writer!.node}.`,
+          is(event, { has: { value: writtenBy(source.asked) ?? null } }),
+          inOrder(source.asked, event),
+        ),
+      ]
+    : [];
   const caveat = isObservation(event) ? caveatOf(event) : coneCaveat(eventLog);
   return {
     question: `What could ${node} have known?`,
     answer: [
       ...origin,
       ...claimedCause(eventLog, obstacles, { ...event, node }),
-      claiming(`${heard}${doubt} ${caveat}`),
+      claiming(`${heard}${doubt}`, ...deliveryClaims(deliveries, event)),
+      remark(`${caveat}`),
     ],
     sentences: inquiry.inTime([
       ...[...(chain ?? []), ...deliveries, source?.reply ?? [], event]
@@ -263,7 +235,13 @@ export function explainKnown(inquiry: Inquiry, event: RecordedEvent, source?: Wr
         .map((each) => inquiry.tell(each)),
       ...obstacles,
       ...(event.name === "role" ? otherLeaders(eventLog, event) : []).map((span) =>
-        say(`${span.node} had last reported the role “${span.role}”.`, span.event),
+        say(
+          claiming(
+            `${span.node} had last reported the role “${span.role}”.`,
+            is(span.event, { has: { role: span.role } }),
+          ),
+          span.event,
+        ),
       ),
     ]),
   };

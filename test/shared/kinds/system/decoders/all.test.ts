@@ -150,7 +150,9 @@ describe("PostgreSQL's extended protocol", () => {
     message(
       "B",
       `\0s\0\0\0\0${String.fromCharCode(values.length)}${values.map((each) => sized(each)).join("")}\0\0`,
-    ) + message("E", "\0\0\0\0\0") + message("S");
+    ) +
+    message("E", "\0\0\0\0\0") +
+    message("S");
   const answer = message("2") + message("C", "INSERT 0 1\0") + message("Z", "I");
   const textsOf = (statement: string, ...chunks: Chunk[]) =>
     linesOf("postgres", [

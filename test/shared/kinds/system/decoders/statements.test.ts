@@ -5,12 +5,19 @@ import { decoderFor } from "../../../../../shared/kinds/system/decoders/all.ts";
 /** Each statement with its answers. No decoded text may have the password "hunter2". */
 function decode(name: "postgres" | "resp", out: string, back: string): string[] {
   const decoder = decoderFor(name);
-  const messages = [...decoder.read("out", Buffer.from(out, "latin1")), ...decoder.read("back", Buffer.from(back, "latin1"))];
+  const messages = [
+    ...decoder.read("out", Buffer.from(out, "latin1")),
+    ...decoder.read("back", Buffer.from(back, "latin1")),
+  ];
   expect(JSON.stringify(messages)).not.toContain("hunter2");
   const answers = messages.flatMap(({ answer }) => answer ?? []);
   return messages
     .flatMap(({ statement }) => statement ?? [])
-    .map((statement) => [statement, ...answers.filter(({ number }) => number === statement.number)].map(({ text }) => text).join(" → "));
+    .map((statement) =>
+      [statement, ...answers.filter(({ number }) => number === statement.number)]
+        .map(({ text }) => text)
+        .join(" → "),
+    );
 }
 
 const fromHex = (hex: string) => Buffer.from(hex, "hex").toString("latin1");
@@ -41,8 +48,23 @@ describe("PostgreSQL", () => {
   });
 
   it("pairs the answers of a pipeline, also after an error has skipped a statement", () => {
-    const out = [parse("insert $1, '$1'"), execute(["1"]), execute(["it's"]), execute(["3"]), sync, execute(["4"]), sync];
-    const back = [complete("INSERT 0 1"), error("no"), ready, complete("INSERT 0 2"), error("at commit"), ready];
+    const out = [
+      parse("insert $1, '$1'"),
+      execute(["1"]),
+      execute(["it's"]),
+      execute(["3"]),
+      sync,
+      execute(["4"]),
+      sync,
+    ];
+    const back = [
+      complete("INSERT 0 1"),
+      error("no"),
+      ready,
+      complete("INSERT 0 2"),
+      error("at commit"),
+      ready,
+    ];
     expect(postgres(out, back)).toEqual([
       "insert 1, '$1' → 1 row",
       "insert 'it''s', '$1' → ERROR: no",
@@ -65,17 +87,34 @@ describe("PostgreSQL", () => {
     const out = [parse("select $1"), message("D", "Ss\0"), sync];
     const back = [message("t", list([int(type)])), columns(["a"], type), ready];
     const decoder = decoderFor("postgres");
-    const read = (direction: "out" | "back", ...parts: string[]) => decoder.read(direction, Buffer.from(parts.join(""), "latin1"));
+    const read = (direction: "out" | "back", ...parts: string[]) =>
+      decoder.read(direction, Buffer.from(parts.join(""), "latin1"));
     read("out", startUp, ...out);
     read("back", ...back);
-    expect(read("out", execute([fromHex(hex)], list([int(1, 2)])))[0]?.statement?.text).toBe(`select ${literal}`);
-    expect(read("back", row(fromHex(hex)), complete("SELECT 1"))[1]?.answer?.text).toBe(literal.replaceAll("'", ""));
+    expect(read("out", execute([fromHex(hex)], list([int(1, 2)])))[0]?.statement?.text).toBe(
+      `select ${literal}`,
+    );
+    expect(read("back", row(fromHex(hex)), complete("SELECT 1"))[1]?.answer?.text).toBe(
+      literal.replaceAll("'", ""),
+    );
   });
 
   it.each([
-    [query("alter role a PASSWORD 'hunter2'"), error('near "hunter2"'), "a statement with a password → ERROR: 42601"],
-    [parse("update u set passwd = $1") + execute(["hunter2"]), complete("UPDATE 1"), "a statement with a password → 1 row"],
-    [query("table u"), columns(["name", "password"]) + row("a", "hunter2") + complete("SELECT 1"), "table u → (a, ***)"],
+    [
+      query("alter role a PASSWORD 'hunter2'"),
+      error('near "hunter2"'),
+      "a statement with a password → ERROR: 42601",
+    ],
+    [
+      parse("update u set passwd = $1") + execute(["hunter2"]),
+      complete("UPDATE 1"),
+      "a statement with a password → 1 row",
+    ],
+    [
+      query("table u"),
+      columns(["name", "password"]) + row("a", "hunter2") + complete("SELECT 1"),
+      "table u → (a, ***)",
+    ],
     [parse("table u") + execute([]), row("hunter2") + complete("SELECT 1"), "table u → 1 row"],
     [parse("insert $1") + execute(['{"password":"hunter2"}']), "", `insert '{"password ***'`],
     [query("select dblink('postgres://a:hunter2@b')"), "", "select dblink('postgres://a:***@b')"],
@@ -84,7 +123,8 @@ describe("PostgreSQL", () => {
   });
 });
 
-const array = (...words: string[]) => `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join("")}`;
+const array = (...words: string[]) =>
+  `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join("")}`;
 
 describe("Redis", () => {
   it("pairs the answers of a pipeline, without its heartbeats", () => {
@@ -99,7 +139,10 @@ describe("Redis", () => {
 
   it("keeps the keys and arguments of a script, however long that is", () => {
     const out = array("eval", "return\n  1", "0") + array("eval", "x".repeat(20_000), "1", "k", "");
-    expect(decode("resp", out, ":1\r\n$-1\r\n")).toEqual(['EVAL "return 1" 0 → 1', 'EVAL "a script of 20 kB" 1 k "" → nil']);
+    expect(decode("resp", out, ":1\r\n$-1\r\n")).toEqual([
+      'EVAL "return 1" 0 → 1',
+      'EVAL "a script of 20 kB" 1 k "" → nil',
+    ]);
   });
 
   it.each([

@@ -7,7 +7,6 @@ import { questionsAbout } from "../../../../../shared/explain/causes/questions.t
 import type { RecordedEvent } from "../../../../../shared/trace/event.ts";
 import { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { excerptOf } from "../../../../../shared/trace/excerpt.ts";
-import { betweenOf } from "../../../../../shared/kinds/system/trace/between.ts";
 import { heldAmount } from "../../../../../shared/kinds/system/trace/held.ts";
 import { readingOf } from "../../../../../shared/kinds/system/trace/missed.ts";
 import { blindnessOf } from "../../../../../shared/trace/outside.ts";
@@ -43,8 +42,6 @@ it("says where it lacks bytes, whatever limits the recording had", () => {
 });
 
 it("does not take what it lacks for proof", () => {
-  const asked = page.all.find(({ name }) => name === "request")!;
-  expect(betweenOf(page, { asked, reply: onPage(write) }, onPage(read)).isOutOfReach).toBe(false);
   expect(heldAmount(page, bands(page).slice(-1))).toMatch(/^at least /);
   // A write of the same value may be among those that are left out.
   expect(readingOf(page, onPage(read))).toEqual({ sources: [], missed: [] });

@@ -17,9 +17,7 @@ const findings = (run: SystemRun) => finish(findingsOf(inquiryOf(run))).map(({ k
 describe("why, for real servers", () => {
   it("names the write that a read has missed, and the cut between them", () => {
     const { run, read } = staleRead();
-    expect(why(run, read)).toMatch(
-      /^It missed “put k = new”\. B had .* A was cut off\. .* A could not have known of it\.$/,
-    );
+    expect(why(run, read)).toMatch(/^It missed “put k = new”\. B had .* A was cut off\.$/);
     expect(findings(run)).toEqual(["stale read"]);
   });
 
@@ -41,11 +39,11 @@ describe("why, for real servers", () => {
     expect(why(run, reply)).toMatch(/\. No fault lay on the links of A meanwhile\.$/);
   });
 
-  it("names the node that took over without the lost writes", () => {
+  it("names the node that took over after the lost writes", () => {
     const { run, read } = lostWrites(3);
-    expect(why(run, read)).toMatch(
-      /“add 1” and 2 later writes.* A was cut off\. C became leader before any bytes/,
-    );
+    expect(why(run, read)).toMatch(/“add 1” and 2 later writes.* A was cut off\.$/);
+    const { sentences } = questionsAbout(inquiryOf(run), read)[0]!.explain();
+    expect(sentences.map(({ words }) => words).join(" ")).toContain("C reported the role “leader”.");
   });
 
   it("does not call a read stale that a write without an answer may explain", () => {
@@ -72,14 +70,13 @@ describe("why, for real servers", () => {
     expect(path(write, read)).toMatch(/^No: they are concurrent/);
     run.local("A", "misbehaved", { kind: "bypass", text: "A dials B directly." });
     expect(path(write, read)).toMatch(/^Not known: .* nodes talk past the lab/);
-    expect(why(run, read)).toMatch(/cannot tell whether A could have known/);
   });
 
   it("is not limited by an unknown sender that comes later", () => {
     const { run, read } = staleRead();
     run.idle(2_000);
     run.local("A", "misbehaved", { kind: "unknown-sender", text: "Somebody has dialled A." });
-    expect(why(run, read)).toMatch(/A could not have known of it/);
+    expect(blindnessOf(run.eventLog, run.eventLog.first, read.at)).toBeNull();
   });
 
   it("is not limited by an unknown sender while a cut stops its bytes at every node", () => {

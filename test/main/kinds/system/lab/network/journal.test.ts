@@ -37,7 +37,8 @@ test("under load, statements keep their own transfers as long as the exemptions 
   const { listener, transfers } = listening();
   const journal = new Journal(listener, 2_000);
   const streams = [streamOf({ decoder: respDecoder() }), streamOf({ decoder: respDecoder() })];
-  for (let count = 0; count < 3_000; count++) journal.passed(streams[count % 2]!, Buffer.from(`GET k${count}\r\n`));
+  for (let count = 0; count < 3_000; count++)
+    journal.passed(streams[count % 2]!, Buffer.from(`GET k${count}\r\n`));
   journal.flush();
   journal.close();
   expect(transfers).toHaveLength(2_001);

@@ -1,0 +1,182 @@
+/**
+ * The steps of real servers, for the list of a proof: statements with their answers, other messages, lost answers to
+ * clients, and changes of roles. Heartbeats have none.
+ */
+import { isWrite } from "../../../checks/touches.ts";
+import {
+  arrowOf,
+  type Candidate,
+  isEverything,
+  type Scope,
+  type StepSource,
+  type Topic,
+} from "../../../explain/steps/source.ts";
+import { topicMatcher } from "../../../explain/steps/words.ts";
+import { duration } from "../../../text/time.ts";
+import { type EventLog, lowerBound } from "../../../trace/event-log.ts";
+import type { RecordedEvent } from "../../../trace/event.ts";
+import { isHeartbeat, isHeld, isLostAnswer } from "../../../trace/outside.ts";
+import { detailOf, isLocal } from "../../../trace/typed.ts";
+import { isPreparation } from "./plain-names.ts";
+import { roleOf } from "./roles.ts";
+import { hasStatements, readStatements, type Statement } from "./statements.ts";
+import { callerText, sentText } from "./words.ts";
+
+/** A row stands at the time of its send, so it mentions a delay of this length. */
+const notableDelayMs = 20;
+/** These replace the data of all keys, or change the node that has it. */
+const concernsAllKeys = /^(?:FLUSHALL|FLUSHDB|TRUNCATE|REPLICAOF|SLAVEOF|RDB|MSG_SNAP)\b/iu;
+
+export const systemSteps: StepSource = (eventLog, scope) => {
+  const statements = statementSteps(eventLog, scope);
+  return [
+    ...statements,
+    ...messageSteps(eventLog, scope, statements),
+    ...scope.events.filter((event) => isLocal(event, "role")).map(roleStep),
+    ...scope.events.filter(isLostAnswer).flatMap((event) => lostAnswerStep(event, scope) ?? []),
+  ];
+};
+
+/** Like `topicMatcher`, but not for numbers: in an answer or a message they are mostly counts, sizes and terms. */
+function wordMatcher({ keys, elements }: Topic): (text: string) => boolean {
+  const isWord = (name: unknown) => Number.isNaN(Number(name));
+  const words = { keys: keys.filter(isWord), elements: elements.filter(isWord) };
+  return isEverything(words) ? () => false : topicMatcher(words);
+}
+
+const isDelivered = (eventLog: EventLog, send: RecordedEvent | undefined): boolean =>
+  send?.message !== undefined && eventLog.receives(send.message).length > 0;
+
+/** When the bytes of `send` arrived, if that was long after `since`. */
+function describeDelay(eventLog: EventLog, send: RecordedEvent, since = send): string | null {
+  const [delivery] = eventLog.receives(send.message!);
+  if (delivery === undefined) return isHeld(send) ? `is held, and never reaches ${send.peer}` : null;
+  const ms = delivery.at - since.at;
+  return ms < notableDelayMs ? null : `reaches ${send.peer} ${duration(ms)} later`;
+}
+
+/**
+ * A statement touches the topic if it or its answer names it. One that got no answer belongs with the next one that its
+ * node sends with the same text outside a transaction, which may be its retry.
+ */
+function statementSteps(eventLog: EventLog, { topic, from, to }: Scope): Candidate[] {
+  const all = readStatements(eventLog);
+  const isInScope = ({ send, answers }: Statement) =>
+    send.at <= to && (answers.at(-1)?.send ?? send).at >= from;
+  const units = new Set(all.filter(isInScope).map(({ unit }) => unit));
+  const names = topicMatcher(topic);
+  const namesInWords = wordMatcher(topic);
+  const unanswered = new Map<string, string[]>();
+  return all
+    .filter(({ unit }) => units.has(unit))
+    .map((statement) => {
+      const { send, text, answers, unit, awaitsAnswer, isInTransaction } = statement;
+      const sameText = `${send.node} ${text}`;
+      const group = (isInTransaction ? undefined : unanswered.get(sameText)?.shift()) ?? unit;
+      if (awaitsAnswer && !isDelivered(eventLog, answers.at(-1)?.send))
+        unanswered.set(sameText, [...(unanswered.get(sameText) ?? []), group]);
+      const isNamed = names(text) || answers.some((answer) => namesInWords(answer.text));
+      const touches = concernsAllKeys.test(text) || (isNamed && !isPreparation(send));
+      return { ...describeStatement(eventLog, statement), group, touches };
+    });
+}
+
+function describeStatement(eventLog: EventLog, statement: Statement): Omit<Candidate, "touches"> {
+  const { send, connection, text, answers, awaitsAnswer, unit, isInTransaction } = statement;
+  const reply = answers.at(-1)?.send;
+  const isAnswerLost = reply !== undefined && eventLog.lost(reply.message!) !== undefined;
+  const answer = answers.map((each) => each.text).join("; ");
+  const [delivery] = eventLog.receives(send.message!);
+  const replyDelay =
+    reply && describeDelay(eventLog, reply, delivery) && describeDelay(eventLog, reply, send);
+  const delays = [describeDelay(eventLog, send), replyDelay && `the answer ${replyDelay}`].filter(Boolean);
+  return {
+    kind: "statement",
+    events: reply === undefined ? [send.id] : [send.id, reply.id],
+    lane: send.node,
+    text,
+    arrow: { ...arrowOf(eventLog, send), ...(isAnswerLost && { lost: "answer" }) },
+    details: [["connection", `${connection}, to ${send.peer}`]],
+    // PostgreSQL confirms a BEGIN or a COMMIT with the same word.
+    ...(awaitsAnswer && { answer: answer === text.toUpperCase() ? "ok" : answer || "no answer" }),
+    ...(delays.length > 0 && { effects: [delays.join("; ")] }),
+    ...(isInTransaction && { transaction: unit }),
+  };
+}
+
+/**
+ * The lab cannot read most replication. So a message also touches the topic if it is the first on its link after its node
+ * got a write of the topic, or the first that comes back after it.
+ */
+function messageSteps(eventLog: EventLog, scope: Scope, statements: readonly Candidate[]): Candidate[] {
+  const sends = scope.events.filter(
+    (event) => event.type === "send" && !isHeartbeat(event) && !hasStatements(event),
+  );
+  const links = Map.groupBy(
+    sends.filter((send) => !isPreparation(send)),
+    ({ node, peer }) => `${node}>${peer}`,
+  );
+  const firstAfter = (link: string, at: number) => {
+    const onLink = links.get(link) ?? [];
+    return onLink[lowerBound(onLink, (send) => send.at < at)];
+  };
+  const following = new Set<RecordedEvent | undefined>();
+  for (const { node, at } of findWrites(eventLog, scope, statements)) {
+    for (const peer of eventLog.lanes) {
+      const send = firstAfter(`${node}>${peer}`, at);
+      const delivery = send && eventLog.receives(send.message!)[0];
+      following.add(send).add(delivery && firstAfter(`${peer}>${node}`, delivery.at));
+    }
+  }
+  const names = wordMatcher(scope.topic);
+  return sends.map((send) => {
+    const text = sentText(send);
+    const delay = describeDelay(eventLog, send);
+    return {
+      kind: "message",
+      events: [send.id],
+      lane: send.node,
+      text: `sends ${text}`,
+      arrow: arrowOf(eventLog, send),
+      touches: following.has(send) || names(text) || concernsAllKeys.test(text),
+      ...(delay !== null && { effects: [delay] }),
+    };
+  });
+}
+
+/** When which node got a write of the topic: from a client, or as SQL. Redis replicates commands, which name their keys. */
+function findWrites(
+  eventLog: EventLog,
+  { operations }: Scope,
+  statements: readonly Candidate[],
+): { node: string; at: number }[] {
+  const ofClients = operations.filter(({ operation }) => isWrite(operation));
+  const inSql = statements.filter(
+    ({ touches, text }) => touches && /\b(?:INSERT|UPDATE|DELETE|MERGE|CALL) /iu.test(text),
+  );
+  return [
+    ...ofClients.map(({ node, request }) => ({ node, at: request.at })),
+    ...inSql.flatMap(({ events }) => eventLog.receives(eventLog.event(events[0]!)!.message!)),
+  ];
+}
+
+function roleStep(sample: RecordedEvent): Candidate {
+  const role = roleOf(sample);
+  const text = role === null ? "does not report its role" : `reports the role ${role}`;
+  return { kind: "local", events: [sample.id], lane: sample.node, text, touches: role !== null };
+}
+
+/** A client's traffic has no arrows. Null for an answer to a node, whose arrow shows the loss. */
+function lostAnswerStep(event: RecordedEvent, { operations }: Scope): Candidate | null {
+  const { ofClient, caller, request: name } = detailOf(event, "answer-lost");
+  if (ofClient !== true) return null;
+  return {
+    kind: "fault",
+    events: [event.id],
+    lane: event.node,
+    text: `The lab loses the answer of ${event.node} to “${name}” of ${callerText(event)}`,
+    touches: operations.some(
+      ({ request, reply }) => request.node === caller && request.at <= event.at && event.at <= reply.at,
+    ),
+  };
+}
