@@ -60,7 +60,8 @@ async function run(input: Case["input"], cwd: string, seed: number): Promise<Out
   const common = ["--seed", String(seed), "--out", "run"];
   const words =
     "flags" in input ? ["maelstrom", "test", ...input.flags] : ["run", "scenario.yaml", "--allow-code"];
-  const child = spawn(process.execPath, [cliEntry, ...words, ...common], { cwd, timeout: limitMs });
+  const env = { ...process.env, FIRED_FILE: join(cwd, "fired.jsonl") };
+  const child = spawn(process.execPath, [cliEntry, ...words, ...common], { cwd, env, timeout: limitMs });
   const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
   return { status: child.exitCode, output: stderr + stdout, refuted: refutedIn(cwd) };
 }

@@ -2,6 +2,7 @@
 /** Mistakes of the workload broadcast. */
 import { messages, neighbours } from "../broadcast.mjs";
 import { deliver, node, on, reply, rpc, send } from "../node.mjs";
+import { fired } from "./fired.mjs";
 import { isLastNode, makeMistake, onReceive, onReply, onRequest } from "./mistakes.mjs";
 
 /** Replaces the way in which a new message is passed on, by `pass(peers, body, request)`. */
@@ -20,9 +21,14 @@ function retryBy(nameOf) {
   const unconfirmed = new Map();
   async function tell(peer, body) {
     const name = nameOf(peer, body);
-    const forget = () => unconfirmed.delete(name);
+    let isConfirmed = false;
+    const forget = () => {
+      isConfirmed = true;
+      unconfirmed.delete(name);
+    };
     unconfirmed.set(name, body);
     while (unconfirmed.get(name) === body) await rpc(peer, body, 300).then(forget, console.error);
+    if (!isConfirmed) fired({ src: node.id, dest: peer, body, ifLost: true });
   }
   relay((peers, body) => peers.forEach((peer) => void tell(peer, body)));
 }
@@ -33,10 +39,15 @@ async function tellAllAndServe(request, proceed) {
   await proceed(request);
 }
 
+function sendOnce(dest, body) {
+  fired({ src: node.id, dest, body, ifLost: true });
+  send(dest, body);
+}
+
 const read = (edit) => onReply("read", (answer) => ({ messages: edit(answer.messages) }));
 
 makeMistake({
-  "no-retry": () => relay((peers, body) => peers.forEach((peer) => send(peer, body))),
+  "no-retry": () => relay((peers, body) => peers.forEach((peer) => sendOnce(peer, body))),
 
   /** Names what is unconfirmed by the client's msg_id. All clients count from 1, so entries replace each other. */
   "shared-ids": () => retryBy((peer, { ticket }) => `${peer} ${ticket}`),
@@ -53,14 +64,17 @@ makeMistake({
       for (const message of body.batch) messages.add(message);
     });
     setInterval(() => {
-      if (batch.length > 0) for (const peer of neighbours) send(peer, { type: "batch", batch });
+      if (batch.length > 0) for (const peer of neighbours) sendOnce(peer, { type: "batch", batch });
       batch.length = 0;
     }, 100);
   },
 
   /** Passes on only what a client has sent. */
   "one-hop": () =>
-    relay((peers, body, { src }) => src.startsWith("c") && peers.forEach((peer) => void deliver(peer, body))),
+    relay((peers, body, request) => {
+      if (request.src.startsWith("c")) for (const peer of peers) void deliver(peer, body);
+      else if (peers.length > 0) fired(request);
+    }),
 
   /** Serves one client at a time and waits for its peers without a time limit, so one lost message stops it for good. */
   stuck() {

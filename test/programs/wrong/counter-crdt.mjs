@@ -2,6 +2,7 @@
 /** Mistakes of a counter that gossips. */
 import "../counter-crdt.mjs";
 import { codes, node, on, reply, send } from "../node.mjs";
+import { fired } from "./fired.mjs";
 import { after, error, isLastNode, makeMistake, onReceive, onReply, onRequest } from "./mistakes.mjs";
 
 const read = (edit) => onReply("read", ({ value }) => ({ value: edit(value) }));
@@ -20,7 +21,10 @@ function keepSums(merge) {
     reply(request);
   });
   on("read", (_, request) => reply(request, { value: Object.values(sums).reduce((a, b) => a + b, 0) }));
-  on("sum", ({ sum }, { src }) => (sums[src] = merge(sums[src] ?? 0, sum)));
+  on("sum", ({ sum }, message) => {
+    sums[message.src] = merge(sums[message.src] ?? 0, sum);
+    if (sums[message.src] !== sum) fired(message);
+  });
   setInterval(() => node.peers.forEach((peer) => send(peer, { type: "sum", sum: sums[node.id] ?? 0 })), 200);
 }
 

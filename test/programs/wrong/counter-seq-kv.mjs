@@ -2,7 +2,7 @@
 /** Mistakes of a counter in the service seq-kv. */
 import "../counter-seq-kv.mjs";
 import { on, reply, service } from "../node.mjs";
-import { every, makeMistake, onReply } from "./mistakes.mjs";
+import { every, firedAtCas, makeMistake, onReply, overwrite } from "./mistakes.mjs";
 
 const store = service("seq-kv");
 
@@ -16,14 +16,23 @@ const add = (save) =>
   });
 
 makeMistake({
-  "no-cas": () => add((_, to) => store.write("sum", to)),
+  "no-cas": () => add((from, to) => overwrite("seq-kv", "sum", from, to)),
 
-  "cas-ignored": () => add((from, to) => store.cas("sum", from, to).then(() => true)),
+  "cas-ignored": () =>
+    add(async (from, to) => {
+      if (!(await store.cas("sum", from, to))) firedAtCas("seq-kv", "sum", from, to);
+      return true;
+    }),
 
   /** Gives up waiting for every third cas that succeeds, and adds again. */
   "retries-after-timeout"() {
     const isLate = every(3);
-    add(async (from, to) => (await store.cas("sum", from, to)) && !isLate());
+    add(async (from, to) => {
+      if (!(await store.cas("sum", from, to))) return false;
+      if (!isLate()) return true;
+      if (from !== to) firedAtCas("seq-kv", "sum", from, to);
+      return false;
+    });
   },
 
   "caches-read"() {

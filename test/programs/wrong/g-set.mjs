@@ -2,14 +2,16 @@
 /** Mistakes of the workload g-set. */
 import { elements } from "../g-set.mjs";
 import { on } from "../node.mjs";
-import { isLastNode, makeMistake, onReceive, onReply, onSend } from "./mistakes.mjs";
+import { fired } from "./fired.mjs";
+import { isLastNode, makeMistake, onReceive, onReply, onRequest, onSend } from "./mistakes.mjs";
 
 const read = (edit) => onReply("read", ({ value }) => ({ value: edit(value) }));
 
 makeMistake({
   /** Takes the set that it receives, instead of the union. */
   replaces: () =>
-    on("replicate", ({ value }) => {
+    on("replicate", ({ value }, message) => {
+      if ([...elements].some((element) => !value.includes(element))) fired(message);
       elements.clear();
       for (const element of value) elements.add(element);
     }),
@@ -21,8 +23,14 @@ makeMistake({
     }),
 
   /** The last node tells nobody, so only its own final read is complete. */
-  "node-keeps-quiet": () =>
-    onSend((message, proceed) => (message.body.type === "replicate" && isLastNode()) || proceed(message)),
+  "node-keeps-quiet"() {
+    // A message that is never sent has no step, so the add stands for it.
+    onRequest("add", (request, proceed) => {
+      if (isLastNode()) fired(request);
+      return proceed(request);
+    });
+    onSend((message, proceed) => (message.body.type === "replicate" && isLastNode()) || proceed(message));
+  },
 
   /** Shows an element until it has five larger ones. */
   "forgets-old": () => read((all) => all.sort((a, b) => a - b).slice(-5)),

@@ -2,7 +2,18 @@
 /** Mistakes of the workload kafka. */
 import "../kafka.mjs";
 import { node, on, reply, service } from "../node.mjs";
-import { after, every, isLastNode, makeMistake, onReply, onRequest, onSend } from "./mistakes.mjs";
+import { fired } from "./fired.mjs";
+import {
+  after,
+  every,
+  firedAtCas,
+  isLastNode,
+  makeMistake,
+  onReply,
+  onRequest,
+  onSend,
+  overwrite,
+} from "./mistakes.mjs";
 
 const store = service("lin-kv");
 
@@ -28,8 +39,9 @@ const pollFrom = (edit) =>
 const spread = (index) => 100 + 10 * index;
 
 makeMistake({
-  "no-cas": () => append((key, _, log) => store.write(key, log)),
-  "cas-ignored": () => append(store.cas),
+  "no-cas": () => append((key, from, to) => overwrite("lin-kv", key, from, to)),
+  "cas-ignored": () =>
+    append(async (key, from, to) => (await store.cas(key, from, to)) || firedAtCas("lin-kv", key, from, to)),
 
   "logs-of-its-own": () =>
     onSend(({ body, ...message }, proceed) =>
@@ -70,9 +82,10 @@ makeMistake({
   },
 
   "invents-commits": () =>
-    on("list_committed_offsets", ({ keys }, request) =>
-      reply(request, { offsets: Object.fromEntries(keys.map((key) => [key, 999])) }),
-    ),
+    on("list_committed_offsets", ({ keys }, request) => {
+      fired(request);
+      reply(request, { offsets: Object.fromEntries(keys.map((key) => [key, 999])) });
+    }),
 
   /** Allowed: offsets begin at 100 and have gaps, and a poll returns three messages at most. */
   "gaps-and-short-polls"() {

@@ -2,6 +2,7 @@
 /** Mistakes of Raft. Each shows only when the leader is cut off, or a follower is. */
 import { apply, isLeader, values } from "../lin-kv-raft.mjs";
 import { reply } from "../node.mjs";
+import { fired } from "./fired.mjs";
 import { makeMistake, onReceive, onRequest, onSend } from "./mistakes.mjs";
 
 makeMistake({
@@ -9,7 +10,9 @@ makeMistake({
   "followers-skip": () =>
     onReceive(async (message, proceed) => {
       await proceed(message);
-      if (!isLeader()) values.clear();
+      if (isLeader() || values.size === 0) return;
+      fired(message);
+      values.clear();
     }),
 
   /** Votes for a candidate whose log is behind its own. */

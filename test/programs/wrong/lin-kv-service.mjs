@@ -2,7 +2,8 @@
 /** Mistakes of a key-value store in the service lin-kv. */
 import "../lin-kv-service.mjs";
 import { codes, on, reply, rpc, service } from "../node.mjs";
-import { error, isLastNode, makeMistake, onReply, onRequest, onSend } from "./mistakes.mjs";
+import { fired } from "./fired.mjs";
+import { error, isLastNode, makeMistake, onReply, onRequest, onSend, overwrite } from "./mistakes.mjs";
 
 const store = service("lin-kv");
 
@@ -42,7 +43,11 @@ makeMistake({
   "zero-is-missing": () => read((value) => (value ? { value } : error(codes.noKey))),
 
   "missing-is-zero": () =>
-    on("read", async ({ key }, request) => reply(request, { value: await store.read(key, 0) })),
+    on("read", async ({ key }, request) => {
+      const value = await store.read(key, null);
+      if (value === null) fired(request);
+      reply(request, { value: value ?? 0 });
+    }),
 
   "reads-text": () => read((value) => ({ value: String(value) })),
 
@@ -62,8 +67,8 @@ makeMistake({
     ),
 
   "cas-never-compares": () =>
-    on("cas", async ({ key, to }, request) => {
-      await store.write(key, to);
+    on("cas", async ({ key, from, to }, request) => {
+      await overwrite("lin-kv", key, from, to);
       reply(request);
     }),
 
@@ -74,7 +79,7 @@ makeMistake({
     on("cas", async ({ key, from, to }, request) => {
       const { value } = await rpc("lin-kv", { type: "read", key });
       if (value !== from) return reply(request, error(codes.mismatch));
-      await store.write(key, to);
+      await overwrite("lin-kv", key, from, to);
       reply(request);
     }),
 

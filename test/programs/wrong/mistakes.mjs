@@ -5,7 +5,9 @@
  * one type of request. Counts trigger them, not timers, so that they also show in a short run on a busy machine.
  * test/broken/systems has the verdict that each must get.
  */
-import { codes, node, reply, wire } from "../node.mjs";
+import { isDeepStrictEqual } from "node:util";
+import { codes, node, reply, rpc, wire } from "../node.mjs";
+import { fired } from "./fired.mjs";
 
 export const isLastNode = () => node.id === node.ids.at(-1);
 
@@ -19,17 +21,40 @@ export const after = (n) => counting((count) => count > n);
 
 export const error = (code) => ({ type: "error", code });
 
-/** Puts `handler(message, proceed)` before the program, for each message that arrives. */
+/** Puts `handler(message, proceed)` before the program, for each message that arrives. It fires unless it passes that on. */
 export function onReceive(handler) {
   const proceed = wire.receive;
-  wire.receive = (message) => handler(message, proceed);
+  wire.receive = (message) => {
+    let isPassedOn = false;
+    const result = handler(message, (passed) => {
+      isPassedOn = isDeepStrictEqual(passed, message);
+      return proceed(passed);
+    });
+    if (!isPassedOn) fired(message);
+    return result;
+  };
 }
 
-/** Puts `handler(message, proceed)` behind the program, for each message that it sends. */
+/** Puts `handler(message, proceed)` behind the program, for each message that it sends. It fires if it changes that. */
 export function onSend(handler) {
   const proceed = wire.send;
-  wire.send = (message) => handler(message, proceed);
+  wire.send = (message) =>
+    handler(message, (passed) => {
+      if (!isDeepStrictEqual(passed, message)) fired(passed);
+      return proceed(passed);
+    });
 }
+
+/** A write in place of a cas. It fires if the key no longer holds `expected`. */
+export function overwrite(dest, key, expected, value) {
+  const body = { type: "write", key, value };
+  fired({ src: node.id, dest, body, expected });
+  return rpc(dest, body);
+}
+
+/** Notes that the mistake lies in what the program makes of the answer to this cas. */
+export const firedAtCas = (dest, key, from, to) =>
+  fired({ src: node.id, dest, body: { type: "cas", key, from, to } });
 
 const isRequest = ({ src, body }, type) =>
   src.startsWith("c") &&
@@ -79,6 +104,11 @@ const ignore = () => {};
 const refuse = (code) => (request) => reply(request, error(code));
 const misnamed = ({ echo, id }) => ({ text: echo ?? id });
 
+function crash(request) {
+  fired(request);
+  process.exit(3);
+}
+
 const common = {
   "mute-node": (type) => instead(type, isLastNode, ignore),
   "only-first-node": (type) => instead(type, () => node.id !== node.ids[0], ignore),
@@ -87,7 +117,7 @@ const common = {
   refuses: (type) => instead(type, always, refuse(codes.unavailable)),
   "node-refuses": (type) => instead(type, isLastNode, refuse(codes.unavailable)),
   "fails-late": (type) => instead(undefined, lateAfter(type), refuse(codes.crash)),
-  crashes: (type) => instead(undefined, lateAfter(type), () => process.exit(3)),
+  crashes: (type) => instead(undefined, lateAfter(type), crash),
 
   "other-field": (type) => spoil(type, always, misnamed),
   "other-field-late": (type) => spoil(type, after(3), misnamed),

@@ -1,9 +1,11 @@
 #!/usr/bin/env node
 /** Mistakes of transactions on one value in the service lin-kv. Most fit both lists and registers. */
+import { isDeepStrictEqual } from "node:util";
 import "../txn-lin-kv.mjs";
-import { codes, on, reply, service } from "../node.mjs";
+import { codes, node, on, reply, service } from "../node.mjs";
 import { run } from "../steps.mjs";
-import { after, error, isLastNode, makeMistake, onReply, onRequest } from "./mistakes.mjs";
+import { fired } from "./fired.mjs";
+import { after, error, isLastNode, makeMistake, onReply, onRequest, overwrite } from "./mistakes.mjs";
 
 const store = service("lin-kv");
 
@@ -20,6 +22,7 @@ const transact = (execute) =>
   on("txn", async (body, request) => {
     const before = await store.read("database", {});
     const { txn, after } = execute(body.txn, before);
+    if (!isDeepStrictEqual({ txn, after }, run(body.txn, before))) fired(request);
     reply(request, (await store.cas("database", before, after)) ? { txn } : error(codes.conflict));
   });
 
@@ -36,8 +39,9 @@ function forgetOldKeys(isForgetful) {
 makeMistake({
   "no-cas": () =>
     on("txn", async (body, request) => {
-      const { txn, after } = run(body.txn, await store.read("database", {}));
-      await store.write("database", after);
+      const before = await store.read("database", {});
+      const { txn, after } = run(body.txn, before);
+      await overwrite("lin-kv", "database", before, after);
       reply(request, { txn });
     }),
 
@@ -47,6 +51,8 @@ makeMistake({
       const txn = [];
       const own = {};
       for (const [f, key, value] of body.txn) {
+        if (f === "w" && key in own)
+          fired({ src: node.id, dest: "lin-kv", body: { type: "write", key, value: own[key] } });
         if (f === "w") await store.write(key, (own[key] = value));
         txn.push([f, key, own[key] ?? (await store.read(key, null))]);
       }
@@ -63,6 +69,7 @@ makeMistake({
         if (keys.some((key) => String(now[key]) !== String(snapshot[key]))) {
           return reply(request, error(codes.conflict));
         }
+        if (!isDeepStrictEqual(run(body.txn, now).txn, run(body.txn, snapshot).txn)) fired(request);
         if (await store.cas("database", now, run(body.txn, now).after)) break;
       }
       reply(request, { txn: run(body.txn, snapshot).txn });

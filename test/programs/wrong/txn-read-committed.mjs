@@ -3,6 +3,7 @@
 import "../txn-read-committed.mjs";
 import { on, reply } from "../node.mjs";
 import { run } from "../steps.mjs";
+import { fired } from "./fired.mjs";
 import { makeMistake, onReply, onSend } from "./mistakes.mjs";
 
 makeMistake({
@@ -10,6 +11,7 @@ makeMistake({
     let values = {};
     on("txn", (body, request) => {
       const { txn, after } = run(body.txn, values);
+      if (txn.some(([f]) => f === "w")) fired(request);
       values = after;
       reply(request, { txn });
     });

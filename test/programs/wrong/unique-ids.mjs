@@ -1,14 +1,22 @@
 #!/usr/bin/env node
 /** Mistakes of the workload unique-ids. Its ids are texts, because those of the correct program bypass the library. */
 import { node, on, reply } from "../node.mjs";
+import { fired } from "./fired.mjs";
 import { makeMistake } from "./mistakes.mjs";
 
 const startMs = Date.now();
 let count = 0;
 
-const generate = (idOf) => on("generate", (_, request) => reply(request, { id: idOf(++count) }));
+const uniqueId = (n) => `${node.id}-${startMs}-${n}`;
 
-generate((n) => `${node.id}-${startMs}-${n}`);
+/** With a wrong `idOf`, each id is made wrongly, also the first of two equal ones. */
+const generate = (idOf) =>
+  on("generate", (_, request) => {
+    if (idOf !== uniqueId) fired(request);
+    reply(request, { id: idOf(++count) });
+  });
+
+generate(uniqueId);
 
 makeMistake({
   "same-counter": () => generate((n) => n),

@@ -69,9 +69,11 @@ function pairAnswers(sends: readonly RecordedEvent[]): Map<RecordedEvent, Record
   return answers;
 }
 
+/** Leaves out the number in a node's name. */
+const numbersIn = (name: Value = null): string[] => canonical(name).match(/(?<![\dn])\d+/g) ?? [];
+
 /** Keys are small numbers, which occur everywhere. So only `{key: "log-3"}`, `{3: …}`, `["w", 3, …]` and `[[3, …]]` count. */
 function keysIn(value: Value): string[] {
-  const numbersIn = (name: Value = null) => canonical(name).match(/(?<![\dn])\d+/g) ?? [];
   if (isMap(value))
     return Object.entries(value).flatMap(([name, item]) =>
       /^(?:k|keys?)$/i.test(name) ? numbersIn(item) : [...numbersIn(name), ...keysIn(item)],

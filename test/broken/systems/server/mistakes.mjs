@@ -1,6 +1,13 @@
 /** Starts the server with the mistake that its last argument names. */
+import { fired } from "../../../programs/wrong/fired.mjs";
 import { data, isRead, operations } from "./data.mjs";
 import { isPrimary, node, start, steps } from "./server.mjs";
+
+/** Notes that the mistake fires now, at a client's request. */
+const firedAt = ({ f, key, value }) => fired({ f, key, value, at: Date.now() });
+
+/** The same for an entry of the log, whose request may have been answered before. */
+const firedAtEntry = ({ f, key, value }) => fired({ f, key, value });
 
 /** Replaces a function of `owner` by `wrong(request, right)`. */
 function change(owner, name, wrong) {
@@ -10,7 +17,11 @@ function change(owner, name, wrong) {
 
 /** Gives the requests of this node's clients to `handler` when `isDue(request)`. */
 const instead = (isDue, handler) =>
-  change(steps, "serve", (request, serve) => (isDue(request) ? handler(request, serve) : serve(request)));
+  change(steps, "serve", (request, serve) => {
+    if (!isDue(request)) return serve(request);
+    firedAt(request);
+    return handler(request, serve);
+  });
 
 /** Changes the results of one operation at the node C. */
 const editAtC = (f, edit) =>
@@ -29,6 +40,7 @@ function fail() {
 }
 const hang = () => new Promise(() => {});
 const nothing = () => {};
+const matches = ({ key, value: [from] }) => (data.keys.get(key) ?? null) === from;
 const fromCopy = (request) => steps.apply(request);
 
 const isCut = () => !isPrimary() && node.contactMs !== null && Date.now() - node.contactMs > 1000;
@@ -65,12 +77,25 @@ const mistakes = {
   },
 
   // Restarts and failovers
-  "never-saves": () => (steps.save = nothing),
-  "replays-twice": () => change(steps, "replay", (entry, replay) => [replay(entry), replay(entry)]),
+  "never-saves": () => (steps.save = firedAtEntry),
+  "replays-twice": () =>
+    change(steps, "replay", (entry, replay) => {
+      fired({ restarted: node.name });
+      replay(entry);
+      replay(entry);
+    }),
   "ids-not-replayed": () =>
-    change(steps, "replay", (entry, replay) => entry.f === "generate" || replay(entry)),
-  "answers-before-standby": () => (steps.awaitStandby = nothing),
-  "standby-never-applies": () => (steps.copy = nothing),
+    change(steps, "replay", (entry, replay) =>
+      entry.f === "generate" ? fired({ restarted: node.name }) : replay(entry),
+    ),
+  "answers-before-standby"() {
+    steps.awaitStandby = nothing;
+    change(steps, "save", (entry, save) => {
+      firedAt(entry);
+      save(entry);
+    });
+  },
+  "standby-never-applies": () => (steps.copy = firedAtEntry),
 
   // Silence and errors
   errors: () => instead(() => true, fail),
@@ -98,16 +123,29 @@ const mistakes = {
     }),
 
   // Single operations
-  "cas-never-swaps": () => (operations.cas = () => false),
-  "cas-never-compares": () => (operations.cas = ({ key, value: [, to] }) => Boolean(data.keys.set(key, to))),
+  "cas-never-swaps": () =>
+    change(operations, "cas", (request) => {
+      if (matches(request)) firedAt(request);
+      return false;
+    }),
+  "cas-never-compares": () =>
+    change(operations, "cas", (request) => {
+      if (!matches(request)) firedAt(request);
+      data.keys.set(request.key, request.value[1]);
+      return true;
+    }),
   /** Has room for one key. */
   "evicts-old-keys": () =>
     change(operations, "put", (request, put) => {
+      if ([...data.keys.keys()].some((key) => key !== request.key)) firedAt(request);
       data.keys.clear();
       put(request);
     }),
   unsigned: () =>
-    change(operations, "increment", ({ value }, increment) => increment({ value: Math.abs(value) })),
+    change(operations, "increment", (request, increment) => {
+      if (request.value < 0) firedAt(request);
+      increment({ value: Math.abs(request.value) });
+    }),
   "node-invents-element": () => editAtC("read", (elements) => [...elements, 1_000_000]),
   "node-reads-object": () => editAtC("read", () => ({})),
   "node-counts-text": () => editAtC("count", () => "many"),
