@@ -63,7 +63,13 @@ function rowsOf(focus: Focus, faults: readonly TimedFault[]): Row[] {
   const ofOperations = focus.operations.flatMap((each) =>
     operationRows(each, focus, each.returned !== Infinity && next.get(each.invoked) !== each.returned),
   );
-  return [...ofOperations, ...ofFaults].sort((a, b) => a.position - b.position);
+  const rows = [...ofOperations, ...ofFaults].sort((a, b) => a.position - b.position);
+  // The time of a fault may be that of the last call before it, which is earlier than a return between them.
+  let latest = -Infinity;
+  return rows.map((row) => {
+    latest = Math.max(latest, row.ms);
+    return row.operation === undefined ? { ...row, ms: latest } : row;
+  });
 }
 
 const faultRows = ({ name, from, to, fromMs, toMs }: TimedFault): Row[] => [

@@ -1,6 +1,7 @@
 /** The questions that each kind can answer. Their answers quote sentences, so this index stands above ./readers.ts. */
 import type { Explainer } from "../explain/causes/question.ts";
 import { valueQuestions } from "../explain/causes/values.ts";
+import { coreSteps, listCoreFailure } from "../explain/core-steps.ts";
 import { clusterIn, entryFor } from "../trace/cluster.ts";
 import type { EventLog } from "../trace/event-log.ts";
 import { listBreakdown } from "./program/trace/breakdown-steps.ts";
@@ -11,12 +12,14 @@ import { findingOf, storeQuestions } from "./store/trace/causes/questions.ts";
 import { explainKnown, systemQuestions } from "./system/trace/questions.ts";
 import { systemSteps } from "./system/trace/steps.ts";
 
+const ofCores = { steps: coreSteps, listFailure: listCoreFailure };
+
 const explainers: Readonly<Record<string, Explainer>> = {
-  store: { questions: storeQuestions, findingOf, explainRow: explainStoreRow },
+  store: { questions: storeQuestions, findingOf, explainRow: explainStoreRow, ...ofCores },
   program: { questions: programQuestions, steps: programSteps, listFailure: listBreakdown },
   system: { questions: systemQuestions, explainAny: explainKnown, steps: systemSteps },
 };
-const plainExplainer: Explainer = { questions: valueQuestions };
+const plainExplainer: Explainer = { questions: valueQuestions, ...ofCores };
 
 export const explainerOf = (eventLog: EventLog): Explainer =>
   entryFor(explainers, clusterIn(eventLog)) ?? plainExplainer;

@@ -3,7 +3,7 @@ import { startOf } from "../checks/recorded-faults.ts";
 import type { Explanation } from "../explain/explanation.ts";
 import { explainFailedRun } from "../explain/failure.ts";
 import { withExplanation } from "../explain/stored.ts";
-import { clientOf } from "../kinds/dialects.ts";
+import { clientOf, dialectOf } from "../kinds/dialects.ts";
 import type { ExpectationResult, RunRecord, RunVerdict } from "../scenario/run.types.ts";
 import { proofIn, reportOfResult, showsFailure, withReports } from "../scenario/verdict-events.ts";
 import { historiesOf } from "../scenario/workload/history.ts";
@@ -44,7 +44,8 @@ export function explainRun(record: RunRecord, { results }: RunVerdict, isMinimis
   const eventLog = EventLog.of(plain);
   const histories = historiesOf(record, clientOf(record)).map(([, history]) => history);
   const explain = (result: ExpectationResult) => {
-    const { found, proof, refuted } = result;
+    const { proof, refuted } = result;
+    const found = withHeadline(result, record);
     const position = refuted?.counterExample?.operations[0]?.invoked;
     const history =
       histories.find((each) => each.some(({ invoked }) => invoked === position)) ?? histories[0] ?? [];
@@ -58,6 +59,13 @@ export function explainRun(record: RunRecord, { results }: RunVerdict, isMinimis
     return explanation === undefined ? event : withExplanation(event, explanation);
   });
   return { explanations, events: [...record.events, ...verdicts] };
+}
+
+/** The judge of a plain expectation says only what it has seen, such as "It read 2". */
+function withHeadline(result: ExpectationResult, record: RunRecord): string {
+  const { words, found } = result;
+  const standsAlone = showsFailure(result) || dialectOf(record).mistakeIn?.(record)?.words === words;
+  return standsAlone ? found : `It is not true that ${words}. ${found}`;
 }
 
 /** For a violated expectation whose judge makes no proof of its own. */

@@ -46,6 +46,15 @@ describe("a hunt", () => {
     expect((await huntCore(longIds, first))?.failure.found).toContain("The dots hide a loss.");
   });
 
+  it("lists the step at fault: the write that has kept the versions which it should replace", async () => {
+    const core = brokenCores.find(({ name }) => name === "sibling-explosion")!;
+    const { small } = (await huntCore(core, { ...first, minimiseBudget: 5 }))!;
+    const open = small!.explanation!.list!.steps.filter(({ fold }) => fold === undefined);
+    expect(open.map(({ text }) => text)).toContainEqual(
+      expect.stringMatching(/^stored “milk \+ bread”.*sibling/),
+    );
+  });
+
   it.each(["as: alone", /RangeError/])(
     "does not count that violation for a core that must break %s",
     async (breaks) => {

@@ -5,13 +5,17 @@ import { join } from "node:path";
 import { parseDocument, type ParsedNode, type YAMLSeq } from "yaml";
 import { hunt, type HuntOptions } from "../../main/hunt/hunt.ts";
 import type { FoundFailure, MinimisedFailure } from "../../main/hunt/ledger-file.ts";
+import { readExplanation } from "../../main/scenario/run-explanation.ts";
+import type { Explanation } from "../../shared/explain/explanation.ts";
 import type { BrokenCore } from "./cores/types.ts";
 import { root } from "./edit.ts";
 
 export interface Finding {
   readonly failure: FoundFailure;
   /** Null unless it was minimised. */
-  readonly small: (MinimisedFailure & { readonly scenario: string }) | null;
+  readonly small:
+    | (MinimisedFailure & { readonly scenario: string; readonly explanation: Explanation | undefined })
+    | null;
 }
 
 /** A name that no broken core has stands for the sound one. Without `breaks`, every violation counts. */
@@ -80,7 +84,11 @@ async function firstViolation(core: Wanted, seeds: Seeds): Promise<Finding | nul
     const [small = null] = minimised.values();
     return {
       failure,
-      small: small && { ...small, scenario: readFileSync(join(small.folder, "scenario.yaml"), "utf8") },
+      small: small && {
+        ...small,
+        scenario: readFileSync(join(small.folder, "scenario.yaml"), "utf8"),
+        explanation: readExplanation(small.folder),
+      },
     };
   } finally {
     rmSync(folder, { recursive: true, force: true });
