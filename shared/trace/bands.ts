@@ -12,17 +12,11 @@ import type { Mutable } from "../mutable.ts";
 import type { NodeId, TimeMs } from "../ids.ts";
 import { isSameJson } from "../text/canonical.ts";
 import { labLane, type RecordedEvent } from "./event.ts";
-import { Following, type EventLog, insertSorted, timeOrder } from "./event-log.ts";
-import {
-  foldNetwork,
-  isOfNetwork,
-  isReplacement,
-  linkOf,
-  type ModelPartition,
-  type NetworkState,
-} from "./network.ts";
-import { type DownStatus, isDown, type ModelNodeStatus, type ProcessTurn, turnOf } from "./processes.ts";
+import type { EventLog } from "./event-log.ts";
+import { isOfNetwork, isReplacement, linkOf, type ModelPartition } from "./network.ts";
+import { type DownStatus, isDown, type ProcessTurn } from "./processes.ts";
 import { detailOf } from "./typed.ts";
+import { faultChanges, FaultState, isTurn } from "./fault-state.ts";
 
 export type Band = {
   readonly from: TimeMs;
@@ -77,31 +71,6 @@ export type Band = {
 
 type Of<Kind extends Band["kind"]> = Mutable<Extract<Band, { readonly kind: Kind }>>;
 
-/** Whether the event begins or ends a band. */
-export const isTurn = (event: RecordedEvent) =>
-  turnOf(event, () => undefined) !== null ||
-  (event.node === labLane && (isOfNetwork(event) || event.name === "gap"));
-
-const followerOf = memoise((eventLog: EventLog) => {
-  let turns: RecordedEvent[] = [];
-  let folded: readonly Band[] | null = null;
-  const again = () => {
-    turns = eventLog.lasting.filter(isTurn).sort(timeOrder);
-    folded = null;
-  };
-  const later = (event: RecordedEvent) => {
-    if (!isTurn(event) || eventLog.isLasting(event)) return;
-    insertSorted(turns, event, timeOrder);
-    folded = null;
-  };
-  const following = new Following(eventLog, { again, later });
-  again();
-  return () => {
-    following.catchUp();
-    return (folded ??= new Fold(eventLog).over(turns));
-  };
-});
-
 /** The band of an event begins with it. */
 const begunBy = ({ at, id }: RecordedEvent) => ({ from: at, to: null, event: id });
 
@@ -112,8 +81,7 @@ const silenceMsMax = 10_000;
 class Fold {
   readonly #eventLog: EventLog;
   readonly #bands: Band[] = [];
-  readonly #network: NetworkState = { partition: null, links: new Map() };
-  readonly #statuses = new Map<NodeId, ModelNodeStatus>();
+  readonly #state = new FaultState();
   readonly #lives = new Map<NodeId, number>();
   #partition: Of<"partition"> | null = null;
   readonly #links = new Map<string, Of<"link">>();
@@ -132,14 +100,13 @@ class Fold {
 
   over(turns: readonly RecordedEvent[]): readonly Band[] {
     for (const [index, event] of turns.entries()) {
-      const turn = turnOf(event, (node) => this.#statuses.get(node));
+      const turn = this.#state.take(event);
       if (turn !== null) {
         this.#turned(turn, event);
         this.#followConnection(turn, event);
       }
       if (event.node === labLane && event.name === "gap") this.#gap(event);
       if (event.node !== labLane || !isOfNetwork(event)) continue;
-      foldNetwork(this.#network, event);
       if (!isReplacement(event, turns[index + 1])) this.#followPartition(event);
       this.#followLinks(event);
     }
@@ -153,9 +120,11 @@ class Fold {
   }
 
   #gap(event: RecordedEvent): void {
-    const [{ id, at }, detail] = [event, detailOf(event, "gap")];
+    const { id, at } = event;
+    const detail = detailOf(event, "gap");
     const node = (detail.node ?? "a node") as NodeId;
-    const [from, to] = [detail.from ?? at, detail.to ?? at];
+    const from = detail.from ?? at;
+    const to = detail.to ?? at;
     const last = this.#disconnected.get(node);
     this.#disconnected.delete(node);
     const disconnected = last !== undefined && last.at >= from ? last.id : null;
@@ -202,7 +171,6 @@ class Fold {
 
   #turned({ node, status }: ProcessTurn, event: RecordedEvent): void {
     const { at } = event;
-    this.#statuses.set(node, status);
     const paused = this.#paused.get(node);
     if (status !== "paused" && paused !== undefined) {
       paused.to = at;
@@ -214,8 +182,10 @@ class Fold {
       // The first sign of the end counts: the lab's act, the node's own last event, or the report of the operating
       // system.
       const sign = { how: status, at };
-      if (down !== undefined) [down.how, down.signs] = [status, [...down.signs, sign]];
-      else {
+      if (down !== undefined) {
+        down.how = status;
+        down.signs = [...down.signs, sign];
+      } else {
         const band: Of<"down"> = { kind: "down", node, how: status, signs: [sign], ...begunBy(event) };
         this.#down.set(node, this.#begin(band));
       }
@@ -237,7 +207,7 @@ class Fold {
 
   #followPartition(event: RecordedEvent): void {
     const { name, at } = event;
-    const { partition } = this.#network;
+    const { partition } = this.#state.network;
     const open = this.#partition;
     if (open !== null && (name === "partition" || partition === null)) {
       open.to = at;
@@ -254,7 +224,7 @@ class Fold {
   }
 
   #followLinks(event: RecordedEvent): void {
-    const { links, partition } = this.#network;
+    const { links, partition } = this.#state.network;
     const changed = event.name === "link" ? [linkOf(detailOf(event, "link"))] : this.#links.keys();
     for (const link of changed) {
       const open = this.#links.get(link);
@@ -274,8 +244,16 @@ class Fold {
   }
 }
 
+const foldedOf = memoise((_changes: readonly RecordedEvent[]) => ({ taken: 0, all: [] as readonly Band[] }));
+
 /** Every band of the session, in the order in which they began. The same array until a band is added or ends. */
-export const bands = (eventLog: EventLog): readonly Band[] => followerOf(eventLog)();
+export function bands(eventLog: EventLog): readonly Band[] {
+  const changes = faultChanges(eventLog);
+  const folded = foldedOf(changes);
+  if (changes.slice(folded.taken).some(isTurn)) folded.all = new Fold(eventLog).over(changes.filter(isTurn));
+  folded.taken = changes.length;
+  return folded.all;
+}
 
 /** The bands as they were at a moment: nothing in them tells of what happened later. */
 export const bandsUntil = (all: readonly Band[], at: TimeMs): readonly Band[] =>

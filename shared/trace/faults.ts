@@ -7,17 +7,17 @@
  */
 import { describeDiskFailure, type DiskDetail } from "../faults/describe-disk.ts";
 import { describeLink } from "../faults/describe-network.ts";
-import { type Chip, chipOf, faultEvent } from "../faults/table.ts";
+import type { Chip } from "../faults/table.ts";
 import type { NodeId, TimeMs } from "../ids.ts";
 import { none } from "../lists.ts";
 import { memoise } from "../memoise.ts";
 import { duration } from "../text/time.ts";
-import { isTurn } from "./bands.ts";
-import { type Detail, labLane, type RecordedEvent } from "./event.ts";
-import { Following, type EventLog, lowerBound, timeOrder } from "./event-log.ts";
-import { foldNetwork, isReplacement, type ModelPartition, type NetworkState } from "./network.ts";
-import { isDown, type ModelNodeStatus, turnOf } from "./processes.ts";
-import { type DetailOf, typed } from "./typed.ts";
+import type { Detail, RecordedEvent } from "./event.ts";
+import { type EventLog, lowerBound, timeOrder } from "./event-log.ts";
+import { isReplacement, type ModelPartition } from "./network.ts";
+import type { ModelNodeStatus } from "./processes.ts";
+import type { DetailOf } from "./typed.ts";
+import { faultChanges, FaultState } from "./fault-state.ts";
 
 /** One fault that can be ended apart from the others. Links are ordered pairs, "a>b". */
 export type Fault =
@@ -50,14 +50,8 @@ interface NodeFault {
   readonly label: string;
 }
 
-const acts: ReadonlySet<string> = new Set(["rule", "end-rule", "disk", "step"]);
 /** More links than this with the same fault are counted instead of named. */
 const linksNamedMax = 4;
-
-/** Whether `faultsAt` needs this event. */
-export const changesFaults = (event: RecordedEvent): boolean =>
-  isTurn(event) ||
-  (event.node === labLane && (acts.has(event.name) || faultEvent(event.name)?.chip !== undefined));
 
 /** One phrase for each fault, including one that the event itself begins. The same array until the faults change. */
 export function faultsAt(eventLog: EventLog, moment: Moment): readonly string[] {
@@ -90,198 +84,114 @@ export function faultsDuring(eventLog: EventLog, from: TimeMs, to: TimeMs): Peri
   });
 }
 
-const followerOf = memoise(follow);
-/** Each change of the faults, in the order of time. */
-export const periodsIn = (eventLog: EventLog): readonly Period[] => followerOf(eventLog)();
+const periodsOf = memoise((_changes: readonly RecordedEvent[]) => new Periods());
 
-function follow(eventLog: EventLog): () => readonly Period[] {
-  const changes = new Map(eventLog.lasting.filter(changesFaults).map((event) => [event.id, event]));
-  let folded: Periods | null = null;
-  const later = (event: RecordedEvent) => {
-    if (!changesFaults(event)) return;
-    changes.set(event.id, event);
-    if (folded?.isBefore(event) === true) folded.take(event);
-    else folded = null;
-  };
-  const following = new Following(eventLog, { later });
-  return () => {
-    following.catchUp();
-    return (folded ??= new Periods([...changes.values()].sort(timeOrder))).all;
-  };
+/** Each change of the faults, in the order of time. */
+export function periodsIn(eventLog: EventLog): readonly Period[] {
+  const changes = faultChanges(eventLog);
+  const periods = periodsOf(changes);
+  while (periods.taken < changes.length) periods.take(changes[periods.taken]!);
+  return periods.all;
 }
 
-/** A change that arrives in the order of time is added. Any other one means folding them all again. */
 class Periods {
   readonly all: Period[] = [];
+  taken = 0;
   readonly #state = new FaultState();
   #last: RecordedEvent | null = null;
-
-  constructor(changes: readonly RecordedEvent[]) {
-    for (const event of changes) this.take(event);
-  }
-
-  isBefore(event: RecordedEvent): boolean {
-    return this.#last === null || timeOrder(this.#last, event) < 0;
-  }
 
   take(event: RecordedEvent): void {
     const state = this.#state;
     if (this.all.at(-1)?.from === this.#last && isReplacement(this.#last, event)) this.all.pop();
     this.#last = event;
+    this.taken += 1;
     state.take(event);
-    const faults = state.describe();
+    const faults = describeFaults(state);
     // The words leave out what a partition still cuts, and a second fault of the same kind on a disk.
     const isOfPart =
-      event.name === "disk" || event.name === "partition" || (event.name === "link" && state.isPartitioned);
+      event.name === "disk" ||
+      event.name === "partition" ||
+      (event.name === "link" && state.network.partition !== null);
     if (isOfPart || faults.join() !== (this.all.at(-1)?.faults ?? none).join())
-      this.all.push({ from: event, faults, standing: state.standing(), ofNodes: state.ofNodes() });
+      this.all.push({ from: event, faults, standing: listFaults(state), ofNodes: nodeFaults(state) });
   }
 }
 
-class FaultState {
-  readonly #network: NetworkState = { partition: null, links: new Map() };
-  readonly #statuses = new Map<NodeId, ModelNodeStatus>();
-  /** By fault and node. */
-  readonly #chips = new Map<string, Chip>();
-  /** The faults of each disk, oldest first, each with one field. */
-  readonly #disks = new Map<string, readonly DiskDetail[]>();
-  readonly #linkTexts = new WeakMap<object, string>();
-  #rules: RuleDetail[] = [];
-  /** In a scenario, a disk stays slow or full over a restart. In the lab, its faults end with the process. */
-  #isScenario = false;
+function nodeFaults(state: FaultState): NodeFault[] {
+  const links = [...state.network.links].map(([link, settings]) => {
+    const [node = "", to] = link.split(">");
+    return { node, to, label: linkText(settings) };
+  });
+  return [
+    ...[...Map.groupBy(links, ({ node, label }) => `${node} ${label}`).values()].map((same) => ({
+      node: same[0]!.node,
+      part: same.length > 2 ? `${same.length} links` : `link to ${same.map(({ to }) => to).join(", ")}`,
+      label: same[0]!.label,
+    })),
+    ...[...state.disks].map(([node, disk]) => ({ node, part: "disk", label: describeDisk(disk) })),
+    ...faultyParts(state).map(({ node, part, how }) => ({ node, part, label: how })),
+  ].filter(({ label }) => label !== "");
+}
 
-  get isPartitioned(): boolean {
-    return this.#network.partition !== null;
-  }
+const linkText = memoise((settings: object): string => describeLink(settings as Detail));
 
-  take(event: RecordedEvent): void {
-    const turn = turnOf(event, (node) => this.#statuses.get(node));
-    if (turn !== null && turn.status !== "starting") this.#turn(turn.node, turn.status);
-    if (event.node !== labLane) return;
-    foldNetwork(this.#network, event);
-    const { name, detail } = typed(event);
-    const chip = chipOf(event);
-    if (chip !== null) this.#chips.set(`${chip.kind} ${chip.node}`, chip);
-    else if (name === "step") this.#isScenario = true;
-    else if (name === "rule") this.#rules.push(detail);
-    else if (name === "end-rule") this.#rules = this.#rules.filter((rule) => rule.name !== detail.name);
-    else if (name === "heal" && detail.rules === true) this.#rules = [];
-    else if (name === "disk") {
-      const { node = "" } = detail;
-      this.#disks.set(node, changedDisk(this.#disks.get(node) ?? [], detail, this.#isScenario));
-    }
-  }
+function describeFaults(state: FaultState): string[] {
+  const { partition, links } = state.network;
+  const sides = partition?.groups.map((group) => group.join(", ")).join(" | ");
+  const alike = Map.groupBy(links, ([, settings]) => linkText(settings));
+  return [
+    ...(partition === null ? [] : [`partition ${sides || `of ${partition.cut.length} links`}`]),
+    ...[...alike].map(([label, same]) => `${linkNames(same.map(([link]) => link))}: ${label}`),
+    ...notRunning(state).map(([node, status]) => `${node} ${status}`),
+    ...state.rules.map((rule) => `rule: ${describeRule(rule)}`),
+    ...faultyParts(state).map(({ node, part, how }) => `${part} of ${node}: ${how}`),
+    ...[...state.disks].flatMap(([node, disk]) => about(`disk of ${node}`, describeDisk(disk))),
+  ];
+}
 
-  #turn(node: NodeId, status: ModelNodeStatus): void {
-    this.#statuses.set(node, status);
-    if (status === "removed")
-      for (const [place, chip] of this.#chips) if (chip.node === node) this.#chips.delete(place);
-    if (!isDown(status)) return;
-    if (!this.#isScenario || status === "removed") this.#disks.delete(node);
-    else this.#disks.set(node, this.#disks.get(node)?.filter((fault) => !("fail" in fault)) ?? []);
-  }
+function listFaults(state: FaultState): Fault[] {
+  const { partition } = state.network;
+  return [
+    ...(partition === null ? [] : [{ kind: "partition", partition } as const]),
+    ...notRunning(state).map(([node, status]): Fault => ({ kind: "process", node, status })),
+    ...linkFaults(state),
+    ...[...state.disks].flatMap(([node, disk]) =>
+      disk.map((setting): Fault => ({ kind: "disk", node, setting })),
+    ),
+    ...faultyParts(state),
+    ...[...Map.groupBy(state.rules, (rule) => rule.name ?? rule).values()].map(ruleFault),
+  ];
+}
 
-  ofNodes(): NodeFault[] {
-    const links = [...this.#network.links].map(([link, settings]) => {
-      const [node = "", to] = link.split(">");
-      return { node, to, label: this.#textOf(settings) };
-    });
-    return [
-      ...[...Map.groupBy(links, ({ node, label }) => `${node} ${label}`).values()].map((same) => ({
-        node: same[0]!.node,
-        part: same.length > 2 ? `${same.length} links` : `link to ${same.map(({ to }) => to).join(", ")}`,
-        label: same[0]!.label,
-      })),
-      ...[...this.#disks].map(([node, disk]) => ({ node, part: "disk", label: describeDisk(disk) })),
-      ...this.#faultyParts().map(({ node, part, how }) => ({ node, part, label: how })),
-    ].filter(({ label }) => label !== "");
-  }
+function faultyParts(state: FaultState): Chip[] {
+  return [...state.chips.values()].filter(({ how }) => how !== "");
+}
 
-  #textOf(settings: object): string {
-    if (!this.#linkTexts.has(settings)) this.#linkTexts.set(settings, describeLink(settings as Detail));
-    return this.#linkTexts.get(settings)!;
-  }
+function notRunning(state: FaultState): [NodeId, ModelNodeStatus][] {
+  // That the lab cannot reach a node says nothing about the cluster.
+  const sound: readonly ModelNodeStatus[] = ["running", "removed", "unreachable"];
+  return [...state.statuses].filter(([, status]) => !sound.includes(status));
+}
 
-  describe(): string[] {
-    const { partition, links } = this.#network;
-    const sides = partition?.groups.map((group) => group.join(", ")).join(" | ");
-    const alike = Map.groupBy(links, ([, settings]) => this.#textOf(settings));
-    return [
-      ...(partition === null ? [] : [`partition ${sides || `of ${partition.cut.length} links`}`]),
-      ...[...alike].map(([label, same]) => `${linkNames(same.map(([link]) => link))}: ${label}`),
-      ...this.#notRunning().map(([node, status]) => `${node} ${status}`),
-      ...this.#rules.map((rule) => `rule: ${describeRule(rule)}`),
-      ...this.#faultyParts().map(({ node, part, how }) => `${part} of ${node}: ${how}`),
-      ...[...this.#disks].flatMap(([node, disk]) => about(`disk of ${node}`, describeDisk(disk))),
-    ];
-  }
-
-  standing(): Fault[] {
-    const { partition } = this.#network;
-    return [
-      ...(partition === null ? [] : [{ kind: "partition", partition } as const]),
-      ...this.#notRunning().map(([node, status]): Fault => ({ kind: "process", node, status })),
-      ...this.#linkFaults(),
-      ...[...this.#disks].flatMap(([node, disk]) =>
-        disk.map((setting): Fault => ({ kind: "disk", node, setting })),
-      ),
-      ...this.#faultyParts(),
-      ...[...Map.groupBy(this.#rules, (rule) => rule.name ?? rule).values()].map(ruleFault),
-    ];
-  }
-
-  #faultyParts(): Chip[] {
-    return [...this.#chips.values()].filter(({ how }) => how !== "");
-  }
-
-  #notRunning(): [NodeId, ModelNodeStatus][] {
-    // That the lab cannot reach a node says nothing about the cluster.
-    const sound: readonly ModelNodeStatus[] = ["running", "removed", "unreachable"];
-    return [...this.#statuses].filter(([, status]) => !sound.includes(status));
-  }
-
-  #linkFaults(): Fault[] {
-    const { partition, links } = this.#network;
-    const cut = new Set(partition?.cut);
-    const all = [...links.keys()];
-    const blocked = all.filter((link) => links.get(link)!["blocked"] === true && !cut.has(link));
-    const alike = Map.groupBy(all, (link) =>
-      describeLink({ ...(links.get(link) as Detail), blocked: false }),
-    );
-    alike.delete("");
-    return [
-      ...byPair(blocked).map((some): Fault => ({ kind: "blocked", links: some })),
-      ...[...alike].flatMap(([how, same]) =>
-        byPair(same).map((some): Fault => ({ kind: "impaired", links: some, how })),
-      ),
-    ];
-  }
+function linkFaults(state: FaultState): Fault[] {
+  const { partition, links } = state.network;
+  const cut = new Set(partition?.cut);
+  const all = [...links.keys()];
+  const blocked = all.filter((link) => links.get(link)!["blocked"] === true && !cut.has(link));
+  const alike = Map.groupBy(all, (link) => describeLink({ ...(links.get(link) as Detail), blocked: false }));
+  alike.delete("");
+  return [
+    ...byPair(blocked).map((some): Fault => ({ kind: "blocked", links: some })),
+    ...[...alike].flatMap(([how, same]) =>
+      byPair(same).map((some): Fault => ({ kind: "impaired", links: some, how })),
+    ),
+  ];
 }
 
 /** Both directions between two nodes are one fault. So are many links, which were hardly made one by one. */
 function byPair(links: readonly string[]): (readonly string[])[] {
   const pairs = [...Map.groupBy(links, (link) => link.split(">").sort().join()).values()];
   return pairs.length > linksNamedMax ? [links] : pairs;
-}
-
-/** In a scenario, a setting replaces the one before. In the lab, each fault stays until it is healed. */
-function changedDisk(
-  before: readonly DiskDetail[],
-  change: DiskDetail,
-  isReplacing: boolean,
-): readonly DiskDetail[] {
-  if (change.heal === true) {
-    const only = JSON.stringify(change.only);
-    const healed = before.findLast((fault) => JSON.stringify(fault) === only);
-    return only === undefined ? [] : before.filter((fault) => fault !== healed);
-  }
-  const names = (["slow", "full", "fail"] as const).filter((name) => name in change);
-  return [
-    ...before.filter((fault) => !isReplacing || !names.some((name) => name in fault)),
-    ...names
-      .map((name): DiskDetail => ({ [name]: change[name]! }))
-      .filter((fault) => describeDisk([fault]) !== ""),
-  ];
 }
 
 const joined = (parts: readonly (string | false)[]) => parts.filter(Boolean).join(", ");

@@ -9,7 +9,6 @@
 import type { NodeId, TimeMs } from "../ids.ts";
 import { startsCluster } from "./cluster.ts";
 import { labLane, type EventOperation, type RecordedEvent } from "./event.ts";
-import { changesFaults } from "./faults.ts";
 import { insertSorted, type Keyframe, lowerBound, type Opening, timeOrder } from "./event-log.ts";
 import { copyOf, emptyState, fold, lastingSubjectOf, pack, type State } from "./state.ts";
 import { isCut } from "./mismatch.ts";
@@ -17,6 +16,7 @@ import { isBlindSpot } from "./outside.ts";
 import { isDown, turnOf } from "./processes.ts";
 import { isProof } from "./proof.ts";
 import { isLab } from "./typed.ts";
+import { changesFaults } from "./fault-state.ts";
 
 /** The state that comes with a piece of a session. */
 export interface PieceStart {

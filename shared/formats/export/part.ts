@@ -4,11 +4,11 @@ import type { SessionPart } from "../../contract/transfer.ts";
 import { Causality } from "../../trace/causality.ts";
 import { startsCluster } from "../../trace/cluster.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
-import { changesFaults } from "../../trace/faults.ts";
 import { EventLog } from "../../trace/event-log.ts";
 import { isInLane, isOfRequest } from "../../trace/matcher.ts";
 import { isCausal, queryOf, termsOf } from "../../trace/query.ts";
 import type { Source } from "./source.ts";
+import { changesFaults } from "../../trace/fault-state.ts";
 
 const pageEvents = 10_000;
 

@@ -2,7 +2,7 @@
 import type { NodeId } from "../../../ids.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { faultLabel, nodesLabel } from "../../../trace/fault-labels.ts";
-import { changesFaults, type Fault, standingAt } from "../../../trace/faults.ts";
+import { type Fault, standingAt } from "../../../trace/faults.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
 import { requestNotes } from "../../../trace/names.ts";
 import { isDown } from "../../../trace/processes.ts";
@@ -10,6 +10,7 @@ import { sentenceOf, stepText } from "../../../trace/sentences.ts";
 import { isSketched, laneName } from "../../../trace/sketched.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import type { CaptionRow, FaultRow } from "./types.ts";
+import { changesFaults } from "../../../trace/fault-state.ts";
 
 /** The marks and the faults say all that these events do. */
 const silent: ReadonlySet<string> = new Set(["cluster", "sketch", "effect", "pace", ...requestNotes]);
