@@ -7,10 +7,8 @@ import type { LiveDiskFault } from "./storage.ts";
 
 type Group = CommandName extends infer Name ? (Name extends `${infer Head}.${string}` ? Head : never) : never;
 
-type Needed = Exclude<Ability, "foreign">;
-
 /** By the name of a command, or by the part before its dot. The commands of faults have their needs in their rows. */
-const features: Partial<Record<CommandName | Group, Needed>> = {
+const features: Partial<Record<CommandName | Group, Ability>> = {
   data: "keys",
   load: "load",
   merkle: "ring",
@@ -31,13 +29,11 @@ export function refusalForProgram(command: CommandName, params: object = {}): st
 }
 
 /** All that the command needs with these parameters. A refusal names the first that the kind lacks. */
-export function featuresNeededBy(command: CommandName, params?: object): readonly Needed[] {
+export function featuresNeededBy(command: CommandName, params?: object): readonly Ability[] {
   const fault = faultOfCommand(command);
-  // A folder can be deleted without the feature "storage", which means that the lab can read its files.
-  if (fault?.withoutFolder !== undefined)
-    return ["folder", ...fault.needs.filter((need) => need !== "storage")];
+  if (fault?.withoutFolder !== undefined) return ["folder"];
   const { settings }: { settings?: Partial<LinkSettings> } = params ?? {};
-  const needed: Needed[] = [];
+  const needed: Ability[] = [];
   if (settings?.bandwidth) needed.push("system");
   if (refusalForProgram(command, params) !== undefined) needed.push("host");
   const own = features[command] ?? features[command.split(".")[0] as Group];

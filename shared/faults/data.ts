@@ -6,7 +6,7 @@ import { row } from "./row.ts";
 
 export const dataFaults = {
   wipe: row(nodeId.describe("Empties the disk of a node that is down."), {
-    needs: ["storage"],
+    needs: ["files"],
     withoutFolder: "A program has no data in the lab: a restart empties its memory.",
     family: "wipe",
     commands: ["node.wipe"],

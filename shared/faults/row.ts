@@ -1,6 +1,6 @@
 /** A row of the table of faults: all that is known of one fault, except how a backend applies it. */
 import type { z } from "zod";
-import type { Feature } from "../node/features.ts";
+import type { Requirement } from "../node/features.ts";
 import { nodeId } from "../scenario/schema/terms.ts";
 import { describeValue, type Path, type Problem } from "../text/settings/problem.ts";
 import type { LabEventDetails } from "../trace/names.ts";
@@ -12,8 +12,8 @@ export type FaultFamily = (typeof faultFamilies)[number];
 
 /** `Value` is the value of its action in a scenario. */
 export interface Row<Value, Undoing = object> {
-  /** The features that the kind of node must have. */
-  readonly needs: readonly Feature[];
+  /** What the kind of node must have. */
+  readonly needs: readonly Requirement[];
   /** For a fault that needs nodes which keep data: the sentence that refuses its command for the others. */
   readonly withoutFolder?: string;
   /** What the backend must be able to do. Null when every backend can do it. */

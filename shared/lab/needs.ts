@@ -4,7 +4,7 @@ import { LabError } from "../contract/errors.ts";
 import { featuresNeededBy, refusalForProgram } from "../contract/needs.ts";
 import type { FaultFamily } from "../faults/row.ts";
 import { faultNamed, faultOfCommand } from "../faults/table.ts";
-import { type Feature, featureNames, isAble, missingFeature } from "../node/features.ts";
+import { describeNeed, type Feature, isAble, missingFeature, type Requirement } from "../node/features.ts";
 import { allActionsOf } from "../scenario/parse/names.ts";
 import { expand } from "../scenario/plan.ts";
 import type { ActionName, Scenario } from "../scenario/schema.ts";
@@ -101,8 +101,8 @@ export function refusalOf(backend: LabBackend, command: CommandName, params?: ob
 
 function lackedByKind(backend: LabBackend, command: CommandName, params?: object): string | null {
   const { kind } = backend;
-  if (kind.refusal !== undefined) return kind.refusal(command, params);
   const lacked = missingFeature(kind.state.features, featuresNeededBy(command, params));
+  if (kind.refusal !== undefined) return kind.refusal(command, lacked, params);
   if (lacked === "host" || lacked === "folder") return refusalForProgram(command, params)!;
   return lackedFeature(backend, lacked, command);
 }
@@ -128,14 +128,14 @@ export function checkOptions(backend: LabBackend, request: DataRequest): void {
 
 function lackedFeature(
   backend: LabBackend,
-  feature: Feature | "load" | undefined,
+  feature: Requirement | undefined,
   subject: string,
 ): string | null {
   const { kind, features } = backend.kind.state;
   if (feature === undefined || isAble(features, feature)) return null;
   if (feature === "system")
     return `Only real servers have connections to reset, answers to lose and a bandwidth to limit: cut or delay the link instead.`;
-  const name = featureNames[feature === "load" ? "keys" : feature];
+  const name = describeNeed(feature);
   return backend.kind.lacking?.(subject, name) ?? `${subject} is not possible: a ${kind} has no ${name}.`;
 }
 

@@ -3,7 +3,7 @@ import type { CommandName, CommandParams, DataAnswer, LabState } from "../contra
 import type { ClockStoreKind, NodeStatus } from "../contract/state.ts";
 import type { LiveDiskFault, StorageSettings } from "../contract/storage.ts";
 import type { FaultFamily } from "../faults/row.ts";
-import type { Feature } from "../node/features.ts";
+import type { Ability, Feature } from "../node/features.ts";
 import type { NodeKind, Tagged } from "../node/types.ts";
 import type { LabEventDetails } from "../trace/names.ts";
 import type { PaceTimers } from "./pacer.ts";
@@ -68,8 +68,8 @@ export interface LabKind {
   readonly requests: NodeKind["requests"];
   /** Null when its nodes need no other timers in slow motion. */
   readonly timers: PaceTimers | null;
-  /** Replaces the check of a command against the features. Returns the sentence that refuses it, or null. */
-  refusal?(command: CommandName, params?: object): string | null;
+  /** The sentence that refuses a command, or null. `lacked`: the first of its needs that the features do not meet. */
+  refusal?(command: CommandName, lacked: Ability | undefined, params?: object): string | null;
   /** Replaces the sentence that refuses `subject` because a feature is missing. */
   lacking?(subject: string, feature: string): string;
 }

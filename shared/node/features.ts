@@ -30,18 +30,51 @@ export const featureNames = {
 
 export type Feature = keyof typeof featureNames;
 
-/**
- * A feature, or something that follows from the features. "load": the lab can make up requests. "host": Lightcone hosts
- * the node's code, so the lab controls its pace, its clock and its files. "foreign": the opposite.
- * "folder": each node keeps data, so it can stop gracefully and be wiped.
- */
-export type Ability = Feature | "load" | "host" | "foreign" | "folder";
+/** What several features make possible. A kind needs one of them, and a refusal names the first. */
+const grantedBy = {
+  /** The lab can make up requests. */
+  load: ["keys", "program", "driver"],
+  /** Lightcone does not host the node's code. */
+  foreign: ["program", "system"],
+  // Of real servers, the system file says how far these four go, and their dialect checks that.
+  /** Clients can put, get and delete. */
+  requests: ["keys", "system"],
+  /** Clients can compare and set, or run transactions. */
+  atomics: ["raft", "system"],
+  /** The lab can tell which node leads. */
+  leaders: ["raft", "system"],
+  /** A node has files that can be wiped. */
+  files: ["storage", "system"],
+} as const satisfies Record<string, readonly Feature[]>;
+
+/** What every kind has, unless it has one of these features. */
+const ruledOutBy = {
+  /** Lightcone hosts the node's code, so the lab controls its pace, its clock and its files. */
+  host: grantedBy.foreign,
+  /** Each node has a folder, so it can stop gracefully and be wiped. */
+  folder: ["program"],
+} as const satisfies Record<string, readonly Feature[]>;
+
+/** What a part of a scenario can need. */
+export type Requirement = Feature | keyof typeof grantedBy;
+
+/** A feature, or something that follows from the features. */
+export type Ability = Requirement | keyof typeof ruledOutBy;
+
+const isFeature = (need: Requirement): need is Feature => Object.hasOwn(featureNames, need);
+
+/** Each of these features meets the need. */
+export const featuresMeeting = (need: Requirement): readonly [Feature, ...Feature[]] =>
+  isFeature(need) ? [need] : grantedBy[need];
+
+/** Its name in a refusal. */
+export const describeNeed = (need: Requirement): string => featureNames[featuresMeeting(need)[0]];
 
 export function isAble(has: readonly Feature[], ability: Ability): boolean {
-  if (ability === "load") return has.includes("keys") || has.includes("program") || has.includes("driver");
-  if (ability === "folder") return !has.includes("program");
-  if (ability === "foreign") return has.includes("program") || has.includes("system");
-  return ability === "host" ? !isAble(has, "foreign") : has.includes(ability);
+  const hasAny = (features: readonly Feature[]) => features.some((feature) => has.includes(feature));
+  return ability === "host" || ability === "folder"
+    ? !hasAny(ruledOutBy[ability])
+    : hasAny(featuresMeeting(ability));
 }
 
 /** The first of the needs that is missing; undefined when none is. */

@@ -67,8 +67,6 @@ export interface KindFormat extends Partial<Additions> {
   readonly refusals?: { readonly settings?: string; readonly call?: string };
   /** True when its settings name the workload. Its load then needs no keys, and may have the rate 0. */
   readonly hasOwnWorkload?: true;
-  /** True when its dialect checks the needs that a driver can meet, although it lacks their features. */
-  readonly hasDriver?: true;
   /** The fields whose default is not that of the schema. Only with "nodes" may a file leave the nodes out. */
   readonly ownDefaults?: readonly ("nodes" | "clients" | "mix" | "every")[];
   /** The nodes of a file that gives only their number, if they are not node-1, node-2 and so on. */

@@ -2,7 +2,7 @@
 import type { z } from "zod";
 import { kindNamed, kinds } from "../../kinds/cores.ts";
 import { oncePer } from "../../memoise.ts";
-import { type Feature, featureNames, missingFeature } from "../../node/features.ts";
+import { describeNeed, missingFeature, type Requirement } from "../../node/features.ts";
 import type { NodeKind } from "../../node/types.ts";
 import { listed } from "../../text/listed.ts";
 import { suggestion } from "../../text/names.ts";
@@ -25,9 +25,9 @@ import { checkedType } from "../workload/named.ts";
 import { formatOf, kindFormat } from "../../kinds/formats.ts";
 
 /** A part of the file, and the features that it needs. `what` describes a value, and by default it is the field. */
-type Use = readonly [path: Path, needs: readonly Feature[], what?: string];
+type Use = readonly [path: Path, needs: readonly Requirement[], what?: string];
 type Traits = Pick<NodeKind, "name" | "features" | "settings" | "requests">;
-type Table = Readonly<Record<string, readonly Feature[]>>;
+type Table = Readonly<Record<string, readonly Requirement[]>>;
 
 /** With the `source` of its file, the settings of the cluster that stand there count even if they are the defaults. */
 export function* featureProblems(scenario: Scenario, source?: unknown): Generator<Problem> {
@@ -48,10 +48,10 @@ export function* featureProblems(scenario: Scenario, source?: unknown): Generato
     writtenSettings(source),
   )) {
     const missing = missingFeature(kind.features, needed);
-    if (missing !== undefined && !(format.hasDriver && needs.metBySystems.has(needed)))
+    if (missing !== undefined)
       yield {
         path,
-        message: `${what} is not possible, because the kind "${kind.name}" has no ${featureNames[missing]}`,
+        message: `${what} is not possible, because the kind "${kind.name}" has no ${describeNeed(missing)}`,
       };
   }
 }

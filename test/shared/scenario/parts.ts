@@ -1,6 +1,6 @@
 /** Every part of the scenario format, with its schema, its needs and an example. The reference is made of them. */
 import { z } from "zod";
-import type { Feature } from "../../../shared/node/features.ts";
+import { type Feature, featuresMeeting, type Requirement } from "../../../shared/node/features.ts";
 import { handActions } from "../../../shared/kinds/algorithm/scenario/by-hand.ts";
 import * as needs from "../../../shared/scenario/needs.ts";
 import { conditionSchemas, scenarioSchema, stormFaults } from "../../../shared/scenario/schema.ts";
@@ -28,8 +28,10 @@ const steps = `steps:
 const cluster = (kind: string) => `cluster:\n  kind: ${kind}\n  nodes: [A, B, C, D]\n`;
 const programSettings = "  settings: { command: [./node.py], workload: broadcast }\n";
 
+const usualFeature = (need: Requirement): Feature => featuresMeeting(need)[0];
+
 function partsOf<Name extends string>(
-  table: Readonly<Record<Name, readonly Feature[]>>,
+  table: Readonly<Record<Name, readonly Requirement[]>>,
   schemas: Readonly<Record<NoInfer<Name>, z.ZodType>>,
   values: Readonly<Record<NoInfer<Name>, string>>,
   lines: (example: string, name: Name) => string,
@@ -52,7 +54,7 @@ function partsOf<Name extends string>(
       const isByHand = name in handActions && table === (needs.actionNeeds as object);
       return `${head}${isByHand ? "byHand: true\n" : ""}${usual}${own}`;
     };
-    return { name, schema: schemas[name], needs: table[name], example, fileFor };
+    return { name, schema: schemas[name], needs: table[name].map(usualFeature), example, fileFor };
   });
 }
 
@@ -156,7 +158,7 @@ const conditions = partsOf(
 const faults = Object.entries(stormFaults).map(([name, description]): Part => ({
   name,
   schema: z.literal(name).describe(description),
-  needs: needs.faultNeeds[name as keyof typeof stormFaults],
+  needs: needs.faultNeeds[name as keyof typeof stormFaults].map(usualFeature),
   example: `faults: [${name}]`,
   fileFor: (kind) => `${head}${cluster(kind)}storm: { for: 4s, every: 300ms, faults: [${name}] }`,
 }));

@@ -21,7 +21,7 @@ export const systemLab: KindLab<NamedSettings & { readonly system?: SystemInfo |
       ...shownAs({ kind, features: systemFeatures(system), settings, system: { ...system } }),
       requests: systemRequests,
       timers: null,
-      refusal: (command, params) => refusalForSystem(system, command, params),
+      refusal: (command, lacked, params) => refusalForSystem(system, command, lacked, params),
       lacking: (subject) => `${subject} is for Lightcone's own store: leave it out for ${system.name}.`,
     };
   },

@@ -1,18 +1,14 @@
 /** Refuses the commands that need something which real servers lack, each with what to do instead. */
 import type { CommandName } from "../../../contract/contract.ts";
-import { featuresNeededBy } from "../../../contract/needs.ts";
 import type { LinkSettings } from "../../../contract/state.ts";
-import { isAble, missingFeature } from "../../../node/features.ts";
+import type { Ability } from "../../../node/features.ts";
 import type { SystemInfo } from "../schema.ts";
 import { listed } from "../../../text/listed.ts";
 import { servedAt } from "../traits.ts";
-import { systemFeatures } from "./settings.ts";
 
 /** The parameters that decide, of all commands. */
 interface Params {
   readonly node?: string;
-  readonly pace?: string;
-  readonly clock?: string;
   readonly clockStore?: string;
   readonly storage?: object;
   readonly running?: boolean;
@@ -24,16 +20,17 @@ interface Params {
 export function refusalForSystem(
   system: SystemInfo,
   command: CommandName,
+  lacked: Ability | undefined,
   params: Params = {},
 ): string | null {
   const { name } = system;
   switch (command) {
     case "pace.set":
-      return params.pace === "real"
+      return lacked === undefined
         ? null
         : `${name} runs at real speed, because its timers are real: delay its links, or replay the recording slowly.`;
     case "node.restart":
-      return params.clock === "lose" ||
+      return lacked !== undefined ||
         params.clockStore !== undefined ||
         Object.keys(params.storage ?? {}).length > 0
         ? `The lab does not manage the clock or the storage of ${name}: restart the node in the usual way.`
@@ -50,14 +47,17 @@ export function refusalForSystem(
         ? null
         : lackedOperation(servedAt(system, params.node), params.request.kind);
     case "load.set":
-      return params.running === false || isAble(systemFeatures(system), "load")
+      return params.running === false || lacked === undefined
         ? null
         : `A load needs a driver with the operation put or add, which ${name} lacks: use your own client.`;
     case "link.set":
     case "links.set":
       return lackedUdp(system, params.settings ?? {});
     default:
-      return lackedFeature(system, command);
+      if (lacked === undefined) return null;
+      return lacked === "storage"
+        ? `The lab cannot read or break the disks of ${name}: kill a node and wipe its folder, or change its files yourself.`
+        : `${command} is a command of Lightcone's own store, so ${name} does not have it.`;
   }
 }
 
@@ -77,12 +77,4 @@ function lackedUdp(
 ): string | null {
   if (hasUdp || ![loss, duplicate, reorder].some((share = 0) => share > 0)) return null;
   return `${name} uses only TCP, which never loses, duplicates or reorders bytes: cut, delay or reset the link instead.`;
-}
-
-function lackedFeature(system: SystemInfo, command: CommandName): string | null {
-  const lacked = missingFeature(systemFeatures(system), featuresNeededBy(command));
-  if (lacked === undefined) return null;
-  return lacked === "storage"
-    ? `The lab cannot read or break the disks of ${system.name}: kill a node and wipe its folder, or change its files yourself.`
-    : `${command} is a command of Lightcone's own store, so ${system.name} does not have it.`;
 }

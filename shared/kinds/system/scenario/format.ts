@@ -42,7 +42,6 @@ export const systemFormat = {
   // A shipped system needs nobody's agreement.
   commandsOf: ({ kind = "", system }: NamedKind & { readonly system?: NamedSystem }) =>
     isSystemFile(kind) ? (system?.commands ?? []) : [],
-  hasDriver: true,
   ownDefaults: ["nodes", "clients", "mix", "every"],
   conditions,
   conditionTexts: { role: describeRole },
