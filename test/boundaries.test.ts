@@ -1,5 +1,5 @@
 /** Imports point downwards only. The allow-list below is the architecture; a new arrow is a decision to make here. */
-import { globSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { describe, expect, it } from "vitest";
 import { storeMessages } from "../shared/kinds/store/trace/names.ts";
