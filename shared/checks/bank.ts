@@ -7,7 +7,7 @@
  * own. Source: Kingsbury, Jepsen's `bank` workload, which does not look at the transfers.
  */
 import { asSentence, plural } from "../text/phrases.ts";
-import { blamed, did, verdictsOf, withNotes } from "./describe.ts";
+import { blamed, blamedBoth, did, verdictsOf, withNotes } from "./describe.ts";
 import { amountIn, type Fraction, sumOf, valueOfFraction } from "./exact.ts";
 import { inTime, type Tick } from "./in-time.ts";
 import { wrongInitial, wrongShape } from "./models/model.ts";
@@ -134,7 +134,7 @@ const wrongTotal = (
     asSentence(`${did(read)}, together ${total}`),
     "Transfers move money; none makes or destroys it.",
   ],
-  blame: blamed(
+  blame: blamedBoth(
     read,
     `adds up to ${total}, but ${first ? "the first read adds up to" : "the bank has"} ${expected}`,
     first,
@@ -157,7 +157,7 @@ function otherAccounts(readings: readonly Reading[], { initial }: Given, tick: T
         asSentence(did(read)),
         "Every read must have the accounts that the bank had at first.",
       ],
-      blame: blamed(
+      blame: blamedBoth(
         read,
         `${missing === undefined ? `has account ${extra}` : `lacks account ${missing}`}, unlike ${initial ? "the initial balances" : "the first read"}`,
         initial ? null : first.read,

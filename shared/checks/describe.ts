@@ -1,6 +1,7 @@
 /** Words for operations and verdicts, the same in every checker. */
 import { asRecorded, errorName, noSuchKey, preconditionFailed } from "./errors.ts";
 import { isReading } from "./functions.ts";
+import { placeOf } from "./models/model.ts";
 import { inShort, type Value } from "./value.ts";
 import type { Blame, EventRef, History, Operation, Refutation, Verdict } from "./types.ts";
 
@@ -25,7 +26,7 @@ export function answered(operation: Operation): string {
   return output === null || f === "write" || f === "put" ? "ok" : inShort(output);
 }
 
-const shortError = (error: string): string => inShort(error, 40).replaceAll(/^"|"$/g, "");
+export const shortError = (error: string): string => inShort(error, 40).replaceAll(/^"|"$/g, "");
 
 /** What a failure says about the key, by the name of its error. */
 const findings = new Map([
@@ -80,6 +81,26 @@ export const blamed = (
   ...(value !== undefined && { value }),
 });
 
+/** Adds operations that may have the wrong answer instead of the blamed one. */
+export function withAlternatives(blame: Blame, others: readonly Operation[]): Blame {
+  const alternatives = [...new Set(others.map(({ id }) => id))].filter((id) => id !== blame.operation);
+  return alternatives.length === 0 ? blame : { ...blame, alternatives };
+}
+
+/** As {@link blamed}, for two answers that exclude each other. */
+export const blamedBoth: typeof blamed = (guilty, reason, other, value) =>
+  withAlternatives(blamed(guilty, reason, other, value), other ? [other] : []);
+
+/** The sentence that names all suspects, if the blame has alternatives. */
+export function describeAlternatives(blame: Blame | undefined, operations: History): string[] {
+  if (blame?.alternatives === undefined) return [];
+  const ids = new Set([blame.operation, ...blame.alternatives]);
+  const names = operations
+    .filter(({ id }) => ids.has(id))
+    .map((operation) => `to process ${operation.process} (${placeOf(operation)})`);
+  return [`These operations do not show which answer is wrong: the one ${names.join(" or ")}.`];
+}
+
 export type Verdicts = ReturnType<typeof verdictsOf>;
 
 /** The verdict with further notes. */
@@ -96,7 +117,12 @@ export function verdictsOf(checker: string, operations: number) {
   ) => {
     const ordered = [...new Set(proof)].sort((a, b) => a.invoked - b.invoked);
     events ??= ordered.flatMap((operation) => operation.events ?? []);
-    const counterExample = { operations: ordered, why, events, ...rest };
+    const counterExample = {
+      operations: ordered,
+      why: [...why, ...describeAlternatives(rest.blame, ordered)],
+      events,
+      ...rest,
+    };
     return withNotes({ verdict: "invalid", checker, summary, operations, counterExample }, notes);
   };
   return {

@@ -9,7 +9,7 @@
  */
 import { asSentence, plural } from "../text/phrases.ts";
 import { unjudgedAnswers } from "./acknowledgements.ts";
-import { askedWhere, blamed, did, verdictsOf, withNotes } from "./describe.ts";
+import { askedWhere, blamed, blamedBoth, did, verdictsOf, withNotes } from "./describe.ts";
 import { nameOf } from "./edn.ts";
 import { isRead } from "./functions.ts";
 import { inTime } from "./in-time.ts";
@@ -143,7 +143,7 @@ function lossAmong(losses: readonly Miss[], noun: string): Refutation {
       saw: read.id,
       count,
     },
-    blame: blamed(
+    blame: (isOnlyRead ? blamedBoth : blamed)(
       read,
       `${isPresent ? "lacks" : "has"} ${value}, which was ${was}${witness ? " before it began" : ""}`,
       witness,
@@ -177,7 +177,7 @@ function unexplained({ read, value, failedAdd }: Unexpected): Refutation {
       saw: read.id,
       ...(failedAdd && { wrote: failedAdd.id }),
     },
-    blame: blamed(
+    blame: blamedBoth(
       read,
       `has ${shown}, ${failedAdd ? "although adding it failed" : "which nobody had added by then"}`,
       failedAdd,

@@ -1,6 +1,6 @@
 /** Checks that no two answers hand out the same id, whoever asked and whenever. */
 import { asSentence, plural } from "../text/phrases.ts";
-import { blamed, did, verdictsOf } from "./describe.ts";
+import { blamed, blamedBoth, did, verdictsOf } from "./describe.ts";
 import { inTime } from "./in-time.ts";
 import { placeOf } from "./models/model.ts";
 import type { History, Limits, ModelOptions, Operation, Refutation, Verdict } from "./types.ts";
@@ -41,7 +41,7 @@ const doubled = (first: Operation, second: Operation): Refutation => ({
   proof: [first, second],
   why: [asSentence(did(first)), asSentence(`${did(second)}, the same id`)],
   anomaly: { kind: "doubled", key: null, value: second.output, wrote: first.id, saw: second.id },
-  blame: blamed(second, `got the id ${inShort(second.output)}, which another request got too`, first),
+  blame: blamedBoth(second, `got the id ${inShort(second.output)}, which another request got too`, first),
 });
 
 const missing = (operation: Operation): Refutation => ({

@@ -1,6 +1,6 @@
 /** The logs as the answers of sends and polls show them, and the anomalies of single messages. */
 import { asSentence } from "../../text/phrases.ts";
-import { blamed } from "../describe.ts";
+import { blamed, blamedBoth } from "../describe.ts";
 import type { Tick } from "../in-time.ts";
 import { placeOf } from "../models/model.ts";
 import type { Anomaly, AnomalyKind, History, Operation, Refutation } from "../types.ts";
@@ -121,7 +121,7 @@ function conflict(first: Entry, second: Entry): Refutation {
     proof: [first.shownBy, second.shownBy],
     why: [whoShowed(first), whoShowed(second), "An offset holds one message for ever."],
     anomaly: { ...anomalyAt("conflict", second, second.shownBy, first.shownBy), expected: first.message },
-    blame: blamed(
+    blame: blamedBoth(
       second.shownBy,
       `has ${inShort(second.message)} at offset ${offset}, which also holds ${inShort(first.message)}`,
       first.shownBy,
@@ -177,7 +177,7 @@ export function surplusIn(logs: Logs, maelstromRules: boolean, tick: Tick): Refu
           `It was sent ${possible === 1 ? "once" : `only ${possible} times`}.`,
         ],
         anomaly: anomalyAt("doubled", second, second.shownBy, first.send),
-        blame: blamed(
+        blame: blamedBoth(
           second.shownBy,
           `has ${inShort(first.message)} at offset ${second.offset}, but it is also at offset ${first.offset} and was sent ${possible === 1 ? "once" : `only ${possible} times`}`,
           first.shownBy,
@@ -217,7 +217,7 @@ function unsent(entry: Entry): Refutation {
         whoShowed(entry),
       ],
       anomaly: anomalyAt("aborted", entry, shownBy),
-      blame: blamed(shownBy, `returned ${inShort(message)}, although its send failed`, send),
+      blame: blamedBoth(shownBy, `returned ${inShort(message)}, although its send failed`, send),
     };
   }
   return {

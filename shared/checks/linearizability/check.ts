@@ -59,13 +59,16 @@ export function checkLinearizable(
     return { ...about, verdict: "valid", summary };
   }
   if ("open" in found) return { ...about, verdict: "unknown", summary: gaveUp(found, limits, objects.size) };
-  const summary =
+  const plainSummary =
     "summary" in found.found
       ? found.found.summary
       : `Not linearizable: no order of the operations on ${objectName(found.key, model.name)} explains their answers.`;
-  onInvalid?.(summary);
   const failed = history.filter(({ outcome, key }) => outcome === "fail" && key === found.key);
-  const example = counterExampleOf(model, found, failed, limits);
+  // The proof of a plain mistake is quick, and may show that a failed operation is the cause.
+  const waitsForProof = "summary" in found.found && failed.length > 0;
+  if (!waitsForProof) onInvalid?.(plainSummary);
+  const { counterExample: example, summary = plainSummary } = counterExampleOf(model, found, failed, limits);
+  if (waitsForProof) onInvalid?.(summary);
   const why =
     convention === undefined || "summary" in found.found ? example.why : [...example.why, convention];
   return { ...about, verdict: "invalid", summary, counterExample: { ...example, why } };

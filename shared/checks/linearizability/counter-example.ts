@@ -117,17 +117,21 @@ export function smallestInvalid(model: Model, whole: Problem, found: Violation, 
   };
 }
 
-/** The last to return of the operations whose answers can be wrong. A plain write can always come last. */
-export function lastJudged(model: Model, operations: readonly Operation[]): Operation {
+/** The operations whose answers can be wrong. A plain write is possible in every state. */
+export function judgedAmong(model: Model, operations: readonly Operation[]): readonly Operation[] {
   const { actions } = model.compile(operations, () => {}, true);
-  const answered = operations
-    .filter(({ outcome }) => outcome === "ok")
-    .sort((a, b) => a.returned - b.returned);
-  const isJudged = (operation: Operation) => {
-    const action = actions[operations.indexOf(operation)]!;
-    return model.isOpaque || action.isRead || action.needs !== undefined || operation.f === "dequeue";
-  };
-  return answered.findLast(isJudged) ?? answered.at(-1)!;
+  return operations.filter(({ f, outcome }, index) => {
+    if (outcome !== "ok") return false;
+    const action = actions[index]!;
+    return model.isOpaque || action.isRead || action.needs !== undefined || f === "dequeue";
+  });
+}
+
+/** The last to return of the operations whose answers can be wrong, or else of all answered ones. */
+export function lastJudged(model: Model, operations: readonly Operation[]): Operation {
+  const judged = judgedAmong(model, operations);
+  const candidates = judged.length > 0 ? judged : operations.filter(({ outcome }) => outcome === "ok");
+  return candidates.toSorted((a, b) => a.returned - b.returned).at(-1)!;
 }
 
 class Shrinking {

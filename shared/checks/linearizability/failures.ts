@@ -8,6 +8,7 @@
  * that is allowed only for an answer that no other operation can explain. Otherwise the failure must explain all answers
  * up to the violation by taking effect before it returned.
  */
+import { shortError } from "../describe.ts";
 import { type Model, placeOf } from "../models/model.ts";
 import type { Operation } from "../types.ts";
 import type { Budget } from "./budget.ts";
@@ -19,8 +20,16 @@ const triedMax = 20;
 const namedMax = 3;
 const states = 2000;
 
+interface SeenFailures {
+  readonly failures: readonly Operation[];
+  /** The summary of the verdict. */
+  readonly summary: string;
+  /** A sentence for each failure, and what its client was told. */
+  readonly why: readonly string[];
+}
+
 /**
- * Such operations, and one sentence for each. `shown` are the operations of the counter-example, and `failed` are the failed
+ * Null when there is no such operation. `shown` are the operations of the counter-example, and `failed` are the failed
  * operations on the same object.
  */
 export function failuresSeen(
@@ -29,7 +38,7 @@ export function failuresSeen(
   shown: readonly Operation[],
   failed: readonly Operation[],
   budget: Budget,
-): { readonly failures: readonly Operation[]; readonly why: readonly string[] } {
+): SeenFailures | null {
   const answered = shown.filter(({ outcome }) => outcome === "ok");
   const end = endOf(answered);
   const suspects = suspectsAmong(
@@ -38,7 +47,7 @@ export function failuresSeen(
     answered,
     budget,
   );
-  if (suspects.length === 0) return { failures: [], why: [] };
+  if (suspects.length === 0) return null;
   const alone = answered.find((each) => decideKept(model, whole, [each], budget, { states }) === "invalid");
   const kept = alone ? [alone] : whole.operations.filter(({ returned }) => returned <= end);
   const explains = (failure: Operation) => {
@@ -50,12 +59,19 @@ export function failuresSeen(
     return decideKept(model, whole, kept, budget, { states, added }) === "valid";
   };
   const but = alone ? "and yet its effect is seen" : "but its effect would explain these answers";
-  const failures = suspects.filter(explains).slice(alone ? -namedMax : -1);
-  const why = failures.map(
-    (failure) =>
-      `The ${nameOf(failure)} (${placeOf(failure)}) was recorded as failed, ${but}: if it only got no answer in time, record it as info.`,
-  );
-  return { failures, why };
+  const failures = suspects.filter(explains).slice(-namedMax);
+  const last = failures.at(-1);
+  if (last === undefined) return null;
+  const why = failures.flatMap((failure) => [
+    `The ${nameOf(failure)} (${placeOf(failure)}) was recorded as failed, ${but}: if it only got no answer in time, record it as info.`,
+    ...(failure.reason === undefined ? [] : [failure.reason]),
+  ]);
+  const error = last.error === undefined ? "" : ` with error ${shortError(last.error)}`;
+  const effect =
+    alone && failures.length === 1
+      ? "and yet its effect is seen"
+      : "but later answers are as if it had taken effect";
+  return { failures, why, summary: `Not linearizable: the ${nameOf(last)} failed${error}, ${effect}.` };
 }
 
 const lastOf = (some: readonly Operation[]) =>

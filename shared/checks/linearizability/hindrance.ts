@@ -1,7 +1,7 @@
 /** Words for why an answer does not fit. Each is a clause without its subject, as the `reason` of a blame is. */
 import { blamed } from "../describe.ts";
 import { isReading, isUpdating } from "../functions.ts";
-import { type Action, type CompiledObject, shortened } from "../models/model.ts";
+import { type Action, type CompiledObject, type Model, shortened } from "../models/model.ts";
 import type { Blame, Operation } from "../types.ts";
 import { canonical, inShort, isList, isSame, type Value } from "../value.ts";
 import { precedes, type Setting } from "./setting.ts";
@@ -52,9 +52,33 @@ export function plainBlame(setting: Setting): Blame | null {
   return model.isCumulative && model.name !== "counter" && isReading(guilty.f) ? shrinking(setting) : null;
 }
 
+/** The last put that had returned before a read of a string, if neither it nor a later one begins the answer. */
+export function missedPut(
+  model: Model,
+  read: Operation,
+  operations: readonly Operation[],
+): Operation | undefined {
+  if (model.name !== "kv-append" || !isReading(read.f)) return undefined;
+  const puts = operations
+    .filter(({ f, invoked }) => (f === "put" || f === "write") && invoked <= read.returned)
+    .sort((a, b) => a.invoked - b.invoked);
+  const last = puts.findLast((put) => precedes(put, read));
+  const has = model.shownBy(read);
+  const sources = puts.filter((put) => put.input === "" || has(put) !== null);
+  return last && sources.every((source) => precedes(source, last)) ? last : undefined;
+}
+
 /** A read that lacks what a growing object had before, or has something else in its place. */
 function shrinking({ model, guilty, shown, hidden }: Setting): Blame | null {
   const changes = [...shown, ...hidden].filter(({ f }) => isUpdating(f));
+  const put = missedPut(model, guilty, changes);
+  if (put !== undefined && shown.includes(put))
+    return blamed(
+      guilty,
+      `does not begin with ${inShort(put.input)}, which was put before it began`,
+      put,
+      put.input,
+    );
   const has = model.shownBy(guilty);
   // A string that was put in between would be the beginning of the answer.
   const mayExplain = (change: Operation) =>

@@ -1,6 +1,6 @@
 /** Makes the counter-example of a verdict that is already certain. It is short, also when the time is up. */
 import { refKey } from "../event-refs.ts";
-import { blamed } from "../describe.ts";
+import { blamed, describeAlternatives, withAlternatives } from "../describe.ts";
 import type { Model } from "../models/model.ts";
 import { cutShort } from "../shrink.ts";
 import type {
@@ -13,12 +13,13 @@ import type {
   Order,
   Refutation,
 } from "../types.ts";
+import { findAlternatives } from "./alternatives.ts";
 import { Budget, inTime } from "./budget.ts";
-import { type Example, lastJudged, smallestInvalid } from "./counter-example.ts";
+import { type Example, lastJudged, type Smallest, smallestInvalid } from "./counter-example.ts";
 import type { Problem, Violation } from "./decide.ts";
 import { describedMax, explain, explainDeadEnd, objectName } from "./explain.ts";
 import { failuresSeen } from "./failures.ts";
-import { misfitOf, plainBlame } from "./hindrance.ts";
+import { misfitOf, missedPut, plainBlame } from "./hindrance.ts";
 import { changesLacking, longestOrder } from "./order.ts";
 import { type Setting, settingOf } from "./setting.ts";
 
@@ -29,13 +30,16 @@ export interface Finding {
   readonly found: Refutation | Violation;
 }
 
-/** `failed` are the failed operations on the object. The proof may visit as many states as the search for the verdict. */
+/**
+ * `failed` are the failed operations on the object. If one of them explains the answers, there is a summary that names
+ * it. The proof may visit as many states as the search for the verdict.
+ */
 export function counterExampleOf(
   model: Model,
   { key, whole, found }: Finding,
   failed: readonly Operation[],
   limits: Limits,
-): CounterExample {
+): { readonly counterExample: CounterExample; readonly summary: string | undefined } {
   const object = objectName(key, model.name);
   const { proof, why, ...rest } =
     "proof" in found
@@ -43,14 +47,18 @@ export function counterExampleOf(
       : shrunk(model, whole, found, object, new Budget(limits));
   const operations = proof.toSorted((a, b) => a.invoked - b.invoked);
   const seen = inTime(() => failuresSeen(model, whole, operations, failed, new Budget(limits)));
-  const hasFailures = seen !== "late" && seen.failures.length > 0;
-  return {
+  const refused = seen === "late" ? null : seen;
+  const alternatives = findAlternatives(model, whole, operations, rest.blame!.operation, new Budget(limits));
+  const blame = withAlternatives(rest.blame!, alternatives);
+  const counterExample = {
     operations,
-    why: hasFailures ? [...why, ...seen.why] : why,
+    why: [...why, ...describeAlternatives(blame, operations), ...(refused?.why ?? [])],
     events: eventsOf(operations),
     ...rest,
-    ...(hasFailures && { failures: seen.failures }),
+    blame,
+    ...(refused && { failures: refused.failures }),
   };
+  return { counterExample, summary: refused?.summary };
 }
 
 type Proof = Omit<Refutation, "summary">;
@@ -73,8 +81,22 @@ function plain(model: Model, whole: Problem, refutation: Refutation, object: str
   return { ...found, ...(order && { order }), ...leftOutOf(whole, proof) };
 }
 
+/** What a read lacks from before the last put was rightly replaced. So the example is made anew from that put. */
+function smallestSinceLastPut(model: Model, whole: Problem, found: Violation, budget: Budget): Smallest {
+  const smallest = smallestInvalid(model, whole, found, budget);
+  if (smallest.example === null) return smallest;
+  const { guilty, operations } = smallest.example;
+  const put = missedPut(model, guilty, whole.operations);
+  if (put === undefined || operations.includes(put)) return smallest;
+  const witness = [put, guilty].map(({ id }) =>
+    found.calls.findIndex(({ operation }) => operation.id === id),
+  );
+  const sincePut = smallestInvalid(model, whole, { ...found, witness }, budget);
+  return sincePut.example === null ? smallest : sincePut;
+}
+
 function shrunk(model: Model, whole: Problem, found: Violation, object: string, budget: Budget): Proof {
-  const { example, shortage } = smallestInvalid(model, whole, found, budget);
+  const { example, shortage } = smallestSinceLastPut(model, whole, found, budget);
   // A long example has no explanation, so it is of use only if it is the smallest.
   const isOfUse = example !== null && (example.operations.length <= describedMax || shortage === null);
   const proof = isOfUse

@@ -42,14 +42,14 @@ export function plainAnomaly(
 ): Refutation | null {
   const { rules, isMaelstrom } = question;
   const refuted = (cycle: readonly Edge[] | null, name?: string) =>
-    cycle && cycleRefutation(cycle, rules, versions.verb, count, name);
+    cycle && cycleRefutation(cycle, rules, versions, count, name);
   return (
     flawIn(transactions, versions, question) ??
     (rules.misses === undefined ? null : refuted(lostUpdateIn(transactions, question), "lost update")) ??
     (rules.misses !== undefined || isMaelstrom
       ? null
       : refuted(fracturedReadIn(transactions, versions, question), "fractured read")) ??
-    refuted(forbiddenCycle(transactions, edgesAmong(transactions, versions, question), question))
+    refuted(forbiddenCycle(transactions, edgesAmong(transactions, versions, question), versions, question))
   );
 }
 

@@ -113,11 +113,12 @@ function told(
 ): Refutation {
   const certain = cases.find((each) => guessesOf(each).length === 0);
   if (certain !== undefined) {
-    const basis = () => ({ sentence: runSentences([certain]).join(" "), proof });
+    const readers = proof.filter(({ reads }) => reads.length > 0);
+    const basis = () => ({ sentence: runSentences([certain]).join(" "), proof, readers });
     const cycle = certain.cycle.map((edge, at) =>
       at === 0 && proof.length <= operationsShownMax ? { ...edge, basis } : edge,
     );
-    return cycleRefutation(cycle, rules, verb, count);
+    return cycleRefutation(cycle, rules, { verb }, count);
   }
   const shown = cases.slice(0, casesShownMax);
   const keys = [...new Set(shown.flatMap(guessesOf).map(({ later }) => later.key))];

@@ -1,6 +1,6 @@
 /** Finds transactions of which each must come before the next, and the last before the first, and says why. */
 import { asSentence, plural } from "../../text/phrases.ts";
-import { blamed, keyName } from "../describe.ts";
+import { blamed, keyName, withAlternatives } from "../describe.ts";
 import type { Anomaly, Blame, Dependency, Refutation } from "../types.ts";
 import { inShort } from "../value.ts";
 import type { Rules } from "./consistency.ts";
@@ -8,6 +8,7 @@ import { closed, type Link, Nodes } from "./dependencies.ts";
 import { LimitReached } from "./effort.ts";
 import { Graph } from "./graph.ts";
 import {
+  type Basis,
   type Edge,
   named,
   operationsOf,
@@ -16,31 +17,51 @@ import {
   type Versions,
 } from "./transaction.ts";
 
-/** The cycle that is easiest to understand, as far as a short search finds it. Null when the rules forbid none. */
+/** Shortcuts grow with the square of a list's length, so only so many are tried. */
+const shortcutsMax = 200_000;
+/** Finding a basis takes a pass over the history, so it is done only for cycles up to this length. */
+const explainedMax = 20;
+
+/**
+ * The shortest cycle that the rules forbid, as far as a bounded search finds it. Of equally short ones, it is the
+ * easiest to understand. Null when there is none.
+ */
 export function forbiddenCycle(
   transactions: readonly Transaction[],
   edges: readonly Edge[],
+  versions: Versions,
   { rules, kind, effort }: Question,
 ): readonly Edge[] | null {
   const nodes = new Nodes(transactions, rules);
-  const cycleIn = (some: readonly Edge[], order: Rules["order"]) => {
+  const graphOf = (some: readonly Edge[], order: Rules["order"]): Graph<Link> => {
     const graph = new Graph<Link>(nodes.count, effort);
     nodes.connect(graph, some, order);
+    return graph;
+  };
+  const cycleIn = (graph: Graph<Link>): readonly Edge[] | null => {
     const cycle = graph.shortCycle();
     return cycle && closed(kind === "lists" ? withoutDetours(cycle) : cycle);
   };
-  const any = cycleIn(edges, rules.order);
+  const whole = graphOf(edges, rules.order);
+  const any = cycleIn(whole);
   if (any === null) return null;
   try {
-    const plain = edges.filter(({ depth }) => depth === undefined);
-    const found = cycleIn(plain, undefined) ?? (rules.order && cycleIn(plain, rules.order));
-    if (found || plain.length === edges.length) return found ?? any;
-    return (
-      cycleIn(
-        edges.filter(({ depth }) => depth !== 2),
-        rules.order,
-      ) ?? any
-    );
+    const members = new Set(whole.cyclicNodes().flatMap((node) => transactions[nodes.indexAt(node)] ?? []));
+    const inner = edges.filter(({ from, to }) => members.has(from) && members.has(to));
+    const plain = inner.filter(({ depth }) => depth === undefined);
+    const shallow = inner.filter(({ depth }) => depth !== 2);
+    const shortcuts =
+      any.length > 2 ? [...(versions.shortcuts?.([...members]).take(shortcutsMax) ?? [])] : [];
+    const easiestFirst = [
+      cycleIn(graphOf(plain, undefined)),
+      plain.length < shallow.length ? cycleIn(graphOf(plain, rules.order)) : null,
+      shallow.length < inner.length ? cycleIn(graphOf(shallow, rules.order)) : null,
+      any,
+      shortcuts.length > 0 ? cycleIn(graphOf([...inner, ...shortcuts], rules.order)) : null,
+    ];
+    return easiestFirst
+      .filter((cycle) => cycle !== null)
+      .reduce((best, cycle) => (cycle.length < best.length ? cycle : best));
   } catch (error) {
     if (error instanceof LimitReached) return any;
     throw error;
@@ -83,11 +104,15 @@ export const isLongFork = (cycle: readonly Pick<Edge, "why">[]): boolean =>
 export function cycleRefutation(
   cycle: readonly Edge[],
   rules: Rules,
-  verb: Versions["verb"],
+  versions: Pick<Versions, "verb" | "findBasis">,
   count: number,
   name = nameOf(cycle),
 ): Refutation {
-  const bases = cycle.map(({ basis }) => basis?.());
+  const { verb } = versions;
+  const bases = cycle.map(
+    (edge) => edge.basis?.() ?? (cycle.length <= explainedMax ? versions.findBasis?.(edge) : undefined),
+  );
+  const suspects = cycle.flatMap((edge, at) => suspectsAt(edge, bases[at]));
   const proof = [
     ...new Set([...cycle.map(({ from }) => from), ...bases.flatMap((basis) => basis?.proof ?? [])]),
   ];
@@ -99,9 +124,7 @@ export function cycleRefutation(
   return {
     summary: !cycle.some(isOfOrder)
       ? `Not ${(isPlain ? rules.untimedLabel : undefined) ?? rules.label}: no order explains the answers of ${those} (${called}).`
-      : isPlain && verb === "appended" && rules.misses === "all"
-        ? `Not ${rules.label}: an order explains the answers, but it contradicts the ${order} of ${those} (${called}).`
-        : `Not ${rules.label}: no order explains both the answers and the ${order} of ${those} (${called}).`,
+      : `Not ${rules.label}: no order explains both the answers and the ${order} of ${those} (${called}).`,
     proof: operationsOf(...proof),
     why: [
       ...cycle.flatMap((edge, at) => [
@@ -117,8 +140,15 @@ export function cycleRefutation(
       name,
       cycle: cycle.map((edge, at) => dependencyOf(edge, bases[at]?.sentence)),
     },
-    blame: blameAt(centre, verb),
+    blame: withAlternatives(blameAt(centre, verb), operationsOf(...suspects)),
   };
+}
+
+/** The transactions whose answers make the edge. Times and sessions are facts, so their edges have none. */
+function suspectsAt({ from, to, why }: Edge, basis: Basis | undefined): readonly Transaction[] {
+  const readers = basis?.readers ?? [];
+  if (why === "missed") return [from, ...readers];
+  return why === "read" || (why === "overwrote" && basis === undefined) ? [to, ...readers] : readers;
 }
 
 /** The miss or the read that says most about the cycle. */

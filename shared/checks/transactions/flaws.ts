@@ -1,6 +1,6 @@
 /** The anomalies of transactions that one read proves, without a cycle. */
 import { asSentence } from "../../text/phrases.ts";
-import { blamed, keyName } from "../describe.ts";
+import { blamed, blamedBoth, keyName } from "../describe.ts";
 import type { Anomaly, AnomalyKind, Refutation } from "../types.ts";
 import { inShort, type Value } from "../value.ts";
 import { named, operationsOf, type Transaction, type Versions, type Write } from "./transaction.ts";
@@ -42,7 +42,7 @@ export const aborted = (reader: Transaction, write: Write, verb: Versions["verb"
     `It comes from ${named(write.by)}, which was recorded as failed: if it only got no answer in time, record it as info.`,
   ],
   anomaly: { ...anomalyOf("aborted", write, reader), name: "G1a" },
-  blame: blamed(
+  blame: blamedBoth(
     reader.operation,
     `${readIn(write.key, write.value)}, which only a failed transaction ${verb}`,
     write.by.operation,

@@ -32,15 +32,20 @@ export class Graph<Label> {
     this.#labels.push(label);
   }
 
+  /** The nodes that lie on a cycle. */
+  cyclicNodes(components = this.#components()): number[] {
+    const sizes = new Int32Array(components.length + 1);
+    for (const component of components) sizes[component]! += 1;
+    return [...components.keys().filter((node) => sizes[components[node]!]! > 1)];
+  }
+
   /** The labels along the shortest cycle that was found. Null when there is no cycle. */
   shortCycle(): readonly Label[] | null {
     const components = this.#components();
-    const sizes = new Int32Array(components.length + 1);
-    for (const component of components) sizes[component]! += 1;
     let shortest: readonly Label[] | null = null;
     let bound = Infinity;
-    for (let start = 0; start < components.length && bound > 2; start++) {
-      if (sizes[components[start]!] === 1) continue;
+    for (const start of this.cyclicNodes(components)) {
+      if (bound <= 2) break;
       if (shortest !== null && this.#visits > visitsMax + this.#to.length) break;
       shortest = this.#cycleThrough(start, components, bound) ?? shortest;
       bound = shortest?.length ?? bound;

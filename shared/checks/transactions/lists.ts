@@ -8,12 +8,13 @@
  * Source: Kingsbury and Alvaro 2020, "Elle: Inferring Isolation Anomalies from Experimental Observations", §4.
  */
 import { asSentence } from "../../text/phrases.ts";
-import { blamed, keyName } from "../describe.ts";
+import { blamed, blamedBoth, keyName } from "../describe.ts";
 import type { Refutation } from "../types.ts";
 import { identityOf, inShort, isList, type Value } from "../value.ts";
 import { aborted, anomalyOf, internal, unwritten } from "./flaws.ts";
 import type { MicroOperation } from "./steps.ts";
 import {
+  type Basis,
   type Edge,
   markSeen,
   named,
@@ -123,6 +124,51 @@ export class Lists implements Versions {
         }
       }
     }
+  }
+
+  *shortcuts(members: readonly Transaction[]): Generator<Edge> {
+    const { rules, effort } = this.#question;
+    const ordered = members.flatMap(({ writes }) => writes).filter(({ key }) => this.#orders.has(key));
+    const byKey = Map.groupBy(ordered, ({ key }) => key);
+    const positionOf = (write: Write | null) =>
+      write === null ? -1 : (this.#positions.get(write) ?? Infinity);
+    for (const member of members) {
+      const othersTo = (key: string): Write[] => {
+        const writes = byKey.get(key) ?? [];
+        effort.step(writes.length);
+        return writes.filter(({ by }) => by !== member);
+      };
+      for (const { key, from } of rules.readsCommitted ? member.reads : []) {
+        for (const write of othersTo(key)) {
+          if (positionOf(write) <= positionOf(from)) yield { from: write.by, to: member, why: "read", write };
+          else if (rules.misses !== undefined) yield { from: member, to: write.by, why: "missed", write };
+        }
+      }
+      for (const own of member.writes.filter((write) => this.#positions.has(write))) {
+        for (const write of othersTo(own.key))
+          if (positionOf(own) < positionOf(write))
+            yield { from: member, to: write.by, why: "overwrote", write };
+      }
+    }
+  }
+
+  /** If only one transaction has read the order of two appends, its answer may be what is wrong. */
+  findBasis({ from, why, write }: Edge): Basis | undefined {
+    if (why !== "overwrote") return undefined;
+    const { key, value } = write!;
+    const showsOrder = (step: MicroOperation): boolean => {
+      if (step.kind !== "r" || step.key !== key || !isList(step.value)) return false;
+      const appends = step.value.map((element) => this.writes.find(key, element));
+      return appends.find((append) => append === write || append?.by === from)?.by === from;
+    };
+    const readers = this.#transactions
+      .values()
+      .filter(({ operation, steps }) => operation.outcome === "ok" && steps.some(showsOrder))
+      .take(2)
+      .toArray();
+    if (readers.length !== 1) return undefined;
+    const sentence = `Only ${named(readers[0]!)} read what comes before ${inShort(value)} in ${keyName(key)}.`;
+    return { sentence, proof: readers, readers };
   }
 
   /** Finds the reads of one transaction, and compares each with the steps before it. */
@@ -281,7 +327,7 @@ function conflict({ reader, key, list }: Reading, longest: Reading): Refutation 
       wrote: longest.reader.operation.id,
       saw: reader.operation.id,
     },
-    blame: blamed(
+    blame: blamedBoth(
       reader.operation,
       `read ${inShort(list[at]!)} at place ${at + 1} of ${keyName(key)}, where another read has ${inShort(longest.list[at]!)}`,
       longest.reader.operation,

@@ -25,6 +25,7 @@ import { identityOf, inShort } from "../value.ts";
 import { aborted, internal, unwritten } from "./flaws.ts";
 import type { MicroOperation } from "./steps.ts";
 import {
+  type Basis,
   dueWrites,
   type Edge,
   markSeen,
@@ -98,7 +99,7 @@ export class Registers implements Versions {
         yield { from: older.by, to: newer.by, why: "overwrote", write: newer, depth, basis };
         counts.set(older, (counts.get(older) ?? 0) + 1);
         if (misses === undefined || counts.get(older)! > 4 * neighboursMax) continue;
-        const because = basis ?? (() => overwriting(older, newer));
+        const because = basis ?? (() => overwriting(older, newer, order === "time"));
         for (const from of this.#readers.get(older) ?? []) {
           yield { from, to: newer.by, why: "missed", write: newer, depth, basis: because };
         }
@@ -233,15 +234,24 @@ function nearest(uses: readonly Use[]): Use[] {
 const countReturned = (uses: readonly Use[], position: number): number =>
   lowerBound(uses, ({ by }) => by.operation.returned < position);
 
-const newerBecause = (older: Write, newer: Write, clause: string, proof: readonly Transaction[]) => ({
+const newerBecause = (
+  older: Write,
+  newer: Write,
+  clause: string,
+  readers: readonly Transaction[],
+): Basis => ({
   sentence: asSentence(
     `in ${keyName(newer.key)}, ${inShort(newer.value)} is newer than ${inShort(older.value)}: ${clause}`,
   ),
-  proof: [older.by, newer.by, ...proof],
+  proof: [older.by, newer.by, ...readers],
+  readers,
 });
 
-const overwriting = (older: Write, newer: Write) =>
-  newerBecause(older, newer, `${named(newer.by)} read the one and then wrote the other`, []);
+function overwriting(older: Write, newer: Write, isTimed: boolean): Basis {
+  const isShownByTime = isTimed && older.by.operation.returned < newer.by.operation.invoked;
+  const clause = `${named(newer.by)} read the one and then wrote the other`;
+  return newerBecause(older, newer, clause, isShownByTime ? [] : [newer.by]);
+}
 
 function following(before: Use, after: Use): Succession {
   const used = ({ write, by }: Use) =>
@@ -251,9 +261,11 @@ function following(before: Use, after: Use): Succession {
     newer: after.write,
     depth: after.write.by === after.by ? 1 : 2,
     basis: () =>
-      newerBecause(before.write, after.write, `${used(before)} and returned before ${used(after)}`, [
-        before.by,
-        after.by,
-      ]),
+      newerBecause(
+        before.write,
+        after.write,
+        `${used(before)} and returned before ${used(after)}`,
+        [before, after].filter(({ write, by }) => write.by !== by).map(({ by }) => by),
+      ),
   };
 }

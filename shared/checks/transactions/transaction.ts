@@ -58,6 +58,14 @@ export interface Read {
   readonly from: Write | null;
 }
 
+/** What shows the order of two writes. */
+export interface Basis {
+  readonly sentence: string;
+  readonly proof: readonly Transaction[];
+  /** Those of the proof whose reads it relies on. */
+  readonly readers: readonly Transaction[];
+}
+
 /** One transaction must come before another. */
 export interface Edge {
   readonly from: Transaction;
@@ -67,7 +75,7 @@ export interface Edge {
   /** Absent where Maelstrom infers the edge too. The higher the number, the harder the edge is to follow. */
   readonly depth?: 1 | 2 | undefined;
   /** Why the write is newer than another, where the two transactions alone do not show it. */
-  readonly basis?: (() => { readonly sentence: string; readonly proof: readonly Transaction[] }) | undefined;
+  readonly basis?: (() => Basis) | undefined;
 }
 
 /** What lists or registers show of the order of their writes. */
@@ -86,6 +94,10 @@ export interface Versions {
   lacks(read: Read, write: Write): boolean;
   /** The edges "overwrote", and "missed" where the rules need them. */
   edges(): Iterable<Edge>;
+  /** Edges among these transactions that skip writes in between. They shorten cycles, and make no new ones. */
+  shortcuts?(members: readonly Transaction[]): IteratorObject<Edge>;
+  /** The basis of an edge that has none of its own, if it needs one. */
+  findBasis?(edge: Edge): Basis | undefined;
   /** The first writes of a key, as far as one read shows them: the last one of each transaction. */
   shownOrder(key: string): readonly Write[];
   /** Transactions whose answers show where the write stands, or that it has committed. */

@@ -9,9 +9,10 @@ import type { Phrase } from "./words.ts";
 export interface Bar {
   readonly operation: Operation;
   readonly phrases: readonly Phrase[];
-  /** A colour of values, or "danger" for the guilty operation. Null for one that is only context. */
+  /** A colour of values, or "danger" for a suspect. Null for one that is only context. */
   readonly tone: string | null;
   readonly badge?: string | undefined;
+  readonly isBlamed: boolean;
   /** True when an arrow leads to the bar, which needs room. */
   readonly hasArrow: boolean;
 }
@@ -38,7 +39,7 @@ interface Allowance {
   /** For a line of words. With 0, each phrase has its own line. */
   readonly lineWidth: number;
   readonly mayBreak?: boolean;
-  /** For each bar but the guilty one. Words that do not fit stand beside it. */
+  /** For each bar but the blamed one. Words that do not fit stand beside it. */
   readonly barWidth?: number;
   readonly squeeze?: number;
 }
@@ -113,9 +114,9 @@ export function layBars(bars: readonly Bar[], [left, right]: Span, measure: Meas
   const labels = bars.map((bar) => new Label(bar, measure));
   const attempt = (allowance: Allowance) => {
     const { barWidth = Infinity, squeeze = 1 } = allowance;
-    const wishes = bars.map(({ operation, tone, hasArrow }, at) => ({
+    const wishes = bars.map(({ operation, isBlamed, hasArrow }, at) => ({
       operation,
-      width: Math.min(labels[at]!.widthAt(allowance), tone === "danger" ? Infinity : barWidth),
+      width: Math.min(labels[at]!.widthAt(allowance), isBlamed ? Infinity : barWidth),
       lead: hasArrow ? arrowRoom : 0,
     }));
     return spansOf(wishes, squeeze);

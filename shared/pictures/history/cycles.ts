@@ -1,4 +1,5 @@
 /** The part of the picture for transactions that no order explains: their cycle, or one for each order of the writes. */
+import { suspectsOf } from "../../checks/suspects.ts";
 import { named } from "../../checks/transactions/transaction.ts";
 import type { CounterExample, Dependency } from "../../checks/types.ts";
 import { capitalised, plural } from "../../text/phrases.ts";
@@ -40,7 +41,7 @@ export function tellCycles(example: CounterExample, checker: string, measure: Me
   const cast: Cast = {
     nameOf: (id) => `T${ids.indexOf(id) + 1}`,
     isOfLists: checker.endsWith("list-append"),
-    guilty: blame?.operation,
+    suspects: new Set(suspectsOf(example).map(({ id }) => id)),
   };
   const heading = (text: string) => lineAcross(text, { font: fonts.loud, fill: "danger" }, measure);
   const renamed = (text: string) =>
@@ -62,7 +63,7 @@ export function tellCycles(example: CounterExample, checker: string, measure: Me
     badgeOf: ({ id }) => cast.nameOf(id),
     toneOf: () => null,
     earlier: operations.find(({ id }) =>
-      cycle.some(({ from, to, key }) => key === undefined && from === id && to === cast.guilty),
+      cycle.some(({ from, to, key }) => key === undefined && from === id && to === blame?.operation),
     ),
     panels:
       cases === undefined

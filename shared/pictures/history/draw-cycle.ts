@@ -10,7 +10,7 @@ export interface Cast {
   /** "T1". */
   nameOf(id: number): string;
   readonly isOfLists: boolean;
-  readonly guilty: number | undefined;
+  readonly suspects: ReadonlySet<number>;
 }
 
 const classes: Readonly<Record<string, string>> = {
@@ -87,8 +87,9 @@ export const edgesMax = 20;
 export function drawCycle(cycle: readonly Dependency[], cast: Cast, measure: Measure): Panel {
   const edges = cycle.slice(0, edgesMax).map((edge, at) => {
     const isRest = at === edgesMax - 1 && cycle.length > edgesMax;
-    const isLoud = (edge.why === "missed" ? edge.from : edge.to) === cast.guilty && at === 0;
-    const colour = isLoud ? "danger" : "text";
+    const isHighlighted =
+      edge.key !== undefined && cast.suspects.has(edge.why === "missed" ? edge.from : edge.to);
+    const colour = isHighlighted ? "danger" : "text";
     const rest = `${cycle.length - at} more dependencies lead back`;
     const lines = isRest
       ? [blockOf(rest, { font: fonts.plain, fill: colour }, labelWidth, measure)]
@@ -118,14 +119,14 @@ export function drawCycle(cycle: readonly Dependency[], cast: Cast, measure: Mea
     return [
       ...arrowAlong(arc.filter(isClear), colour, colour === "danger" ? 6 : 4),
       ...placed(label, [left, (start[1] + end[1] - label.height) / 2]),
-      ...drawNode(cast.nameOf(from), start, from === cast.guilty, measure),
+      ...drawNode(cast.nameOf(from), start, cast.suspects.has(from), measure),
     ];
   });
   return { height: height + 2 * nodeRadius, shapes };
 }
 
-const drawNode = (text: string, centre: Point, isGuilty: boolean, measure: Measure): Shape[] => [
-  { kind: "circle", centre, radius: nodeRadius, fill: isGuilty ? "danger" : "text-2" },
+const drawNode = (text: string, centre: Point, isSuspect: boolean, measure: Measure): Shape[] => [
+  { kind: "circle", centre, radius: nodeRadius, fill: isSuspect ? "danger" : "text-2" },
   {
     kind: "text",
     at: [centre[0] - measure(text, fonts.strong) / 2, centre[1]],

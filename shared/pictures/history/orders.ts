@@ -64,7 +64,7 @@ export function tellOrder(
   const operations = [...example.operations, ...others].sort((a, b) => a.invoked - b.invoked);
   const byId = new Map(operations.map((operation) => [operation.id, operation]));
   const guilty = byId.get(blocked[0]!.operation)!;
-  const { reason } = example.blame!;
+  const { reason, alternatives = [] } = example.blame!;
   const toneOf = stateTones(order);
   const stated = (state: string) =>
     (object.startsWith("the ") || object.length > objectLengthMax ? "" : `${object} `) + clipped(state, 40);
@@ -74,7 +74,7 @@ export function tellOrder(
     ...(isStartNeeded ? [{ tone: null, title: "at first", note: stated(start) }] : []),
     ...steps.map(({ operation, state }, at) => ({
       badge: String(at + 1),
-      tone: toneOf(state),
+      tone: alternatives.includes(operation) ? "danger" : toneOf(state),
       title: wordsOf(byId.get(operation)!),
       note: stated(state),
     })),

@@ -1,7 +1,8 @@
 /**
  * The picture of a verdict's proof: its operations as bars on their clients' lanes, and under them why they cannot all
- * be right. It draws what the checker has found, and infers nothing. The guilty operation is the only red bar.
+ * be right. It draws what the checker has found, and infers nothing. Only its suspects are red.
  */
+import { suspectsOf } from "../../checks/suspects.ts";
 import type { CounterExample, Operation, Verdict } from "../../checks/types.ts";
 import type { Sheet } from "../handouts/sheet.ts";
 import type { Measure } from "../story/picture/shapes.ts";
@@ -28,28 +29,32 @@ export function historyProofSheet(
   const telling = tellingOf(example, checker, wordsOf, measure);
   const { failures = [] } = example;
   const operations = [...telling.operations, ...failures].sort((a, b) => a.invoked - b.invoked);
-  const bars = operations.map((operation) => {
-    const isGuilty = operation.id === example.blame?.operation;
-    return {
-      operation,
-      phrases: phrasesOf(operation, checker, focus),
-      tone: isGuilty ? "danger" : telling.toneOf(operation),
-      badge: telling.badgeOf(operation),
-      hasArrow: isGuilty && telling.earlier !== undefined,
-    };
-  });
-  const notes = [
+  const suspects = suspectsOf(example);
+  const bars = operations.map((operation) => ({
+    operation,
+    phrases: phrasesOf(operation, checker, focus),
+    tone: suspects.includes(operation) ? "danger" : telling.toneOf(operation),
+    badge: telling.badgeOf(operation),
+    isBlamed: operation.id === example.blame?.operation,
+    hasArrow: operation.id === example.blame?.operation && telling.earlier !== undefined,
+  }));
+  const warnings = [
     ...failures.map(
       (failure) =>
         `${subjectOf(failure)} was recorded as failed. If it had an effect, that explains the answer.`,
     ),
+    ...(suspects.length - failures.length > 1
+      ? ["These operations do not show which of the red ones is wrong."]
+      : []),
+  ].map((warning) => lineAcross(warning, { font: fonts.strong, fill: "danger" }, measure));
+  const notes = [
     ...telling.notes,
     ...(example.isAbridged ? ["The whole proof has more operations than are drawn."] : []),
     ...(example.isCutShort
       ? ["The search for a smaller proof was cut short. This is the best that it found."]
       : []),
   ].map((note) => lineAcross(note, { font: fonts.quiet, fill: "text-3" }, measure));
-  const under = stacked([...telling.panels, ...notes], 16);
+  const under = stacked([...warnings, ...telling.panels, ...notes], 16);
   const all = stacked([drawLanes(bars, telling.earlier, measure), under], under.height > 0 ? 32 : 0);
   const height = Math.ceil(all.height + 2 * margin);
   const box = { left: 0, top: 0, right: page.width, bottom: height };

@@ -44,7 +44,9 @@ describe("list-append of transactions", () => {
     expect(check(read(text))).toMatchObject({ verdict: "valid", checker: "list-append" });
     const stale = check(read(text.replace("[:r 3 [1]]", "[:r 3 []]")));
     expect(stale).toMatchObject({ verdict: "invalid" });
-    expect(stale.summary).toMatch(/^Not strictly serializable: an order explains the answers, but/);
+    expect(stale.summary).toMatch(
+      /^Not strictly serializable: no order explains both the answers and the times/,
+    );
     expect(stale.counterExample!.why).toEqual([
       "The transaction of process 0 (line 2) had returned before the transaction of process 1 (line 4) began.",
       "The transaction of process 1 (line 4) read key 3 without 1, which the transaction of process 0 (line 2) appended.",

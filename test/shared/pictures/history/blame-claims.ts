@@ -59,6 +59,14 @@ const registers: Claim[] = [
 
 const collections: Claim[] = [
   [
+    /^does not begin with "(\S+)", which was put before it began$/,
+    (s, value) =>
+      !json(s.guilty.output).startsWith(`"${value}`) &&
+      s.against.f === "put" &&
+      s.against.input === value &&
+      isBefore(s.against, s.guilty),
+  ],
+  [
     /^lacks (\S+), which was acknowledged before it began$/,
     (s, value) =>
       count(s.guilty.output, value) === 0 &&

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
+import { suspectsOf } from "../../../../shared/checks/suspects.ts";
 import type { Verdict } from "../../../../shared/checks/types.ts";
 import { colourOf, type Press } from "../../../../shared/pictures/handouts/press.ts";
 import { Typesetter } from "../../../../shared/pictures/handouts/typesetter.ts";
@@ -76,13 +77,14 @@ export function readProof(verdict: Verdict): Reading {
   };
 }
 
-/** Also fails unless the bars overlap exactly where their operations did, and only the guilty one is red. */
+/** Also fails unless the bars overlap exactly where their operations did, and only the suspects are red. */
 export function readWholeProof(verdict: Verdict): Reading {
   const reading = readProof(verdict);
-  const { operations, order, blame, failures = [] } = verdict.counterExample!;
+  const { operations, order, failures = [] } = verdict.counterExample!;
   const all = [...operations, ...(order?.others ?? []), ...failures].sort((a, b) => a.invoked - b.invoked);
   const { bars } = reading;
-  expect(bars.map(({ isRed }) => isRed)).toEqual(all.map(({ id }) => id === blame?.operation));
+  const suspects = suspectsOf(verdict.counterExample!);
+  expect(bars.map(({ isRed }) => isRed)).toEqual(all.map((operation) => suspects.includes(operation)));
   expect(bars.map((a) => bars.map((b) => a.box.right < b.box.left))).toEqual(
     all.map((a) => all.map((b) => a.returned < b.invoked)),
   );
