@@ -245,7 +245,7 @@ export interface CounterExample {
   readonly order?: Order;
   /** For linearizability: how many other operations the object has. They do not help, whichever took effect. */
   readonly leftOut?: number;
-  /** For linearizability: operations that were recorded as failed, and whose effect would explain the answers. */
+  /** For linearizability: operations that were recorded as failed or refused, and whose effect would explain the answers. */
   readonly failures?: readonly Operation[];
   /** For transactions whose answers leave the order of the writes open: the first few orders, and how many there are. */
   readonly cases?: { readonly first: readonly CycleCase[]; readonly count: number };

@@ -1,7 +1,8 @@
 /** Makes the counter-example of a verdict that is already certain. It is short, also when the time is up. */
 import { refKey } from "../event-refs.ts";
 import { blamed, describeAlternatives, withAlternatives } from "../describe.ts";
-import type { Model } from "../models/model.ts";
+import { asRecorded } from "../errors.ts";
+import { type Model, placeOf } from "../models/model.ts";
 import { cutShort } from "../shrink.ts";
 import type {
   Blame,
@@ -13,11 +14,11 @@ import type {
   Order,
   Refutation,
 } from "../types.ts";
-import { findAlternatives } from "./alternatives.ts";
+import { findAlternatives, findFalseRefusals } from "./alternatives.ts";
 import { Budget, inTime } from "./budget.ts";
 import { type Example, lastJudged, type Smallest, smallestInvalid } from "./counter-example.ts";
 import type { Problem, Violation } from "./decide.ts";
-import { describedMax, explain, explainDeadEnd, objectName } from "./explain.ts";
+import { describedMax, explain, explainDeadEnd, nameOf, objectName } from "./explain.ts";
 import { failuresSeen } from "./failures.ts";
 import { misfitOf, missedPut, plainBlame } from "./hindrance.ts";
 import { changesLacking, longestOrder } from "./order.ts";
@@ -48,18 +49,28 @@ export function counterExampleOf(
   const operations = proof.toSorted((a, b) => a.invoked - b.invoked);
   const seen = inTime(() => failuresSeen(model, whole, operations, failed, new Budget(limits)));
   const refused = seen === "late" ? null : seen;
+  const refusals = findFalseRefusals(model, whole, operations, new Budget(limits));
+  const failures = [...(refused?.failures ?? []), ...refusals.map(asRecorded)];
   const alternatives = findAlternatives(model, whole, operations, rest.blame!.operation, new Budget(limits));
   const blame = withAlternatives(rest.blame!, alternatives);
   const counterExample = {
     operations,
-    why: [...why, ...describeAlternatives(blame, operations), ...(refused?.why ?? [])],
+    why: [
+      ...why,
+      ...describeAlternatives(blame, operations),
+      ...refusals.map(describeRefusal),
+      ...(refused?.why ?? []),
+    ],
     events: eventsOf(operations),
     ...rest,
     blame,
-    ...(refused && { failures: refused.failures }),
+    ...(failures.length > 0 && { failures }),
   };
   return { counterExample, summary: refused?.summary };
 }
+
+const describeRefusal = (refusal: Operation): string =>
+  `The ${nameOf(refusal)} (${placeOf(refusal)}) ${misfitOf(refusal)}. If it took effect all the same, that explains these answers.`;
 
 type Proof = Omit<Refutation, "summary">;
 

@@ -41,7 +41,7 @@ export function historyProofSheet(
   const warnings = [
     ...failures.map(
       (failure) =>
-        `${subjectOf(failure)} was recorded as failed. If it had an effect, that explains the answer.`,
+        `${subjectOf(failure)} was recorded as ${failure.outcome === "fail" ? "failed" : "changing nothing"}. If it had an effect, that explains the answer.`,
     ),
     ...(suspects.length - failures.length > 1
       ? ["These operations do not show which of the red ones is wrong."]

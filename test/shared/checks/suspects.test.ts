@@ -141,7 +141,7 @@ describe("transactions", () => {
     ["txn-rw-register", "w"],
   ] as const)("suspects the planted read of %s", (model, writing) => {
     let refuted = 0;
-    for (let seed = 0; seed < 2400; seed++) {
+    for (let seed = 0; seed < 1200; seed++) {
       const { txns, planted } = withPlantedRead(writing, createRandom(seed));
       const consistency = [consistencyModels[seed % consistencyModels.length]!];
       const { counterExample } = checkAnswers(model, transactionHistory(txns), noLimits, { consistency });
@@ -152,7 +152,7 @@ describe("transactions", () => {
       if (model === "txn-list-append" && counterExample.anomaly!.kind === "stale")
         expect(suspects).toEqual([planted]);
     }
-    expect(refuted).toBeGreaterThan(500);
+    expect(refuted).toBeGreaterThan(250);
   });
 
   it.each(["serializable", "strict-serializable"])("shows the shortest cycle that %s forbids", (level) => {

@@ -42,6 +42,7 @@ describe("a register", () => {
     expect(verdict.counterExample!.why).toEqual([
       "The read by process B had returned before the read by process C began.",
       "After the write of 200 by process A, then the read by process B, the register holds 200, but the read by process C found nothing.",
+      "These operations do not show which answer is wrong: the one to process B (operation 1) or to process C (operation 2).",
     ]);
   });
 
@@ -175,6 +176,7 @@ describe("a mutex", () => {
     expect(check("mutex", ["A acquire; A ok; B acquire; B ok"]).counterExample!.why).toEqual([
       "The acquire by process A had returned before the acquire by process B began.",
       "After the acquire by process A, the mutex is held, but the acquire by process B could not have succeeded.",
+      "These operations do not show which answer is wrong: the one to process A (operation 0) or to process B (operation 1).",
     ]);
   });
 

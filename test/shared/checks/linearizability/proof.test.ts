@@ -105,6 +105,7 @@ it("tells where the search got stuck when there is no time for more", () => {
     "After that, the mutex is held, but the acquire by process D could not have succeeded.",
     "The whole proof has more operations; only those at the contradiction are shown.",
     "A smaller example may exist: the time was up during the search for one.",
+    expect.stringContaining("do not show which answer is wrong"),
   ]);
 });
 

@@ -241,7 +241,8 @@ export function checkLinearProof(
   if (!/had (been written|been deleted|a value)|nobody had|additions? so far/.test(blame!.reason))
     expect(isExplainable(upTo(isEarlier), spec), "the answers before it are possible").toBe(true);
   for (const failure of example.failures ?? []) {
-    expect(history[failure.id]!.outcome).toBe("fail");
+    expect(history).toContainEqual(failure);
+    expect(failure.outcome === "fail" || changedNothing(failure)).toBe(true);
     const withEffect = [...upTo((each) => each === guilty), { ...forgotten(failure), returned: Infinity }];
     expect(isExplainable(withEffect, spec), "the failure would explain the answer").toBe(true);
   }
