@@ -21,6 +21,10 @@ const keptOf = (letters: readonly string[], kept: ReadonlySet<number>): string =
 
 const isInWord = (letter = ""): boolean => /[\p{L}\p{N}_-]/u.test(letter);
 
+/** A beginning may end with a word, or with a part of one such as "checkout-service". */
+const mayEndAt = (letters: readonly string[], place: number): boolean =>
+  isInWord(letters[place]) && !/[\p{L}\p{N}]/u.test(letters[place + 1] ?? "");
+
 /** The places from the beginning of a word up to this one. */
 function wordUpTo(letters: readonly string[], place: number): number[] {
   const from = letters.slice(0, place).findLastIndex((letter) => !isInWord(letter)) + 1;
@@ -40,8 +44,7 @@ function byWords(letters: readonly string[], points: readonly number[], room: nu
   // A beginning such as that of JSON says nothing.
   const beginning = isInWord(letters[0]) ? [...letters.slice(0, room).keys()] : [];
   const last = beginning.findLastIndex(
-    (place) =>
-      isInWord(letters[place]) && !isInWord(letters[place + 1]) && fits(beginning.slice(0, place + 1)),
+    (place) => mayEndAt(letters, place) && fits(beginning.slice(0, place + 1)),
   );
   return keptOf(letters, new Set([...kept, ...beginning.slice(0, last + 1)]));
 }

@@ -23,3 +23,8 @@ test("the common beginning goes before the word that differs is cut", () => {
   expect(short(orders, 18)).toEqual(["…paid…", "…packed…", "…cancelled…"]);
   expect(short(orders, 7)).toEqual(["…paid…", "…packe…", "…cance…"]);
 });
+
+test("a first word that is too long keeps its part before a hyphen", () => {
+  const hosts = ["checkout-service.example.org/east", "checkout-service.example.org/west"];
+  expect(short(hosts, 16)).toEqual(["checkout…east", "checkout…west"]);
+});
