@@ -16,6 +16,9 @@ export function MapLabels({ placed, layout }: { readonly placed: PlacedLabels; r
     const node = placed.isCrowded || isApart ? label.node : undefined;
     return (
       <g key={index}>
+        {label.node === undefined && (
+          <path className={styles["stem"]} stroke="currentColor" d={stem(label.anchor, 0, label)} />
+        )}
         {node !== undefined && (
           <path
             className={styles["stem"]}

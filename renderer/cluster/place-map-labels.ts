@@ -23,8 +23,14 @@ interface Given {
   readonly heldIn: (isChosen: (from: string, to: string) => boolean) => string | null;
 }
 
+interface PlacedLabel extends Label, Point {
+  readonly node: string | undefined;
+  /** The point of the node, link or cut that the label is about. */
+  readonly anchor: Point;
+}
+
 export interface PlacedLabels {
-  readonly labels: readonly (Label & Point & { readonly node: string | undefined })[];
+  readonly labels: readonly PlacedLabel[];
   /** The nodes whose labels are partial or missing. */
   readonly folded: readonly NodeFacts[];
   /** The value of all nodes without a chip, shortened. See {@link usualValue}. */
@@ -81,7 +87,9 @@ export function placeMapLabels(given: Given): PlacedLabels {
   const wishes = [...ofNodes, ...faults.map((link) => ofLink(link, given)), ...ofBorder(given)];
   const placed = placeAll(wishes, avoided, bounds, em * 0.35);
   return {
-    labels: placed.flatMap((label, index) => (label === null ? [] : { ...label, node: ranked[index]?.node })),
+    labels: placed.flatMap((label, index) =>
+      label === null ? [] : { ...label, node: ranked[index]?.node, anchor: wishes[index]!.beside },
+    ),
     folded: ranked.filter((_, index) => placed[index]?.isPartial ?? ofNodes[index]!.forms.length > 0),
     usual: usual && { ...usual, text: shorten(usual.text, 14) },
     isCrowded,
