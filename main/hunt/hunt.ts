@@ -105,7 +105,7 @@ class Hunt {
   readonly #toMinimise: FoundFailure[] = [];
   /** One violation of each signature: a minimised one, or else the first. They have the same groups as all. */
   readonly #samples = new Map<string, FoundFailure>();
-  /** The batches that have sightings. */
+  /** The batches that have coverage. */
   readonly #sighted: FinishedBatch[] = [];
   /** Seeds that are minimised or being minimised. */
   readonly #minimisedSeeds: Set<number>;

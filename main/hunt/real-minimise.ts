@@ -2,7 +2,7 @@
  * Minimises a failure on real processes: plays the cuts of the search (shared/scenario/smaller), and then measures how
  * often the smallest one fails.
  *
- * The runs that chose a cut have failed by definition, so the rate is measured with new ones. The search leaves them
+ * The runs that chose a reduction have failed by definition, so the rate is measured with new ones. The search leaves them
  * their share of the budget and of the time.
  */
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
@@ -45,7 +45,7 @@ export interface RealMinimised<Result> {
   readonly plan: Omit<SmallestPlan, "hasRun">;
   readonly scenario: Scenario;
   readonly faultsBefore: number;
-  /** A run of the smallest cut that has failed. */
+  /** A run of the smallest reduction that has failed. */
   readonly run: Result | null;
 }
 
@@ -89,13 +89,13 @@ export const minimiseReal = <Result extends Played>(
 
 class RealMinimiser<Result extends Played> {
   readonly #options: RealMinimiseOptions<Result>;
-  readonly #cuttable: Reducible;
+  readonly #reducible: Reducible;
   /** Number of runs that measure the rate. */
   readonly #measuring: number;
   #best: Reduction;
   #run: Result | null = null;
   #tried: number;
-  /** The new runs of the smallest cut so far. */
+  /** The new runs of the smallest reduction so far. */
   #rate: Rate;
 
   constructor(options: RealMinimiseOptions<Result>) {
@@ -103,9 +103,9 @@ class RealMinimiser<Result extends Played> {
     // A shorter load may violate the others, also after the bug is mended.
     const expect = failure.expectation === null ? scenario.expect : [scenario.expect[failure.expectation]!];
     this.#options = options;
-    this.#cuttable = new Reducible({ ...scenario, expect }, failure.seed);
+    this.#reducible = new Reducible({ ...scenario, expect }, failure.seed);
     this.#measuring = Math.min(measuredMax, Math.ceil(budget / 2));
-    this.#best = earlier?.cut ?? this.#cuttable.whole;
+    this.#best = earlier?.cut ?? this.#reducible.whole;
     this.#tried = earlier?.tried ?? 0;
     const { runs, failed, failedOtherwise, unjudged } = earlier ?? unmeasured;
     this.#rate = { runs, failed, failedOtherwise, unjudged };
@@ -117,14 +117,14 @@ class RealMinimiser<Result extends Played> {
     return {
       plan: {
         cut: { ...this.#best, faults: [...this.#best.faults] },
-        loadMs: [this.#cuttable.whole.to, this.#best.to - this.#best.from],
+        loadMs: [this.#reducible.whole.to, this.#best.to - this.#best.from],
         tried: this.#tried,
         searchEnd,
         ...this.#rate,
         isCutShort: this.#rate.runs < this.#measuring,
       },
-      scenario: this.#cuttable.scenarioOf(this.#best),
-      faultsBefore: this.#cuttable.faults.length,
+      scenario: this.#reducible.scenarioOf(this.#best),
+      faultsBefore: this.#reducible.faults.length,
       run: this.#run,
     };
   }
@@ -136,7 +136,7 @@ class RealMinimiser<Result extends Played> {
     const expected = scenario.expect[failure.expectation ?? -1];
     if (expected !== undefined && "check" in expected && expected.check.is === "invalid") return "done";
     const [of, halfMs] = [budget - this.#measuring, this.#options.timeLeftMs() / 2];
-    const search = smallerCuts(this.#cuttable, this.#best, failure.real);
+    const search = smallerCuts(this.#reducible, this.#best, failure.real);
     let runMs = failure.real.ms;
     for (let next = search.next(); !next.done;) {
       if (this.#tried >= of) return "budget";
@@ -155,7 +155,7 @@ class RealMinimiser<Result extends Played> {
   }
 
   #sightingIn(result: Result, cut: Reduction): Sighting {
-    const { proof } = signsOf(this.#cuttable.scenarioOf(cut), result)!;
+    const { proof } = signsOf(this.#reducible.scenarioOf(cut), result)!;
     return { proof: proof && { from: proof.from + cut.from, to: proof.to + cut.from } };
   }
 
@@ -174,7 +174,7 @@ class RealMinimiser<Result extends Played> {
   }
 
   async #play(trial: Trial): Promise<{ outcome: TrialOutcome; result: Result } | null> {
-    const result = await this.#options.play(this.#cuttable.scenarioOf(trial.cut));
+    const result = await this.#options.play(this.#reducible.scenarioOf(trial.cut));
     if (result === null) return null;
     const { words, real } = this.#options.failure;
     const { verdict, results } = result.verdict;

@@ -1,6 +1,6 @@
-/** What a whole hunt has seen: the sightings of its batches, taken together. */
+/** What a whole hunt has seen: the coverage of its batches, taken together. */
 import { keptLabels, labelsMax, type Coverage } from "../../shared/simulation/coverage.ts";
-import { Sketch } from "../../shared/simulation/hyperloglog.ts";
+import { HyperLogLog } from "../../shared/simulation/hyperloglog.ts";
 import type { FinishedBatch } from "./ledger-file.ts";
 
 export interface Saw extends Omit<Coverage, "states"> {
@@ -14,7 +14,7 @@ export interface Saw extends Omit<Coverage, "states"> {
 /** The batches that hold at least this share of the seeds are the late ones. */
 const lateShare = 1 / 4;
 
-/** Null when no batch has sightings: the nodes run no algorithm, or an earlier version has written the ledger. */
+/** Null when no batch has coverage: the nodes run no algorithm, or an earlier version has written the ledger. */
 export function sawIn(all: readonly FinishedBatch[]): Saw | null {
   const batches = all
     .flatMap(({ first, runs, saw }) => (saw === undefined ? [] : { first, runs, ...saw }))
@@ -45,7 +45,7 @@ function statesIn(
   batches: readonly { readonly runs: number; readonly states: string }[],
   total: number,
 ): Pick<Saw, "states" | "late"> {
-  const sketch = new Sketch();
+  const sketch = new HyperLogLog();
   let left = total;
   let early: { readonly left: number; readonly states: number } | undefined;
   for (const { runs, states } of batches) {

@@ -140,7 +140,7 @@ function runAll(seeds: readonly number[]): void {
       last: seeds.at(-1)!,
       runs: seeds.length,
       reached,
-      ...(lookout && { saw: lookout.sightings }),
+      ...(lookout && { saw: lookout.coverage }),
     },
     events,
     virtualMs,

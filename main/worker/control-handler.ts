@@ -7,7 +7,7 @@ import { until } from "./stopping.ts";
 import { TraceStream } from "./trace-stream.ts";
 
 /** The messages that make or end a fault. A lab that has joined the node may send these too. */
-export type FaultMessage = Exclude<LabToNode, { readonly kind: "fence" | "dial" | "evict" | "stop" }>;
+export type FaultCommand = Exclude<LabToNode, { readonly kind: "fence" | "dial" | "evict" | "stop" }>;
 type Fence = Extract<LabToNode, { readonly kind: "fence" }>;
 
 /** Takes the answers to fences and faults. */
@@ -63,7 +63,7 @@ export function answerFence(fence: Fence, { host }: RunningNode, answers: Answer
   void host.flushed().then(() => answers?.send(fence));
 }
 
-export function makeFault(message: FaultMessage, running: RunningNode, answers: Answers | undefined): void {
+export function makeFault(message: FaultCommand, running: RunningNode, answers: Answers | undefined): void {
   switch (message.kind) {
     case "links":
       running.peers.setLinks(message.links);

@@ -1,8 +1,8 @@
-/** Sightings: what the runs of some seeds have reached. They tell how much a hunt without a failure is worth. */
+/** Coverage: what the runs of some seeds have reached. It tells how much a hunt without a failure is worth. */
 import { z } from "zod";
 import { sketchPattern } from "./hyperloglog.ts";
 
-/** A hunt names so many labels. One more is kept, to show that there are others. */
+/** Maximum number of labels in a hunt's report. One more is kept, to show that there are others. */
 export const labelsMax = 30;
 
 const whole = z.int().min(0);

@@ -9,7 +9,7 @@ const zero = 48;
 
 export const sketchPattern = new RegExp(`^[0-Q]{${size}}$`);
 
-export class Sketch {
+export class HyperLogLog {
   readonly #registers = new Uint8Array(size);
 
   /** A thing is known by two independent hashes of 32 bits. */

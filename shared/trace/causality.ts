@@ -34,7 +34,7 @@ interface Viewpoint {
 }
 
 /**
- * Size of a cache that is kept until the history changes. In most comparisons, one of the two events is the same as in
+ * Size of a cache that is kept until the event log changes. In most comparisons, one of the two events is the same as in
  * the last one.
  */
 const standingsMax = 10_000;
@@ -54,7 +54,7 @@ export class Causality {
     this.#rows = new CausalRows(eventLog, isCause);
   }
 
-  /** How `a` stands to `b`. Throws RangeError for an id that is not in the history. */
+  /** How `a` stands to `b`. Throws RangeError for an id that is not in the event log. */
   relation(a: number, b: number): Relation {
     if (a === b) return "same";
     const [one, other] = [this.#standing(a), this.#standing(b)];
@@ -222,7 +222,7 @@ export class Causality {
   #event(id: number): RecordedEvent {
     const event = this.#eventLog.event(id);
     if (event === undefined)
-      throw new RangeError(`no event ${id} among ${this.#eventLog.size} in the history`);
+      throw new RangeError(`no event ${id} among ${this.#eventLog.size} in the event log`);
     return event;
   }
 

@@ -44,7 +44,7 @@ export const clusterOf = memoise((event: TraceEvent): Cluster => {
 /** The lab's first event, which says how the session was made. A history that lacks its beginning keeps it too. */
 export const firstOfLab = ({ lab, lasting }: EventLog): RecordedEvent | undefined => lasting[0] ?? lab[0];
 
-/** It needs no fold, and is also known of a history that lacks the beginning of its session. */
+/** It needs no fold, and is also known of an event log that lacks the beginning of its session. */
 export function clusterIn(eventLog: EventLog): Cluster {
   const first = firstOfLab(eventLog);
   return first !== undefined && startsCluster(first) ? clusterOf(first) : defaultCluster;

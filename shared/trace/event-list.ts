@@ -1,4 +1,4 @@
-/** Keeps the events of one kind in the order of time while a history grows, so that nobody searches through all. */
+/** Keeps the events of one kind in the order of time while an event log grows, so that nobody searches through all. */
 import type { RecordedEvent } from "./event.ts";
 import { Following, type EventLog, insertSorted, joined, timeOrder } from "./event-log.ts";
 

@@ -6,7 +6,7 @@
  * Usually an event is pushed to the end of each index, without any other allocation; a late one is inserted in program
  * order. Events are kept as they came and never copied, so that a million of them fit into memory.
  *
- * A viewer of a live session wants to see the present first. So a history may also grow at its beginning, by pieces of
+ * A viewer of a live session wants to see the present first. So an event log may also grow at its beginning, by pieces of
  * the past. Then it has an {@link Opening} that describes the part that is still missing. A long session is held only
  * in part: then events may be missing at both ends.
  *
@@ -121,7 +121,7 @@ export class EventLog {
   #epoch = 0;
   #earlier = 0;
 
-  /** `opening` is given when the history does not begin with the first event of the session. */
+  /** `opening` is given when the event log does not begin with the first event of the session. */
   constructor(opening: Opening | null = null) {
     this.#opening = opening;
     this.#lasting = new Set(opening?.lasting.map(({ id }) => id));
@@ -274,14 +274,14 @@ export class EventLog {
     return this.#opening;
   }
 
-  /** The history has every event from this time on; null when it is complete. */
+  /** The event log has every event from this time on; null when it is complete. */
   get wholeFrom(): TimeMs | null {
     const [oldest] = this.#all;
     if (this.#opening === null || (oldest?.id ?? this.#opening.from) === 1) return null;
     return oldest?.at ?? this.#opening.first;
   }
 
-  /** The history has every event up to this time; null when it has the newest ones. */
+  /** The event log has every event up to this time; null when it has the newest ones. */
   get wholeTo(): TimeMs | null {
     return this.#end === null ? null : this.#last;
   }
@@ -379,7 +379,7 @@ export class EventLog {
 const isInOrder = (events: readonly RecordedEvent[]) =>
   events.every((event, index) => index === 0 || event.id > events[index - 1]!.id);
 
-/** Processes the events of a history while the history grows. */
+/** Processes the events of an event log while the event log grows. */
 export interface Follower {
   /** Drops all results: every event will be passed again. */
   again?(): void;
@@ -388,7 +388,7 @@ export interface Follower {
   later(event: RecordedEvent): void;
 }
 
-/** How far a follower has come. Positions count from the first event that was added to the history. */
+/** How far a follower has come. Positions count from the first event that was added to the event log. */
 export class Following {
   readonly #eventLog: EventLog;
   readonly #follower: Follower;

@@ -58,7 +58,7 @@ export function faultsAt(eventLog: EventLog, moment: Moment): readonly string[] 
   return periodAt(eventLog, moment)?.faults ?? none;
 }
 
-/** The faults in force at a time; null means the end of the history. The same array until the faults change. */
+/** The faults in force at a time; null means the end of the event log. The same array until the faults change. */
 export function standingFaults(eventLog: EventLog, at: TimeMs | null): readonly Fault[] {
   const period = at === null ? periodsIn(eventLog).at(-1) : periodAt(eventLog, { at, id: Infinity });
   return period?.standing ?? none;

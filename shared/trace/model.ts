@@ -42,7 +42,7 @@ interface Checkpoint {
   readonly state: State;
 }
 
-/** All events of a history in the order of time, with copies of the folded state. */
+/** All events of an event log in the order of time, with copies of the folded state. */
 class Folding {
   readonly #eventLog: EventLog;
   readonly #following: Following;
@@ -169,6 +169,6 @@ function seal(state: State, at: TimeMs, lanes: readonly NodeId[]): SessionModel 
 
 const foldingOf = memoise((eventLog: EventLog) => new Folding(eventLog));
 
-/** The model at a moment; null for the end of the history, which is now while it is live. */
+/** The model at a moment; null for the end of the event log, which is now while it is live. */
 export const modelAt = (eventLog: EventLog, at: TimeMs | null): SessionModel =>
   foldingOf(eventLog).modelAt(at);

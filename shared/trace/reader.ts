@@ -62,7 +62,7 @@ export interface TraceReader {
   /** What the node that started at this moment found on its disk, apart from keys. */
   kept(eventLog: EventLog, node: NodeId, at: TimeMs): string | null;
 
-  /** Null means the end of the history. */
+  /** Null means the end of the event log. */
   versionsAt(eventLog: EventLog, key: Key, at: TimeMs | null): KeyVersions;
   /** The copies of a key that a consensus protocol keeps; null for any other key. `model` is that of the moment `at`. */
   strongCopiesAt(eventLog: EventLog, model: SessionModel, key: Key, at: TimeMs | null): KeyCopies | null;

@@ -38,7 +38,7 @@ export interface Flow {
   readonly steps: readonly FlowStep[];
 }
 
-/** One step for each message of the request. Null when the history does not have its beginning. */
+/** One step for each message of the request. Null when the event log does not have its beginning. */
 export function messageFlowOf(eventLog: EventLog, request: RequestId): Flow | null {
   const events = eventsOfRequest(eventLog, request);
   const [began, reply] = [events.find(isRequest), events.find(isReply)];

@@ -114,7 +114,7 @@ const subjectsOf = oncePer((eventLog: EventLog) => new Subjects(eventLog));
 /** Everything that names the key, in the order of time. */
 export const eventsOfKey = (eventLog: EventLog, key: Key) => subjectsOf(eventLog).ofKey(key);
 
-/** Adds what happened to the key before the events of the history. */
+/** Adds what happened to the key before the events of the event log. */
 export const addEarlierEvents = (eventLog: EventLog, key: Key, events: readonly RecordedEvent[]) =>
   subjectsOf(eventLog).addEarlier(key, events);
 

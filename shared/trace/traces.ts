@@ -20,7 +20,7 @@ export interface Trace {
 export interface Span {
   readonly node: NodeId;
   readonly start: RecordedEvent;
-  /** Null when the history ends before it. */
+  /** Null when the event log ends before it. */
   readonly end: RecordedEvent | null;
   /** From its start to its end, with the further ends of their messages. */
   readonly events: readonly RecordedEvent[];
@@ -68,7 +68,7 @@ const indexOf = memoise((eventLog: EventLog) => {
   };
 });
 
-/** In the order in which they begin. The array grows with the history. */
+/** In the order in which they begin. The array grows with the event log. */
 export const tracesOf = (eventLog: EventLog): readonly Trace[] => indexOf(eventLog)().all;
 
 export const traceWithId = (eventLog: EventLog, id: string | null): Trace | undefined =>

@@ -91,7 +91,7 @@ export function isPlayedInSteps({ lab }: EventLog): boolean {
 
 const known = new WeakMap<EventLog, { readonly version: number; readonly scale: Scale }>();
 
-/** Returns the same object until the history changes. */
+/** Returns the same object until the event log changes. */
 export function scaleOf(eventLog: EventLog): Scale {
   const before = known.get(eventLog);
   if (before?.version === eventLog.version) return before.scale;

@@ -13,7 +13,7 @@ import { restingLink } from "../../../shared/contract/state.ts";
 import type { LastingDiskFault, LiveDiskFault } from "../../../shared/contract/storage.ts";
 import { travelMsMax } from "../../../shared/lab/pacer.ts";
 import { listed } from "../../../shared/text/listed.ts";
-import { type Answers, type FaultMessage, makeFault } from "../control-handler.ts";
+import { type Answers, type FaultCommand, makeFault } from "../control-handler.ts";
 import type { JoinedNode } from "./joined-node.ts";
 import type { FaultMessage, FromNode } from "./protocol.ts";
 
@@ -131,7 +131,7 @@ export class Lease {
     for (const fault of this.#faultsOf(message)) makeFault(fault, this.#node.running, lab.answers);
   }
 
-  #faultsOf(message: FaultMessage): FaultMessage[] {
+  #faultsOf(message: FaultMessage): FaultCommand[] {
     if (message.kind === "disk")
       return this.#diskChanges(message.fault).map((fault) => ({ kind: "disk", fault }));
     if (message.kind !== "timers") return [message];

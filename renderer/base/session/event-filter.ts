@@ -7,7 +7,7 @@ import { type FilterTerms, matcherOf } from "../../../shared/trace/matcher.ts";
 import type { Causality } from "../../../shared/trace/causality.ts";
 
 /**
- * The events of a history that match, in their order. If the history began with the present, the newest are found
+ * The events of an event log that match, in their order. If the event log began with the present, the newest are found
  * first.
  */
 export class EventFilter {

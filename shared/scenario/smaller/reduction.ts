@@ -1,4 +1,4 @@
-/** A cut of a scenario on real processes: some of the faults that one seed has drawn, and a stretch of its load. */
+/** A reduction of a scenario on real processes: some of the faults that one seed has drawn, and a stretch of its load. */
 import type { TimeMs } from "../../ids.ts";
 import { planOf } from "../plan.ts";
 import { playedPart } from "../played-part.ts";
@@ -11,7 +11,7 @@ export interface Span {
   readonly to: TimeMs;
 }
 
-/** The run of a cut begins at `from`, and its load ends at `to`. Its faults keep their lengths and distances. */
+/** The run of a reduction begins at `from`, and its load ends at `to`. Its faults keep their lengths and distances. */
 export interface Reduction extends Span {
   /** Positions among the whole scenario's faults, in ascending order. */
   readonly faults: readonly number[];
@@ -33,15 +33,15 @@ export class Reducible {
     this.canBeginLater = scenario.steps.length === 0 && this.#plan.operations.length === 0;
   }
 
-  /** The cut as a scenario with a plan instead of a storm. It is no longer a lesson. */
-  scenarioOf(cut: Reduction): Scenario {
+  /** The reduction as a scenario with a plan instead of a storm. It is no longer a lesson. */
+  scenarioOf(reduction: Reduction): Scenario {
     const { name, load, label, expect } = this.#scenario;
     const { storm: _storm, planned: _planned, ...played } = playedPart(this.#scenario);
-    const planned = this.#planOf(cut);
+    const planned = this.#planOf(reduction);
     return {
       ...played,
       name,
-      ...(load && { load: { ...load, for: cut.to - cut.from } }),
+      ...(load && { load: { ...load, for: reduction.to - reduction.from } }),
       ...(planned.faults.length + planned.operations.length > 0 && { planned }),
       label,
       expect,

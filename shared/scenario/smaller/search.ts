@@ -1,9 +1,9 @@
 /**
- * The search for a smaller cut that still fails, when each run costs seconds and is only a sample.
+ * The search for a smaller reduction that still fails, when each run costs seconds and is only a sample.
  *
  * Delta debugging (../../simulation/minimise.ts) takes hundreds of runs, and believes each. This search follows the
  * proof instead: it tries no faults, then those near the proof, then halves, then the load around the failure. A run
- * that fails shows that its cut can fail, and the search goes on from there. A run that holds shows little, so its cut
+ * that fails shows that its reduction can fail, and the search goes on from there. A run that holds shows little, so its reduction
  * gets another try once all others have had theirs. The result is small, and is never known to be the smallest.
  */
 import type { TimeMs } from "../../ids.ts";
@@ -24,18 +24,18 @@ export interface Searched {
 const marginMs = 1_000;
 /** A load is cut only if that saves this share of it. */
 const savingMin = 0.2;
-/** Tries of a cut. One of the sets of faults probably has the cause, so they get more. */
+/** Tries of a reduction. One of the sets of faults probably has the cause, so they get more. */
 const triesMax = { someFaults: 3, others: 2 };
 
 interface Candidate {
-  readonly cut: Reduction;
+  readonly reduction: Reduction;
   /** Candidates with the same name share their tries. */
   readonly name: string;
   readonly triesMax: number;
 }
 
 /**
- * Yields the cuts to run, and takes a sighting for each run that has failed, or else null. The last cut with a sighting
+ * Yields the reductions to run, and takes a sighting for each run that has failed, or else null. The last reduction with a sighting
  * is the smallest, so the caller may stop at any time.
  */
 export function* smallerCuts(
@@ -51,9 +51,9 @@ export function* smallerCuts(
       .filter((each) => missesOf(each) < each.triesMax)
       .toSorted((a, b) => missesOf(a) - missesOf(b));
     if (next === undefined) return;
-    const sighting = yield next.cut;
+    const sighting = yield next.reduction;
     if (sighting === null) misses.set(next.name, missesOf(next) + 1);
-    else [best, { proof }] = [next.cut, sighting];
+    else [best, { proof }] = [next.reduction, sighting];
   }
 }
 
@@ -76,7 +76,7 @@ function fewerFaults({ faults: spans }: Searched, best: Reduction, proof: Span |
   return [[], ...(proof === null ? [] : near), ...halves, ...allButSome]
     .filter((kept) => kept.length < faults.length)
     .map((kept) => ({
-      cut: { ...best, faults: kept },
+      reduction: { ...best, faults: kept },
       name: `faults ${kept.join()}`,
       triesMax: kept.length > 0 ? triesMax.someFaults : triesMax.others,
     }));
@@ -103,7 +103,7 @@ function shorterLoads({ faults, canBeginLater }: Searched, best: Reduction, proo
     const to = Math.min(best.to, Math.max(best.from + marginMs, tenths(last, Math.ceil)));
     const from = Math.max(best.from, Math.min(tenths(first, Math.floor), to - marginMs));
     if (to - from >= (1 - savingMin) * (best.to - best.from)) return [];
-    return { cut: { ...best, from, to }, name: `load ${from} ${to}`, triesMax: triesMax.others };
+    return { reduction: { ...best, from, to }, name: `load ${from} ${to}`, triesMax: triesMax.others };
   });
 }
 

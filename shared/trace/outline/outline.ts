@@ -1,4 +1,4 @@
-/** The outline of the events in a history. That of a session which is held only in part comes from its index. */
+/** The outline of the events in an event log. That of a session which is held only in part comes from its index. */
 import { oncePer } from "../../memoise.ts";
 import { firstOfLab } from "../cluster.ts";
 import type { EventLog } from "../event-log.ts";
@@ -24,6 +24,6 @@ const followerOf = oncePer((eventLog: EventLog) => {
   };
 });
 
-/** Costs only what the history has grown by. The same object while nothing in it has changed, and so is each row. */
+/** Costs only what the event log has grown by. The same object while nothing in it has changed, and so is each row. */
 export const outlineOf = (eventLog: EventLog): Outline =>
   eventLog.size === 0 ? emptyOutline : followerOf(eventLog)();

@@ -3,10 +3,10 @@ import type { FinishedBatch, LedgerContents } from "../../../main/hunt/ledger-fi
 import { mergeLedgers } from "../../../main/hunt/merge.ts";
 import { neverTrue, sawIn } from "../../../main/hunt/saw.ts";
 import type { Coverage } from "../../../shared/simulation/coverage.ts";
-import { Sketch } from "../../../shared/simulation/hyperloglog.ts";
+import { HyperLogLog } from "../../../shared/simulation/hyperloglog.ts";
 
 function batch(first: number, last: number, states: number[], more: Partial<Coverage> = {}): FinishedBatch {
-  const sketch = new Sketch();
+  const sketch = new HyperLogLog();
   for (const state of states) sketch.add(state, -1);
   const usual = { sometimes: [{ name: "x", seeds: 0 }], handlers: 2, unreached: ["a", "b"], labels: [] };
   const saw = { ...usual, searchSteps: 10, states: sketch.text, ...more };

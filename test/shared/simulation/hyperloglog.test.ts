@@ -1,14 +1,14 @@
 import { expect, it } from "vitest";
 import { createRandom } from "../../../shared/random.ts";
-import { Sketch, sketchPattern } from "../../../shared/simulation/hyperloglog.ts";
+import { HyperLogLog, sketchPattern } from "../../../shared/simulation/hyperloglog.ts";
 
 function thingsOf(count: number): (readonly [number, number])[] {
   const random = createRandom(count + 1);
   return Array.from({ length: count }, () => [random() * 2 ** 32, random() * 2 ** 32]);
 }
 
-function sketchOf(things: ReturnType<typeof thingsOf>): Sketch {
-  const sketch = new Sketch();
+function sketchOf(things: ReturnType<typeof thingsOf>): HyperLogLog {
+  const sketch = new HyperLogLog();
   for (const thing of things) sketch.add(...thing);
   return sketch;
 }

@@ -72,7 +72,7 @@ export function huntSeeds(
   }
 }
 
-function unseenBy({ sightings: { sometimes, unreached } }: Lookout): { unseen?: Unseen } {
+function unseenBy({ coverage: { sometimes, unreached } }: Lookout): { unseen?: Unseen } {
   const unseen = {
     sometimes: sometimes.flatMap(({ name, seeds }) => (seeds === 0 ? name : [])),
     handlers: unreached,

@@ -7,7 +7,7 @@
 import type { RunRecord } from "../../../scenario/run.types.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 import { keptLabels, labelsMax, type Coverage } from "../../../simulation/coverage.ts";
-import { Sketch } from "../../../simulation/hyperloglog.ts";
+import { HyperLogLog } from "../../../simulation/hyperloglog.ts";
 import { timeOrder } from "../../../trace/event-log.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
 import type { Handlers, ObservedNode } from "../define.ts";
@@ -39,7 +39,7 @@ export class Lookout {
   readonly algorithm: LoadedAlgorithm;
   readonly #handlers = new Set<string>();
   #labels = new Set<string>();
-  readonly #states = new Sketch();
+  readonly #states = new HyperLogLog();
   /** For each property under `sometimes`, the number of earlier seeds in which it was true. */
   readonly #seeds: Map<string, number>;
   #sometimes: SometimesCheck;
@@ -101,7 +101,7 @@ export class Lookout {
     if (this.#seeds.size > 0) this.#recent.fill(0);
   }
 
-  get sightings(): Coverage {
+  get coverage(): Coverage {
     const { definition } = this.algorithm;
     const handlers = [...handlersIn(definition), ...handlersIn(definition.traitor ?? {}, "traitor.")];
     return {

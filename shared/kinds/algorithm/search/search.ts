@@ -51,7 +51,7 @@ const idleWalksMax = 500;
 const confirmationsMax = 5;
 
 class Search<Result> {
-  readonly #terrain: SearchCache;
+  readonly #cache: SearchCache;
   readonly #options: SearchOptions<Result>;
   readonly #draw: Draw;
   readonly #view: View;
@@ -61,10 +61,10 @@ class Search<Result> {
   #confirmations = 0;
   #result: Result | null = null;
 
-  constructor(terrain: SearchCache, options: SearchOptions<Result>) {
+  constructor(cache: SearchCache, options: SearchOptions<Result>) {
     const { view, hasKills, decay } = settings[options.seed % settings.length]!;
     this.#draw = drawFrom(options.seed);
-    this.#terrain = terrain;
+    this.#cache = cache;
     this.#options = options;
     this.#view = view;
     this.#hasKills = hasKills;
@@ -83,7 +83,7 @@ class Search<Result> {
   }
 
   #walk(): void {
-    const [{ model }, draw] = [this.#terrain, this.#draw];
+    const [{ model }, draw] = [this.#cache, this.#draw];
     const strategy = draw.weighted(shares);
     const isFresh = this.#archive.size === 0 || draw.chance(freshShare);
     const from = isFresh ? firstPlace(model) : this.#archive.next(draw);
@@ -107,12 +107,12 @@ class Search<Result> {
     if (!this.#holds(place, strategy)) return false;
     this.#spent += Math.floor(seen.json.length / charactersPerStep) * 10;
     if (place.length <= lengthMax)
-      this.#archive.offer(place, this.#terrain.cellOf(state, this.#view), this.#terrain.moveOf(old, last));
+      this.#archive.offer(place, this.#cache.cellOf(state, this.#view), this.#cache.moveOf(old, last));
     return true;
   }
 
   #holds(place: Place, strategy: string): boolean {
-    const { model, verdicts } = this.#terrain;
+    const { model, verdicts } = this.#cache;
     const broken = verdicts.brokenIn(place.state);
     if (broken === null) return true;
     this.#confirmations += 1;
@@ -122,5 +122,5 @@ class Search<Result> {
 }
 
 /** Throws NeedsDetail. */
-export const search = <Result>(terrain: SearchCache, options: SearchOptions<Result>): Result | null =>
-  new Search(terrain, options).run();
+export const search = <Result>(cache: SearchCache, options: SearchOptions<Result>): Result | null =>
+  new Search(cache, options).run();

@@ -49,7 +49,7 @@ export interface SearchFailure {
 export class Searcher {
   readonly #rules: Rules;
   readonly #isTimeUp: (() => boolean) | undefined;
-  #terrain: SearchCache | null = null;
+  #cache: SearchCache | null = null;
 
   constructor(rules: Rules, isTimeUp?: () => boolean) {
     this.#isTimeUp = isTimeUp;
@@ -69,16 +69,16 @@ export class Searcher {
       return { strategy, verdict, expectation: at === -1 ? null : at, failing };
     };
     return withModel(this.#rules, seed, (model) =>
-      search(this.#terrainOf(model), { seed, effort, visit, confirm, isTimeUp: this.#isTimeUp }),
+      search(this.#cacheOf(model), { seed, effort, visit, confirm, isTimeUp: this.#isTimeUp }),
     );
   }
 
   /** That of the search before, if its model is the same. */
-  #terrainOf(model: Model): SearchCache {
-    const old = this.#terrain?.model;
+  #cacheOf(model: Model): SearchCache {
+    const old = this.#cache?.model;
     const isSame = old?.detail.seed === model.detail.seed && old.detail.hasTime === model.detail.hasTime;
-    if (!isSame || old.reactions.calls > callsMax) this.#terrain = new SearchCache(model);
-    return this.#terrain!;
+    if (!isSame || old.reactions.calls > callsMax) this.#cache = new SearchCache(model);
+    return this.#cache!;
   }
 
   /**

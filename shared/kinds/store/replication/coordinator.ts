@@ -321,7 +321,7 @@ export class Coordinator implements ReplicationPart {
     const checked = this.#check(fx, request);
     if ("error" in checked || this.#isStopping || (this.#leaving && !this.#owns(key, checked.quorum.n))) {
       const error = "error" in checked ? errorToSend(checked.error) : this.#leavingError([]);
-      if (this.#forwarded.meet(id)) relay(fx, from, request, about, { ok: false, error });
+      if (this.#forwarded.addIfNew(id)) relay(fx, from, request, about, { ok: false, error });
       return;
     }
     const placement = this.#view.placement(key, checked.quorum.n);
@@ -333,7 +333,7 @@ export class Coordinator implements ReplicationPart {
       fx.send(from, { kind: "STALE", request: id, op, key, epoch: placement.epoch }, about);
       return;
     }
-    if (!this.#forwarded.meet(id)) return fx.rare.reached("a request forwarded twice");
+    if (!this.#forwarded.addIfNew(id)) return fx.rare.reached("a request forwarded twice");
     if (isOwner && !isAble) {
       fx.rare.reached("a write sent to an owner that is being refilled");
       const message = `${this.#node} has lost its data and is being refilled; ask another node.`;

@@ -14,7 +14,7 @@ export class RecentRequests {
   #older = new Set<RequestId>();
 
   /** Returns false when the request was seen before. */
-  meet(id: RequestId): boolean {
+  addIfNew(id: RequestId): boolean {
     if (this.#younger.has(id) || this.#older.has(id)) return false;
     if (this.#younger.size >= generation) {
       this.#older = this.#younger;

@@ -5,7 +5,7 @@ import { Lookout } from "../../../../../shared/kinds/algorithm/search/lookout.ts
 import { Searcher } from "../../../../../shared/kinds/algorithm/search/searcher.ts";
 import type { LoadedAlgorithm } from "../../../../../shared/kinds/algorithm/types.ts";
 import { simulate } from "../../../../../shared/simulation/simulate.ts";
-import { Sketch } from "../../../../../shared/simulation/hyperloglog.ts";
+import { HyperLogLog } from "../../../../../shared/simulation/hyperloglog.ts";
 import { algorithmNamed, rulesFor } from "../../../../published/published.ts";
 
 /** Also counts the combinations exactly. */
@@ -28,9 +28,9 @@ function watch(algorithm: LoadedAlgorithm, storms: readonly number[], searches: 
     });
     lookout.endSeed();
   }
-  const sketch = new Sketch();
-  sketch.addAll(lookout.sightings.states);
-  return { ...lookout.sightings, estimate: sketch.estimate, exact: exact.size };
+  const sketch = new HyperLogLog();
+  sketch.addAll(lookout.coverage.states);
+  return { ...lookout.coverage, estimate: sketch.estimate, exact: exact.size };
 }
 
 const counter = (sometimes: string) =>
