@@ -402,10 +402,9 @@ const allowed: Record<string, readonly string[]> = {
   "shared/kinds/register": ["shared/node", "shared/trace"],
   "shared/kinds/algorithm": ["shared/node", "shared/trace", "assets/algorithms"],
   ...Object.fromEntries(
-    ["by-hand", "explore", "lab", "scenario", "search", "simulation", "story", "trace"].map((part) => [
-      `shared/kinds/algorithm/${part}`,
-      ["shared"],
-    ]),
+    ["by-hand", "explain", "explore", "lab", "scenario", "search", "simulation", "story", "trace"].map(
+      (part) => [`shared/kinds/algorithm/${part}`, ["shared"]],
+    ),
   ),
   "shared/kinds/store/ring": [],
   "shared/kinds/store/merkle": [],

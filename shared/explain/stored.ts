@@ -36,6 +36,7 @@ const stepSchema = object({
   fields: text,
   answer: text,
   effects: texts,
+  notes: texts,
   state: text,
   details: list(pair(text, text)),
   arrow: object({ from: text, to: text, send: number, lost: oneOf("message", "answer") }),

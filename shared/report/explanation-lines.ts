@@ -31,7 +31,11 @@ function listLines(list: StepList, columns: number): string[] {
   const stepLines = (step: Step) => {
     const mark = step.verdict === "wrong" ? "*" : " ";
     const head = `${mark} ${position(step).padStart(positionWidth)}  ${laneText(step).padEnd(laneWidth)}  `;
-    const below = [...(step.effects ?? []), ...(step.state === undefined ? [] : [`state: ${step.state}`])];
+    const below = [
+      ...(step.effects ?? []),
+      ...(step.notes ?? []),
+      ...(step.state === undefined ? [] : [`state: ${step.state}`]),
+    ];
     return [
       ...wrapped(escapeLine(stepText(step)), columns, head, `${indent}    `),
       ...below.flatMap((text) => wrapped(escapeLine(text), columns, `${indent}  `, `${indent}    `)),

@@ -4,6 +4,7 @@
  *
  * The search is tuned on those in `tuning`. Those in `held-out` only measure it: a change of the search must not be
  * chosen by them. Those that users can hunt by name lie in assets/algorithms/published, and count as `tuning`.
+ * Those in `further` test only the proofs of failures, and some of them are made up.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -17,7 +18,11 @@ import { parseScenario } from "../../shared/scenario/parse.ts";
 
 export const corrected: Variant = { options: { bug: false } };
 
-const folders = { tuning: ["tuning", "../../assets/algorithms/published"], "held-out": ["held-out"] };
+const folders = {
+  tuning: ["tuning", "../../assets/algorithms/published"],
+  "held-out": ["held-out"],
+  further: ["further"],
+};
 
 export const publishedIn = (half: keyof typeof folders) =>
   folders[half].flatMap((folder) =>
@@ -28,12 +33,14 @@ export const publishedIn = (half: keyof typeof folders) =>
 
 export const allPublished = () => [...publishedIn("tuning"), ...publishedIn("held-out")];
 
+export const allWrong = () => [...allPublished(), ...publishedIn("further")];
+
 /** A shipped algorithm by its name, or a published bug by that of its file. */
 export const algorithmNamed = (name: string): LoadedAlgorithm =>
   shippedAlgorithm(name) ??
   loadAlgorithm({
     file: name,
-    text: readFileSync(allPublished().find(({ file }) => file === name)!.path, "utf8"),
+    text: readFileSync(allWrong().find(({ file }) => file === name)!.path, "utf8"),
   });
 
 /** Those of its default scenario. */

@@ -36,6 +36,8 @@ export interface Step {
   readonly answer?: string;
   /** Lines below the text: "outputs index 1, value v1". */
   readonly effects?: readonly string[];
+  /** Quieter lines below those, which are never red: "term 1 → 2, vote null → B". */
+  readonly notes?: readonly string[];
   /** The state of the lane's node after the step, if the step has changed it. */
   readonly state?: string;
   /** What a click shows: the handler, the whole state, and all that was sent. */

@@ -8,8 +8,10 @@
  * chosen" must still know a decision that a crash has erased.
  */
 import { labLane, type Json, type RecordedEvent } from "../../trace/event.ts";
-import type { ObservedNode } from "./define.ts";
-import { frozenFields, frozenJson, textOf } from "./json.ts";
+import { timeOrder } from "../../trace/event-log.ts";
+import { findNeeded, findReads, type Moment, type Observed } from "./blame.ts";
+import { describeBlame, noStepNeeded } from "./describe-blame.ts";
+import { frozenFields, frozenJson } from "./json.ts";
 import { inOrder } from "./members.ts";
 import { mistakeIn } from "./mistake.ts";
 import { firstSnapshot } from "./snapshot.ts";
@@ -17,25 +19,19 @@ import type { AlgorithmEvents } from "./trace/names.ts";
 import type { LoadedAlgorithm } from "./types.ts";
 import { detailOf } from "../../trace/typed.ts";
 
-type Observed = ObservedNode<object, object>;
 export type PropertyGroup = "always" | "atEnd";
 
 export interface Broken {
   readonly name: string;
-  /** One or two sentences. */
+  /** A few sentences. */
   readonly found: string;
-  /** The steps without which the property would hold. For `always`, the first is the one that broke it. */
+  /**
+   * The steps without which the property would hold, or else the last step of each node. For `always`, the first is the
+   * one that broke it.
+   */
   readonly proof: readonly RecordedEvent[];
   /** True when the property has thrown, instead of being false. */
   readonly isMistake: boolean;
-}
-
-/** A node after one of its steps, or after its crash. */
-interface Moment {
-  readonly node: Observed;
-  readonly label: string;
-  /** The event that shows the step best. Null before the first. */
-  readonly event: RecordedEvent | null;
 }
 
 interface Lane {
@@ -62,7 +58,8 @@ export class PropertyCheck {
     this.#intact = Object.keys(definition.always ?? {});
     for (const id of inOrder(definition, nodes)) {
       const node = { id, up: true, traitor: false, outputs: [], ...firstSnapshot(definition, id) };
-      this.#lanes.set(id, { moments: [{ node: Object.freeze(node), label: "", event: null }], pending: [] });
+      const first = { node: Object.freeze(node), label: "", event: null, outputs: [] };
+      this.#lanes.set(id, { moments: [first], pending: [] });
     }
   }
 
@@ -105,9 +102,9 @@ export class PropertyCheck {
     return true;
   }
 
-  #crashed({ node }: Moment, event: RecordedEvent): Moment {
+  #crashed({ node, outputs }: Moment, event: RecordedEvent): Moment {
     const { state } = firstSnapshot(this.#algorithm.definition, node.id);
-    return { node: Object.freeze({ ...node, up: false, state }), label: "", event };
+    return { node: Object.freeze({ ...node, up: false, state }), label: "", event, outputs };
   }
 
   #judge(group: PropertyGroup, name: string, cause: RecordedEvent | null): Broken | null {
@@ -121,13 +118,16 @@ export class PropertyCheck {
       const found = mistakeIn(this.#algorithm, error, `${group}.${name}`);
       return { name, found, proof: cause ? [cause] : [], isMistake: true };
     }
-    const needed = neededSteps(lanes, holds);
-    const shown = needed.length > 0 ? needed : moments.flatMap(({ event }) => event ?? []);
-    const states = moments.map(describe).join("; ");
+    const needed = findNeeded(
+      lanes.map((lane) => lane.moments),
+      holds,
+    ).sort(timeOrder);
+    const shown = needed.length > 0 ? needed : moments.flatMap(({ event }) => event ?? []).sort(timeOrder);
+    const reason = describeBlame(moments, needed, findReads(all, holds));
     return {
       name,
-      found: `"${name}" is false${group === "atEnd" ? " at the end" : ""}. ${states}.`,
-      proof: shown.sort((a, b) => b.at - a.at || b.id - a.id),
+      found: `"${name}" is false${group === "atEnd" ? " at the end" : ""}. ${reason}${needed.length === 0 ? ` ${noStepNeeded}` : ""}`,
+      proof: shown.toReversed(),
       isMistake: false,
     };
   }
@@ -142,10 +142,13 @@ export function answerOf(property: (all: Observed[]) => boolean, nodes: readonly
 
 const contentsOf = ({ node }: Moment): string => JSON.stringify([node.state, node.disk, node.outputs]);
 
-function stepped({ node, label }: Moment, pending: readonly RecordedEvent[], event: RecordedEvent): Moment {
+function stepped(last: Moment, pending: readonly RecordedEvent[], event: RecordedEvent): Moment {
+  const { node, label } = last;
   const { state, disk, traitor = false, handler } = event.detail as AlgorithmEvents["state"];
-  const outputs = pending.filter(({ name }) => name === "output").map(({ detail }) => detail!["value"]!);
-  const newLabel = pending.find(({ name }) => name === "label")?.detail!["text"] as string | undefined;
+  const outputEvents = pending.filter(({ name }) => name === "output");
+  const outputs = outputEvents.map(({ detail }) => detail!["value"]!);
+  const labelEvent = pending.find(({ name }) => name === "label");
+  const newLabel = labelEvent?.detail!["text"] as string | undefined;
   return {
     node: Object.freeze({
       id: node.id,
@@ -159,52 +162,7 @@ function stepped({ node, label }: Moment, pending: readonly RecordedEvent[], eve
           : (frozenJson([...node.outputs, ...outputs], "outputs") as Json[]),
     }),
     label: newLabel ?? (handler.endsWith("start") ? "" : label),
-    event: pending[0] ?? event,
+    event: labelEvent ?? event,
+    outputs: outputs.length === 0 ? last.outputs : [...last.outputs, ...outputEvents],
   };
 }
-
-/**
- * For each node, the step without which the property would hold. Where B and C have both committed and A aborts, neither
- * commit is needed by itself. So such nodes are set back to their beginning, the latest first, until one is needed.
- */
-function neededSteps(
-  lanes: readonly Lane[],
-  holds: (nodes: readonly Observed[]) => boolean,
-): RecordedEvent[] {
-  let nodes = lanes.map(({ moments }) => moments.at(-1)!.node);
-  const neededAt = (at: number) => lastNeeded(lanes[at]!, (node) => holds(nodes.with(at, node)));
-  const needed = lanes.map((_, at) => neededAt(at));
-  if (needed.every((event) => event === null)) return [];
-  const latest = (at: number) => lanes[at]!.moments.at(-1)!.event?.id ?? 0;
-  for (const at of [...lanes.keys()].sort((a, b) => latest(b) - latest(a))) {
-    needed[at] ??= neededAt(at);
-    if (needed[at] === null) nodes = nodes.with(at, lanes[at]!.moments[0]!.node);
-  }
-  return needed.filter((event) => event !== null);
-}
-
-/** The node's latest step before which the property holds, if the other nodes stay as they are. */
-function lastNeeded({ moments }: Lane, holdsWith: (node: Observed) => boolean): RecordedEvent | null {
-  for (let at = moments.length - 1; at > 0; at--) {
-    try {
-      if (holdsWith(moments[at - 1]!.node)) return moments[at]!.event;
-    } catch {
-      // These states were never together, so the property need not cope with them.
-    }
-  }
-  return null;
-}
-
-const shownLengthMax = 80;
-
-function describe({ node, label }: Moment): string {
-  const text = !node.up ? "down" : label === "" ? JSON.stringify({ ...node.state, ...node.disk }) : label;
-  const outputs = node.outputs.map(textOf);
-  const said = outputs.every((output) => text.includes(output))
-    ? ""
-    : ` (output: ${short(outputs.join(", "))})`;
-  return `${node.id}${node.traitor ? " (traitor)" : ""}: ${short(text)}${said}`;
-}
-
-const short = (text: string): string =>
-  text.length > shownLengthMax ? `${text.slice(0, shownLengthMax)}…` : text;

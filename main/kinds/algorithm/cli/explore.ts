@@ -6,6 +6,7 @@ import { LabError } from "../../../../shared/contract/errors.ts";
 import { type GivenBounds, usualBounds } from "../../../../shared/kinds/algorithm/explore/bounds.ts";
 import type { Progress } from "../../../../shared/kinds/algorithm/explore/exploration.ts";
 import { type Outcome, type Stop, widthText } from "../../../../shared/kinds/algorithm/explore/outcome.ts";
+import { explanationLines } from "../../../../shared/report/explanation-lines.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { takesRarePaths } from "../../../../shared/scenario/rare-paths.ts";
 import { withCommas } from "../../../../shared/text/phrases.ts";
@@ -13,7 +14,7 @@ import { bytesText } from "../../../../shared/text/size.ts";
 import { junitOption, type JunitReport, withJunit } from "../../../cli/junit.ts";
 import type { NamedScenario } from "../../../cli/kind-playing.ts";
 import { refusing } from "../../../cli/refuse.ts";
-import { exitCodes, reportLine } from "../../../cli/report.ts";
+import { exitCodes, reportLine, terminalColumns, timelineLine } from "../../../cli/report.ts";
 import { type ScenarioFlags, settingsOption } from "../../../cli/scenario-argument.ts";
 import { simulateNamed, withRunFolder } from "../../../cli/scenario-run.ts";
 import { memorySize, timeLimit, wholeNumber } from "../../../cli/typed-values.ts";
@@ -26,7 +27,7 @@ import { print, printJson, StatusLine } from "../../../terminal/print.ts";
 import { onInterrupts } from "../../../worker/interrupts.ts";
 import { explore } from "../explore.ts";
 import { namesAlgorithm, scenarioOfAlgorithm } from "./argument.ts";
-import { aboutAlgorithm, storyLines } from "./lines.ts";
+import { aboutAlgorithm } from "./lines.ts";
 
 interface ExploreFlags extends GivenBounds, Pick<ScenarioFlags, "settings"> {
   readonly time?: number;
@@ -133,7 +134,13 @@ async function runExploration(file: string, flags: ExploreFlags, version: string
   const folder = join(flags.out ?? `explore-${basename(file, extname(file))}`, "counterexample");
   const kept = story === null ? null : await keep(named, story, folder, version);
   const used = `It took ${(ms / 1_000).toFixed(1)} s of ${timeMs / 1_000} s, and ${bytesText(outcome.bytes)} of ${bytesText(bytesMax)}.`;
-  const output = [`verdict: ${outcome.verdict}`, ...outcome.sentences, used, ...(kept?.lines ?? [])];
+  const output = [
+    `verdict: ${outcome.verdict}`,
+    ...(kept?.proof ?? []),
+    ...outcome.sentences,
+    used,
+    ...(kept?.paths ?? []),
+  ];
   report.add({
     name: named.scenario.name,
     verdict: { results: [caseOf(outcome)], broken: null },
@@ -170,10 +177,18 @@ async function keep(found: NamedScenario, text: string, out: string, version: st
     const { result } = await simulateNamed(named, { scenario, seed, version, buggify }, watcher);
     return {
       result,
-      run: { ...simulatedRun(scenario.name, text, result, buggify), told: { again: { command } } },
+      run: {
+        ...simulatedRun(scenario.name, text, result, buggify),
+        isMinimised: true,
+        told: { again: { command } },
+      },
     };
   });
   const page = left.reportFile;
-  const lines = [...storyLines(out), `again: ${command}`, ...(page ? [reportLine(page)] : [])];
-  return { page, lines: lines.map((line) => `  ${line}`) };
+  const explanation = left.report.findings.find((finding) => finding.explanation)?.explanation;
+  return {
+    page,
+    proof: explanation === undefined ? [] : [...explanationLines(explanation, terminalColumns()), ""],
+    paths: [timelineLine(out), `again: ${command}`, ...(page ? [reportLine(page)] : [])],
+  };
 }

@@ -1,18 +1,10 @@
-/** What the commands print about an algorithm: its assumptions, its `console.log`, and the story of a failure. */
-import { join } from "node:path";
+/** What the commands print about an algorithm: its assumptions and its `console.log`. */
 import type { Printed } from "../../../../shared/guard/types.ts";
-import type { RunVerdict } from "../../../../shared/scenario/run.types.ts";
 import { assumptionsOf } from "../../../../shared/kinds/algorithm/scenario/default.ts";
 import { plural } from "../../../../shared/text/phrases.ts";
-import { narrate, type Told } from "../../../../shared/kinds/algorithm/story/narration.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
-import { EventLog } from "../../../../shared/trace/event-log.ts";
-import { readText } from "../../../files/text.ts";
 import { shellWord } from "../../../files/path.ts";
-import { runFiles } from "../../../scenario/run-files.ts";
-import { readRunFolder } from "../../../scenario/run-folder.ts";
 import type { NamedScenario } from "../../../cli/kind-playing.ts";
-import { timelineLine } from "../../../cli/report.ts";
 
 const linkWords = {
   fifo: "every message arrives once, in the order of sending",
@@ -71,46 +63,5 @@ export function printedLines(
     ...lines,
     ...(prints.length > printedMax ? [more] : []),
     ...outside.map(({ line, text }) => `${file}:${line}: ${text}`),
-  ];
-}
-
-/** Of a story that is too long for a terminal, so many lines are printed from each end. */
-const endLines = 150;
-
-/** The story of the failed run in `folder`. Empty when somebody has deleted or damaged that run. */
-export function storyLines(folder: string): string[] {
-  let verdict: RunVerdict;
-  let events: readonly RecordedEvent[];
-  try {
-    ({ events } = readRunFolder(folder));
-    verdict = JSON.parse(readText(join(folder, runFiles.verdict), { bytesMax: 2 ** 24 })) as RunVerdict;
-  } catch {
-    return [];
-  }
-  const broken = verdict.results.find((result) => result.verdict === "violated");
-  if (broken === undefined) return [];
-  const { lines, unrelated } = narrate(
-    EventLog.of(events),
-    broken.proof,
-    !broken.words.endsWith("at the end"),
-  );
-  const width = lines.reduce((most, { node }) => Math.max(most, node.length), 0);
-  const textOf = ({ ms, node, text, isProof }: Told) =>
-    `${isProof ? "*" : " "} ${msText(ms)}  ${node.padEnd(width)}  ${text}`;
-  const [head, between, tail] = [
-    lines.slice(0, endLines),
-    lines.slice(endLines, -endLines),
-    lines.slice(endLines).slice(-endLines),
-  ];
-  const marked = between.filter(({ isProof }) => isProof);
-  const more = `… ${plural(between.length - marked.length, "more step")} that the failure may need: see the timeline`;
-  return [
-    `the minimised run${lines.some(({ isProof }) => isProof) ? " (* marks the steps that broke it)" : ""}:`,
-    ...head.map(textOf),
-    ...(between.length > marked.length ? [more] : []),
-    ...[...marked, ...tail].map(textOf),
-    ...(unrelated > 0 ? [`Left out: ${plural(unrelated, "step")} that cannot have led to this.`] : []),
-    broken.found,
-    timelineLine(folder),
   ];
 }

@@ -14,7 +14,20 @@ export const withAlgorithmFaults = (
   eventLog: EventLog,
   chosen: Chosen,
   faults: readonly TimedFault[],
-): TimedFault[] => [...faults.map((each) => withCause(eventLog, each)), ...traitors(eventLog, chosen)];
+): TimedFault[] => [
+  ...faults.filter((each) => !isUsualNetwork(eventLog, each)).map((each) => withCause(eventLog, each)),
+  ...traitors(eventLog, chosen),
+];
+
+/** The delays that a scenario gives to the links before its nodes start are no fault. */
+function isUsualNetwork(eventLog: EventLog, { fault }: TimedFault): boolean {
+  const { settings } = detailOf(eventLog.event(fault.event), "link");
+  if (fault.kind !== "link" || settings === undefined || eventLog.wholeFrom !== null) return false;
+  const isBeforeStart = eventLog.lanes.every(
+    (node) => (eventLog.lane(node)[0]?.id ?? Infinity) > fault.event,
+  );
+  return isBeforeStart && Object.keys(settings).every((name) => name === "latency" || name === "reorder");
+}
 
 /** The last event of a node that has ended itself says why. */
 function withCause(eventLog: EventLog, timed: TimedFault): TimedFault {

@@ -1,5 +1,5 @@
 /** The broken properties of a story, each with the steps that broke it and a reason in a few words. */
-import { detailOf, type EventName, fieldOf, isLocal } from "../../../trace/typed.ts";
+import { detailOf, fieldOf, isLocal } from "../../../trace/typed.ts";
 import { nodeAt } from "../trace/states.ts";
 import type { Violation } from "../trace/verdicts.ts";
 import { localText } from "../trace/words.ts";
@@ -23,9 +23,8 @@ export function breachOf(
   if (!isAtEnd && events.length === 0) return [];
   // One step alone does not say with what it disagrees, so all nodes are named then.
   const isOfSteps = violation.isFalse && (events.length > 1 || (isAtEnd && events.length > 0));
-  const reason = isOfSteps
-    ? events.map((each) => partOf(eventLog, each, violation)).join("; ")
-    : violation.reason;
+  const parts = events.map((each) => partOf(eventLog, each, violation));
+  const reason = isOfSteps && !parts.includes(null) ? parts.join("; ") : violation.reason;
   return [
     {
       event: event.id,
@@ -37,12 +36,13 @@ export function breachOf(
   ];
 }
 
-/** "A: inside" */
-function partOf(eventLog: EventLog, event: RecordedEvent, { isAtEnd, at }: Violation): string {
+/** "A: inside". Null when neither a label nor an output describes the step. */
+function partOf(eventLog: EventLog, event: RecordedEvent, { isAtEnd, at }: Violation): string | null {
   if (event.node === labLane) return `${fieldOf(event, "node") ?? "a node"} crashed`;
-  const step = stepOf(eventLog, event);
-  const own = (name: EventName) => step.find((each) => isLocal(each, name));
-  const [label, output] = [detailOf(own("label"), "label").text, own("output")];
-  const lasting = nodeAt(eventLog, event.node, isAtEnd ? null : at).label;
-  return `${event.node}: ${label || (output && localText(output)) || lasting || "this step"}`;
+  const own = stepOf(eventLog, event).find((each) => isLocal(each, "label"));
+  const label = detailOf(own, "label").text ?? "";
+  if (isLocal(event, "output") && !label.includes(detailOf(event, "output").text ?? ""))
+    return `${event.node}: ${localText(event)}`;
+  const lasting = label || nodeAt(eventLog, event.node, isAtEnd ? null : at).label;
+  return lasting === "" ? null : `${event.node}: ${lasting}`;
 }

@@ -30,7 +30,7 @@ function judged(expectation: string, ...actions: string[]) {
 it("always finds a state that has passed, and cites only the steps that matter", () => {
   expect(judged("always: one", flipA, act("A", "noise"), act("C", "noise"), flipB, flipA)).toEqual({
     verdict: "violated",
-    found: '"one" is false. A: on; B: on; C: off.',
+    found: '"one" is false. A: on; B: on; C: off (on false).',
     proof: ["B label", "A label"],
   });
   expect(judged("always: one", flipA, flipA, flipB).verdict).toBe("holds");
@@ -55,7 +55,7 @@ it("a crash resets the state, and takes no output back", () => {
   expect(judged("always: one", flipA, "kill: A", flipB).verdict).toBe("holds");
   expect(judged("always: one voice", act("A", "say"), "kill: A", act("B", "say"))).toMatchObject({
     verdict: "violated",
-    found: '"one voice" is false. A: down (output: A); B: off (output: B); C: off.',
+    found: '"one voice" is false. A output A; then B output B.',
   });
 });
 

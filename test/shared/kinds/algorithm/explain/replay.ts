@@ -1,12 +1,12 @@
 /**
- * Plays only the steps that a story tells on the handlers of its algorithm, without the simulator. If the story lacks a
+ * Plays only the open rows of a list on the handlers of its algorithm, without the simulator. If the list lacks a
  * step that the failure needs, a message or a timer comes from nowhere, or the property holds in the end.
  */
 import { expect } from "vitest";
+import type { Step } from "../../../../../shared/explain/steps/types.ts";
 import { infoOf } from "../../../../../shared/kinds/algorithm/info.ts";
 import { inOrder, neighboursOf } from "../../../../../shared/kinds/algorithm/members.ts";
 import { firstSnapshot } from "../../../../../shared/kinds/algorithm/snapshot.ts";
-import type { Told } from "../../../../../shared/kinds/algorithm/story/narration.ts";
 import { canonicalText } from "../../../../../shared/text/canonical.ts";
 import type { Json } from "../../../../../shared/trace/event.ts";
 import { detailOf, isLab, isLocal } from "../../../../../shared/trace/typed.ts";
@@ -45,8 +45,9 @@ class Replay {
     return [...this.#nodes.values()];
   }
 
-  play({ step, text }: Told): void {
-    const [cause] = step;
+  play({ events, text, state }: Step): void {
+    const step = events.map((id) => this.#story.eventLog.event(id)!);
+    const cause = step[0]!;
     const { name, peer, detail } = cause;
     const node = this.#nodes.get(cause.node);
     const sent = this.#underWay.length;
@@ -80,7 +81,7 @@ class Replay {
       "exited",
     ).node;
     if (ended === undefined) return;
-    expect(text).toMatch(/crashed|killed/);
+    expect(state).toBe("down");
     Object.assign(this.#nodes.get(ended)!, { up: false, state: this.#first(ended).state, timers: new Set() });
   }
 
@@ -114,24 +115,22 @@ class Replay {
 }
 
 export function expectComplete(story: Story): void {
-  const { algorithm, eventLog, broken, isAtEnd, lines, refuted } = story;
-  expect(refuted).toEqual([]);
+  const { algorithm, eventLog, broken, open } = story;
+  const isAtEnd = broken.words.endsWith("at the end");
   const replay = new Replay(story);
-  for (const line of lines) replay.play(line);
+  for (const row of open) replay.play(row);
   const property = /^"(.*)" is /.exec(broken.words)![1]!;
   expect(algorithm.definition[isAtEnd ? "atEnd" : "always"]![property]!(replay.nodes)).toBe(false);
 
-  const told = new Set(lines.flatMap(({ step }) => step));
-  const marked = lines.filter(({ isProof }) => isProof).flatMap(({ step }) => step.map(({ id }) => id));
-  const starts = eventLog.lanes.map((node) => eventLog.lane(node)[0]!.at);
+  const told = new Set(open.flatMap(({ events }) => events));
+  const marked = open.filter(({ verdict }) => verdict === "wrong").flatMap(({ events }) => events);
   expect(marked).toEqual(
-    expect.arrayContaining(broken.proof.filter((id) => !starts.includes(eventLog.event(id)!.at))),
+    broken.found.includes("No single step") ? [] : expect.arrayContaining([...broken.proof]),
   );
-  const last = lines.at(-1)!.step[0];
+  const last = open.at(-1)!.events[0]!;
   const acts = eventLog.all.filter(
     (event) =>
-      event.id < last.id &&
-      (isLab(event, "exited", "partition", "rule", "pause") || isLocal(event, "action")),
+      event.id < last && (isLab(event, "exited", "partition", "rule", "pause") || isLocal(event, "action")),
   );
-  expect(acts.filter((event) => !told.has(event))).toEqual([]);
+  expect(acts.filter((event) => !told.has(event.id))).toEqual([]);
 }
