@@ -121,7 +121,9 @@ const allowed: Record<string, readonly string[]> = {
     "shared/kinds/labs.ts",
     "shared/kinds/simulated-labs.ts",
   ],
+  "shared/pictures/drawing": [],
   "shared/pictures/story": [
+    "shared/pictures/drawing",
     "shared/trace",
     "shared/explain",
     "shared/kinds/readers.ts",
@@ -130,6 +132,7 @@ const allowed: Record<string, readonly string[]> = {
   ],
   "shared/pictures/sketch": ["shared/trace", "shared/contract"],
   "shared/pictures/slides": [
+    "shared/pictures/drawing",
     "shared/checks/event-refs.ts",
     "shared/checks/types.ts",
     "shared/trace",
@@ -143,6 +146,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/kinds/stories.ts",
   ],
   "shared/pictures/handouts": [
+    "shared/pictures/drawing",
     "shared/trace",
     "shared/contract",
     "shared/pictures/story",
@@ -153,15 +157,14 @@ const allowed: Record<string, readonly string[]> = {
   "shared/pictures/history": [
     "shared/checks",
     "shared/pictures/handouts/sheet.ts",
-    "shared/pictures/slides/wrap.ts",
-    "shared/pictures/story",
+    "shared/pictures/drawing",
   ],
   "shared/formats/export": [
     "shared/trace",
     "shared/checks",
     "shared/contract",
     "shared/pictures/story",
-    "shared/pictures/slides/wrap.ts",
+    "shared/pictures/drawing",
     "shared/kinds/readers.ts",
     "shared/pictures/handouts",
     "shared/pictures/part",

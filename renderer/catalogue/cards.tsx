@@ -2,7 +2,7 @@
 import { Play, Presentation } from "lucide-react";
 import { useEffect, useState } from "react";
 import type { ScenarioInfo } from "../../shared/contract/studio.ts";
-import type { Shape } from "../../shared/pictures/story/picture/shapes.ts";
+import type { Shape } from "../../shared/pictures/drawing/shapes.ts";
 import { Button } from "../base/ui/button.tsx";
 import { playLessons } from "../slides/open.ts";
 import { Shapes } from "../timeline/story/shapes.tsx";

@@ -206,7 +206,7 @@ function SpokenPicture(props: {
   readonly current: NodeFacts;
 }) {
   const faults = props.links
-    .filter(({ isLoud }) => isLoud)
+    .filter(({ isHighlighted }) => isHighlighted)
     .slice(0, spokenLinksMax)
     .flatMap(({ a, b, there, back }) => [
       there && describeLink(a, b, there, null),

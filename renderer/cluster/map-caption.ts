@@ -18,7 +18,7 @@ export function mapCaption(
   links: readonly ShownLink[],
   { width, em }: Size,
 ): string {
-  const faults = links.filter(({ isLoud }) => isLoud).length;
+  const faults = links.filter(({ isHighlighted }) => isHighlighted).length;
   const kind = keys.every(({ isStrong }) => isStrong) ? "strong copies" : "copies";
   const isWritten = keys.some(
     ({ copies }) => copies.writes.size + copies.copies.length > 0 || copies.unknownAt?.length,

@@ -41,7 +41,7 @@ export function MapDrawing(props: MapDrawingProps) {
   const { model, nodes, links, layout, size, selected, current, gesture, crossed, doubted } = props;
   const { places, em } = layout;
   const colourOfNode = useNodeColours();
-  const faults = links.filter(({ isLoud }) => isLoud);
+  const faults = links.filter(({ isHighlighted }) => isHighlighted);
   const lead = gesture?.kind === "link" ? places.get(gesture.from) : undefined;
   return (
     <svg className={styles["svg"]} width={size.width} height={size.height} aria-hidden>

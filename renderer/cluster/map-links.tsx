@@ -33,7 +33,7 @@ export function MapLink(props: {
     <g data-link={pairName(a, b)} className={cx(styles["link"], link.isSelected && styles["chosen"])}>
       <title>{title}</title>
       <path className={styles["hit"]} d={curveOf(line)} strokeWidth={em} />
-      {!link.isLoud || there === undefined ? null : (
+      {!link.isHighlighted || there === undefined ? null : (
         <FaultyLink
           line={isAlike(link) ? line : beside(line, apart)}
           settings={there}
@@ -41,10 +41,10 @@ export function MapLink(props: {
           hasArrow={!isAlike(link)}
         />
       )}
-      {!link.isLoud || back === undefined || isAlike(link) ? null : (
+      {!link.isHighlighted || back === undefined || isAlike(link) ? null : (
         <FaultyLink line={beside(reverse, apart)} settings={back} em={em} hasArrow />
       )}
-      {!link.isLoud && (
+      {!link.isHighlighted && (
         <path
           className={cx(styles["context"], there?.blocked === true && styles["across"])}
           d={curveOf(line)}

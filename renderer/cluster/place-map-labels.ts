@@ -63,7 +63,7 @@ export function placeMapLabels(given: Given): PlacedLabels {
   const isCrowded = nodes.length > fewNodes || radius < em * 1.2;
   const [usual, shorten] = [usualValue(nodes), shortener(given)];
   const ranked = nodes.toSorted((a, b) => rank(a) - rank(b));
-  const loud = given.links.filter(({ isLoud }) => isLoud);
+  const loud = given.links.filter(({ isHighlighted }) => isHighlighted);
   const faults = loud.length <= wordedLinksMax ? loud : [];
   const ofNodes = ranked.map((facts): Wish<Label> => {
     const place = places.get(facts.node)!;

@@ -11,7 +11,7 @@ export interface ShownLink extends NodePair {
   readonly there: LinkSettings | undefined;
   readonly back: LinkSettings | undefined;
   /** True for a fault that nothing else shows. The line between the sides stands for all links across it. */
-  readonly isLoud: boolean;
+  readonly isHighlighted: boolean;
   readonly isSelected: boolean;
 }
 
@@ -31,13 +31,13 @@ export function shownLinks(
   return pairsOf([...places.keys()]).flatMap(({ a, b }) => {
     const [there, back] = [settings.get(pairName(a, b)), settings.get(pairName(b, a))];
     const isWithin = places.get(a)!.side === places.get(b)!.side;
-    const isLoud = isWithin && (there !== undefined || back !== undefined);
+    const isHighlighted = isWithin && (there !== undefined || back !== undefined);
     const isSelected =
       selection?.kind === "link" && [a, b].every((end) => end === selection.from || end === selection.to);
     const isOfSelected = selection?.kind === "node" && (selection.node === a || selection.node === b);
     const isContext = isWithin && context.has(a) && context.has(b);
-    return isLoud || isSelected || isOfSelected || isContext
-      ? [{ a, b, there, back, isLoud, isSelected }]
+    return isHighlighted || isSelected || isOfSelected || isContext
+      ? [{ a, b, there, back, isHighlighted, isSelected }]
       : [];
   });
 }

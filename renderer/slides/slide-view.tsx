@@ -4,7 +4,7 @@ import type { NodeId } from "../../shared/ids.ts";
 import { drawSlide, sizeFor } from "../../shared/pictures/slides/draw-slide.ts";
 import { handleAt } from "../../shared/pictures/slides/handles.ts";
 import type { Deck, Handle } from "../../shared/pictures/slides/types.ts";
-import type { Box, Shape, Target } from "../../shared/pictures/story/picture/shapes.ts";
+import type { Box, Shape, Target } from "../../shared/pictures/drawing/shapes.ts";
 import { useSize } from "../base/ui/use-size.ts";
 import { Shapes } from "../timeline/story/shapes.tsx";
 import { choose, select } from "./moves.ts";

@@ -1,6 +1,6 @@
 /** Measures text as a slide draws it. */
 import { useEffect, useMemo, useState } from "react";
-import type { Measure } from "../../shared/pictures/story/picture/shapes.ts";
+import type { Measure } from "../../shared/pictures/drawing/shapes.ts";
 import { measureIn } from "../timeline/story/shapes.tsx";
 import { useTokens } from "../timeline/paint/use-tokens.ts";
 

@@ -2,7 +2,7 @@
 import { Check, X } from "lucide-react";
 import { useMemo } from "react";
 import { sketchDiagram, type SketchRun } from "../../../shared/pictures/slides/sketch/diagram.ts";
-import type { Point, Shape } from "../../../shared/pictures/story/picture/shapes.ts";
+import type { Point, Shape } from "../../../shared/pictures/drawing/shapes.ts";
 import { eventLabel } from "../picture/event-buttons.tsx";
 import type { Layout } from "../picture/layout.ts";
 import { Drawing, Stage } from "../picture/stage.tsx";

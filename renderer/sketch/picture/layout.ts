@@ -5,7 +5,7 @@ import type { Diagram, DrawnDiagram } from "../../../shared/pictures/slides/diag
 import type { SketchRun } from "../../../shared/pictures/slides/sketch/diagram.ts";
 import type { Canvas } from "../../../shared/pictures/slides/types.ts";
 import type { Row } from "../../../shared/pictures/story/picture/rows.ts";
-import type { Point } from "../../../shared/pictures/story/picture/shapes.ts";
+import type { Point } from "../../../shared/pictures/drawing/shapes.ts";
 
 export interface Layout {
   /** It is larger than the room when the sketch must be scrolled. */

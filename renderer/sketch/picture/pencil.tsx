@@ -1,6 +1,6 @@
 /** Drawing with the pointer: a click on a lane adds an event, and a drag adds a message. It shows beforehand what it will add. */
 import { type PointerEvent, type ReactNode, useEffect, useState } from "react";
-import { cross, type Point, type Shape } from "../../../shared/pictures/story/picture/shapes.ts";
+import { cross, type Point, type Shape } from "../../../shared/pictures/drawing/shapes.ts";
 import { Shapes } from "../../timeline/story/shapes.tsx";
 import { clearSelection } from "../parsed.ts";
 import type { Layout } from "./layout.ts";

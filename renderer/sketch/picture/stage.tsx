@@ -2,7 +2,7 @@
 import { type ReactNode, useMemo, useState } from "react";
 import type { Diagram } from "../../../shared/pictures/slides/diagram/diagram.ts";
 import type { SketchRun } from "../../../shared/pictures/slides/sketch/diagram.ts";
-import type { Shape } from "../../../shared/pictures/story/picture/shapes.ts";
+import type { Shape } from "../../../shared/pictures/drawing/shapes.ts";
 import { useSize } from "../../base/ui/use-size.ts";
 import { useMeasure } from "../../slides/use-measure.ts";
 import { Shapes } from "../../timeline/story/shapes.tsx";

@@ -1,7 +1,7 @@
 /** What a stroke of the pointer over the diagram means, and the edit of the text that it makes. */
 import { type Edit, withEvent, withMessage } from "../../../shared/pictures/sketch/edit.ts";
 import type { Row } from "../../../shared/pictures/story/picture/rows.ts";
-import type { Point } from "../../../shared/pictures/story/picture/shapes.ts";
+import type { Point } from "../../../shared/pictures/drawing/shapes.ts";
 import { showToast } from "../../base/toasts.ts";
 import { editSketchText, sketchText } from "../store.ts";
 import { type Layout, spotAt } from "./layout.ts";

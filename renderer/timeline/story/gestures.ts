@@ -1,5 +1,5 @@
 /** The hands on the story level: click, Shift+click, drag, wheel and keys. */
-import type { Target } from "../../../shared/pictures/story/picture/shapes.ts";
+import type { Target } from "../../../shared/pictures/drawing/shapes.ts";
 import { listenOn } from "../../base/listen.ts";
 import { useAnnotations } from "../../base/session/annotations.ts";
 import { labStore } from "../../base/store.ts";

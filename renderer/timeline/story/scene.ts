@@ -5,7 +5,7 @@ import { timeAt } from "../../../shared/pictures/story/axis.ts";
 import { type Beyond, beyondOf } from "../../../shared/pictures/story/picture/beyond.ts";
 import { type Picture, pictureOf } from "../../../shared/pictures/story/picture/picture.ts";
 import type { Lane } from "../../../shared/pictures/story/picture/rows.ts";
-import type { Measure } from "../../../shared/pictures/story/picture/shapes.ts";
+import type { Measure } from "../../../shared/pictures/drawing/shapes.ts";
 import { type Focus, plotOf } from "../../../shared/pictures/story/picture/sheet.ts";
 import {
   cutsSpan,

@@ -7,7 +7,7 @@ import {
   haloOf,
   type Measure,
   type Shape,
-} from "../../../shared/pictures/story/picture/shapes.ts";
+} from "../../../shared/pictures/drawing/shapes.ts";
 import type { TimelineTokens } from "../paint/tokens.ts";
 
 const colourOf = (token: string | undefined) => (token === undefined ? "none" : `var(--lc-${token})`);

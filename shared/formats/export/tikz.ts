@@ -14,7 +14,7 @@ import {
   type Measure,
   type Point,
   type Shape,
-} from "../../pictures/story/picture/shapes.ts";
+} from "../../pictures/drawing/shapes.ts";
 import type { Mark } from "../../pictures/story/types.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { hasOwnText, lineLettersMax } from "./labels.ts";

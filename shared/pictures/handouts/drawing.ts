@@ -1,5 +1,5 @@
 /** Writes the shapes of a sheet as SVG. This module brings no fonts with it, so an exported page can have it. */
-import { baselineOf, type Font, haloOf, type Measure, type Shape } from "../story/picture/shapes.ts";
+import { baselineOf, type Font, haloOf, type Measure, type Shape } from "../drawing/shapes.ts";
 import { markupOf } from "../../text/escape.ts";
 import { pathOf } from "./path.ts";
 import { colourOf, type Style } from "./press.ts";

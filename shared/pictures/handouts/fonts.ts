@@ -1,7 +1,7 @@
 /** The fonts that exported slides are set in. They are part of this module, because a page may not be allowed to load files. */
 import { create, type Font as FontFile, registerFormat } from "fontkit/core";
 import { WOFFFont } from "fontkit/formats/WOFFFont";
-import type { Font } from "../story/picture/shapes.ts";
+import type { Font } from "../drawing/shapes.ts";
 import interBold from "./fonts/Inter-Bold.woff?inline";
 import interMedium from "./fonts/Inter-Medium.woff?inline";
 import interSemiBold from "./fonts/Inter-SemiBold.woff?inline";

@@ -1,5 +1,5 @@
 /** Paths, as the methods of a canvas build them and as SVG and PDF files hold them. */
-import type { Shape } from "../story/picture/shapes.ts";
+import type { Shape } from "../drawing/shapes.ts";
 
 export const short = (value: number): number => Math.round(value * 100) / 100;
 

@@ -1,6 +1,6 @@
 /** What the making of handouts needs from its host: the command line or a browser. */
 import type { Font as FontFile } from "fontkit/core";
-import type { Font } from "../story/picture/shapes.ts";
+import type { Font } from "../drawing/shapes.ts";
 
 export interface Style {
   /** A style sheet with the window's tokens, as it is written or as it is built. */

@@ -1,5 +1,5 @@
 /** Writes a sheet as SVG: with text that can be edited, or with outlines of letters, which need no font. */
-import { baselineOf } from "../story/picture/shapes.ts";
+import { baselineOf } from "../drawing/shapes.ts";
 import { markupOf } from "../../text/escape.ts";
 import { drawingOf, fontOf, textSvg } from "./drawing.ts";
 import { facesOf } from "./fonts.ts";

@@ -1,5 +1,5 @@
 /** A slide or a page of a diagram that has been laid out, and is ready to be written in any format. */
-import type { Shape } from "../story/picture/shapes.ts";
+import type { Shape } from "../drawing/shapes.ts";
 
 export interface Sheet {
   readonly caption: string;

@@ -1,7 +1,7 @@
 /** Writes sheets as one PDF: a page and a bookmark for each, with vector drawings and text that can be selected. */
 import { PDFDocument } from "pdfkit";
 import { toBytes } from "pdfkit/output";
-import { baselineOf, haloOf, type Shape } from "../story/picture/shapes.ts";
+import { baselineOf, haloOf, type Shape } from "../drawing/shapes.ts";
 import { facesOf } from "./fonts.ts";
 import { pathOf } from "./path.ts";
 import { colourOf, type Press } from "./press.ts";

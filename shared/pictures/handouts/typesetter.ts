@@ -3,7 +3,7 @@
  * same widths with which they are drawn, so a file looks the same on every machine.
  */
 import type { Font as FontFile } from "fontkit/core";
-import type { Font, Measure } from "../story/picture/shapes.ts";
+import type { Font, Measure } from "../drawing/shapes.ts";
 import { escapeLine } from "../../text/escape.ts";
 import { facesOf } from "./fonts.ts";
 import { short } from "./path.ts";

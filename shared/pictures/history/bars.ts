@@ -1,9 +1,10 @@
 /** Lays out the bars of a proof. The words of an operation stand in its bar, or beside it where many follow each other. */
+import { type Block, blockOf, flowed } from "../drawing/blocks.ts";
 import type { Operation } from "../../checks/types.ts";
 import { escapeLine } from "../../text/escape.ts";
-import type { Measure } from "../story/picture/shapes.ts";
+import type { Measure } from "../drawing/shapes.ts";
 import { type Span, spansOf } from "./axis.ts";
-import { badgeOf, type Block, blockOf, flowed, fonts } from "./lettering.ts";
+import { badgeOf, fonts } from "./page.ts";
 import type { Phrase } from "./words.ts";
 
 export interface Bar {

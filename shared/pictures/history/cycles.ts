@@ -1,11 +1,12 @@
 /** The part of the picture for transactions that no order explains: their cycle, or one for each order of the writes. */
+import { stacked } from "../drawing/blocks.ts";
 import { suspectsOf } from "../../checks/suspects.ts";
 import { named } from "../../checks/transactions/transaction.ts";
 import type { CounterExample, Dependency } from "../../checks/types.ts";
 import { capitalised, plural } from "../../text/phrases.ts";
-import type { Measure } from "../story/picture/shapes.ts";
+import type { Measure } from "../drawing/shapes.ts";
 import { type Cast, drawCycle, edgesMax, usualName } from "./draw-cycle.ts";
-import { fonts, lineAcross, stacked } from "./lettering.ts";
+import { fonts, lineAcross } from "./page.ts";
 import type { Telling } from "./telling.ts";
 
 const casesMax = 3;

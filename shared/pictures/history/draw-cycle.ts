@@ -1,9 +1,10 @@
 /** Draws transactions of which each must come before the next as a ring, with the reason beside each arrow. */
+import { type Block, blockOf, flowed, type Panel, placed } from "../drawing/blocks.ts";
 import { keyName } from "../../checks/describe.ts";
 import { isLongFork } from "../../checks/transactions/cycles.ts";
 import type { Dependency } from "../../checks/types.ts";
-import type { Measure, Point, Shape } from "../story/picture/shapes.ts";
-import { arrowAlong, type Block, blockOf, flowed, fonts, page, type Panel, placed } from "./lettering.ts";
+import { arrowAlong, arrowheadLength, type Measure, type Point, type Shape } from "../drawing/shapes.ts";
+import { fonts, page } from "./page.ts";
 import { clipped, short } from "./words.ts";
 
 export interface Cast {
@@ -117,12 +118,21 @@ export function drawCycle(cycle: readonly Dependency[], cast: Cast, measure: Mea
     const reach = ringRadius + (down === 1 ? 20 : nodeRadius + 10);
     const left = at < down ? middle + reach : middle - reach - label.width;
     return [
-      ...arrowAlong(arc.filter(isClear), colour, colour === "danger" ? 6 : 4),
+      ...curvedArrow(arc.filter(isClear), colour, colour === "danger" ? 6 : 4),
       ...placed(label, [left, (start[1] + end[1] - label.height) / 2]),
       ...drawNode(cast.nameOf(from), start, cast.suspects.has(from), measure),
     ];
   });
   return { height: height + 2 * nodeRadius, shapes };
+}
+
+/** Leaves out the points that lie under the head. */
+function curvedArrow(arc: readonly Point[], colour: string, width: number): Shape[] {
+  const tip = arc.at(-1)!;
+  const shaft = arc.filter(
+    ([x, y], at) => at === 0 || Math.hypot(x - tip[0], y - tip[1]) > arrowheadLength(width),
+  );
+  return arrowAlong([...shaft, tip], colour, width);
 }
 
 const drawNode = (text: string, centre: Point, isSuspect: boolean, measure: Measure): Shape[] => [

@@ -1,18 +1,16 @@
 /** Draws operations as bars on the lanes of their clients. */
+import { type Block, blockOf, flowed, type Panel, placed } from "../drawing/blocks.ts";
 import type { Operation } from "../../checks/types.ts";
-import { type Box, type Measure, overlaps, type Shape } from "../story/picture/shapes.ts";
-import { type Bar, type LaidBar, layBars } from "./bars.ts";
 import {
   arrowAlong,
-  type Block,
-  blockOf,
-  flowed,
-  fonts,
-  page,
-  type Panel,
-  placed,
-  softOf,
-} from "./lettering.ts";
+  type Box,
+  horizontalLine,
+  type Measure,
+  overlaps,
+  type Shape,
+} from "../drawing/shapes.ts";
+import { type Bar, type LaidBar, layBars } from "./bars.ts";
+import { fonts, page, softOf } from "./page.ts";
 import { clientName } from "./words.ts";
 
 interface Drawn extends LaidBar {
@@ -35,7 +33,10 @@ export function drawLanes(bars: readonly Bar[], earlier: Operation | undefined, 
   const drawn: Drawn[] = [];
   let top = 0;
   for (const [process, name] of names) {
-    if (top > 0) behind.push(ruleAt(top - laneGap / 2));
+    if (top > 0)
+      behind.push(
+        horizontalLine(page.left, page.right, top - laneGap / 2, { stroke: "surface-3", width: 1.5 }),
+      );
     const rows = rowsOf(laid.filter(({ bar }) => bar.operation.process === process));
     const heights = rows.map((row) => Math.max(...row.map(({ height }) => height)));
     const needed = heights.reduce((sum, height) => sum + rowGap + height);
@@ -98,16 +99,6 @@ function drawnAt(laid: LaidBar, y: number): Drawn {
   });
   return { ...laid, box: boxOf(laid.span), taken: boxOf(laid.extent) };
 }
-
-const ruleAt = (y: number): Shape => ({
-  kind: "path",
-  points: [
-    [page.left, y],
-    [page.right, y],
-  ],
-  stroke: "surface-3",
-  width: 1.5,
-});
 
 function drawBar({ bar: { operation, tone }, box, parts }: Drawn): Shape[] {
   const middle = (box.top + box.bottom) / 2;

@@ -1,17 +1,7 @@
 /** Draws the steps of an order as a row of cards, which ends with the one that cannot follow. */
-import type { Measure, Shape } from "../story/picture/shapes.ts";
-import {
-  arrowAlong,
-  badgeOf,
-  type Block,
-  blockOf,
-  flowed,
-  fonts,
-  page,
-  type Panel,
-  placed,
-  softOf,
-} from "./lettering.ts";
+import { type Block, blockOf, flowed, type Panel, placed } from "../drawing/blocks.ts";
+import { arrowAlong, type Measure, type Shape } from "../drawing/shapes.ts";
+import { badgeOf, fonts, page, softOf } from "./page.ts";
 
 export interface Card {
   readonly badge?: string;

@@ -1,11 +1,12 @@
 /** The part of the picture for one guilty answer: the steps that lead to it, and why it cannot follow them. */
+import { blockOf, type Panel, placed } from "../drawing/blocks.ts";
 import { precedes } from "../../checks/linearizability/setting.ts";
 import type { Blame, CounterExample, Operation, Order } from "../../checks/types.ts";
 import { capitalised } from "../../text/phrases.ts";
-import type { Measure } from "../story/picture/shapes.ts";
+import type { Measure } from "../drawing/shapes.ts";
 import { usualName } from "./draw-cycle.ts";
 import { type Card, drawOrder } from "./draw-order.ts";
-import { blockOf, fonts, lineAcross, page, type Panel, placed } from "./lettering.ts";
+import { fonts, lineAcross, page } from "./page.ts";
 import type { Telling } from "./telling.ts";
 import { clientName, clipped, subjectOf } from "./words.ts";
 

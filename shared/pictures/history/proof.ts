@@ -2,13 +2,14 @@
  * The picture of a verdict's proof: its operations as bars on their clients' lanes, and under them why they cannot all
  * be right. It draws what the checker has found, and infers nothing. Only its suspects are red.
  */
+import { placed, stacked } from "../drawing/blocks.ts";
 import { suspectsOf } from "../../checks/suspects.ts";
 import type { CounterExample, Operation, Verdict } from "../../checks/types.ts";
 import type { Sheet } from "../handouts/sheet.ts";
-import type { Measure } from "../story/picture/shapes.ts";
+import type { Measure } from "../drawing/shapes.ts";
 import { tellCycles } from "./cycles.ts";
 import { drawLanes } from "./draw-lanes.ts";
-import { fonts, lineAcross, page, placed, stacked } from "./lettering.ts";
+import { fonts, lineAcross, page } from "./page.ts";
 import { tellBlame, tellOrder } from "./orders.ts";
 import type { Telling } from "./telling.ts";
 import { focusOf, phrasesOf, subjectOf } from "./words.ts";

@@ -1,6 +1,6 @@
 /** How one kind of proof is told: what its bars carry, and what stands under the lanes. */
+import type { Panel } from "../drawing/blocks.ts";
 import type { Operation } from "../../checks/types.ts";
-import type { Panel } from "./lettering.ts";
 
 export interface Telling {
   readonly operations: readonly Operation[];

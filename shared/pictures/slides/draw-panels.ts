@@ -1,9 +1,9 @@
 /** Draws the figures of a slide beside or above each other, each under its heading. */
 import type { NodeId } from "../../ids.ts";
-import { type Box, type Measure, moved, type Shape } from "../story/picture/shapes.ts";
+import { type Box, type Measure, moved, type Shape } from "../drawing/shapes.ts";
 import { movedHandle, nameHandles } from "./handles.ts";
 import { type Drawn, margin, type Panel, sizeMin } from "./types.ts";
-import { paragraph, wrap } from "./wrap.ts";
+import { paragraph, wrap } from "../drawing/wrap.ts";
 
 const [nameFont, reasonFont] = [
   { size: 22, weight: 700 },

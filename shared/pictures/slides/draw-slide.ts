@@ -1,9 +1,9 @@
 /** Draws one slide: the title of its deck, a dot for each slide, the headline, and below it the figures or choices. */
 import type { NodeId } from "../../ids.ts";
-import { type Box, type Measure, type Shape } from "../story/picture/shapes.ts";
+import { type Box, type Measure, type Shape } from "../drawing/shapes.ts";
 import { drawPanels } from "./draw-panels.ts";
 import { type Canvas, type Deck, type Drawn, margin, sizeMin } from "./types.ts";
-import { heightOf, paragraph, wrap, wrapHeadline } from "./wrap.ts";
+import { heightOf, paragraph, wrap, wrapHeadline } from "../drawing/wrap.ts";
 
 /** What the person has done. */
 export interface Doing {

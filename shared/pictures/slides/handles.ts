@@ -1,7 +1,7 @@
 /** Handles: the places on a slide at which a click means a message or a node. */
 import type { NodeId, TimeMs } from "../../ids.ts";
 import type { Picture } from "../story/picture/picture.ts";
-import type { Measure, Point, Shape } from "../story/picture/shapes.ts";
+import type { Measure, Point, Shape } from "../drawing/shapes.ts";
 import type { Arrow, Story, Stub } from "../story/types.ts";
 import type { Handle } from "./types.ts";
 

@@ -5,7 +5,7 @@
 import type { MessageId, NodeId, TimeMs } from "../../ids.ts";
 import type { ParsedLesson } from "../../scenario/parse.ts";
 import type { Path } from "../../text/settings/problem.ts";
-import type { Measure, Point, Shape } from "../story/picture/shapes.ts";
+import type { Measure, Point, Shape } from "../drawing/shapes.ts";
 import type { Run, Shot } from "./shot.ts";
 import type { RecordedStep } from "./steps.ts";
 

@@ -11,7 +11,7 @@ import type { PictureFormatName } from "../../../shared/contract/transfer.ts";
 import { handoutOf } from "../../../shared/pictures/handouts/handout.ts";
 import { colourOf, type Press } from "../../../shared/pictures/handouts/press.ts";
 import type { Deck } from "../../../shared/pictures/slides/types.ts";
-import type { Shape } from "../../../shared/pictures/story/picture/shapes.ts";
+import type { Shape } from "../../../shared/pictures/drawing/shapes.ts";
 import { readPdf } from "../../shared/pictures/handouts/pdf.ts";
 import { markup, rendererDir } from "./recordings.ts";
 

@@ -1,7 +1,7 @@
 /** The words of a deck as the browser has laid them out, and what is wrong with them. */
 import type { Page } from "playwright-core";
 import { sizeMin } from "../../../shared/pictures/slides/types.ts";
-import { type Box, overlaps } from "../../../shared/pictures/story/picture/shapes.ts";
+import { type Box, overlaps } from "../../../shared/pictures/drawing/shapes.ts";
 
 /** In pixels of the screen. The box reaches from the top of the letters to their bottom. */
 interface Label {

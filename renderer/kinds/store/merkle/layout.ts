@@ -1,4 +1,4 @@
-/** The places of the twigs and of the box of values, for any depth of the tree and any size of the view. */
+/** The places of the tree nodes and of the box of values, for any depth of the tree and any size of the view. */
 import type { Level } from "../../../../shared/kinds/store/trace/divergence/levels.ts";
 import type { Size } from "../../../base/ui/use-size.ts";
 import { type Compared, type ValueBox, valueBox } from "./value-box.ts";
@@ -16,9 +16,9 @@ export interface Room {
 export interface Row {
   readonly y: number;
   readonly xs: readonly number[];
-  /** The distance between two twigs. */
+  /** The distance between two tree nodes. */
   readonly pitch: number;
-  /** The twig above, from which all of these hang; null for the root. */
+  /** The tree node above, from which all of these hang; null for the root. */
   readonly parent: { readonly x: number; readonly y: number } | null;
 }
 
@@ -59,11 +59,11 @@ export function layoutOf(levels: readonly Level[], room: Room): Layout {
   const rows: Row[] = [];
   let parent: Row["parent"] = null;
   let share = 1;
-  for (const [depth, { kind, twigs, way }] of levels.entries()) {
-    const pitch = Math.min(pitchMax[kind] * em * share, ((right - left) * share) / twigs.length);
-    const half = (pitch * twigs.length) / 2;
+  for (const [depth, { kind, treeNodes, way }] of levels.entries()) {
+    const pitch = Math.min(pitchMax[kind] * em * share, ((right - left) * share) / treeNodes.length);
+    const half = (pitch * treeNodes.length) / 2;
     const middle = within(parent?.x ?? (left + right) / 2, left + half, right - half);
-    const xs = twigs.map((_twig, index) => middle - half + pitch * (index + 0.5));
+    const xs = treeNodes.map((_treeNode, index) => middle - half + pitch * (index + 0.5));
     const y = top + depth * step;
     rows.push({ y, xs, pitch, parent });
     parent = { x: xs[way] ?? middle, y };

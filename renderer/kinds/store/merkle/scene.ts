@@ -136,7 +136,7 @@ export function descentOf(
   const root = treesAfter(exchange, count, digitsOf);
   const isOver = exchange.ended !== null && count >= exchange.messages.length;
   const all = comparedLevels(root, levelsOf(diff, lead), lead, digitsOf);
-  const firstOpen = all.findIndex(({ twigs }) => twigs.every(({ verdict }) => verdict === "open"));
+  const firstOpen = all.findIndex(({ treeNodes }) => treeNodes.every(({ verdict }) => verdict === "open"));
   const answered = firstOpen < 0 ? all.length : firstOpen;
   const keys = root === null ? [] : keysBelow(root);
   const repair = keys.find(({ key }) => key === lead?.key)?.repair ?? "none";
@@ -210,7 +210,7 @@ function describeDescent(
   depth: number,
 ): [string, string] {
   if (depth === 0) return [`${asker} sends its root.`, `Does ${peer} have the same?`];
-  if (levels[0]!.twigs[0]!.verdict === "equal") return ["The roots are equal.", "One hash was enough."];
+  if (levels[0]!.treeNodes[0]!.verdict === "equal") return ["The roots are equal.", "One hash was enough."];
   if (depth === 1) return ["The roots differ.", "So some key must differ."];
   return [`${describeLevel(levels[depth - 1]!, false)}.`, "Only what differs is opened."];
 }
@@ -221,13 +221,13 @@ function whyGivenUp({ messages, peer }: MerkleExchange): string {
 }
 
 /** "15 of 16 equal"; empty for a level that was not compared yet. */
-export function describeLevel({ kind, twigs }: Level, isPast: boolean): string {
-  const count = (verdict: string) => twigs.filter((twig) => twig.verdict === verdict).length;
-  if (count("open") === twigs.length) return "";
-  if (count("unknown") === twigs.length) return "not known";
+export function describeLevel({ kind, treeNodes }: Level, isPast: boolean): string {
+  const count = (verdict: string) => treeNodes.filter((treeNode) => treeNode.verdict === verdict).length;
+  if (count("open") === treeNodes.length) return "";
+  if (count("unknown") === treeNodes.length) return "not known";
   if (kind === "root")
     return `the roots ${count("equal") === 1 ? "are equal" : isPast ? "differed" : "differ"}`;
-  if (twigs.every(({ isEmpty }) => isEmpty)) return `${twigs.length} empty ${kind}`;
-  if (twigs.length === 1 && kind === "keys") return "1 key";
-  return `${count("equal")} of ${twigs.length} ${kind === "branches" ? "" : `${kind} `}equal`;
+  if (treeNodes.every(({ isEmpty }) => isEmpty)) return `${treeNodes.length} empty ${kind}`;
+  if (treeNodes.length === 1 && kind === "keys") return "1 key";
+  return `${count("equal")} of ${treeNodes.length} ${kind === "branches" ? "" : `${kind} `}equal`;
 }

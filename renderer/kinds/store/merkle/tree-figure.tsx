@@ -1,5 +1,5 @@
 /** Both trees as one drawing: equal branches small and grey, the differing way loud, and the values at its end. */
-import type { Level, Twig } from "../../../../shared/kinds/store/trace/divergence/levels.ts";
+import type { Level, TreeNode } from "../../../../shared/kinds/store/trace/divergence/levels.ts";
 import type { Focus } from "../../../../shared/kinds/store/trace/divergence/focus.ts";
 import type { TimeMs } from "../../../../shared/ids.ts";
 import { shortName } from "../../../base/nodes.ts";
@@ -90,12 +90,12 @@ export function TreeFigure(props: {
 
 /** A leaf with a single key leads straight to the box of that key. */
 function drawnOf({ levels, values }: Scene): readonly Level[] {
-  const { kind, twigs } = levels.at(-1)!;
-  const isSingle = kind === "keys" && twigs.length === 1 && levels.at(-2)?.kind === "branches";
+  const { kind, treeNodes } = levels.at(-1)!;
+  const isSingle = kind === "keys" && treeNodes.length === 1 && levels.at(-2)?.kind === "branches";
   return isSingle && values !== null ? levels.slice(0, -1) : levels;
 }
 
-const stemVerdicts: Readonly<Record<NonNullable<Scene["values"]>, Twig["verdict"]>> = {
+const stemVerdicts: Readonly<Record<NonNullable<Scene["values"]>, TreeNode["verdict"]>> = {
   equal: "equal",
   unknown: "unknown",
   open: "open",
@@ -104,27 +104,29 @@ const stemVerdicts: Readonly<Record<NonNullable<Scene["values"]>, Twig["verdict"
   repaired: "differs",
 };
 
-function Edges({ level: { twigs, way }, row }: { readonly level: Level; readonly row: Row }) {
+function Edges({ level: { treeNodes, way }, row }: { readonly level: Level; readonly row: Row }) {
   const { parent, xs, y } = row;
   if (parent === null) return null;
-  const to = (isMeant: (twig: Twig, index: number) => boolean) =>
-    twigs
-      .map((twig, index) => (isMeant(twig, index) ? `M${parent.x} ${parent.y}L${xs[index]} ${y}` : ""))
+  const to = (isMeant: (treeNode: TreeNode, index: number) => boolean) =>
+    treeNodes
+      .map((treeNode, index) =>
+        isMeant(treeNode, index) ? `M${parent.x} ${parent.y}L${xs[index]} ${y}` : "",
+      )
       .join("");
-  const verdict = twigs[way]?.verdict;
+  const verdict = treeNodes[way]?.verdict;
   return (
     <g>
-      <path className={styles["edges"]} d={to((twig) => twig.verdict !== "differs")} />
+      <path className={styles["edges"]} d={to((treeNode) => treeNode.verdict !== "differs")} />
       <path
         className={styles["others"]}
-        d={to((twig, index) => twig.verdict === "differs" && index !== way)}
+        d={to((treeNode, index) => treeNode.verdict === "differs" && index !== way)}
       />
       {verdict !== undefined && (
         <path
           key={verdict}
           className={cx(styles["way"], styles[verdict])}
           pathLength={1}
-          d={to((_twig, index) => index === way)}
+          d={to((_treeNode, index) => index === way)}
         />
       )}
     </g>
@@ -138,11 +140,11 @@ function LevelName(props: {
   readonly hasHashes: boolean;
 }) {
   const { level, y, caption, hasHashes } = props;
-  const { verdict, hashes } = level.twigs[level.way] ?? {};
-  const isLoud = level.kind === "root" && verdict === "differs";
+  const { verdict, hashes } = level.treeNodes[level.way] ?? {};
+  const isHighlighted = level.kind === "root" && verdict === "differs";
   return (
     <>
-      <text className={cx(styles["level"], isLoud && styles["loud"])} y={y}>
+      <text className={cx(styles["level"], isHighlighted && styles["loud"])} y={y}>
         {caption}
       </text>
       {hashes !== undefined && hasHashes && (
@@ -164,8 +166,8 @@ function Marks(props: {
   const { em } = room;
   const { y, pitch } = row;
   const side = Math.min(0.68 * em, 0.66 * pitch);
-  return level.twigs.map((twig, index) => {
-    const { name, verdict, isEmpty, differing } = twig;
+  return level.treeNodes.map((treeNode, index) => {
+    const { name, verdict, isEmpty, differing } = treeNode;
     const x = row.xs[index]!;
     const isOnWay = index === level.way;
     const isRound = level.kind === "root" || verdict === "differs" || (isOnWay && !isEmpty);
@@ -174,9 +176,14 @@ function Marks(props: {
     return (
       <g
         key={name}
-        className={cx(styles["twig"], styles[verdict], isOnWay && styles["onWay"], isPale && styles["empty"])}
+        className={cx(
+          styles["treeNode"],
+          styles[verdict],
+          isOnWay && styles["onWay"],
+          isPale && styles["empty"],
+        )}
       >
-        <title>{describeTwig(level, twig)}</title>
+        <title>{describeTreeNode(level, treeNode)}</title>
         {isRound ? (
           <circle cx={x} cy={y} r={radius} />
         ) : (
@@ -202,14 +209,14 @@ function Marks(props: {
   });
 }
 
-const verdictLabels: Readonly<Record<Twig["verdict"], string>> = {
+const verdictLabels: Readonly<Record<TreeNode["verdict"], string>> = {
   equal: "equal",
   differs: "differs",
   open: "not compared yet",
   unknown: "not known",
 };
 
-function describeTwig({ kind }: Level, { name, verdict, isEmpty, differing, hashes }: Twig): string {
+function describeTreeNode({ kind }: Level, { name, verdict, isEmpty, differing, hashes }: TreeNode): string {
   const owners = `The keys of ${name.replaceAll(",", ", ")}`;
   const what = { root: "The root", ranges: owners, branches: `Branch ${name}`, keys: name }[kind];
   const count = differing > 0 && kind !== "keys" ? ` in ${groupedCount(differing)} of its keys` : "";

@@ -12,11 +12,11 @@ export const percent = (share: number): string =>
 
 export interface Line {
   readonly text: string;
-  readonly isLoud: boolean;
+  readonly isHighlighted: boolean;
 }
 
-const loud = (text: string): Line => ({ text, isLoud: true });
-const plain = (text: string): Line => ({ text, isLoud: false });
+const loud = (text: string): Line => ({ text, isHighlighted: true });
+const plain = (text: string): Line => ({ text, isHighlighted: false });
 
 /** `isCountable`: the dots of sample keys can be counted on their arcs, and a note says that they are samples. */
 export function middleOf({ ring, topic, active, shares }: RingSubject, isCountable: boolean): Line[] {

@@ -64,7 +64,9 @@ function coarseBands(subject: RingSubject, cells: number): readonly Band[] {
     const exact = bandsOf(subject);
     kept.set(
       name,
-      exact.length <= cells ? exact : coarse(exact, cells, ({ node, isLoud }) => `${isLoud} ${node}`),
+      exact.length <= cells
+        ? exact
+        : coarse(exact, cells, ({ node, isHighlighted }) => `${isHighlighted} ${node}`),
     );
   }
   return kept.get(name)!;
@@ -155,13 +157,13 @@ function lensOf(subject: RingSubject, shown: Magnified, radius: number, middle: 
     return { ...frame, thickness: unit * 0.32, bands: [], walk: walkOver(steps, placed[0]!, turns), notes };
   }
   const arcs = steps.map(({ node, position }, i) => {
-    const arc = { node, from: turns[i - 1] ?? span.from, to: turns[i]!, isLoud: node === active };
+    const arc = { node, from: turns[i - 1] ?? span.from, to: turns[i]!, isHighlighted: node === active };
     if (topic.kind !== "change") return { ...arc, giver: node };
     const [giver, receiver] = [topic.before, topic.after].map((ring) => ring.ownersAt(position, 1)[0]!);
-    return { ...arc, giver: giver!, node: receiver!, isLoud: giver !== receiver };
+    return { ...arc, giver: giver!, node: receiver!, isHighlighted: giver !== receiver };
   });
   const moves = arcs
-    .filter(({ isLoud }) => isLoud)
+    .filter(({ isHighlighted }) => isHighlighted)
     .map((arc) => ({ ...arc, node: arc.giver, receiver: arc.node }));
   const notes = topic.kind === "change" ? changeNotes(topic, frame, moves, unit) : [];
   return { ...frame, thickness: unit * 0.55, bands: arcs, walk: null, notes };

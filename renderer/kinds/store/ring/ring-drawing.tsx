@@ -141,19 +141,19 @@ function Along({
 }) {
   const { radius, thickness, walk } = track;
   const key = walk === null ? null : onCircle(origin, radius, walk.from);
-  const shapes = Map.groupBy(track.bands, ({ node, isLoud }) => `${isLoud} ${node}`);
+  const shapes = Map.groupBy(track.bands, ({ node, isHighlighted }) => `${isHighlighted} ${node}`);
   return (
     <>
       {Array.from(shapes, ([name, bands]) => {
-        const { node, isLoud } = bands[0]!;
+        const { node, isHighlighted } = bands[0]!;
         return (
           <path
             key={name}
             className={styles["band"]}
-            data-loud={isLoud ? node : undefined}
+            data-loud={isHighlighted ? node : undefined}
             d={bands.map((band) => arcPath(band, radius)).join("")}
-            strokeWidth={isLoud ? thickness * 1.5 : thickness}
-            style={{ stroke: isLoud ? colours(node).strong : colours(node).soft }}
+            strokeWidth={isHighlighted ? thickness * 1.5 : thickness}
+            style={{ stroke: isHighlighted ? colours(node).strong : colours(node).soft }}
           />
         );
       })}
@@ -207,7 +207,7 @@ function Middle(props: {
   readonly unit: number;
 }) {
   const { lines, unit } = props;
-  const sizeOf = ({ isLoud }: Line) => unit * (isLoud ? 1.2 : 1);
+  const sizeOf = ({ isHighlighted }: Line) => unit * (isHighlighted ? 1.2 : 1);
   const scale = Math.min(
     1,
     props.widthMax / Math.max(...lines.map((line) => textWidth(line.text, sizeOf(line)))),
@@ -216,7 +216,7 @@ function Middle(props: {
   return lines.map((line, index) => (
     <text
       key={line.text}
-      className={cx(styles["middle"], line.isLoud && styles["loud"])}
+      className={cx(styles["middle"], line.isHighlighted && styles["loud"])}
       style={{ fill: props.colour }}
       y={(index - (lines.length - 1) / 2) * unit * 1.45 * scale}
       dy="0.35em"

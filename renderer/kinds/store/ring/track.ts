@@ -12,7 +12,7 @@ import { abbreviate } from "../../../../shared/text/abbreviate.ts";
 import type { ChangeTopic, KeyTopic, RingSubject } from "./subject.ts";
 
 export interface Band extends Arc {
-  readonly isLoud: boolean;
+  readonly isHighlighted: boolean;
 }
 
 export interface NodeDisc extends Disc {
@@ -64,10 +64,10 @@ export const origin: Point = { x: 0, y: 0 };
 /** The arcs of all nodes. Those that move are loud in the colour of their new owner, and so are those of the active node. */
 export function bandsOf({ ring, topic, active }: RingSubject): Band[] {
   const arcs = arcsOf(ring.points);
-  if (topic.kind !== "change") return arcs.map((arc) => ({ ...arc, isLoud: arc.node === active }));
+  if (topic.kind !== "change") return arcs.map((arc) => ({ ...arc, isHighlighted: arc.node === active }));
   return [
-    ...arcs.filter(({ node }) => node !== topic.change.node).map((arc) => ({ ...arc, isLoud: false })),
-    ...topic.moves.map(({ receiver, from, to }) => ({ node: receiver, from, to, isLoud: true })),
+    ...arcs.filter(({ node }) => node !== topic.change.node).map((arc) => ({ ...arc, isHighlighted: false })),
+    ...topic.moves.map(({ receiver, from, to }) => ({ node: receiver, from, to, isHighlighted: true })),
   ];
 }
 

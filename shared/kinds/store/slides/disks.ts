@@ -1,4 +1,5 @@
 /** The figure "disks": one key in the memory and on the disk of each node, with what the clients were told. */
+import { sideFigure } from "../../../pictures/slides/side-figure.ts";
 import type { Key, NodeId } from "../../../ids.ts";
 import type { DisksOptions } from "../scenario/schema/figures.ts";
 import { tonesInTurn } from "../../../pictures/story/tones.ts";
@@ -20,7 +21,7 @@ import {
 } from "./disks/draw-rows.ts";
 import { isEnd, type Moment, momentsOf } from "./disks/moments.ts";
 import { type Note, notesOf } from "./disks/notes.ts";
-import { type Easel, easelFigure, fonts } from "../../../pictures/slides/figures/easel.ts";
+import { fonts, type ShapeBuilder } from "../../../pictures/drawing/shape-builder.ts";
 
 interface Scene {
   readonly rows: readonly Row[];
@@ -44,7 +45,7 @@ export function disksOf(options: DisksOptions, shot: Shot): Figure {
   const noteTexts = scene.notes.map(
     ({ moment, text, note = "" }) => `At ${moment.node}: ${`${text} ${note}`.trim()}.`,
   );
-  return easelFigure([...noteTexts, ...held].join(" "), (easel) => draw(easel, scene));
+  return sideFigure([...noteTexts, ...held].join(" "), (builder) => draw(builder, scene));
 }
 
 function sceneOf({ key: named, memory = true, say }: DisksOptions, shot: Shot): Scene {
@@ -78,24 +79,27 @@ function sceneOf({ key: named, memory = true, say }: DisksOptions, shot: Shot): 
   };
 }
 
-function draw(easel: Easel, scene: Scene): void {
+function draw(builder: ShapeBuilder, scene: Scene): void {
   const { bands, moments, notes, lookOf } = scene;
   const [first] = bands.keys();
   const [above, below] = [true, false].map((isAbove) =>
     stripOf(
-      easel,
+      builder,
       notes.filter(({ moment }) => (moment.node === first) === isAbove),
     ),
   );
   // The rows stay where they are from slide to slide, unless the notes need more room than this.
-  const least = Math.min(easel.height * 0.17, 100);
-  const [top, bottom] = [Math.max(least, above!.height), easel.height - Math.max(least * 1.3, below!.height)];
-  const grid = gridOf(easel, scene, top, bottom);
-  if (grid.bandHeight < 22) return easel.note(`The rows of ${bands.size} nodes do not fit on this slide.`);
-  if (scene.rows.includes("memory")) drawOutages(easel, grid, bands);
+  const least = Math.min(builder.height * 0.17, 100);
+  const [top, bottom] = [
+    Math.max(least, above!.height),
+    builder.height - Math.max(least * 1.3, below!.height),
+  ];
+  const grid = gridOf(builder, scene, top, bottom);
+  if (grid.bandHeight < 22) return builder.note(`The rows of ${bands.size} nodes do not fit on this slide.`);
+  if (scene.rows.includes("memory")) drawOutages(builder, grid, bands);
   const marks = moments.map((moment) => pointOf(grid, moment));
-  for (const [node, own] of bands) drawNode(easel, grid, node, own, lookOf, marks);
-  drawMoments(easel, grid, moments, ({ dots }) =>
+  for (const [node, own] of bands) drawNode(builder, grid, node, own, lookOf, marks);
+  drawMoments(builder, grid, moments, ({ dots }) =>
     dots === undefined ? "text-2" : lookOf({ state: "held", dots, column: 0, moment: null }).tone,
   );
   const nodes = [...bands.keys()];
@@ -104,20 +108,23 @@ function draw(easel: Easel, scene: Scene): void {
   below!.draw(grid.yOf(nodes.at(-1)!, "disk") + half, 1, ({ moment }) => pointOf(grid, moment));
 }
 
-function gridOf(easel: Easel, { rows, bands, columns }: Scene, top: number, bottom: number): Grid {
+function gridOf(builder: ShapeBuilder, { rows, bands, columns }: Scene, top: number, bottom: number): Grid {
   const nodes = [...bands.keys()];
-  const [nameFont, rowFont] = easel.isNarrow ? [fonts.strong, fonts.small] : [fonts.loud, fonts.plain];
-  const names = Math.max(...nodes.map((text) => easel.widthOf({ text, font: nameFont })));
+  const [nameFont, rowFont] = builder.isNarrow ? [fonts.strong, fonts.small] : [fonts.loud, fonts.plain];
+  const names = Math.max(...nodes.map((text) => builder.widthOf({ text, font: nameFont })));
   const left =
-    easel.margin + names + (easel.isNarrow ? 18 : 30) + easel.widthOf({ text: rows[0]!, font: rowFont });
-  const right = easel.width - easel.margin;
+    builder.margin +
+    names +
+    (builder.isNarrow ? 18 : 30) +
+    builder.widthOf({ text: rows[0]!, font: rowFont });
+  const right = builder.width - builder.margin;
   const bandHeight = Math.min(
     rows.length > 1 ? 40 : 52,
     (bottom - top) / (nodes.length * (rows.length + 0.6) - 0.6) - 2,
   );
   // Bands that are there from the start need room for their words before the first column, and all after the last.
   const lead = [...bands.values()].some(({ disk }) => disk[0]!.dots.length > 0) ? 0.15 : 0.7;
-  const tail = easel.isNarrow ? 72 : 110;
+  const tail = builder.isNarrow ? 72 : 110;
   const block = rows.length * (bandHeight + 3) - 3;
   const pitch = Math.min(block + 110, (bottom - top - block) / Math.max(1, nodes.length - 1));
   const begin = (top + bottom - block - pitch * (nodes.length - 1)) / 2 + bandHeight / 2;

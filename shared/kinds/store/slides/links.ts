@@ -6,7 +6,7 @@ import type { Figure } from "../../../pictures/slides/types.ts";
 import { type Actor, castOf, noGroup, roleColour } from "./raft/cast.ts";
 import { drawGraph, type Graph } from "./raft/draw-graph.ts";
 import { type Link, linksIn, placesIn } from "./raft/network.ts";
-import { Pen } from "./raft/pen.ts";
+import { RaftBuilder } from "./raft/builder.ts";
 import { chipRowHeight, type ChipRow, clientsOf, drawChips, leadersOf } from "./raft/progress.ts";
 import { type Remark, remarksOf, describeRemark, spoken } from "./raft/remarks.ts";
 
@@ -33,7 +33,7 @@ export function linksOf(options: LinksOptions, shot: Shot): Figure {
       if (cast.length === 0) return { layers: [], missing: [noGroup] };
       const graph = { cast, links, roles, remarks };
       return layouts
-        .map((layout) => draw(new Pen(canvas), graph, rows, options, layout).finish(selected))
+        .map((layout) => draw(new RaftBuilder(canvas), graph, rows, options, layout).finish(selected))
         .reduce((best, drawn) => (drawn.missing.length < best.missing.length ? drawn : best));
     },
   };
@@ -54,47 +54,47 @@ const layouts = [
 const roleHeight = 116;
 
 function draw(
-  pen: Pen,
+  builder: RaftBuilder,
   graph: Graph,
   rows: readonly ChipRow[],
   { places }: LinksOptions,
   { above, textWidth }: (typeof layouts)[number],
-): Pen {
+): RaftBuilder {
   const { cast, links } = graph;
-  const bottom = pen.height - rows.length * chipRowHeight - 8;
-  const bounds = { left: pen.margin / 2, top: 2, right: pen.width - pen.margin / 2, bottom };
-  const across = pen.width * (pen.isNarrow ? 0.17 : 0.2);
+  const bottom = builder.height - rows.length * chipRowHeight - 8;
+  const bounds = { left: builder.margin / 2, top: 2, right: builder.width - builder.margin / 2, bottom };
+  const across = builder.width * (builder.isNarrow ? 0.17 : 0.2);
   const top = Math.max(bottom * above, Math.min(roleHeight, bottom / 2));
-  const room = { left: across, right: pen.width - across, top, bottom: bottom * 0.8 };
-  drawGraph(pen, graph, placesIn(room, cast, places), bounds, Math.min(pen.width, 810) * textWidth);
-  pen.rule(pen.margin, pen.width - pen.margin, bottom + 2);
-  const ends = rows.map((row, place) => drawChips(pen, row, bottom + 8 + (place + 0.5) * chipRowHeight));
+  const room = { left: across, right: builder.width - across, top, bottom: bottom * 0.8 };
+  drawGraph(builder, graph, placesIn(room, cast, places), bounds, Math.min(builder.width, 810) * textWidth);
+  builder.rule(builder.margin, builder.width - builder.margin, bottom + 2);
+  const ends = rows.map((row, place) => drawChips(builder, row, bottom + 8 + (place + 0.5) * chipRowHeight));
   if (links.length < pairsOf(cast))
     drawKey(
-      pen,
+      builder,
       `${links.length} of ${pairsOf(cast)} links work`,
       ends.at(-1)!,
-      pen.height - chipRowHeight / 2,
+      builder.height - chipRowHeight / 2,
     );
-  return pen;
+  return builder;
 }
 
 const pairsOf = ({ length }: readonly Actor[]): number => (length * (length - 1)) / 2;
 
 /** Says what the lines are, if there is room right of `left`. */
-function drawKey(pen: Pen, text: string, left: number, y: number): void {
-  const lines = [{ text, font: pen.font(24, 600), fill: "cut" }];
-  const start = pen.width - pen.margin - pen.widest(lines);
+function drawKey(builder: RaftBuilder, text: string, left: number, y: number): void {
+  const lines = [{ text, font: builder.font(24, 600), fill: "cut" }];
+  const start = builder.width - builder.margin - builder.widest(lines);
   if (start - 70 < left) return;
-  pen.rule(start - 56, start - 14, y, "faint", 5);
-  pen.writeLines(lines, [start, y], 0);
+  builder.rule(start - 56, start - 14, y, "faint", 5);
+  builder.writeLines(lines, [start, y], 0);
 }
 
 const describeRow = ({ name, chips }: ChipRow): string =>
   chips.length === 0 ? "" : `The ${name}: ${chips.map(({ forms }) => forms[0]).join("; ")}`;
 
 const about = ({ node, event }: Actor, { eventLog }: Shot) =>
-  ({ event: eventLog.event(event)!, node, message: null, note: null, isLoud: false }) as const;
+  ({ event: eventLog.event(event)!, node, message: null, note: null, isHighlighted: false }) as const;
 
 const votesOf = (cast: readonly Actor[], shot: Shot): Remark[] =>
   cast
@@ -131,7 +131,7 @@ function roleOf(
           ? "hears no leader"
           : role.join(", "),
       note: isLeader && !isWhole && !isSpokenOf ? `reaches ${plural(reached, "other")}` : null,
-      isLoud: !isSpokenOf && shot.look.some(({ id }) => id === actor.event),
+      isHighlighted: !isSpokenOf && shot.look.some(({ id }) => id === actor.event),
       colour: isAlone ? "cut" : roleColour(actor),
     },
   ];

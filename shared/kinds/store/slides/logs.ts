@@ -1,14 +1,14 @@
 /** The Raft logs of all nodes, as in the figures of the paper: a row for each node, with its role and its entries. */
 import type { LogsOptions } from "../scenario/schema/figures.ts";
-import type { Box, Point } from "../../../pictures/story/picture/shapes.ts";
+import type { Box, Point } from "../../../pictures/drawing/shapes.ts";
 import type { Shot } from "../../../pictures/slides/shot.ts";
 import type { Canvas, Drawn, Figure } from "../../../pictures/slides/types.ts";
 import { type Actor, castOf, noGroup, roleColour } from "./raft/cast.ts";
 import { drawTable, footHeight, type Grid, headHeight } from "./raft/draw-cells.ts";
 import { drawMessage, drawNotes, hasRoomAlong, listOf, type Stage } from "./raft/draw-notes.ts";
 import { describeCell, type LogTable, logTableOf } from "./raft/log-table.ts";
-import { heightOfLines } from "../../../pictures/slides/figures/easel.ts";
-import { Pen } from "./raft/pen.ts";
+import { heightOfLines } from "../../../pictures/drawing/shape-builder.ts";
+import { RaftBuilder } from "./raft/builder.ts";
 import { type Remark, remarksOf, describeRemark, spoken, withOutcome } from "./raft/remarks.ts";
 
 interface Logs {
@@ -41,39 +41,41 @@ export function logsOf(options: LogsOptions, shot: Shot): Figure {
 function draw(logs: Logs, canvas: Canvas, selected: number | null): Drawn {
   const { cast, table, remarks } = logs;
   if (cast.length === 0) return { layers: [], missing: [noGroup] };
-  const pen = new Pen(canvas);
-  const { stage, listed } = arranged(pen, logs, []);
-  const loud = remarks.flatMap(({ isLoud, event }) => (isLoud ? event.id : []));
-  const beside = remarks.filter((remark) => !hasRoomAlong(pen, stage, remark) && !listed.includes(remark));
-  drawNodes(pen, logs, stage);
-  drawTable(pen, table, stage.grid, new Set(loud));
-  for (const remark of remarks) drawMessage(pen, stage, remark);
-  drawNotes(pen, stage, beside, listOf(pen, listed));
-  return pen.finish(selected);
+  const builder = new RaftBuilder(canvas);
+  const { stage, listed } = arranged(builder, logs, []);
+  const loud = remarks.flatMap(({ isHighlighted, event }) => (isHighlighted ? event.id : []));
+  const beside = remarks.filter(
+    (remark) => !hasRoomAlong(builder, stage, remark) && !listed.includes(remark),
+  );
+  drawNodes(builder, logs, stage);
+  drawTable(builder, table, stage.grid, new Set(loud));
+  for (const remark of remarks) drawMessage(builder, stage, remark);
+  drawNotes(builder, stage, beside, listOf(builder, listed));
+  return builder.finish(selected);
 }
 
 /** The list below the table takes height from the rows. Then fewer words fit between them, and the list may grow. */
 function arranged(
-  pen: Pen,
+  builder: RaftBuilder,
   logs: Logs,
   listed: readonly Remark[],
 ): { stage: Stage; listed: readonly Remark[] } {
-  const stage = stageOf(pen, logs, heightOfLines(listOf(pen, listed).flatMap(({ lines }) => lines)));
+  const stage = stageOf(builder, logs, heightOfLines(listOf(builder, listed).flatMap(({ lines }) => lines)));
   const without = logs.remarks.filter(
-    (remark) => !hasRoomAlong(pen, stage, remark) && (pen.isNarrow || remark.node === null),
+    (remark) => !hasRoomAlong(builder, stage, remark) && (builder.isNarrow || remark.node === null),
   );
-  return without.length > listed.length ? arranged(pen, logs, without) : { stage, listed };
+  return without.length > listed.length ? arranged(builder, logs, without) : { stage, listed };
 }
 
-function drawNodes(pen: Pen, { cast, roles }: Logs, { discs, grid }: Stage): void {
+function drawNodes(builder: RaftBuilder, { cast, roles }: Logs, { discs, grid }: Stage): void {
   for (const [row, actor] of cast.entries()) {
     const lines = roles[row]!.slice(0, grid.cellHeight < 44 ? 1 : 2).map((text, index) => ({
       text,
       fill: roleColour(actor),
-      font: pen.font(23, actor.isLeader && index === 0 ? 700 : 500),
+      font: builder.font(23, actor.isLeader && index === 0 ? 700 : 500),
     }));
-    pen.node(actor, discs[row]!);
-    pen.writeLines(lines, [discs[row]!.right + 16, grid.rows[row]!], 0, actor.event);
+    builder.node(actor, discs[row]!);
+    builder.writeLines(lines, [discs[row]!.right + 16, grid.rows[row]!], 0, actor.event);
   }
 }
 
@@ -89,16 +91,16 @@ const sharesOf = ({ columns, rows }: LogTable): number[] =>
 const columnGap = 10;
 
 /** `listHeight`: the room that words take below the table. */
-function stageOf(pen: Pen, { cast, table, remarks }: Logs, listHeight: number): Stage {
-  const { width, height, margin, isNarrow } = pen;
+function stageOf(builder: RaftBuilder, { cast, table, remarks }: Logs, listHeight: number): Stage {
+  const { width, height, margin, isNarrow } = builder;
   const room = height - headHeight - footHeight - listHeight - 12;
   const cellHeight = Math.min(80, Math.max(room / cast.length - 8, 1), (room / cast.length) * 0.3 + 42);
   const pitch = Math.min(cellHeight + 130, (room - cellHeight) / Math.max(1, cast.length - 1));
   const rows = cast.map((_, row) => headHeight + 12 + cellHeight / 2 + row * pitch);
   const radius = Math.min(width < 700 ? 25 : 32, pitch / 2 - 7);
-  const discAt = (actor: Actor, at: Point): Box => pen.discOf(actor, at, radius);
+  const discAt = (actor: Actor, at: Point): Box => builder.discOf(actor, at, radius);
   const half = Math.max(...cast.map((actor) => discAt(actor, [0, 0]).right));
-  const left = margin + 2 * half + (isNarrow ? 26 : 36) + pen.measure("candidate", pen.font(23, 500));
+  const left = margin + 2 * half + (isNarrow ? 26 : 36) + builder.measure("candidate", builder.font(23, 500));
   const hasArcs = remarks.some(({ message }) => {
     const [from, to] = [message?.from, message?.to].map((end) => cast.findIndex(({ node }) => node === end));
     return Math.abs(from! - to!) > 1;

@@ -1,17 +1,12 @@
 /** The figure "merkle": the way that a recorded comparison took through two nodes' trees, down to the keys. */
-import { plural } from "../../../text/phrases.ts";
+import { sideFigure } from "../../../pictures/slides/side-figure.ts";
+import { plural, withCommas } from "../../../text/phrases.ts";
 import type { MerkleOptions } from "../scenario/schema/figures.ts";
-import type { Box, Point } from "../../../pictures/story/picture/shapes.ts";
+import type { Box, Point } from "../../../pictures/drawing/shapes.ts";
 import type { Shot } from "../../../pictures/slides/shot.ts";
 import type { Figure } from "../../../pictures/slides/types.ts";
-import {
-  type Easel,
-  easelFigure,
-  fonts,
-  type TextRun,
-  withCommas,
-} from "../../../pictures/slides/figures/easel.ts";
-import { type Comparison, comparisonOf, type Twig } from "./merkle/comparison.ts";
+import { fonts, type ShapeBuilder, type TextRun } from "../../../pictures/drawing/shape-builder.ts";
+import { type Comparison, comparisonOf, type TreeNode } from "./merkle/comparison.ts";
 import { cardHeight, drawCard } from "./merkle/draw-card.ts";
 import { drawClosed, drawLevels, drawRoot, placesOf } from "./merkle/draw-tree.ts";
 
@@ -20,40 +15,40 @@ const nothing = "No two nodes compare their trees in this run.";
 export function merkleOf({ nth = 1 }: MerkleOptions, shot: Shot): Figure {
   const comparison = comparisonOf(shot, nth);
   const description = comparison === null ? nothing : describeComparison(comparison);
-  const figure = easelFigure(description, (easel) => {
-    if (comparison === null) easel.note(nothing);
-    else drawComparison(easel, comparison);
+  const figure = sideFigure(description, (builder) => {
+    if (comparison === null) builder.note(nothing);
+    else drawComparison(builder, comparison);
   });
   const sizes = comparison?.levels.map(({ length }) => length) ?? [];
   return { ...figure, counts: { hashes: [sizes.reduce((sum, size) => sum + size, 0), ...sizes] } };
 }
 
-function drawComparison(easel: Easel, comparison: Comparison): void {
+function drawComparison(builder: ShapeBuilder, comparison: Comparison): void {
   const { levels, depth, differences } = comparison;
-  const { width, height, margin, isNarrow } = easel;
+  const { width, height, margin, isNarrow } = builder;
   const left = margin + (isNarrow ? 122 : 224);
   const bottom = Math.min(height - cardHeight - 62, 44 + 150 * Math.max(3, depth - 1));
   const room = { left, right: width - margin, top: 44, bottom };
   const step = (bottom - room.top) / Math.max(3, depth - 1);
   const places = placesOf(levels, room, step);
-  if (levels.length > 1) drawLevels(easel, levels, places);
-  else drawClosed(easel, { ...room, bottom: bottom - 30 }, step);
-  drawRoot(easel, levels[0]?.[0], places[0]![0]!);
-  drawExplanation(easel, comparison, room, step);
+  if (levels.length > 1) drawLevels(builder, levels, places);
+  else drawClosed(builder, { ...room, bottom: bottom - 30 }, step);
+  drawRoot(builder, levels[0]?.[0], places[0]![0]!);
+  drawExplanation(builder, comparison, room, step);
   if (differences.length === 0) return;
   const found = levels.flatMap((level, index) =>
     level.flatMap(({ key, verdict }, at) =>
       key !== null && verdict === "differs" ? [places[index]![at]!] : [],
     ),
   );
-  const box = cardBox(easel, found, room);
+  const box = cardBox(builder, found, room);
   for (const from of found)
-    easel.lines.push({ kind: "path", points: [from, [from[0], box.top]], stroke: "danger", width: 4 });
-  drawCard(easel, comparison, box, found.length > 0);
+    builder.lines.push({ kind: "path", points: [from, [from[0], box.top]], stroke: "danger", width: 4 });
+  drawCard(builder, comparison, box, found.length > 0);
 }
 
 /** The card lies below all keys that were found, and else below the middle of the tree. */
-function cardBox({ isNarrow, margin }: Easel, found: readonly Point[], room: Box): Box {
+function cardBox({ isNarrow, margin }: ShapeBuilder, found: readonly Point[], room: Box): Box {
   const xs = found.map(([x]) => x);
   const [middle, half] = [(room.left + room.right) / 2, isNarrow ? 190 : 250];
   const wanted = Math.min(
@@ -65,25 +60,25 @@ function cardBox({ isNarrow, margin }: Easel, found: readonly Point[], room: Box
   return { left, right, top: room.bottom + 44, bottom: room.bottom + 44 + cardHeight };
 }
 
-function drawExplanation(easel: Easel, comparison: Comparison, room: Box, step: number): void {
+function drawExplanation(builder: ShapeBuilder, comparison: Comparison, room: Box, step: number): void {
   const { levels, ended, pair, keys } = comparison;
-  const { margin, isNarrow } = easel;
+  const { margin, isNarrow } = builder;
   const [strong, plain] = isNarrow ? [fonts.strong, fonts.small] : [fonts.loud, fonts.note];
   const middle = (room.left + room.right) / 2;
   const verdict = levels[0]?.[0]?.verdict ?? "open";
   const fill = { open: "text-3", equal: "ok", differs: "danger" }[verdict];
   const top: TextRun = { text: describeRoots(comparison), font: strong, fill };
-  easel.writeAll(easel.wrapped([top], Math.min(middle - margin - 40, 270)), [margin, room.top], 0.5);
+  builder.writeAll(builder.wrapped([top], Math.min(middle - margin - 40, 270)), [margin, room.top], 0.5);
   for (const [index, level] of levels.entries()) {
     if (index === 0) continue;
     const lines = describeLevel(level).map((text) => ({ text, font: plain, fill: "text-2" }));
-    const fitted = easel.wrapped(isNarrow ? lines.slice(0, 1) : lines, room.left - margin);
-    easel.writeAll(fitted, [margin, room.top + index * step], 0.5);
+    const fitted = builder.wrapped(isNarrow ? lines.slice(0, 1) : lines, room.left - margin);
+    builder.writeAll(fitted, [margin, room.top + index * step], 0.5);
   }
   if (levels.length < 2) {
     const text = `${withCommas(keys)} keys each on ${pair[0]} and ${pair[1]}`;
-    easel.writeAll(
-      easel.wrapped([{ text, font: plain, fill: "text-2" }], room.right - room.left),
+    builder.writeAll(
+      builder.wrapped([{ text, font: plain, fill: "text-2" }], room.right - room.left),
       [middle, room.bottom - 22],
       0,
       { align: "centre" },
@@ -95,7 +90,7 @@ function drawExplanation(easel: Easel, comparison: Comparison, room: Box, step: 
     { text: isNarrow ? hashes : `${hashes} compared`, font: strong, fill: "text" },
     ...parts.map((text) => ({ text, font: plain, fill: "text-2" })),
   ];
-  easel.writeAll(easel.wrapped(cost, room.right - middle - 30), [room.right, room.top - 30], 0, {
+  builder.writeAll(builder.wrapped(cost, room.right - middle - 30), [room.right, room.top - 30], 0, {
     align: "right",
     event: ended.event,
   });
@@ -122,7 +117,7 @@ function describeRoots({ levels, pair: [a, b] }: Comparison): string {
   return `the root hashes of ${a}\u00a0and\u00a0${b} ${verdict === "equal" ? "are equal" : "differ"}`;
 }
 
-function describeLevel(level: readonly Twig[]): string[] {
+function describeLevel(level: readonly TreeNode[]): string[] {
   const areKeys = level.every(({ key }) => key !== null);
   if (level.every(({ verdict }) => verdict === "open"))
     return [`${level.length} ${areKeys ? "keys" : "branches"}`];

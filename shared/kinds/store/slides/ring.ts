@@ -1,9 +1,10 @@
 /** The figure "ring": consistent hashing, with the keys that a new node takes. */
+import { sideFigure } from "../../../pictures/slides/side-figure.ts";
 import type { RingOptions } from "../scenario/schema/figures.ts";
 import { listed } from "../../../text/listed.ts";
 import type { Shot } from "../../../pictures/slides/shot.ts";
 import type { Figure } from "../../../pictures/slides/types.ts";
-import { type Easel, easelFigure, fonts, heightOfLines } from "../../../pictures/slides/figures/easel.ts";
+import { fonts, heightOfLines, type ShapeBuilder } from "../../../pictures/drawing/shape-builder.ts";
 import { barsHeight, drawMoved, drawShares } from "./ring/draw-bars.ts";
 import { drawModulo, describeModulo } from "./ring/draw-modulo.ts";
 import { drawRing } from "./ring/draw-ring.ts";
@@ -15,40 +16,40 @@ export function ringOf({ bars = "none", placing = "ring" }: RingOptions, shot: S
   const join = joinOf(shot);
   const description =
     placing === "ring" ? describeRing(join, bars) : `With the hash modulo n, ${describeModulo(join)}.`;
-  return easelFigure(description, (easel) => {
-    if (placing === "modulo") drawModulo(easel, join);
-    else if (easel.isNarrow) drawAbove(easel, join, bars);
-    else drawBeside(easel, join, bars);
+  return sideFigure(description, (builder) => {
+    if (placing === "modulo") drawModulo(builder, join);
+    else if (builder.isNarrow) drawAbove(builder, join, bars);
+    else drawBeside(builder, join, bars);
   });
 }
 
 type Bars = NonNullable<RingOptions["bars"]>;
 const barDrawers = { moved: drawMoved, shares: drawShares, none: () => {} };
 
-function drawBeside(easel: Easel, join: Join, bars: Bars): void {
-  const { width, height } = easel;
+function drawBeside(builder: ShapeBuilder, join: Join, bars: Bars): void {
+  const { width, height } = builder;
   const radius = Math.min(222, height / 2 - 44);
   const [edge, middle] = [(width - 1024) / 2, height / 2];
-  const [left, right] = [Math.min(660 + edge, width - 364), Math.min(984 + edge, width - easel.margin)];
-  drawRing(easel, join, [Math.max(radius + 40, left - 378), middle], radius);
+  const [left, right] = [Math.min(660 + edge, width - 364), Math.min(984 + edge, width - builder.margin)];
+  drawRing(builder, join, [Math.max(radius + 40, left - 378), middle], radius);
   const top = middle - radius;
-  easel.writeAll(
-    easel.wrapped([{ text: rule, font: fonts.loud, fill: "text" }], right - left),
+  builder.writeAll(
+    builder.wrapped([{ text: rule, font: fonts.loud, fill: "text" }], right - left),
     [left, top],
     0,
   );
-  barDrawers[bars](easel, join, { left, right, top: middle + radius - 186, bottom: height });
+  barDrawers[bars](builder, join, { left, right, top: middle + radius - 186, bottom: height });
 }
 
-function drawAbove(easel: Easel, join: Join, bars: Bars): void {
-  const { width, height, margin } = easel;
+function drawAbove(builder: ShapeBuilder, join: Join, bars: Bars): void {
+  const { width, height, margin } = builder;
   const lines =
-    height > 640 ? easel.wrapped([{ text: rule, font: fonts.loud, fill: "text" }], width - 2 * margin) : [];
+    height > 640 ? builder.wrapped([{ text: rule, font: fonts.loud, fill: "text" }], width - 2 * margin) : [];
   const [top, bottom] = [heightOfLines(lines) + 8, height - barsHeight[bars]];
   const radius = Math.min(width / 2 - (width < 600 ? 64 : 130), (bottom - top) / 2 - 36);
-  easel.writeAll(lines, [margin, 8], 0);
-  drawRing(easel, join, [width / 2, (top + bottom) / 2], radius);
-  barDrawers[bars](easel, join, { left: margin, right: width - margin, top: bottom, bottom: height });
+  builder.writeAll(lines, [margin, 8], 0);
+  drawRing(builder, join, [width / 2, (top + bottom) / 2], radius);
+  barDrawers[bars](builder, join, { left: margin, right: width - margin, top: bottom, bottom: height });
 }
 
 function describeRing(join: Join, bars: Bars): string {

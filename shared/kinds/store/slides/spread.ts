@@ -2,11 +2,12 @@
  * The figure "spread": a column of dots for each round of gossip, one dot for each node that knows the news. A line
  * leads to each new dot from the node that told it, so one sees that the tellers multiply.
  */
+import { sideFigure } from "../../../pictures/slides/side-figure.ts";
 import { plural } from "../../../text/phrases.ts";
 import type { SpreadOptions } from "../scenario/schema/figures.ts";
 import type { Shot } from "../../../pictures/slides/shot.ts";
 import type { Figure } from "../../../pictures/slides/types.ts";
-import { type Easel, easelFigure, fonts, heightOfLines } from "../../../pictures/slides/figures/easel.ts";
+import { fonts, heightOfLines, type ShapeBuilder } from "../../../pictures/drawing/shape-builder.ts";
 import { drawNodes, drawRounds, tones } from "./spread/draw-rounds.ts";
 import { type Rumour, rumourOf } from "./spread/rounds.ts";
 
@@ -21,11 +22,11 @@ export function spreadOf({ about, rounds = 4, repeats = false }: SpreadOptions, 
     ...counts.map((count, index) => `After round ${index + 1}, ${count} know.`),
     `${remark.text}.`,
   ].join(" ");
-  const figure = easelFigure(description, (easel) => {
-    if (source === undefined && hearers.length === 0) drawNodes(easel, rumour);
+  const figure = sideFigure(description, (builder) => {
+    if (source === undefined && hearers.length === 0) drawNodes(builder, rumour);
     else {
-      const top = drawExplanation(easel, rumour, remark);
-      drawRounds(easel, rumour, Math.max(rounds, counts.length), top, repeats ? rumour.repeats : []);
+      const top = drawExplanation(builder, rumour, remark);
+      drawRounds(builder, rumour, Math.max(rounds, counts.length), top, repeats ? rumour.repeats : []);
     }
   });
   const messages = counts.slice(0, -1).map((tellers) => tellers * rumour.fanout);
@@ -57,8 +58,12 @@ function remarkOn({ lost, sent, fanout, repeats, hearers, counts }: Rumour, hasR
 }
 
 /** Returns where the words end. */
-function drawExplanation(easel: Easel, { hearers, listeners, counts }: Rumour, remark: Remark): number {
-  const { width, margin, isNarrow } = easel;
+function drawExplanation(
+  builder: ShapeBuilder,
+  { hearers, listeners, counts }: Rumour,
+  remark: Remark,
+): number {
+  const { width, margin, isNarrow } = builder;
   const isOver = hearers.length === listeners;
   const result = {
     text: isOver
@@ -69,19 +74,19 @@ function drawExplanation(easel: Easel, { hearers, listeners, counts }: Rumour, r
   };
   const event = hearers.at(-1)?.event;
   if (isNarrow) {
-    easel.writeAll(
-      easel.wrapped([result, { ...remark, font: fonts.small }], width - 2 * margin),
+    builder.writeAll(
+      builder.wrapped([result, { ...remark, font: fonts.small }], width - 2 * margin),
       [margin, 8],
       0,
       { event },
     );
     return 80;
   }
-  const lines = easel.wrapped(
+  const lines = builder.wrapped(
     [{ ...remark, font: fonts.loud }],
-    Math.min(340, width - 2 * margin - easel.widthOf(result) - 30),
+    Math.min(340, width - 2 * margin - builder.widthOf(result) - 30),
   );
-  easel.writeAll(lines, [margin, 14], 0);
-  easel.write(result, [width - margin, 34], { align: "right", event });
+  builder.writeAll(lines, [margin, 14], 0);
+  builder.write(result, [width - margin, 34], { align: "right", event });
   return Math.max(62, heightOfLines(lines) - 6);
 }

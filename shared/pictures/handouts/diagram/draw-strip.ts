@@ -2,7 +2,7 @@
 import type { TimeMs } from "../../../ids.ts";
 import { placeOf } from "../../story/axis.ts";
 import { pictureOf } from "../../story/picture/picture.ts";
-import type { Shape } from "../../story/picture/shapes.ts";
+import type { Shape } from "../../drawing/shapes.ts";
 import type { Focus, Frame } from "../../story/picture/sheet.ts";
 import type { Story } from "../../story/types.ts";
 import { drawContinued, drawGuides, drawNames, drawTimes, type Numbers, timesHeight } from "./edges.ts";

@@ -4,14 +4,15 @@
  * Such a message is drawn as two short arrows with the same number. Both end between the lanes: an arrow that began on
  * the sender's lane would seem to follow everything that the sender did in the strips before.
  */
+import { priorities } from "../../story/picture/priorities.ts";
 import type { TimeMs } from "../../../ids.ts";
 import { nodesLabel } from "../../../trace/fault-labels.ts";
 import { isRequest } from "../../../trace/requests.ts";
-import { heightOf, paragraph } from "../../slides/wrap.ts";
+import { heightOf, paragraph } from "../../drawing/wrap.ts";
 import { radiusOf } from "../../story/picture/draw-marks.ts";
 import { dashOf, drawHead, drawLine, labelFor } from "../../story/picture/draw-messages.ts";
 import { beside, either, level, type Places } from "../../story/picture/labels.ts";
-import { between, type Box, type Point, type Shape } from "../../story/picture/shapes.ts";
+import { between, type Box, type Point, type Shape } from "../../drawing/shapes.ts";
 import type { Sheet } from "../../story/picture/sheet.ts";
 import type { Arrow, Mark } from "../../story/types.ts";
 import { nameLines, namesLeft, type Paper } from "./layout.ts";
@@ -31,12 +32,12 @@ const slopes: readonly Point[] = [
 const angleMin = 0.35;
 
 export function drawNames({ rows, taken, plot }: Sheet, paper: Paper): Shape[] {
-  const named = (lines: readonly string[], y: number, isLoud: boolean): Shape[] => {
-    const font = isLoud ? fonts.name : fonts.quiet;
+  const named = (lines: readonly string[], y: number, isHighlighted: boolean): Shape[] => {
+    const font = isHighlighted ? fonts.name : fonts.quiet;
     const top = y - heightOf(lines, font) / 2;
     // Without the space between lines, so that a long label may begin above a name.
     taken.push({ left: 0, right: plot.left, top: top + em * 0.2, bottom: y * 2 - top - em * 0.2 });
-    return paragraph(lines, namesLeft, top, font, isLoud ? "text" : "text-3");
+    return paragraph(lines, namesLeft, top, font, isHighlighted ? "text" : "text-3");
   };
   return [
     ...(rows.barY.size === 0 ? [] : named(["clients"], Math.min(...rows.barY.values()), false)),
@@ -89,11 +90,16 @@ export function drawContinued(sheet: Sheet, { leaving, arriving }: Strip, number
     // The number comes before all other words: without it, the message cannot be followed.
     const number = `(${numbers.get(arrow.from)!})`;
     const places = nearestTo(loose, all, either(near(em * 0.35), near(em * 0.7)));
-    sheet.labels.push({ lines: label(number), importance: 110, places });
+    sheet.labels.push({ lines: label(number), priority: priorities.edgeNumber, places });
     if (caption === null) continue;
     const behind = level([loose], frame.measure(number, fonts.quiet) + em * 0.9);
     const further = nearestTo(loose, all, isLeaving ? behind : either(behind, near(em * 3)));
-    sheet.labels.push({ lines: label(caption), importance: 50, places: further, isOptional: isLeaving });
+    sheet.labels.push({
+      lines: label(caption),
+      priority: priorities.edgeCaption,
+      places: further,
+      isOptional: isLeaving,
+    });
   }
 }
 
@@ -114,7 +120,10 @@ function drawHalf(sheet: Sheet, arrow: Arrow, mark: Mark, isDown: boolean) {
   const length = Math.hypot(loose[0] - centre[0], loose[1] - centre[1]);
   const tip = between(centre, loose, (radiusOf(sheet, mark) + 1.5) / length);
   const [start, end] = mark === from ? [centre, loose] : [loose, tip];
-  const pen = { colour: value === null || value.tone === "value-old" ? "text-3" : value.tone, isLoud: false };
+  const pen = {
+    colour: value === null || value.tone === "value-old" ? "text-3" : value.tone,
+    isHighlighted: false,
+  };
   drawLine(sheet, [start, end], pen, dashOf(sheet, arrow));
   drawHead(sheet, start, end, pen);
   return { arrow, loose, isBelow: loose[1] > centre[1], isLeaving: mark === from, fill: pen.colour };

@@ -1,7 +1,7 @@
 /** The geometry of a strip: where its axis lies, and the heights of its bars and lanes. */
-import { wrap } from "../../slides/wrap.ts";
+import { wrap } from "../../drawing/wrap.ts";
 import { type Lane, type Rows, withIdleFolded, withSpanRoom } from "../../story/picture/rows.ts";
-import type { Box, Measure } from "../../story/picture/shapes.ts";
+import type { Box, Measure } from "../../drawing/shapes.ts";
 import type { Bar, Story } from "../../story/types.ts";
 import { nudged } from "./nudge.ts";
 import { em, fonts } from "./sizes.ts";

@@ -1,6 +1,6 @@
 /** The legend of a diagram: the signs that a page uses, each with a few words. */
 import { signOf } from "../../story/picture/draw-marks.ts";
-import { cross, type Measure, moved, type Point, type Shape, zigzag } from "../../story/picture/shapes.ts";
+import { cross, type Measure, moved, type Point, type Shape, zigzag } from "../../drawing/shapes.ts";
 import type { MarkKind, Story } from "../../story/types.ts";
 import { valueLabel } from "../../story/labels.ts";
 import { em, fonts } from "./sizes.ts";

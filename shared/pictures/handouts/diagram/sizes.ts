@@ -1,5 +1,5 @@
 /** The sizes of a diagram for paper. It is laid out in pixels, like every picture of a story. */
-import type { Font } from "../../story/picture/shapes.ts";
+import type { Font } from "../../drawing/shapes.ts";
 
 export const pointsPerPixel = 0.5;
 export const pixelsPerCm = 72 / 2.54 / pointsPerPixel;

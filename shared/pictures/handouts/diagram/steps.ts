@@ -1,6 +1,6 @@
 /** The captions of a lesson's or sketch's steps: a letter under the place where a step begins, and its words below. */
-import { heightOf, paragraph, wrap } from "../../slides/wrap.ts";
-import type { Shape } from "../../story/picture/shapes.ts";
+import { heightOf, paragraph, wrap } from "../../drawing/wrap.ts";
+import type { Shape } from "../../drawing/shapes.ts";
 import type { Column } from "../../story/types.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { lowerBound } from "../../../trace/event-log.ts";

@@ -1,6 +1,6 @@
 /** Draws the cards of the nodes at the right end of their lanes. What has just changed is bold, on a ground of its own. */
 import type { Rows } from "../../story/picture/rows.ts";
-import type { Box, Font, Measure, Point, Shape } from "../../story/picture/shapes.ts";
+import type { Box, Font, Measure, Point, Shape } from "../../drawing/shapes.ts";
 import type { Cell } from "../../story/states.ts";
 import { type Canvas, type Drawn, sizeMin } from "../types.ts";
 import type { Card, CardLine } from "./cards.ts";

@@ -1,7 +1,7 @@
 /** The diagram of one run of a what-if: at the scale of the other run, and with a line at their first difference. */
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
-import { moved, type Shape } from "../../story/picture/shapes.ts";
+import { moved, type Shape } from "../../drawing/shapes.ts";
 import { Diagram, type DrawnDiagram } from "../diagram/diagram.ts";
 import type { Script } from "../diagram/script.ts";
 import { movedHandle } from "../handles.ts";

@@ -1,7 +1,7 @@
 /** Stacks the bars that are in the window's sight, with their words, in as many rows as they need. */
 import type { Bar } from "../types.ts";
 import type { BlankSheet, LaidBar } from "./rows.ts";
-import type { Font } from "./shapes.ts";
+import type { Font } from "../../drawing/shapes.ts";
 
 export const barFont = (em: number): Font => ({ size: em * 1.08, weight: 650 });
 

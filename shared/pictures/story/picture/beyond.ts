@@ -3,7 +3,7 @@ import { plural } from "../../../text/phrases.ts";
 import { isRequest } from "../../../trace/requests.ts";
 import type { Story } from "../types.ts";
 import type { Picture } from "./picture.ts";
-import { baselineOf } from "./shapes.ts";
+import { baselineOf } from "../../drawing/shapes.ts";
 
 /** "2 requests, 1 fault", "3 steps" or "more". Null when there is nothing. */
 export interface Beyond {

@@ -4,7 +4,7 @@ import { outside } from "../lanes.ts";
 import { cutBy } from "../network-faults.ts";
 import type { Arrow, DrawnFault, Stub } from "../types.ts";
 import type { Row } from "./rows.ts";
-import { around, crosses, type Point, type Segment } from "./shapes.ts";
+import { around, crosses, type Point, type Segment } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 /** A message that is lost without a partition ends this far on its way to the next lane. */

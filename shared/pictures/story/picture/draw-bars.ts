@@ -1,10 +1,11 @@
 /** Draws the clients' requests as bars above the lanes, each with its outcome inside. */
+import { priorities } from "./priorities.ts";
 import { isRequest } from "../../../trace/requests.ts";
 import type { Bar } from "../types.ts";
 import { barFont, fitsBar, spanOfBar, withQuorum, wordsBeside } from "./bar-rows.ts";
 import { drawClients } from "./draw-clients.ts";
 import { beside, either, level } from "./labels.ts";
-import type { Box, Target } from "./shapes.ts";
+import type { Box, Target } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 function coloursOf({ outcome, value }: Bar, isAsked: boolean): readonly [strong: string, soft: string] {
@@ -88,10 +89,10 @@ function nameRequest(
   if (!saysAll(sheet, bar)) {
     const anchor = [(left + right) / 2, y] as const;
     const places = level([anchor], (right - left) / 2 + em * 0.4);
-    const importance = isAsked || bar.outcome === "failed" ? 75 : 10;
+    const priority = isAsked || bar.outcome === "failed" ? priorities.askedRequest : priorities.request;
     sheet.labels.push({
       lines: [{ text, font, fill: look.fill }],
-      importance,
+      priority,
       places,
       anchor,
       target: look.target,
@@ -140,7 +141,7 @@ function nameOperation(
   sheet.labels.push({
     lines: [{ text: texts[1]!, font: barFont(em), fill: look.fill }],
     anchor: [(left + right) / 2, y],
-    importance: 95,
+    priority: priorities.operation,
     places: either(
       (width, height) => [right + em * 0.3, left - em * 0.3 - width].map((x) => [x, y - height / 2]),
       beside([(left + right) / 2, y], rows.barHeight / 2 + 1),

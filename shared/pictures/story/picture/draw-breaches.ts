@@ -1,9 +1,10 @@
 /** Draws a broken property: a line at its moment, a frame around each band that has a part in it, and its name. */
+import { priorities } from "./priorities.ts";
 import { placeInOrder } from "../axis.ts";
 import { inLines } from "../labels.ts";
 import type { Breach, ValueBand } from "../types.ts";
 import type { Places } from "./labels.ts";
-import type { Point } from "./shapes.ts";
+import type { Point } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 export function drawBreaches(sheet: Sheet): void {
@@ -61,7 +62,7 @@ function drawBreach(sheet: Sheet, { event, title, reason, marks, brokenBy }: Bre
       ...inLines(reason, letters).map((text) => ({ text, fill: "danger", font: sheet.font(1.1, 600) })),
     ],
     shorter: [heading],
-    importance: 110,
+    priority: priorities.violation,
     places,
     target,
   });

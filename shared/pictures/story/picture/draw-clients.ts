@@ -1,7 +1,8 @@
 /** Draws the requests on a slide: each is a bar in the row of its client, with its outcome inside. */
+import { priorities } from "./priorities.ts";
 import type { Bar, Mark } from "../types.ts";
 import { level } from "./labels.ts";
-import type { Box, Point } from "./shapes.ts";
+import type { Box, Point } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 /** The dotted line from the bottom of a bar to the mark of its answer. */
@@ -45,7 +46,7 @@ export function drawClients(sheet: Sheet): void {
     if (!isInside) sheet.taken.push(box);
     sheet.labels.push({
       lines: [{ text: bar.text, fill: strong, font }],
-      importance: 101,
+      priority: priorities.clientBar,
       places: (textWidth, height) =>
         (isInside ? [(left + right - textWidth) / 2] : [right + em * 0.4, left - em * 0.4 - textWidth]).map(
           (x) => [x, y - height / 2],
@@ -113,7 +114,7 @@ function drawThen({ em, layers, labels, thin, ...sheet }: Sheet, first: Box, sec
         font: { size: Math.max(sheet.frame.slide!.sizeMin, em * 1.05), weight: 700 },
       },
     ],
-    importance: 97,
+    priority: priorities.thenArrow,
     places: level([[x, y]], em * 0.5),
   });
   sheet.taken.push({ left: x, right: tip, top: y - 4, bottom: y + 4 });

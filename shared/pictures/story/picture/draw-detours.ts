@@ -2,7 +2,7 @@
 import type { Arrow } from "../types.ts";
 import { cornersPastCuts, stopOf } from "./cuts.ts";
 import { beside, either, level, type Places } from "./labels.ts";
-import { around, type Point, type Target } from "./shapes.ts";
+import { around, type Point, type Target } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 interface Detour {

@@ -1,8 +1,9 @@
 /** Draws faults where they act: a cut between its sides, a death on its lane. */
+import { priorities } from "./priorities.ts";
 import type { DrawnFault } from "../types.ts";
 import { bordersOf, stubShare } from "./cuts.ts";
 import { beside, either, level, type Line, type Places } from "./labels.ts";
-import { around, type Box, cross, type Point, zigzag } from "./shapes.ts";
+import { around, type Box, cross, type Point, zigzag } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 type Partition = Extract<DrawnFault, { kind: "partition" }>;
@@ -140,7 +141,7 @@ function labelPartition(
     ],
     anchor: [Math.min(left + em * 0.5, right), borders[0] ?? top + em],
     span,
-    importance: 85,
+    priority: priorities.partition,
     // In another cut, the words would be taken for that one's.
     places: (width, height) =>
       places(width, height).filter(
@@ -153,7 +154,7 @@ function labelPartition(
   sheet.labels.push({
     lines: [{ text: "healed", fill: "cut", font: sheet.font(1, 550) }],
     anchor: ends[0]!,
-    importance: 60,
+    priority: priorities.healing,
     isOptional: true,
     places: either(level(ends, em * 0.4), beside(ends[0]!, em * 0.5)),
   });
@@ -207,7 +208,7 @@ function drawTraitor(sheet: Sheet, fault: OfNode, span: Span): void {
     sheet.frame.slide === undefined ? [] : [[left + em * 0.4, y - height / 2]];
   sheet.labels.push({
     lines: [{ text: fault.text, fill: "danger", font: sheet.font(1.1, 700) }],
-    importance: 95,
+    priority: priorities.traitor,
     ...(sheet.frame.slide !== undefined && { onBar: y, halo: null }),
     places: either(
       onLane,
@@ -229,7 +230,7 @@ function drawOnLane(sheet: Sheet, fault: OfNode, span: Span): void {
     sheet.labels.push({
       lines: [{ text: fault.text, fill, font: sheet.font(1.05, 650) }],
       anchor: start,
-      importance: 84,
+      priority: priorities.lastingFault,
       places,
       target,
     });
@@ -267,7 +268,7 @@ function sayAlong(sheet: Sheet, { text, event }: DrawnFault, span: Span, y: numb
     lines: [{ text, fill, font: sheet.font(1.05, 650) }],
     anchor: [span[0], y],
     span,
-    importance: 84,
+    priority: priorities.lastingFault,
     places: along(span, y, sheet.em),
     target: { kind: "event", id: event },
   });
@@ -326,7 +327,7 @@ function drawAct(
       ...(note === undefined ? [] : [{ text: note, fill, font: sheet.font(1, 550) }]),
     ],
     anchor: centre,
-    importance: 86,
+    priority: priorities.instantFault,
     places: either(beside(centre, sheet.half + sheet.em * 0.2), level([centre], radius + sheet.em * 0.4)),
     target,
   });

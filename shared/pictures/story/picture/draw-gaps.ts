@@ -2,12 +2,13 @@
  * Draws the gaps of a recording: a hatched piece that is torn out of a lane. It is grey, because colours belong to what
  * happened in the cluster. Messages with one end in a gap are dashed, and never crossed out.
  */
+import { priorities } from "./priorities.ts";
 import type { NodeId } from "../../../ids.ts";
 import type { DrawnFault, Mark } from "../types.ts";
 import { drawHead, drawLine } from "./draw-messages.ts";
 import { radiusOf } from "./draw-marks.ts";
 import { beside, either, level, type Places } from "./labels.ts";
-import { between, type Box, type Point, type Shape } from "./shapes.ts";
+import { between, type Box, type Point, type Shape } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 import { messageStyleOf } from "../../../kinds/messages.ts";
 
@@ -88,7 +89,7 @@ function drawLabel(sheet: Sheet, gap: Gap, box: Box): void {
     const places = either(above, beside([x, y], height / 2));
     sheet.labels.push({
       lines: [{ text: gap.labels.at(-3)!, fill: "text", font }],
-      importance: 86,
+      priority: priorities.gap,
       anchor: [x, box.top],
       places,
       target,
@@ -130,17 +131,18 @@ function drawHalfKnown(sheet: Sheet, mark: Mark, node: NodeId, direction: 1 | -1
   const length = Math.hypot(hidden[0] - known[0], hidden[1] - known[1]);
   const beforeMark = between(hidden, known, 1 - (radiusOf(sheet, mark) + 1.5) / length);
   const [start, tip] = direction === 1 ? [known, hidden] : [hidden, beforeMark];
-  const pen = tone === "value-old" ? { colour: "text-3", isLoud: false } : { colour: tone, isLoud: true };
+  const pen =
+    tone === "value-old" ? { colour: "text-3", isHighlighted: false } : { colour: tone, isHighlighted: true };
   drawLine(sheet, [start, tip], pen, [em * 0.3, em * 0.35]);
   drawHead(sheet, start, tip, pen);
-  if (direction === 1 && !pen.isLoud) return;
+  if (direction === 1 && !pen.isHighlighted) return;
   const text =
     direction === 1
       ? "arrival not recorded"
       : `${messageStyleOf(mark.events[0]!).errand ?? "message"} from ${sheet.story.nameOf(node)}`;
   sheet.labels.push({
-    lines: [{ text, fill: pen.colour, font: sheet.font(1, pen.isLoud ? 600 : 450) }],
-    importance: pen.isLoud ? 58 : 14,
+    lines: [{ text, fill: pen.colour, font: sheet.font(1, pen.isHighlighted ? 600 : 450) }],
+    priority: pen.isHighlighted ? priorities.highlightedStub : priorities.halfKnownMessage,
     places: level([between(start, tip, 0.6), between(start, tip, 0.5)], em * 0.6),
     isOptional: true,
   });

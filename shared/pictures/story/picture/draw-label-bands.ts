@@ -1,9 +1,10 @@
 /** Draws the labels of an algorithm's nodes, or the roles of real servers, as bands on their lanes. */
+import { priorities } from "./priorities.ts";
 import { hasWordBands } from "../lanes.ts";
 import type { ValueBand } from "../types.ts";
 import { isSaidBeside, radiusOf } from "./draw-marks.ts";
 import type { Places } from "./labels.ts";
-import type { Box, Font, Point } from "./shapes.ts";
+import type { Box, Font, Point } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 interface Drawn {
@@ -94,11 +95,15 @@ function writeInside({ em, labels, frame }: Sheet, { band, box, inside }: Drawn,
     halo: isResting(band) ? "surface-2" : `${tone}-soft`,
     isOptional: true,
   };
-  labels.push({ ...label, importance: isResting(band) ? 4 : 87, places: inside });
+  labels.push({
+    ...label,
+    priority: isResting(band) ? priorities.minorBand : priorities.bandInside,
+    places: inside,
+  });
   if (frame.slide === undefined && band.to === null && box.right - box.left > em * 30 && !isResting(band))
     labels.push({
       ...label,
-      importance: 3,
+      priority: priorities.repeatedBand,
       places: (...size) =>
         inside(...size)
           .slice(-12, -1)
@@ -112,7 +117,7 @@ function writeOutside(sheet: Sheet, { band, box }: Drawn, isExplained: boolean):
   const { left, right, top, bottom } = box;
   sheet.labels.push({
     lines: [{ text, fill: tone, font: sheet.font(1, 700) }],
-    importance: isExplained ? 4 : 83,
+    priority: isExplained ? priorities.minorBand : priorities.bandOutside,
     isOptional: true,
     ...(isExplained ? { needsClearRoom: true } : { group: `label ${id}` }),
     places: (width, height) =>

@@ -1,9 +1,10 @@
 /** Draws the lanes of a story: their lines, the bands of what each node holds, and its roles in Raft. */
+import { priorities } from "./priorities.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import { hasWordBands, outside } from "../lanes.ts";
 import type { Interval, RoleBand, Value, ValueBand } from "../types.ts";
 import { either, type Places } from "./labels.ts";
-import type { Point, Target } from "./shapes.ts";
+import type { Point, Target } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 import { heights, stripesMax } from "./window-rows.ts";
 
@@ -151,7 +152,12 @@ function drawValues(sheet: Sheet, band: ValueBand): void {
           ),
         },
       ],
-      importance: band.to === null || discarded.includes(id) ? 70 : tone === "value-old" ? 25 : 45,
+      priority:
+        band.to === null || discarded.includes(id)
+          ? priorities.lastValue
+          : tone === "value-old"
+            ? priorities.oldValue
+            : priorities.value,
       anchor: anchorOf(sheet, band, span, top + stripe / 2),
       fences: sheet.fencesOf(band.node),
       isOnBand: true,
@@ -200,7 +206,7 @@ function drawRole(sheet: Sheet, role: RoleBand): void {
     ],
     anchor: anchorOf(sheet, role, span, y),
     fences: sheet.fencesOf(role.node),
-    importance: role.isLeader ? 72 : 20,
+    priority: role.isLeader ? priorities.leader : priorities.role,
     places: isInBand ? either(within, below) : below,
     ...(isInBand && { halo: null }),
   });

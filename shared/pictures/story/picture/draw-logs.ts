@@ -1,7 +1,8 @@
 /** Draws a sign at each step in which a program has logged something. A slide has the line too, where it has room. */
+import { priorities } from "./priorities.ts";
 import { shortened } from "../labels.ts";
 import { radiusOf } from "./draw-marks.ts";
-import type { Point, Shape } from "./shapes.ts";
+import type { Point, Shape } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 const lettersMax = { whole: 64, short: 30 };
@@ -43,7 +44,8 @@ export function drawLogs(sheet: Sheet): void {
       lines: linesOf(lettersMax.whole),
       shorter: linesOf(lettersMax.short),
       // The first line, and one that the slide names, come before those that only stand at its steps.
-      importance: mark.lead.id === mark.log.event || mark === first ? 86 : 8,
+      priority:
+        mark.lead.id === mark.log.event || mark === first ? priorities.mainLogLine : priorities.logLine,
       isOptional: true,
       needsClearRoom: true,
       // It begins at its sign if it can, and otherwise ends as near to it as possible.

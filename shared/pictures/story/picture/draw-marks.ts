@@ -1,4 +1,5 @@
 /** Draws the marks of a story with their labels, and the clocks of the selected ones. */
+import { priorities } from "./priorities.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import { hintsLabel, inLines } from "../labels.ts";
 import { shownClock } from "../numbering.ts";
@@ -6,7 +7,7 @@ import type { Mark } from "../types.ts";
 import { saysAll } from "./draw-bars.ts";
 import { stripeOf } from "./draw-lanes.ts";
 import { beside, either, level, type Line } from "./labels.ts";
-import { around, cross, type Point, type Shape } from "./shapes.ts";
+import { around, cross, type Point, type Shape } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 /** A hint changes no lane, so it stays in the background. */
@@ -18,7 +19,7 @@ const labelOf = ({ label, isSpanEdge }: Mark): string | null => (isSpanEdge === 
 const hasNewValue = (mark: Mark): boolean =>
   mark.value !== null && mark.value.tone !== "value-old" && !keepsHint(mark);
 
-function isLoud({ focus, story }: Sheet, mark: Mark): boolean {
+function isHighlighted({ focus, story }: Sheet, mark: Mark): boolean {
   if (focus.slide !== undefined) return focus.slide.stress?.has(mark) ?? true;
   if (focus.selected.includes(mark) || focus.marked.has(mark)) return true;
   if (["discard", "failure", "start", "join"].includes(mark.kind)) return true;
@@ -47,7 +48,7 @@ function colourOf(sheet: Sheet, mark: Mark): string {
     ? sheet.story.bars.find(({ answered }) => answered === mark)?.value
     : null;
   if (read != null && read.tone !== "value-old") return read.tone;
-  return hasNewValue(mark) ? mark.value!.tone : isLoud(sheet, mark) ? "text" : "text-3";
+  return hasNewValue(mark) ? mark.value!.tone : isHighlighted(sheet, mark) ? "text" : "text-3";
 }
 
 /** Arrows end at this distance from the middle of a mark. */
@@ -116,19 +117,19 @@ export function drawMarks(sheet: Sheet): void {
       // Beside the lanes of real servers lie bars and arrowheads.
       ...(sheet.rows.hasBarsAtLanes === true ? [beside(centre, distance + em * 0.7)] : []),
     );
-    const importance = isSelected
-      ? 100
+    const priority = isSelected
+      ? priorities.selected
       : isMarked
-        ? 90
-        : isLoud(sheet, mark)
-          ? 80
+        ? priorities.markedEvent
+        : isHighlighted(sheet, mark)
+          ? priorities.highlightedEvent
           : withBar.has(mark)
-            ? 18
-            : 40;
+            ? priorities.eventWithBar
+            : priorities.event;
     // Among equals, the latest label matters most.
     sheet.labels.push({
       lines,
-      importance: importance + centre[0] / 1e5,
+      priority: priority + centre[0] / 1e5,
       places,
       target,
       anchor: centre,
@@ -179,14 +180,19 @@ function labelOnSlide(
     about: centre,
     places,
   } as const;
-  if (lines.length > 0) sheet.labels.push({ ...common, lines, importance: isStressed ? 100 : 80 });
+  if (lines.length > 0)
+    sheet.labels.push({
+      ...common,
+      lines,
+      priority: isStressed ? priorities.selected : priorities.highlightedEvent,
+    });
   const clock = clocks.get(mark);
   if (clock === undefined) return;
   const font = { ...sheet.font(isStressed ? 1.15 : 0.95, isStressed ? 700 : 500), isMono: true };
   sheet.labels.push({
     ...common,
     lines: [{ text: clock, fill: "accent", font }],
-    importance: isStressed ? 99 : 78,
+    priority: isStressed ? priorities.selectedClock : priorities.clock,
   });
 }
 
@@ -239,7 +245,7 @@ function linesOf(sheet: Sheet, mark: Mark, fill: string): Line[] {
   const text = bar !== undefined && saysAll(sheet, bar) ? hintsLabel(mark.events) : words;
   const font = isSelected
     ? sheet.font(1.3, 700)
-    : isLoud(sheet, mark)
+    : isHighlighted(sheet, mark)
       ? sheet.font(1.15, 650)
       : sheet.font(1.05, 450);
   const phrase = [

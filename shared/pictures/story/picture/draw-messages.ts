@@ -1,4 +1,5 @@
 /** Draws the messages of a story: arrows, and those that end before they arrive. */
+import { priorities } from "./priorities.ts";
 import { nodesLabel } from "../../../trace/fault-labels.ts";
 import { detailOf } from "../../../trace/typed.ts";
 import { orphansOf, relationOf, wayBetween } from "../order.ts";
@@ -6,7 +7,7 @@ import type { Arrow, Mark, Stub, Value } from "../types.ts";
 import { clearOfArrows, heightOf, reachOf, stopOf } from "./cuts.ts";
 import { keepsHint, radiusOf } from "./draw-marks.ts";
 import { alongside, beside, either, level } from "./labels.ts";
-import { around, between, cross, type Point, type Shape } from "./shapes.ts";
+import { around, between, cross, type Point, type Shape } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 import { type Obstacle, wayOf } from "./way.ts";
 import { detourOf, drawHeld } from "./draw-detours.ts";
@@ -15,7 +16,7 @@ import type { RecordedEvent } from "../../../trace/event.ts";
 
 interface Pen {
   readonly colour: string;
-  readonly isLoud: boolean;
+  readonly isHighlighted: boolean;
 }
 
 const isNew = (value: Value | null): value is Value => value !== null && value.tone !== "value-old";
@@ -46,26 +47,31 @@ export function drawMessages(sheet: Sheet): void {
       ? isAsked && (to.node !== decided?.node || to.x <= decided.x)
       : !keepsHint(to) && (isNew(value) || isAsked);
     const hasColour = value !== null && counts;
-    const isLoud =
+    const isHighlighted =
       hasColour ||
       way.has(arrow) ||
       isMarked ||
       (story.key === null && !["consensus", "membership"].includes(to.events[0]!.op));
-    const plain = way.has(arrow) || isMarked ? "accent" : isLoud ? "text-3" : "faint";
+    const plain = way.has(arrow) || isMarked ? "accent" : isHighlighted ? "text-3" : "faint";
     // Of the messages that go by their own names, only the loud ones and those of the chosen request are named.
     const isSilent = isAnswer
       ? !counts
-      : story.look.namesMessages && story.key !== null && !isLoud && !isAsked;
+      : story.look.namesMessages && story.key !== null && !isHighlighted && !isAsked;
     const phrase = isSilent ? null : (label ?? (isAsked ? errand : null));
     // Arrows side by side share their word, except for the values of a read.
     const isRepeated =
       (!isAnswer || story.look.namesMessages) &&
       story.key !== null &&
       said.size === said.add(`${phrase} ${to.request} ${Math.floor(to.x / 12)}`).size;
-    drawArrow(sheet, arrow, { colour: hasColour ? value.tone : plain, isLoud }, isRepeated ? null : phrase);
+    drawArrow(
+      sheet,
+      arrow,
+      { colour: hasColour ? value.tone : plain, isHighlighted },
+      isRepeated ? null : phrase,
+    );
   }
   for (const stub of story.stubs) {
-    const isLoud =
+    const isHighlighted =
       isNew(stub.value) ||
       (stub.from.request !== null && stub.from.request === focus.request && stub.fate !== "under way");
     // The cut explains its crosses, and one text says that it has stopped a new value. Quiet stubs get no name.
@@ -73,14 +79,19 @@ export function drawMessages(sheet: Sheet): void {
       story.look.namesMessages &&
       (stub.fate === "cut"
         ? !isNew(stub.value) || said.size === said.add(`${stub.value.id} ${stub.receivers.join()}`).size
-        : !isLoud && story.key !== null);
-    drawStub(sheet, stub, { colour: isLoud ? (stub.value?.tone ?? "text-3") : "faint", isLoud }, isSilent);
+        : !isHighlighted && story.key !== null);
+    drawStub(
+      sheet,
+      stub,
+      { colour: isHighlighted ? (stub.value?.tone ?? "text-3") : "faint", isHighlighted },
+      isSilent,
+    );
   }
 }
 
-const evenPen = ({ value }: Arrow | Stub, isLoud: boolean): Pen => ({
-  colour: isNew(value) ? value.tone : isLoud ? "text" : "line-strong",
-  isLoud,
+const evenPen = ({ value }: Arrow | Stub, isHighlighted: boolean): Pen => ({
+  colour: isNew(value) ? value.tone : isHighlighted ? "text" : "line-strong",
+  isHighlighted,
 });
 
 /** All messages matter alike, until somebody looks at a step. Then its own messages are loud. */
@@ -90,7 +101,7 @@ function drawAlike(sheet: Sheet, way: ReadonlySet<Arrow>): void {
   const isFollowed = ({ value }: Arrow | Stub) => story.look.bands === "reach" && value !== null;
   for (const arrow of story.arrows) {
     const pen = way.has(arrow)
-      ? { colour: "accent", isLoud: true }
+      ? { colour: "accent", isHighlighted: true }
       : evenPen(arrow, isFollowed(arrow) || isAsked(arrow.from) || isAsked(arrow.to));
     drawArrow(sheet, arrow, pen, arrow.label);
   }
@@ -107,7 +118,7 @@ function drawOnSlide(sheet: Sheet, way: ReadonlySet<Arrow>): void {
   const { stress, accented, cut, hidesVerdict } = sheet.focus.slide!;
   const orphans = new Set<Arrow | Stub>(cut === null || hidesVerdict ? [] : orphansOf(story, cut));
   const penOf = (part: Arrow | Stub): Pen => {
-    if (accented?.has(part) === true) return { colour: "accent", isLoud: true };
+    if (accented?.has(part) === true) return { colour: "accent", isHighlighted: true };
     const plain =
       stress === null ? (isNew(part.value) ? part.value.tone : story.key === null ? "text-2" : null) : null;
     const colour = orphans.has(part)
@@ -116,12 +127,12 @@ function drawOnSlide(sheet: Sheet, way: ReadonlySet<Arrow>): void {
     if (matterAlike(sheet) && (colour === null || (stress === null && colour === plain)))
       return {
         colour: isNew(part.value) ? part.value.tone : stress === null ? "text-2" : "faint",
-        isLoud: false,
+        isHighlighted: false,
       };
     // Faint lines get lost in print.
     return {
       colour: colour ?? (sheet.frame.paper === undefined ? "faint" : "line-strong"),
-      isLoud: colour !== null,
+      isHighlighted: colour !== null,
     };
   };
   for (const arrow of story.arrows) {
@@ -132,7 +143,7 @@ function drawOnSlide(sheet: Sheet, way: ReadonlySet<Arrow>): void {
       continue;
     }
     const { role } = messageStyleOf(arrow.to.events[0]!);
-    const isSaid = pen.isLoud || arrow.isNamed === true || role !== "copies";
+    const isSaid = pen.isHighlighted || arrow.isNamed === true || role !== "copies";
     // Where clients have bars, these say that it is a read.
     const asks =
       role === "read" && arrow.isNamed !== true && story.bars.length === 0
@@ -217,12 +228,15 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
     {
       text: text + held,
       fill:
-        pen.isLoud || (matterAlike(sheet) && isNew(arrow.value))
+        pen.isHighlighted || (matterAlike(sheet) && isNew(arrow.value))
           ? pen.colour
           : matterAlike(sheet)
             ? "text-2"
             : "text-3",
-      font: sheet.font(sheet.frame.slide !== undefined && pen.isLoud ? 1.15 : 1, pen.isLoud ? 650 : 450),
+      font: sheet.font(
+        sheet.frame.slide !== undefined && pen.isHighlighted ? 1.15 : 1,
+        pen.isHighlighted ? 650 : 450,
+      ),
     },
   ];
   sheet.labels.push({
@@ -231,7 +245,14 @@ function drawArrow(sheet: Sheet, arrow: Arrow, given: Pen, phrase: string | null
     ...(matterAlike(sheet) && {
       group: [from.x, Math.sign(end[1] - start[1]), label, held, pen.colour].join(),
     }),
-    importance: guess !== undefined ? 82 : isOptional ? 5 : pen.isLoud ? 55 : 15,
+    priority:
+      guess !== undefined
+        ? priorities.guessedMessage
+        : isOptional
+          ? priorities.optionalMessage
+          : pen.isHighlighted
+            ? priorities.highlightedMessage
+            : priorities.message,
     // The words for a repair or for a value that was read are a part of the story. Those of an errand are not.
     anchor: label === arrow.label && !isAlongside ? points[0] : undefined,
     isOptional,
@@ -257,8 +278,8 @@ function drawHalfHidden(sheet: Sheet, { from, to }: Arrow, pen: Pen): void {
   drawHead(sheet, start, tip, pen);
   const text = `${shown === from ? "to" : "from"} ${story.nameOf(hidden.node)}`;
   sheet.labels.push({
-    lines: [{ text, fill: pen.isLoud ? pen.colour : "text-3", font: sheet.font(0.95, 450) }],
-    importance: shown === to ? 55 : 12,
+    lines: [{ text, fill: pen.isHighlighted ? pen.colour : "text-3", font: sheet.font(0.95, 450) }],
+    priority: shown === to ? priorities.highlightedMessage : priorities.stub,
     places: (width, height) => [
       [loose[0] + (shown === from ? em * 0.4 : -em * 0.3 - width), loose[1] - height / 2],
     ],
@@ -287,28 +308,28 @@ function obstaclesOf(sheet: Sheet): Obstacle[] {
 export function drawLine(
   sheet: Sheet,
   points: readonly Point[],
-  { colour, isLoud }: Pen,
+  { colour, isHighlighted }: Pen,
   dash?: readonly number[],
 ): void {
   const shape: Shape = {
     kind: "path",
     points,
     stroke: colour,
-    width: sheet.thin * (isLoud ? 1.7 : 1),
+    width: sheet.thin * (isHighlighted ? 1.7 : 1),
     ...(dash && { dash }),
   };
-  sheet.layers[isLoud ? "loud" : "faint"].push(shape);
+  sheet.layers[isHighlighted ? "loud" : "faint"].push(shape);
   sheet.lines.push(...points.slice(1).map((end, index) => [points[index]!, end] as const));
 }
 
-export function drawHead(sheet: Sheet, [x1, y1]: Point, tip: Point, { colour, isLoud }: Pen): void {
-  const size = Math.min(sheet.em * (isLoud ? 0.8 : 0.62), sheet.rows.pitch * 0.4);
+export function drawHead(sheet: Sheet, [x1, y1]: Point, tip: Point, { colour, isHighlighted }: Pen): void {
+  const size = Math.min(sheet.em * (isHighlighted ? 0.8 : 0.62), sheet.rows.pitch * 0.4);
   const angle = Math.atan2(tip[1] - y1, tip[0] - x1);
   const corner = (turn: number): Point => [
     tip[0] - size * Math.cos(angle + turn),
     tip[1] - size * Math.sin(angle + turn),
   ];
-  sheet.layers[isLoud ? "loud" : "faint"].push({
+  sheet.layers[isHighlighted ? "loud" : "faint"].push({
     kind: "path",
     points: [tip, corner(0.42), corner(-0.42)],
     isClosed: true,
@@ -363,9 +384,9 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
     if (isOpen) drawHead(sheet, start, end, pen);
     else if (stub.fate === "held") drawHeld(sheet, end, target);
     else {
-      const radius = Math.min(em * (pen.isLoud ? 0.44 : 0.3), rows.pitch * 0.16);
+      const radius = Math.min(em * (pen.isHighlighted ? 0.44 : 0.3), rows.pitch * 0.16);
       sheet.layers.marks.push(
-        ...cross(end, radius, { stroke: "cut", width: sheet.thin * (pen.isLoud ? 1.8 : 1.1), target }),
+        ...cross(end, radius, { stroke: "cut", width: sheet.thin * (pen.isHighlighted ? 1.8 : 1.1), target }),
       );
       sheet.taken.push(around(end, radius + 1));
     }
@@ -381,10 +402,11 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
     if (
       text === null ||
       isSilent ||
-      (frame.slide !== undefined && stub.fate === "cut" && !pen.isLoud && stub.isNamed !== true)
+      (frame.slide !== undefined && stub.fate === "cut" && !pen.isHighlighted && stub.isNamed !== true)
     )
       continue;
-    const font = frame.slide !== undefined && pen.isLoud ? sheet.font(1.1, 650) : sheet.font(0.95, 450);
+    const font =
+      frame.slide !== undefined && pen.isHighlighted ? sheet.font(1.1, 650) : sheet.font(0.95, 450);
     const line = { text, fill: isOpen ? "text-3" : "cut", font };
     sheet.labels.push({
       lines: [line],
@@ -393,7 +415,8 @@ function drawStub(sheet: Sheet, stub: Stub, pen: Pen, isSilent = false): void {
         stub.isNamed !== true && {
           shorter: [{ ...line, text: isPlain ? stub.shortLabel : `${stub.shortLabel} ${fate}` }],
         }),
-      importance: pen.isLoud || (matterAlike(sheet) && !isOpen) ? 58 : 12,
+      priority:
+        pen.isHighlighted || (matterAlike(sheet) && !isOpen) ? priorities.highlightedStub : priorities.stub,
       ...(story.look.namesMessages &&
         !matterAlike(sheet) &&
         frame.slide === undefined && { along: start, needsClearRoom: true }),

@@ -1,7 +1,7 @@
 /** Draws the names of a story's lanes and clients. */
 import { abbreviate } from "../../../text/abbreviate.ts";
 import type { Row } from "./rows.ts";
-import type { Font, Shape } from "./shapes.ts";
+import type { Font, Shape } from "../../drawing/shapes.ts";
 import { clientFont, type Frame, laneFont, type Sheet } from "./sheet.ts";
 
 /** The names cover whatever reaches beyond the left edge. */

@@ -1,7 +1,8 @@
 /** Draws a step that has not happened: the one at which somebody points in a run by hand. */
+import { priorities } from "./priorities.ts";
 import { drawHead, drawLine } from "./draw-messages.ts";
 import { beside, either, level } from "./labels.ts";
-import { between, cross, type Point } from "./shapes.ts";
+import { between, cross, type Point } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 export function drawNext(sheet: Sheet): void {
@@ -11,7 +12,7 @@ export function drawNext(sheet: Sheet): void {
   if (next == null || y == null) return;
   const last = story.columns.at(-1);
   const end: Point = [Math.min(plot.right - em, (last ? sheet.px(last.x) : plot.left) + em * 4), y];
-  const pen = { colour: next.isFault === true ? "cut" : "accent", isLoud: true };
+  const pen = { colour: next.isFault === true ? "cut" : "accent", isHighlighted: true };
   const sender = story.marks.find(({ events }) =>
     events.some(({ type, message }) => type === "send" && message === next.message),
   );
@@ -33,7 +34,7 @@ export function drawNext(sheet: Sheet): void {
   else layers.marks.push({ kind: "circle", centre: end, radius: em * 0.5, fill: "surface", ...look });
   sheet.labels.push({
     lines: [{ text: next.text, fill: pen.colour, font: sheet.font(1.1, 700) }],
-    importance: 100,
+    priority: priorities.selected,
     places: either(beside(end, em * 1.1), level([end], em * 0.9)),
   });
 }

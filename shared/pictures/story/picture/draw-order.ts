@@ -1,9 +1,10 @@
 /** Draws how the selected marks stand to the others: their light cones, that two are concurrent, and cuts. */
+import { priorities } from "./priorities.ts";
 import { showsOwnCounters, ownCounter } from "../numbering.ts";
 import { coneOf, orphansOf, relationOf } from "../order.ts";
 import type { Mark } from "../types.ts";
 import { alongside, beside, either, level } from "./labels.ts";
-import { between, type Point } from "./shapes.ts";
+import { between, type Point } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 export function drawOrder(sheet: Sheet): void {
@@ -29,7 +30,7 @@ function drawGuessedOrder(sheet: Sheet): void {
     const x = sheet.px((before.x + mark.x) / 2);
     sheet.labels.push({
       lines: [{ text: "?", fill: "warning", font: sheet.font(1, 700) }],
-      importance: 60,
+      priority: priorities.guessedOrder,
       places: (width, height) => [[x - width / 2, y - height / 2]],
       onBar: y,
       target: { kind: "event", id: mark.lead.id },
@@ -112,7 +113,7 @@ function drawCone(sheet: Sheet, mark: Mark, isNamed: boolean): void {
             font: sheet.font(1, 650),
           },
         ],
-        importance: 50,
+        priority: priorities.cone,
         places: (width, height) =>
           inside.map((y) => [side === "past" ? far + em * 0.4 : far - em * 0.4 - width, y - height / 2]),
         halo: null,
@@ -151,7 +152,7 @@ function drawTie(sheet: Sheet, first: Mark, last: Mark): void {
         font: sheet.font(1.15, 650),
       },
     ],
-    importance: 92,
+    priority: priorities.relation,
     anchor: points.find(([x]) => sheet.plot.left < x && x < sheet.plot.right),
     places:
       sheet.frame.slide === undefined
@@ -172,7 +173,7 @@ function drawSetback(sheet: Sheet, first: Mark, last: Mark): void {
         font: sheet.font(1.15, 650),
       },
     ],
-    importance: 96,
+    priority: priorities.clockSetback,
     anchor: b,
     places: either(beside(b, sheet.em * 1.5), level([b], sheet.em * 1.6)),
   });
@@ -212,7 +213,7 @@ function drawCut(sheet: Sheet, last: readonly Mark[]): void {
   for (const [index, point] of line.slice(1).entries()) sheet.lines.push([line[index]!, point]);
   sheet.labels.push({
     lines: [{ text, fill: colour, font: sheet.font(1.15, 700) }],
-    importance: 86,
+    priority: priorities.consistentCut,
     places: either(
       level(ends, em * 0.5),
       level(

@@ -1,8 +1,9 @@
 /** Draws the spans of an imported trace as bars on their lanes, each with its name, its duration and how it ended. */
+import { priorities } from "./priorities.ts";
 import type { SpanBar } from "../types.ts";
 import { radiusOf } from "./draw-marks.ts";
 import { beside, either, level, type Places } from "./labels.ts";
-import { type Box, overlaps, type Point } from "./shapes.ts";
+import { type Box, overlaps, type Point } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 export function drawSpans(sheet: Sheet): void {
@@ -104,7 +105,7 @@ function drawName(
   const around = beside(middle, halfOf(sheet) + 1, bar.depth > 0);
   sheet.labels.push({
     lines: [{ text, fill: isCall ? "text-2" : "text", font }],
-    importance: isInside ? 86 : isCall ? 10 : 70,
+    priority: isInside ? priorities.spanInside : isCall ? priorities.request : priorities.spanOutside,
     places: isInside ? either(inside, around) : either(around, outside),
     target: targetOf(bar),
     isOptional: isCall,
@@ -119,7 +120,7 @@ function drawEnding(sheet: Sheet, bar: SpanBar, end: Point, bars: readonly Box[]
   sheet.labels.push({
     lines: [{ text: bar.ending!, fill: hasFailed(bar) ? "danger" : "warning", font: sheet.font(1.15, 700) }],
     // The first failure is often the cause of the others.
-    importance: 85 - end[0] / 1e5,
+    priority: priorities.spanEnding - end[0] / 1e5,
     places: offBars(either(beside(end, gap, !isTop), level([end], gap)), bars),
     target: targetOf(bar),
   });

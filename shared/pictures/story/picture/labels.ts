@@ -1,5 +1,5 @@
 /**
- * Places labels by their importance. Each label takes the best of its places that is still free, so it never covers
+ * Places labels by their priority. Each label takes the best of its places that is still free, so it never covers
  * another one, a mark or an arrowhead. It crosses lines only where it must. In the window, a label with an anchor that
  * finds no place takes the nearest free room, with a leader line. The caller hears of each label that is left out.
  */
@@ -17,7 +17,7 @@ import {
   type Segment,
   type Shape,
   type Target,
-} from "./shapes.ts";
+} from "../../drawing/shapes.ts";
 
 export interface Line {
   readonly text: string;
@@ -32,7 +32,7 @@ export type Places = (width: number, height: number) => readonly Point[];
 export interface Label {
   readonly lines: readonly Line[];
   /** A larger number is placed earlier. */
-  readonly importance: number;
+  readonly priority: number;
   readonly places: Places;
   readonly target?: Target;
   /** The point that it speaks of. It never stands nearer to such a point of another label. */
@@ -94,7 +94,7 @@ interface Placed {
 export function placeLabels(labels: readonly Label[], room: Room, measure: Measure): Shape[] {
   const taken = [...room.taken];
   const subjects = labels.flatMap(({ about }) => (about === undefined ? [] : [about]));
-  const sorted = labels.toSorted((a, b) => b.importance - a.importance);
+  const sorted = labels.toSorted((a, b) => b.priority - a.priority);
   const [texts, strays]: [Box[], Label[]] = [[], []];
   const take = ({ label, box }: Pick<Placed, "label" | "box">): Shape[] => {
     // Two labels side by side must not read as one.

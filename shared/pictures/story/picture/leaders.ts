@@ -1,5 +1,13 @@
 /** Leader lines: finds the free room that is nearest to a point, for a label that has none beside it. */
-import { around, type Box, contains, crosses, overlaps, type Point, type Segment } from "./shapes.ts";
+import {
+  around,
+  type Box,
+  contains,
+  crosses,
+  overlaps,
+  type Point,
+  type Segment,
+} from "../../drawing/shapes.ts";
 
 interface Surroundings {
   readonly bounds: Box;

@@ -1,4 +1,5 @@
 /** Draws a story. One thing is loud: the newest values, and what is selected. Their context is thin and grey. */
+import { priorities } from "./priorities.ts";
 import type { NodeId } from "../../../ids.ts";
 import { placeOf } from "../axis.ts";
 import type { Story } from "../types.ts";
@@ -17,7 +18,7 @@ import { drawOrder } from "./draw-order.ts";
 import { drawSpans } from "./draw-spans.ts";
 import { isAnchoredIn, type Label, placeLabels } from "./labels.ts";
 import type { Row } from "./rows.ts";
-import { around, type Box, overlaps, type Point, type Shape } from "./shapes.ts";
+import { around, type Box, overlaps, type Point, type Shape } from "../../drawing/shapes.ts";
 import { type Focus, type Frame, Sheet } from "./sheet.ts";
 
 export interface Picture {
@@ -159,7 +160,7 @@ function drawMoments(sheet: Sheet): void {
     const phrase = text.length > noteMax ? `${text.slice(0, noteMax - 1).toWellFormed()}…` : text;
     sheet.labels.push({
       lines: [{ text: phrase, fill: "warning", font: sheet.font(1, 550) }],
-      importance: 88,
+      priority: priorities.note,
       anchor: flag[1],
       // Beside its line, as high as there is room.
       places: (width) =>

@@ -1,7 +1,7 @@
 /** The rows of a story's picture from top to bottom: the clients' bars, and below them the lanes. */
 import type { NodeId, RequestId } from "../../../ids.ts";
 import type { Bar, Story, Interval } from "../types.ts";
-import type { Box, Measure } from "./shapes.ts";
+import type { Box, Measure } from "../../drawing/shapes.ts";
 
 /** One lane of the picture. Several nodes share a lane when somebody has collapsed them, or when they do nothing. */
 export interface Lane {

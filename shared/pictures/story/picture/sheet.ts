@@ -3,7 +3,7 @@ import type { MessageId, NodeId, RequestId, TimeMs } from "../../../ids.ts";
 import type { Arrow, Bar, Mark, Story, Interval, Stub } from "../types.ts";
 import type { Label } from "./labels.ts";
 import { type Lane, type Rows, slideRowsOf, withSpanRoom } from "./rows.ts";
-import type { Box, Font, Measure, Point, Shape } from "./shapes.ts";
+import type { Box, Font, Measure, Point, Shape } from "../../drawing/shapes.ts";
 import { readableZoom, type Stretch, stretchOf } from "./stretch.ts";
 import { heights, rowsOf } from "./window-rows.ts";
 

@@ -1,5 +1,5 @@
 /** The way of an arrow across other lanes. One that ran through a mark would seem to end there and to begin again. */
-import type { Point } from "./shapes.ts";
+import type { Point } from "../../drawing/shapes.ts";
 
 /** A mark, with the room that an arrow must leave it. */
 export interface Obstacle {

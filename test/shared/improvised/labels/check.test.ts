@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Scene } from "../../../../renderer/timeline/story/scene.ts";
-import type { Shape } from "../../../../shared/pictures/story/picture/shapes.ts";
+import type { Shape } from "../../../../shared/pictures/drawing/shapes.ts";
 import { noSubject } from "../../../../shared/trace/subject.ts";
 import { flawsOf } from "./check.ts";
 import { boxOf, type Text } from "./geometry.ts";

@@ -1,6 +1,6 @@
 /** Where the texts of a picture stand, and what keeps somebody from reading them. */
 import type { Scene } from "../../../../renderer/timeline/story/scene.ts";
-import type { Box, Shape } from "../../../../shared/pictures/story/picture/shapes.ts";
+import type { Box, Shape } from "../../../../shared/pictures/drawing/shapes.ts";
 import { measure } from "./measure.ts";
 
 export type Text = Extract<Shape, { kind: "text" }>;

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { create, type Font } from "fontkit";
 import { Cache } from "../../../../shared/memoise.ts";
-import type { Measure } from "../../../../shared/pictures/story/picture/shapes.ts";
+import type { Measure } from "../../../../shared/pictures/drawing/shapes.ts";
 
 const folder = new URL("../../../../shared/pictures/handouts/fonts/", import.meta.url);
 const [faces, widths] = [new Cache<Font>(4), new Cache<number>(10_000)];

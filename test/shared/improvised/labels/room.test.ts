@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { footHeight } from "../../../../renderer/timeline/story/scene.ts";
 import { reachesBelow } from "../../../../shared/pictures/story/picture/beyond.ts";
 import { type Label, placeLabels } from "../../../../shared/pictures/story/picture/labels.ts";
-import { around, crosses } from "../../../../shared/pictures/story/picture/shapes.ts";
+import { around, crosses } from "../../../../shared/pictures/drawing/shapes.ts";
 import { picturesOf } from "../picture.ts";
 import { improvise } from "../session.ts";
 import { sceneWith, seatStory } from "./seat.ts";
@@ -48,7 +48,7 @@ test("the bars of requests that one step answers each select their own request",
 test("a label moves a little to get off a line", () => {
   const label: Label = {
     lines: [{ text: "hint", fill: "text", font: { size: 10, weight: 500 } }],
-    importance: 1,
+    priority: 1,
     anchor: [20, 20],
     places: () => [[0, 0]],
   };

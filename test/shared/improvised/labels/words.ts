@@ -1,6 +1,6 @@
 /** The words that a picture owes to each thing in its sight. */
 import type { Scene } from "../../../../renderer/timeline/story/scene.ts";
-import type { Box } from "../../../../shared/pictures/story/picture/shapes.ts";
+import type { Box } from "../../../../shared/pictures/drawing/shapes.ts";
 import type { Interval } from "../../../../shared/pictures/story/types.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
 import { pointsAt, type Text } from "./geometry.ts";

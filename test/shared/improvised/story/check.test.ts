@@ -1,6 +1,6 @@
 /** Each rule of the check finds a picture that was falsified for it. */
 import { expect, it } from "vitest";
-import { moved, type Shape } from "../../../../shared/pictures/story/picture/shapes.ts";
+import { moved, type Shape } from "../../../../shared/pictures/drawing/shapes.ts";
 import type { Story } from "../../../../shared/pictures/story/types.ts";
 import { picturesOf, type RowPicture } from "../picture.ts";
 import { improvise } from "../session.ts";

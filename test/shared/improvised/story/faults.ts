@@ -1,5 +1,5 @@
 /** Rules about faults: each one is drawn where it was in force, and no message contradicts it. */
-import type { Point } from "../../../../shared/pictures/story/picture/shapes.ts";
+import type { Point } from "../../../../shared/pictures/drawing/shapes.ts";
 import type { DrawnFault } from "../../../../shared/pictures/story/types.ts";
 import type { RowPicture } from "../picture.ts";
 import {

@@ -1,5 +1,5 @@
 /** The places of a picture at which it is compared with the truth, and what stands there. */
-import type { Shape } from "../../../../shared/pictures/story/picture/shapes.ts";
+import type { Shape } from "../../../../shared/pictures/drawing/shapes.ts";
 import type { Interval } from "../../../../shared/pictures/story/types.ts";
 import type { RowPicture } from "../picture.ts";
 import { endOf, type Moment, type Truth } from "./truth.ts";

@@ -1,6 +1,6 @@
 /** Reads the SVG or TikZ of a diagram as a person does: by where its lines, signs and words lie. It knows nothing of the session. */
 import { measure } from "../../../../shared/formats/export/tikz.ts";
-import type { Box, Point } from "../../../../shared/pictures/story/picture/shapes.ts";
+import type { Box, Point } from "../../../../shared/pictures/drawing/shapes.ts";
 
 interface Word extends Box {
   readonly text: string;

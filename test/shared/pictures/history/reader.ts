@@ -7,7 +7,7 @@ import type { Verdict } from "../../../../shared/checks/types.ts";
 import { colourOf, type Press } from "../../../../shared/pictures/handouts/press.ts";
 import { Typesetter } from "../../../../shared/pictures/handouts/typesetter.ts";
 import { historyProofSheet } from "../../../../shared/pictures/history/proof.ts";
-import { type Box, overlaps } from "../../../../shared/pictures/story/picture/shapes.ts";
+import { type Box, overlaps } from "../../../../shared/pictures/drawing/shapes.ts";
 import { escapeLine } from "../../../../shared/text/escape.ts";
 
 const press: Press = {

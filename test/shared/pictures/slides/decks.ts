@@ -6,7 +6,7 @@ import { playChanges } from "../../../../shared/pictures/slides/changes.ts";
 import { deckOf } from "../../../../shared/pictures/slides/deck.ts";
 import { type Doing, drawSlide, slideSize } from "../../../../shared/pictures/slides/draw-slide.ts";
 import type { Deck } from "../../../../shared/pictures/slides/types.ts";
-import type { Measure } from "../../../../shared/pictures/story/picture/shapes.ts";
+import type { Measure } from "../../../../shared/pictures/drawing/shapes.ts";
 import { EventLog } from "../../../../shared/trace/event-log.ts";
 
 export function lessonOf(text: string, seed = 1) {

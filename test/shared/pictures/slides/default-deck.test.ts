@@ -6,7 +6,7 @@ import { defaultDeck, hasDefaultDeck } from "../../../../shared/pictures/slides/
 import { drawSlide, slideSize } from "../../../../shared/pictures/slides/draw-slide.ts";
 import { keysAt, stepsOf } from "../../../../shared/pictures/slides/steps.ts";
 import type { Deck } from "../../../../shared/pictures/slides/types.ts";
-import type { Measure } from "../../../../shared/pictures/story/picture/shapes.ts";
+import type { Measure } from "../../../../shared/pictures/drawing/shapes.ts";
 import { parseScenario } from "../../../../shared/scenario/parse.ts";
 import { withVerdicts } from "../../../../shared/scenario/verdict-events.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";

@@ -3,7 +3,7 @@ import { asKey } from "../../../../shared/ids.ts";
 import { choose } from "../../../../shared/pictures/story/choose.ts";
 import type { Scope } from "../../../../shared/pictures/story/chosen.ts";
 import { pictureOf } from "../../../../shared/pictures/story/picture/picture.ts";
-import type { Font, Shape } from "../../../../shared/pictures/story/picture/shapes.ts";
+import type { Font, Shape } from "../../../../shared/pictures/drawing/shapes.ts";
 import { type Focus, plotOf } from "../../../../shared/pictures/story/picture/sheet.ts";
 import { latest, sightOf, type View } from "../../../../shared/pictures/story/picture/view.ts";
 import { storyOf } from "../../../../shared/pictures/story/story.ts";

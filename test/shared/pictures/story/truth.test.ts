@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { relationOf, wayBetween } from "../../../../shared/pictures/story/order.ts";
-import { type Box, overlaps } from "../../../../shared/pictures/story/picture/shapes.ts";
+import { type Box, overlaps } from "../../../../shared/pictures/drawing/shapes.ts";
 import type { Mark, Story } from "../../../../shared/pictures/story/types.ts";
 import { shortenerOf, valueLabel } from "../../../../shared/pictures/story/labels.ts";
 import { Causality } from "../../../../shared/trace/causality.ts";

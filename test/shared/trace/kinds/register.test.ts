@@ -5,7 +5,7 @@ import { parse } from "yaml";
 import { nativeHasher } from "../../../../main/scenario/native-hasher.ts";
 import { asKey } from "../../../../shared/ids.ts";
 import { choose } from "../../../../shared/pictures/story/choose.ts";
-import { crosses } from "../../../../shared/pictures/story/picture/shapes.ts";
+import { crosses } from "../../../../shared/pictures/drawing/shapes.ts";
 import { storyOf } from "../../../../shared/pictures/story/story.ts";
 import { scenarioSchema } from "../../../../shared/scenario/schema.ts";
 import { simulate } from "../../../../shared/simulation/simulate.ts";

@@ -1,7 +1,12 @@
 /** Draws notes side by side in a strip above or below the rows, each with a line to its moment. */
-import type { Point } from "../../../../pictures/story/picture/shapes.ts";
+import type { Point } from "../../../../pictures/drawing/shapes.ts";
 import { spread } from "../../../../pictures/story/picture/spread.ts";
-import { type Easel, fonts, heightOfLines, type TextRun } from "../../../../pictures/slides/figures/easel.ts";
+import {
+  type ShapeBuilder,
+  fonts,
+  heightOfLines,
+  type TextRun,
+} from "../../../../pictures/drawing/shape-builder.ts";
 import type { Note } from "./notes.ts";
 
 export interface Strip {
@@ -14,19 +19,19 @@ const gap = 22;
 const leader = 22;
 const widthMax = 700;
 
-const colourOf = ({ tone, isLoud }: Note): string =>
-  !isLoud ? "text-3" : tone === "bad" ? "danger" : tone === "good" ? "ok" : "text";
+const colourOf = ({ tone, isHighlighted }: Note): string =>
+  !isHighlighted ? "text-3" : tone === "bad" ? "danger" : tone === "good" ? "ok" : "text";
 
 /** If the notes do not fit, quiet ones are left out. */
-export function stripOf(easel: Easel, notes: readonly Note[]): Strip {
-  const room = easel.width - 2 * easel.margin + gap;
-  const blocks = fitted(easel, notes, room);
-  const widths = blocks.map((lines) => widthOf(easel, lines));
+export function stripOf(builder: ShapeBuilder, notes: readonly Note[]): Strip {
+  const room = builder.width - 2 * builder.margin + gap;
+  const blocks = fitted(builder, notes, room);
+  const widths = blocks.map((lines) => widthOf(builder, lines));
   if (widths.reduce((sum, width) => sum + width, 0) > room) {
-    const spared = notes.find(({ isLoud }) => !isLoud) ?? notes[0]!;
-    if (spared.isLoud) easel.missing.push(spared.text);
+    const spared = notes.find(({ isHighlighted }) => !isHighlighted) ?? notes[0]!;
+    if (spared.isHighlighted) builder.missing.push(spared.text);
     return stripOf(
-      easel,
+      builder,
       notes.filter((note) => note !== spared),
     );
   }
@@ -34,7 +39,7 @@ export function stripOf(easel: Easel, notes: readonly Note[]): Strip {
     height: Math.max(0, ...blocks.map(heightOfLines)) + leader + 8,
     draw(edge, direction, pointOf) {
       const points = notes.map(pointOf);
-      const from = easel.margin - gap / 2;
+      const from = builder.margin - gap / 2;
       const middles = spread(
         points.map(([x]) => x),
         widths,
@@ -47,25 +52,27 @@ export function stripOf(easel: Easel, notes: readonly Note[]): Strip {
           Math.max(middle - reach, Math.min(x, middle + reach)),
           edge + direction * (leader - 3),
         ];
-        const look = note.isLoud ? { stroke: colourOf(note), width: 2.5 } : { stroke: "faint", width: 1.5 };
-        easel.lines.push({ kind: "path", points: [[x, y], [x, edge], end], ...look });
+        const look = note.isHighlighted
+          ? { stroke: colourOf(note), width: 2.5 }
+          : { stroke: "faint", width: 1.5 };
+        builder.lines.push({ kind: "path", points: [[x, y], [x, edge], end], ...look });
         const placing = { align: "centre", event: note.moment.event } as const;
-        easel.writeAll(blocks[index]!, [middle, edge + direction * leader], direction > 0 ? 0 : 1, placing);
+        builder.writeAll(blocks[index]!, [middle, edge + direction * leader], direction > 0 ? 0 : 1, placing);
       }
     },
   };
 }
 
-const widthOf = (easel: Easel, lines: readonly TextRun[]) => easel.widest(lines) + gap;
+const widthOf = (builder: ShapeBuilder, lines: readonly TextRun[]) => builder.widest(lines) + gap;
 
 /** The notes in the longest lines with which they fit side by side. No word is broken. */
-function fitted(easel: Easel, notes: readonly Note[], room: number): TextRun[][] {
+function fitted(builder: ShapeBuilder, notes: readonly Note[], room: number): TextRun[][] {
   const parts = notes.map((note): TextRun[] => {
-    const [first, second] = !note.isLoud
-      ? easel.isNarrow
+    const [first, second] = !note.isHighlighted
+      ? builder.isNarrow
         ? [fonts.small, fonts.small]
         : [fonts.note, fonts.plain]
-      : easel.isNarrow
+      : builder.isNarrow
         ? [fonts.strong, fonts.small]
         : [fonts.loud, fonts.note];
     const fill = colourOf(note);
@@ -76,10 +83,10 @@ function fitted(easel: Easel, notes: readonly Note[], room: number): TextRun[][]
   });
   const least = parts.map((lines) => {
     const words = lines.flatMap((line) => line.text.split(" ").map((text) => ({ ...line, text })));
-    return Math.min(room - gap, widthOf(easel, words)) - gap + 1;
+    return Math.min(room - gap, widthOf(builder, words)) - gap + 1;
   });
   for (let width = widthMax; ; width -= 10) {
-    const blocks = parts.map((lines, index) => easel.wrapped(lines, Math.max(width, least[index]!)));
-    if (width < 100 || blocks.reduce((sum, lines) => sum + widthOf(easel, lines), 0) <= room) return blocks;
+    const blocks = parts.map((lines, index) => builder.wrapped(lines, Math.max(width, least[index]!)));
+    if (width < 100 || blocks.reduce((sum, lines) => sum + widthOf(builder, lines), 0) <= room) return blocks;
   }
 }

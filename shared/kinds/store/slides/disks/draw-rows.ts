@@ -1,7 +1,7 @@
 /** Draws the rows of the nodes: bands for memory and disk, the marks of moments, and the messages between them. */
 import type { NodeId } from "../../../../ids.ts";
-import { between, type Box, cross, type Point } from "../../../../pictures/story/picture/shapes.ts";
-import { aimedAt, type Easel, fonts } from "../../../../pictures/slides/figures/easel.ts";
+import { between, type Box, cross, type Point } from "../../../../pictures/drawing/shapes.ts";
+import { aimedAt, type ShapeBuilder, fonts } from "../../../../pictures/drawing/shape-builder.ts";
 import { fieldOf } from "../../../../trace/typed.ts";
 import type { Band, Bands } from "./bands.ts";
 import { isEnd, type Moment } from "./moments.ts";
@@ -34,7 +34,7 @@ const boxOf = (grid: Grid, all: readonly Band[], index: number, y: number): Box 
 });
 
 /** Shades the times in which nodes are off. Neighbours that are off together share one shade. */
-export function drawOutages(easel: Easel, grid: Grid, bands: ReadonlyMap<NodeId, Bands>): void {
+export function drawOutages(builder: ShapeBuilder, grid: Grid, bands: ReadonlyMap<NodeId, Bands>): void {
   let above: Box[] = [];
   for (const [node, { memory }] of bands) {
     above = memory.flatMap(({ state }, index) => {
@@ -44,66 +44,66 @@ export function drawOutages(easel: Easel, grid: Grid, bands: ReadonlyMap<NodeId,
       const bottom = grid.yOf(node, "disk") + grid.bandHeight / 2 + 12;
       return [{ left, right, top: neighbour === undefined ? top - 12 : neighbour.bottom - 1, bottom }];
     });
-    for (const box of above) easel.back.push({ kind: "box", box, fill: "cut-soft" });
+    for (const box of above) builder.back.push({ kind: "box", box, fill: "cut-soft" });
   }
 }
 
 /** `marks`: the places of all marks, which the words of a band keep clear of. */
 export function drawNode(
-  easel: Easel,
+  builder: ShapeBuilder,
   grid: Grid,
   node: NodeId,
   bands: Bands,
   lookOf: Look,
   marks: readonly Point[],
 ): void {
-  const name = { text: node, font: easel.isNarrow ? fonts.strong : fonts.loud, fill: "text" };
-  easel.write(name, [easel.margin, (grid.yOf(node, "memory") + grid.yOf(node, "disk")) / 2]);
+  const name = { text: node, font: builder.isNarrow ? fonts.strong : fonts.loud, fill: "text" };
+  builder.write(name, [builder.margin, (grid.yOf(node, "memory") + grid.yOf(node, "disk")) / 2]);
   for (const row of grid.rows) {
     const y = grid.yOf(node, row);
-    const font = easel.isNarrow ? fonts.small : fonts.plain;
-    easel.write({ text: row, font, fill: "text-3" }, [grid.left - 10, y], { align: "right" });
+    const font = builder.isNarrow ? fonts.small : fonts.plain;
+    builder.write({ text: row, font, fill: "text-3" }, [grid.left - 10, y], { align: "right" });
     const xs = marks.flatMap((mark) => (mark[1] === y ? mark[0] : []));
     for (const [index, band] of bands[row].entries())
-      drawBand(easel, band, boxOf(grid, bands[row], index, y), lookOf, xs);
+      drawBand(builder, band, boxOf(grid, bands[row], index, y), lookOf, xs);
   }
 }
 
 /** The words stand in the last gap between marks that has room for them. */
-function drawBand(easel: Easel, band: Band, box: Box, lookOf: Look, marks: readonly number[]): void {
+function drawBand(builder: ShapeBuilder, band: Band, box: Box, lookOf: Look, marks: readonly number[]): void {
   const { text, tone } = lookOf(band);
   if (text === "") {
-    easel.back.push({ kind: "box", box, radius: 4, fill: "surface-2", stroke: "line", width: 1.5 });
+    builder.back.push({ kind: "box", box, radius: 4, fill: "surface-2", stroke: "line", width: 1.5 });
     return;
   }
   const event = band.moment?.event;
   if (band.state !== "off")
-    easel.back.push({ kind: "box", box, radius: 4, fill: `${tone}-soft`, ...aimedAt(event) });
+    builder.back.push({ kind: "box", box, radius: 4, fill: `${tone}-soft`, ...aimedAt(event) });
   const label = {
     text,
-    font: easel.isNarrow || box.bottom - box.top < 34 ? fonts.strong : fonts.loud,
+    font: builder.isNarrow || box.bottom - box.top < 34 ? fonts.strong : fonts.loud,
     fill: tone,
   };
   const stops = [box.left, ...marks.filter((x) => x > box.left && x < box.right), box.right];
-  const clear = easel.isNarrow ? 11 : 17;
+  const clear = builder.isNarrow ? 11 : 17;
   const end = stops.findLast(
-    (x, index) => index > 0 && x - stops[index - 1]! > easel.widthOf(label) + 2 * clear,
+    (x, index) => index > 0 && x - stops[index - 1]! > builder.widthOf(label) + 2 * clear,
   );
   if (end !== undefined)
-    easel.write(label, [end - clear, (box.top + box.bottom) / 2], { align: "right", event });
+    builder.write(label, [end - clear, (box.top + box.bottom) / 2], { align: "right", event });
 }
 
 /** `toneOf`: the colour of the value that a moment is about. */
 export function drawMoments(
-  easel: Easel,
+  builder: ShapeBuilder,
   grid: Grid,
   moments: readonly Moment[],
   toneOf: (moment: Moment) => string,
 ): void {
-  const radius = easel.isNarrow ? 7 : 9;
+  const radius = builder.isNarrow ? 7 : 9;
   const link = (from: Point, to: Point, colour: string, width: number, moment: Moment) => {
     const length = Math.hypot(to[0] - from[0], to[1] - from[1]);
-    easel.arrow(
+    builder.arrow(
       [from, between(to, from, (radius + 4) / length)],
       colour,
       width,
@@ -114,14 +114,14 @@ export function drawMoments(
     const { kind, event, carrier, column } = moment;
     const centre = pointOf(grid, moment);
     if (isEnd(moment) || kind === "rot")
-      easel.marks.push(...cross(centre, radius + 1, { stroke: "danger", width: 4, ...aimedAt(event) }));
-    else easel.marks.push({ kind: "circle", centre, radius, fill: toneOf(moment), ...aimedAt(event) });
+      builder.marks.push(...cross(centre, radius + 1, { stroke: "danger", width: 4, ...aimedAt(event) }));
+    else builder.marks.push({ kind: "circle", centre, radius, fill: toneOf(moment), ...aimedAt(event) });
     if (carrier !== undefined) {
       const write = moments.find((each) => each.kind === "write" && each.event.request === carrier.request);
       const from: Point = [grid.xOf(write?.column ?? column - 0.5), grid.yOf(carrier.node, "memory")];
       const fill = toneOf(write ?? moment);
       if (write === undefined)
-        easel.marks.push({ kind: "circle", centre: from, radius, fill, ...aimedAt(carrier) });
+        builder.marks.push({ kind: "circle", centre: from, radius, fill, ...aimedAt(carrier) });
       const before = moments.findLast((each) => each.node === moment.node && each.column < column);
       if (moment.isAskedFor === true && before !== undefined)
         link(pointOf(grid, before), from, "faint", 2, moment);

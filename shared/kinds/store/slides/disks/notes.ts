@@ -16,7 +16,7 @@ export interface Note {
   readonly text: string;
   readonly note?: string | undefined;
   readonly tone?: "good" | "bad" | undefined;
-  readonly isLoud: boolean;
+  readonly isHighlighted: boolean;
 }
 
 /** `moments`: those that the slide shows. */
@@ -29,7 +29,7 @@ export function notesOf(moments: readonly Moment[], say: DisksOptions["say"] = {
     notes.set(moment.column, {
       moment,
       ...usualNote(moment, eventLog),
-      isLoud: loud.some((each) => each?.column === moment.column),
+      isHighlighted: loud.some((each) => each?.column === moment.column),
       ...label,
     });
   for (const moment of moments.toSorted((a, b) => a.node.localeCompare(b.node)))

@@ -17,7 +17,7 @@ import type { EventLog } from "../../../../trace/event-log.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
 import { detailOf } from "../../../../trace/typed.ts";
 
-export interface Twig {
+export interface TreeNode {
   readonly verdict: Verdict;
   /** Its index in the level above. */
   readonly parent: number;
@@ -42,7 +42,7 @@ export interface Comparison {
   /** The number of keys that the first node holds. */
   readonly keys: number;
   /** From the root down. Empty before the comparison begins. */
-  readonly levels: readonly (readonly Twig[])[];
+  readonly levels: readonly (readonly TreeNode[])[];
   /** The number of levels when it is over. */
   readonly depth: number;
   /** The keys that differ by now, whether the comparison has found them yet or not. */
@@ -89,7 +89,7 @@ function repeatsOf({ ranges, messages }: MerkleExchange): number {
   return messages.filter(isRepeat).reduce((sum, { hashes }) => sum + hashes, 0);
 }
 
-function levelsOf(exchange: MerkleExchange | null): Twig[][] {
+function levelsOf(exchange: MerkleExchange | null): TreeNode[][] {
   const root = exchange && treesAfter(exchange, exchange.messages.length, digitsOf);
   if (exchange === null || root === null) return [];
   const asking = (field: "keys" | "asked", name: string) =>
@@ -97,12 +97,12 @@ function levelsOf(exchange: MerkleExchange | null): Twig[][] {
       const asked = field === "keys" ? detailOf(send, "COMPARE_KEYS").keys : detailOf(send, "COMPARE").asked;
       return Object.hasOwn(asked ?? {}, name);
     })?.send;
-  const twigOf = (part: Branch | KeyPair, parent: number): Twig => {
+  const treeNodeOf = (part: Branch | KeyPair, parent: number): TreeNode => {
     const key = "key" in part ? part.key : null;
     const event = "key" in part ? asking("keys", part.key) : asking("asked", part.prefix || part.range);
     return { verdict: part.verdict, parent, key, event };
   };
-  const levels = [[twigOf(root, 0)]];
+  const levels = [[treeNodeOf(root, 0)]];
   // The root of the only range has the same keys below it as the root of all ranges.
   let above: readonly (Branch | KeyPair)[] = root.branches.length === 1 ? root.branches : [root];
   for (;;) {
@@ -110,7 +110,7 @@ function levelsOf(exchange: MerkleExchange | null): Twig[][] {
       ("key" in part ? [] : [...part.branches, ...part.keys]).map((child) => ({ child, parent })),
     );
     if (below.length === 0) return levels;
-    levels.push(below.map(({ child, parent }) => twigOf(child, parent)));
+    levels.push(below.map(({ child, parent }) => treeNodeOf(child, parent)));
     above = below.map(({ child }) => child);
   }
 }

@@ -1,16 +1,16 @@
 /** Draws the levels of a comparison: each opened branch with a fan of its children, and the way down in red. */
 import { fanout } from "../../merkle/tree.ts";
-import { around, type Box, type Point } from "../../../../pictures/story/picture/shapes.ts";
+import { around, type Box, type Point } from "../../../../pictures/drawing/shapes.ts";
 import { spread } from "../../../../pictures/story/picture/spread.ts";
-import { aimedAt, type Easel, fonts } from "../../../../pictures/slides/figures/easel.ts";
-import type { Twig } from "./comparison.ts";
+import { aimedAt, type ShapeBuilder, fonts } from "../../../../pictures/drawing/shape-builder.ts";
+import type { TreeNode } from "./comparison.ts";
 
 const pitchMax = 44;
 /** Each level is narrower than the one above, so that it looks like a part of it. */
 const narrowing = 0.8;
 
-/** The place of each twig. `step` is the distance between two levels. */
-export function placesOf(levels: readonly (readonly Twig[])[], room: Box, step: number): Point[][] {
+/** The place of each tree node. `step` is the distance between two levels. */
+export function placesOf(levels: readonly (readonly TreeNode[])[], room: Box, step: number): Point[][] {
   const places: Point[][] = [[[(room.left + room.right) / 2, room.top]]];
   for (const [index, level] of levels.slice(1).entries()) {
     const fans = [...Map.groupBy(level, ({ parent }) => parent)];
@@ -20,7 +20,7 @@ export function placesOf(levels: readonly (readonly Twig[])[], room: Box, step: 
     );
     const middles = spread(
       fans.map(([parent]) => places[index]![parent]![0]),
-      fans.map(([, twigs]) => (twigs.length + 1) * pitch),
+      fans.map(([, treeNodes]) => (treeNodes.length + 1) * pitch),
       room.left,
       room.right,
     );
@@ -35,8 +35,8 @@ export function placesOf(levels: readonly (readonly Twig[])[], room: Box, step: 
 }
 
 export function drawLevels(
-  easel: Easel,
-  levels: readonly (readonly Twig[])[],
+  builder: ShapeBuilder,
+  levels: readonly (readonly TreeNode[])[],
   places: readonly Point[][],
 ): void {
   for (const [index, level] of levels.slice(1).entries()) {
@@ -46,12 +46,17 @@ export function drawLevels(
       const [centre, points] = [row[at]!, [above[parent]!, row[at]!]];
       if (verdict === "differs") {
         const look = { fill: "danger", stroke: "surface", width: 2, ...aimedAt(event) };
-        easel.lines.push({ kind: "path", points, stroke: "danger", width: easel.isNarrow ? 3.5 : 5 });
-        easel.marks.push({ kind: "circle", centre, radius: Math.max(8, Math.min(14, pitch * 0.5)), ...look });
+        builder.lines.push({ kind: "path", points, stroke: "danger", width: builder.isNarrow ? 3.5 : 5 });
+        builder.marks.push({
+          kind: "circle",
+          centre,
+          radius: Math.max(8, Math.min(14, pitch * 0.5)),
+          ...look,
+        });
       } else {
         const look = verdict === "equal" ? { fill: "faint" } : { fill: "surface", stroke: "faint", width: 2 };
-        easel.back.push({ kind: "path", points, stroke: "line", width: 1.2 });
-        easel.lines.push({
+        builder.back.push({ kind: "path", points, stroke: "line", width: 1.2 });
+        builder.lines.push({
           kind: "box",
           box: around(centre, Math.min(9, pitch * 0.36)),
           radius: 2,
@@ -69,15 +74,18 @@ const rootLooks = {
   differs: { text: "≠", fill: "danger" },
 } as const;
 
-export function drawRoot(easel: Easel, root: Twig | undefined, centre: Point): void {
+export function drawRoot(builder: ShapeBuilder, root: TreeNode | undefined, centre: Point): void {
   const { text, fill } = rootLooks[root?.verdict ?? "open"];
-  easel.marks.push({ kind: "circle", centre, radius: 21, fill, ...aimedAt(root?.event) });
-  easel.write({ text, font: fonts.loud, fill: "on-danger" }, centre, { align: "centre", event: root?.event });
+  builder.marks.push({ kind: "circle", centre, radius: 21, fill, ...aimedAt(root?.event) });
+  builder.write({ text, font: fonts.loud, fill: "on-danger" }, centre, {
+    align: "centre",
+    event: root?.event,
+  });
 }
 
 /** The outline of a tree that nobody has opened: the branches of the root, each with all that is below it. */
-export function drawClosed(easel: Easel, room: Box, step: number): void {
-  const branches = Array.from({ length: fanout }, (): Twig => ({
+export function drawClosed(builder: ShapeBuilder, room: Box, step: number): void {
+  const branches = Array.from({ length: fanout }, (): TreeNode => ({
     verdict: "open",
     parent: 0,
     key: null,
@@ -92,7 +100,7 @@ export function drawClosed(easel: Easel, room: Box, step: number): void {
       [x + half, room.bottom],
       [x - half, room.bottom],
     ];
-    easel.back.push({ kind: "path", points, isClosed: true, fill: "surface-3" });
+    builder.back.push({ kind: "path", points, isClosed: true, fill: "surface-3" });
   }
-  drawLevels(easel, levels, places);
+  drawLevels(builder, levels, places);
 }

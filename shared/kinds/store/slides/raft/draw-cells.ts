@@ -1,10 +1,10 @@
 /** Draws the table of the logs: the indexes above it, its cells, and the verdicts below it. */
 import type { Line } from "../../../../pictures/story/picture/labels.ts";
-import type { Box } from "../../../../pictures/story/picture/shapes.ts";
+import { type Box, middleOf, targetOf } from "../../../../pictures/drawing/shapes.ts";
 import { sizeMin } from "../../../../pictures/slides/types.ts";
 import type { Cell, Column, LogTable } from "./log-table.ts";
-import { heightOfLines } from "../../../../pictures/slides/figures/easel.ts";
-import { middleOf, type Pen, targetOf } from "./pen.ts";
+import { heightOfLines } from "../../../../pictures/drawing/shape-builder.ts";
+import type { RaftBuilder } from "./builder.ts";
 
 /** Where the rows and columns are. */
 export interface Grid {
@@ -26,38 +26,39 @@ export const boxOf = ({ rows, columns, cellHeight }: Grid, row: number, from: nu
 
 /** `loud`: ids of the events whose cells stand out. */
 export function drawTable(
-  pen: Pen,
+  builder: RaftBuilder,
   { columns, rows }: LogTable,
   grid: Grid,
   loud: ReadonlySet<number>,
 ): void {
   for (const [place, column] of columns.entries()) {
-    drawHead(pen, column, boxOf(grid, 0, place));
-    drawVerdict(pen, column, boxOf(grid, rows.length - 1, place));
+    drawHead(builder, column, boxOf(grid, 0, place));
+    drawVerdict(builder, column, boxOf(grid, rows.length - 1, place));
     for (const [row, cells] of rows.entries())
       if (!cells.some(({ from, to }) => from <= place && place <= to))
-        pen.back.push({ kind: "box", box: boxOf(grid, row, place), radius: 8, fill: "surface-2" });
+        builder.back.push({ kind: "box", box: boxOf(grid, row, place), radius: 8, fill: "surface-2" });
   }
   for (const [row, cells] of rows.entries())
-    for (const cell of cells) drawCell(pen, cell, boxOf(grid, row, cell.from, cell.to), loud.has(cell.event));
+    for (const cell of cells)
+      drawCell(builder, cell, boxOf(grid, row, cell.from, cell.to), loud.has(cell.event));
 }
 
-function drawHead(pen: Pen, { kind, first, last }: Column, box: Box): void {
-  const [font, range] = [pen.font(23, 500), first === last ? `${first}` : `${first}–${last}`];
-  const isNamed = kind === "entry" && pen.measure(`index ${range}`, font) < box.right - box.left;
-  pen.writeLines(
+function drawHead(builder: RaftBuilder, { kind, first, last }: Column, box: Box): void {
+  const [font, range] = [builder.font(23, 500), first === last ? `${first}` : `${first}–${last}`];
+  const isNamed = kind === "entry" && builder.measure(`index ${range}`, font) < box.right - box.left;
+  builder.writeLines(
     [{ text: isNamed ? `index ${range}` : range, font, fill: "text-3" }],
     [middleOf(box)[0], box.top - 28],
     0.5,
   );
-  pen.rule(box.left, box.right, box.top - 10);
+  builder.rule(box.left, box.right, box.top - 10);
 }
 
 /** The name of an entry, with and without its key. */
 const namesOf = (text: string): string[] => [text, text.replace(/^.*? = /, "")];
 
 /** Where the name of its entry has no room, the verdict still has the colour of that entry. */
-function drawVerdict(pen: Pen, { verdict }: Column, lowest: Box): void {
+function drawVerdict(builder: RaftBuilder, { verdict }: Column, lowest: Box): void {
   if (verdict === null) return;
   const { subject, count, state } = verdict;
   const [fill, weight] = subject === null ? ["text-2", 500] : [subject.tone, 600];
@@ -66,16 +67,16 @@ function drawVerdict(pen: Pen, { verdict }: Column, lowest: Box): void {
   const whole = heads.flatMap((head) => [[`${head} ${state}`], [head, state]]);
   const lines = [...whole, [state], state.split(/ (.*)/, 2)]
     .flatMap((parts) =>
-      [24, sizeMin].map((size) => parts.map((text) => ({ text, fill, font: pen.font(size, weight) }))),
+      [24, sizeMin].map((size) => parts.map((text) => ({ text, fill, font: builder.font(size, weight) }))),
     )
-    .find((form) => pen.widest(form) <= lowest.right - lowest.left + 6);
+    .find((form) => builder.widest(form) <= lowest.right - lowest.left + 6);
   if (lines === undefined) return;
-  pen.rule(lowest.left, lowest.right, lowest.bottom + 10);
-  pen.writeLines(lines, [middleOf(lowest)[0], lowest.bottom + 14 + heightOfLines(lines) / 2], 0.5);
+  builder.rule(lowest.left, lowest.right, lowest.bottom + 10);
+  builder.writeLines(lines, [middleOf(lowest)[0], lowest.bottom + 14 + heightOfLines(lines) / 2], 0.5);
 }
 
 /** A committed entry has a solid edge, as in RaftScope, and any other a dashed one. A lost one has none. */
-function drawCell(pen: Pen, cell: Cell, box: Box, isLoud: boolean): void {
+function drawCell(builder: RaftBuilder, cell: Cell, box: Box, isHighlighted: boolean): void {
   const { kind, tone, isCommitted, event } = cell;
   const isSnapshot = kind === "snapshot";
   const look =
@@ -84,15 +85,16 @@ function drawCell(pen: Pen, cell: Cell, box: Box, isLoud: boolean): void {
       : {
           fill: isSnapshot ? "value-old" : `${tone}-soft`,
           stroke: tone,
-          width: isLoud ? 4.5 : 2,
+          width: isHighlighted ? 4.5 : 2,
           ...(!isCommitted && { dash: [8, 8] }),
         };
-  pen.marks.push({ kind: "box", box, radius: 8, ...look, target: targetOf(event) });
+  builder.marks.push({ kind: "box", box, radius: 8, ...look, target: targetOf(event) });
   const lines = formsOf(cell, isSnapshot ? "surface" : tone).find(
-    (form) => pen.widest(form) <= box.right - box.left - 10 && heightOfLines(form) <= box.bottom - box.top,
+    (form) =>
+      builder.widest(form) <= box.right - box.left - 10 && heightOfLines(form) <= box.bottom - box.top,
   );
-  if (lines === undefined) pen.missing.push(cell.text);
-  else pen.writeLines(lines, middleOf(box), 0.5, event);
+  if (lines === undefined) builder.missing.push(cell.text);
+  else builder.writeLines(lines, middleOf(box), 0.5, event);
 }
 
 /** The ways to write a cell, the best one first. The shorter ones leave the key out. */

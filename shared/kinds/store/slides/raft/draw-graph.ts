@@ -5,10 +5,17 @@ import {
   placeLabels,
   type Places,
 } from "../../../../pictures/story/picture/labels.ts";
-import { between, type Box, type Point } from "../../../../pictures/story/picture/shapes.ts";
+import {
+  between,
+  type Box,
+  grown,
+  middleOf,
+  type Point,
+  targetOf,
+} from "../../../../pictures/drawing/shapes.ts";
 import type { Actor } from "./cast.ts";
 import type { Link } from "./network.ts";
-import { grown, middleOf, type Pen, targetOf } from "./pen.ts";
+import type { RaftBuilder } from "./builder.ts";
 import type { Remark } from "./remarks.ts";
 
 export interface Graph {
@@ -23,16 +30,16 @@ type Segment = readonly [Point, Point];
 
 /** `centres` are in the order of the cast. All words stay within `bounds`, in lines of at most `width`. */
 export function drawGraph(
-  pen: Pen,
+  builder: RaftBuilder,
   graph: Graph,
   centres: readonly Point[],
   bounds: Box,
   width: number,
 ): void {
   const { cast, links, remarks } = graph;
-  const radius = pen.width < 700 ? 28 : 38;
+  const radius = builder.width < 700 ? 28 : 38;
   const discs = new Map<string, Box>(
-    cast.map((actor, place) => [actor.node, pen.discOf(actor, centres[place]!, radius)]),
+    cast.map((actor, place) => [actor.node, builder.discOf(actor, centres[place]!, radius)]),
   );
   const lines = links.map((link): Segment => [
     middleOf(discs.get(link[0].node)!),
@@ -43,49 +50,53 @@ export function drawGraph(
     const isUsed = remarks.some(({ message }) =>
       link.every(({ node }) => node === message?.from || node === message?.to),
     );
-    if (!isUsed) pen.back.push({ kind: "path", points: lines[place]!, stroke: "faint", width: 5 });
+    if (!isUsed) builder.back.push({ kind: "path", points: lines[place]!, stroke: "faint", width: 5 });
   }
   for (const actor of cast) {
     const disc = discs.get(actor.node)!;
-    pen.node(actor, disc);
+    builder.node(actor, disc);
     const own = [...graph.roles, ...remarks].filter(
       ({ node, message }) => node === actor.node && message === null,
     );
     labels.push(
       ...labelOf(
         own,
-        own.flatMap((remark) => pen.linesOf(remark, width)),
+        own.flatMap((remark) => builder.linesOf(remark, width)),
         aroundDisc(grown(disc, 12), bounds),
       ),
     );
   }
   for (const remark of remarks) {
-    const { message, colour, isLoud, event } = remark;
+    const { message, colour, isHighlighted, event } = remark;
     const [from, to] = [discs.get(message?.from ?? ""), discs.get(message?.to ?? "")];
     if (message === null || from === undefined || to === undefined) continue;
     const isCrossed = remarks.some(
       (other) => other.message?.from === message.to && other.message.to === message.from,
     );
     const way = wayBetween(from, to, isCrossed ? 13 : 0);
-    pen.message(way, colour, isLoud, event.id, message.isLost);
+    builder.message(way, colour, isHighlighted, event.id, message.isLost);
     lines.push(way);
-    labels.push(...labelOf([remark], pen.linesOf(remark, width), besideLine(way, isCrossed ? [1] : [1, -1])));
+    labels.push(
+      ...labelOf([remark], builder.linesOf(remark, width), besideLine(way, isCrossed ? [1] : [1, -1])),
+    );
   }
   for (const remark of remarks.filter(({ node }) => node === null))
-    labels.push(...labelOf([remark], pen.linesOf(remark, width), inCorner(bounds, pen.margin / 2)));
+    labels.push(...labelOf([remark], builder.linesOf(remark, width), inCorner(bounds, builder.margin / 2)));
   const taken = [...discs.values()].map((disc) => grown(disc, 6));
-  const onLeftOut = (label: Label) => pen.missing.push(label.lines[0]!.text);
-  pen.texts.push(
-    ...placeLabels(labels, { bounds, taken, lines, groundAt: () => "surface", onLeftOut }, pen.measure),
+  const onLeftOut = (label: Label) => builder.missing.push(label.lines[0]!.text);
+  builder.texts.push(
+    ...placeLabels(labels, { bounds, taken, lines, groundAt: () => "surface", onLeftOut }, builder.measure),
   );
 }
 
 function labelOf(remarks: readonly Remark[], lines: readonly Line[], places: Places): Label[] {
   if (lines.length === 0) return [];
   // Words along a message have the fewest places, so they choose first.
-  const importance =
-    lines.length + (remarks[0]!.message === null ? 0 : 20) + (remarks.some(({ isLoud }) => isLoud) ? 10 : 0);
-  return [{ lines, places, importance, target: targetOf(remarks.at(-1)!.event.id) }];
+  const priority =
+    lines.length +
+    (remarks[0]!.message === null ? 0 : 20) +
+    (remarks.some(({ isHighlighted }) => isHighlighted) ? 10 : 0);
+  return [{ lines, places, priority, target: targetOf(remarks.at(-1)!.event.id) }];
 }
 
 /** From the edge of one disc to that of the other, moved to the left by `aside`. */

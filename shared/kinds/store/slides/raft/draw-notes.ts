@@ -3,12 +3,12 @@
  * otherwise beside their row or in a list below the table.
  */
 import type { Line } from "../../../../pictures/story/picture/labels.ts";
-import type { Box, Point } from "../../../../pictures/story/picture/shapes.ts";
+import { type Box, middleOf, type Point } from "../../../../pictures/drawing/shapes.ts";
 import { boxOf, footHeight, type Grid } from "./draw-cells.ts";
 import type { LogTable } from "./log-table.ts";
-import { heightOfLines } from "../../../../pictures/slides/figures/easel.ts";
+import { heightOfLines } from "../../../../pictures/drawing/shape-builder.ts";
 import { fieldOf } from "../../../../trace/typed.ts";
-import { middleOf, type Pen } from "./pen.ts";
+import type { RaftBuilder } from "./builder.ts";
 import { type Remark, describeRemark } from "./remarks.ts";
 
 export interface Stage {
@@ -56,38 +56,46 @@ function wayOf({ grid, table, nodes, discs, right }: Stage, { message, event }: 
 }
 
 /** Null when the message does not go straight to the next row, or its words do not fit between the two. */
-function along(pen: Pen, stage: Stage, remark: Remark): { lines: Line[]; at: Point } | null {
+function along(builder: RaftBuilder, stage: Stage, remark: Remark): { lines: Line[]; at: Point } | null {
   const [start, end, third] = wayOf(stage, remark);
   if (start === undefined || end === undefined || third !== undefined) return null;
   const { rows, cellHeight } = stage.grid;
   const left = start[0] + 28;
-  const lines = pen.linesOf(remark, pen.width - pen.margin - left);
+  const lines = builder.linesOf(remark, builder.width - builder.margin - left);
   const fits = heightOfLines(lines) <= rows[1]! - rows[0]! - cellHeight - 4;
   return fits ? { lines, at: [left, (start[1] + end[1]) / 2] } : null;
 }
 
-export const hasRoomAlong = (pen: Pen, stage: Stage, remark: Remark): boolean =>
-  along(pen, stage, remark) !== null;
+export const hasRoomAlong = (builder: RaftBuilder, stage: Stage, remark: Remark): boolean =>
+  along(builder, stage, remark) !== null;
 
-export function drawMessage(pen: Pen, stage: Stage, remark: Remark): void {
-  const { colour, isLoud, event, message } = remark;
-  const [way, text] = [wayOf(stage, remark), along(pen, stage, remark)];
-  if (way.length > 0) pen.message(way, colour, isLoud, event.id, message?.isLost);
-  if (text !== null) pen.writeLines(text.lines, text.at, 0, event.id);
+export function drawMessage(builder: RaftBuilder, stage: Stage, remark: Remark): void {
+  const { colour, isHighlighted, event, message } = remark;
+  const [way, text] = [wayOf(stage, remark), along(builder, stage, remark)];
+  if (way.length > 0) builder.message(way, colour, isHighlighted, event.id, message?.isLost);
+  if (text !== null) builder.writeLines(text.lines, text.at, 0, event.id);
 }
 
 /** In the list, each remark is one sentence that names its place. */
-export const listOf = (pen: Pen, remarks: readonly Remark[]): Note[] =>
+export const listOf = (builder: RaftBuilder, remarks: readonly Remark[]): Note[] =>
   remarks.map((remark) => ({
-    lines: pen.linesOf({ ...remark, text: describeRemark(remark), note: null }, pen.width - 2 * pen.margin),
+    lines: builder.linesOf(
+      { ...remark, text: describeRemark(remark), note: null },
+      builder.width - 2 * builder.margin,
+    ),
     event: remark.event.id,
   }));
 
-export function drawNotes(pen: Pen, stage: Stage, beside: readonly Remark[], list: readonly Note[]): void {
+export function drawNotes(
+  builder: RaftBuilder,
+  stage: Stage,
+  beside: readonly Remark[],
+  list: readonly Note[],
+): void {
   const { grid, nodes, right, hasArcs } = stage;
   let top = grid.rows.at(-1)! + grid.cellHeight / 2 + footHeight;
   drawBeside(
-    pen,
+    builder,
     right + 22 + (hasArcs ? arcWidth + 8 : 0),
     top,
     nodes.map((node, row) => ({
@@ -96,14 +104,14 @@ export function drawNotes(pen: Pen, stage: Stage, beside: readonly Remark[], lis
     })),
   );
   for (const { lines, event } of list) {
-    pen.writeLines(lines, [pen.margin, top + heightOfLines(lines) / 2], 0, event);
+    builder.writeLines(lines, [builder.margin, top + heightOfLines(lines) / 2], 0, event);
     top += heightOfLines(lines);
   }
 }
 
 /** Words that are higher than their row push those of the next rows down, and the last ones push back up. */
 function drawBeside(
-  pen: Pen,
+  builder: RaftBuilder,
   left: number,
   bottom: number,
   rows: readonly { readonly y: number; readonly remarks: readonly Remark[] }[],
@@ -111,7 +119,7 @@ function drawBeside(
   let free = 0;
   const notes = rows.flatMap(({ y, remarks }) => {
     const own = remarks.map((remark) => ({
-      lines: pen.linesOf(remark, pen.width - 24 - left),
+      lines: builder.linesOf(remark, builder.width - 24 - left),
       event: remark.event.id,
     }));
     const start = y - heightOfLines(own.flatMap(({ lines }) => lines)) / 2;
@@ -127,7 +135,7 @@ function drawBeside(
   for (const { lines, event, top } of notes.toReversed()) {
     const height = heightOfLines(lines);
     limit = Math.min(top, limit - height) - 8;
-    if (limit < -8) pen.missing.push(lines[0]!.text);
-    else pen.writeLines(lines, [left, limit + 8 + height / 2], 0, event);
+    if (limit < -8) builder.missing.push(lines[0]!.text);
+    else builder.writeLines(lines, [left, limit + 8 + height / 2], 0, event);
   }
 }

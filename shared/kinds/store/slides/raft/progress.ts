@@ -1,4 +1,5 @@
 /** How a Raft group got on since a lesson began: its leaders one after the other, and what its clients were told. */
+import { middleOf, targetOf } from "../../../../pictures/drawing/shapes.ts";
 import { nodesLabel } from "../../../../trace/fault-labels.ts";
 import { isReply, isRequest, requestOf } from "../../../../trace/requests.ts";
 import { nodeTone } from "../../../../pictures/story/tones.ts";
@@ -8,7 +9,7 @@ import { timeOrder } from "../../../../trace/event-log.ts";
 import { roleSpans } from "../../trace/raft/role-spans.ts";
 import type { Shot } from "../../../../pictures/slides/shot.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";
-import { middleOf, type Pen, targetOf } from "./pen.ts";
+import type { RaftBuilder } from "./builder.ts";
 
 interface Chip {
   /** Its words, and ever shorter ones. An empty one leaves the chip out. */
@@ -66,13 +67,13 @@ export const chipRowHeight = 54;
 const gap = 8;
 
 /** Where even the shortest words do not fit, the row keeps its end. Returns its right edge. */
-export function drawChips(pen: Pen, { name, chips }: ChipRow, y: number): number {
-  if (chips.length === 0) return pen.margin;
-  const nameFont = pen.font(23, 500);
-  pen.writeLines([{ text: name, font: nameFont, fill: "text-3" }], [pen.margin, y], 0);
-  let left = pen.margin + pen.measure("leaders", nameFont) + 14;
-  const [font, padding] = [pen.font(26, 650), pen.isNarrow ? 8 : 20];
-  const widthOf = (text: string) => pen.measure(text, font) + 2 * padding;
+export function drawChips(builder: RaftBuilder, { name, chips }: ChipRow, y: number): number {
+  if (chips.length === 0) return builder.margin;
+  const nameFont = builder.font(23, 500);
+  builder.writeLines([{ text: name, font: nameFont, fill: "text-3" }], [builder.margin, y], 0);
+  let left = builder.margin + builder.measure("leaders", nameFont) + 14;
+  const [font, padding] = [builder.font(26, 650), builder.isNarrow ? 8 : 20];
+  const widthOf = (text: string) => builder.measure(text, font) + 2 * padding;
   const levels = [0, 1, 2].map((level) =>
     chips
       .map((chip) => ({ ...chip, text: chip.forms[level] ?? chip.forms.at(-1)! }))
@@ -80,13 +81,14 @@ export function drawChips(pen: Pen, { name, chips }: ChipRow, y: number): number
   );
   const ends = levels.at(-1)!.map((_, from, all) => [{ ...nobody, text: "…" }, ...all.slice(from + 1)]);
   const fitting = [...levels, ...ends].find(
-    (row) => left + row.reduce((sum, { text }) => sum + widthOf(text) + gap, -gap) <= pen.width - pen.margin,
+    (row) =>
+      left + row.reduce((sum, { text }) => sum + widthOf(text) + gap, -gap) <= builder.width - builder.margin,
   );
   for (const { text, tone, event } of fitting ?? []) {
     const box = { left, right: left + widthOf(text), top: y - 22, bottom: y + 22 };
     const target = event !== undefined && { target: targetOf(event) };
-    pen.marks.push({ kind: "box", box, radius: 8, fill: `${tone}-soft`, ...target });
-    pen.writeLines(
+    builder.marks.push({ kind: "box", box, radius: 8, fill: `${tone}-soft`, ...target });
+    builder.writeLines(
       [{ text, font, fill: tone.startsWith("node") ? "text" : tone }],
       middleOf(box),
       0.5,

@@ -21,7 +21,7 @@ export interface Remark {
   readonly text: string | null;
   readonly note: string | null;
   readonly colour: string;
-  readonly isLoud: boolean;
+  readonly isHighlighted: boolean;
 }
 
 const tones = { good: "value-1", bad: "danger" } as const;
@@ -37,8 +37,8 @@ export function remarksOf(say: Readonly<Record<string, Said>> = {}, shot: Shot):
     .filter(({ id }) => shot.eventLog.event(id) !== undefined)
     .map((event) => {
       const { text: label = null, note = null, tone, on } = said.get(event) ?? {};
-      const [isLoud, message] = [shot.look.includes(event), messageOf(event, shot)];
-      const usual = message?.isLost === true ? "cut" : isLoud ? "text" : "text-2";
+      const [isHighlighted, message] = [shot.look.includes(event), messageOf(event, shot)];
+      const usual = message?.isLost === true ? "cut" : isHighlighted ? "text" : "text-2";
       return {
         event,
         node: event.node === labLane ? (fieldOf(event, "node") ?? null) : event.node,
@@ -46,7 +46,7 @@ export function remarksOf(say: Readonly<Record<string, Said>> = {}, shot: Shot):
         text: label,
         note,
         colour: tone === undefined ? usual : tones[tone],
-        isLoud,
+        isHighlighted,
       };
     });
 }

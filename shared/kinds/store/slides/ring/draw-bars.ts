@@ -1,16 +1,20 @@
 /** Draws the bars beside a ring: how many keys move, or how much of the ring each node has. */
-import type { Box } from "../../../../pictures/story/picture/shapes.ts";
+import type { Box } from "../../../../pictures/drawing/shapes.ts";
 import { spread } from "../../../../pictures/story/picture/spread.ts";
-import { type Easel, fonts } from "../../../../pictures/slides/figures/easel.ts";
+import { type ShapeBuilder, fonts } from "../../../../pictures/drawing/shape-builder.ts";
 import { type Join, movesByModulo } from "./join.ts";
 
 const percent = (share: number): string => `${Math.round(share * 100)} %`;
 
 export const barsHeight = { moved: 190, shares: 112, none: 0 } as const;
 
-export function drawMoved(easel: Easel, { keys, newcomer, toneOf }: Join, { left, right, top }: Box): void {
+export function drawMoved(
+  builder: ShapeBuilder,
+  { keys, newcomer, toneOf }: Join,
+  { left, right, top }: Box,
+): void {
   if (newcomer === null || keys.length === 0) return;
-  easel.write({ text: "Keys that move", font: fonts.loud, fill: "text" }, [left, top + 16]);
+  builder.write({ text: "Keys that move", font: fonts.loud, fill: "text" }, [left, top + 16]);
   const bars = [
     {
       text: "on the ring",
@@ -22,34 +26,39 @@ export function drawMoved(easel: Easel, { keys, newcomer, toneOf }: Join, { left
   for (const [index, { text, count, fill }] of bars.entries()) {
     const [y, share] = [top + 58 + index * 78, count / keys.length];
     const box = { left, right, top: y + 19, bottom: y + 47 };
-    easel.write({ text, font: fonts.note, fill: "text-2" }, [left, y]);
-    easel.write({ text: percent(share), font: fonts.loud, fill: "text" }, [right, y], { align: "right" });
-    easel.back.push({ kind: "box", box, radius: 4, fill: "surface-3" });
-    easel.lines.push({ kind: "box", box: { ...box, right: left + (right - left) * share }, radius: 4, fill });
+    builder.write({ text, font: fonts.note, fill: "text-2" }, [left, y]);
+    builder.write({ text: percent(share), font: fonts.loud, fill: "text" }, [right, y], { align: "right" });
+    builder.back.push({ kind: "box", box, radius: 4, fill: "surface-3" });
+    builder.lines.push({
+      kind: "box",
+      box: { ...box, right: left + (right - left) * share },
+      radius: 4,
+      fill,
+    });
   }
 }
 
 /** One bar, which the nodes divide among them. Below each part stand its node and its share. */
-export function drawShares(easel: Easel, { after, toneOf }: Join, { left, right, top }: Box): void {
-  easel.write({ text: "Share of the ring, rounded", font: fonts.plain, fill: "text-2" }, [left, top + 12]);
+export function drawShares(builder: ShapeBuilder, { after, toneOf }: Join, { left, right, top }: Box): void {
+  builder.write({ text: "Share of the ring, rounded", font: fonts.plain, fill: "text-2" }, [left, top + 12]);
   let end = left;
   const parts = after.nodes.map((node) => {
     const [share, fill, from] = [after.share(node), toneOf(node), end];
     end += (right - left) * share;
     const box = { left: from, right: Math.max(from, end - 2), top: top + 30, bottom: top + 54 };
-    easel.back.push({ kind: "box", box, radius: 3, fill });
+    builder.back.push({ kind: "box", box, radius: 3, fill });
     const lines = [
       { text: node, font: fonts.strong, fill },
       { text: percent(share), font: fonts.small, fill },
     ];
-    return { lines, middle: (from + end) / 2, width: easel.widest(lines) + 12 };
+    return { lines, middle: (from + end) / 2, width: builder.widest(lines) + 12 };
   });
   const widths = parts.map(({ width }) => width);
   if (widths.reduce((sum, width) => sum + width) > right - left) {
-    easel.missing.push("the share of each node");
+    builder.missing.push("the share of each node");
     return;
   }
   const middles = parts.map(({ middle }) => middle);
   for (const [index, x] of spread(middles, widths, left, right).entries())
-    easel.writeAll(parts[index]!.lines, [x, top + 58], 0, { align: "centre" });
+    builder.writeAll(parts[index]!.lines, [x, top + 58], 0, { align: "centre" });
 }

@@ -1,8 +1,13 @@
 /** Draws the ring itself: an arc for each token, the keys as dots inside it, and what the newcomer takes. */
 import { type Arc, arcsOf, movesBetween, turnOf } from "../../ring/arcs.ts";
-import type { Point } from "../../../../pictures/story/picture/shapes.ts";
+import type { Point } from "../../../../pictures/drawing/shapes.ts";
 import { warpFor } from "../../../../pictures/story/picture/spread.ts";
-import { aimedAt, type Easel, fonts, type TextRun } from "../../../../pictures/slides/figures/easel.ts";
+import {
+  aimedAt,
+  type ShapeBuilder,
+  fonts,
+  type TextRun,
+} from "../../../../pictures/drawing/shape-builder.ts";
 import { type Join, describeMoved } from "./join.ts";
 
 /** With more tokens, their discs would cover the arcs. */
@@ -17,7 +22,7 @@ type PointAt = (turn: number, outside?: number) => Point;
 
 const hasDiscs = ({ after }: Join): boolean => after.points.length <= discsMax;
 
-export function drawRing(easel: Easel, join: Join, centre: Point, radius: number): void {
+export function drawRing(builder: ShapeBuilder, join: Join, centre: Point, radius: number): void {
   const turns = join.after.points.map(({ position }) => turnOf(position));
   const gap = Math.min((discRadius * 2.1) / (2 * Math.PI * radius), 0.9 / turns.length);
   const warp = hasDiscs(join) ? warpFor(turns, gap) : (turn: number) => turn;
@@ -30,13 +35,18 @@ export function drawRing(easel: Easel, join: Join, centre: Point, radius: number
     const half = isNew ? 16 : 11;
     const points = [...along(arc, place, half), ...along(arc, place, -half).toReversed()];
     const fill = `${join.toneOf(arc.node)}${isNew ? "" : "-soft"}`;
-    easel.back.push({ kind: "path", points, isClosed: true, fill });
+    builder.back.push({ kind: "path", points, isClosed: true, fill });
   }
-  drawKeys(easel, join, place, Math.min(1, radius / 222));
-  if (hasDiscs(join)) drawTokens(easel, join, place);
-  easel.writeAll(easel.wrapped(centreLabel(join, radius), radius * (radius < 190 ? 1 : 1.2)), centre, 0.5, {
-    align: "centre",
-  });
+  drawKeys(builder, join, place, Math.min(1, radius / 222));
+  if (hasDiscs(join)) drawTokens(builder, join, place);
+  builder.writeAll(
+    builder.wrapped(centreLabel(join, radius), radius * (radius < 190 ? 1 : 1.2)),
+    centre,
+    0.5,
+    {
+      align: "centre",
+    },
+  );
 }
 
 function along(
@@ -51,7 +61,12 @@ function along(
   );
 }
 
-function drawKeys(easel: Easel, { keys, newcomer, toneOf }: Join, place: PointAt, scale: number): void {
+function drawKeys(
+  builder: ShapeBuilder,
+  { keys, newcomer, toneOf }: Join,
+  place: PointAt,
+  scale: number,
+): void {
   const lasts: Point[] = [];
   const pitch = dotPitch * scale;
   for (const { turn, owner, hasMoved, event } of keys) {
@@ -61,7 +76,7 @@ function drawKeys(easel: Easel, { keys, newcomer, toneOf }: Join, place: PointAt
     const row = Math.max(0, places.findIndex(isFree));
     lasts[row] = places[row]!;
     const fill = newcomer === null ? toneOf(owner) : hasMoved ? toneOf(newcomer.node) : "faint";
-    easel.marks.push({
+    builder.marks.push({
       kind: "circle",
       centre: places[row]!,
       radius: (hasMoved ? 9 : 6.5) * scale,
@@ -71,32 +86,32 @@ function drawKeys(easel: Easel, { keys, newcomer, toneOf }: Join, place: PointAt
   }
 }
 
-function drawTokens(easel: Easel, { before, after, newcomer, toneOf }: Join, place: PointAt): void {
+function drawTokens(builder: ShapeBuilder, { before, after, newcomer, toneOf }: Join, place: PointAt): void {
   for (const { node, position } of after.points) {
     const [centre, fill] = [place(turnOf(position)), toneOf(node)];
     const event = node === newcomer?.node ? newcomer.added : undefined;
     const look = { fill, stroke: "surface", width: 3, ...aimedAt(event) };
-    easel.marks.push({ kind: "circle", centre, radius: discRadius, ...look });
+    builder.marks.push({ kind: "circle", centre, radius: discRadius, ...look });
     const text = node
       .replace(/^node-/, "")
       .slice(0, 2)
       .toWellFormed();
-    easel.write({ text, font: fonts.loud, fill: "on-node" }, centre, { align: "centre", event });
+    builder.write({ text, font: fonts.loud, fill: "on-node" }, centre, { align: "centre", event });
   }
   if (newcomer === null || after.virtualNodes > 1) return;
   const [move] = movesBetween(before.points, after.points);
   if (move === undefined) return;
   const fill = toneOf(newcomer.node);
   const outside = (text: string, turn: number, distance: number) => {
-    const label = { text, font: easel.isNarrow ? fonts.strong : fonts.loud, fill };
-    const reach = Math.abs(Math.sin(turn * 2 * Math.PI)) * (easel.widthOf(label) / 2 - 12);
-    easel.write(label, place(turn, distance + reach), { align: "centre", event: newcomer.added });
+    const label = { text, font: builder.isNarrow ? fonts.strong : fonts.loud, fill };
+    const reach = Math.abs(Math.sin(turn * 2 * Math.PI)) * (builder.widthOf(label) / 2 - 12);
+    builder.write(label, place(turn, distance + reach), { align: "centre", event: newcomer.added });
   };
   outside("new", move.to, discRadius + 22);
   if (move.to - move.from < 0.15) return;
-  if (easel.width >= 600) outside(`was ${move.node}’s`, (move.from + move.to) / 2, 42);
+  if (builder.width >= 600) outside(`was ${move.node}’s`, (move.from + move.to) / 2, 42);
   const way = along({ from: move.from + 0.04, to: move.to - 0.035 }, place, 0, 60);
-  easel.arrow(way, "on-node", 3.5);
+  builder.arrow(way, "on-node", 3.5);
 }
 
 function centreLabel(join: Join, radius: number): TextRun[] {

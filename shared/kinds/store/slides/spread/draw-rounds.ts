@@ -1,6 +1,6 @@
 /** Draws a column of dots for each round, and a line to each dot from the node that told it. */
-import type { Point } from "../../../../pictures/story/picture/shapes.ts";
-import { aimedAt, type Easel, fonts } from "../../../../pictures/slides/figures/easel.ts";
+import type { Point } from "../../../../pictures/drawing/shapes.ts";
+import { aimedAt, type ShapeBuilder, fonts } from "../../../../pictures/drawing/shape-builder.ts";
 import type { Rumour, Telling } from "./rounds.ts";
 
 export const tones = { source: "node-5", hearer: "node-1" } as const;
@@ -15,13 +15,13 @@ interface Grid {
 
 /** `top`: the room above it is left for words. `repeats`: messages that are drawn besides those that brought news. */
 export function drawRounds(
-  easel: Easel,
+  builder: ShapeBuilder,
   rumour: Rumour,
   rounds: number,
   top: number,
   repeats: readonly Telling[],
 ): void {
-  const { width, height, margin, isNarrow } = easel;
+  const { width, height, margin, isNarrow } = builder;
   const [left, right] = isNarrow ? [margin + 44, width - margin - 14] : [margin + 60, width - margin - 30];
   const pitch = (right - left) / rounds;
   const rise = (height - 58 - top - 40) / Math.max(1, rumour.listeners - 1);
@@ -30,14 +30,14 @@ export function drawRounds(
     radius: Math.min(11, rise * 0.43, pitch * 0.3),
     at: (round, index) => [left + round * pitch, height - 58 - index * rise],
   };
-  for (let round = 1; round <= rounds; round++) drawColumn(easel, grid, rumour, round);
-  drawAxis(easel, grid, rounds);
+  for (let round = 1; round <= rounds; round++) drawColumn(builder, grid, rumour, round);
+  drawAxis(builder, grid, rounds);
   const line = ({ from, to, round }: Telling): Point[] => [
     from < 0 ? grid.at(0, 0) : grid.at(Math.max(round - 1, rumour.hearers[from]!.round), from),
     grid.at(round, to),
   ];
   for (const repeat of repeats.filter(({ from }) => from >= 0))
-    easel.back.push({
+    builder.back.push({
       kind: "path",
       points: line(repeat),
       stroke: "warning",
@@ -47,7 +47,7 @@ export function drawRounds(
     });
   for (const hearer of rumour.hearers) {
     const stroke = hearer.from < 0 ? tones.source : tones.hearer;
-    easel.lines.push({
+    builder.lines.push({
       kind: "path",
       points: line(hearer),
       stroke,
@@ -55,11 +55,11 @@ export function drawRounds(
       opacity: 0.75,
     });
   }
-  drawSource(easel, grid, rumour);
+  drawSource(builder, grid, rumour);
 }
 
 function drawColumn(
-  easel: Easel,
+  builder: ShapeBuilder,
   { pitch, radius, at }: Grid,
   { hearers, counts, listeners }: Rumour,
   round: number,
@@ -67,58 +67,67 @@ function drawColumn(
   const count = counts[round - 1] ?? 0;
   for (const [index, hearer] of hearers.slice(0, count).entries()) {
     const fill = `${tones.hearer}${hearer.round === round ? "" : "-soft"}`;
-    easel.marks.push({ kind: "circle", centre: at(round, index), radius, fill, ...aimedAt(hearer.event) });
+    builder.marks.push({ kind: "circle", centre: at(round, index), radius, fill, ...aimedAt(hearer.event) });
   }
   const [x, top] = at(round, count - 1);
-  const label = { text: String(count), font: easel.isNarrow ? fonts.small : fonts.loud, fill: tones.hearer };
-  const isCounted = count > 0 && easel.widthOf(label) < pitch - 2;
-  if (isCounted) easel.write(label, [x, top - radius - 18], { align: "centre" });
+  const label = {
+    text: String(count),
+    font: builder.isNarrow ? fonts.small : fonts.loud,
+    fill: tones.hearer,
+  };
+  const isCounted = count > 0 && builder.widthOf(label) < pitch - 2;
+  if (isCounted) builder.write(label, [x, top - radius - 18], { align: "centre" });
   for (let index = count; index < listeners; index++) {
     const centre = at(round, index);
     if (!isCounted || centre[1] < top - radius - 36)
-      easel.back.push({ kind: "circle", centre, radius: radius * 0.35, fill: "line" });
+      builder.back.push({ kind: "circle", centre, radius: radius * 0.35, fill: "line" });
   }
 }
 
-function drawAxis(easel: Easel, { pitch, at }: Grid, rounds: number): void {
-  const label = (text: string) => ({ text, font: easel.isNarrow ? fonts.small : fonts.note, fill: "text-3" });
+function drawAxis(builder: ShapeBuilder, { pitch, at }: Grid, rounds: number): void {
+  const label = (text: string) => ({
+    text,
+    font: builder.isNarrow ? fonts.small : fonts.note,
+    fill: "text-3",
+  });
   const y = at(0, 0)[1] + 36;
-  easel.write(label("round"), [easel.margin, y]);
-  const [every, least] = [Math.ceil(30 / pitch), easel.margin + easel.widthOf(label("round")) + 14];
+  builder.write(label("round"), [builder.margin, y]);
+  const [every, least] = [Math.ceil(30 / pitch), builder.margin + builder.widthOf(label("round")) + 14];
   for (let round = every; round <= rounds; round += every)
-    if (at(round, 0)[0] > least) easel.write(label(String(round)), [at(round, 0)[0], y], { align: "centre" });
+    if (at(round, 0)[0] > least)
+      builder.write(label(String(round)), [at(round, 0)[0], y], { align: "centre" });
 }
 
-function drawSource(easel: Easel, { pitch, radius, at }: Grid, { source, about }: Rumour): void {
+function drawSource(builder: ShapeBuilder, { pitch, radius, at }: Grid, { source, about }: Rumour): void {
   if (source === undefined) return;
   const [x, y] = at(0, 0);
-  easel.marks.push({
+  builder.marks.push({
     kind: "circle",
     centre: [x, y],
     radius: radius + 3,
     fill: tones.source,
     ...aimedAt(source),
   });
-  const label = { text: about, font: easel.isNarrow ? fonts.strong : fonts.loud, fill: tones.source };
-  if (easel.margin + easel.widthOf(label) < x + pitch - 24)
-    easel.write(label, [easel.margin, y - 42], { event: source });
+  const label = { text: about, font: builder.isNarrow ? fonts.strong : fonts.loud, fill: tones.source };
+  if (builder.margin + builder.widthOf(label) < x + pitch - 24)
+    builder.write(label, [builder.margin, y - 42], { event: source });
 }
 
 /** Before the news begins there are no rounds, only the nodes in a circle. */
-export function drawNodes(easel: Easel, { listeners }: Rumour): void {
-  const centre: Point = [easel.width / 2, easel.height / 2];
+export function drawNodes(builder: ShapeBuilder, { listeners }: Rumour): void {
+  const centre: Point = [builder.width / 2, builder.height / 2];
   const reach = Math.min(centre[0], centre[1]) - 30;
   for (let index = 0; index < listeners; index++) {
     const angle = (index / listeners) * 2 * Math.PI;
     const place: Point = [centre[0] + reach * Math.sin(angle), centre[1] - reach * Math.cos(angle)];
-    easel.marks.push({
+    builder.marks.push({
       kind: "circle",
       centre: place,
       radius: Math.min(16, (reach * 2.4) / listeners),
       fill: "faint",
     });
   }
-  easel.write({ text: `${listeners} nodes`, font: fonts.loudest, fill: "text-3" }, centre, {
+  builder.write({ text: `${listeners} nodes`, font: fonts.loudest, fill: "text-3" }, centre, {
     align: "centre",
   });
 }

@@ -11,7 +11,7 @@ import type { Branch, KeyPair, Verdict } from "../exchange.ts";
 import type { PairDiff, SharedKey } from "./differences.ts";
 import type { LeafPosition } from "./placement.ts";
 
-export interface Twig {
+export interface TreeNode {
   /** The name of a range, a prefix, or a key. */
   readonly name: string;
   /** "open": a comparison has not come here yet. "unknown": the events do not tell. */
@@ -26,48 +26,50 @@ export interface Twig {
 
 export interface Level {
   readonly kind: "root" | "ranges" | "branches" | "keys";
-  readonly twigs: readonly Twig[];
-  /** Index of the twig through which the way leads; -1 when it ends above. */
+  readonly treeNodes: readonly TreeNode[];
+  /** Index of the tree node through which the way leads; -1 when it ends above. */
   readonly way: number;
 }
 
-/** Empty ranges fill the level up to this many twigs. A large cluster has hundreds. */
+/** Empty ranges fill the level up to this many tree nodes. A large cluster has hundreds. */
 const rangesMax = 16;
 
 /** The trees as they follow from what both nodes hold. Without keys, the way ends at the empty places of one range. */
 export function levelsOf(diff: PairDiff, lead: LeafPosition | null): Level[] {
-  const twigOf = (name: string, keys: readonly SharedKey[] = []): Twig => {
+  const treeNodeOf = (name: string, keys: readonly SharedKey[] = []): TreeNode => {
     const differing = keys.filter(({ verdict }) => verdict === "differs").length;
     const isKnown = diff.isListed && keys.every(({ verdict }) => verdict !== "unknown");
     const verdict = differing > 0 ? "differs" : isKnown ? "equal" : "unknown";
     return { name, verdict, isEmpty: keys.length === 0, differing };
   };
-  const levels = [levelOf("root", [twigOf("", diff.keys)], "")];
+  const levels = [levelOf("root", [treeNodeOf("", diff.keys)], "")];
   const byRange = Map.groupBy(diff.keys, ({ place }) => place.range.name);
   if (lead !== null && !byRange.has(lead.range.name)) byRange.set(lead.range.name, []);
   if (diff.ranges.length > 1) {
     let room = rangesMax - byRange.size;
     const shown = diff.ranges.filter(({ name }) => byRange.has(name) || (room -= 1) >= 0);
-    const twigs = shown.map(({ name }) => twigOf(name, byRange.get(name)));
-    levels.push(levelOf("ranges", twigs, (lead?.range ?? shown[shown.length >> 1])?.name));
+    const treeNodes = shown.map(({ name }) => treeNodeOf(name, byRange.get(name)));
+    levels.push(levelOf("ranges", treeNodes, (lead?.range ?? shown[shown.length >> 1])?.name));
   }
   if (lead === null) {
-    const places = childrenOf("").map((name) => twigOf(name));
+    const places = childrenOf("").map((name) => treeNodeOf(name));
     return [...levels, levelOf("branches", places, undefined)];
   }
   let keys = byRange.get(lead.range.name) ?? [];
   for (let depth = 1; depth <= depthMax && isInner(keys); depth++) {
     const byPrefix = Map.groupBy(keys, ({ place }) => place.digits.slice(0, depth));
     const prefix = lead.digits.slice(0, depth);
-    const twigs = childrenOf(prefix.slice(0, -1)).map((name) => twigOf(name, byPrefix.get(name)));
-    levels.push(levelOf("branches", twigs, prefix));
+    const treeNodes = childrenOf(prefix.slice(0, -1)).map((name) => treeNodeOf(name, byPrefix.get(name)));
+    levels.push(levelOf("branches", treeNodes, prefix));
     keys = byPrefix.get(prefix) ?? [];
   }
-  const twigs = keys
+  const treeNodes = keys
     .toSorted((a, b) => compareText(a.place.digits, b.place.digits))
-    .map((each) => twigOf(each.place.key, [each]));
+    .map((each) => treeNodeOf(each.place.key, [each]));
   // The way to a key that neither node holds ends above the keys of its leaf.
-  return twigs.some(({ name }) => name === lead.key) ? [...levels, levelOf("keys", twigs, lead.key)] : levels;
+  return treeNodes.some(({ name }) => name === lead.key)
+    ? [...levels, levelOf("keys", treeNodes, lead.key)]
+    : levels;
 }
 
 /** A comparison opens a branch if it is not a leaf on one of the nodes. */
@@ -77,10 +79,10 @@ const isInner = (keys: readonly SharedKey[]) =>
 const childrenOf = (prefix: string) =>
   Array.from({ length: fanout }, (_, digit) => prefix + digit.toString(16));
 
-const levelOf = (kind: Level["kind"], twigs: readonly Twig[], way: string | undefined): Level => ({
+const levelOf = (kind: Level["kind"], treeNodes: readonly TreeNode[], way: string | undefined): Level => ({
   kind,
-  twigs,
-  way: twigs.findIndex(({ name }) => name === way),
+  treeNodes,
+  way: treeNodes.findIndex(({ name }) => name === way),
 });
 
 /** The levels from `depth` on as not compared yet. */
@@ -90,7 +92,12 @@ export const openFrom = (levels: readonly Level[], depth: number): Level[] =>
       ? level
       : {
           ...level,
-          twigs: level.twigs.map(({ name, isEmpty }) => ({ name, verdict: "open", isEmpty, differing: 0 })),
+          treeNodes: level.treeNodes.map(({ name, isEmpty }) => ({
+            name,
+            verdict: "open",
+            isEmpty,
+            differing: 0,
+          })),
         },
   );
 
@@ -105,31 +112,31 @@ export function comparedLevels(
   digitsOf: (key: string) => string,
 ): Level[] {
   if (root === null) return openFrom(expected, 0);
-  const levels = [levelOf("root", [branchTwig("", root)], "")];
-  const ranges = expected.find(({ kind }) => kind === "ranges")?.twigs ?? [];
+  const levels = [levelOf("root", [branchTreeNode("", root)], "")];
+  const ranges = expected.find(({ kind }) => kind === "ranges")?.treeNodes ?? [];
   let branch = wayOn(root.branches, lead, ({ range }) => range === lead?.range.name);
   if (root.branches.length > 1 || (root.branches.length === 1 && ranges.length > 0)) {
-    const asked = root.branches.map((each) => branchTwig(each.range, each));
+    const asked = root.branches.map((each) => branchTreeNode(each.range, each));
     const isAnswered = asked.every(({ verdict }) => verdict !== "open");
     const empty = ranges
-      .filter(({ name }) => !asked.some((twig) => twig.name === name))
-      .map(({ name }): Twig => ({
+      .filter(({ name }) => !asked.some((treeNode) => treeNode.name === name))
+      .map(({ name }): TreeNode => ({
         name,
         verdict: isAnswered ? "equal" : "open",
         isEmpty: true,
         differing: 0,
       }));
-    const twigs = [...asked, ...empty].sort((a, b) => compareText(a.name, b.name));
-    levels.push(levelOf("ranges", twigs, branch?.range));
+    const treeNodes = [...asked, ...empty].sort((a, b) => compareText(a.name, b.name));
+    levels.push(levelOf("ranges", treeNodes, branch?.range));
   }
   while (branch !== undefined && branch.branches.length > 0) {
-    const twigs = branch.branches.map((each) => branchTwig(each.prefix, each));
+    const treeNodes = branch.branches.map((each) => branchTreeNode(each.prefix, each));
     branch = wayOn(branch.branches, lead, ({ prefix }) => lead!.digits.startsWith(prefix));
-    levels.push(levelOf("branches", twigs, branch?.prefix));
+    levels.push(levelOf("branches", treeNodes, branch?.prefix));
   }
   if (branch !== undefined && branch.keys.length > 0) {
     const keys = branch.keys.toSorted((a, b) => compareText(digitsOf(a.key), digitsOf(b.key)));
-    const level = levelOf("keys", keys.map(keyTwig), lead?.key);
+    const level = levelOf("keys", keys.map(keyTreeNode), lead?.key);
     // A key that only the answering node holds is not in the question.
     if (level.way >= 0 || lead === null || keys.every(({ verdict }) => verdict !== "open"))
       return [...levels, level];
@@ -146,14 +153,14 @@ const wayOn = (
 /** Every key that a comparison has asked about. */
 export const keysBelow = ({ keys, branches }: Branch): KeyPair[] => [...keys, ...branches.flatMap(keysBelow)];
 
-function branchTwig(name: string, branch: Branch): Twig {
+function branchTreeNode(name: string, branch: Branch): TreeNode {
   const { verdict, asked, answered } = branch;
   const differing = keysBelow(branch).filter((pair) => pair.verdict === "differs").length;
   const isEmpty = asked === "" && !answered;
   return { name, verdict, isEmpty, differing, ...(answered !== null && { hashes: [asked, answered] }) };
 }
 
-const keyTwig = ({ key, verdict, asked, answered }: KeyPair): Twig => ({
+const keyTreeNode = ({ key, verdict, asked, answered }: KeyPair): TreeNode => ({
   name: key,
   verdict,
   isEmpty: false,

@@ -66,10 +66,10 @@ describe("merkle.differ", () => {
     const [, ...levels] = levelsOf(diff, lead);
     expect(levels.map(({ kind }) => kind)).toEqual(["ranges", "branches", "keys"]);
     const queries = ["", `?range=${lead.range.name}`, `?range=${lead.range.name}&prefix=${lead.digits[0]}`];
-    for (const [depth, { twigs }] of levels.entries()) {
+    for (const [depth, { treeNodes }] of levels.entries()) {
       const [ours, theirs] = await Promise.all(diff.pair.map((node) => hashesOf(node, queries[depth]!)));
       const names = [...ours!.keys()].filter((name) => theirs!.has(name));
-      expect(twigs.map(({ name, verdict }) => [name, verdict])).toEqual(
+      expect(treeNodes.map(({ name, verdict }) => [name, verdict])).toEqual(
         names.map((name) => [name, ours!.get(name) === theirs!.get(name) ? "equal" : "differs"]),
       );
     }

@@ -166,7 +166,7 @@ describe("the scene of the Merkle diff", () => {
     watched.lab.run(2_000);
     const focus = watched.focus();
     expect(said(watched, focus)).toBe("The comparison was given up. No answer came from C in time.");
-    expect(scenesOf(watched, focus).at(-1)!.levels[0]!.twigs[0]!.verdict).toBe("open");
+    expect(scenesOf(watched, focus).at(-1)!.levels[0]!.treeNodes[0]!.verdict).toBe("open");
     expect(describeMessage(focus.exchange!, focus.exchange!.messages[1]!)).toBe(
       "C answers. The message did not arrive in time.",
     );

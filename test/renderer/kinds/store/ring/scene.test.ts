@@ -90,7 +90,7 @@ describe("the picture of the ring", () => {
         const scene = sceneOf(changing(ring, kind, "node-2"), isLarge ? large : small, isLarge);
         const { discs, bands } = scene.lens ?? scene.ring;
         expect(discs.map(({ node }) => node)).toContain("node-2");
-        const loud = bands.filter(({ isLoud }) => isLoud);
+        const loud = bands.filter(({ isHighlighted }) => isHighlighted);
         expect(loud.length).toBeGreaterThan(0);
         for (const { node } of loud) expect(node === "node-2").toBe(kind === "join");
       },

@@ -1,5 +1,5 @@
 /** The figures of the lessons that come with the program, and checks of their layout. */
-import { type Box, overlaps, type Shape } from "../../../../../shared/pictures/story/picture/shapes.ts";
+import { type Box, overlaps, type Shape } from "../../../../../shared/pictures/drawing/shapes.ts";
 import { type Deck, type Figure, sizeMin } from "../../../../../shared/pictures/slides/types.ts";
 import { textOf } from "../../../../assets/scenarios.ts";
 import { indexOf, lessonOf, measure } from "../../../pictures/slides/decks.ts";

@@ -1,4 +1,5 @@
 /** Each rule for lessons, on lessons that break it. */
+import { sideFigure } from "../../../../../shared/pictures/slides/side-figure.ts";
 import { describe, expect, it } from "vitest";
 import { parse, stringify } from "yaml";
 import { recordingOf } from "../../../../../main/scenario/recorded-lesson.ts";
@@ -6,7 +7,6 @@ import { replay } from "../../../../../shared/formats/recorded-lesson/replay.ts"
 import type { Key } from "../../../../../shared/ids.ts";
 import { deckOf } from "../../../../../shared/pictures/slides/deck.ts";
 import { Diagram } from "../../../../../shared/pictures/slides/diagram/diagram.ts";
-import { easelFigure } from "../../../../../shared/pictures/slides/figures/easel.ts";
 import { warningsOf } from "../../../../../shared/pictures/slides/rules/warnings.ts";
 import type { ScenarioSource } from "../../../../../shared/scenario/schema.ts";
 import { EventLog } from "../../../../../shared/trace/event-log.ts";
@@ -147,7 +147,7 @@ describe("numbers", () => {
 
   it("a figure's own words must agree with what can be counted in it", () => {
     const deck = redrawn(deckWith({}), () => ({
-      ...easelFigure("Gossip", (easel) => easel.note("41 messages")),
+      ...sideFigure("Gossip", (builder) => builder.note("41 messages")),
       counts: { messages: [44] },
     }));
     expect(faultsOf(deck)).toEqual(['"41 messages" cannot be counted in the picture, which has 44']);

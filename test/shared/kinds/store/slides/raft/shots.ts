@@ -1,7 +1,7 @@
 /** Shots of the lessons about Raft, and the faults that a drawing of them can have. */
 import { Run, type Shot } from "../../../../../../shared/pictures/slides/shot.ts";
 import { type Figure, sizeMin } from "../../../../../../shared/pictures/slides/types.ts";
-import { type Box, overlaps, type Shape } from "../../../../../../shared/pictures/story/picture/shapes.ts";
+import { type Box, overlaps, type Shape } from "../../../../../../shared/pictures/drawing/shapes.ts";
 import { textOf } from "../../../../../assets/scenarios.ts";
 import { lessonOf, measure } from "../../../../pictures/slides/decks.ts";
 

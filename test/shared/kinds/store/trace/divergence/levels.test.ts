@@ -11,8 +11,8 @@ import { onlyComparisons, pair, surveyOf, Watched } from "./watched.ts";
 
 const signs = { equal: "=", differs: "≠", open: "?", unknown: "!" };
 const drawn = (levels: readonly Level[]) =>
-  levels.map(({ kind, twigs, way }) => {
-    const each = twigs.map(({ name, verdict, isEmpty, differing }) => [
+  levels.map(({ kind, treeNodes, way }) => {
+    const each = treeNodes.map(({ name, verdict, isEmpty, differing }) => [
       name,
       signs[verdict],
       isEmpty,
@@ -53,7 +53,7 @@ describe("the levels of two trees", () => {
       expect(drawn(after(exchange.messages.length))).toEqual(drawn(expected));
       const answered = exchange.messages.map(
         (_message, count) =>
-          after(count).filter(({ twigs, way }) => twigs[way]!.verdict === "differs").length,
+          after(count).filter(({ treeNodes, way }) => treeNodes[way]!.verdict === "differs").length,
       );
       expect(answered).toEqual(answered.toSorted((a, b) => a - b));
       expect(new Set(answered).size, "it descends one level at a time").toBe(kinds.length + 1);

@@ -1,8 +1,15 @@
-/** Collects the shapes of a figure in layers, with the words and arrows that all figures need. */
-import { between, type Font, type Point, type Shape, type Target } from "../../story/picture/shapes.ts";
-import type { RecordedEvent } from "../../../trace/event.ts";
-import type { Canvas, Drawn, Figure } from "../types.ts";
-import { heightOf, wrap } from "../wrap.ts";
+/** ShapeBuilder: collects the shapes of a figure in layers, with the words and arrows that all figures need. */
+import {
+  arrowAlong,
+  type Font,
+  horizontalLine,
+  type Measure,
+  type Point,
+  type Shape,
+  type Target,
+  targetOf,
+} from "./shapes.ts";
+import { heightOf, wrap } from "./wrap.ts";
 
 export const fonts = {
   small: { size: 20, weight: 500 },
@@ -21,7 +28,7 @@ export interface TextRun {
 }
 
 /** The event that a click selects. */
-type Aim = Pick<RecordedEvent, "id">;
+type Aim = { readonly id: number };
 
 interface Placing {
   /** The part of the words that is at the given place. As a number, from 0 at the left to 1. */
@@ -33,11 +40,9 @@ const shares = { left: 0, centre: 0.5, right: 1 };
 
 /** Makes a shape clickable. */
 export const aimedAt = (event: Aim | undefined): { readonly target?: Target } =>
-  event === undefined ? {} : { target: { kind: "event", id: event.id } };
+  event === undefined ? {} : { target: targetOf(event.id) };
 
-export const withCommas = (count: number): string => count.toLocaleString("en-US");
-
-export class Easel {
+export class ShapeBuilder {
   readonly width: number;
   readonly height: number;
   /** True for half a slide and for an upright phone. */
@@ -49,10 +54,12 @@ export class Easel {
   readonly marks: Shape[] = [];
   readonly missing: string[] = [];
   readonly texts: Shape[] = [];
-  readonly measure: Canvas["measure"];
+  readonly measure: Measure;
 
-  constructor({ width, height, measure }: Canvas) {
-    [this.width, this.height, this.measure] = [width, height, measure];
+  constructor({ width, height, measure }: Pick<ShapeBuilder, "width" | "height" | "measure">) {
+    this.width = width;
+    this.height = height;
+    this.measure = measure;
     this.isNarrow = width < 800;
     this.margin = width < 600 ? 22 : 40;
   }
@@ -96,19 +103,20 @@ export class Easel {
 
   /** A line through the points, with a head at the last one. */
   arrow(points: readonly Point[], colour: string, width: number, event?: Aim): void {
-    const [from, tip] = [points.at(-2)!, points.at(-1)!];
-    const size = 7 + width * 2.2;
-    const neck = between(tip, from, size / Math.hypot(tip[0] - from[0], tip[1] - from[1]));
-    const [dx, dy] = [(tip[1] - neck[1]) * 0.45, (neck[0] - tip[0]) * 0.45];
-    const corners: Point[] = [tip, [neck[0] + dx, neck[1] + dy], [neck[0] - dx, neck[1] - dy]];
-    this.lines.push(
-      { kind: "path", points: [...points.slice(0, -1), neck], stroke: colour, width, ...aimedAt(event) },
-      { kind: "path", points: corners, isClosed: true, fill: colour, ...aimedAt(event) },
-    );
+    this.lines.push(...arrowAlong(points, colour, width, aimedAt(event)));
+  }
+
+  rule(left: number, right: number, y: number, stroke = "line", width = 2): void {
+    this.back.push(horizontalLine(left, right, y, { stroke, width }));
+  }
+
+  /** `y` is the middle of the lines. `align`: 0 when `x` is their left edge, 0.5 their middle, 1 their right edge. */
+  writeLines(lines: readonly TextRun[], [x, y]: Point, align: number, id?: number): void {
+    this.writeAll(lines, [x, y], 0.5, { align, event: id === undefined ? undefined : { id } });
   }
 
   /** What belongs to the selected event gets a glow behind it. */
-  finish(selected: number | null): Drawn {
+  finish(selected: number | null): { readonly layers: Shape[][]; readonly missing: string[] } {
     const glow = [...this.lines, ...this.marks].flatMap(({ target, ...shape }): Shape[] =>
       target?.kind === "event" && target.id === selected
         ? [{ ...shape, stroke: "accent", width: 22, opacity: 0.35, dash: [] }]
@@ -120,14 +128,3 @@ export class Easel {
 
 export const heightOfLines = (lines: readonly TextRun[]): number =>
   lines.reduce((sum, { text, font }) => sum + heightOf([text], font), 0);
-
-/** A figure that stands beside others, and is painted on an easel. */
-export const easelFigure = (description: string, paint: (easel: Easel) => void): Figure => ({
-  isWide: false,
-  description,
-  draw(canvas, selected) {
-    const easel = new Easel(canvas);
-    paint(easel);
-    return easel.finish(selected);
-  },
-});

@@ -1,26 +1,22 @@
-/** The shapes that the figures of Raft share: nodes, arrows, and words of several lines. */
+/** RaftBuilder: a ShapeBuilder with what the figures of Raft share: nodes, messages and remarks. */
 import type { Line } from "../../../../pictures/story/picture/labels.ts";
 import {
   between,
   type Box,
   cross,
   type Font,
+  grown,
+  middleOf,
   type Point,
-  type Target,
-} from "../../../../pictures/story/picture/shapes.ts";
+  targetOf,
+} from "../../../../pictures/drawing/shapes.ts";
 import { sizeMin } from "../../../../pictures/slides/types.ts";
-import { wrapHeadline } from "../../../../pictures/slides/wrap.ts";
-import { Easel } from "../../../../pictures/slides/figures/easel.ts";
+import { wrapHeadline } from "../../../../pictures/drawing/wrap.ts";
+import { ShapeBuilder } from "../../../../pictures/drawing/shape-builder.ts";
 import type { Actor } from "./cast.ts";
 import type { Remark } from "./remarks.ts";
 
-export const targetOf = (id: number): Target => ({ kind: "event", id });
-export const middleOf = ({ left, top, right, bottom }: Box): Point => [
-  (left + right) / 2,
-  (top + bottom) / 2,
-];
-
-export class Pen extends Easel {
+export class RaftBuilder extends ShapeBuilder {
   /** True for less than a whole slide's width. */
   override readonly isNarrow: boolean = this.width < 900;
   override readonly margin: number = this.width < 700 ? 20 : 40;
@@ -34,24 +30,11 @@ export class Pen extends Easel {
     return wrapHeadline(text, font, width, this.measure).map((line) => ({ text: line, font, fill }));
   }
 
-  linesOf({ text, note, colour, isLoud }: Remark, width: number): Line[] {
+  linesOf({ text, note, colour, isHighlighted }: Remark, width: number): Line[] {
     return [
-      ...this.#wrap(text ?? "", isLoud ? this.font(30, 700) : this.font(24, 600), colour, width),
-      ...this.#wrap(note ?? "", this.font(isLoud ? 26 : 23, 500), colour, width),
+      ...this.#wrap(text ?? "", isHighlighted ? this.font(30, 700) : this.font(24, 600), colour, width),
+      ...this.#wrap(note ?? "", this.font(isHighlighted ? 26 : 23, 500), colour, width),
     ];
-  }
-
-  /** `y` is the middle of the lines. `anchor`: 0 when `x` is their left edge, 0.5 their middle, 1 their right edge. */
-  writeLines(lines: readonly Line[], [x, y]: Point, anchor: number, event?: number, halo?: string): void {
-    const spans = lines.map(({ text, font, fill }) => ({ text, font, fill, ...(halo && { halo }) }));
-    this.writeAll(spans, [x, y], 0.5, {
-      align: anchor,
-      event: event === undefined ? undefined : { id: event },
-    });
-  }
-
-  rule(left: number, right: number, y: number, stroke = "line", width = 2): void {
-    this.back.push({ kind: "path", points: [left, right].map((x) => [x, y]), stroke, width });
   }
 
   /** A name that is too long for its disc makes the disc wider. */
@@ -73,11 +56,16 @@ export class Pen extends Easel {
   }
 
   /** An arrow along the points. A lost message ends on its way, in a cross. */
-  message(way: readonly Point[], colour: string, isLoud: boolean, event: number, isLost = false): void {
-    const look = { stroke: colour, width: isLoud ? 6 : 3.5, target: targetOf(event) };
-    const [before, tip] = [way.at(-2)!, way.at(-1)!];
+  message(
+    way: readonly Point[],
+    colour: string,
+    isHighlighted: boolean,
+    event: number,
+    isLost = false,
+  ): void {
+    const look = { stroke: colour, width: isHighlighted ? 6 : 3.5, target: targetOf(event) };
     if (isLost) {
-      const points = way.length > 2 ? way.slice(0, -4) : [before, between(before, tip, 0.55)];
+      const points = way.length > 2 ? way.slice(0, -4) : [way[0]!, between(way[0]!, way[1]!, 0.55)];
       this.lines.push({ kind: "path", points, ...look }, ...cross(points.at(-1)!, 12, look));
       return;
     }
@@ -88,11 +76,4 @@ export class Pen extends Easel {
 const nameFont = (radius: number): Font => ({
   size: Math.max(sizeMin, Math.round(radius * 0.88)),
   weight: 700,
-});
-
-export const grown = ({ left, top, right, bottom }: Box, by: number): Box => ({
-  left: left - by,
-  top: top - by,
-  right: right + by,
-  bottom: bottom + by,
 });

@@ -1,5 +1,5 @@
 /** Breaks text into lines that fit a width. */
-import type { Font, Measure, Shape } from "../story/picture/shapes.ts";
+import type { Font, Measure, Shape } from "./shapes.ts";
 
 /** A letter with its accents, or signs that are joined into one. */
 const letters = /\P{M}\p{M}*(?:\u200d\P{M}\p{M}*)*|\p{M}+/gu;

@@ -1,5 +1,5 @@
 /**
- * The picture of a story as plain shapes in pixels, so that the window, a canvas and an exported file all show the
+ * Shapes: what every picture is made of, in pixels, so that the window, a canvas and an exported file all show the
  * same. Colours are names of the window's tokens, such as "value-1-soft".
  */
 
@@ -68,6 +68,20 @@ export const around = ([x, y]: Point, radius: number): Box => ({
   bottom: y + radius,
 });
 
+export const grown = ({ left, top, right, bottom }: Box, by: number): Box => ({
+  left: left - by,
+  top: top - by,
+  right: right + by,
+  bottom: bottom + by,
+});
+
+export const middleOf = ({ left, top, right, bottom }: Box): Point => [
+  (left + right) / 2,
+  (top + bottom) / 2,
+];
+
+export const targetOf = (id: number): Target => ({ kind: "event", id });
+
 export const overlaps = (a: Box, b: Box): boolean =>
   a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
@@ -90,6 +104,33 @@ export const between = (a: Point, b: Point, share: number): Point => [
   a[0] + (b[0] - a[0]) * share,
   a[1] + (b[1] - a[1]) * share,
 ];
+
+export const horizontalLine = (left: number, right: number, y: number, look: Look): Shape => ({
+  kind: "path",
+  points: [left, right].map((x) => [x, y]),
+  ...look,
+});
+
+export const arrowheadLength = (lineWidth: number): number => 7 + lineWidth * 2.2;
+
+/** A line through the points, with a head at the last one. The last segment must be longer than the head. */
+export function arrowAlong(
+  points: readonly Point[],
+  colour: string,
+  width: number,
+  look: Look = {},
+): Shape[] {
+  const from = points.at(-2)!;
+  const tip = points.at(-1)!;
+  const neck = between(tip, from, arrowheadLength(width) / Math.hypot(tip[0] - from[0], tip[1] - from[1]));
+  const dx = (tip[1] - neck[1]) * 0.45;
+  const dy = (neck[0] - tip[0]) * 0.45;
+  const corners: Point[] = [tip, [neck[0] + dx, neck[1] + dy], [neck[0] - dx, neck[1] - dy]];
+  return [
+    { kind: "path", points: [...points.slice(0, -1), neck], stroke: colour, width, ...look },
+    { kind: "path", points: corners, isClosed: true, fill: colour, ...look },
+  ];
+}
 
 export function cross([x, y]: Point, radius: number, look: Look): Shape[] {
   return [radius, -radius].map((rise) => ({

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { wrap, wrapHeadline } from "../../../../shared/pictures/slides/wrap.ts";
-import { measure } from "./decks.ts";
+import { wrap, wrapHeadline } from "../../../../shared/pictures/drawing/wrap.ts";
+import { measure } from "../slides/decks.ts";
 
 const font = { size: 20, weight: 700 };
 const width = measure("x".repeat(40), font);
