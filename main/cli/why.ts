@@ -2,7 +2,7 @@
 import { basename, dirname, join } from "node:path";
 import { Command, Option } from "commander";
 import { z } from "zod";
-import { type Explanation, Inquiry, withGaps } from "../../shared/explain/explanation.ts";
+import { type Explanation, inOrder, Inquiry, withGaps } from "../../shared/explain/explanation.ts";
 import { guessesBefore } from "../../shared/explain/causes/guesses.ts";
 import { explainPath } from "../../shared/explain/causes/path.ts";
 import { findingsOf, questionsAbout } from "../../shared/explain/causes/questions.ts";
@@ -33,6 +33,7 @@ import { reportLine, terminalColumns } from "./report.ts";
 import { isReportFile } from "../transfer/report-file.ts";
 import { sessionPath } from "./session-path.ts";
 import { explainerOf } from "../../shared/kinds/questions.ts";
+import { claiming, remark } from "../../shared/explain/claims/sentence.ts";
 
 interface WhyFlags {
   readonly dataOnly?: boolean;
@@ -122,16 +123,22 @@ function explainEvent(inquiry: Inquiry, event: RecordedEvent): Explanation[] {
   const causes = inquiry.causality.causes(event.id).map((id) => inquiry.eventLog.event(id)!);
   const guesses = guessesBefore(inquiry.eventLog, event);
   const named = causes.map(({ id }) =>
-    guesses.some(({ events }) => events[0] === id)
-      ? `Event ${id}, by a guess of the import.`
-      : `Event ${id}.`,
+    claiming(
+      guesses.some(({ events }) => events[0] === id)
+        ? `Event ${id}, by a guess of the import.`
+        : `Event ${id}.`,
+      // A loss and an act of the lab lie on no chain of messages.
+      event.type === "lost" || event.node === labLane
+        ? inOrder({ id }, event)
+        : { kind: "reached", cause: id, effect: event.id },
+    ),
   );
   return [
     withGaps(
       inquiry.eventLog,
       inquiry.checked({
         question: `What came directly before event ${event.id}?`,
-        answer: causes.length === 0 ? "No recorded event." : named.join(" "),
+        answer: causes.length === 0 ? [remark("No recorded event.")] : named,
         sentences: [...[...causes, event].map((each) => inquiry.tell(each)), ...guesses],
         ...(guesses.length > 0 && { guesses }),
       }),

@@ -1,7 +1,7 @@
 /** The answer to a "why": the question, its cause in one sentence, and the chain of events that proves it. */
 import { Copy, LocateFixed } from "lucide-react";
 import { type ReactNode, useEffect, useRef } from "react";
-import type { Explanation, Sentence } from "../../shared/explain/explanation.ts";
+import type { Explanation, ShownSentence } from "../../shared/explain/explanation.ts";
 import { explanationLines } from "../../shared/report/explanation-lines.ts";
 import { labLane } from "../../shared/trace/event.ts";
 import { describeTime } from "../../shared/trace/times.ts";
@@ -70,7 +70,7 @@ function Explained({ explanation }: { readonly explanation: Explanation }) {
   );
 }
 
-function FoldedChain({ sentences }: { readonly sentences: readonly Sentence[] }) {
+function FoldedChain({ sentences }: { readonly sentences: readonly ShownSentence[] }) {
   const shown = sentences.length > chainMax + 1 ? chainMax : sentences.length;
   return (
     <>
@@ -84,7 +84,7 @@ function FoldedChain({ sentences }: { readonly sentences: readonly Sentence[] })
   );
 }
 
-function Chain({ sentences }: { readonly sentences: readonly Sentence[] }) {
+function Chain({ sentences }: { readonly sentences: readonly ShownSentence[] }) {
   return (
     <ol className={styles["chain"]}>
       {sentences.map(({ words, events }, index) => (

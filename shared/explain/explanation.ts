@@ -8,49 +8,39 @@
 import type { Causality } from "../trace/causality.ts";
 import { ClaimChecker } from "./claims/checker.ts";
 import type { Claim, Pattern } from "./claims/claim.ts";
-import { type Claimed, claiming, type Refuted, sift } from "./claims/sentence.ts";
+import { claiming, type Refuted, type Sentence, sift } from "./claims/sentence.ts";
 import type { RecordedEvent } from "../trace/event.ts";
 import { describeGaps, gapSentence, gapsDuring } from "../trace/gaps.ts";
 import { type EventLog, lowerBound, programOrder, timeOrder } from "../trace/event-log.ts";
 import { sentenceOf } from "../trace/sentences.ts";
 import type { StepList } from "./steps/types.ts";
 
-export interface Sentence {
-  readonly words: string;
-  /** The events that prove the sentence. The last one is its subject. */
-  readonly events: readonly number[];
-  /** Only in a draft. */
-  readonly claims?: readonly Claim[];
-  /** Only in a draft: a state that a fault has left behind, which the answer names after the fault. */
-  readonly aftermath?: Aftermath;
-}
+/** What is printed and stored of a sentence, once its claims have been tested. */
+export type ShownSentence = Pick<Sentence, "words" | "events">;
 
-/** "A wrongly believed that " B was "dead". Nodes in the same state are named together. */
-interface Aftermath {
-  readonly opening?: string;
-  readonly node: string;
-  readonly state: string;
-}
+const withoutClaims = ({ words, events }: Sentence): ShownSentence => ({ words, events });
 
 export interface Explanation {
   readonly question: string;
   readonly answer: string;
-  readonly sentences: readonly Sentence[];
+  readonly sentences: readonly ShownSentence[];
   /** Those of the sentences that say what an import has guessed. Absent when the answer rests on no guess. */
-  readonly guesses?: readonly Sentence[];
+  readonly guesses?: readonly ShownSentence[];
   /** The proof of a failure. */
   readonly list?: StepList;
 }
 
-/** An explanation that has not been checked. Its answer may be in sentences, so that one can be left out. */
-export type Draft = Omit<Explanation, "answer"> & { readonly answer: string | readonly Claimed[] };
+/** An explanation that has not been checked. Its answer is in sentences, so that one can be left out. */
+export interface Draft {
+  readonly question: string;
+  readonly answer: readonly Sentence[];
+  readonly sentences: readonly Sentence[];
+  readonly guesses?: readonly Sentence[];
+}
 
-/** A sentence with its events; those that the trace lacks are left out. */
-export const say = (
-  words: string | Claimed,
-  ...events: readonly (RecordedEvent | undefined)[]
-): Sentence => ({
-  ...(typeof words === "string" ? { words } : { words: words.text, claims: words.claims }),
+/** Links a sentence to its events; those that the trace lacks are left out. */
+export const say = (sentence: Sentence, ...events: readonly (RecordedEvent | undefined)[]): Sentence => ({
+  ...sentence,
   events: events.flatMap((event) => event?.id ?? []),
 });
 
@@ -66,7 +56,7 @@ export const inOrder = (...events: readonly Pick<RecordedEvent, "id">[]): Claim 
   events: events.map(({ id }) => id),
 });
 
-export const eventsIn = (sentences: readonly Sentence[]): number[] => [
+export const eventsIn = (sentences: readonly ShownSentence[]): number[] => [
   ...new Set(sentences.flatMap(({ events }) => events)),
 ];
 
@@ -115,19 +105,19 @@ export class Inquiry {
   }
 
   /** Those whose claims all hold. */
-  sifted<Each extends Claimed>(sentences: readonly Each[]): Each[] {
+  sifted(sentences: readonly Sentence[]): Sentence[] {
     const { kept, refuted } = sift(this.checker, sentences);
     this.refuted.push(...refuted);
     return kept;
   }
 
-  checked({ answer, sentences, ...rest }: Draft): Explanation {
-    const said = typeof answer === "string" ? [answer] : this.sifted(answer).map(({ text }) => text);
-    const chain = sentences.map(({ words, events, claims = [] }) => ({ text: words, events, claims }));
+  checked({ question, answer, sentences, guesses }: Draft): Explanation {
+    const said = this.sifted(answer).map(({ words }) => words);
     return {
-      ...rest,
+      question,
+      ...(guesses && { guesses: guesses.map(withoutClaims) }),
       answer: said.join(" ") || "The recording does not show that.",
-      sentences: this.sifted(chain).map(({ text, events }) => ({ words: text, events })),
+      sentences: this.sifted(sentences).map(withoutClaims),
     };
   }
 

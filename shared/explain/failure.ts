@@ -13,7 +13,7 @@ import { isProof, proofOf, reportsFailure } from "../trace/proof.ts";
 import { sentenceOf } from "../trace/sentences.ts";
 import { detailOf } from "../trace/typed.ts";
 import { questionTitles } from "./causes/question.ts";
-import type { Explanation, Sentence } from "./explanation.ts";
+import type { Explanation, ShownSentence } from "./explanation.ts";
 import type { Failure } from "./failure.types.ts";
 import { focusOn } from "./steps/focus.ts";
 import { listSteps } from "./steps/list.ts";
@@ -65,7 +65,7 @@ export function explainWithList(failure: Failure, makeList: () => StepList): Exp
   }
 }
 
-function sentencesOf({ found, stored, refuted }: Failure): Sentence[] {
+function sentencesOf({ found, stored, refuted }: Failure): ShownSentence[] {
   if (stored?.sentences !== undefined && found.startsWith(stored.text)) {
     const own = stored.sentences.map(({ text, events }) => ({ words: text, events }));
     return [...own, ...splitSentences(found.slice(stored.text.length))];
@@ -76,7 +76,7 @@ function sentencesOf({ found, stored, refuted }: Failure): Sentence[] {
   return [...checked.map((words) => ({ words, events: [] })), ...splitSentences(found.slice(opening.length))];
 }
 
-const splitSentences = (text: string): Sentence[] =>
+const splitSentences = (text: string): ShownSentence[] =>
   oneSentenceALine(text.trim())
     .split("\n")
     .flatMap((words) => (words === "" ? [] : { words, events: [] }));

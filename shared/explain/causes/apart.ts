@@ -1,6 +1,6 @@
 /** Names the fault that kept two concurrent events from knowing of each other. */
 import type { Claim } from "../claims/claim.ts";
-import { type Claimed, claiming } from "../claims/sentence.ts";
+import { claiming, type Sentence } from "../claims/sentence.ts";
 import { carriesDataIn } from "../../trace/data-messages.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { gapsBetween } from "../../trace/gaps.ts";
@@ -17,14 +17,14 @@ const searchedMax = 200;
  * kept the news of the earlier event from the node of the later one.
  */
 export const whyApart = (eventLog: EventLog, a: RecordedEvent, b: RecordedEvent): string | null =>
-  faultBetween(eventLog, a, b)?.text ?? null;
+  faultBetween(eventLog, a, b)?.words ?? null;
 
 /** The same with its claims, and the event that proves it: the beginning of the fault, or the loss of the message. */
 export function faultBetween(
   eventLog: EventLog,
   a: RecordedEvent,
   b: RecordedEvent,
-): (Claimed & { readonly event: RecordedEvent }) | null {
+): (Sentence & { readonly event: RecordedEvent }) | null {
   if (a.node === b.node || a.node === labLane || b.node === labLane) return null;
   if (gapsBetween(eventLog, a, b).length > 0) return null;
   const [first, second] = timeOrder(a, b) <= 0 ? [a, b] : [b, a];

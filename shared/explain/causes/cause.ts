@@ -2,13 +2,12 @@
 import { listed } from "../../text/listed.ts";
 import { duration } from "../../text/time.ts";
 import { type Band, bands } from "../../trace/bands.ts";
-import { type Claimed, claiming } from "../claims/sentence.ts";
+import { claiming, type Sentence } from "../claims/sentence.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { hiddenEnd } from "../../trace/gaps.ts";
 import { type EventLog, naturalOrder } from "../../trace/event-log.ts";
 import { smallerSide } from "../../trace/network.ts";
 import { actBehind, eventOf } from "./acts.ts";
-import type { Sentence } from "../explanation.ts";
 import { effectiveIn } from "./undelivered.ts";
 import { readerOf } from "../../kinds/readers.ts";
 import { detailOf, fieldOf, isLab, typed } from "../../trace/typed.ts";
@@ -18,9 +17,9 @@ const namedMax = 3;
 const nodesNamedMax = 4;
 
 /** The subject of a sentence, with its claims. */
-interface Told {
+interface Subject {
   readonly event: RecordedEvent;
-  readonly claims: Claimed["claims"];
+  readonly claims: Sentence["claims"];
   readonly hasSend: boolean;
 }
 
@@ -34,54 +33,61 @@ export function claimedCause(
   obstacles: readonly Sentence[],
   reply: RecordedEvent,
   since = -Infinity,
-): Claimed[] {
-  const told = obstacles.flatMap(({ events, claims = [] }): Told[] => {
+): Sentence[] {
+  const subjects = obstacles.flatMap(({ events, claims }): Subject[] => {
     const event = eventOf(eventLog, events.at(-1) ?? 0);
     return event === undefined ? [] : [{ event, claims, hasSend: events.length > 1 }];
   });
-  const cause = [faultClauses(eventLog, told, reply.node, since), aftermathClauses(obstacles)].flatMap(
+  const cause = [faultClauses(eventLog, subjects, reply.node, since), aftermathClauses(obstacles)].flatMap(
     joined,
   );
   if (cause.length > 0) return cause;
   return joined(
-    told.flatMap(({ event, hasSend }) => resting(told, fateClause(eventLog, event, hasSend), event.id)),
+    subjects.flatMap(({ event, hasSend }) =>
+      resting(subjects, fateClause(eventLog, event, hasSend), event.id),
+    ),
   );
 }
 
-const resting = (told: readonly Told[], text: string | null, ...ids: readonly number[]): Claimed[] =>
+const resting = (subjects: readonly Subject[], text: string | null, ...ids: readonly number[]): Sentence[] =>
   text === null
     ? []
-    : [claiming(text, ...ids.flatMap((id) => told.find(({ event }) => event.id === id)?.claims ?? []))];
+    : [claiming(text, ...ids.flatMap((id) => subjects.find(({ event }) => event.id === id)?.claims ?? []))];
 
 /** One sentence, or none. */
-function joined(all: readonly Claimed[]): Claimed[] {
-  const clauses = [...Map.groupBy(all, ({ text }) => text).values()]
+function joined(all: readonly Sentence[]): Sentence[] {
+  const clauses = [...Map.groupBy(all, ({ words }) => words).values()]
     .slice(0, namedMax)
     .map(([first]) => first!);
   if (clauses.length === 0) return [];
   // The name of a node keeps its case.
   const sentence = clauses
-    .map(({ text }, index) => (index > 0 && index === clauses.length - 1 ? `and ${text}` : text))
+    .map(({ words }, index) => (index > 0 && index === clauses.length - 1 ? `and ${words}` : words))
     .join(", ")
     .replace(/^the /, "The ");
   return [claiming(`${sentence}.`, ...clauses.flatMap(({ claims }) => claims))];
 }
 
-function faultClauses(eventLog: EventLog, told: readonly Told[], asked: string, since: number): Claimed[] {
-  const events = told.map(({ event }) => event);
+function faultClauses(
+  eventLog: EventLog,
+  subjects: readonly Subject[],
+  asked: string,
+  since: number,
+): Sentence[] {
+  const events = subjects.map(({ event }) => event);
   const faults = bands(eventLog).filter((band) => events.some(({ id }) => id === band.event));
   const isOver = ({ to }: Band) => to !== null && to <= since;
   const clausesOf = (some: readonly Band[]) => [
-    ...processClauses(eventLog, some).flatMap(([text, ids]) => resting(told, text, ...ids)),
-    ...some.flatMap((fault) => resting(told, partitionClause(fault, asked, told), fault.event)),
+    ...processClauses(eventLog, some).flatMap(([text, ids]) => resting(subjects, text, ...ids)),
+    ...some.flatMap((fault) => resting(subjects, partitionClause(fault, asked, subjects), fault.event)),
   ];
   const behind = new Set(events.map((event) => actBehind(eventLog, event)?.id));
   return [
     ...clausesOf(faults.filter((fault) => !isOver(fault))),
     ...events
       .filter(({ id }) => !behind.has(id))
-      .flatMap((event) => resting(told, linkClause(event, events) ?? actClause(event), event.id)),
-    ...clausesOf(faults.filter(isOver)).map(({ text, claims }) => ({ text: asEarlier(text), claims })),
+      .flatMap((event) => resting(subjects, linkClause(event, events) ?? actClause(event), event.id)),
+    ...clausesOf(faults.filter(isOver)).map(({ words, claims }) => claiming(asEarlier(words), ...claims)),
   ];
 }
 
@@ -91,8 +97,8 @@ const asEarlier = (clause: string): string =>
     (_, verb: string) => ` had ${verb.startsWith("w") ? "been" : verb} `,
   );
 
-function aftermathClauses(obstacles: readonly Sentence[]): Claimed[] {
-  const all = obstacles.flatMap(({ aftermath, claims = [] }) =>
+function aftermathClauses(obstacles: readonly Sentence[]): Sentence[] {
+  const all = obstacles.flatMap(({ aftermath, claims }) =>
     aftermath ? { opening: "", ...aftermath, claims } : [],
   );
   return [...Map.groupBy(all, ({ opening, state }) => opening + state).values()].map((same) =>
@@ -154,7 +160,7 @@ function linkClause(event: RecordedEvent, others: readonly RecordedEvent[]): str
   return `the link from ${from} to ${to} ${how}`;
 }
 
-function partitionClause(fault: Band, asked: string, told: readonly Told[]): string | null {
+function partitionClause(fault: Band, asked: string, subjects: readonly Subject[]): string | null {
   if (fault.kind !== "partition") return null;
   const nodes = fault.groups.flat();
   if (nodes.length === 2) return `the link between ${listed(nodes.toSorted(naturalOrder))} was cut`;
@@ -163,7 +169,7 @@ function partitionClause(fault: Band, asked: string, told: readonly Told[]): str
     return were(side, fault.shape === "one-way" ? "cut off in one direction" : "cut off");
   const others = fault.cut.map((link) => link.split(">")).filter((ends) => ends.includes(asked));
   const unreached = [...new Set(others.flat())].filter((node) => node !== asked);
-  const needed = told.flatMap(({ claims }) =>
+  const needed = subjects.flatMap(({ claims }) =>
     claims.flatMap((claim) =>
       claim.kind === "cut" && claim.by === fault.event ? [[claim.from, claim.to]] : [],
     ),

@@ -1,5 +1,5 @@
 /** Explains the end of a process that a fault of its disk has caused. */
-import { claiming } from "../claims/sentence.ts";
+import { remark } from "../claims/sentence.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { detailOf } from "../../trace/typed.ts";
 import { claimedCause } from "./cause.ts";
@@ -14,7 +14,7 @@ export function explainCrash(inquiry: Inquiry, fault: RecordedEvent, exited: Rec
     : "A node that cannot write to its disk must not acknowledge anything more.";
   return {
     question: `Why did ${node} crash?`,
-    answer: [...claimedCause(inquiry.eventLog, sentences, exited), claiming(rule)],
+    answer: [...claimedCause(inquiry.eventLog, sentences, exited), remark(rule)],
     sentences,
   };
 }

@@ -6,8 +6,9 @@ import { failureOf, isUnanswered } from "../../trace/imported.ts";
 import { laneName } from "../../trace/sketched.ts";
 import { type Span, spanAround } from "../../trace/traces.ts";
 import { describeNoAnswer, withFullStop, writtenText } from "../../trace/written.ts";
-import type { Explanation, Inquiry } from "../explanation.ts";
+import { type Draft, type Inquiry, is } from "../explanation.ts";
 import { guessesBefore } from "./guesses.ts";
+import { claiming } from "../claims/sentence.ts";
 
 const hasFailed = ({ end }: Span): boolean => end !== null && failureOf(end) !== null;
 
@@ -27,6 +28,8 @@ const describeSpan = (eventLog: EventLog, { start, node }: Span): string =>
 
 const said = (failed: RecordedEvent): string => (failureOf(failed) ? `: ${failureOf(failed)}` : "");
 
+const recorded = (event: RecordedEvent) => is(event, { node: event.node, name: event.name });
+
 /** What became of a call that got no answer. */
 function fateOfCall(eventLog: EventLog, call: Span, served: Span | undefined): string {
   if (served === undefined) return "No answer came, and the file has no span of the other side.";
@@ -40,13 +43,14 @@ function fateOfCall(eventLog: EventLog, call: Span, served: Span | undefined): s
 }
 
 /** `event`: one that has failed. */
-export function explainFailure(inquiry: Inquiry, event: RecordedEvent): Explanation {
+export function explainFailure(inquiry: Inquiry, event: RecordedEvent): Draft {
   const { eventLog } = inquiry;
   const span = spanAround(eventLog, event);
+  const reason = failureOf(event) ? `The file says${said(event)}` : "The file gives no reason";
   if (span?.end !== event)
     return {
       question: `Why did “${writtenText(event)}” at ${laneName(eventLog, event.node)} fail?`,
-      answer: withFullStop(failureOf(event) ? `The file says${said(event)}` : "The file gives no reason"),
+      answer: [claiming(withFullStop(reason), recorded(event))],
       sentences: [inquiry.tell(event)],
     };
   const chain = failuresBelow(span);
@@ -63,7 +67,9 @@ export function explainFailure(inquiry: Inquiry, event: RecordedEvent): Explanat
   const guesses = chain.flatMap(({ end }) => guessesBefore(eventLog, end!));
   return {
     question: `Why did ${describeSpan(eventLog, span)} fail?`,
-    answer: [withFullStop(first), ...(isLost ? [fateOfCall(eventLog, origin, served)] : [])].join(" "),
+    answer: [withFullStop(first), ...(isLost ? [fateOfCall(eventLog, origin, served)] : [])].map((words) =>
+      claiming(words, ...events.map(recorded)),
+    ),
     sentences: inquiry.inTime([...events.map((each) => inquiry.tell(each)), ...guesses]),
     ...(guesses.length > 0 && { guesses }),
   };

@@ -14,7 +14,8 @@ import { laneName } from "../../trace/sketched.ts";
 import { spanAround } from "../../trace/traces.ts";
 import { messageKindOf } from "../../trace/written.ts";
 import { beyondCloseTimes } from "./close-times.ts";
-import { placeOf, say, type Sentence } from "../explanation.ts";
+import { placeOf, say } from "../explanation.ts";
+import { type Sentence, remark } from "../claims/sentence.ts";
 
 /** A direct cause and its effect. */
 export interface Link {
@@ -102,7 +103,7 @@ function guessSentence(eventLog: EventLog, { cause, effect, isMessage, guess }: 
   const what = isMessage
     ? `The ${messageKindOf(eventLog, effect)} from ${from} to ${to}`
     : `The order of events ${cause.id} and ${effect.id} at ${to}`;
-  return say(`${what} is a guess. ${guess}`, cause, effect);
+  return say(remark(`${what} is a guess. ${guess}`), cause, effect);
 }
 
 /** One sentence for each guess among the links. */

@@ -12,7 +12,7 @@ import { plural } from "../../text/phrases.ts";
 import { duration } from "../../text/time.ts";
 import type { Causality } from "../../trace/causality.ts";
 import type { Claim } from "../claims/claim.ts";
-import { claiming } from "../claims/sentence.ts";
+import { claiming, remark, type Sentence } from "../claims/sentence.ts";
 import { isJoined } from "../../trace/cluster.ts";
 import { carriesDataIn } from "../../trace/data-messages.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
@@ -23,15 +23,7 @@ import { blindnessOf, coneCaveat } from "../../trace/outside.ts";
 import { laneName, writtenName } from "../../trace/sketched.ts";
 import { isTimed } from "../../trace/times.ts";
 import { writtenText } from "../../trace/written.ts";
-import {
-  type Draft,
-  type Explanation,
-  type Inquiry,
-  is,
-  placeOf,
-  say,
-  type Sentence,
-} from "../explanation.ts";
+import { type Draft, type Explanation, type Inquiry, is, placeOf, say } from "../explanation.ts";
 import { guessesAmong, surestWay } from "./guesses.ts";
 import { readerOf } from "../../kinds/readers.ts";
 
@@ -99,7 +91,7 @@ function draftPath(
   const { eventLog } = inquiry;
   const question = `Is there a causal path between ${nounOf(eventLog, one)} and ${nounOf(eventLog, other)}?`;
   if (one.id === other.id)
-    return { question, answer: "They are the same event.", sentences: [inquiry.tell(one)] };
+    return { question, answer: [remark("They are the same event.")], sentences: [inquiry.tell(one)] };
   const [from, to] = order.relation(one.id, other.id) === "after" ? [other, one] : [one, other];
   const shortest = shortestPath(
     eventLog,
@@ -219,25 +211,29 @@ function noPath(
   const both = [inquiry.tell(a), inquiry.tell(b)];
   if (a.node === labLane || b.node === labLane)
     return {
-      answer: "No: the lab acts from outside the cluster, so no message connects it with a node.",
+      answer: [remark("No: the lab acts from outside the cluster, so no message connects it with a node.")],
       sentences: both,
     };
   const gaps = gapsBetween(eventLog, a, b);
   if (gaps.length > 0)
     return {
-      answer: `Not known: no recorded path leads from one to the other, but ${describeGaps(gaps)} may hide one.`,
-      sentences: [...both, ...gaps.map((gap) => ({ words: gapSentence(gap), events: [gap.event] }))],
+      answer: [
+        remark(
+          `Not known: no recorded path leads from one to the other, but ${describeGaps(gaps)} may hide one.`,
+        ),
+      ],
+      sentences: [...both, ...gaps.map((gap) => ({ ...remark(gapSentence(gap)), events: [gap.event] }))],
     };
   if (lacksMessages(eventLog))
     return {
-      answer: "Not known: no request leads from one to the other, but the log has no messages.",
+      answer: [remark("Not known: no request leads from one to the other, but the log has no messages.")],
       sentences: both,
     };
   const { seesInside } = readerOf(eventLog);
   const blindness = blindnessOf(eventLog, Math.min(a.at, b.at), Math.max(a.at, b.at));
   if (blindness !== null && !seesInside)
     return {
-      answer: `Not known: no recorded bytes lead from one to the other, but ${blindness}.`,
+      answer: [remark(`Not known: no recorded bytes lead from one to the other, but ${blindness}.`)],
       sentences: both,
     };
   const relation = inquiry.causality.relation(a.id, b.id);
@@ -255,7 +251,7 @@ function noPath(
       : "Not by messages that carry data. Other messages, such as gossip, do connect them.";
   const news = order === inquiry.causality ? "news" : "data";
   const unknownTo = (event: RecordedEvent, observer: RecordedEvent): Sentence => {
-    if (event.type === "lost") return say("No node can see the loss of a message.");
+    if (event.type === "lost") return remark("No node can see the loss of a message.");
     const edge = order.cone(observer.id).get(event.node)?.lastPast ?? null;
     const since = eventLog.wholeFrom === null && !isJoined(eventLog) ? "" : " in this part of the session";
     const [who, whose] = [laneName(eventLog, observer.node), laneName(eventLog, event.node)];
@@ -270,7 +266,7 @@ function noPath(
         ),
       );
     if (gapsBetween(eventLog, edge, observer).length > 0)
-      return say(`A gap may hide the latest ${news} that ${who} had from ${whose}.`);
+      return remark(`A gap may hide the latest ${news} that ${who} had from ${whose}.`);
     const gap = isTimed(eventLog, event, edge) ? `${duration(event.at - edge.at)} ` : "";
     return say(
       claiming(

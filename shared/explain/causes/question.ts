@@ -25,7 +25,7 @@ export const questionTitles = {
   origin: "Where did the value come from?",
 } as const;
 
-export interface Question<Answer extends Draft = Explanation> {
+export interface Question<Answer extends Draft | Explanation = Explanation> {
   readonly kind: keyof typeof questionTitles;
   readonly event: RecordedEvent;
   readonly explain: () => Answer;

@@ -1,6 +1,6 @@
 /** Explains a request that has no reply, because the node that owed it was killed, crashed or is paused. */
 import { bands } from "../../trace/bands.ts";
-import { type Claimed, claiming } from "../claims/sentence.ts";
+import { claiming, type Sentence } from "../claims/sentence.ts";
 import type { RecordedEvent } from "../../trace/event.ts";
 import { blindSpot } from "../../trace/gaps.ts";
 import type { EventLog } from "../../trace/event-log.ts";
@@ -9,7 +9,7 @@ import { isReply } from "../../trace/requests.ts";
 import { fieldOf, isLab } from "../../trace/typed.ts";
 import { eventOf } from "./acts.ts";
 import { claimedCause } from "./cause.ts";
-import { type Draft, type Inquiry, is, type Sentence } from "../explanation.ts";
+import { type Draft, type Inquiry, is } from "../explanation.ts";
 import { obstacleSentences, outageOf, stallOf } from "./undelivered.ts";
 
 /** The event from which on the node could not answer. Undefined if it still may, or if its reply may be missing here. */
@@ -33,13 +33,13 @@ export function describeInterruption(
   inquiry: Inquiry,
   began: RecordedEvent,
   end: RecordedEvent,
-): { answer: Claimed[]; sentences: Sentence[] } {
+): { answer: Sentence[]; sentences: Sentence[] } {
   const { node, request } = began;
   const sentences = obstacleSentences(inquiry, outageOf(inquiry.eventLog, node, began, end)).concat(
     obstacleSentences(inquiry, outageOf(inquiry.eventLog, node, end, end)),
   );
-  const answer = claimedCause(inquiry.eventLog, sentences, began).map(({ text, claims }) =>
-    claiming(`${text.slice(0, -1)}, so the client got no answer.`, ...claims, {
+  const answer = claimedCause(inquiry.eventLog, sentences, began).map(({ words, claims }) =>
+    claiming(`${words.slice(0, -1)}, so the client got no answer.`, ...claims, {
       kind: "none",
       of: { node, name: "reply", request },
       after: began.id,
@@ -75,7 +75,7 @@ export function explainUnanswered(
     );
   return {
     question: `Why did “${title}” get no answer?`,
-    answer: [claiming(`${cause.text.slice(0, -1)}, so the client ${outcome}.`, ...cause.claims), ...late],
+    answer: [claiming(`${cause.words.slice(0, -1)}, so the client ${outcome}.`, ...cause.claims), ...late],
     sentences: inquiry.inTime([...faults, ...events.map((each) => inquiry.tell(each))]),
   };
 }

@@ -2,12 +2,12 @@
 import { duration } from "../../text/time.ts";
 import { type Band, bands } from "../../trace/bands.ts";
 import type { Claim } from "../claims/claim.ts";
-import { claiming } from "../claims/sentence.ts";
+import { claiming, remark, type Sentence } from "../claims/sentence.ts";
 import { type Detail, labLane, type RecordedEvent } from "../../trace/event.ts";
 import { blindSpot } from "../../trace/gaps.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import { actBehind, diskFaultAt, eventOf } from "./acts.ts";
-import { inOrder, type Inquiry, is, say, type Sentence } from "../explanation.ts";
+import { inOrder, type Inquiry, is, say } from "../explanation.ts";
 import { detailOf, typed } from "../../trace/typed.ts";
 
 /** The way from one node to another, during a span of time. */
@@ -279,7 +279,7 @@ export function silenceOf(
     return back.length === 0 ? [] : [...delayOf(inquiry, question, arrival), ...back];
   }
   if (blindSpot(eventLog, node, arrival.at, needed.at) !== null)
-    return [say(`The recording does not show whether ${node} answered ${question.name}.`)];
+    return [remark(`The recording does not show whether ${node} answered ${question.name}.`)];
   const silence: Claim = {
     kind: "none",
     of: { ...answers, node, type: "send", peer: question.node },

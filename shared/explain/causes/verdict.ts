@@ -6,6 +6,7 @@ import type { History, Limits, Verdict } from "../../checks/types.ts";
 import { type EventLog, timeOrder } from "../../trace/event-log.ts";
 import type { Explanation, Inquiry } from "../explanation.ts";
 import { explainFailedRun, explainFound } from "../failure.ts";
+import { remark } from "../claims/sentence.ts";
 
 export interface Judged {
   readonly words: string;
@@ -27,7 +28,7 @@ export function explainVerdict(inquiry: Inquiry, { words, verdict, found, proof 
   const events = [...new Set(proof)].flatMap((id) => inquiry.eventLog.event(id) ?? []).sort(timeOrder);
   return inquiry.checked({
     question,
-    answer: found,
+    answer: [remark(found)],
     sentences: events.map((event) => inquiry.tell(event)),
   });
 }

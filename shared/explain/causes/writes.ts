@@ -1,6 +1,6 @@
 /** What an explanation says about a write, with the claims that this makes. */
 import type { Claim } from "../claims/claim.ts";
-import { type Claimed, claiming } from "../claims/sentence.ts";
+import { claiming, type Sentence } from "../claims/sentence.ts";
 import { describeWrite } from "../../trace/describe-version.ts";
 import type { Write } from "../../trace/versions.ts";
 import { inOrder, is } from "../explanation.ts";
@@ -18,7 +18,7 @@ export function writeClaims(write: Write, key: string): Claim[] {
   return [own, is(request, { name: "request", key, mentions }), inOrder(request, stored)];
 }
 
-export const firstStored = (write: Write, key: string): Claimed =>
+export const firstStored = (write: Write, key: string): Sentence =>
   claiming(
     `A client ${describeWrite(write)}, and ${write.node} stored that first.`,
     ...writeClaims(write, key),

@@ -65,6 +65,11 @@ export class ClaimChecker {
         const changes = changesOfLink(recording, claim.from, claim.to);
         return unless(lasts(changes, isCut, ...this.#ends(claim)), "that link was not cut then");
       }
+      case "uncut": {
+        const changes = changesOfLink(recording, claim.from, claim.to);
+        const holds = lasts(changes, (by) => by.length === 0, ...this.#ends(claim));
+        return unless(holds, "that link was cut then");
+      }
       case "down":
       case "paused":
       case "running": {

@@ -68,6 +68,7 @@ export type Claim =
       readonly to: string;
       readonly by?: number | undefined;
     } & Lasting)
+  | ({ readonly kind: "uncut"; readonly from: string; readonly to: string } & Lasting)
   | ({ readonly kind: "down" | "paused" | "running"; readonly node: string } & Lasting)
   /** The events came in this order of time. */
   | { readonly kind: "order"; readonly events: readonly number[] }
@@ -89,6 +90,7 @@ function namedBy(claim: Claim): readonly (number | undefined)[] {
       return [claim.send, claim.before];
     case "cut":
       return [claim.by, claim.at, claim.until];
+    case "uncut":
     case "down":
     case "paused":
     case "running":

@@ -1,32 +1,34 @@
-/** Words with the claims that they make, and the sifting that leaves out what the trace does not bear out. */
+/** Sentences with the claims that they make, and the sifting that leaves out what the trace does not bear out. */
 import type { ClaimChecker } from "./checker.ts";
 import type { Claim } from "./claim.ts";
 
-/** A sentence, a part of one, or a label. */
-export interface Claimed {
-  readonly text: string;
+/** A sentence or a part of one. A fact is made by `claiming`, and anything else by `remark`. */
+export interface Sentence {
+  readonly words: string;
+  /** The events that it links to. The last one is its subject. */
+  readonly events: readonly number[];
   readonly claims: readonly Claim[];
-  /** The sentences without which this one makes no sense. */
-  readonly needs?: readonly Claimed[];
+  /** A state that a fault has left behind, which the answer names after the fault. */
+  readonly aftermath?: Aftermath;
 }
 
+/** "A wrongly believed that " B was "dead". Nodes in the same state are named together. */
+interface Aftermath {
+  readonly opening?: string;
+  readonly node: string;
+  readonly state: string;
+}
+
+/** Words that need no claim: a general rule, a judge's own finding, or what the recording cannot show. */
+export const remark = (words: string): Sentence => ({ words, events: [], claims: [] });
+
+/** A call without claims matches this signature, so its result does not compile as a sentence. */
+export function claiming(words: string): unknown;
 /** Adds claims to words. */
-export const claiming = (words: string | Claimed, ...claims: readonly Claim[]): Claimed =>
-  typeof words === "string" ? { text: words, claims } : { ...words, claims: [...words.claims, ...claims] };
-
-/** Words that state no fact of the run: a general rule, or what the recording cannot show. */
-export const remark = (text: string): Claimed => ({ text, claims: [] });
-
-/** A template whose parts bring their claims with them: words`${node} sent ${message}, ${fate}.` */
-export function words(
-  texts: TemplateStringsArray,
-  ...parts: readonly (Claimed | string | number)[]
-): Claimed {
-  const all = parts.map((part) => (typeof part === "object" ? part : claiming(String(part))));
-  return {
-    text: texts.map((text, index) => text + (all[index]?.text ?? "")).join(""),
-    claims: all.flatMap(({ claims }) => claims),
-  };
+export function claiming(words: string | Sentence, ...claims: readonly Claim[]): Sentence;
+export function claiming(words: string | Sentence, ...claims: readonly Claim[]): Sentence {
+  const sentence = typeof words === "string" ? remark(words) : words;
+  return { ...sentence, claims: [...sentence.claims, ...claims] };
 }
 
 /** Words that were left out, and why their claim fails. */
@@ -35,21 +37,16 @@ export interface Refuted {
   readonly why: string;
 }
 
-/** Keeps the sentences whose claims all hold, and whose needs are kept. `refuted` has one entry for each failed claim. */
-export function sift<Each extends Claimed>(
+/** Keeps the sentences whose claims all hold. `refuted` has one entry for each failed claim. */
+export function sift(
   checker: ClaimChecker,
-  sentences: readonly Each[],
-): { kept: Each[]; refuted: Refuted[] } {
-  const verdicts = new Map<Claimed, boolean>();
+  sentences: readonly Sentence[],
+): { kept: Sentence[]; refuted: Refuted[] } {
   const refuted: Refuted[] = [];
-  const stands = (sentence: Claimed): boolean => {
-    if (!verdicts.has(sentence)) {
-      const { text, claims, needs = [] } = sentence;
-      const failed = claims.flatMap((claim) => checker.refute(claim) ?? []);
-      refuted.push(...failed.map((why) => ({ text, why })));
-      verdicts.set(sentence, failed.length === 0 && needs.every(stands));
-    }
-    return verdicts.get(sentence)!;
-  };
-  return { kept: sentences.filter(stands), refuted };
+  const kept = sentences.filter(({ words, claims }) => {
+    const failed = claims.flatMap((claim) => checker.refute(claim) ?? []);
+    refuted.push(...failed.map((why) => ({ text: words, why })));
+    return failed.length === 0;
+  });
+  return { kept, refuted };
 }

@@ -11,7 +11,7 @@ import type { Proof, ProofStep } from "../../trace/proof.ts";
 import { cut } from "../../trace/words.ts";
 import { ClaimChecker } from "../claims/checker.ts";
 import { eventsOf } from "../claims/claim.ts";
-import { type Claimed, remark, sift } from "../claims/sentence.ts";
+import { remark, type Sentence, sift } from "../claims/sentence.ts";
 import { isWrite } from "../../checks/touches.ts";
 import { type Focus, focusOn } from "./focus.ts";
 import { describeOperationStep, traceOperations } from "./operations.ts";
@@ -19,7 +19,7 @@ import { faultSteps } from "./surroundings.ts";
 
 export interface ProofParts extends Pick<Proof, "steps" | "nodes"> {
   /** They follow the headline. A plain text claims nothing of the recording: it is the judge's. */
-  readonly sentences: readonly (Claimed | string)[];
+  readonly sentences: readonly (Sentence | string)[];
   readonly value?: string | null;
 }
 
@@ -31,7 +31,7 @@ function assemble(events: readonly RecordedEvent[], headline: string, parts: Pro
   const wrong = steps.filter(({ role }) => role === "wrong");
   const sentences = [
     { text: `${headline}.`, events: wrong.map(({ event }) => event) },
-    ...kept.map(({ text, claims }) => ({ text, events: eventsOf(claims) })),
+    ...kept.map(({ words, claims }) => ({ text: words, events: eventsOf(claims) })),
   ];
   return {
     headline,

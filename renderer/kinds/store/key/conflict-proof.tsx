@@ -1,7 +1,7 @@
 import { CircleHelp, LocateFixed } from "lucide-react";
 import { useMemo, useState } from "react";
 import { describeConflict } from "../../../../shared/kinds/store/trace/causes/describe-conflict.ts";
-import { eventsIn, Inquiry, type Sentence } from "../../../../shared/explain/explanation.ts";
+import { eventsIn, Inquiry, type ShownSentence } from "../../../../shared/explain/explanation.ts";
 import { momentOf } from "../../../../shared/explain/causes/moment.ts";
 import { asKey } from "../../../../shared/ids.ts";
 import { pairsOf, proofOf } from "../../../../shared/kinds/store/trace/conflict.ts";
@@ -81,7 +81,7 @@ function Proof({ keyName, a, b }: { readonly keyName: string; readonly a: string
       if (proof === null) return null;
       const inquiry = new Inquiry(eventLog, causality);
       const draft = describeConflict(inquiry, proof);
-      const [cause, ...rest] = inquiry.sifted(draft.answer).map(({ text }) => text);
+      const [cause, ...rest] = inquiry.sifted(draft.answer).map(({ words }) => words);
       return { cause, rest, sentences: inquiry.checked({ ...draft, question: "" }).sentences };
     },
     // oxlint-disable-next-line react/exhaustive-deps
@@ -135,7 +135,7 @@ function NoProof(props: {
   );
 }
 
-function ProofSentence({ sentence: { words, events } }: { readonly sentence: Sentence }) {
+function ProofSentence({ sentence: { words, events } }: { readonly sentence: ShownSentence }) {
   const last = events.at(-1);
   if (last === undefined) return words;
   return (

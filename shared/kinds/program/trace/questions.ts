@@ -3,11 +3,9 @@ import { claimedCause } from "../../../explain/causes/cause.ts";
 import type { Draft, Inquiry } from "../../../explain/explanation.ts";
 import { faultOn, faultSentences, explainUndelivered } from "../../../explain/causes/undelivered.ts";
 import type { Question } from "../../../explain/causes/question.ts";
-import { claiming } from "../../../explain/claims/sentence.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
-import { sentenceOf } from "../../../trace/sentences.ts";
 import { requestText } from "./words.ts";
 import { detailOf } from "../../../trace/typed.ts";
 
@@ -40,7 +38,7 @@ function explainFailed(inquiry: Inquiry, asked: RecordedEvent, reply: RecordedEv
         ];
   return {
     question: `Why did “${requestText(asked)}” at ${node} fail?`,
-    answer: [...claimedCause(eventLog, obstacles, reply), claiming(sentenceOf(reply, eventLog))],
+    answer: [...claimedCause(eventLog, obstacles, reply), inquiry.tell(reply)],
     sentences: inquiry.inTime([inquiry.tell(asked), ...obstacles, inquiry.tell(reply)]),
   };
 }

@@ -4,11 +4,11 @@ import { plural } from "../../../text/phrases.ts";
 import { duration } from "../../../text/time.ts";
 import { type Band, bands } from "../../../trace/bands.ts";
 import { claimedCause } from "../../../explain/causes/cause.ts";
-import { type Draft, inOrder, is, type Inquiry, say, type Sentence } from "../../../explain/explanation.ts";
+import { type Draft, inOrder, is, type Inquiry, say } from "../../../explain/explanation.ts";
 import { faultOn, faultSentences } from "../../../explain/causes/undelivered.ts";
 import type { Question } from "../../../explain/causes/question.ts";
 import type { Claim } from "../../../explain/claims/claim.ts";
-import { type Claimed, claiming, remark } from "../../../explain/claims/sentence.ts";
+import { claiming, remark, type Sentence } from "../../../explain/claims/sentence.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import type { EventLog } from "../../../trace/event-log.ts";
@@ -75,12 +75,6 @@ const roleTold = (inquiry: Inquiry, node: string, at: number): Sentence[] =>
     .filter((span) => span.node === node && span.from <= at && at < (span.to ?? Infinity))
     .map(({ event }) => inquiry.tell(event));
 
-/** The usual sentence about an event, as a part of an answer. */
-function stating(inquiry: Inquiry, event: RecordedEvent): Claimed {
-  const { words, claims = [] } = inquiry.tell(event);
-  return { text: words, claims };
-}
-
 /** Names the write, and the faults and new leaders between it and the read. It does not choose a cause among them. */
 function explainMissed(
   inquiry: Inquiry,
@@ -116,14 +110,20 @@ function explainMissed(
 function explainFailed(inquiry: Inquiry, asked: RecordedEvent, reply: RecordedEvent): Draft {
   const [{ eventLog }, node] = [inquiry, serverOf(inquiry.eventLog, reply)];
   const obstacles = faultsTold(inquiry, faultsAround(eventLog, { node, at: asked.at }, reply.at));
-  const meanwhile = claimedCause(eventLog, obstacles, { ...reply, node }).map(({ text, claims }) =>
-    claiming(`Meanwhile, ${text.replace(/^The /, "the ")}`, ...claims),
+  const open = eventLog.lanes.flatMap((other): Claim[] => [
+    { kind: "uncut", from: node, to: other, at: asked.id, until: reply.id },
+    { kind: "uncut", from: other, to: node, at: asked.id, until: reply.id },
+  ]);
+  const meanwhile = claimedCause(eventLog, obstacles, { ...reply, node }).map(({ words, claims }) =>
+    claiming(`Meanwhile, ${words.replace(/^The /, "the ")}`, ...claims),
   );
   return {
     question: `Why did ${quoted(asked)} at ${asked.node} fail?`,
     answer: [
-      stating(inquiry, reply),
-      ...(obstacles.length > 0 ? meanwhile : [claiming(`No fault lay on the links of ${node} meanwhile.`)]),
+      inquiry.tell(reply),
+      ...(obstacles.length > 0
+        ? meanwhile
+        : [claiming(`No fault lay on the links of ${node} meanwhile.`, ...open)]),
     ],
     sentences: inquiry.inTime([
       ...[asked, reply].map((event) => inquiry.tell(event)),
@@ -166,7 +166,7 @@ function explainLost(inquiry: Inquiry, first: RecordedEvent, lost: RecordedEvent
   const cause = fault === undefined ? [] : claimedCause(inquiry.eventLog, [...obstacles, loss], lost);
   return {
     question: `Why were the bytes from ${lost.node} to ${lost.peer} lost?`,
-    answer: [...cause, stating(inquiry, lost)],
+    answer: [...cause, inquiry.tell(lost)],
     sentences: [...obstacles, loss],
   };
 }

@@ -1,7 +1,7 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, expectTypeOf, it } from "vitest";
 import { ClaimChecker } from "../../../../shared/explain/claims/checker.ts";
 import { type Claim, eventsOf } from "../../../../shared/explain/claims/claim.ts";
-import { claiming, sift, words } from "../../../../shared/explain/claims/sentence.ts";
+import { claiming, type Sentence, sift } from "../../../../shared/explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../shared/trace/event.ts";
 import { ProgramRun } from "../../pictures/story/program-run.ts";
 import { SystemRun } from "../../pictures/story/system-run.ts";
@@ -128,6 +128,9 @@ describe("the checker of claims", () => {
     const opened = own.lab("link", { from: "n0", to: "n1", settings: {} }).id;
     const isCut = (from: string, to: string) =>
       [blocked, both, opened].map((at) => holds(own.events, { kind: "cut", from, to, at }));
+    const isUncut = (until: number) =>
+      holds(own.events, { kind: "uncut", from: "n1", to: "n0", at: blocked, until });
+    expect([blocked, opened].map(isUncut)).toEqual([true, false]);
     expect([isCut("n0", "n1"), isCut("n1", "n0")]).toEqual([
       [true, true, false],
       [false, true, true],
@@ -196,13 +199,21 @@ describe("a claim about absence", () => {
   });
 });
 
-it("a sentence whose claim fails is left out, with those that need it", () => {
-  const sent = claiming("n0 sent it to n2", { kind: "is", event: lost, peer: "n2" });
-  const right = words`${sent}, ${claiming("in vain", { kind: "dropped", send: lost })}.`;
-  const wrong = words`${sent}, ${claiming("and it arrived", { kind: "arrived", send: lost, before: n2 })}.`;
-  const sentences = [right, wrong, { ...claiming("So n2 knew."), needs: [wrong] }];
-  const { kept, refuted } = sift(new ClaimChecker(run.events), sentences);
-  expect(kept.map(({ text }) => text)).toEqual(["n0 sent it to n2, in vain."]);
+it("a sentence whose claim fails is left out", () => {
+  const sent = { kind: "is", event: lost, peer: "n2" } as const;
+  const right = claiming("n0 sent it to n2, in vain.", sent, { kind: "dropped", send: lost });
+  const wrong = claiming("n0 sent it to n2, and it arrived.", sent, {
+    kind: "arrived",
+    send: lost,
+    before: n2,
+  });
+  const { kept, refuted } = sift(new ClaimChecker(run.events), [right, wrong]);
+  expect(kept).toEqual([right]);
   expect(refuted.map(({ text }) => text)).toEqual(["n0 sent it to n2, and it arrived."]);
   expect(eventsOf(wrong.claims)).toEqual([lost, n2]);
+});
+
+it("a fact without a claim does not compile as a sentence", () => {
+  expectTypeOf(claiming("n0 was cut off.")).not.toExtend<Sentence>();
+  expectTypeOf({ words: "n0 was cut off.", events: [1] }).not.toExtend<Sentence>();
 });

@@ -5,10 +5,10 @@
 import type { NodeId } from "../../../../ids.ts";
 import { bands } from "../../../../trace/bands.ts";
 import { actsOn, eventOf, orderToStop } from "../../../../explain/causes/acts.ts";
-import { inOrder, type Inquiry, is, say, type Sentence } from "../../../../explain/explanation.ts";
+import { inOrder, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import { obstacleOn, obstacleSentences, outageOf } from "../../../../explain/causes/undelivered.ts";
 import type { Claim } from "../../../../explain/claims/claim.ts";
-import { claiming } from "../../../../explain/claims/sentence.ts";
+import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { blindSpot } from "../../../../trace/gaps.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
@@ -79,7 +79,7 @@ function originOf(
   const hasStarted = actsOn(eventLog, avoided, moment).some((act) => isLab(act, "node-started", "connected"));
   if (!hasStarted || blindSpot(eventLog, avoided, moment.at, moment.at) !== null)
     return [...sentences, believed];
-  const claims: Claim[] = [...believed.claims!, { kind: "running", node: avoided, at: moment.id }];
+  const claims: Claim[] = [...believed.claims, { kind: "running", node: avoided, at: moment.id }];
   const aftermath = { opening: `${node} wrongly believed that `, node: avoided, state: "dead" };
   return [...sentences, { ...believed, claims, aftermath }];
 }

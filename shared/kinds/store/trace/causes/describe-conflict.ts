@@ -6,10 +6,10 @@ import { eventsOfKey } from "../../../../trace/subjects.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { describeWrite, describeVersion } from "../../../../trace/describe-version.ts";
 import { faultBetween } from "../../../../explain/causes/apart.ts";
-import { inOrder, type Inquiry, is, say, type Sentence } from "../../../../explain/explanation.ts";
+import { inOrder, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import { obstacleOn, obstacleSentences } from "../../../../explain/causes/undelivered.ts";
 import type { Claim } from "../../../../explain/claims/claim.ts";
-import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
+import { claiming, remark, type Sentence } from "../../../../explain/claims/sentence.ts";
 import { storing, writeClaims } from "../../../../explain/causes/writes.ts";
 import { detailOf } from "../../../../trace/typed.ts";
 
@@ -17,8 +17,8 @@ import { detailOf } from "../../../../trace/typed.ts";
 export function describeConflict(
   inquiry: Inquiry,
   proof: ConflictProof,
-  outcome?: Claimed,
-): { answer: Claimed[]; sentences: Sentence[] } {
+  outcome?: Sentence,
+): { answer: Sentence[]; sentences: Sentence[] } {
   const { eventLog } = inquiry;
   const [first, second] = proof.sides.toSorted(
     (a, b) => a.write.at - b.write.at || a.write.stored - b.write.stored,
@@ -37,7 +37,7 @@ export function describeConflict(
     fault === null
       ? describeUnseen(proof.key, second, first.write)
       : claiming(
-          `${fault.text}, so neither write knew of the other.`,
+          `${fault.words}, so neither write knew of the other.`,
           ...fault.claims,
           lacking(proof.key, second.write, first.write),
         );
@@ -51,7 +51,7 @@ export function describeConflict(
       ...reasonSentences(inquiry, second, a!),
       ...reasonSentences(inquiry, first, b!),
       ...(fault === null ? [] : [inquiry.tell(fault.event, ...fault.claims)]),
-      writeSentence(inquiry, proof.key, first.write, claiming("")),
+      writeSentence(inquiry, proof.key, first.write, remark("")),
       writeSentence(inquiry, proof.key, second.write, claiming(unseenClause(second, first.write), ...unseen)),
     ]),
   };
@@ -61,7 +61,7 @@ export function describeConflict(
 export function describeAmnesia(
   { eventLog }: Inquiry,
   writes: readonly Write[],
-): { words: Claimed; wipe: RecordedEvent } | null {
+): { sentence: Sentence; wipe: RecordedEvent } | null {
   const [second, first] = writes.toSorted((a, b) => b.at - a.at);
   const wipe =
     first &&
@@ -71,7 +71,7 @@ export function describeAmnesia(
     );
   if (!first || !second || !wipe) return null;
   const words = `The disk of ${second.node} was wiped between the writes. It then took ${describeVersion(second)} without replacing ${describeVersion(first)}.`;
-  return { words: claiming(words, inOrder({ id: first.stored }, wipe, { id: second.stored })), wipe };
+  return { sentence: claiming(words, inOrder({ id: first.stored }, wipe, { id: second.stored })), wipe };
 }
 
 /** That the node of a write had not stored the other one by then. */
@@ -108,10 +108,10 @@ function reasonSentences(inquiry: Inquiry, { write, blindness }: Side, other: Re
   return [inquiry.tell(end, is(end, { request: other.request }), ...claims)];
 }
 
-const writeSentence = ({ eventLog }: Inquiry, key: string, write: Write, more: Claimed): Sentence =>
+const writeSentence = ({ eventLog }: Inquiry, key: string, write: Write, more: Sentence): Sentence =>
   say(
     claiming(
-      `A client ${describeWrite(write)} at ${write.node}${more.text}.`,
+      `A client ${describeWrite(write)} at ${write.node}${more.words}.`,
       ...writeClaims(write, key),
       ...more.claims,
     ),
@@ -128,7 +128,7 @@ function unseenClause({ blindness }: Side, other: Write): string {
 }
 
 /** The cause when no fault stood between the writes. */
-function describeUnseen(key: string, side: Side, other: Write): Claimed {
+function describeUnseen(key: string, side: Side, other: Write): Sentence {
   const { write, blindness } = side;
   const [own, missed] = [describeVersion(write), describeVersion(other)];
   const unseen = unseenClaims(key, side, other);
@@ -139,16 +139,16 @@ function describeUnseen(key: string, side: Side, other: Write): Claimed {
     );
   const lateness = describeLateness(blindness.reason, write);
   return claiming(
-    `${write.node} took ${own} before it had ${missed}${lateness.text}.`,
+    `${write.node} took ${own} before it had ${missed}${lateness.words}.`,
     ...unseen,
     ...lateness.claims,
   );
 }
 
-function describeLateness(reason: Reason | null, { at, node, stored }: Write): Claimed {
+function describeLateness(reason: Reason | null, { at, node, stored }: Write): Sentence {
   if (reason?.kind === "lost")
     return claiming(", which was lost on its way", is({ id: reason.event }, { type: "lost", peer: node }));
-  if (reason?.kind !== "late") return claiming("");
+  if (reason?.kind !== "late") return remark("");
   const arrival = { id: reason.event };
   return claiming(
     `, which arrived ${duration(reason.from - at)} later`,

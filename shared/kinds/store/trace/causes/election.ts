@@ -2,7 +2,7 @@
 import { claimedCause, nodeList } from "../../../../explain/causes/cause.ts";
 import { type Draft, type Inquiry, is } from "../../../../explain/explanation.ts";
 import { stallOf } from "../../../../explain/causes/undelivered.ts";
-import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
+import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 import { unreadinessOf } from "./absence.ts";
@@ -40,7 +40,7 @@ function describeVacancy(
   inquiry: Inquiry,
   past: readonly RecordedEvent[],
   elected: RecordedEvent,
-): Pick<Draft, "sentences"> & { answer: Claimed[] } {
+): Pick<Draft, "sentences"> & { answer: Sentence[] } {
   const [{ eventLog }, { node }] = [inquiry, elected];
   const known = past.findLast((each) => detailOf(each, "raft-role").leader != null);
   if (known === undefined) {

@@ -2,7 +2,7 @@
 import type { RequestId } from "../../../../ids.ts";
 import { type Inquiry, is } from "../../../../explain/explanation.ts";
 import { interruptionOf } from "../../../../explain/causes/unanswered.ts";
-import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
+import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { isReply, isRequest } from "../../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
@@ -15,7 +15,7 @@ export function describeFailedWrite(
   request: RequestId | undefined,
   read: RecordedEvent,
   version?: string,
-): Claimed[] {
+): Sentence[] {
   const events = request === undefined ? [] : eventsOfRequest(eventLog, request);
   const [began, reply] = [events.find(isRequest), events.find(isReply)];
   if (began === undefined || (reply !== undefined && fieldOf(reply, "ok") !== false)) return [];

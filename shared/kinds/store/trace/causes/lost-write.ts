@@ -3,7 +3,7 @@ import { listed } from "../../../../text/listed.ts";
 import { actsOn } from "../../../../explain/causes/acts.ts";
 import { nodeList } from "../../../../explain/causes/cause.ts";
 import { type Draft, inOrder, type Inquiry, is } from "../../../../explain/explanation.ts";
-import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
+import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
@@ -63,7 +63,7 @@ export function explainLostWrite(inquiry: Inquiry, began: RecordedEvent, end: Re
 }
 
 /** `acts`: what the lab had done to the disks of the holders before the end. */
-function describeEnd(inquiry: Inquiry, acts: readonly RecordedEvent[], end: RecordedEvent): Claimed {
+function describeEnd(inquiry: Inquiry, acts: readonly RecordedEvent[], end: RecordedEvent): Sentence {
   const all = [...acts, end];
   const claims = all.map((each) => is(each, { name: each.name }));
   const nodes = [...new Set(all.map(holderOf))];

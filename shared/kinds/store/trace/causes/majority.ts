@@ -3,9 +3,9 @@
  * and votes name no request, so the search goes by the links between these nodes and not by the request's own messages.
  */
 import type { NodeId } from "../../../../ids.ts";
-import { inOrder, type Inquiry, is, say, type Sentence } from "../../../../explain/explanation.ts";
+import { inOrder, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import { obstacleOn, obstacleSentences, silenceOf, stallOf } from "../../../../explain/causes/undelivered.ts";
-import { claiming } from "../../../../explain/claims/sentence.ts";
+import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 import type { StrongFlow } from "../raft/flow.ts";

@@ -9,20 +9,13 @@ import { isSeen } from "../copies.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
 import { describeVersion } from "../../../../trace/describe-version.ts";
-import {
-  type Draft,
-  inOrder,
-  type Inquiry,
-  is,
-  say,
-  type Sentence,
-} from "../../../../explain/explanation.ts";
+import { type Draft, inOrder, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import { isJoined } from "../../../../trace/cluster.ts";
 import { keyStoryOf, type Read } from "./key-story.ts";
 import { describeFailedWrite } from "./failed-write.ts";
 import { otherKeyOf } from "./other-key.ts";
 import type { Claim } from "../../../../explain/claims/claim.ts";
-import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
+import { claiming, remark, type Sentence } from "../../../../explain/claims/sentence.ts";
 import { firstStored, writeClaims } from "../../../../explain/causes/writes.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 
@@ -40,7 +33,7 @@ const unknown = "The write is not among these events.";
 export function explainCopy(inquiry: Inquiry, key: Key, stored: RecordedEvent): Draft {
   const write = keyStoryOf(inquiry, key).past.writes.get(detailOf(stored, "stored").dot ?? "");
   const question = `Where did the copy of ${key} at ${stored.node} come from?`;
-  if (write === undefined) return { question, answer: unknown, sentences: [inquiry.tell(stored)] };
+  if (write === undefined) return { question, answer: [remark(unknown)], sentences: [inquiry.tell(stored)] };
   return {
     question,
     answer: [describeWriter(write, key, stored)],
@@ -89,7 +82,7 @@ export function explainRead(inquiry: Inquiry, { flow, reply, answers }: Read): D
   );
   const nothing =
     held.size > 0 || isJoined(inquiry.eventLog)
-      ? claiming(unknown)
+      ? remark(unknown)
       : claiming(
           `${listed(readers)} had no ${other.answer.length > 0 ? "eventual " : ""}version of the key.`,
           is(reply, { has: { ok: true, ...(fieldOf(reply, "values") && { values: [] }) } }),
@@ -111,10 +104,10 @@ const leadsTo = (write: Write, event: RecordedEvent): Claim => ({
 });
 
 /** `event`: where its value has got to. */
-const describeWriter = (write: Write, key: Key, event: RecordedEvent): Claimed =>
-  write.request === null ? claiming(unknown) : claiming(firstStored(write, key), leadsTo(write, event));
+const describeWriter = (write: Write, key: Key, event: RecordedEvent): Sentence =>
+  write.request === null ? remark(unknown) : claiming(firstStored(write, key), leadsTo(write, event));
 
-function describeWriters(writes: readonly Write[], key: Key, reply: RecordedEvent): Claimed[] {
+function describeWriters(writes: readonly Write[], key: Key, reply: RecordedEvent): Sentence[] {
   const each = writes.map((write) => describeWriter(write, key, reply));
   if (writes.length < 2 || writes.some(({ request }) => request === null)) return each;
   const origins = listed(writes.map((write) => `${describeVersion(write)} from ${write.node}`));

@@ -1,7 +1,7 @@
 /** Explains a read that finds nothing because the key of that name was written with the other consistency. */
 import type { Key } from "../../../../ids.ts";
-import { inOrder, type Inquiry, is, type Sentence } from "../../../../explain/explanation.ts";
-import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
+import { inOrder, type Inquiry, is } from "../../../../explain/explanation.ts";
+import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { eventsOfKey } from "../../../../trace/subjects.ts";
 import { strongVersions } from "../raft/versions.ts";
@@ -12,7 +12,7 @@ export function otherKeyOf(
   key: Key,
   reply: RecordedEvent,
   read: "strong" | "eventual",
-): { answer: Claimed[]; sentences: Sentence[] } {
+): { answer: Sentence[]; sentences: Sentence[] } {
   const { eventLog } = inquiry;
   const isStrong = read === "strong";
   const writes = isStrong

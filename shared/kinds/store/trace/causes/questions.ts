@@ -25,7 +25,7 @@ import {
 import { explainSuspicion, isSuspicion, rumourFor } from "./suspicion.ts";
 import { explainWrite } from "./write.ts";
 import { interruptionOf } from "../../../../explain/causes/unanswered.ts";
-import { claiming } from "../../../../explain/claims/sentence.ts";
+import { claiming, remark } from "../../../../explain/claims/sentence.ts";
 import { detailOf, fieldOf, typed } from "../../../../trace/typed.ts";
 
 /** Names what an event finds, so that what several nodes report is listed once. Null when it finds nothing new. */
@@ -169,12 +169,16 @@ function explainConflict(inquiry: Inquiry, key: Key, event: RecordedEvent): Draf
   if (amnesia !== null)
     return {
       question,
-      answer: [amnesia.words],
+      answer: [amnesia.sentence],
       sentences: inquiry.inTime([...requests, amnesia.wipe, event].map((each) => inquiry.tell(each))),
     };
   const answer =
     requests.length < dots.length
       ? "One of the writes is not among these events."
       : "A write replaces only what its client has read. These events do not say what the clients had read.";
-  return { question, answer, sentences: [...requests, event].map((each) => inquiry.tell(each)) };
+  return {
+    question,
+    answer: [remark(answer)],
+    sentences: [...requests, event].map((each) => inquiry.tell(each)),
+  };
 }

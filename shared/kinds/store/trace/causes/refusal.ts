@@ -1,10 +1,10 @@
 /** Explains a request that failed: the fault that blocked it, what its error means, and what remains of a write. */
 import { claimedCause, nodeList } from "../../../../explain/causes/cause.ts";
-import { type Draft, type Inquiry, is, say, type Sentence } from "../../../../explain/explanation.ts";
+import { type Draft, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import { namesFault } from "../../../../explain/causes/undelivered.ts";
 import { isJoined } from "../../../../trace/cluster.ts";
 import { describeInterruption } from "../../../../explain/causes/unanswered.ts";
-import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
+import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { beginsStrong, isReply, requestOf } from "../../../../trace/requests.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
@@ -88,7 +88,7 @@ export function explainWaiting(inquiry: Inquiry, began: RecordedEvent): Draft {
 }
 
 /** Without this, it would be a riddle why a single missing node blocks a strong request. */
-function describeFounding({ eventLog }: Inquiry, began: RecordedEvent, end: RecordedEvent): Claimed[] {
+function describeFounding({ eventLog }: Inquiry, began: RecordedEvent, end: RecordedEvent): Sentence[] {
   const isBlocked = !isReply(end) || ofReplicas.has(fieldOf(end, "error") ?? "");
   if (!beginsStrong(began) || !isBlocked || eventLog.isPart || isJoined(eventLog)) return [];
   if (eventLog.all.some(({ name, at }) => name === "raft-charter" && at <= began.at)) return [];
@@ -100,7 +100,7 @@ function describeError(
   inquiry: Inquiry,
   began: RecordedEvent,
   reply: RecordedEvent,
-): { answer: Claimed[]; sentences: Sentence[] } {
+): { answer: Sentence[]; sentences: Sentence[] } {
   const error = fieldOf(reply, "error") ?? "unknown";
   const obstacles = reasonsFor(inquiry, error, began, reply);
   const details =
@@ -132,7 +132,7 @@ function reasonsFor(inquiry: Inquiry, error: string, began: RecordedEvent, reply
 function remainsOf(
   { eventLog }: Inquiry,
   began: RecordedEvent,
-): { summary: Claimed[]; events: RecordedEvent[] } {
+): { summary: Sentence[]; events: RecordedEvent[] } {
   const request = requestOf(began);
   const all = request === undefined || began.op === "get" ? [] : eventsOfRequest(eventLog, request);
   const applied = all.find(({ name }) => name === "raft-apply");

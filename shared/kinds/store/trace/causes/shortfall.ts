@@ -2,7 +2,7 @@
 import { nodeList } from "../../../../explain/causes/cause.ts";
 import { type Inquiry, is } from "../../../../explain/explanation.ts";
 import { obstacleOn, outageOf } from "../../../../explain/causes/undelivered.ts";
-import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
+import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import { firstOfLab, isJoined } from "../../../../trace/cluster.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
@@ -16,7 +16,7 @@ export function describeShortfall(
   inquiry: Inquiry,
   began: RecordedEvent,
   reply: RecordedEvent,
-): Claimed[] | undefined {
+): Sentence[] | undefined {
   const { eventLog } = inquiry;
   const { error } = detailOf(reply, "reply");
   const flow = began.request && flowOf(eventLog, began.request);
@@ -28,7 +28,7 @@ export function describeShortfall(
   return error === "timed_out" && isUnanswered ? describeForward(inquiry, flow, forward) : undefined;
 }
 
-function describeAnswers(eventLog: EventLog, flow: RequestFlow, reply: RecordedEvent): Claimed | undefined {
+function describeAnswers(eventLog: EventLog, flow: RequestFlow, reply: RecordedEvent): Sentence | undefined {
   const { answered = [], error } = detailOf(reply, "reply");
   const letter = flow.op === "get" ? "R" : "W";
   const wanted = detailOf(flow.began, "request").options?.[letter.toLowerCase()];
@@ -75,7 +75,7 @@ function isStrict(eventLog: EventLog, { began }: RequestFlow): boolean | null {
 }
 
 /** A hint that was made after the time had run out would not have counted in any quorum. */
-function describeHints(eventLog: EventLog, flow: RequestFlow, reply: RecordedEvent): Claimed[] {
+function describeHints(eventLog: EventLog, flow: RequestFlow, reply: RecordedEvent): Sentence[] {
   const deadline = flow.reply?.error === "timed_out" ? (flow.decided ?? reply).at : Infinity;
   const hints = flow.hints.filter(
     ({ holder, event }) => !flow.owners.includes(holder) && eventLog.event(event)!.at < deadline,
@@ -94,7 +94,7 @@ function describeForward(
   inquiry: Inquiry,
   { began, owners, legs }: RequestFlow,
   { from, to, sent, lostReason }: Leg,
-): Claimed[] {
+): Sentence[] {
   const { eventLog } = inquiry;
   const send = eventLog.event(sent)!;
   const forwarded = claiming(

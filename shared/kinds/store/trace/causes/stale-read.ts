@@ -8,20 +8,13 @@ import { timeOrder } from "../../../../trace/event-log.ts";
 import { holderOf } from "../../../../trace/holdings.ts";
 import { eventsOfRequest, holdingsOf } from "../../../../trace/subjects.ts";
 import { describeVersion } from "../../../../trace/describe-version.ts";
-import {
-  type Draft,
-  inOrder,
-  type Inquiry,
-  is,
-  say,
-  type Sentence,
-} from "../../../../explain/explanation.ts";
+import { type Draft, inOrder, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import { claimedCause } from "../../../../explain/causes/cause.ts";
 import { avoidanceOf } from "./absence.ts";
 import { explainUndelivered, namesFault } from "../../../../explain/causes/undelivered.ts";
 import type { Acknowledged, Answer, Read } from "./key-story.ts";
 import type { Claim } from "../../../../explain/claims/claim.ts";
-import { claiming } from "../../../../explain/claims/sentence.ts";
+import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import { detailOf } from "../../../../trace/typed.ts";
 
 export function explainStaleRead(inquiry: Inquiry, read: Read, missed: Acknowledged): Draft {

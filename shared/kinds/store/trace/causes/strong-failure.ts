@@ -1,6 +1,6 @@
 /** Says why a strong write changed nothing: its compare failed, or a new leader overwrote its entry. */
 import { is } from "../../../../explain/explanation.ts";
-import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
+import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import { isJoined } from "../../../../trace/cluster.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import type { EventLog } from "../../../../trace/event-log.ts";
@@ -17,7 +17,7 @@ export function describeFailedCompare(
   eventLog: EventLog,
   began: RecordedEvent,
   reply: RecordedEvent,
-): Claimed[] | undefined {
+): Sentence[] | undefined {
   const [{ key, request }, condition] = [began, fieldOf(began, "if")];
   if (fieldOf(reply, "error") !== "compare_failed" || !key || !request || !condition) return undefined;
   const index = strongFlowOf(eventLog, request)?.index ?? null;

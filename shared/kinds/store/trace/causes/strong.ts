@@ -7,17 +7,9 @@ import { formatIndex, indexIn, numberIn } from "../raft/state.ts";
 import { type StrongVersion, strongVersions } from "../raft/versions.ts";
 import { eventsOfKey, eventsOfRequest } from "../../../../trace/subjects.ts";
 import { nodeList } from "../../../../explain/causes/cause.ts";
-import {
-  distinct,
-  type Draft,
-  inOrder,
-  type Inquiry,
-  is,
-  say,
-  type Sentence,
-} from "../../../../explain/explanation.ts";
+import { distinct, type Draft, inOrder, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import { obstacleOn, obstacleSentences } from "../../../../explain/causes/undelivered.ts";
-import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
+import { claiming, remark, type Sentence } from "../../../../explain/claims/sentence.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 import { describeFailedWrite } from "./failed-write.ts";
 import { otherKeyOf } from "./other-key.ts";
@@ -67,7 +59,7 @@ export function explainStrongWrite(inquiry: Inquiry, began: RecordedEvent, reply
   };
 }
 
-function versionSentence({ index, value, event, request }: StrongVersion, key: Key): Claimed {
+function versionSentence({ index, value, event, request }: StrongVersion, key: Key): Sentence {
   const words = `A client ${value === null ? "deleted the key" : `wrote “${value}”`}, as entry ${formatIndex(index)} of the Raft log.`;
   const applied = claiming(words, is(event, { name: "raft-apply", has: { index }, mentions: [key] }));
   if (value === null) return applied;
@@ -88,7 +80,11 @@ export function explainStrongOrigin(inquiry: Inquiry, key: Key, event: RecordedE
   );
   if (version === undefined) {
     if (numberIn(event, "version") !== 0)
-      return { question, answer: "The write is not among these events.", sentences: [inquiry.tell(event)] };
+      return {
+        question,
+        answer: [remark("The write is not among these events.")],
+        sentences: [inquiry.tell(event)],
+      };
     const other = otherKeyOf(inquiry, key, event, "strong");
     return {
       question,

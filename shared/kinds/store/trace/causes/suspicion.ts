@@ -5,14 +5,7 @@
 import { listed } from "../../../../text/listed.ts";
 import { duration } from "../../../../text/time.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
-import {
-  distinct,
-  type Draft,
-  type Inquiry,
-  is,
-  say,
-  type Sentence,
-} from "../../../../explain/explanation.ts";
+import { distinct, type Draft, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import {
   type Obstacle,
   obstacleOn,
@@ -22,7 +15,7 @@ import {
 import { blindSpot } from "../../../../trace/gaps.ts";
 import { isRestated } from "../../../../trace/present.ts";
 import type { Claim } from "../../../../explain/claims/claim.ts";
-import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
+import { claiming, remark, type Sentence } from "../../../../explain/claims/sentence.ts";
 import { detailOf, fieldOf } from "../../../../trace/typed.ts";
 
 const statusOf = (event: RecordedEvent) => detailOf(event, "member").status ?? null;
@@ -72,13 +65,13 @@ export function explainSuspicion(inquiry: Inquiry, belief: RecordedEvent): Draft
   }
   return {
     question,
-    answer: "The probe with which the suspicion began is not among these events.",
+    answer: [remark("The probe with which the suspicion began is not among these events.")],
     sentences: spread,
   };
 }
 
 /** `suspicion`: the node's belief before it declared the other one dead. */
-function unrefuted(death: RecordedEvent, suspicion: RecordedEvent | undefined): Claimed {
+function unrefuted(death: RecordedEvent, suspicion: RecordedEvent | undefined): Sentence {
   const [{ node }, about] = [death, aboutOf(death)];
   const declared = is(death, believing(node, about, "dead"));
   if (suspicion === undefined)
@@ -131,7 +124,7 @@ function failedProbe(inquiry: Inquiry, suspicion: RecordedEvent): Omit<Draft, "q
   const truth =
     blindSpot(eventLog, about, time.from.at, suspicion.at) === null
       ? truthOf(about, obstacle, { kind: "running", node: about, at: time.from.id, until: suspicion.id })
-      : claiming(`The lab does not know whether ${about} was running.`);
+      : remark(`The lab does not know whether ${about} was running.`);
   return {
     answer: [claiming(`${node} got no answer from ${about}.`, ...silent), truth],
     sentences: [
@@ -145,7 +138,7 @@ function failedProbe(inquiry: Inquiry, suspicion: RecordedEvent): Omit<Draft, "q
   };
 }
 
-function truthOf(about: string, obstacle: Obstacle | undefined, running: Claim): Claimed {
+function truthOf(about: string, obstacle: Obstacle | undefined, running: Claim): Sentence {
   if (obstacle === undefined) return claiming(`In truth, ${about} was running.`, running);
   const { fault, claims } = obstacle;
   if ("node" in fault)

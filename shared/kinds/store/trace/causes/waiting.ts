@@ -3,7 +3,7 @@
  * forwarded the request waits in turn. So the search follows the waiting, and asks of each missing answer what was in its way.
  */
 import type { NodeId } from "../../../../ids.ts";
-import { type Inquiry, is, say, type Sentence } from "../../../../explain/explanation.ts";
+import { type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import {
   delayOf,
   namesFault,
@@ -12,7 +12,7 @@ import {
   silenceOf,
   stallOf,
 } from "../../../../explain/causes/undelivered.ts";
-import { claiming } from "../../../../explain/claims/sentence.ts";
+import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { detailOf } from "../../../../trace/typed.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";

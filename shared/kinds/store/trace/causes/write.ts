@@ -1,9 +1,9 @@
 /** Explains an acknowledged eventual write: who stored it, who missed it and why, and who kept a hint. */
 import { claimedCause, nodeList } from "../../../../explain/causes/cause.ts";
-import { type Draft, inOrder, type Inquiry, is, type Sentence } from "../../../../explain/explanation.ts";
+import { type Draft, inOrder, type Inquiry, is } from "../../../../explain/explanation.ts";
 import { explainUndelivered, namesFault } from "../../../../explain/causes/undelivered.ts";
 import type { Claim } from "../../../../explain/claims/claim.ts";
-import { type Claimed, claiming } from "../../../../explain/claims/sentence.ts";
+import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import type { RecordedEvent } from "../../../../trace/event.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
 import { eventsOfRequest } from "../../../../trace/subjects.ts";
@@ -34,7 +34,7 @@ export function describeMisses(
   flow: RequestFlow,
   owners: readonly string[],
   until: RecordedEvent,
-): { answer: Claimed[]; sentences: Sentence[] } {
+): { answer: Sentence[]; sentences: Sentence[] } {
   const { eventLog } = inquiry;
   const [stored] = storesOf(eventsOfRequest(eventLog, flow.request));
   if (stored === undefined) return { answer: [], sentences: [] };
@@ -63,7 +63,7 @@ export function describeMisses(
     index < all.length - 1
       ? each
       : claiming(
-          `${each.text.slice(0, -1)}, so ${subjectAfter(each.text, node)} missed the ${nounOf(flow.began)}.`,
+          `${each.words.slice(0, -1)}, so ${subjectAfter(each.words, node)} missed the ${nounOf(flow.began)}.`,
           ...each.claims,
           unstored,
         ),
@@ -109,7 +109,7 @@ function describeStores(
   events: readonly RecordedEvent[],
   stores: readonly RecordedEvent[],
   reply: RecordedEvent,
-): Claimed[] {
+): Sentence[] {
   const repeated = events.find(({ name }) => name === "repeated");
   if (repeated !== undefined)
     return [

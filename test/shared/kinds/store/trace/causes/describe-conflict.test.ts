@@ -34,7 +34,7 @@ function explained({ before, between, after, context }: Story): string[] {
   const draft = describeConflict(inquiry, proof);
   const { sentences } = inquiry.checked({ ...draft, question: "" });
   expect(inquiry.refuted).toEqual([]);
-  return [draft.answer[0]!.text, ...sentences.map(({ words }) => words)];
+  return [draft.answer[0]!.words, ...sentences.map(({ words }) => words)];
 }
 
 const cut: Act = (trace) => trace.lab("partition", { groups: [["A"], ["B"]], cut: ["A>B", "B>A"] });
