@@ -63,7 +63,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/scenario/parse.ts",
     "shared/trace",
   ],
-  "shared/checks": ["shared/trace", "shared/faults", "shared/kinds/calls.ts"],
+  "shared/checks": ["shared/trace", "shared/kinds/calls.ts"],
   "shared/scenario": [
     "shared/node",
     "shared/trace",

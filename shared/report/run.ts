@@ -1,7 +1,7 @@
 /** Makes the report of a run, simulated or real. */
 import { refKey } from "../checks/event-refs.ts";
 import { evidenceRows } from "../checks/evidence/lines.ts";
-import { faultsIn, startOf } from "../checks/recorded-faults.ts";
+import { faultsIn, startOf } from "../trace/fault-cases.ts";
 import type { History } from "../checks/types.ts";
 import type { RunRecord, RunVerdict } from "../scenario/run.types.ts";
 import { showsFailure } from "../scenario/verdict-events.ts";

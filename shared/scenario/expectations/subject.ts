@@ -9,7 +9,7 @@ import type { CallRecord, ClientCall, ExpectationResult, NodeView, RunRecord } f
 import type { Expectation, ExpectationName, Scenario } from "../schema.ts";
 import type { DataType } from "../../workloads/types.ts";
 import { type Client, type ClientSetting, dataClient } from "../workload/client.ts";
-import { type FaultCase, faultsIn } from "../../checks/recorded-faults.ts";
+import { type FaultCase, faultsIn } from "../../trace/fault-cases.ts";
 import type { KindRequest, LoadedAlgorithm } from "../../kinds/formats.ts";
 import type { Check } from "../schema/expectations.ts";
 

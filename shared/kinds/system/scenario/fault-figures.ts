@@ -8,7 +8,7 @@ import { isHeld } from "../../../trace/outside.ts";
 import { bytesOf } from "../trace/held.ts";
 import { roughDuration } from "../../../scenario/phrases.ts";
 import type { RunRecord } from "../../../scenario/run.types.ts";
-import { type FaultCase, faultsIn } from "../../../checks/recorded-faults.ts";
+import { type FaultCase, faultsIn } from "../../../trace/fault-cases.ts";
 import { detailOf } from "../../../trace/typed.ts";
 
 /** All cases of one fault. */
