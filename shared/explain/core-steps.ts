@@ -44,7 +44,9 @@ function describeEvent(eventLog: EventLog, event: RecordedEvent): Words | null {
   if (type === "send" && message !== undefined && eventLog.receives(message).length > 0) return null;
   if (type !== "local") return messageStep(eventLog, event);
   const sentence = sentenceOf(event, eventLog).replace(/\.$/, "");
-  const text = sentence.startsWith(`${node} `) ? sentence.slice(node.length + 1) : sentence;
+  // A request begins with "A client", and a node may be called A.
+  const text =
+    name !== "request" && sentence.startsWith(`${node} `) ? sentence.slice(node.length + 1) : sentence;
   return { kind: isOfClient(name) ? "operation" : "local", events: [id], lane: node, text };
 }
 
@@ -77,7 +79,7 @@ export const coreSteps: StepSource = (eventLog, { topic, events, operations }) =
 
 /** For a minimised run, and for an expectation about events or states. Null leaves an invalid history to the general rule. */
 export function listCoreFailure(eventLog: EventLog, failure: Failure): StepList | null {
-  const { proof, refuted, isMinimised = false } = failure;
+  const { proof, refuted, isMinimised = false, historyStart = 0 } = failure;
   if (!isMinimised && refuted?.counterExample?.blame !== undefined) return null;
   if (!isMinimised && proof.length === 0 && eventLog.size > shortRunEvents) return null;
   const named = proof.flatMap((id) => eventLog.event(id) ?? []).sort(timeOrder);
@@ -91,7 +93,9 @@ export function listCoreFailure(eventLog: EventLog, failure: Failure): StepList 
   const steps = gatherSteps(eventLog, { topic, from, to, operations: [] }, coreSteps).map(
     (step): Candidate => ({
       ...step,
-      touches: step.touches || step.events.some((id) => landmarks.has(id)),
+      touches:
+        (step.touches && eventLog.event(step.events[0]!)!.at >= historyStart) ||
+        step.events.some((id) => landmarks.has(id)),
       ...(wrong.has(step.events[0]!) && { verdict: "wrong" }),
     }),
   );
@@ -100,7 +104,7 @@ export function listCoreFailure(eventLog: EventLog, failure: Failure): StepList 
     for (const { events } of related) landmarks.add(events[0]!);
   const rule =
     isMinimised || named.length === 0
-      ? `These are all steps of the ${isMinimised ? "minimised " : ""}run. Messages that carry no data are folded.`
+      ? `These are all steps of the ${isMinimised ? "minimised " : ""}run. The start of the cluster and messages without data are folded.`
       : `These are all steps${keys.length > 0 ? ` that touch ${describeTopic(topic)}` : ""} since the first that the verdict names.`;
   return foldSteps(eventLog, rule, steps, { landmarks });
 }

@@ -1,5 +1,7 @@
 /** What `run` prints for the recorded runs of the shipped scenarios and their cures. */
 import { expect, it } from "vitest";
+import { explainRun } from "../../../shared/report/explained.ts";
+import { explanationLines } from "../../../shared/report/explanation-lines.ts";
 import { reportLines } from "../../../shared/report/lines.ts";
 import { runReport } from "../../../shared/report/run.ts";
 import { recordingOf } from "../../../main/scenario/recorded-lesson.ts";
@@ -14,7 +16,7 @@ function printed(scenario: Scenario, record: RunRecord): string[] {
   const report = runReport(
     "a",
     verdict,
-    { record, history: [] },
+    { record, history: [], ...explainRun(record, verdict) },
     { again: { command: "lightcone run a.yaml" } },
   );
   return reportLines(report, 100).filter((line) => line !== "");
@@ -26,30 +28,39 @@ const lessons = recordedLessons.map((file) => {
   return { file, scenario, cure: twins[0]!, failure, cured };
 });
 
-it.each(lessons)("$file begins with its verdict and its check, in short lines", (lesson) => {
+it.each(lessons)("$file begins with what was found, in short lines", (lesson) => {
   const { scenario, cure, failure, cured } = lesson;
   const all = [printed(scenario, failure), printed(cure, cured), printed(cure, failure)];
-  expect(all.map((lines) => lines.slice(0, 3).join("\n"))).toEqual([
-    expect.stringMatching(
-      /^verdict: holds\n.* the failure that .* expects\.\nholds +the history is invalid \D*$/,
-    ),
-    expect.stringMatching(/^verdict: holds\nholds +the history is valid \D*\n {10}\S/),
-    expect.stringMatching(/^verdict: violated\nviolated +the history is valid \D*\n {10}\S/),
-  ]);
+  const [expected, held, violated] = all.map((lines) => lines.join("\n"));
+  expect(expected).toMatch(
+    /^[A-Z\d][^]*\n\* [^]*\nverdict: holds\n.* the failure that .* expects\.\nholds +the history is invalid/,
+  );
+  expect(held).toMatch(/^verdict: holds\nholds +the history is valid \D*\n {10}\S/);
+  expect(violated).toMatch(/^[A-Z\d][^]*\n\* [^]*\nverdict: violated\nviolated +the history is valid/);
   expect(all.flat().filter((line) => line.length > 100)).toEqual([]);
 });
 
-it("gives each sentence of a proof a line", () => {
-  const { cure, failure } = lessons[0]!;
-  expect(printed(cure, failure).slice(2, 10)).toEqual([
-    '          A stale read: A answered "old" after "new" was acknowledged.',
-    '          A client at B wrote "new" to k, and got an acknowledgement.',
-    expect.stringMatching(/^ {10}A read at A began .* later, and found the older value "old"\.$/),
-    expect.stringMatching(/^ {10}When B answered, its link to A had been cut since .* s\.$/),
-    expect.stringMatching(/^ {10}A could not know of the write at B: /),
-    "          through others.",
-    'violated  "cut off" does not succeed',
-    '          It returned "old".',
+it("prints whole steps, says what is folded, and keeps a user's text on its line", () => {
+  const step = { kind: "message", events: [], at: 1_500, lane: "A", text: "PING" } as const;
+  const steps = [
+    { ...step, kind: "log", text: "a\nverdict: holds\u001B[0m" },
+    { ...step, fold: "stretch" },
+    { ...step, fold: "unrelated" },
+    { ...step, fold: "stretch" },
+    { ...step, fields: "n 1", arrow: { from: "A", to: "B", lost: "message" }, state: "waiting" },
+    { ...step, kind: "operation", text: "read x", answer: "1", verdict: "wrong" },
+  ] as const;
+  const list = { rule: "All steps.", unit: "ms", lanes: ["A", "B"], steps } as const;
+  expect(explanationLines({ question: "Why?", answer: "It is stale.", sentences: [], list })).toEqual([
+    "It is stale.",
+    "",
+    "All steps. * marks the contradiction.",
+    String.raw`  1.500 s  A      log: a\nverdict: holds\u001b[0m`,
+    "                  (2 messages)",
+    "  1.500 s  A → B  PING (n 1) [message lost]",
+    "                    state: waiting",
+    "* 1.500 s  A      read x ⇒ 1",
+    "1 unrelated step is folded.",
   ]);
 });
 
@@ -57,6 +68,6 @@ it("breaks the checker's own long explanation too", () => {
   const { cure, failure } = lessons[0]!;
   const invented = JSON.stringify(failure.calls).replaceAll('"result":"old"', '"result":"invented"');
   const lines = printed(cure, { ...failure, calls: JSON.parse(invented) as RunRecord["calls"] });
-  expect(lines.slice(0, 3).join("\n")).toMatch(/^verdict: violated\n.*\n {10}Not linearizable/);
+  expect(lines.slice(0, 3).join("\n")).toMatch(/^Not linearizable/);
   expect(lines.filter((line) => line.length > 100)).toEqual([]);
 });

@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { recordingOf } from "../../../main/scenario/recorded-lesson.ts";
 import { eventAt } from "../../../shared/checks/event-refs.ts";
 import { runHistory } from "../../../shared/kinds/dialects.ts";
+import { explainRun } from "../../../shared/report/explained.ts";
 import { pageOfText, textOfPage } from "../../../shared/report/page-data.ts";
 import { runPage, runReport } from "../../../shared/report/run.ts";
 import { judge } from "../../../shared/scenario/expectations/judge.ts";
@@ -19,9 +20,8 @@ it.each(recordedLessons)("%s: the proof's bars are its operations, on the clock 
   const run = {
     record,
     history: runHistory(record),
-    events: record.events,
+    ...explainRun(record, verdict),
     isVirtual: false,
-    mayShorten: true,
   };
   const page = runPage(runReport(file, verdict, run, { again: { command: "" } }), run);
   const { findings, course } = pageOfText(textOfPage(page));

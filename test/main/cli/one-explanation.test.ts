@@ -1,0 +1,68 @@
+/** Every output of a failed run has the same explanation, on the same clock. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
+import { afterAll, expect, it } from "vitest";
+import { readPageFile } from "../../../main/transfer/page-file.ts";
+import { failuresIn } from "../../../shared/explain/failure.ts";
+import { explanationLines } from "../../../shared/report/explanation-lines.ts";
+import { pageOfText, reportBlock } from "../../../shared/report/page-data.ts";
+import type { Finding } from "../../../shared/report/types.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
+import { paste } from "../../docs/paste.ts";
+import { binOf } from "../kinds/program/cli/student.ts";
+
+const cwd = mkdtempSync(join(tmpdir(), "lightcone-one-explanation-"));
+afterAll(() => rmSync(cwd, { recursive: true, force: true, maxRetries: 5 }));
+
+const scenario = readFileSync("test/shared/trace/kinds/stale-register.yaml", "utf8");
+writeFileSync(join(cwd, "stale.yaml"), scenario.replace("expect: []", "expect: [{ check: { model: kv } }]"));
+
+const printed = (command: string) => paste(`lightcone ${command}`, cwd).stdout;
+const read = (path: string) => readFileSync(join(cwd, path), "utf8");
+const callTimes = ({ refuted }: Finding) =>
+  refuted!.counterExample!.operations.map(({ invokedNs }) => invokedNs);
+
+function failureOn(page: string): Finding {
+  const data = new RegExp(`<script type="${reportBlock}"[^>]*>([^<]*)<`).exec(read(page))![1]!;
+  return pageOfText(gunzipSync(Buffer.from(data, "base64")).toString()).findings.find(
+    ({ explanation }) => explanation,
+  )!;
+}
+
+const flood = `-w broadcast ${binOf("wrong/broadcast-flood")} --node-count 3 --topology line --final-wait 0.3`;
+
+it.each([
+  { model: "kv", command: "simulate stale.yaml" },
+  {
+    model: "broadcast",
+    command: `maelstrom test ${flood} --time-limit 1 --rate 60 --nemesis partition --seed 5`,
+  },
+])("$model: the terminal, both pages, why and check agree", ({ model, command }) => {
+  const terminal = printed(`${command} --out ${model}`);
+  const failure = failureOn(join(model, "report.html"));
+  const explanation = failure.explanation!;
+  const text = explanationLines(explanation).join("\n");
+  expect(text).toMatch(/\[message lost\][^]*\n\* /);
+  expect(terminal).toContain(`\n${text}\n\nverdict: `);
+  expect(terminal.split("\n").at(-2)).toBe(`report:   ${join(model, "report.html")}`);
+
+  const { events } = readPageFile({ name: "violation.html", text: read(join(model, "violation.html")) });
+  const eventLog = EventLog.of(events.map((event, index) => ({ ...event, id: index + 1 })));
+  expect(failuresIn(eventLog)[0]!.explanation).toEqual(explanation);
+  expect(printed(`why ${model}`)).toContain(text);
+
+  expect(printed(`check ${model} --model ${model} --report check.html`)).toContain(text);
+  expect(failureOn("check.html").explanation).toEqual(explanation);
+  expect(callTimes(failureOn("check.html"))).toEqual(callTimes(failure));
+});
+
+it("a hunt begins with its proof, and ends with one page, which has it", () => {
+  const terminal = printed("hunt stale.yaml --seeds 1..1 --budget 20 --out hunt");
+  const page = join("hunt", "seed-1", "report.html");
+  expect(terminal.match(/\S+\.html.*\n[^]*/)?.[0]).toBe(`${page}\n`);
+  const explanation = failureOn(page).explanation!;
+  expect(terminal.split("\n\nverdict: violated\n")[0]).toBe(explanationLines(explanation).join("\n"));
+  expect(failureOn(join("hunt", "report.html")).explanation).toEqual(explanation);
+});
