@@ -1,4 +1,5 @@
 /** Words for operations and verdicts, the same in every checker. */
+import { formatRequest } from "./wording.ts";
 import { asRecorded, errorName, noSuchKey, preconditionFailed } from "./errors.ts";
 import { isReading } from "./functions.ts";
 import { placeOf } from "./models/model.ts";
@@ -6,12 +7,8 @@ import { inShort, type Value } from "./value.ts";
 import type { Blame, EventRef, History, Operation, Refutation, Verdict } from "./types.ts";
 
 /** The request in a few words: "write 1 to x". */
-export function asked(operation: Operation): string {
-  const { f, key, input, access } = asRecorded(operation);
-  if (access !== undefined) return [f, key ?? [], input === null ? [] : inShort(input)].flat().join(" ");
-  if (f === "write" || f === "put") return `${f} ${inShort(input)}${key === null ? "" : ` to ${key}`}`;
-  return `${f}${key === null ? "" : ` ${key}`}${input === null || isReading(f) || f === "dequeue" ? "" : ` ${inShort(input)}`}`;
-}
+export const asked = (operation: Operation): string =>
+  formatRequest(asRecorded(operation), { key: String, value: inShort });
 
 /** The answer in a few words. */
 export function answered(operation: Operation): string {

@@ -77,7 +77,7 @@ const causes = {
 export function gapLabels({ cause, from, to }: Gap): readonly string[] {
   const [why, short] = causes[cause];
   const length = to === null ? [] : [`not recorded for ${duration(to - from)}: ${why}`];
-  return [...length, `not recorded: ${why}`, `not recorded: ${short}`, "not recorded", "?"];
+  return [...length, `not recorded: ${why}`, `not recorded: ${short}`];
 }
 
 export function gapSentence({ node, cause, events, from, to }: Gap): string {

@@ -317,7 +317,9 @@ function paintGap(picture: Picture, row: Row, gap: Gap, [left, right]: readonly 
   if (half * 2 < tokens.size || row.group?.collapsed === true) return;
   const [from, to] = [Math.max(left, layout.gutter), Math.min(right, layout.width)];
   setFont(ctx, `650 ${tokens.size}px ${tokens.font}`);
-  const label = gapLabels(gap).find((text) => ctx.measureText(text).width + tokens.size * 1.6 < to - from);
+  const label = [...gapLabels(gap), "not recorded", "?"].find(
+    (text) => ctx.measureText(text).width + tokens.size * 1.6 < to - from,
+  );
   if (label === undefined) return;
   const { width } = ctx.measureText(label);
   const x = (from + to - width) / 2;

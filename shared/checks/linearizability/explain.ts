@@ -2,6 +2,7 @@
  * Explains in sentences why no order exists: which operations are ordered by their times, and where each possible order
  * fails. The explanation is meant for a small counter-example. For a large one it leaves out these details.
  */
+import { prepositionOf } from "../wording.ts";
 import { asSentence, plural } from "../../text/phrases.ts";
 import { asked, keyName } from "../describe.ts";
 import { type CompiledObject, lost, type Model, shortened, workOn } from "../models/model.ts";
@@ -31,8 +32,7 @@ export function nameOf(operation: Operation): string {
   const { f, key, process, input: request } = asRecorded(operation);
   if (operation.access !== undefined) return `${asked(operation)} by process ${process}`;
   const input = request === null || reads.includes(f) ? "" : ` of ${shortened(canonical(request))}`;
-  const links: Readonly<Record<string, string>> = { remove: "from", contains: "in", cas: "on" };
-  const link = links[f] ?? (input === "" ? "of" : "to");
+  const link = f === "cas" ? "on" : input === "" ? "of" : prepositionOf(f);
   return `${f}${input}${key === null ? "" : ` ${link} ${keyName(key)}`} by process ${process}`;
 }
 

@@ -1,4 +1,6 @@
 /** The clients' operations as steps: finds their events, and words their calls and answers in full. */
+import { nameOf } from "../../checks/edn.ts";
+import { type Format, formatRequest, formatStep } from "../../checks/wording.ts";
 import { answered, keyName } from "../../checks/describe.ts";
 import { refKey } from "../../checks/event-refs.ts";
 import { isReading } from "../../checks/functions.ts";
@@ -27,6 +29,8 @@ export function traceOperations(eventLog: EventLog, operations: History): Traced
   });
 }
 
+const inFull: Format = { key: keyName, value: describeValue };
+
 const hasSteps = ({ f, access }: Operation): boolean =>
   access === undefined && ["txn", "send", "poll"].includes(f);
 
@@ -34,26 +38,18 @@ const hasSteps = ({ f, access }: Operation): boolean =>
 function describeSteps(steps: Value, isAnswered: boolean): string {
   if (!isList(steps) || steps.length === 0 || !steps.every(isList)) return describeValue(steps);
   const phrases = steps.map((step) => {
-    const [verb, key, value] = step.map(describeValue);
     if (step.length !== 3) return step.map(describeValue).join(" ");
-    if (verb === "r") return `read key ${key}${isAnswered ? `: ${value}` : ""}`;
-    const sent = step[2]!;
-    if (verb === "send" && isAnswered && isList(sent)) return `offset ${describeValue(sent[0] ?? null)}`;
-    return `${verb === "w" ? "write" : verb} ${value} to key ${key}`;
+    const kind = describeValue(step[0]!);
+    const value = step[2]!;
+    if (kind === "send" && isAnswered && isList(value)) return `offset ${describeValue(value[0] ?? null)}`;
+    return formatStep({ kind, key: nameOf(step[1]!), value }, isAnswered, inFull);
   });
   return phrases.join(", ");
 }
 
 function describeCall(operation: Operation): string {
-  const { f, key, input, isFinal, access } = operation;
-  const object = key === null ? [] : [keyName(key)];
-  const value = input === null ? [] : [describeValue(input)];
-  let words = [f, ...object, ...value];
-  if (hasSteps(operation)) words = [describeSteps(input, false)];
-  else if (access === undefined && f === "cas" && isList(input))
-    words = [f, ...object, "from", input.map(describeValue).join(" to ")];
-  else if (access === undefined && key !== null && input !== null) words = [f, ...value, "to", ...object];
-  return (isFinal ? ["final", ...words] : words).join(" ");
+  const call = hasSteps(operation) ? describeSteps(operation.input, false) : formatRequest(operation, inFull);
+  return operation.isFinal ? `final ${call}` : call;
 }
 
 /** A longer answer about an element is counted in its row, and whole in the row's details. */

@@ -1,8 +1,8 @@
 /** The words on a bar: the request and its answer. Of a long answer, the part that the proof speaks of is shown. */
+import { type Format, formatRequest, formatStep } from "../../checks/wording.ts";
 import { answered, keyName } from "../../checks/describe.ts";
-import { nameOf } from "../../checks/edn.ts";
 import { errorName, noSuchKey, preconditionFailed } from "../../checks/errors.ts";
-import { isReading, takesNoValue } from "../../checks/functions.ts";
+import { isReading } from "../../checks/functions.ts";
 import { acknowledgementOf, polledBy, sendOf } from "../../checks/kafka/operations.ts";
 import { isAcknowledgement } from "../../checks/models/model.ts";
 import { isTransaction, stepsOf } from "../../checks/transactions/steps.ts";
@@ -62,7 +62,7 @@ export function clipped(text: string, most = lettersMax): string {
   return `${text.slice(0, most / 2 - 1)}…${text.slice(-most / 2)}`.toWellFormed();
 }
 
-/** A line does not end within it. */
+/** Formats a value with non-breaking spaces. */
 export const short = (value: Value, most?: number): string =>
   value === null ? "nothing" : clipped(inShort(value, Infinity), most).replaceAll(" ", "\u00a0");
 
@@ -101,24 +101,10 @@ function valueText(value: Value, { values }: Focus): string {
   return `{${excerpt(fields, centre, ([name, item]) => `${clipped(name, 14)}: ${short(item, 14)}`, 8)}}`;
 }
 
-function requestOf({ f, key, input, access }: Operation, focus: Focus): string {
-  const [name, ofKey] = [clipped(f), key === null ? "" : ` ${keyName(clipped(key))}`];
-  if (access !== undefined && input !== null) return `${name}${ofKey} ${valueText(input, focus)}`;
-  if (input === null || (takesNoValue(f) && f !== "inc")) return name + ofKey;
-  if (f === "cas" && isList(input))
-    return `cas${ofKey}${key === null ? "" : " ="} ${input.map((each) => short(each)).join(" → ")}`;
-  if (f === "transfer" && isMap(input)) {
-    const [from, to] = [input["from"], input["to"]].map((account) => clipped(nameOf(account ?? null)));
-    return `transfer ${short(input["amount"] ?? null)} from ${from} to ${to}`;
-  }
-  const value = valueText(input, focus);
-  if (key === null) return `${name} ${value}`;
-  return f === "write" || f === "put"
-    ? `${name}${ofKey} = ${value}`
-    : `${name} ${value} ${links[f] ?? "to"}${ofKey}`;
-}
-
-const links: Readonly<Record<string, string>> = { remove: "from", contains: "in" };
+const formatFor = (focus: Focus): Format => ({
+  key: (key) => keyName(clipped(key)),
+  value: (value) => valueText(value, focus),
+});
 
 const findings = new Map([
   [noSuchKey, "no such key"],
@@ -154,14 +140,10 @@ function stepPhrases(operation: Operation, focus: Focus): Phrase[] {
     0,
     stepsMax,
   );
-  const phrases = kept.map(({ kind, key, value }): Phrase => {
-    const [name, text] = [clipped(key), valueText(value, focus)];
-    const read = isAnswered ? `read ${name}: ${text}` : `read ${name}`;
-    return {
-      text: { r: read, w: `write ${name} = ${text}`, append: `append ${text} to ${name}` }[kind],
-      isQuiet: !isNeeded(key),
-    };
-  });
+  const phrases = kept.map((step): Phrase => ({
+    text: formatStep(step, isAnswered, formatFor(focus)),
+    isQuiet: !isNeeded(step.key),
+  }));
   const all = [
     ...phrases,
     ...(kept.length < steps.length
@@ -218,7 +200,7 @@ export function phrasesOf(operation: Operation, checker: string, focus: Focus): 
   const steps = phrasesOfSteps(operation, checker, focus);
   if (steps.length > 0) return steps;
   return exchange(
-    `${operation.isFinal ? "final " : ""}${requestOf(operation, focus)}`,
+    `${operation.isFinal ? "final " : ""}${formatRequest({ ...operation, f: clipped(operation.f) }, formatFor(focus))}`,
     answerOf(operation, focus),
   );
 }

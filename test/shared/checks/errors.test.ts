@@ -79,7 +79,7 @@ it("a proof tells of the failure that the history has", () => {
   expect([asked(cas), answered(cas), did(cas)]).toEqual([
     "cas x [2,3]",
     "failed: key-does-not-exist",
-    "process 1 asked to cas x [2,3] and was told that the key does not exist (line 3)",
+    "process 1 asked to cas x from 2 to 3 and was told that the key does not exist (line 3)",
   ]);
   expect(checkAnswers("lin-kv", history, noLimits).counterExample!.operations).toEqual(history);
 });

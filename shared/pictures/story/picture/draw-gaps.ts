@@ -81,14 +81,14 @@ function drawLabel(sheet: Sheet, gap: Gap, box: Box): void {
   const pitch = font.size * 1.22;
   const widthOf = (lines: readonly string[]) => Math.max(...lines.map((text) => frame.measure(text, font)));
   const lines = gap.labels
-    .slice(0, -2)
     .map((label) => (height > pitch * 2.3 ? label.split(/(?<=:) /) : [label]))
     .find((each) => widthOf(each) < width - em * 1.6);
   if (lines === undefined) {
+    const shortest = gap.labels.at(-1)!;
     const above: Places = (wide, high) => [[x - wide / 2, box.top - high - em * 0.1]];
     const places = either(above, beside([x, y], height / 2));
     sheet.labels.push({
-      lines: [{ text: gap.labels.at(-3)!, fill: "text", font }],
+      lines: [{ text: shortest, fill: "text", font }],
       priority: priorities.gap,
       anchor: [x, box.top],
       places,

@@ -25,9 +25,9 @@ const atOnce = (all: readonly Step[][]) =>
 it("tells a stale read as an order that it cannot follow", () => {
   expect(drawn("kv", "0 put@x 1; 0 ok; 1 put@x 2; 1 ok; 2 get@x; 2 ok 1").words).toBe(
     [
-      "process 0 process 1 process 2 then 1 put x = 1 2 put x = 2 ✗ get x: 1",
+      "process 0 process 1 process 2 then 1 put 1 to x 2 put 2 to x ✗ get x: 1",
       "The longest order of these operations that works:",
-      "1 put x = 1 x holds 1 2 put x = 2 x holds 2 ✗ get x: 1 cannot be next",
+      "1 put 1 to x x holds 1 2 put 2 to x x holds 2 ✗ get x: 1 cannot be next",
       "The get by process 2 found 1, although 2 had been written before it began.",
     ].join(" "),
   );
@@ -40,7 +40,7 @@ it("does not blame a refused cas that a write outside the proof explains", () =>
   );
   expect(picture.bars.map(({ words }) => words)).toEqual([
     "1 write 1",
-    "3 cas 1 → 3: refused",
+    "3 cas from 1 to 3: refused",
     "2 write 2: no answer",
     "✗ read: 1",
   ]);
