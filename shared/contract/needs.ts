@@ -31,7 +31,9 @@ export function refusalForProgram(command: CommandName, params: object = {}): st
 /** All that the command needs with these parameters. A refusal names the first that the kind lacks. */
 export function featuresNeededBy(command: CommandName, params?: object): readonly Ability[] {
   const fault = faultOfCommand(command);
-  if (fault?.withoutFolder !== undefined) return ["folder"];
+  // The lab can delete a folder, whatever the kind keeps in it.
+  if (fault?.withoutFolder !== undefined)
+    return ["folder", ...fault.needs.filter((need) => need !== "files")];
   const { settings }: { settings?: Partial<LinkSettings> } = params ?? {};
   const needed: Ability[] = [];
   if (settings?.bandwidth) needed.push("system");
