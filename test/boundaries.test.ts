@@ -43,6 +43,7 @@ const allowed: Record<string, readonly string[]> = {
   // The checker of claims is a second opinion, so it may share nothing with an explainer.
   "shared/explain/claims": ["shared/trace/event.ts"],
   "shared/explain": [
+    "shared/faults/table.ts",
     "shared/workloads",
     "shared/trace",
     "shared/checks",

@@ -1,6 +1,6 @@
 /** The inspector of an imported session while nothing is selected: what happened in the trace, and the other traces. */
 import { useState } from "react";
-import { explainFailure } from "../../shared/explain/causes/failure.ts";
+import { describeFailure } from "../../shared/explain/causes/failure.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { failuresIn, guessedIn, lacksMessages } from "../../shared/trace/highlights.ts";
 import type { EventLog } from "../../shared/trace/event-log.ts";
@@ -81,7 +81,7 @@ function TraceHeader({ eventLog, trace }: { readonly eventLog: EventLog; readonl
         {traceName(trace)}
         {failed !== null && " failed"}
       </h2>
-      {failed !== null && <p>{explainFailure(inquiryOf(), failed).answer}</p>}
+      {failed !== null && <p>{describeFailure(inquiryOf(), failed)}</p>}
       <div className={styles["facts"]}>
         {plural(spans.length, "span")} in {processes(lanes)}, {duration(durationOfTrace(trace))}
         <code>{trace.id}</code>

@@ -74,3 +74,9 @@ export function explainFailure(inquiry: Inquiry, event: RecordedEvent): Draft {
     ...(guesses.length > 0 && { guesses }),
   };
 }
+
+/** The answer alone, for an overview. It only quotes the file, so it does without the checker's pass over all events. */
+export const describeFailure = (inquiry: Inquiry, event: RecordedEvent): string =>
+  explainFailure(inquiry, event)
+    .answer.map(({ words }) => words)
+    .join(" ");

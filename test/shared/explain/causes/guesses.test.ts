@@ -45,7 +45,7 @@ it("says yes only to orders that are true, and counts the others in the light co
 function whyCallFailed(error: string, served: Span): string {
   const inquiry = inquiryInto([span("Call", "shop", 0, 100, { kind: "client", error }), served]);
   const end = inquiry.eventLog.all.find(({ name }) => name === "end of Call")!;
-  return explainFailure(inquiry, end).answer;
+  return inquiry.checked(explainFailure(inquiry, end)).answer;
 }
 
 const serve = (start: number, end: number, error: string | null = null) =>
