@@ -5,7 +5,7 @@ import { missingPrograms, sentenceOfMissing } from "../main/kinds/system/lab/pro
 import type { ShippedSystem } from "../shared/kinds/system/kind.ts";
 import { skipped } from "./skipped.ts";
 
-const versionFlags = { python3: "--version", go: "version", serf: "version" };
+const versionFlags = { python3: "--version", go: "version", serf: "version", micromamba: "--version" };
 
 export const isMissing = (program: keyof typeof versionFlags): boolean =>
   skipped(

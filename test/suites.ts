@@ -20,7 +20,11 @@ const patterns = {
     "test/main/kinds/real-runs.test.ts",
   ],
   /** Processes, sockets, files and real servers. */
-  real: ["test/{main,assets,docs,promises}/**/*.test.ts", "test/broken/*.test.ts"],
+  real: [
+    "test/{main,assets,docs,promises}/**/*.test.ts",
+    "test/broken/*.test.ts",
+    "test/broken/applications/*.test.ts",
+  ],
 } as const;
 
 export type Suite = keyof typeof patterns;

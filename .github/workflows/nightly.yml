@@ -19,6 +19,8 @@ jobs:
         with: { fetch-depth: 0 }
       - uses: actions/setup-node@v5
         with: { node-version: 24 }
+      - uses: mamba-org/setup-micromamba@v2
+        with: { init-shell: none }
       - run: sudo apt-get update
       - run: >
           sudo apt-get install -y --no-install-recommends

@@ -9,9 +9,9 @@ import { cliEntry } from "../entries.ts";
 
 /** `shows`: what the verdict says. The scenario's name with "-cured" is its cure. */
 export const lessons: readonly { system: ShippedSystem; name: string; shows: string }[] = [
-  { system: "etcd", name: "etcd-stale-reads", shows: 'A answered "old"' },
-  { system: "redis-sentinel", name: "redis-sentinel-loses-writes", shows: "of 3 acknowledged writes" },
-  { system: "postgres", name: "postgres-failover-loses-commits", shows: "1 of 3 acknowledged writes" },
+  { system: "etcd", name: "etcd-stale-reads", shows: 'a read found "old"' },
+  { system: "redis-sentinel", name: "redis-sentinel-loses-writes", shows: "was acknowledged and is lost" },
+  { system: "postgres", name: "postgres-failover-loses-commits", shows: "was acknowledged and is lost" },
 ];
 
 /** `said` has all that the command has printed. */

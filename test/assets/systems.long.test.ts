@@ -120,7 +120,7 @@ for (const lesson of lessons) {
         "--minimise",
         "0",
       );
-      expect([code, said]).toEqual([1, expect.stringMatching(/acknowledged writes (is|are) lost/u)]);
+      expect([code, said]).toEqual([1, expect.stringMatching(/was acknowledged and is lost/u)]);
     });
   });
 }

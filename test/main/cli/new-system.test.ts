@@ -10,7 +10,7 @@ it("the example is sound, shows a stale read, and is never overwritten", { timeo
   expect(sound.stdout).not.toContain("Warning");
   expect(shell(`${run!} --out run`)).toMatchObject({
     status: 0,
-    stdout: expect.stringContaining("A stale read"),
+    stdout: expect.stringContaining('a read found "red"'),
   });
 
   change("my shop/system.yaml", "{here}/server.mjs", "server.mjs");

@@ -38,7 +38,7 @@ const runs: readonly (readonly [kind: string, input: string | object, says: RegE
   ["register", scenarios.register, /final reads +answered by A, B and C/],
   ["program", scenarios.program, /final reads +answered by n0 and n1/],
   ["algorithm", "38-chandy-lamport", /^holds /m],
-  ["system", join(root, "assets/systems/new/stale-read.yaml"), /A stale read: C answered "red"/],
+  ["system", join(root, "assets/systems/new/stale-read.yaml"), /a read found "red"/],
 ];
 
 it.concurrent.for(runs)("%s", async ([kind, input, says], { expect, onTestFinished }) => {

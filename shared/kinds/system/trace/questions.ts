@@ -186,10 +186,15 @@ function latestDeliveries(eventLog: EventLog, node: RecordedEvent["node"], at: n
   return [...latest.values()];
 }
 
-/** Each is the last delivery from its sender before the event. */
-const deliveryClaims = (deliveries: readonly RecordedEvent[], event: RecordedEvent): Claim[] =>
-  deliveries.flatMap(({ id, node, peer }): Claim[] => {
+/** Each is the last delivery from its sender before the event. Only a recording without gaps can show that. */
+const deliveryClaims = (
+  deliveries: readonly RecordedEvent[],
+  event: RecordedEvent,
+  isWhole: boolean,
+): Claim[] =>
+  deliveries.flatMap(({ id, node, peer, at }): Claim[] => {
     const of = { node, peer, type: "receive" } as const;
+    if (!isWhole || event.at - at <= silentMs) return [is({ id }, of)];
     return [is({ id }, of), { kind: "none", of, after: id, before: event.id }];
   });
 
@@ -226,7 +231,7 @@ export function explainKnown(inquiry: Inquiry, event: RecordedEvent, source?: Wr
     answer: [
       ...origin,
       ...claimedCause(eventLog, obstacles, { ...event, node }),
-      claiming(`${heard}${doubt}`, ...deliveryClaims(deliveries, event)),
+      claiming(`${heard}${doubt}`, ...deliveryClaims(deliveries, event, blindness === null)),
       remark(`${caveat}`),
     ],
     sentences: inquiry.inTime([

@@ -40,7 +40,7 @@ describe("a system in a test", () => {
     const again = [cliEntry, "run", join(outcome.folder!, "scenario.yaml"), "--allow-code"];
     const { status, stdout } = spawnSync(process.execPath, again, { cwd: out, encoding: "utf8" });
     expect(status).toBe(1);
-    expect(message).toContain("B could not know of the write at A");
+    expect(message).toContain("Not linearizable: a read found");
     expect(proofOf(message)).toBe(proofOf(stdout));
   });
 

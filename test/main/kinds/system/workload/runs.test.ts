@@ -17,7 +17,7 @@ it("a check finds the booking that a restart has lost", async () => {
     steps(book, "{ kill: A }", "{ restart: A }"),
   );
   expect(verdict).toBe("violated");
-  expect(results[0]!.found).toMatch(/^Customer 7 has lost seat-1\. At .* a client at A called book seat-1/);
+  expect(results[0]!.found).toMatch(/^Customer 7 has lost seat-1\./);
 });
 
 it("the model finds a read from an old cache", async () => {

@@ -95,7 +95,7 @@ describe("a check", () => {
     const answers = [ok(), ok(), ok(), failed(false), ok({ result: [1] })];
     expect(resultOf(calls("set-full", adds), answers)).toMatchObject({
       verdict: "violated",
-      detail: { proof: { headline: "2 of 3 acknowledged writes are lost" } },
+      detail: { proof: { headline: expect.stringContaining("2 are lost in all") } },
     });
   });
 
@@ -142,7 +142,7 @@ describe("a check", () => {
     ]);
     world.play(60_000);
     world.events.push({ ...world.events[0]!, name: "reply", seq: 9, request, detail: { servedBy: "C" } });
-    expect(result().found).toMatch(/^A stale read: C answered .* A read at C began/);
+    expect(result().detail).toMatchObject({ proof: { nodes: ["C"] } });
   });
 
   it("names a stale read", () => {
@@ -152,7 +152,7 @@ describe("a check", () => {
       ok({ result: true }),
       ok({ result: "a" }),
     ]);
-    expect(found).toMatch(/^A stale read: A answered "?a"? after "?b"? was acknowledged\./);
+    expect(found).toMatch(/^Not linearizable: a read found "a" in k, after "b" had been written/);
   });
 });
 

@@ -1,0 +1,9 @@
+name: likes
+include:
+  cache: { system: redis-sentinel, nodes: [cache] }
+nodes: [app-1, app-2]
+ports: { http: {} }
+processes:
+  server:
+    run: ["{lightcone.node}", "{here}/server.js"]
+    env: { REDIS_URL: "redis://{cache.redis.advertise}", PORT: "{http.listen.port}", NAME: "{node}" }

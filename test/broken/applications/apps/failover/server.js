@@ -1,0 +1,39 @@
+// A counter on Redis Sentinel. Its bug: it trusts an INCR that no replica has, which a failover then loses.
+import express from "express";
+import Redis from "ioredis";
+import { noteBug, share, stepSince } from "../notes.js";
+
+const sentinels = process.env.SENTINELS.split(",").map((port) => ({ host: "127.0.0.1", port: Number(port) }));
+const redis = new Redis({ name: "main", sentinels }).on("error", (error) => console.error(error.message));
+await redis.ping();
+const firstMaster = redis.stream.remotePort;
+const isAtFirstMaster = () => redis.stream.remotePort === firstMaster;
+
+/** An INCR of the first master is lost if a later master lacks its count. */
+function compare(key, count, entry) {
+  const entries = share(`${key} ${count}`, entry);
+  const step = entries.find((each) => each !== "lacking");
+  if (step !== undefined && entries.includes("lacking")) noteBug(step);
+}
+
+async function like(key) {
+  const from = Date.now();
+  const count = await redis.incr(key);
+  compare(key, count, isAtFirstMaster() ? stepSince(from, `INCR ${key}`) : "lacking");
+  return count;
+}
+
+async function likes(key) {
+  const count = Number(await redis.get(key));
+  if (!isAtFirstMaster()) compare(key, count + 1, "lacking");
+  return count;
+}
+
+express()
+  .post("/likes/:id", ({ params }, response) =>
+    like(`likes:${params.id}`).then((count) => response.json(count)),
+  )
+  .get("/likes/:id", ({ params }, response) =>
+    likes(`likes:${params.id}`).then((count) => response.json(count)),
+  )
+  .listen(process.env.PORT, "127.0.0.1");

@@ -1,0 +1,4 @@
+name: wallet retry
+cluster: { kind: ./system.yaml, settings: { mode: retry } }
+load: { workload: ./workload.js, for: 6s, rate: 40, clients: 8 }
+storm: { for: 6s, every: 1s, longest: 1500ms, faults: [lose-answers] }

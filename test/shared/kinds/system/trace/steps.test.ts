@@ -1,0 +1,78 @@
+import { expect, it } from "vitest";
+import { touching } from "../../../../../shared/explain/steps/fold.ts";
+import type { Candidate } from "../../../../../shared/explain/steps/source.ts";
+import { systemSteps } from "../../../../../shared/kinds/system/trace/steps.ts";
+import type { Detail, RecordedEvent } from "../../../../../shared/trace/event.ts";
+import { SystemRun } from "../../../pictures/story/system-run.ts";
+
+/** A is an application, B its database, and C a standby. */
+class DatabaseRun extends SystemRun {
+  ask(connection: number, text: string, answer = text, lost?: "message" | "answer"): RecordedEvent {
+    const number = this.events.length;
+    const send = this.#transfer("A", "B", lost === "message", { connection, statements: [{ number, text }] });
+    if (lost !== "message")
+      this.#transfer("B", "A", lost === "answer", { connection, answers: [{ number, text: answer }] });
+    return send;
+  }
+
+  #transfer(from: string, to: string, isLost: boolean, detail: Detail): RecordedEvent {
+    return Object.assign(isLost ? this.lose(from, to, "answer")[0]! : this.send(from, to, "QUERY"), {
+      detail,
+    });
+  }
+
+  stepsSince({ at: from }: RecordedEvent, key = "acct-4"): Candidate[] {
+    const { eventLog } = this;
+    const events = eventLog.all.filter(({ at }) => at >= from);
+    const topic = { keys: [key], elements: [] };
+    return touching(systemSteps(eventLog, { topic, from, to: eventLog.last, events, operations: [] }));
+  }
+}
+
+const textsOf = (steps: readonly Candidate[]) => steps.map(({ text }) => text);
+
+it.each([
+  [["BEGIN", "UPDATE 'acct-4', '; commit'", "ROLLBACK TO a", "COMMIT"]],
+  [["WATCH lock", "GET acct-4", "MULTI", "EXEC"]],
+])("has the whole transaction %j, and nothing of other connections", (texts) => {
+  const run = new DatabaseRun();
+  const sends = texts.map((text) => {
+    run.ask(2, text.replace("acct-4", "acct-41"));
+    return run.ask(1, text);
+  });
+  run.ask(1, "SELECT 1");
+  const steps = run.stepsSince(sends[1]!);
+  expect(textsOf(steps)).toEqual(texts);
+  expect([...new Set(steps.map(({ transaction }) => transaction))]).toEqual([expect.any(String)]);
+});
+
+it.each(["message", "answer"] as const)("shows a lost %s, and its retry on another connection", (lost) => {
+  const run = new DatabaseRun();
+  const first = run.ask(1, "BEGIN; UPDATE 'acct-4'");
+  run.ask(1, "COMMIT", "COMMIT", lost);
+  run.ask(2, "BEGIN");
+  run.ask(2, "COMMIT");
+  run.ask(2, "COMMIT", "WARNING");
+  expect(run.stepsSince(first).slice(1)).toMatchObject([{ arrow: { lost } }, { answer: "WARNING" }]);
+});
+
+it("finds a key in an answer, but does not take a count for one", () => {
+  const run = new DatabaseRun();
+  const first = run.ask(1, "LPOP jobs", "acct-4");
+  run.ask(1, "DELETE FROM jobs", "1 row");
+  expect(textsOf(run.stepsSince(first))).toEqual(["LPOP jobs"]);
+  expect(run.stepsSince(first, "1")).toEqual([]);
+});
+
+it("has the replication that follows a write, and a new leader", () => {
+  const run = new DatabaseRun();
+  const first = run.send("B", "C", "WAL", "before");
+  run.isolate("C");
+  run.ask(1, "UPDATE 'acct-4'");
+  run.send("B", "C", "WAL", "after");
+  run.role("C", "leader");
+  expect(run.stepsSince(first).slice(1)).toMatchObject([
+    { text: "sends WAL after", effects: ["is held, and never reaches C"] },
+    { lane: "C", text: "reports the role leader" },
+  ]);
+});
