@@ -1,6 +1,11 @@
 /** Requests without an answer, crashes and storms. */
 import { expect, it } from "vitest";
 import { stormAdvice } from "../../../../../shared/kinds/program/host/storm.ts";
+import {
+  proveCrash,
+  proveStorm,
+  proveUnavailable,
+} from "../../../../../shared/kinds/program/scenario/breakdowns.ts";
 import { expectTranscripts, Stage } from "./stage.ts";
 
 /** n1 gets a read. `work` is what follows, and it returns the code of the error with which n1 answers, if any. */
@@ -9,12 +14,12 @@ function unanswered(work: (stage: Stage) => number | void, before?: (stage: Stag
   before?.(stage);
   const call = stage.ask("n1", { kind: "read" });
   stage.fail(call, work(stage) ?? undefined, "no sum");
-  return stage.transcript({
-    kind: "unavailable",
-    summary: "1 of 1 operation did not succeed, but all must.",
-    failed: stage.operations,
-    rule: "but all requests must succeed",
-  });
+  return stage.transcript(
+    proveUnavailable(stage.events, stage.operations, {
+      summary: "1 of 1 operation did not succeed, but all must.",
+      failed: stage.operations,
+    }),
+  );
 }
 
 const forward = { type: "forward", msg_id: 7 };
@@ -65,23 +70,23 @@ it("tells what a request waited for", () =>
       const call = stage.ask("n0", { kind: "poll" });
       Object.assign(call.asked.detail!, { type: "commit_offsets" });
       stage.fail(call, 10);
-      return stage.transcript({
-        kind: "unavailable",
-        summary: "No poll succeeded in 1 attempt.",
-        failed: stage.operations,
-        rule: "and no poll ever succeeded",
-      });
+      return stage.transcript(
+        proveUnavailable(stage.events, stage.operations, {
+          summary: "No poll succeeded in 1 attempt.",
+          failed: stage.operations,
+        }),
+      );
     },
     "no handler": () => unanswered((stage) => void stage.local("n1", "log", { text: "unknown type: read" })),
   }));
 
-const storm = (advice = stormAdvice.node) =>
-  ({ kind: "storm", summary: `The nodes sent too many messages. 9 wait to be read. ${advice}` }) as const;
+const storm = (stage: Stage, advice = stormAdvice.node) =>
+  proveStorm(stage.events, `The nodes sent too many messages. 9 wait to be read. ${advice}`);
 
 function circle(body: { readonly type: string; readonly message?: number }, advice?: string): string {
   const stage = new Stage("broadcast", 3);
   for (let hop = 0; hop < 90; hop++) stage.pass(`n${hop % 3}`, `n${(hop + 1) % 3}`, { ...body, msg_id: hop });
-  return stage.transcript(storm(advice));
+  return stage.transcript(storm(stage, advice));
 }
 
 it("tells of crashes and storms", () =>
@@ -93,7 +98,7 @@ it("tells of crashes and storms", () =>
       stage.local("n1", "log", { text: "TypeError: messages is null" });
       const summary = "n1 ended with exit code 1. Its stderr ends with `TypeError: messages is null`.";
       const event = stage.local("n1", "misbehaved", { kind: "ended", text: summary, isFatal: true });
-      return stage.transcript({ kind: "crash", summary, event });
+      return stage.transcript(proveCrash(stage.events, summary, event));
     },
     "a crash at the reply to a message without msg_id"() {
       const stage = new Stage("broadcast", 2);
@@ -102,7 +107,7 @@ it("tells of crashes and storms", () =>
       stage.wait(3);
       const summary = "n1 ended with exit code 1. Its stderr ends with `No handler`.";
       const event = stage.local("n1", "misbehaved", { kind: "ended", text: summary, isFatal: true });
-      return stage.transcript({ kind: "crash", summary, event });
+      return stage.transcript(proveCrash(stage.events, summary, event));
     },
     "a message that goes round": () => circle({ type: "broadcast", message: 0 }),
     "a request that is forwarded for ever": () => circle({ type: "read" }, stormAdvice.forwarded),
@@ -113,7 +118,7 @@ it("tells of crashes and storms", () =>
         stage.pass("n1", "n0", { type: "gossip", message: 0 });
         stage.wait(3);
       }
-      return stage.transcript(storm());
+      return stage.transcript(storm(stage));
     },
     "a message that multiplies"() {
       const stage = new Stage("broadcast", 2);
@@ -122,7 +127,7 @@ it("tells of crashes and storms", () =>
         stage.pass(from, to, { type: "gossip", message: 0 });
         stage.send(from, to, { type: "gossip", message: 0 });
       }
-      return stage.transcript(storm());
+      return stage.transcript(storm(stage));
     },
     "retries without a pause"() {
       const stage = new Stage("broadcast", 2);
@@ -130,17 +135,17 @@ it("tells of crashes and storms", () =>
         stage.pass("n0", "n1", { type: "broadcast", message: 0, msg_id: retry });
         stage.wait(4);
       }
-      return stage.transcript(storm());
+      return stage.transcript(storm(stage));
     },
   }));
 
-it("does not call bodies the same, or new, when only their beginnings are recorded", () => {
+it("does not call bodies the same when only their beginnings are recorded", () => {
   const stage = new Stage("broadcast", 2);
   for (let round = 0; round < 90; round++) {
     const send = stage.send("n0", "n1", { type: "gossip" });
     Object.assign(send.detail!, { body: '{"type":"gossip","messages":[1,2,', length: 9_000 + round });
   }
-  const { text } = stage.explain(storm());
-  expect(text).toContain("Of 90 recorded messages, 90 are of the type GOSSIP.");
-  expect(text).not.toContain("the same");
+  const { text } = storm(stage);
+  expect(text).toContain("A message of the type GOSSIP was sent at least 90 times.");
+  expect(text).not.toContain("The same");
 });

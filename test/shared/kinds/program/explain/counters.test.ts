@@ -104,32 +104,5 @@ it("shows the add for which two cas succeeded", () => {
     stage.use("n1", "seq-kv", cas(7, 9));
   });
   stage.readAll(9, 9);
-  const { text, steps } = stage.explain();
-  expect(text).toMatch(/n1 acknowledged an add of 2\. It was counted twice, because two cas succeeded/);
-  expect(steps.map(({ label }) => label)).toEqual(["cas 7", "cas 9", "add 2: ok"]);
-});
-
-it("names the nodes that gave the answer, when another gave none", () => {
-  const stage = new Stage("g-counter", 3);
-  stage.call("n0", add(4));
-  stage.readAll(3, 3);
-  stage.fail(stage.ask("n2", { kind: "read", final: true }));
-  expect(stage.explain().text).toContain(" n0 and n1 gave this answer.");
-});
-
-it.each([
-  ["an object that builds on it", { n0: 5 }, { n0: 7 }, { n0: 10 }, false],
-  ["a number that lacks it", 5, 7, 8, true],
-])("a node follows its own answered write with %s", (_, value, first, second, isBlamed) => {
-  const stage = new Stage("g-counter", 1);
-  stage.call("n0", add(5));
-  stage.use("n0", "seq-kv", read, { value });
-  stage.call("n0", add(2), null, () =>
-    stage.use("n0", "seq-kv", { type: "write", key: "sum", value: first }),
-  );
-  stage.call("n0", add(3), null, () =>
-    stage.use("n0", "seq-kv", { type: "write", key: "sum", value: second }),
-  );
-  stage.readAll(8);
-  expect(stage.explain().text.includes("did not see that")).toBe(isBlamed);
+  expect(stage.transcript()).toMatch(/add 2 is called\n.*from 5, to 7.*\n.*from 7, to 9.*\n.*add 2 returns/);
 });

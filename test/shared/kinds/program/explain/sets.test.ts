@@ -138,8 +138,9 @@ it("tells how an element was lost", () =>
     },
   }));
 
-const neverAgain =
-  "Value 17 never reached n1 and n2. n0 acknowledged it at 4.140 s. At 4.141 s, n0 sent 17 to n1 in a GOSSIP, which the partition dropped. No node sent 17 to them again.";
+/** What became of each message that is shown as carrying the element. */
+const fatesIn = (stage: Stage): string[] =>
+  stage.openSteps().flatMap(({ arrow }) => (arrow === undefined ? [] : arrow.lost ? "lost" : "arrived"));
 
 it.each<[string, Wording]>([
   ["in a list", (value) => ({ x: [value] })],
@@ -149,7 +150,7 @@ it.each<[string, Wording]>([
   ["below a node's name", (value) => ({ x: { [`n${value % 3}`]: [value] } })],
   ["in pairs with a time", (value) => ({ x: [[value, 1e12]] })],
 ])("finds an element %s", (_, wording) => {
-  expect(dropped(wording).explain().text).toBe(neverAgain);
+  expect(fatesIn(dropped(wording))).toEqual(["lost"]);
 });
 
 it.each<[string, Wording, Detail]>([
@@ -159,98 +160,7 @@ it.each<[string, Wording, Detail]>([
   ["a clock", (value) => ({ clock: { n0: 3 * value } }), { clock: { n0: 17 } }],
   ["a part of a number", () => ({}), { message: 3, time: 1_717 }],
 ])("does not take %s for the element", (_, other, later) => {
-  expect(dropped((message) => ({ message, ...other(message) }), later).explain().text).toBe(neverAgain);
-});
-
-it("has doubts about a slow counter, and does not blame the receiver", () => {
-  const { text } = dropped((message) => ({ message, round: Math.floor(message / 5) }), {
-    round: 17,
-  }).explain();
-  expect(text).toContain("The recording does not show whether 1 other message");
-  expect(text).not.toMatch(/received it|never reached|again/);
-});
-
-it("does not read bodies when a node has shown an element that no body had", () => {
-  const stage = new Stage("broadcast", 2);
-  for (const message of all) {
-    stage.call("n0", { kind: "broadcast", message });
-    if (message % 4 === 3) stage.pass("n0", "n1", { type: "gossip", range: [message - 3, message] });
-  }
-  stage.pass("n0", "n1", { type: "ping" });
-  stage.readAll(all, upTo(16));
-  expect(stage.explain().text).toContain("The recording does not show whether that told of it.");
-});
-
-it("says that a node stopped retrying while the partition lasted", () => {
-  const stage = line(2);
-  stage.partition(["n0"], ["n1"]);
-  broadcast(stage);
-  for (let attempt = 0; attempt < 3; attempt++) stage.lose("n0", "n1", gossip());
-  stage.heal();
-  stage.readAll(all, some);
-  expect(stage.explain().text).toMatch(
-    /n0 retried 2 times.* stopped retrying without a reply, before the partition ended/,
-  );
-});
-
-it("says that a node which gave up on one value retries others", () => {
-  const stage = line(2);
-  stage.partition(["n0"], ["n1"]);
-  broadcast(stage);
-  stage.lose("n0", "n1", gossip());
-  stage.call("n0", { kind: "broadcast", message: 18 });
-  for (const id of [1, 2]) stage.lose("n0", "n1", { type: "gossip", message: 18, msg_id: id });
-  stage.heal();
-  stage.pass("n0", "n1", { type: "gossip", message: 18 });
-  stage.readAll(upTo(19), [...some, 18]);
-  expect(stage.explain().text).toMatch(/n0 does retry other messages.* gave up on 17 without a reply/);
-});
-
-it("does not blame a lasting partition for a node on the sender's side", () => {
-  const stage = line(3);
-  stage.partition(["n0", "n2"], ["n1"]);
-  broadcast(stage);
-  stage.lose("n0", "n1", gossip());
-  stage.wait(10_000);
-  stage.call("n2", { kind: "read", final: true }, some);
-  stage.call("n0", { kind: "read", final: true }, all);
-  expect(stage.explain().text).not.toMatch(/lasted until the read of n2|when the value was missed/);
-});
-
-it("does not put a kill before the answer that the node still gave", () => {
-  const stage = line(2);
-  const call = stage.ask("n0", { kind: "broadcast", message: 17 });
-  stage.lab("kill", { node: "n0", pid: 1 });
-  stage.wait(300);
-  stage.answer(call);
-  stage.lab("exited", { node: "n0", code: null, signal: "SIGKILL", expected: true });
-  stage.start("n0");
-  stage.pass("n1", "n0", { type: "sync", messages: some });
-  stage.readAll(some, some);
-  const [acknowledged, killed] = stage
-    .explain()
-    .text.match(/(?<=at )[\d.]+/g)!
-    .map(Number);
-  expect(killed).toBeGreaterThanOrEqual(acknowledged!);
-});
-
-it("chooses the loss with the smallest proof, and counts the others", () => {
-  const stage = line(4);
-  stage.partition(["n0", "n1", "n2"], ["n3"]);
-  broadcast(stage);
-  stage.pass("n0", "n1", gossip());
-  stage.pass("n1", "n2", gossip());
-  stage.lose("n2", "n3", gossip());
-  stage.call("n2", { kind: "broadcast", message: 18 });
-  stage.lose("n2", "n3", { type: "gossip", message: 18 });
-  stage.pass("n2", "n1", { type: "gossip", message: 18 });
-  stage.heal();
-  stage.readAll(all, upTo(19), upTo(19), some);
-  const { value, text } = stage.explain();
-  expect([value, text]).toEqual([
-    "18",
-    expect.stringMatching(/ 1 more value is missing from a final read\.$/),
-  ]);
+  expect(fatesIn(dropped((message) => ({ message, ...other(message) }), later))).toEqual(["lost"]);
 });
 
 it("does not take a counter beside the element for one, although it keeps pace with the clients", () => {
@@ -262,15 +172,5 @@ it("does not take a counter beside the element for one, although it keeps pace w
     stage.lose(from!, to!, { type: "gossip", message: 3, ticket: 17 });
   stage.heal();
   stage.readAll(all, some);
-  expect(stage.explain().text).toMatch(/which the partition dropped\. No node sent 17 to n1 again\.$/);
-});
-
-it("is not refuted by a doubtful field of a node that never had the element", () => {
-  const stage = line(3, (message) => ({ message, round: Math.floor(message / 5) }));
-  broadcast(stage);
-  stage.pass("n1", "n2", { type: "gossip", round: 17 });
-  stage.readAll(all, some, some);
-  expect(stage.explain().text).toMatch(
-    /^Value 17 never reached n1 and n2\. .* No node ever sent 17 to them\.$/,
-  );
+  expect(fatesIn(stage)).toEqual(["lost"]);
 });

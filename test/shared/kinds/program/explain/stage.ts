@@ -1,21 +1,24 @@
 /** A run of programs that is played by hand, judged by its workload's checker, and explained as a transcript. */
 import { expect } from "vitest";
-import type { History, Operation } from "../../../../../shared/checks/types.ts";
-import { explainFailure } from "../../../../../shared/kinds/program/explain/explain.ts";
-import type { Failure } from "../../../../../shared/kinds/program/explain/types.ts";
+import type { History, Operation, Verdict } from "../../../../../shared/checks/types.ts";
+import type { Explanation } from "../../../../../shared/explain/explanation.ts";
+import { explainFailedRun } from "../../../../../shared/explain/failure.ts";
+import type { Step } from "../../../../../shared/explain/steps/types.ts";
+import { failureOf } from "../../../../../shared/kinds/program/errors.ts";
+import { proveInvalid } from "../../../../../shared/explain/steps/proof.ts";
+import { warnOfOverload } from "../../../../../shared/kinds/program/scenario/breakdowns.ts";
+import { explanationLines } from "../../../../../shared/report/explanation-lines.ts";
+import { EventLog } from "../../../../../shared/trace/event-log.ts";
 import { programNodes } from "../../../../../shared/kinds/program/settings.ts";
 import type { Completion, ProgramRequest } from "../../../../../shared/kinds/program/types.ts";
 import { protocols } from "../../../../../shared/kinds/program/protocols/all.ts";
 import type { Detail, Json, RecordedEvent } from "../../../../../shared/trace/event.ts";
-import type { Proof } from "../../../../../shared/trace/proof.ts";
+import { type Proof, resultFieldsOf } from "../../../../../shared/trace/proof.ts";
 import { ProgramRun } from "../../../pictures/story/program-run.ts";
 import type { WorkloadName } from "../../../../../shared/workloads/all.ts";
 import { checkAnswers } from "../../../../../shared/checks/check-answers.ts";
 
 type Body = { readonly type: string } & Detail;
-
-/** The errors that a register's checker takes as answers. */
-const errorNames: Readonly<Record<number, string>> = { 20: "key-does-not-exist", 22: "precondition-failed" };
 
 interface Call {
   readonly request: ProgramRequest;
@@ -53,15 +56,8 @@ export class Stage extends ProgramRun {
   fail(call: Call, code?: number, text = ""): void {
     if (code === undefined) this.wait(5_000);
     const reply = this.reply(call.asked, code === undefined ? null : { type: "error", code, text });
-    call.end = {
-      reply,
-      completion: {
-        ok: false,
-        definite: code !== undefined,
-        code: errorNames[code ?? 0] ?? "error",
-        message: text,
-      },
-    };
+    const timeout = { ok: false, definite: false, code: "timeout", message: "No answer came." } as const;
+    call.end = { reply, completion: code === undefined ? timeout : failureOf({ code, text }) };
   }
 
   /** A whole operation. `work` is what the node does before it answers. */
@@ -118,31 +114,45 @@ export class Stage extends ProgramRun {
       const meaning = workload.meaningOf(request, end?.completion ?? null)!;
       const returned = end === undefined || meaning.outcome === "unknown" ? Infinity : end.reply.id;
       const times = { invoked: asked.id, returned, invokedNs: asked.at * 1e6, returnedNs: null };
-      return { id, process: `c${id}`, ...meaning, ...times, node: asked.node, events: [asked] };
+      const failure = end?.completion.ok === false && {
+        error: end.completion.code,
+        reason: end.completion.message,
+      };
+      return { id, process: `c${id}`, ...failure, ...meaning, ...times, node: asked.node, events: [asked] };
     });
   }
 
-  /** By default, the failure is the one that the workload's checker finds. */
-  explain(failure?: Failure, consistency: readonly string[] = []): Proof {
-    const history = this.operations;
+  #check(consistency: readonly string[] = []): Verdict {
     const limits = { states: 1e6, isTimeUp: () => false };
-    const verdict = checkAnswers(this.#workload, history, limits, { consistency });
-    if (failure === undefined) expect(verdict.verdict, verdict.summary).toBe("invalid");
-    const run = { workload: this.#workload, nodes: this.nodes, events: this.events, history };
-    const proof = explainFailure(run, failure ?? { kind: "invalid", verdict });
-    expect(proof.claims?.failed, proof.text).toEqual([]);
-    return proof;
+    const verdict = checkAnswers(this.#workload, this.operations, limits, { consistency });
+    expect(verdict.verdict, verdict.summary).toBe("invalid");
+    return verdict;
   }
 
-  /** The sentences, and below them the steps of the picture. */
-  transcript(failure?: Failure, consistency?: readonly string[]): string {
-    const { headline, text, steps } = this.explain(failure, consistency);
-    expect(text.startsWith(`${headline}.`)).toBe(true);
-    const lines = steps.map(({ event, role, label, note }) => {
-      const { node, peer, name } = this.events[event - 1]!;
-      return `  ${role.padEnd(8)} ${`${node}${peer === undefined ? "" : `→${peer}`} ${name}`.padEnd(24)} ${label}${note === undefined ? "" : `  (${note})`}`;
-    });
-    return [...text.split(/(?<=\.) (?=[A-Zns\d])/), ...lines].join("\n");
+  /** The public proof of what the workload's checker finds. */
+  explain(consistency?: readonly string[]): Proof {
+    const history = this.operations;
+    return proveInvalid(this.#check(consistency), history, this.events, (log) =>
+      warnOfOverload(log, history),
+    );
+  }
+
+  /** Without the proof of a breakdown, the failure is the one that the workload's checker finds. */
+  explanation(breakdown?: Proof, consistency?: readonly string[]): Explanation {
+    const stored = breakdown ?? this.explain(consistency);
+    expect(stored.claims?.failed, stored.text).toEqual([]);
+    const refuted = breakdown === undefined ? this.#check(consistency) : undefined;
+    const failure = { ...resultFieldsOf(stored), stored, refuted, history: this.operations };
+    return explainFailedRun(EventLog.of(this.events), failure);
+  }
+
+  openSteps(): Step[] {
+    return this.explanation().list!.steps.filter(({ fold }) => fold === undefined);
+  }
+
+  /** As the terminal prints it. */
+  transcript(breakdown?: Proof, consistency?: readonly string[]): string {
+    return explanationLines(this.explanation(breakdown, consistency)).join("\n");
   }
 }
 

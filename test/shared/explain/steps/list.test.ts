@@ -1,0 +1,137 @@
+/** The rule that chooses and folds the steps, on runs of programs that are played by hand. */
+import { expect, it } from "vitest";
+import { describeFold, describeValue, topicMatcher } from "../../../../shared/explain/steps/words.ts";
+import { Stage } from "../../kinds/program/explain/stage.ts";
+
+const write = (value: number) => ({ kind: "write", key: 3, value });
+const read = { kind: "read", key: 3 };
+const add = (delta: number) => ({ kind: "add", delta });
+
+function staleRead(between: (stage: Stage) => void): Stage {
+  const stage = new Stage("lin-kv", 2);
+  stage.call("n0", write(1));
+  stage.call("n0", write(2));
+  between(stage);
+  stage.call("n1", read, 1);
+  return stage;
+}
+
+it("begins at the last right answer, with the writes that were under way or of unknown outcome", () => {
+  const stage = new Stage("g-counter", 1);
+  stage.fail(stage.ask("n0", add(1_000)));
+  stage.call("n0", add(1));
+  const slow = stage.ask("n0", add(20));
+  stage.call("n0", { kind: "read" }, 1);
+  stage.answer(slow);
+  stage.readAll(1);
+  expect(stage.openSteps().map(({ text, verdict }) => [text, verdict])).toEqual([
+    ["add 1000", undefined],
+    ["add 20 is called", undefined],
+    ["read", "last right"],
+    ["add 20 returns", undefined],
+    ["final read", "wrong"],
+  ]);
+});
+
+it("keeps a loss, its fault and a log line open among thousands of repeats, and bounds the rest", () => {
+  const stage = staleRead((run) => {
+    const chatter = () => {
+      for (let round = 0; round < 1_000; round++) {
+        run.pass("n0", "n1", { type: "beat", round });
+        run.pass("n0", "n1", { type: "copy", key: 4, value: 3 });
+      }
+    };
+    chatter();
+    run.partition(["n0"], ["n1"]);
+    run.lose("n0", "n1", { type: "copy", key: 3, value: 2 });
+    run.local("n0", "log", { text: "gave up on key 3\ngave up on key 33" });
+    run.heal();
+    chatter();
+  });
+  const open = stage.openSteps();
+  expect(open.length).toBeLessThan(15);
+  expect(open.filter(({ kind }) => kind === "fault")).toHaveLength(2);
+  expect(open.filter(({ kind }) => kind === "log")).toMatchObject([{ text: "gave up on key 3" }]);
+  expect(open.filter(({ text }) => text.includes("COPY"))).toMatchObject([
+    { fields: "key 3, value 2", arrow: { lost: "message" } },
+  ]);
+  expect(describeFold(stage.explanation().list!, "unrelated")).toBe(
+    "2,001 unrelated steps are folded; only the timeline has 1,701 of them.",
+  );
+});
+
+it("folds the middle of a long span as one stretch", () => {
+  const stage = staleRead((run) => {
+    for (let count = 0; count < 100; count++) run.pass("n0", "n1", { type: "copy", key: 3, count });
+  });
+  const folds = stage.explanation().list!.steps.map(({ fold }) => (fold === undefined ? "o" : "-"));
+  expect(folds.join("")).toMatch(/^o{15,25}-+o{15,25}$/);
+});
+
+it("leads with a refused write that took effect, and calls no answer stale", () => {
+  const stage = new Stage("lin-kv", 2);
+  stage.call("n0", write(1));
+  stage.call("n0", write(2));
+  const refused = stage.ask("n1", write(1));
+  stage.pass("n1", "n0", { type: "write", key: 3, value: 1 });
+  stage.fail(refused, 11);
+  stage.call("n0", read, 1);
+  expect(stage.explain().headline).toContain("temporarily-unavailable");
+  expect(stage.transcript()).not.toContain("stale");
+  expect(stage.openSteps().find(({ verdict }) => verdict === "wrong")).toMatchObject({
+    lane: "n1",
+    answer: expect.stringContaining("error 11"),
+  });
+});
+
+it("marks both reads when a write of unknown outcome could excuse either, and shows that it was lost", () => {
+  const stage = new Stage("lin-kv", 3);
+  stage.call("n0", write(1));
+  stage.call("n0", write(2));
+  stage.partition(["n0"], ["n1", "n2"]);
+  const cas = stage.ask("n1", { kind: "cas", key: 3, from: 2, to: 1 });
+  stage.lose("n1", "n0", { type: "cas", key: 3, from: 2, to: 1 });
+  stage.fail(cas);
+  stage.call("n2", read, 1);
+  stage.call("n0", { ...read, final: true }, 2);
+  const open = stage.openSteps();
+  expect(open.filter(({ verdict }) => verdict === "wrong").map(({ lane }) => lane)).toEqual(["n2", "n0"]);
+  expect(open.filter(({ kind, arrow }) => kind === "fault" || arrow?.lost)).toHaveLength(2);
+});
+
+it("shows the cas that changed a value, and not only a later one that left it as it was", () => {
+  const stage = new Stage("g-counter", 3);
+  const cas = (node: string, from: number, to: number) => () =>
+    stage.use(node, "seq-kv", { type: "cas", key: "sum", from, to });
+  stage.call("n0", add(130), null, cas("n0", 0, 130));
+  stage.call("n0", { kind: "read" }, 130);
+  stage.call("n2", add(5), null, cas("n2", 130, 135));
+  stage.call("n1", { kind: "read", final: true }, 135, cas("n1", 135, 135));
+  stage.call("n0", { kind: "read", final: true }, 130, cas("n0", 130, 130));
+  expect(stage.openSteps().flatMap(({ lane, fields }) => (fields ? `${lane}: ${fields}` : []))).toEqual([
+    "n2: key sum, from 130, to 135",
+    "n1: key sum, from 135, to 135",
+    "n0: key sum, from 130, to 130",
+  ]);
+});
+
+it("shows the transaction that interfered, also with one node", () => {
+  const stage = new Stage("txn-rw-register", 1);
+  const first = ["w", 1, 1];
+  const victim = stage.ask("n0", { kind: "txn", txn: [first, ["r", 1, null]] });
+  stage.call("n0", { kind: "txn", txn: [["w", 1, 2]] }, [["w", 1, 2]]);
+  stage.answer(victim, [first, ["r", 1, 2]]);
+  expect(stage.openSteps()).toMatchObject([{}, { text: "write 2 to key 1" }, { verdict: "wrong" }]);
+});
+
+it("finds a key only as a whole word", () => {
+  const names = topicMatcher({ keys: ["acct-4", "a(b"], elements: [1] });
+  const texts = ["lock:acct-4", "'a(b'", "added 1.", "acct-41", "n1", "$1", "1.5 ms", "0.1"];
+  expect(texts.filter(names)).toEqual(texts.slice(0, 3));
+});
+
+it("quotes a text that looks like another type", () => {
+  expect(describeValue({ a: ["milk", "3", 3, "null", "x\n"] })).toBe(
+    String.raw`{a: [milk, "3", 3, "null", "x\n"]}`,
+  );
+});
