@@ -6,7 +6,7 @@
 import { plural } from "../../../text/phrases.ts";
 import { cutAtPassword, hidden, hidePasswords, mentionsPassword } from "../passwords.ts";
 import { FieldReader } from "./postgres-values.ts";
-import { statementLettersMax } from "./text.ts";
+import { compactCode, statementLettersMax } from "./text.ts";
 
 const namesMax = 1_000;
 const pendingMax = 4_096;
@@ -177,7 +177,7 @@ function parse(fields: FieldReader): Prepared {
   const text = fields.string();
   if (mentionsPassword(text) || /crypt ?\(/iu.test(text))
     return secretStatement("a statement with a password");
-  const shown = hidePasswords(text.replace(/^[ \t\r\n]+/u, "").replaceAll(/\n[ \t]+/gu, "\n"));
+  const shown = hidePasswords(compactCode(text));
   // The rest of a text that is not whole may tell that a value is a password.
   if (fields.isPastEnd) return secretStatement(shown);
   return { text: shown, isSecret: false, parameterTypes: fields.list(() => fields.number(4)) };

@@ -15,7 +15,7 @@ import {
   statementPart,
   Unanswered,
 } from "./input.ts";
-import { latin1, readable, statementLettersMax } from "./text.ts";
+import { compactCode, latin1, readable, statementLettersMax } from "./text.ts";
 
 /** `type`: its first character. `words`: its strings and numbers, as far as a statement has room. */
 interface Value {
@@ -157,9 +157,7 @@ function* valueAfter(first: string, input: Input): Parser<Value> {
 
 function describeScript(script: string, bytes: number): string {
   if (mentionsPassword(script)) return "a script with a password";
-  return bytes > scriptLettersMax
-    ? `a script of ${bytesText(bytes)}`
-    : script.replaceAll(/[ \t\r\n]+/gu, " ");
+  return bytes > scriptLettersMax ? `a script of ${bytesText(bytes)}` : compactCode(script);
 }
 
 const shortText = (words: readonly string[]): string =>
@@ -167,7 +165,7 @@ const shortText = (words: readonly string[]): string =>
 
 /** Quotes show where an empty word is, and where one with spaces ends. */
 const wholeText = (words: readonly string[]): string =>
-  cutAtPassword(words.map((word) => (word === "" || word.includes(" ") ? `"${word}"` : word)).join(" "));
+  cutAtPassword(words.map((word) => (word === "" || /[ \n]/u.test(word) ? `"${word}"` : word)).join(" "));
 
 function commandOf({ words }: Value, number: number): Command {
   const name = (words[0] ?? "").toUpperCase();

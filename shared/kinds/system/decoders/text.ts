@@ -11,6 +11,14 @@ export function latin1(bytes: Uint8Array, from = 0, to = bytes.length): string {
   return text;
 }
 
+/** SQL or Lua without its indentation, and without lines of comment, whose end would not show on one line. */
+export const compactCode = (code: string): string =>
+  code
+    .split("\n")
+    .map((line) => line.trimStart())
+    .filter((line) => line !== "" && !line.startsWith("--"))
+    .join("\n");
+
 const unprintable = /[^ -~]/u;
 /** The sequences of UTF-8 that are valid, so that decoding them cannot throw. */
 const sequences =

@@ -23,7 +23,9 @@ import { hasStatements, readStatements, type Statement } from "./statements.ts";
 import { callerText, sentText } from "./words.ts";
 
 /** A row stands at the time of its send, so it mentions a delay of this length. */
-const notableDelayMs = 20;
+const notableDelayMs = 200;
+/** A statement that gets such an answer again and again is waiting for something, such as a lock. */
+const emptyAnswer = /^(?:0|0 rows|nil|nothing)$/u;
 /** These replace the data of all keys, or change the node that has it. */
 const concernsAllKeys = /^(?:FLUSHALL|FLUSHDB|TRUNCATE|REPLICAOF|SLAVEOF|RDB|MSG_SNAP)\b/iu;
 
@@ -37,9 +39,10 @@ export const systemSteps: StepSource = (eventLog, scope) => {
   ];
 };
 
+const isWord = (name: unknown): boolean => Number.isNaN(Number(name));
+
 /** Like `topicMatcher`, but not for numbers: in an answer or a message they are mostly counts, sizes and terms. */
 function wordMatcher({ keys, elements }: Topic): (text: string) => boolean {
-  const isWord = (name: unknown) => Number.isNaN(Number(name));
   const words = { keys: keys.filter(isWord), elements: elements.filter(isWord) };
   return isEverything(words) ? () => false : topicMatcher(words);
 }
@@ -96,11 +99,15 @@ function describeStatement(eventLog: EventLog, statement: Statement): Omit<Candi
     lane: send.node,
     text,
     arrow: { ...arrowOf(eventLog, send), ...(isAnswerLost && { lost: "answer" }) },
-    details: [["connection", `${connection}, to ${send.peer}`]],
+    details: [
+      ["connection", `${connection}, to ${send.peer}`],
+      ["delivered", delivery === undefined ? "never" : `after ${duration(delivery.at - send.at)}`],
+    ],
     // PostgreSQL confirms a BEGIN or a COMMIT with the same word.
     ...(awaitsAnswer && { answer: answer === text.toUpperCase() ? "ok" : answer || "no answer" }),
     ...(delays.length > 0 && { effects: [delays.join("; ")] }),
     ...(isInTransaction && { transaction: unit }),
+    ...(emptyAnswer.test(answer) && { likeness: text }),
   };
 }
 
@@ -175,8 +182,10 @@ function lostAnswerStep(event: RecordedEvent, { operations }: Scope): Candidate 
     events: [event.id],
     lane: event.node,
     text: `The lab loses the answer of ${event.node} to “${name}” of ${callerText(event)}`,
-    touches: operations.some(
-      ({ request, reply }) => request.node === caller && request.at <= event.at && event.at <= reply.at,
-    ),
+    touches: operations
+      .filter(({ operation }) => isWrite(operation))
+      .some(
+        ({ request, reply }) => request.node === caller && request.at <= event.at && event.at <= reply.at,
+      ),
   };
 }
