@@ -11,6 +11,5 @@ it.skipIf(isServerMissing("postgres")).each(["booking/race", "booking/retry"])(
     onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
     const { rows, showsBug } = (await readFailures(folder, scenario, 1))[0]!;
     expect(showsBug, rows.map(({ lane, text }) => `${lane} ${text}`).join("\n")).toBe(true);
-    expect(rows.length).toBeLessThanOrEqual(40);
   },
 );

@@ -16,6 +16,7 @@ import { duration } from "../../../text/time.ts";
 import { type EventLog, lowerBound } from "../../../trace/event-log.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { isHeartbeat, isHeld, isLostAnswer } from "../../../trace/outside.ts";
+import { sentenceOf } from "../../../trace/sentences.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { isPreparation } from "./plain-names.ts";
 import { roleOf } from "./roles.ts";
@@ -33,6 +34,7 @@ export const systemSteps: StepSource = (eventLog, scope) => {
   const statements = statementSteps(eventLog, scope);
   return [
     ...statements,
+    ...earlierLosses(eventLog, scope),
     ...messageSteps(eventLog, scope, statements),
     ...scope.events.filter((event) => isLocal(event, "role")).map(roleStep),
     ...scope.events.filter(isLostAnswer).flatMap((event) => lostAnswerStep(event, scope) ?? []),
@@ -59,9 +61,28 @@ function describeDelay(eventLog: EventLog, send: RecordedEvent, since = send): s
 }
 
 /**
- * A statement touches the topic if it or its answer names it. One that got no answer belongs with the next one that its
- * node sends with the same text outside a transaction, which may be its retry.
+ * The group of each `unit`. A statement or a transaction that got no answer belongs with the next one that its node
+ * sends with the same text, which may be its retry.
  */
+function groupWithRetries(eventLog: EventLog, statements: readonly Statement[]): Map<string, string> {
+  const groups = new Map<string, string>();
+  const unanswered = new Map<string, { group: string; at: number }[]>();
+  for (const [unit, members] of Map.groupBy(statements, (each) => each.unit)) {
+    const { node, at } = members[0]!.send;
+    const last = members.at(-1)!;
+    const whole = [node, ...members.map(({ text }) => text)].join("\n");
+    const earlier = unanswered.get(whole) ?? [];
+    const index = earlier.findLastIndex((each) => each.at < at);
+    const group = index < 0 ? unit : earlier.splice(index, 1)[0]!.group;
+    groups.set(unit, group);
+    if (!last.awaitsAnswer || isDelivered(eventLog, last.answers.at(-1)?.send)) continue;
+    for (const text of new Set([whole, `${node}\n${last.text}`]))
+      unanswered.set(text, [...(unanswered.get(text) ?? []), { group, at: last.send.at }]);
+  }
+  return groups;
+}
+
+/** A statement touches the topic if it or its answer names it. */
 function statementSteps(eventLog: EventLog, { topic, from, to }: Scope): Candidate[] {
   const all = readStatements(eventLog);
   const isInScope = ({ send, answers }: Statement) =>
@@ -69,18 +90,14 @@ function statementSteps(eventLog: EventLog, { topic, from, to }: Scope): Candida
   const units = new Set(all.filter(isInScope).map(({ unit }) => unit));
   const names = topicMatcher(topic);
   const namesInWords = wordMatcher(topic);
-  const unanswered = new Map<string, string[]>();
+  const groups = groupWithRetries(eventLog, all);
   return all
     .filter(({ unit }) => units.has(unit))
     .map((statement) => {
-      const { send, text, answers, unit, awaitsAnswer, isInTransaction } = statement;
-      const sameText = `${send.node} ${text}`;
-      const group = (isInTransaction ? undefined : unanswered.get(sameText)?.shift()) ?? unit;
-      if (awaitsAnswer && !isDelivered(eventLog, answers.at(-1)?.send))
-        unanswered.set(sameText, [...(unanswered.get(sameText) ?? []), group]);
+      const { send, text, answers, unit } = statement;
       const isNamed = names(text) || answers.some((answer) => namesInWords(answer.text));
       const touches = concernsAllKeys.test(text) || (isNamed && !isPreparation(send));
-      return { ...describeStatement(eventLog, statement), group, touches };
+      return { ...describeStatement(eventLog, statement), group: groups.get(unit)!, touches };
     });
 }
 
@@ -171,6 +188,23 @@ function roleStep(sample: RecordedEvent): Candidate {
   const role = roleOf(sample);
   const text = role === null ? "does not report its role" : `reports the role ${role}`;
   return { kind: "local", events: [sample.id], lane: sample.node, text, touches: role !== null };
+}
+
+/** The faults that lose answers in the scope, and began before it. */
+function earlierLosses(eventLog: EventLog, { from, events }: Scope): Candidate[] {
+  const ids = new Set(events.filter(isLostAnswer).map((event) => detailOf(event, "answer-lost").loss));
+  return eventLog.lab
+    .filter(
+      (event) =>
+        event.at < from && event.name === "lose-answers" && ids.has(detailOf(event, "lose-answers").id),
+    )
+    .map((event) => ({
+      kind: "fault",
+      events: [event.id],
+      lane: null,
+      text: sentenceOf(event, eventLog).replace(/\.$/u, ""),
+      touches: true,
+    }));
 }
 
 /** A client's traffic has no arrows. Null for an answer to a node, whose arrow shows the loss. */

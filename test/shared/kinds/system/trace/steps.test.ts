@@ -56,6 +56,16 @@ it.each(["message", "answer"] as const)("shows a lost %s, and its retry on anoth
   expect(run.stepsSince(first).slice(1)).toMatchObject([{ arrow: { lost } }, { answer: "WARNING" }]);
 });
 
+it("keeps a transaction without an answer together with its retry", () => {
+  const run = new DatabaseRun();
+  for (const connection of [1, 2, 3]) {
+    run.ask(connection, "BEGIN; UPDATE 'acct-4'");
+    run.ask(connection, "COMMIT", "COMMIT", connection === 1 ? "answer" : undefined);
+  }
+  const groups = Map.groupBy(run.stepsSince(run.events[0]!), ({ group }) => group);
+  expect([...groups.values()].slice(0, 2).map(({ length }) => length)).toEqual([4, 2]);
+});
+
 it("finds a key in an answer, but does not take a count for one", () => {
   const run = new DatabaseRun();
   const first = run.ask(1, "LPOP jobs", "acct-4");
