@@ -21,7 +21,7 @@ export function GraphView(props: { readonly segments: readonly Segment[]; readon
 }
 
 function SegmentView({ segment, layout }: { readonly segment: Segment; readonly layout: Layout }) {
-  const { kind, fromRow, toRow, fromX, toX, lane } = segment;
+  const { kind, fromRow, toRow, fromX, toX, lane, endsAtDot = false } = segment;
   const marker = useId();
   const isLevel = fromRow === toRow;
   const gridRow = `${fromRow + 1} / span ${Math.max(1, toRow - fromRow)}`;
@@ -34,7 +34,7 @@ function SegmentView({ segment, layout }: { readonly segment: Segment; readonly 
     >
       <marker id={marker} orient="auto" markerUnits="userSpaceOnUse" overflow="visible">
         {/* The head stops short of the dot at the end of the line. */}
-        {kind === "arrow" && <path d="M-7 0l-7 -3v6z" />}
+        {kind === "arrow" && <path d={`M${endsAtDot ? -7 : -1} 0l-7 -3v6z`} />}
         {(kind === "lost message" || kind === "lost answer") && <path d="M-4 -4l8 8m0 -8l-8 8" />}
       </marker>
       <line

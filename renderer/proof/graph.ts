@@ -13,6 +13,7 @@ export interface Segment {
   /** The lane whose colour it has. Null is grey. */
   readonly lane: string | null;
   readonly kind: "arrow" | "lost message" | "lost answer" | "transaction";
+  readonly endsAtDot?: boolean;
 }
 
 export interface Graph {
@@ -98,7 +99,8 @@ function arrowsOf(shown: readonly Placed[], lanes: readonly string[], dots: Grap
     const toX = xOf(end, arrow.to);
     const gap = Math.sign(toX - fromX) * lossGap;
     const lane = kind === "statement" ? arrow.from : null;
-    const whole: Segment = { kind: "arrow", fromRow: start.row, toRow: end.row, fromX, toX, lane };
+    const endsAtDot = end.step.lane === arrow.to;
+    const whole: Segment = { kind: "arrow", fromRow: start.row, toRow: end.row, fromX, toX, lane, endsAtDot };
     if (arrow.lost === undefined) return [whole];
     if (arrow.lost === "message") return [{ ...whole, kind: "lost message", toX: toX - gap }];
     return [whole, { ...whole, kind: "lost answer", fromRow: end.row, fromX: toX, toX: fromX + gap }];

@@ -26,7 +26,7 @@ const letter = 0.58;
 const textMin = 22;
 const lanePitch = { usual: 4, least: 1.15 };
 /** The largest share of the width that the lanes take. */
-const graphShare = 0.33;
+const graphShare = 0.38;
 
 export const atText = ({ at }: Step, unit: StepList["unit"]): string =>
   unit === "ms" ? (at / 1_000).toFixed(3) : String(at);

@@ -31,9 +31,7 @@ export function summaryOf({ key, look, bands, faults, breaches, marks, nameOf }:
 /** All words of a short story, from left to right. */
 export function descriptionOf({ marks, bars, faults, breaches }: Story, lanes: readonly Lane[]): string {
   const parts = [
-    ...marks.flatMap(({ x, node, label, cause = label }) =>
-      cause === null ? [] : [{ x, text: `${node}: ${cause}` }],
-    ),
+    ...marks.flatMap(({ x, node, label }) => (label === null ? [] : [{ x, text: `${node}: ${label}` }])),
     ...bars.map(({ to, from, client, text }) => ({ x: to ?? from, text: `${client}: ${text}` })),
     ...faults.map((fault) => ({
       x: fault.from,

@@ -60,17 +60,7 @@ export interface Mark {
 /** What a step means to a reader. */
 export type Meaning = Pick<
   Mark,
-  | "lead"
-  | "kind"
-  | "label"
-  | "note"
-  | "cause"
-  | "log"
-  | "isSpanEdge"
-  | "isLeading"
-  | "guess"
-  | "value"
-  | "request"
+  "lead" | "kind" | "label" | "note" | "log" | "isSpanEdge" | "isLeading" | "guess" | "value" | "request"
 >;
 
 interface Sent {

@@ -134,11 +134,7 @@ it("the page of a scenario without slides opens in the lab", async () => {
 
 it("the page of a violated lesson opens at the proof, and not with its slides", async () => {
   const page = await open("run/violation.html");
-  await page.waitForURL(/#event=/);
-  await page
-    .getByText(/Violated: /)
-    .first()
-    .waitFor();
+  await page.getByLabel("Why the run failed").getByRole("list", { name: "Steps" }).waitFor();
   expect(await page.locator('[data-part="stage"]').count()).toBe(0);
 });
 

@@ -67,7 +67,6 @@ it("an invalid history has each part in its order, and a user's text stays text"
   await page.getByRole("region", { name: "Proof" }).getByRole("img").waitFor();
   expect(await page.locator("h1").innerText()).toMatch(/^Not linearizable: a read found 1/);
   expect(await page.locator("h2").allInnerTexts()).toEqual([
-    "Proof",
     "Evidence",
     "Latency and rate",
     "The whole history",

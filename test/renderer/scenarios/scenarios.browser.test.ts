@@ -240,7 +240,7 @@ describe("scenarios in the window", () => {
     await expect.poll(() => scenario(/The order of delivery/).getAttribute("aria-pressed")).toBe("true");
   });
 
-  it("hunts, makes the failure small, and opens it at the event that proves it", async () => {
+  it("hunts, makes the failure small, and opens it at its proof", async () => {
     await real.showDetail("messages");
     await real.goTo("Hunts");
     await panel("hunts").getByText("A hunt plays one scenario under many seeds").waitFor();
@@ -268,6 +268,7 @@ describe("scenarios in the window", () => {
     expect(proof).toEqual(expect.any(Number));
     const named = `window.__lightcone.events().find((event) => event.id === ${proof}).name`;
     await expect.poll(() => page.evaluate(named)).toBe("minted");
+    await button("Open in the timeline").click();
     await selectedEvent("minted").waitFor();
     await button("Show as slides").waitFor();
     expect(complaints).toEqual([]);

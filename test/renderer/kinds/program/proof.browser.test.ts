@@ -6,10 +6,10 @@ import { pathToFileURL } from "node:url";
 import { expect, it, onTestFinished } from "vitest";
 import { launchBrowser } from "../../../browser.ts";
 import { outlineRow } from "../../shell/ways.ts";
-import { labelOf, pictureOf } from "../../timeline/story/by-hand.ts";
+import { pictureOf } from "../../timeline/story/by-hand.ts";
 import { lostValueFile } from "./lost-value.ts";
 
-it("opens at the proof, explains a step with its log, and leads to the whole run and back", async () => {
+it("opens at the proof, shows a step in the timeline, and leads to the whole run and back", async () => {
   const [dir, browser] = [mkdtempSync(join(tmpdir(), "proof-")), await launchBrowser()];
   onTestFinished(async () => {
     await browser.close();
@@ -26,35 +26,34 @@ it("opens at the proof, explains a step with its log, and leads to the whole run
     (name: string) => page.getByRole("button", { name }),
   ];
 
-  for (const words of [
-    "broadcast 17: ok",
-    "network cut",
-    "17 for n2 dropped, never sent again",
-    "healed",
-    "read: no 17",
-  ])
-    await labelOf(page, words).waitFor();
-  expect(await page.getByLabel("Why the run failed").innerText()).toMatch(/17.*n2/);
-  expect(await pictureOf(page).getByText("16").count()).toBe(0);
+  const proof = page.getByLabel("Why the run failed");
+  const lost = proof.getByRole("listitem").filter({ hasText: /17.*lost/ });
+  await lost.waitFor();
+  expect(await proof.locator("header").innerText()).toMatch(/17/);
+  expect(await proof.locator('[data-judged="wrong"]').last().innerText()).toMatch(/n2\s+.*read/);
+  await proof.getByText("log: passing 17 on to").first().waitFor();
+  const rows = await proof.getByRole("listitem").count();
 
-  await inspector.getByRole("button", { name: /^n1 sent BROADCAST to n2/ }).click();
+  await lost.click();
+  await button("Open this step in the timeline").click();
   await inspector.getByText('"message": 17').waitFor();
-  await labelOf(page, "17 for n2 dropped, never sent again").waitFor();
-  await pictureOf(page).getByText("log: passing 17 on to").first().click();
-  await inspector.locator("pre", { hasText: "passing 17 on to" }).waitFor();
+  const beside = inspector.getByRole("list", { name: "Steps" });
+  expect(await beside.getByRole("listitem").count()).toBe(rows);
+  expect(await beside.locator('[aria-current="true"]').innerText()).toContain("lost");
 
+  await button("Show the proof").click();
   await button("Show the whole run").click();
-  await labelOf(page, "17 for n2 dropped, never sent again").waitFor({ state: "detached" });
+  await lost.waitFor({ state: "detached" });
   await pictureOf(page).press("Home");
   await pictureOf(page).getByText("network cut").waitFor();
   await button("Show the proof").click();
-  await labelOf(page, "17 for n2 dropped, never sent again").waitFor();
+  await lost.waitFor();
 
   // The second time, the cursor is at the row already.
   for (let round = 0; round < 2; round++) {
     await outlineRow(page, "broadcast 16").click();
     await button("Show the proof").click();
-    await page.getByLabel("Why the run failed").waitFor();
+    await lost.waitFor();
   }
   expect(complaints).toEqual([]);
 });
