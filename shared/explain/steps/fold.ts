@@ -3,27 +3,35 @@
  *
  * Steps that do not touch the topic are always folded. If too many others remain, those nearest to a landmark stay open.
  * Landmarks are the checker's operations and, at some distance, faults and losses. A repeat counts as far away, and the
- * first step of each sort as near. The steps of a group stay together.
+ * first step of each sort as near, as does what a node did while it served one of the checker's operations. The steps of
+ * a group stay together.
  */
 import { type EventLog, naturalOrder, timeOrder } from "../../trace/event-log.ts";
 import type { Candidate } from "./source.ts";
 import type { Fold, Step, StepList } from "./types.ts";
 
-/** Number of open rows, unless the checker's own operations are more. */
+/** Number of open rows. Where landmarks take more than half of them, the others still get their half. */
 const openMax = 40;
+/** A shorter stretch is not worth a fold. */
+const stretchMin = 3;
 /** A larger group is folded step by step. */
 const groupMax = 12;
 /** Limits of the folded steps that a list holds, for each reason. Only the timeline has the others. */
 const foldedMax = { steps: 300, letters: 100_000 };
 
 /** Distances, in rows. */
-const distances = { fault: 2, loss: 2, firstOfSort: 6, minor: 10, repeat: 1_000 };
+const distances = { fault: 2, loss: 2, firstOfSort: 6, minor: 3, repeat: 1_000 };
+
+/** The distance of a step that is `serving` counts by this factor. */
+const servingFactor = 1 / 4;
 
 export interface Emphasis {
   /** The events of the steps that are always open. */
   readonly landmarks: ReadonlySet<number>;
   /** The events of steps that say little, such as reads that the checker does not cite. */
   readonly minor?: ReadonlySet<number>;
+  /** The steps of a node while it served one of the checker's operations. */
+  readonly serving?: ReadonlySet<Candidate>;
 }
 
 const groupOf = (step: Candidate): unknown => step.group ?? step.transaction ?? step;
@@ -54,8 +62,11 @@ function findRepeats(steps: readonly Candidate[], isLandmark: (step: Candidate) 
   return repeats;
 }
 
-/** The distance of each step from the nearest landmark. Repeats and minor steps do not lengthen the way. */
-function measure(steps: readonly Candidate[], { landmarks, minor }: Emphasis): Map<Candidate, number> {
+/** The distance of each step from the nearest landmark. Repeats hardly lengthen the way. */
+function measure(
+  steps: readonly Candidate[],
+  { landmarks, minor, serving }: Emphasis,
+): Map<Candidate, number> {
   const isLandmark = ({ events }: Candidate) => events.some((id) => landmarks.has(id));
   const repeats = findRepeats(steps, isLandmark);
   const penaltyOf = (step: Candidate) =>
@@ -65,10 +76,11 @@ function measure(steps: readonly Candidate[], { landmarks, minor }: Emphasis): M
     let distance = steps.length;
     for (const step of direction) {
       const penalty = isLandmark(step) ? 0 : penaltyOf(step);
-      distance = isLandmark(step) ? 0 : distance + (penalty === 0 ? 1 : 0.1);
+      distance = isLandmark(step) ? 0 : distance + (repeats.has(step) ? 0.1 : 1);
       if (step.kind === "fault") distance = Math.min(distance, distances.fault);
-      if (step.arrow?.lost === "answer") distance = Math.min(distance, distances.loss);
-      found.set(step, Math.min(found.get(step) ?? Infinity, distance + penalty));
+      if (step.arrow?.lost === "answer" && !repeats.has(step)) distance = Math.min(distance, distances.loss);
+      const own = distance * (serving?.has(step) ? servingFactor : 1) + penalty;
+      found.set(step, Math.min(found.get(step) ?? Infinity, own));
     }
   }
   const ofNodes = steps.filter(({ kind }) => kind !== "operation");
@@ -77,21 +89,38 @@ function measure(steps: readonly Candidate[], { landmarks, minor }: Emphasis): M
   return found;
 }
 
+/** Adds the positions of the stretches that are too short to fold, in a list of `count` steps. */
+function withShortStretches(positions: readonly number[], count: number): Set<number> {
+  const open = new Set(positions);
+  let start = 0;
+  for (const end of [...positions, count].sort((a, b) => a - b)) {
+    if (end - start < stretchMin) for (let position = start; position < end; position++) open.add(position);
+    start = end + 1;
+  }
+  return open;
+}
+
 /** Divides the steps into open and folded ones, each with the nearest first. */
-function divide(steps: readonly Candidate[], emphasis: Emphasis): { open: Candidate[]; folded: Candidate[] } {
+function divide(
+  steps: readonly Candidate[],
+  emphasis: Emphasis,
+): { open?: Candidate[]; folded?: Candidate[] } {
   const found = measure(steps, emphasis);
   const units = [...Map.groupBy(steps, groupOf).values()]
     .flatMap((group) => (group.length > groupMax ? group.map((step) => [step]) : [group]))
     .map((members) => ({ members, distance: Math.min(...members.map((step) => found.get(step)!)) }))
     .sort((a, b) => a.distance - b.distance);
-  const open: Candidate[] = [];
-  const folded: Candidate[] = [];
+  const positions = new Map(steps.map((step, position) => [step, position]));
+  let open = new Set<number>();
+  let limit = openMax;
   for (const { members, distance } of units) {
-    const fits =
-      folded.length === 0 && open.length + members.length <= openMax && distance < distances.repeat;
-    (steps.length <= openMax || distance === 0 || fits ? open : folded).push(...members);
+    const wider = withShortStretches([...open, ...members.map((step) => positions.get(step)!)], steps.length);
+    if (distance === 0) limit = Math.max(openMax, wider.size + openMax / 2);
+    else if (wider.size > limit || (distance >= distances.repeat && steps.length > openMax)) break;
+    open = wider;
   }
-  return { open, folded };
+  const nearestFirst = units.flatMap(({ members }) => members);
+  return Object.groupBy(nearestFirst, (step) => (open.has(positions.get(step)!) ? "open" : "folded"));
 }
 
 function withinLimits(steps: readonly Candidate[]): Candidate[] {
@@ -111,7 +140,7 @@ export function foldSteps(
   const moments = new Map(candidates.map((step) => [step, eventLog.event(step.events[0]!)!]));
   const all = candidates.toSorted((a, b) => timeOrder(moments.get(a)!, moments.get(b)!));
   const related = new Set(touching(all));
-  const { open, folded } = divide([...related], emphasis);
+  const { open = [], folded = [] } = divide([...related], emphasis);
   const kept = new Map<Candidate, Fold | null>(open.map((step) => [step, null]));
   const omitted: Partial<Record<Fold, number>> = {};
   const keep = (fold: Fold, steps: readonly Candidate[]) => {

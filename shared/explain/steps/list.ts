@@ -4,10 +4,18 @@
  */
 import { isWrite } from "../../checks/touches.ts";
 import { type EventLog, lowerBound, timeOrder } from "../../trace/event-log.ts";
+import { blindnessOf } from "../../trace/outside.ts";
 import type { Focus } from "./focus.ts";
 import { foldSteps, touching } from "./fold.ts";
 import { operationSteps, traceOperations } from "./operations.ts";
-import { type Candidate, isEverything, type Scope, type StepSource, type TracedOperation } from "./source.ts";
+import {
+  type Candidate,
+  isEverything,
+  isServing,
+  type Scope,
+  type StepSource,
+  type TracedOperation,
+} from "./source.ts";
 import { faultSteps, logDelayMs, logSteps } from "./surroundings.ts";
 import type { StepList } from "./types.ts";
 import { describeTopic } from "./words.ts";
@@ -67,8 +75,11 @@ export function listSteps(eventLog: EventLog, focus: Focus, source: StepSource |
     const next = moments[lowerBound(moments, (each) => timeOrder(each, traced.request) <= 0)];
     return operationSteps(traced, focus, next !== undefined && timeOrder(next, traced.reply) < 0);
   });
-  return foldSteps(eventLog, describeRule(focus), [...calls, ...steps], {
+  const serving = steps.filter((step) => isServing(cited, step.lane, momentOf(step).at));
+  const caveat = blindnessOf(eventLog, from, to) === null ? "" : " The recording may lack some of them.";
+  return foldSteps(eventLog, describeRule(focus) + caveat, [...calls, ...steps], {
     landmarks: eventsOf(cited),
+    serving: new Set(serving),
     minor: eventsOf(operations.filter(({ operation }) => !isWrite(operation))),
   });
 }

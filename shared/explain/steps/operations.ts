@@ -4,6 +4,7 @@ import { type Format, formatRequest, formatStep } from "../../checks/wording.ts"
 import { answered, keyName } from "../../checks/describe.ts";
 import { refKey } from "../../checks/event-refs.ts";
 import { isReading } from "../../checks/functions.ts";
+import { isWrite } from "../../checks/touches.ts";
 import type { History, Operation } from "../../checks/types.ts";
 import { isList, isSame, type Value } from "../../checks/value.ts";
 import type { EventLog } from "../../trace/event-log.ts";
@@ -95,13 +96,16 @@ export function describeOperationStep(
 export function operationSteps(traced: TracedOperation, focus: Focus, isSplit: boolean): Candidate[] {
   const { operation, request, reply, node } = traced;
   const words = describeOperationStep(operation, focus);
+  // One read with the element says as much as the next at the same node.
+  const isRoutine = focus.topic.elements.length > 0 && !isWrite(operation);
   const common = {
     kind: "operation",
     lane: node,
     touches: true,
-    group: `operation ${operation.id}`,
+    ...(isRoutine && { likeness: words.text }),
   } as const;
-  if (!isSplit) return [{ ...common, ...words, events: [...new Set([request.id, reply.id])] }];
+  if (!isSplit || (isRoutine && !focus.cited.includes(operation)))
+    return [{ ...common, ...words, events: [...new Set([request.id, reply.id])] }];
   return [
     { ...common, text: `${words.text} is called`, events: [request.id] },
     { ...common, ...words, text: `${words.text} returns`, events: [reply.id] },

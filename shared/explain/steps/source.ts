@@ -50,6 +50,17 @@ export type StepSource = (eventLog: EventLog, scope: Scope) => Candidate[];
 
 export const isEverything = ({ keys, elements }: Topic): boolean => keys.length + elements.length === 0;
 
+/** Whether one of the operations was open at the node at that time, or until `graceMs` before it. */
+export const isServing = (
+  operations: readonly TracedOperation[],
+  lane: string | null,
+  at: TimeMs,
+  graceMs = 0,
+): boolean =>
+  operations.some(
+    ({ node, request, reply }) => node === lane && request.at <= at && at <= reply.at + graceMs,
+  );
+
 /** The arrow of a "send". */
 export const arrowOf = (eventLog: EventLog, { node, peer, message }: RecordedEvent): Arrow => ({
   from: node,

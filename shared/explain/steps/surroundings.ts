@@ -6,7 +6,7 @@ import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import { sentenceOf } from "../../trace/sentences.ts";
 import { detailOf, fieldOf, isLocal } from "../../trace/typed.ts";
 import { linesOf } from "../../trace/words.ts";
-import type { Candidate, Scope, TracedOperation } from "./source.ts";
+import { type Candidate, isServing, type Scope, type TracedOperation } from "./source.ts";
 import { topicMatcher } from "./words.ts";
 
 const isFault = (event: RecordedEvent): boolean =>
@@ -40,16 +40,13 @@ export function logSteps({ topic, events }: Scope, cited: readonly TracedOperati
   return events.flatMap((event): Candidate[] => {
     const isRemark = isLocal(event, "misbehaved") || isLocal(event, "limited");
     if (!isRemark && !isLocal(event, "log")) return [];
-    const isServing = cited.some(
-      ({ node, request, reply }) =>
-        node === event.node && request.at <= event.at && event.at <= reply.at + logDelayMs,
-    );
+    const isChosen = isRemark || detailOf(event, "log").note !== undefined;
     return linesOf(event).map((text) => ({
       kind: isRemark ? "local" : "log",
       events: [event.id],
       lane: event.node,
       text,
-      touches: isRemark || isServing || detailOf(event, "log").note !== undefined || names(text),
+      touches: isChosen || isServing(cited, event.node, event.at, logDelayMs) || names(text),
     }));
   });
 }

@@ -44,10 +44,15 @@ function valueBefore(eventLog: EventLog, write: RecordedEvent): Json | undefined
   return before && parseBody(before)["value"];
 }
 
+/** The clients of the final reads have names in the recording, and numbers from 1000 on in messages. */
+const isParty = (recorded: Json | undefined, address: string): boolean =>
+  recorded === address ||
+  (typeof recorded === "string" && !/^[nc]\d+$|^\w+-kv$/.test(recorded) && /^c\d{4}/.test(address));
+
 function isMessage(eventLog: EventLog, event: RecordedEvent, note: MessageNote): boolean {
   const { node, name, peer, detail } = event;
   const ends = name === "request" ? [detail?.["client"], node] : [node, peer ?? detail?.["client"]];
-  if (ends[0] !== note.src || ends[1] !== note.dest) return false;
+  if (!isParty(ends[0], note.src) || !isParty(ends[1], note.dest)) return false;
   const body = parseBody(event);
   if (!isDeepStrictEqual(body, { ...body, ...note.body })) return false;
   if (note.ifLost) return eventLog.lost(event.message!) !== undefined;

@@ -117,12 +117,7 @@ function describeFailed(eventLog: EventLog, { request, reply }: TracedOperation)
   const { type } = detailOf(request, "request");
   const asked = is(request, { node, name: "request" });
   if (reply !== request && bodyTextOf(reply) !== null)
-    return [
-      claiming(
-        `The reply that is shown came from ${reply.node}.`,
-        is(reply, { node: reply.node, name: "reply" }),
-      ),
-    ];
+    return [claiming(`${reply.node} sent such a reply.`, is(reply, { node: reply.node, name: "reply" }))];
   const wasStopped = bands(eventLog).some(
     (band) =>
       "node" in band && band.node === node && band.from < reply.at && (band.to ?? Infinity) > request.at,
@@ -133,7 +128,7 @@ function describeFailed(eventLog: EventLog, { request, reply }: TracedOperation)
     meanwhile.some((event) => event.type === "send") ||
     blindnessOf(eventLog, request.at, reply.at) !== null
   )
-    return [claiming(`The request that is shown went to ${node}.`, asked)];
+    return [claiming(`${node} got such a request.`, asked)];
   const words = `${node} got the request, and sent no message to another node until the client gave up. Check that the program handles "${type}", and replies with in_reply_to.`;
   return [
     claiming(words, asked, { kind: "none", of: { type: "send", node }, after: request.id, before: reply.id }),

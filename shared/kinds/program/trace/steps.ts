@@ -4,6 +4,7 @@ import {
   arrowOf,
   type Candidate,
   isEverything,
+  isServing,
   type Scope,
   type StepSource,
 } from "../../../explain/steps/source.ts";
@@ -99,7 +100,7 @@ function callsOnBehalf({ events, operations }: Scope): Set<RecordedEvent> {
 }
 
 /** How the bodies of one step relate to the topic. */
-type Relate = (sends: readonly RecordedEvent[]) => Pick<Candidate, "touches" | "likeness" | "effects">;
+type Relate = (sends: readonly RecordedEvent[]) => Pick<Candidate, "touches" | "likeness" | "notes">;
 
 /** A message without any key, such as a vote, concerns all keys. Those of one type are repeats of each other. */
 function relateToKeys(scope: Scope): Relate {
@@ -115,14 +116,17 @@ function relateToKeys(scope: Scope): Relate {
   };
 }
 
-/** A list that lacks the element matters too, in a type of message that has carried it: it may replace one that has it. */
+/**
+ * A list that lacks the element matters too, because it may replace one that has it. If no body shows the element, any
+ * message may have it in another form. Messages of one type are repeats of each other, with the element and without.
+ */
 function relateToElements(eventLog: EventLog, { topic, events, operations }: Scope): Relate {
   const names = topicMatcher(topic);
   // An id may be made of parts that no message names.
   if (operations[0]?.operation.f === "generate") {
-    const isServing = ({ node, at }: RecordedEvent) =>
-      operations.some((each) => each.node === node && each.request.at <= at && at <= each.reply.at);
-    return (sends) => ({ touches: sends.some((send) => isServing(send) || names(describeBody(send))) });
+    return (sends) => ({
+      touches: sends.some((send) => isServing(operations, send.node, send.at) || names(describeBody(send))),
+    });
   }
   const carriers = carriersOf(eventLog);
   const elements = topic.elements.map((element) =>
@@ -133,26 +137,26 @@ function relateToElements(eventLog: EventLog, { topic, events, operations }: Sco
       (event) => event.type === "send" && elements.some((each) => carriers.carries(event, each) !== "no"),
     ),
   );
-  const types = new Set([...carrying].map(({ name }) => name));
   return (sends) => {
     const { name } = sends[0]!;
     if (sends.some((send) => carrying.has(send))) return { touches: true, likeness: name };
-    const touches = sends.some((send) => types.has(send.name) && bodyTextOf(send)?.includes("["));
-    return touches
-      ? { touches, likeness: `${name} without`, effects: [`without ${describeTopic(topic)}`] }
-      : { touches };
+    const touches = carrying.size === 0 || sends.some((send) => bodyTextOf(send)?.includes("["));
+    return { touches, likeness: `${name} without`, notes: [`does not name ${describeTopic(topic)}`] };
   };
 }
 
-/** A row mentions the time that its message took, if that is longer. */
+/** A row mentions the time that its message took, if that is longer. A call of a service already stands at its arrival. */
 const promptMs = 20;
+const promptCallMs = 500;
 
 function describeFate(eventLog: EventLog, send: RecordedEvent, subject = ""): string[] {
   const lost = eventLog.lost(send.message!);
-  if (lost !== undefined) return [`${subject}is lost: ${reasonOf(lost)}`];
+  if (lost !== undefined) return [reasonOf(lost)];
   const [arrival] = eventLog.receives(send.message!);
-  const ms = (arrival ?? send).at - send.at;
-  return ms > promptMs ? [`${subject}takes ${duration(ms)} to arrive`] : [];
+  if (arrival === undefined) return [`${subject}has no recorded arrival`];
+  const ms = arrival.at - send.at;
+  const isSlow = ms > ([send.node, send.peer].some(isService) ? promptCallMs : promptMs);
+  return isSlow ? [`${subject}takes ${duration(ms)} to arrive`] : [];
 }
 
 /** A call of a service stands where the service got it, because that is the order of the effects. */
@@ -164,8 +168,8 @@ function messageStep(
 ): Candidate {
   const sends = answer === undefined ? [send] : [send, answer];
   const isCall = isService(send.peer);
-  const { effects: remarks = [], ...relation } = relate(sends);
-  const effects = [
+  const { notes: remarks = [], ...relation } = relate(sends);
+  const notes = [
     ...remarks,
     ...describeFate(eventLog, send),
     ...(answer ? describeFate(eventLog, answer, "the answer ") : []),
@@ -182,7 +186,7 @@ function messageStep(
     },
     ...(fields !== "" && { fields }),
     ...(answer && { answer: describeReply(answer) }),
-    ...(effects.length > 0 && { effects }),
+    ...(notes.length > 0 && { notes }),
     ...relation,
   };
 }

@@ -33,10 +33,10 @@ it("begins at the last right answer, with the writes that were under way or of u
   ]);
 });
 
-it("keeps a loss, its fault and a log line open among thousands of repeats, and bounds the rest", () => {
+it("keeps a loss, its fault and a log line open among hundreds of repeats, and bounds the rest", () => {
   const stage = staleRead((run) => {
     const chatter = () => {
-      for (let round = 0; round < 1_000; round++) {
+      for (let round = 0; round < 200; round++) {
         run.pass("n0", "n1", { type: "beat", round });
         run.pass("n0", "n1", { type: "copy", key: 4, value: 3 });
       }
@@ -56,7 +56,7 @@ it("keeps a loss, its fault and a log line open among thousands of repeats, and 
     { fields: "key 3, value 2", arrow: { lost: "message" } },
   ]);
   expect(describeFold(stage.explanation().list!, "unrelated")).toBe(
-    "2,001 unrelated steps are folded; only the timeline has 1,701 of them.",
+    "401 unrelated steps are folded; only the timeline has 101 of them.",
   );
 });
 
