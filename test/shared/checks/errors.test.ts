@@ -77,7 +77,7 @@ it("a proof tells of the failure that the history has", () => {
   const cas = errorsAsReads(history)[1]!;
   expect(cas).toMatchObject({ id: 1, f: "read", outcome: "ok", output: null });
   expect([asked(cas), answered(cas), did(cas)]).toEqual([
-    "cas x [2,3]",
+    "cas x from 2 to 3",
     "failed: key-does-not-exist",
     "process 1 asked to cas x from 2 to 3 and was told that the key does not exist (line 3)",
   ]);
