@@ -8,7 +8,7 @@ import type { Blame, EventRef, History, Operation, Refutation, Verdict } from ".
 
 /** The request in a few words: "write 1 to x". */
 export const asked = (operation: Operation): string =>
-  formatRequest(asRecorded(operation), { key: String, value: inShort });
+  formatRequest(asRecorded(operation), { key: keyName, value: inShort });
 
 /** The answer in a few words. */
 export function answered(operation: Operation): string {
@@ -55,13 +55,14 @@ function describeCall(operation: Operation): string {
   const finding = outcome === "fail" && error !== undefined ? findings.get(errorName(error)) : undefined;
   if (finding !== undefined) return `asked to ${asked(operation)} and ${finding}`;
   if (outcome === "ok" && isReading(f)) {
-    return `read ${output === null ? "nothing" : inShort(output)}${key === null ? "" : ` from ${key}`}`;
+    return `read ${output === null ? "nothing" : inShort(output)}${key === null ? "" : ` from ${keyName(key)}`}`;
   }
   if (outcome === "unknown") return `asked to ${asked(operation)} and got no answer`;
   if (outcome === "fail") return `asked to ${asked(operation)}, which failed`;
-  if (f === "write" || f === "put") return `wrote ${inShort(input)}${key === null ? "" : ` to ${key}`}`;
+  if (f === "write" || f === "put")
+    return `wrote ${inShort(input)}${key === null ? "" : ` to ${keyName(key)}`}`;
   if (f === "cas" && output === false) return `asked to ${asked(operation)} and found another value`;
-  if (f === "delete") return `deleted ${key ?? "it"}`;
+  if (f === "delete") return `deleted ${key === null ? "it" : keyName(key)}`;
   return `did ${asked(operation)}${output === null ? "" : ` and was answered ${inShort(output)}`}`;
 }
 

@@ -14,6 +14,7 @@ import type {
   Order,
   Refutation,
 } from "../types.ts";
+import { inShort } from "../value.ts";
 import { findAlternatives, findFalseRefusals } from "./alternatives.ts";
 import { Budget, inTime } from "./budget.ts";
 import { type Example, lastJudged, type Smallest, smallestInvalid } from "./counter-example.ts";
@@ -52,14 +53,18 @@ export function counterExampleOf(
   const refusals = findFalseRefusals(model, whole, operations, new Budget(limits));
   const failures = [...(refused?.failures ?? []), ...refusals.map(asRecorded)];
   const alternatives = findAlternatives(model, whole, operations, rest.blame!.operation, new Budget(limits));
-  const blame = withAlternatives(rest.blame!, alternatives);
+  const reason =
+    refused !== null && rest.anomaly?.kind === "unexpected" && rest.anomaly.value !== null
+      ? `found ${inShort(rest.anomaly.value!)}, which no successful operation had written by then`
+      : rest.blame!.reason;
+  const blame = withAlternatives({ ...rest.blame!, reason }, alternatives);
   const counterExample = {
     operations,
     why: [
       ...why,
       ...describeAlternatives(blame, operations),
-      ...refusals.map(describeRefusal),
       ...(refused?.why ?? []),
+      ...refusals.map(describeRefusal),
     ],
     events: eventsOf(operations),
     ...rest,

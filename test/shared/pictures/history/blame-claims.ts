@@ -34,7 +34,7 @@ const wrote = ({ f, input, output }: Operation) =>
 
 const registers: Claim[] = [
   [
-    /^found (.*), which nobody had written by then$/,
+    /^found (.*), which (?:nobody|no successful operation) had written by then$/,
     (s, value) => found(s.guilty) === value && begunBy(s).every((each) => wrote(each) !== value),
   ],
   [

@@ -238,7 +238,11 @@ export function checkLinearProof(
     "no order gets past the guilty one",
   ).toBe(false);
   // These are wrong whether or not the answers before them are.
-  if (!/had (been written|been deleted|a value)|nobody had|additions? so far/.test(blame!.reason))
+  if (
+    !/had (been written|been deleted|a value)|(nobody|no successful operation) had|additions? so far/.test(
+      blame!.reason,
+    )
+  )
     expect(isExplainable(upTo(isEarlier), spec), "the answers before it are possible").toBe(true);
   for (const failure of example.failures ?? []) {
     expect(history).toContainEqual(failure);
