@@ -38,7 +38,7 @@ it("resumes a hunt only while the file is the same, and starts over without bein
   );
   const { status, stdout } = lightcone("hunt mutex.ts --seeds 1..9");
   expect(status).toBe(1);
-  expect(stdout).toMatch(/→ 5 steps[^]*mutex.ts:23: Cannot read/);
+  expect(stdout).toMatch(/mutex.ts:23: Cannot read[^]*→ 5 steps/);
   expect(read("hunt-mutex/mutex.ts")).toContain("s.x.y");
 });
 

@@ -28,6 +28,9 @@ it("leaves a counterexample of a user's file, which repeats after the file has c
   expect(stdout).toContain(
     '"one inside" is broken after 6 steps. No run within these bounds fails in fewer.',
   );
+  expect(stdout).toMatch(
+    /all steps of the minimised run[^]*\n\* 6 .* gets OK[^]*\nreport: +\S+report.html\n$/,
+  );
   expect(stdout).toMatch(/timeline: lightcone lab found.counterexample\n/);
   expect(status).toBe(1);
   expect(read("found/counterexample/report.html")).toContain("one inside");

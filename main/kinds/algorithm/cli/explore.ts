@@ -135,8 +135,8 @@ async function runExploration(file: string, flags: ExploreFlags, version: string
   const kept = story === null ? null : await keep(named, story, folder, version);
   const used = `It took ${(ms / 1_000).toFixed(1)} s of ${timeMs / 1_000} s, and ${bytesText(outcome.bytes)} of ${bytesText(bytesMax)}.`;
   const output = [
-    `verdict: ${outcome.verdict}`,
     ...(kept?.proof ?? []),
+    `verdict: ${outcome.verdict}`,
     ...outcome.sentences,
     used,
     ...(kept?.paths ?? []),

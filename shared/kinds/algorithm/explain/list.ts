@@ -73,7 +73,7 @@ function chooseOpen(
 ): { open: ReadonlySet<RunStep>; rule: string } {
   const all = `These are all steps of the ${isMinimised ? "minimised " : ""}run${endsAtMark && !isMinimised ? ", up to the failure" : ""}.`;
   if (steps.length <= openMax) return { open: new Set(steps), rule: all };
-  const distinct = withoutRepetitions(steps);
+  const distinct = new Set([...withoutRepetitions(steps), ...marked]);
   if (isMinimised || distinct.size <= openMax)
     return {
       open: distinct,
@@ -83,6 +83,6 @@ function chooseOpen(
   const ends = [...marked.toReversed(), ...(endsAtMark ? [] : lastChanges.values())];
   return {
     open: nearestCauses(steps, ends, openMax),
-    rule: `The run was not minimised. These steps lead most directly to ${endsAtMark ? "the marked ones" : "the nodes' last states"}, and the others are folded.`,
+    rule: `The run is long. These steps lead most directly to ${endsAtMark ? "the marked ones" : "the nodes' last states"}, and the others are folded.`,
   };
 }

@@ -4,7 +4,7 @@ import type { Variant } from "../../../../../shared/kinds/algorithm/scenario/def
 import type { AnyNode, LoadedAlgorithm } from "../../../../../shared/kinds/algorithm/types.ts";
 import type { RecordedEvent } from "../../../../../shared/trace/event.ts";
 import type { EventLog } from "../../../../../shared/trace/event-log.ts";
-import { isLocal } from "../../../../../shared/trace/typed.ts";
+import { detailOf, isLocal } from "../../../../../shared/trace/typed.ts";
 
 type Handler = (node: AnyNode, ...given: unknown[]) => unknown;
 
@@ -56,11 +56,7 @@ export function withNotes(plain: LoadedAlgorithm) {
 }
 
 /** A correct algorithm without an assumption has no wrong handler. These are the events that the assumption rules out. */
-export function againstAssumption(
-  eventLog: EventLog,
-  variant: Variant,
-  maxDelay: number | null,
-): RecordedEvent[] {
+export function againstAssumption(eventLog: EventLog, variant: Variant): RecordedEvent[] {
   const sendOf = (arrival: RecordedEvent) => eventLog.send(arrival.message!)!;
   const arrivalOf = (send: RecordedEvent) => eventLog.receives(send.message!)[0];
   const overtakes = (arrival: RecordedEvent) =>
@@ -71,11 +67,8 @@ export function againstAssumption(
   const earlierAt = ({ node, id }: RecordedEvent) => eventLog.lane(node).filter((other) => other.id < id);
   return eventLog.all.filter((event) => {
     if (variant.disk === false) return isLocal(event, "start") && earlierAt(event).length > 0;
-    if (variant.maxDelay === null)
-      return (
-        ["pause", "partition"].includes(event.name) ||
-        (event.type === "send" && (arrivalOf(event)?.at ?? Infinity) - event.at > maxDelay!)
-      );
+    // What is late may be a timer that has no event yet. It shows when the backup takes a running node for crashed.
+    if (variant.maxDelay === null) return detailOf(event, "timer").timer === "silence";
     if (variant.links === undefined)
       return event.type === "send" && earlierAt(event).some((other) => isLocal(other, "traitor"));
     return (

@@ -102,6 +102,13 @@ describe("a minimised run", () => {
   });
 });
 
+it("a long run that was not minimised keeps the steps open that lead to the failure", () => {
+  const { list, open, showsBug } = wrong("paxos").told(16)!;
+  expect(open).toHaveLength(40);
+  expect(list.steps.some(({ fold }) => fold === "stretch")).toBe(true);
+  expect(showsBug).toBe(true);
+});
+
 it("a long run folds the steps that only repeat", () => {
   const eventLog = played([act("Z", "beat"), ...waits(20), act("A", "enter"), act("B", "enter")]);
   const { steps } = failuresIn(eventLog)[0]!.explanation.list!;

@@ -36,9 +36,7 @@ export function wrong(name: string) {
     const eventLog = EventLog.of(record.events);
     const list = explanation.list!;
     const open = list.steps.filter(({ fold }) => fold === undefined);
-    const fired =
-      noting?.firedIn(eventLog) ??
-      againstAssumption(eventLog, variant, infoOf(algorithm).assumptions.maxDelay);
+    const fired = noting?.firedIn(eventLog) ?? againstAssumption(eventLog, variant);
     const showsBug = fired.some(({ id }) => open.some(({ events }) => events.includes(id)));
     return { algorithm, variant, scenario, eventLog, broken, explanation, list, open, fired, showsBug };
   }
