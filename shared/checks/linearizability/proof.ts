@@ -1,6 +1,8 @@
 /** Makes the counter-example of a verdict that is already certain. It is short, also when the time is up. */
+import { listed } from "../../text/listed.ts";
+import { suspectsOf } from "../suspects.ts";
 import { refKey } from "../event-refs.ts";
-import { blamed, describeAlternatives, withAlternatives } from "../describe.ts";
+import { answered, asked, blamed, describeAlternatives, withAlternatives } from "../describe.ts";
 import { asRecorded } from "../errors.ts";
 import { type Model, placeOf } from "../models/model.ts";
 import { cutShort } from "../shrink.ts";
@@ -33,8 +35,8 @@ export interface Finding {
 }
 
 /**
- * `failed` are the failed operations on the object. If one of them explains the answers, there is a summary that names
- * it. The proof may visit as many states as the search for the verdict.
+ * `failed` are the failed operations on the object. There is a summary where the proof says more than the
+ * verdict did. The proof may visit as many states as the search for the verdict.
  */
 export function counterExampleOf(
   model: Model,
@@ -71,7 +73,19 @@ export function counterExampleOf(
     blame,
     ...(failures.length > 0 && { failures }),
   };
-  return { counterExample, summary: refused?.summary };
+  return {
+    counterExample,
+    summary: refused?.summary ?? (model.isOpaque ? quoteAnswers(counterExample, object) : undefined),
+  };
+}
+
+const quotedMax = 3;
+
+/** The summary for a user's model, which has no plain mistakes with words of their own. */
+function quoteAnswers(example: CounterExample, object: string): string | undefined {
+  const answers = suspectsOf(example).map((suspect) => `“${asked(suspect)}: ${answered(suspect)}”`);
+  if (answers.length > quotedMax) return undefined;
+  return `Not linearizable: no order of the operations on ${object} explains ${listed(answers)}${answers.length > 1 ? " together" : ""}.`;
 }
 
 const describeRefusal = (refusal: Operation): string =>

@@ -147,8 +147,11 @@ export function checkInvariant(
   const operations = needed(history, found, invariant, limits);
   const subject = name === null ? "the check" : `"${name}"`;
   const more = all.length > 1 ? ` The history has ${plural(all.length, "such violation")}.` : "";
+  const message = found.message.replaceAll(/\s+/gu, " ").slice(0, messageMax).replace(/\.$/u, "");
+  // With a capital letter, "order-3" would be another name.
+  const beginsWithName = /^\S*[\d_]/u.test(message);
   return {
-    summary: asSentence(found.message.replaceAll(/\s+/gu, " ").slice(0, messageMax).replace(/\.$/u, "")),
+    summary: beginsWithName ? `${message}.` : asSentence(message),
     proof: operations.slice(-operationsMax),
     why: [`That violates ${subject}.${more}`],
     blame: blamed(operations.at(-1)!, `violates ${subject}`),

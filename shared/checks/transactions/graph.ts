@@ -36,7 +36,10 @@ export class Graph<Label> {
   cyclicNodes(components = this.#components()): number[] {
     const sizes = new Int32Array(components.length + 1);
     for (const component of components) sizes[component]! += 1;
-    return [...components.keys().filter((node) => sizes[components[node]!]! > 1)];
+    return components
+      .keys()
+      .filter((node) => sizes[components[node]!]! > 1)
+      .toArray();
   }
 
   /** The labels along the shortest cycle that was found. Null when there is no cycle. */

@@ -67,7 +67,8 @@ describe("a model", () => {
   });
 
   it("says which answer was right", () => {
-    const { counterExample } = judge({ model }, [good[0]!, ["list", null, [], final]]);
+    const { summary, counterExample } = judge({ model }, [good[0]!, ["list", null, [], final]]);
+    expect(summary).toMatch(/^Not linearizable: .* explains .*“list: \[\]”/);
     expect(counterExample!.blame!.reason).toBe("answered [], but must answer [7] while the state is [7]");
   });
 });
