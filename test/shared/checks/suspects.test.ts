@@ -118,13 +118,13 @@ function withPlantedRead(writing: "append" | "w", random: Random): { txns: Txn[]
 const readOf = ({ steps }: Txn) => ({ key: steps[0]![1], list: [steps[0]![2] ?? []].flat() });
 const appendOf = ({ steps }: Txn) => ({ key: steps[1]![1], element: steps[1]![2] as number });
 const sharesKey = (reader: Txn, writer: Txn) => readOf(reader).key === appendOf(writer).key;
+const placeIn = (reader: Txn, writer: Txn): number => {
+  const place = readOf(reader).list.indexOf(appendOf(writer).element);
+  return place < 0 ? Infinity : place;
+};
 
 /** Compares every pair of those transactions on lists, and tries ever longer paths. */
 function shortestCycleLength(txns: readonly Txn[], isTimed: boolean): number {
-  const placeIn = (reader: Txn, writer: Txn): number => {
-    const place = readOf(reader).list.indexOf(appendOf(writer).element);
-    return place < 0 ? Infinity : place;
-  };
   const mustPrecede = (a: Txn, b: Txn): boolean =>
     (isTimed && a.returned < b.invoked) ||
     placeIn(b, a) < Infinity ||
