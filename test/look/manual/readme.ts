@@ -8,7 +8,6 @@ import type { Page } from "playwright-core";
 import { shellLines, textOfFile, wordsOf } from "../../docs/guides/guide.ts";
 import { cliEntry } from "../../entries.ts";
 import { goOnTo, slideIn } from "../../renderer/slides/ways.ts";
-import { pictureOf } from "../../renderer/timeline/story/by-hand.ts";
 import type { Scene } from "./scenes.ts";
 
 /** Runs the README's line with this command, and opens the page that matches `pattern`. */
@@ -41,7 +40,7 @@ export const tryHunt: Scene = {
   size: [1440, 800],
   async play({ page, take }) {
     await openPageOf(page, "hunt", "hunt-*/seed-*/violation.html");
-    await pictureOf(page).waitFor();
+    await page.getByRole("list", { name: "Steps" }).waitFor();
     await take("try-hunt");
   },
 };
@@ -51,7 +50,7 @@ export const tryServer: Scene = {
   size: [1240, 700],
   async play({ page, take }) {
     await openPageOf(page, "run", "**/violation.html");
-    await pictureOf(page).waitFor();
+    await page.getByRole("list", { name: "Steps" }).waitFor();
     await take("try-server");
   },
 };

@@ -383,7 +383,7 @@ const proof: Scene = {
   size: [1240, 700],
   async play({ page, take }) {
     await dropFile(page, "session.lightcone", lostValueFile("session.lightcone"));
-    await labelOf(page, "17 for n2 dropped, never sent again").waitFor();
+    await page.getByRole("list", { name: "Steps" }).waitFor();
     await take("maelstrom-proof", part(page, "timeline"), part(page, "inspector"));
   },
 };

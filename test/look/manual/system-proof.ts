@@ -4,7 +4,6 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { cliEntry } from "../../entries.ts";
-import { labelOf } from "../../renderer/timeline/story/by-hand.ts";
 import { dropFile } from "../../renderer/transfer/ways.ts";
 import type { Scene } from "./scenes.ts";
 
@@ -39,7 +38,7 @@ export const systemProof: Scene = {
   size: [1240, 700],
   async play({ page, take }) {
     await dropFile(page, "session.lightcone", staleSession());
-    await labelOf(page, "get k: old").waitFor();
+    await page.getByRole("list", { name: "Steps" }).waitFor();
     await take(
       "system-proof",
       ...["timeline", "inspector"].map((name) => page.locator(`[data-part="${name}"]`)),

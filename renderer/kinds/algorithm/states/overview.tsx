@@ -1,4 +1,5 @@
 /** The inspector of an algorithm while nothing is selected: what went wrong, or else what it is and how to begin. */
+import { explainReported } from "../../../../shared/explain/failure.ts";
 import { listed } from "../../../../shared/text/listed.ts";
 import { stepOf } from "../../../../shared/pictures/story/steps.ts";
 import { assumptionsOf, linkWords } from "../../../../shared/kinds/algorithm/trace/assumptions.ts";
@@ -16,6 +17,7 @@ import { type EventLog, timeOrder } from "../../../../shared/trace/event-log.ts"
 import { sentenceOf } from "../../../../shared/trace/sentences.ts";
 import { valueText } from "../../../../shared/trace/words.ts";
 import { actionLabels } from "../actions/actions.ts";
+import { showProof } from "../../../base/shown-proof.ts";
 import { isSimulated, selectEvent, useLab } from "../../../base/store.ts";
 import { Link, Section } from "../../../base/ui/event-parts.tsx";
 import inspector from "../../../base/ui/inspector.module.css";
@@ -104,6 +106,7 @@ function Broken({ eventLog, violation }: { readonly eventLog: EventLog; readonly
           “{name}” is {isAtEnd ? "false at the end" : "broken"}
         </h2>
         <p>{reason}</p>
+<Link onClick={() => showProof(explainReported(eventLog, violation.event))}>List all steps</Link>
       </header>
       {events.length > 0 && (
         <Section title={events.length === 1 ? "The step that led to it" : "The steps that led to it"}>
