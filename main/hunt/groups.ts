@@ -26,6 +26,8 @@ export interface FailureGroup {
 /** What differs between runs with the same fault, and what stands for it. The order matters. */
 const masks: readonly (readonly [RegExp, string])[] = [
   [/"(?:[^"\\]|\\.)*"|\bnothing\b/g, "#"],
+  // "(2 are lost in all)" is absent when there is only one.
+  [/ \(\d[^()]*\)/g, ""],
   // Numbers, times, dots, places in the code, and names like node-1, k2 or B.
   [/\S*\d\S*|\b[A-Z]\b/g, "#"],
   [/[^\p{L}#]+/gu, " "],

@@ -52,7 +52,7 @@ import {
 import { aboutSeeds, clockOf, runPage, runReport, type CommandFacts } from "../../shared/report/run.ts";
 import type { Report } from "../../shared/report/types.ts";
 import { writeReportFile } from "../transfer/report-file.ts";
-import { linkedTo, violationPage } from "./violation-page.ts";
+import { violationPage } from "./violation-page.ts";
 import { clientOf, dialectOf } from "../../shared/kinds/dialects.ts";
 import { placedFaults } from "../../shared/checks/recorded-faults.ts";
 import { historiesOf } from "../../shared/scenario/workload/history.ts";
@@ -295,7 +295,7 @@ function writeRun(folder: string, run: FinishedRun, options: RunFolderOptions): 
       ? null
       : violationPage({ meta, events, source }, verdict, rendererDir, isOnlyReal(record));
   if (page !== null) {
-    writeFileSync(join(folder, pageName), page.html);
+    writeFileSync(join(folder, pageName), page);
     left.push(pageName);
   }
   const history = histories.flatMap(([, operations]) => operations);
@@ -312,11 +312,7 @@ function writeRun(folder: string, run: FinishedRun, options: RunFolderOptions): 
   try {
     if (rendererDir !== undefined) {
       const timeline = page === null ? undefined : pageName;
-      writeReportFile(
-        join(folder, reportName),
-        { ...runPage(linkedTo(page, report), recorded), timeline },
-        rendererDir,
-      );
+      writeReportFile(join(folder, reportName), { ...runPage(report, recorded), timeline }, rendererDir);
       reportFile = join(folder, reportName);
       left.push(reportName);
     }

@@ -1,9 +1,8 @@
 /** The page of a violation, or of an invalid history that was expected: the timeline, which opens at the proof. */
 import { noAnnotations } from "../../shared/contract/annotations.ts";
-import { explanationWithNewIds, storedExplanation, withNewIds } from "../../shared/explain/stored.ts";
+import { storedExplanation, withNewIds } from "../../shared/explain/stored.ts";
 import { pageEventsMax } from "../../shared/formats/html-page/blocks.ts";
 import type { WholeSession } from "../../shared/formats/import/session.ts";
-import type { Report } from "../../shared/report/types.ts";
 import type { RunVerdict } from "../../shared/scenario/run.types.ts";
 import { proofIn } from "../../shared/scenario/verdict-events.ts";
 import type { RecordedEvent } from "../../shared/trace/event.ts";
@@ -12,14 +11,8 @@ import { pageOf } from "../transfer/page-file.ts";
 
 type Recording = Required<Pick<WholeSession, "meta" | "source">> & { events: readonly RecordedEvent[] };
 
-interface ViolationPage {
-  readonly html: string;
-  /** For a page with only a part of the run: its ids of the run's events. */
-  readonly ids?: ReadonlyMap<number, number> | undefined;
-}
-
 /** Programs and real servers send so many messages that the page of a long run has only the part around its proof. */
-function shortened(whole: Recording, proof: readonly number[]): Recording & Pick<ViolationPage, "ids"> {
+function shortened(whole: Recording, proof: readonly number[]): Recording {
   const listed = whole.events
     .flatMap((event) => storedExplanation(event)?.list?.steps ?? [])
     .flatMap(({ fold, events }) => (fold === undefined ? events.slice(0, 1) : []));
@@ -29,7 +22,7 @@ function shortened(whole: Recording, proof: readonly number[]): Recording & Pick
   const [kept, all] = [part, whole.events].map(({ length }) => length.toLocaleString("en"));
   const note = `This page has only a part of the run: ${kept} of its ${all} events, around the proof. session.lightcone has them all.`;
   const events = part.map((event, index) => ({ ...withNewIds(event, ids), id: index + 1 }));
-  return { meta: { ...whole.meta, note }, events, source: null, ids };
+  return { meta: { ...whole.meta, note }, events, source: null };
 }
 
 /** Returns null when there is nothing to show, or when the run is too long for a page and `mayShorten` is false. */
@@ -38,13 +31,13 @@ export function violationPage(
   verdict: RunVerdict,
   rendererDir: string,
   mayShorten = false,
-): ViolationPage | null {
+): string | null {
   const failed = verdict.results.filter(
     (result) => result.verdict === "violated" || proofIn(result) !== null,
   );
   if (failed.length === 0) return null;
   const proof = failed.flatMap((result) => result.proof);
-  const { meta, events, source, ids } = mayShorten ? shortened(whole, proof) : { ...whole, ids: undefined };
+  const { meta, events, source } = mayShorten ? shortened(whole, proof) : whole;
   if (events.length > pageEventsMax) return null;
   // With the source of a lesson that holds, it would open at the lesson's question.
   const recording = {
@@ -53,16 +46,5 @@ export function violationPage(
     annotations: noAnnotations,
     source: source?.holds === true ? null : source,
   };
-  return { html: [...pageOf(recording, {}, rendererDir)].join(""), ids };
-}
-
-/** The report whose steps name the events as the page does, so that a row can link to its event. */
-export function linkedTo(page: ViolationPage | null, report: Report): Report {
-  const ids = page?.ids;
-  if (ids === undefined) return report;
-  const findings = report.findings.map((finding) => ({
-    ...finding,
-    explanation: finding.explanation && explanationWithNewIds(finding.explanation, ids),
-  }));
-  return { ...report, findings };
+  return [...pageOf(recording, {}, rendererDir)].join("");
 }

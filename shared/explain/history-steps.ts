@@ -6,13 +6,16 @@ import { foldSteps } from "./steps/fold.ts";
 import { describeRule } from "./steps/list.ts";
 import { describeOperationStep } from "./steps/operations.ts";
 import type { Candidate } from "./steps/source.ts";
-import type { StepList } from "./steps/types.ts";
+import type { Step, StepList } from "./steps/types.ts";
 
 /** A fault with its positions among the operations, and its times. */
 export interface TimedFault extends FaultInterval {
   readonly fromMs: number;
   readonly toMs: number;
 }
+
+/** In a longer list only the checker's operations and the faults are open, because no other row can show a cause. */
+const shortRows = 20;
 
 interface Row {
   readonly position: number;
@@ -40,11 +43,12 @@ export function listHistory(
     rows.map(({ step }, index) => ({ ...step, events: [index], touches: true })),
     { landmarks: rowsWhere((each) => cited.has(each)), minor: rowsWhere((each) => !isWrite(each)) },
   );
-  const steps = list.steps.map((step) => ({
-    ...step,
-    events: [],
-    at: isTimed ? rows[step.at]!.ms : step.at + 1,
-  }));
+  const isLong = rows.length > shortRows;
+  const steps = list.steps.map((step): Step => {
+    const { ms, operation } = rows[step.at]!;
+    const isSpare = isLong && operation !== undefined && !cited.has(operation);
+    return { ...step, events: [], at: isTimed ? ms : step.at + 1, ...(isSpare && { fold: "stretch" }) };
+  });
   return { ...list, unit: isTimed ? "ms" : "step", steps };
 }
 

@@ -104,7 +104,7 @@ export function withNewIds(
     : withExplanation(renumbered, explanationWithNewIds(explanation, ids));
 }
 
-export function explanationWithNewIds(
+function explanationWithNewIds(
   explanation: Explanation,
   ids: ReadonlyMap<number | undefined, number>,
 ): Explanation {

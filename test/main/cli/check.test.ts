@@ -81,20 +81,19 @@ describe("lightcone check", () => {
     const { status, stdout } = check(stale, "--model", "session");
     expect(status).toBe(1);
     expect(stdout).toBe(`invalid: Process 1 read 1 from x (line 7), which breaks monotonic reads.
+  Process 0 wrote 1 to x (line 1) before it wrote 2 to x (line 3).
+  Process 1 read 2 from x (line 5), which process 0 had written.
+  Process 1 read 2 from x (line 5) before it read 1 from x (line 7).
+  By monotonic reads, process 1 must read "write 2 to x" or something newer, yet it read what came before.
+
+These are all steps that touch x in the time of the violation. * marks the contradiction.
+  0.000001 s  process 0  write 1 to x (line 1) ⇒ ok
+  0.000003 s  process 0  write 2 to x (line 3) ⇒ ok
+  0.000005 s  process 1  read x (line 5) ⇒ 2
+* 0.000007 s  process 1  read x (line 7) ⇒ 1
+                           found 1, but by monotonic reads it must see "write 2 to x" or something newer
+
 Model session, 4 operations.
-
-The smallest part that shows it:
-  line  process  operation     answer  invoked   returned
-  1     0        write 1 to x  ok      0.001 ms  0.002 ms
-  3     0        write 2 to x  ok      0.003 ms  0.004 ms
-  5     1        read x        2       0.005 ms  0.006 ms
-  7     1        read x        1       0.007 ms  0.008 ms
-
-Why:
-  1. Process 0 wrote 1 to x (line 1) before it wrote 2 to x (line 3).
-  2. Process 1 read 2 from x (line 5), which process 0 had written.
-  3. Process 1 read 2 from x (line 5) before it read 1 from x (line 7).
-  4. By monotonic reads, process 1 must read "write 2 to x" or something newer, yet it read what came before.
 
 Evidence:
   operations   write: 2 ok; read: 2 ok

@@ -98,7 +98,8 @@ describe.concurrent("lightcone", () => {
     };
     const { page } = JSON.parse((await simulate(1)).stdout) as { page: string };
     expect(page).toBe(join("run", "violation.html"));
-    expect((await lightcone(`import ${page} --data-dir other`)).stderr).toMatch(/^Violated: /);
+    expect(await lightcone(`import ${page} --data-dir other`)).toMatchObject({ code: 0 });
+    expect((await lightcone("why run")).stdout).toMatch(/^Why did the run fail\?\nIt is not true that /);
     expect(await simulate(2)).toMatchObject({ code: 0, stderr: "" });
     expect(existsSync(join(dir, page))).toBe(false);
   });

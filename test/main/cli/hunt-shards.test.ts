@@ -91,7 +91,7 @@ describe("shards and their merge", () => {
   it("leave the name merge to a scenario, when no folder follows it", async () => {
     cpSync(join(dir, "two.yaml"), join(dir, "merge"));
     const { status, stdout } = await lightcone("hunt merge --seeds 2");
-    expect(stdout).toMatch(/1 of 1 seeds run, 0 failed\. Kept in hunt-merge\.\n$/);
+    expect(stdout).toMatch(/1 of 1 seeds run, 0 failed\. Kept in hunt-merge\.\nreport: .*\n$/);
     expect(status).toBe(0);
   });
 });

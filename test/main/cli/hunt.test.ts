@@ -56,11 +56,13 @@ describe("lightcone hunt", () => {
     expect(status).toBe(1);
     expect(stdout).toMatch(
       new RegExp(
-        `^verdict: violated\nseed ${wanted[0]}: violated: the expectation that no put stays unanswered: `,
+        `^It is not true that no put stays unanswered[^]*\nverdict: violated\nseed ${wanted[0]}: violated: the expectation that no put stays unanswered\n`,
       ),
     );
     expect(stdout).toMatch(/\n {2}minimised: 3 → \d nodes, 0 → 0 faults, \d+ → \d operations\n/);
-    expect(stdout).toMatch(/\d+ of 10000 seeds run, \d+ failed\. Kept in found\.\n$/);
+    expect(stdout).toMatch(
+      /\d+ of 10000 seeds run, \d+ failed\. Kept in found\.\nreport: +found.seed-\d+.report\.html\n$/,
+    );
     const [again] = [...stdout.matchAll(/again: lightcone (.*)/g)].map((match) => match[1]!.split(" "));
     expect(again).toEqual(expect.arrayContaining([join("found", `seed-${wanted[0]}`, "scenario.yaml")]));
     const { traceSha256 } = JSON.parse(
@@ -116,7 +118,7 @@ describe("lightcone hunt", () => {
         /^\[·{20}\] \d+\/9000000000000000 seeds, [\d.]+\/s, 0 failed, \d+ rare paths\n/,
       );
       expect(cut.stdout).toMatch(
-        /\d+ of 9000000000000000 seeds run, 0 failed\. Kept in cut\.\nEnded because it was interrupted: go on with the same command and --resume\.\n$/,
+        /\d+ of 9000000000000000 seeds run, 0 failed\. Kept in cut\.\nEnded because it was interrupted: go on with the same command and --resume\.\nreport: .*\n$/,
       );
       const { batches } = ledgerOf(join(dir, "cut"));
       const done = seedsDone(ledgerOf(join(dir, "cut"))).length;

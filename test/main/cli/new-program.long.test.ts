@@ -15,7 +15,7 @@ function hasRpcAndTimers(file: string, old: string, code: string): void {
   const { stdout, stderr } = shell(`${test} --log-stderr --rate 200`);
   expect(stdout).toContain("verdict: valid");
   expect(stderr.match(/ n0 ts_ok then 0$/gm)!.length).toBeGreaterThan(1);
-  expect(shell(`${test} -w unique-ids --time-limit 1`).stdout).toMatch(/verdict: invalid[^]*generate/);
+  expect(shell(`${test} -w unique-ids --time-limit 1`).stdout).toMatch(/generate[^]*verdict: invalid/);
 }
 
 it("JavaScript has rpc and timers", () =>

@@ -18,6 +18,7 @@ const groupsOf = (...failures: FoundFailure[]) => groupFailures(failures, []).ma
 it.each([
   ['c1 read "milk" from k1, as node-1:520.', "c2 read nothing from k2, as B:3."],
   ["There was 1 among 1 put.", "There were 2 among 14 puts."],
+  ["Message 1 is lost.", "Message 2 is lost (3 are lost in all)."],
   ["A and B lack it.", "node-1, node-2 and node-3 lack it."],
   [
     "Error: term 3 (at vote (file:///app/w.js:10:2))",

@@ -32,7 +32,7 @@ it("keeps the steps of the proof, whole messages and the faults, and says that i
     verdict,
     rendererDir,
     true,
-  )!.html;
+  )!;
 
   const page = readPageFile({ name: "violation.html", text });
   expect(page.events.length).toBeLessThan(excerptEventsMax);
@@ -68,5 +68,5 @@ it("has no slides when a lesson has expected the failure, so that it opens at th
   } as const;
   const meta = { name: "lesson", createdAt: 0, recordedBy: "test" };
   const page = violationPage({ meta, events: withVerdicts(stage, verdict), source }, verdict, rendererDir)!;
-  expect(readPageFile({ name: "violation.html", text: page.html }).source ?? null).toBeNull();
+  expect(readPageFile({ name: "violation.html", text: page }).source ?? null).toBeNull();
 });

@@ -18,11 +18,7 @@ it("a lost broadcast: the sentences, the figures, the page, the report, and no s
   const faults = "--time-limit 1 --rate 60 --nemesis partition";
   const { status, stdout } = test(`${flood} ${faults} --seed 5 --test-count 2 --junit report.xml`);
   expect(stdout).toMatch(/^run 1 of 2: broadcast with broadcast-flood.mjs: 3 nodes, .* seed 5\n/);
-  expect(stdout).toMatch(/^verdict: invalid\n\nviolated .*\n {10}Value \d+ never reached/m);
-  // The table of the proof is left out if the sentences tell of another value.
-  expect([undefined, /Value (\d+) never/.exec(stdout)![1]]).toContain(
-    /^proof .*\n.* broadcast (\d+) /m.exec(stdout)?.[1],
-  );
+  expect(stdout).toMatch(/^Message \d+ was acknowledged and is lost[^]*^verdict: invalid\n\nviolated /m);
   expect(stdout).toMatch(/^values +\d+ stable, [1-9]\d* lost/m);
   expect(stdout).toMatch(/^report: +run-broadcast-5.report.html$/m);
   expect(stdout).toMatch(
@@ -30,13 +26,13 @@ it("a lost broadcast: the sentences, the figures, the page, the report, and no s
   );
   expect(status).toBe(1);
   expect(readdirSync(cwd).sort()).toEqual(["latest", "report.xml", "run-broadcast-5"]);
-  expect(read("report.xml")).toMatch(/<failure type="violated" message="Value \d+ never reached/);
+  expect(read("report.xml")).toMatch(/<failure type="violated" message="Message \d+ was acknowledged/);
   expect(shell("lightcone why run-broadcast-5").stdout).toMatch(
-    /^Why did the run fail\?\nValue (\d+) never reached.*\n[^]*it was lost: the link was cut. It says \{message: \1\}/,
+    /^Why did the run fail\?\nMessage (\d+) was acknowledged.*\n[^]*\(message \1\) \[message lost\]/,
   );
   const events = shell("lightcone events run-broadcast-5").stdout;
   expect(events).toMatch(/send BROADCAST to n\d \{"type":"broadcast","message":\d+/);
-  expect(events).toMatch(/workload-failed Value \d+ never reached.*\n$/);
+  expect(events).toMatch(/workload-failed Message \d+ was acknowledged.*\n$/);
 });
 
 it("counts the messages of a flood exactly, and judges each limit by itself", () => {
@@ -95,7 +91,7 @@ it("reports a program that is missing, and one that ends at once", () => {
   expect(read("report.xml")).toMatch(/<error type="unknown" message="There is no file .*gone/);
   writeFileSync(join(cwd, "ends.js"), 'console.error("<no & never>"); process.exit(3);');
   const { status, stdout } = test("-w echo --bin 'node ends.js' --node-count 1 --junit report.xml");
-  expect(stdout).toMatch(/verdict: invalid[^]*code 3[^]*<no & never>/);
+  expect(stdout).toMatch(/code 3[^]*<no & never>[^]*verdict: invalid/);
   expect(read("report.xml")).toMatch(/<failure[^]*&#60;no &#38; never&#62;/);
   expect(status).toBe(1);
 });
