@@ -181,6 +181,7 @@ const allowed: Record<string, readonly string[]> = {
     "shared/formats/html-page",
   ],
   "shared/formats/recorded-lesson": [
+    "shared/report/explained.ts",
     "shared/trace",
     "shared/scenario",
     "shared/contract",
@@ -190,7 +191,6 @@ const allowed: Record<string, readonly string[]> = {
   "shared/report": [
     "shared/explain",
     "shared/kinds/dialects.ts",
-    "shared/explain",
     "shared/trace",
     "shared/checks",
     "shared/scenario",

@@ -9,9 +9,13 @@ import { eventAt } from "../../shared/checks/event-refs.ts";
 import { readJsonFile } from "../files/json.ts";
 import { isSqlite } from "../files/text.ts";
 import { closing } from "../files/with-file.ts";
+import { closingEvents } from "../scenario/run-explanation.ts";
 import { RunFiles, runFiles, sha256Of } from "../scenario/run-files.ts";
 import { SessionFile } from "../sessions/file.ts";
 import { tell } from "../terminal/print.ts";
+
+/** Of a longer recording only the stored explanations are read, because a check must not run out of memory for its proof. */
+const eventsMax = 200_000;
 
 const refutedSchema = z.object({
   checker: z.string(),
@@ -32,7 +36,9 @@ export function withRecording(checked: Checked, file: string): Checked {
   if (checked.verdict.counterExample === undefined) return timed;
   try {
     const session = SessionFile.open(isSession ? file : join(folder, runFiles.session), false);
-    const eventLog = closing(session, () => EventLog.of([...session.pages()].flat()));
+    const eventLog = closing(session, () =>
+      EventLog.of(session.last > eventsMax ? closingEvents(session) : [...session.pages()].flat()),
+    );
     const found = isOfRun ? foundByRun(checked, folder) : undefined;
     return {
       ...checked,

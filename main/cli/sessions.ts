@@ -27,6 +27,7 @@ import { writtenText } from "../../shared/trace/written.ts";
 import { queryHelp, queryOf, termsOf } from "../../shared/trace/query.ts";
 import { wholeNumber } from "./typed-values.ts";
 import { readerOf } from "../../shared/kinds/readers.ts";
+import { withoutExplanation } from "../../shared/trace/proof.ts";
 
 export function sessionsCommand(): Command {
   return new Command("sessions")
@@ -168,7 +169,7 @@ function eventFormatter(eventLog: EventLog): (event: RecordedEvent) => string {
     const peer = event.peer === undefined ? "" : describePeer(event, nameOf(event.peer));
     const key = event.key === undefined ? "" : ` ${event.key}`;
     const clock = event.clock === null ? "" : ` ${format(event.clock, lanes)}`;
-    const detail = event.detail === undefined ? "" : ` ${reader.detailText(event)}`;
+    const detail = event.detail === undefined ? "" : ` ${reader.detailText(withoutExplanation(event))}`;
     const time = (isTimed(eventLog, event) ? since(at) : "").padStart(timeWidth);
     const lane = nameOf(node) + " ".repeat(Math.max(0, nodeWidth - lettersWide(nameOf(node))));
     const prefix = `${String(id).padStart(idWidth)} ${time}  ${lane}`;

@@ -3,20 +3,23 @@ import { join } from "node:path";
 import type { Explanation } from "../../shared/explain/explanation.ts";
 import { failuresIn } from "../../shared/explain/failure.ts";
 import { storedExplanation } from "../../shared/explain/stored.ts";
+import type { RecordedEvent } from "../../shared/trace/event.ts";
 import { EventLog } from "../../shared/trace/event-log.ts";
 import { closing } from "../files/with-file.ts";
 import { SessionFile } from "../sessions/file.ts";
 import { runFiles } from "./run-files.ts";
 
 /** Number of events at the end of a recording that are searched for verdicts before all are read. */
-const closingEvents = 100;
+const closingCount = 100;
+
+export const closingEvents = (session: SessionFile): RecordedEvent[] =>
+  session.page(Math.max(0, session.last - closingCount), closingCount);
 
 /** That of the run's first failure. Undefined when it has none, or somebody has deleted or damaged its recording. */
 export function readExplanation(folder: string): Explanation | undefined {
   try {
     return closing(SessionFile.open(join(folder, runFiles.session), false), (session) => {
-      const last = session.page(Math.max(0, session.last - closingEvents), closingEvents);
-      const [stored] = last.flatMap((event) => storedExplanation(event) ?? []);
+      const [stored] = closingEvents(session).flatMap((event) => storedExplanation(event) ?? []);
       return stored ?? failuresIn(EventLog.of([...session.pages()].flat()))[0]?.explanation;
     });
   } catch {

@@ -19,6 +19,7 @@ import { failureOf, isImportNote, isWritten, traceOf } from "../../shared/trace/
 import { laneName } from "../../shared/trace/sketched.ts";
 import { isTimed } from "../../shared/trace/times.ts";
 import { FailedSign } from "../base/ui/failed-sign.tsx";
+import { withoutExplanation } from "../../shared/trace/proof.ts";
 
 interface EventInspectorProps {
   readonly event: RecordedEvent;
@@ -70,7 +71,7 @@ export function EventHeader(
 export function EventDetails(props: EventInspectorProps) {
   const { event, eventLog, onSelectKey, onSelectNode } = props;
   const faults = faultsAt(eventLog, event);
-  const details = Object.entries(event.detail ?? {}).filter(
+  const details = Object.entries(withoutExplanation(event).detail ?? {}).filter(
     ([name]) => !isImportNote(name) || (name === "for" && !isWritten(event)),
   );
   const inLab = event.op === "lab";

@@ -48,6 +48,13 @@ export const isProof = ({ node, name }: RecordedEvent): boolean =>
 export const reportsFailure = (event: RecordedEvent): boolean =>
   isProof(event) || (event.node === labLane && event.name === "property-broken");
 
+/** The event without its stored list of steps, which would flood a table of details and match every search. */
+export function withoutExplanation(event: RecordedEvent): RecordedEvent {
+  if (!reportsFailure(event)) return event;
+  const { explanation: _, ...detail } = event.detail ?? {};
+  return { ...event, detail };
+}
+
 const proofSchema = object(labEvents["workload-failed"]);
 
 /** Reads a proof from the detail of its event, which may come from any file. Null when it is not one. */

@@ -12,6 +12,7 @@ import { EventLog } from "./event-log.ts";
 import { failureOf, guessesOf, hostOf, traceOf } from "./imported.ts";
 import { laneName } from "./sketched.ts";
 import { detailOf, fieldOf, isLocal } from "./typed.ts";
+import { withoutExplanation } from "./proof.ts";
 
 /** The session that is searched. Without `order`, causal relations cannot be asked for. */
 export interface QueryScope {
@@ -193,10 +194,12 @@ export function queryOf(terms: readonly Term[], scope?: QueryScope): Query {
 
 const containing =
   (word: string, scope: QueryScope | undefined): Test =>
-  ({ node, name, key = "", peer = "", request = "", detail }) =>
-    `${node} ${writtenNameOf(node, scope)} ${name} ${key} ${peer} ${request} ${JSON.stringify(detail) ?? ""}`
+  (event) => {
+    const { node, name, key = "", peer = "", request = "", detail } = withoutExplanation(event);
+    return `${node} ${writtenNameOf(node, scope)} ${name} ${key} ${peer} ${request} ${JSON.stringify(detail) ?? ""}`
       .toLowerCase()
       .includes(word);
+  };
 
 /** Words that every match contains, so that a database can skip most other events. */
 export const requiredWords = (terms: readonly Term[]): string[] =>

@@ -3,7 +3,7 @@ import { noAnnotations } from "../../contract/annotations.ts";
 import { LabError } from "../../contract/errors.ts";
 import { usualSeed } from "../../contract/runs.ts";
 import type { Source } from "../../contract/source.ts";
-import { withVerdicts } from "../../scenario/verdict-events.ts";
+import { explainRun } from "../../report/explained.ts";
 import { judge } from "../../scenario/expectations/judge.ts";
 import { parseLesson } from "../../scenario/parse.ts";
 import type { RunVerdict } from "../../scenario/run.types.ts";
@@ -55,6 +55,6 @@ export function replay(file: string, text: string, recording: LessonRecording, s
   };
   return {
     verdict,
-    session: { meta, events: withVerdicts(record, verdict), annotations: noAnnotations, source },
+    session: { meta, events: explainRun(record, verdict).events, annotations: noAnnotations, source },
   };
 }

@@ -7,6 +7,7 @@ import { carriesDataIn } from "../data-messages.ts";
 import type { Detail, Json, RecordedEvent } from "../event.ts";
 import type { EventLog } from "../event-log.ts";
 import { detailOf, type FieldName } from "../typed.ts";
+import { withoutExplanation } from "../proof.ts";
 
 const subjectFields: readonly FieldName[] = ["node", "about", "status", "text", "target"];
 
@@ -64,9 +65,9 @@ function comparable(field: string, value: Json): Json {
 }
 
 /** The part of an event's detail that is compared. */
-export const outcomeOf = ({ detail = {} }: RecordedEvent): Detail =>
+export const outcomeOf = (event: RecordedEvent): Detail =>
   Object.fromEntries(
-    Object.entries(detail)
+    Object.entries(withoutExplanation(event).detail ?? {})
       .filter(([field]) => !incidental.has(field))
       .map(([field, value]) => [field, comparable(field, value)]),
   );

@@ -43,3 +43,22 @@ it("bars and faults have the times of their lines, however small, and an answer 
   ]);
   expect(course!.faults).toEqual([{ name: "kill", from: 5e-6, to: null }]);
 });
+
+it("lists the operations and faults of a history without times, in their order", () => {
+  const { findings } = pageOf(
+    line(0, "invoke", "write", "1"),
+    line(":nemesis", "info", "kill", "nil"),
+    line(0, "ok", "write", "1"),
+    line(1, "invoke", "read", "nil"),
+    line(1, "ok", "read", "nil"),
+  );
+  expect(findings[0]!.explanation!.list).toMatchObject({
+    unit: "step",
+    steps: [
+      { at: 1, lane: "process 0", text: "write 1 is called", fields: "line 1" },
+      { at: 2, kind: "fault", text: "A fault begins: kill" },
+      { at: 3, text: "write 1 returns", answer: "ok" },
+      { at: 4, lane: "process 1", text: "read", verdict: "wrong" },
+    ],
+  });
+});

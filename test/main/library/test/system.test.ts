@@ -20,7 +20,7 @@ const start = (options: Partial<SystemOptions>) =>
 
 /** The rows of a report's proof, without their times. */
 const proofOf = (text: string) =>
-  /^proof [^]*?\n\n/m
+  /^\* .*\n.*/m
     .exec(text)![0]
     .replaceAll(/[\d.]+ m?s\b/g, "")
     .replaceAll(/ +/g, " ");
