@@ -32,7 +32,8 @@ export function RowDetails({ row }: { readonly row: OutlineRow }) {
           <WholeNames text={explanation.answer} />
         </p>
       )}
-      {explanation !== null && explanation.sentences.length > 1 && (
+      {explanation?.list !== undefined && <Button onClick={() => showSteps(explanation)}>All steps</Button>}
+      {explanation !== null && explanation.list === undefined && explanation.sentences.length > 1 && (
         <Button onClick={() => showSteps(explanation)}>All {explanation.sentences.length} steps</Button>
       )}
       {followUp !== null && <Button onClick={followUp.run}>{followUp.label}</Button>}

@@ -9,16 +9,21 @@ interface ExplanationProps extends Omit<ListProps, "list"> {
   readonly picture?: ReactNode;
 }
 
+/** Longer reasoning would push the steps out of sight, so it follows them. */
+const leadLettersMax = 600;
+
 export function ExplanationView({ explanation: { sentences, list }, picture, ...rest }: ExplanationProps) {
+  const isBrief = sentences.reduce((sum, { words }) => sum + words.length, 0) <= leadLettersMax;
+  const reasoning = sentences.length > 0 && (
+    <div className={styles["sentences"]} data-brief={isBrief}>
+      {sentences.map(({ words }, index) => (
+        <p key={index}>{words}</p>
+      ))}
+    </div>
+  );
   return (
     <div className={styles["explanation"]}>
-      {sentences.length > 0 && (
-        <div className={styles["sentences"]}>
-          {sentences.map(({ words }, index) => (
-            <p key={index}>{words}</p>
-          ))}
-        </div>
-      )}
+      {isBrief && reasoning}
       {picture}
       {list !== undefined && list.steps.length > 0 && (
         <>
@@ -26,6 +31,7 @@ export function ExplanationView({ explanation: { sentences, list }, picture, ...
           <StepListView list={list} {...rest} />
         </>
       )}
+      {!isBrief && reasoning}
     </div>
   );
 }

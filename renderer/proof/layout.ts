@@ -5,6 +5,7 @@
 import type { CSSProperties } from "react";
 import type { Step, StepList } from "../../shared/explain/steps/types.ts";
 import { nodeTone, type ValueTone } from "../../shared/pictures/story/tones.ts";
+import { naturalOrder } from "../../shared/trace/event-log.ts";
 
 export interface Layout {
   readonly unit: StepList["unit"];
@@ -24,9 +25,9 @@ export interface Layout {
 
 const letter = 0.58;
 const textMin = 22;
-const lanePitch = { usual: 4, least: 1.15 };
-/** The largest share of the width that the lanes take. */
-const graphShare = 0.38;
+const lanePitch = { usual: 3.6, close: 2, least: 1.15 };
+/** The shares of the width that the lanes take as a rule, and at most. */
+const graphShare = { usual: 0.22, most: 0.38 };
 
 export const atText = ({ at }: Step, unit: StepList["unit"]): string =>
   unit === "ms" ? (at / 1_000).toFixed(3) : String(at);
@@ -38,49 +39,25 @@ const widthOf = (texts: readonly (string | null | undefined)[], most: number): n
 export function layoutOf(
   list: StepList,
   shown: readonly Step[],
-  nodes: readonly string[],
+  timelineLanes: readonly string[] | undefined,
   width: number,
 ): Layout {
   const { unit } = list;
   const used = new Set(shown.flatMap(({ lane, arrow }) => [lane, arrow?.from, arrow?.to]));
   const lanes = list.lanes.filter((lane) => used.has(lane));
-  const at = Math.max(
-    2.6,
-    widthOf(
-      list.steps.map((step) => atText(step, unit)),
-      Infinity,
-    ) + 0.7,
-  );
+  const positions = list.steps.map((step) => atText(step, unit));
+  const at = Math.max(2.6, widthOf(positions, Infinity) + 0.7);
   const name = widthOf(lanes, 9) + 1.2;
-  const share = width < textMin * 2 && lanes.length <= 3 ? graphShare * 0.6 : graphShare;
-  const pitch = Math.min(Math.max(lanePitch.usual, name), (width * share) / lanes.length);
-  const graph = pitch < lanePitch.least ? 0 : pitch * lanes.length;
+  const { graph, laneNames } = fitLanes(lanes, width);
 
   const hasAnswers = shown.some((step) => step.answer !== undefined || step.verdict === "last right");
-  const answer = hasAnswers
-    ? Math.max(
-        11,
-        widthOf(
-          shown.map((step) => step.answer),
-          16,
-        ),
-      )
-    : 0;
+  const answers = shown.map((step) => step.answer);
+  const answer = hasAnswers ? Math.max(11, widthOf(answers, width / 5)) : 0;
   const stateful = lanes.filter((lane) =>
     shown.some((step) => step.lane === lane && step.state !== undefined),
   );
-  const state =
-    stateful.length === 0
-      ? 0
-      : Math.max(
-          7,
-          widthOf(
-            shown.map((step) => step.state),
-            22,
-          ) *
-            0.85 +
-            2,
-        );
+  const stateTexts = shown.map((step) => step.state);
+  const state = stateful.length === 0 ? 0 : Math.max(7, widthOf(stateTexts, 22) * 0.8 + 2);
   const free = width - at - graph - name - textMin - answer;
   // A state may take two lines before the lanes have to share a column.
   const stateColumns = state * stateful.length * 0.7 <= Math.max(0, free) ? stateful : [null];
@@ -92,21 +69,38 @@ export function layoutOf(
     ...states,
   ];
   const isNarrow = free < state / 2;
-  const isBadge = lanes.every(({ length }) => length <= 2) && pitch >= 2;
   return {
     unit,
-    nodes,
+    nodes: [...new Set([...(timelineLanes ?? []), ...list.lanes.toSorted(naturalOrder)])],
     lanes: graph === 0 ? [] : lanes,
-    laneNames: isBadge ? "badge" : pitch >= name - 1 ? "level" : "upright",
+    laneNames,
     isNarrow,
     hasAnswers,
     stateColumns,
-    stateTone: stateTones(list.steps),
+    // The timeline has colours of its own for states, and the list beside it must not contradict them.
+    stateTone: timelineLanes === undefined ? stateTones(list.steps) : () => "value-old",
     style: {
       "--at-width": `${at}em`,
       "--graph-width": `${graph}em`,
       "--columns": `${name}em ${shares.map((part) => `minmax(0, ${part}fr)`).join(" ")}`,
     } as CSSProperties,
+  };
+}
+
+/** Lanes whose names have no room side by side move close together. `graph` is 0 when even that is too wide. */
+function fitLanes(
+  lanes: readonly string[],
+  width: number,
+): Pick<Layout, "laneNames"> & { readonly graph: number } {
+  const name = widthOf(lanes, 9) + 0.3;
+  const room = Math.max(lanePitch.least, (width * graphShare.usual) / lanes.length);
+  const isLevel = name <= room;
+  const pitch = Math.min(room, isLevel ? Math.max(lanePitch.usual, name) : lanePitch.close);
+  const graph = pitch * lanes.length;
+  const isBadge = lanes.every(({ length }) => length <= 2) && pitch >= lanePitch.close;
+  return {
+    graph: graph > width * graphShare.most ? 0 : graph,
+    laneNames: isBadge ? "badge" : isLevel ? "level" : "upright",
   };
 }
 

@@ -3,7 +3,6 @@ import { ChevronDown, ChevronRight } from "lucide-react";
 import { type KeyboardEvent, useCallback, useMemo, useState } from "react";
 import type { StepList } from "../../shared/explain/steps/types.ts";
 import { describeFold, describeStretch } from "../../shared/explain/steps/words.ts";
-import { naturalOrder } from "../../shared/trace/event-log.ts";
 import { useSize } from "../base/ui/use-size.ts";
 import { graphOf } from "./graph.ts";
 import { GraphView } from "./graph-view.tsx";
@@ -42,8 +41,7 @@ function SizedList({ list, nodes, selected, timelineLink, width }: ListProps & {
   const rows = useMemo(() => rowsOf(list), [list]);
   const layout = useMemo(() => {
     const shown = rows.flatMap((row) => ("step" in row && isShown(row, opened) ? row.step : []));
-    const all = new Set([...(nodes ?? []), ...list.lanes.toSorted(naturalOrder)]);
-    return layoutOf(list, shown, [...all], width);
+    return layoutOf(list, shown, nodes, width);
   }, [list, rows, opened, nodes, width]);
   const graph = useMemo(() => graphOf(rows, layout.lanes, opened), [rows, layout, opened]);
   const first = rows.findIndex((row) => isShown(row, opened));

@@ -92,6 +92,11 @@ export const StepView = memo(function StepView(props: StepProps) {
           {(isHidden ? [null] : layout.stateColumns).map((lane) => (
             <States key={lane} lane={lane} row={row} layout={layout} />
           ))}
+          {step.notes?.map((note, index) => (
+            <small key={index} className={styles["note"]}>
+              {note}
+            </small>
+          ))}
         </div>
       </div>
       {isOpen && hasDetails && (
@@ -110,7 +115,7 @@ export const StepView = memo(function StepView(props: StepProps) {
 });
 
 function Text({ row: { step }, layout, transaction }: StepProps) {
-  const { text, fields, effects, notes, arrow, lane } = step;
+  const { text, fields, effects, arrow, lane } = step;
   const route = arrow && (arrow.from === lane ? ` to ${arrow.to}` : ` from ${arrow.from}`);
   return (
     <div className={styles["text"]}>
@@ -121,11 +126,6 @@ function Text({ row: { step }, layout, transaction }: StepProps) {
       {arrow?.lost && <span className={styles["loss"]}> {arrow.lost}&nbsp;lost</span>}
       {effects?.map((effect, index) => (
         <p key={index}>{effect}</p>
-      ))}
-      {notes?.map((note, index) => (
-        <div key={index}>
-          <small>{note}</small>
-        </div>
       ))}
     </div>
   );

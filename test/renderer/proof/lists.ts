@@ -30,7 +30,11 @@ export function generateList(seed: number, lanes: readonly string[]): StepList {
       ...(kind === "statement" && { answer: text(), transaction: pick(["a", "b"]) }),
       ...(kind === "statement" &&
         other && { arrow: { from: lane, to: other.lane!, ...(index % 2 === 0 && { lost: "answer" }) } }),
-      ...(kind === "local" && { state: seed % 2 === 0 ? text() : `leader ${index}`, effects: [text()] }),
+      ...(kind === "local" && {
+        state: seed % 2 === 0 ? text() : `leader ${index}`,
+        effects: [text()],
+        notes: [text()],
+      }),
       ...(index === 39 && { verdict: "wrong" }),
       ...(fold && { fold }),
     });

@@ -143,8 +143,11 @@ it("opens a fold in which the browser finds a text", async () => {
   const page = await open(generateList(1, few));
   const folded = () => page.locator("li[hidden]").count();
   expect(await folded()).toBe(9);
-  // A link to a text uses the browser's search, which a test cannot open.
-  await page.goto(`${page.url()}#:~:text=step%2D22%2D`);
+  // A test cannot open the browser's search. A link to an element reveals it in the same way.
+  await page.getByText("step-22-").evaluate((text) => {
+    text.id = "found";
+    location.hash = "found";
+  });
   await expect.poll(folded).toBe(4);
 });
 
