@@ -7,6 +7,7 @@ import { text } from "node:stream/consumers";
 import type { RunVerdict } from "../../../shared/scenario/run.types.ts";
 import { proofIn } from "../../../shared/scenario/verdict-events.ts";
 import { cliEntry } from "../../entries.ts";
+import { firedFileIn } from "./fired.ts";
 
 export type Verdict = "valid" | "invalid" | "unknown";
 
@@ -18,6 +19,8 @@ export interface Case {
   readonly verdict: Verdict;
   /** What the reasons for the verdict must have. */
   readonly says: RegExp | undefined;
+  /** What the open rows of the proof must have. */
+  readonly shows?: RegExp | undefined;
 }
 
 export interface Outcome {
@@ -60,7 +63,7 @@ async function run(input: Case["input"], cwd: string, seed: number): Promise<Out
   const common = ["--seed", String(seed), "--out", "run"];
   const words =
     "flags" in input ? ["maelstrom", "test", ...input.flags] : ["run", "scenario.yaml", "--allow-code"];
-  const env = { ...process.env, FIRED_FILE: join(cwd, "fired.jsonl") };
+  const env = { ...process.env, FIRED_FILE: firedFileIn(cwd) };
   const child = spawn(process.execPath, [cliEntry, ...words, ...common], { cwd, env, timeout: limitMs });
   const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "close")]);
   return { status: child.exitCode, output: stderr + stdout, refuted: refutedIn(cwd) };
@@ -76,9 +79,18 @@ function refutedIn(cwd: string): string[] {
     .flatMap(({ claims, text }) => claims?.failed ?? `No claim was tested: ${text}`);
 }
 
-/** The results and the notes, as one line. The figures and the evidence name every node, so they do not count. */
+const listOfSteps = /^These are .*\n(?:[ *].*\n)*/gm;
+
+const rowsIn = (output: string): string => (output.match(listOfSteps) ?? []).join(" ").replaceAll(/\s+/g, " ");
+
+/**
+ * The finding, its red rows, the results and the notes, as one line. The other rows, the figures and the evidence name
+ * every node, so they do not count.
+ */
 function reasonsIn(output: string): string {
   return output
+    .replaceAll(/^(?=\S.*\n(?: .*\n)*\nThese are )/gm, " ")
+    .replaceAll(listOfSteps, (list) => list.replaceAll(/^[^*].*\n/gm, "").replaceAll(/^\* +\S+ s/gm, " *"))
     .replaceAll(/^(operations|messages|evidence|proof|latency|errors|again:) .*\n( .*\n)*/gm, "")
     .split("\n")
     .filter((line) => /^(\s|note|holds|violated|unknown)/.test(line))
@@ -88,7 +100,7 @@ function reasonsIn(output: string): string {
 
 /** How an outcome differs from what its case wants, if it does. */
 export function complaintAbout(
-  { verdict, says }: Case,
+  { verdict, says, shows }: Case,
   { status, output, refuted }: Outcome,
 ): string | undefined {
   const wanted = verdicts[verdict];
@@ -97,5 +109,6 @@ export function complaintAbout(
   }
   // The report leaves such a sentence out, but that is only the safety net.
   if (refuted.length > 0) return `The explanation made claims that fail: ${refuted.join("; ")}`;
+  if (shows?.test(rowsIn(output)) === false) return `The steps must match ${shows}.`;
   return says?.test(reasonsIn(output)) === false ? `The reasons must match ${says}.` : undefined;
 }

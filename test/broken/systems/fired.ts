@@ -2,8 +2,11 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import { closing } from "../../../main/files/with-file.ts";
+import { SessionFile } from "../../../main/sessions/file.ts";
+import { storedExplanation } from "../../../shared/explain/stored.ts";
 import type { StepList } from "../../../shared/explain/steps/types.ts";
-import type { EventLog } from "../../../shared/trace/event-log.ts";
+import { EventLog } from "../../../shared/trace/event-log.ts";
 import { type Detail, isOfClient, type Json, type RecordedEvent } from "../../../shared/trace/event.ts";
 
 /** A message that a program got or sent. `body` may lack some fields. */
@@ -106,6 +109,15 @@ export function findMistake(folder: string, eventLog: EventLog, list: StepList):
     openRows: open.length,
     showsMistake: events.some((event) => notes.some((note) => isNoted(eventLog, event, note))),
   };
+}
+
+/** Reads the run that `play` has left in a folder. */
+export function examineProof(folder: string): Showing | null {
+  const session = SessionFile.open(join(folder, "run/session.lightcone"), false);
+  const eventLog = EventLog.of(closing(session, () => [...session.pages()].flat()));
+  const [explanation] = eventLog.lab.flatMap((event) => storedExplanation(event) ?? []);
+  if (explanation?.list === undefined) throw new Error("The failure has no list of steps.");
+  return findMistake(folder, eventLog, explanation.list);
 }
 
 export function summarise(all: readonly Showing[]): { share: number; medianRows: number; words: string } {

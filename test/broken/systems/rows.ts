@@ -12,7 +12,7 @@ export interface Script {
   readonly steps: readonly object[];
 }
 
-interface ProgramRun {
+interface ProgramRun extends Pick<Case, "shows"> {
   /** Come after the flags of the group, and so replace them. */
   readonly flags?: string;
   /** The verdict with `--maelstrom-rules`, which is a further case. */
@@ -21,7 +21,7 @@ interface ProgramRun {
   readonly script?: Script;
 }
 
-interface ServerRun {
+interface ServerRun extends Pick<Case, "shows"> {
   readonly script?: Script;
   /** The models that the scenario expects. Without them, it has no `expect`. */
   readonly models?: readonly string[];
@@ -45,23 +45,23 @@ export function program(
   flags: string,
   rows: readonly Row<ProgramRun>[],
 ): Case[] {
-  return rows.flatMap(([mistake, verdict, says, { flags: more, maelstrom, script } = {}]): Case[] => {
+  return rows.flatMap(([mistake, verdict, says, { flags: more, maelstrom, script, shows } = {}]): Case[] => {
     const title = titleOf(`${workload}: ${name}`, mistake, more, script?.name);
     const command = commandOf(name, mistake);
     if (script !== undefined) {
       const cluster = { kind: "program", nodes: 3, settings: { command, workload, topology: "line" } };
       const load = { for: script.loadFor, rate: 60 };
       const scenario = { name: title, cluster, load, steps: script.steps, calm: "2s" };
-      return [{ title, kind: "program", input: { scenario }, verdict, says }];
+      return [{ title, kind: "program", input: { scenario }, verdict, says, shows }];
     }
     const bin = command.map((word) => `'${word}'`).join(" ");
     const words = ["-w", workload, "--bin", bin, ...`${flags} ${more ?? ""}`.trim().split(" ")];
-    const strict: Case = { title, kind: "program", input: { flags: words }, verdict, says };
+    const strict: Case = { title, kind: "program", input: { flags: words }, verdict, says, shows };
     if (maelstrom === undefined) return [strict];
     const input = { flags: [...words, "--maelstrom-rules"] };
     return [
       strict,
-      { ...strict, title: `${title}, --maelstrom-rules`, input, verdict: maelstrom, says: undefined },
+      { ...strict, title: `${title}, --maelstrom-rules`, input, verdict: maelstrom, says: undefined, shows: undefined },
     ];
   });
 }
@@ -70,7 +70,7 @@ export function program(
 export function server(load: string | Record<string, number>, rows: readonly Row<ServerRun>[]): Case[] {
   const [name, requests] =
     typeof load === "string" ? [load, { workload: load }] : [Object.keys(load).join("+"), { mix: load }];
-  return rows.map(([mistake, verdict, says, { script, models, storm, loadFor = "3s" } = {}]) => {
+  return rows.map(([mistake, verdict, says, { script, models, storm, shows, loadFor = "3s" } = {}]) => {
     const title = titleOf(`${name}: server`, mistake, script?.name, storm && "storm", models?.join("+"));
     const scenario = {
       name: title,
@@ -81,6 +81,6 @@ export function server(load: string | Record<string, number>, rows: readonly Row
       calm: "1s",
       expect: models?.map((model) => ({ check: { model } })),
     };
-    return { title, kind: "server", input: { scenario }, verdict, says };
+    return { title, kind: "server", input: { scenario }, verdict, says, shows };
   });
 }

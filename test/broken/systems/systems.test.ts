@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, it, vi } from "vitest";
 import { complaintAbout, play } from "./case.ts";
+import { examineProof, type Showing, summarise } from "./fired.ts";
 import { program } from "./rows.ts";
 import { cases } from "./table.ts";
 
@@ -16,10 +17,15 @@ afterAll(() => rmSync(root, { recursive: true, force: true, maxRetries: 5 }));
 
 const folder = (): string => mkdtempSync(join(root, "case-"));
 
+const proofs = new Map<string, Showing>();
+
 for (const wanted of cases) {
   it.concurrent(`${wanted.title} is ${wanted.verdict}`, async ({ expect }) => {
-    const outcome = await play(wanted, folder());
+    const cwd = folder();
+const outcome = await play(wanted, cwd);
     expect(complaintAbout(wanted, outcome), outcome.output).toBeUndefined();
+const showing = wanted.verdict === "invalid" ? examineProof(cwd) : null;
+if (showing !== null) proofs.set(wanted.title, showing);
   });
 }
 
@@ -31,4 +37,14 @@ it.concurrent("the history keeps 64-bit ids exact", async ({ expect }) => {
   const ids = readFileSync(join(cwd, "run/history.jsonl"), "utf8").match(/(?<="value":)\d{17,}/g)!;
   expect(new Set(ids).size).toBe(ids.length);
   expect(new Set(ids.map(Number)).size).toBeLessThan(ids.length);
+});
+
+// It runs after all cases. The target is 95 %, but which operations a checker cites depends on the timing of a run.
+it("the proofs show where the mistakes fired", ({ expect, skip }) => {
+  skip(proofs.size < cases.length / 2, "Too few cases have run.");
+  const { share, medianRows, words } = summarise([...proofs.values()]);
+  const missed = [...proofs].flatMap(([title, { showsMistake }]) => (showsMistake ? [] : `  not shown: ${title}`));
+  process.stdout.write(`${[words, ...missed].join("\n")}\n`);
+  expect(share).toBeGreaterThanOrEqual(0.9);
+  expect(medianRows).toBeLessThanOrEqual(40);
 });

@@ -54,10 +54,10 @@ const nodeRestart: Script = {
 
 const echo = program("echo", "echo", one, [
   ["none", "valid", undefined, { flags: total }],
-  ["quoted", "invalid", /n0 answered an echo with another text/],
-  ["node-adds-newline", "invalid", /n1 answered an echo with another text/, { flags: "--node-count 2" }],
+  ["quoted", "invalid", /The echo of .* was .* \* n0 echo/],
+  ["node-adds-newline", "invalid", /The echo of .* was .* \* n1 echo/, { flags: "--node-count 2" }],
   ["null-late", "invalid", /n0/],
-  ["answers-previous", "invalid", /n0 answered an echo with another text/],
+  ["answers-previous", "invalid", /The echo of .* was .* \* n0 echo/],
   ["other-field", "invalid", /lacks the field "echo", and has the extra field "text"/],
   ["other-field-late", "invalid", /lacks the field "echo"/, { maelstrom: "invalid" }],
   ["falls-silent", "invalid", /n0/, { maelstrom: "invalid" }],
@@ -70,42 +70,43 @@ const uniqueIds = program("unique-ids", "unique-ids", two, [
   ["none", "valid", undefined, { flags: total }],
   ["none", "valid", undefined, { flags: kill }],
   ["sometimes-busy", "valid"],
-  ["same-counter", "invalid", /n\d and n\d both gave the id \d+\./],
-  ["counter-in-memory", "invalid", /n1 gave the id "n1-\d+" twice.* n1 was killed/, { script: nodeRestart }],
-  ["wraps-around", "invalid", /the id "n\d-\d"/],
-  ["one-duplicate", "invalid", /the id "n\d-1"/],
-  ["rounded", "invalid", /the id \d{17}/],
-  ["same-object", "invalid", /both gave the id/],
+  ["same-counter", "invalid", /The id \d+ was handed out twice.* \* (n\d) .* \* (?!\1)n\d /],
+  ["counter-in-memory", "invalid", /The id "n1-\d+" was handed out twice.* \* n1 /, { shows: /killed n1/, script: nodeRestart }],
+  ["wraps-around", "invalid", /The id "n\d-\d"/],
+  ["one-duplicate", "invalid", /The id "n\d-1"/],
+  ["rounded", "invalid", /The id \d{17}/],
+  ["same-object", "invalid", /handed out twice.* \* (n\d) .* \* (?!\1)n\d /],
   ["other-field-late", "invalid", /lacks the field "id"/, { maelstrom: "valid" }],
   ["other-field-once", "invalid", /lacks the field "id"/],
   ["mute-node", "unknown", /n1/],
   ["fails-late", "unknown", /n0.* n1/],
 ]);
 
+const lostAt = (node: string): RegExp => new RegExp(String.raw`\d was acknowledged and is lost: the final read on ${node} lacks it`);
+
 const broadcast = [
   ...program("broadcast", "broadcast", `${two} --final-wait 1`, [
     ["none", "valid", undefined, { flags: `${total} --node-count 5` }],
     ["none", "valid", undefined, { script: endCut }],
     ["sometimes-unsure", "valid"],
-    ["none", "invalid", /n1/, { script: nodeRestart }],
+    ["none", "invalid", lostAt("n[012]"), { shows: /killed n1/, script: nodeRestart }],
     [
       "no-retry",
       "invalid",
-      /Value \d+ never reached n\d.* which the partition dropped/,
-      { flags: partition },
+      lostAt("n[012]"), { shows: /BROADCAST .*\[message lost\] the link was cut/, flags: partition },
     ],
-    ["shared-ids", "invalid", /never reached n2/, { script: endCut }],
-    ["any-ack", "invalid", /never reached n2/, { script: endCut }],
-    ["batch-once", "invalid", /never reached n\d.* BATCH/, { script: endCut }],
-    ["one-hop", "invalid", /never reached n[02]/, { flags: "--node-count 3 --topology line" }],
-    ["drops-zero", "invalid", /Value 0 /],
+    ["shared-ids", "invalid", lostAt("n2"), { shows: /to n2 .*\[message lost\]/, script: endCut }],
+    ["any-ack", "invalid", lostAt("n2"), { shows: /to n2 .*\[message lost\]/, script: endCut }],
+    ["batch-once", "invalid", lostAt("n[012]"), { shows: /BATCH .*\[message lost\]/, script: endCut }],
+    ["one-hop", "invalid", lostAt("n[02]"), { flags: "--node-count 3 --topology line" }],
+    ["drops-zero", "invalid", /Message 0 was acknowledged and is lost/],
     ["node-keeps-latest", "invalid", /n1/],
     ["as-text", "invalid", /"\d+"|string|text/],
     ["reads-twice", "invalid", /twice/, { maelstrom: "valid" }],
     ["invents", "invalid", /-1/, { maelstrom: "valid" }],
     ["foresees", "invalid", /nobody had added/],
     ["denies broadcast", "invalid", /failed|refused|error/],
-    ["pretends broadcast", "invalid", /Value \d+ /],
+    ["pretends broadcast", "invalid", lostAt("n[01]")],
     ["node-reads-object", "invalid", /n1.*"messages"/],
     ["refuses broadcast", "invalid", /No broadcast succeeded/],
     ["stuck", "unknown", /n1.* n2/, { script: { ...endCut, steps: [wait, ...isolated("n2", "1s")] } }],
@@ -118,10 +119,10 @@ const broadcast = [
 const gSet = program("g-set", "g-set", gossip, [
   ["none", "valid", undefined, { flags: total }],
   ["sometimes-busy", "valid", undefined, { flags: "--final-wait 3" }],
-  ["replaces", "invalid", /Value \d+ (is missing at|never reached) /],
+  ["replaces", "invalid", lostAt("n[01]")],
   ["node-goes-deaf", "invalid", /n1/],
-  ["node-keeps-quiet", "invalid", /never reached n0/],
-  ["forgets-old", "invalid", /Value \d+ /],
+  ["node-keeps-quiet", "invalid", lostAt("n0")],
+  ["forgets-old", "invalid", lostAt("n[01]")],
   ["node-reads-null", "invalid", /n1/],
   ["node-reads-object", "invalid", /n1.*"value"/],
   ["invents-once", "invalid", /1,?000,?000/],
@@ -131,7 +132,7 @@ const gSet = program("g-set", "g-set", gossip, [
   ["falls-silent read", "unknown", /n0.* n1/],
 ]);
 
-const miscounted = /The final read of n\d gave -?\d+, but the acknowledged adds make -?\d+/;
+const miscounted = /A final read answered -?\d+, but the acknowledged additions make -?\d+/;
 
 const counters = [
   ...program("g-counter", "counter-crdt", gossip, [
@@ -139,7 +140,7 @@ const counters = [
     ["sometimes-unsure", "valid", undefined, { flags: "--final-wait 3" }],
     ["none", "invalid", /final read/, { script: nodeRestart }],
     ["adds-gossip", "invalid", miscounted],
-    ["node-is-deaf", "invalid", /The final read of n1 gave/],
+    ["node-is-deaf", "invalid", /A final read answered .* \* n1 final read/],
     ["pretends add", "invalid", miscounted],
     ["wild-reads", "invalid", /-1,?000,?000/, { maelstrom: "valid" }],
     ["foresees", "invalid", /read/],
@@ -151,14 +152,14 @@ const counters = [
   ...program("g-counter", "counter-seq-kv", two, [
     ["none", "valid", undefined, { flags: `${total} --rate 50` }],
     ["no-cas", "invalid", miscounted, { flags: overlap }],
-    ["cas-ignored", "invalid", /refused/, { flags: `${overlap} --node-count 3 --concurrency 1n` }],
-    ["retries-after-timeout", "invalid", /twice|two/],
+    ["cas-ignored", "invalid", miscounted, { shows: /to cas \(.*?\) ⇒ error 22/, flags: `${overlap} --node-count 3 --concurrency 1n` }],
+    ["retries-after-timeout", "invalid", miscounted, { shows: /to cas \(.*?\) ⇒ ok.* to cas \(.*?\) ⇒ ok/ }],
   ]),
   ...program("pn-counter", "counter-crdt", gossip, [
     ["none", "valid", undefined, { flags: total }],
-    ["highest", "invalid", /The final read of n\d gave -?\d+, but the acknowledged adds make -\d+/],
+    ["highest", "invalid", /A final read answered -?\d+, but the acknowledged additions make -\d+/],
     ["unsigned", "invalid", miscounted],
-    ["node-off-by-one", "invalid", /The final read of n1 gave/],
+    ["node-off-by-one", "invalid", /A final read answered .* \* n1 final read/],
     ["wild-reads", "invalid", /-1,?000,?000/],
     ["only-zero", "unknown", /add/],
     ["mute-node", "unknown", /n1/],
@@ -176,7 +177,7 @@ const linKv = [
     ["none", "valid", undefined, { flags: partition }],
     ["none", "valid", undefined, { flags: kill }],
     ["sometimes-unsure", "valid"],
-    ["local-reads", "invalid", /n\d gave a stale answer/],
+    ["local-reads", "invalid", /a (read found|cas ).* after \d had been written.* \* n\d /],
     ["zero-is-missing", "invalid", /key/, { flags: "--time-limit 7", maelstrom: "valid" }],
     ["missing-is-zero", "invalid", /\b0\b/],
     ["reads-text", "invalid", /"\d"/],
@@ -232,7 +233,7 @@ const transactions = [
       /G2|skew/,
       { flags: `${overlap} --time-limit 4 ${level("serializable")}` },
     ],
-    ["no-cas", "invalid", /wrote .*over it .* Use cas instead of write/, { flags: overlap }],
+    ["no-cas", "invalid", /key \d/, { shows: /to read \(key database.* to write \(key database/, flags: overlap }],
     ["reads-old-snapshot", "invalid", /key/],
     ["saves-only-first-write", "invalid", /key/],
     ["reverses-lists", "invalid", /key/],
@@ -279,7 +280,7 @@ const transactions = [
   ]),
 ];
 
-const twoMessages = /Offset \d+ of key \d+ has two messages/;
+const twoMessages = /Offset \d+ of key \d+ holds two messages/;
 
 const kafka = program("kafka", "kafka", `${manyKeys} --concurrency 2n`, [
   ["none", "valid", undefined, { flags: `${total} --rate 500` }],
@@ -288,7 +289,7 @@ const kafka = program("kafka", "kafka", `${manyKeys} --concurrency 2n`, [
   ["cas-ignored", "invalid", twoMessages, { flags: overlap }],
   ["logs-of-its-own", "invalid", twoMessages],
   ["offset-off-by-one", "invalid", /ffset/],
-  ["polls-after", "invalid", /at offset \d+ was acknowledged and is lost/],
+  ["polls-after", "invalid", /was acknowledged at offset \d+ and is lost/],
   ["polls-from-zero", "invalid", /poll/],
   ["polls-backwards", "invalid", /poll/],
   ["poll-skips", "invalid", /skipped|is lost/],
@@ -296,9 +297,9 @@ const kafka = program("kafka", "kafka", `${manyKeys} --concurrency 2n`, [
   ["node-lags", "invalid", /n1/],
   ["trims-at-commit", "invalid", /lost|lack|skip/],
   ["invents-commits", "invalid", /999/, { maelstrom: "valid" }],
-  ["repeats send", "invalid", /at a second offset/],
+  ["repeats send", "invalid", /is doubled: it is at offsets \d+ and \d+/],
   ["denies send", "invalid", /failed|refused|error/],
-  ["offset-as-text-late", "invalid", /The reply was .* in the field "offset", which must be an integer/],
+  ["offset-as-text-late", "invalid", /in the field "offset", which must be an integer.* ⇒ offset "\d+"/],
   ["refuses send", "invalid", /No send succeeded/],
   ["mute-node poll", "unknown", /n1/],
 ]);
@@ -325,6 +326,8 @@ const failover: Script = {
 };
 const storm = { for: "4s", every: "1s", faults: ["partition", "kill", "pause", "reset"] };
 
+const staleRead = /a (read found|cas ).* after "\d" had been written/;
+
 const set = { models: ["set-full"] };
 const register = { models: ["register-cas"] };
 
@@ -332,7 +335,7 @@ const servers = [
   ...server({ add: 2, read: 1 }, [
     ["none", "valid", undefined, { script: replicaCut }],
     ["none", "valid", undefined, { ...set, script: failover }],
-    ["empty-replica", "invalid", /B lacks \d+ of .* The final read at A and C has/, set],
+    ["empty-replica", "invalid", /the final read on B lacks it \(\d+ are lost in all\)/, set],
     ["replica-stops-copying", "invalid", /\bC\b/, set],
     ["never-saves", "invalid", /lost/, { ...set, script: restart }],
     ["answers-before-standby", "invalid", /lost/, { ...set, script: failover }],
@@ -356,8 +359,8 @@ const servers = [
   ]),
   ...server("lin-kv", [
     ["none", "valid", undefined, { script: failover }],
-    ["standby-never-applies", "invalid", /stale/, { script: failover }],
-    ["evicts-old-keys", "invalid", /stale/, { loadFor: "5s" }],
+    ["standby-never-applies", "invalid", staleRead, { script: failover }],
+    ["evicts-old-keys", "invalid", staleRead, { loadFor: "5s" }],
     ["cas-never-compares", "invalid", /cas/, { loadFor: "5s" }],
     ["cas-never-swaps", "invalid", /cas/],
     ["mute-node", "unknown", /\bC\b/],
