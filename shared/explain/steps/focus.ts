@@ -8,7 +8,7 @@ import { isEverything, type Topic } from "./source.ts";
 
 export interface Focus {
   readonly topic: Topic;
-  /** The operations that the checker names. */
+  /** The operations that the checker names, unless the last right answer stands for them. */
   readonly cited: History;
   /** Those of them that it blames, by id, each with its reason if it gives one. */
   readonly wrong: ReadonlyMap<number, string | null>;
@@ -129,16 +129,27 @@ export function focusOn(example: CounterExample, history: History): Focus {
   const end = Math.max(...cited.map(({ invoked, returned }) => (returned === Infinity ? invoked : returned)));
   const related = history.filter((each) => ids.has(each.id) || (each.invoked < end && touches(each, topic)));
   const innocent = related.filter(({ id }) => !wrong.has(id));
-  const lastRight = ordered
-    ? ordered.findLast((each) => innocent.includes(each) && isReadBefore(each, guilty))
+  // The search under a user's model stops at the first answer that no order explains, so all before it are right.
+  const isSearched = guilty.access !== undefined && (order ?? example.leftOut) !== undefined;
+  const right = isSearched ? innocent : ordered?.filter((each) => innocent.includes(each));
+  const firstSuspect = suspects.find(({ outcome }) => outcome === "ok") ?? guilty;
+  const lastRight = right
+    ? right.findLast((each) => isReadBefore(each, firstSuspect))
     : findLastRight(example, topic, innocent, guilty);
   const wasNeverRight = anomaly?.kind === "miscounted" && lastRight === undefined;
   const first = wasNeverRight ? related[0]! : findFirst(related, cited, lastRight);
   const unknown = related
     .filter((each) => each.invoked < first.invoked && each.outcome === "unknown" && isWrite(each))
     .slice(-unknownMax);
-  const operations = related.filter(
-    (each) => each.invoked >= first.invoked || ids.has(each.id) || unknown.includes(each),
+  // Such a proof cites every write since the start, and the last right answer stands for all but the last before it.
+  const lastWrite = cited.findLast(
+    (each) => each.outcome === "ok" && isWrite(each) && each.invoked < first.invoked,
   );
-  return { topic, cited, wrong, lastRight, first, operations };
+  const needed = cited.filter(
+    ({ id, invoked }) => !isSearched || wrong.has(id) || invoked >= (lastWrite ?? first).invoked,
+  );
+  const operations = related.filter(
+    (each) => each.invoked >= first.invoked || needed.includes(each) || unknown.includes(each),
+  );
+  return { topic, cited: needed, wrong, lastRight, first, operations };
 }

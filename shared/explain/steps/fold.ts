@@ -12,15 +12,19 @@ import type { Fold, Step, StepList } from "./types.ts";
 
 /** Number of open rows. Where landmarks take more than half of them, the others still get their half. */
 const openMax = 40;
+/** A list of this length is not folded, except for its repeats. */
+const wholeMax = 64;
 /** A shorter stretch is not worth a fold. */
 const stretchMin = 3;
+/** Number of faults, losses and notable steps that come right after the landmarks. */
+const notableMax = 6;
 /** A larger group is folded step by step. */
 const groupMax = 12;
 /** Limits of the folded steps that a list holds, for each reason. Only the timeline has the others. */
 const foldedMax = { steps: 300, letters: 100_000 };
 
 /** Distances, in rows. */
-const distances = { fault: 2, loss: 2, firstOfSort: 6, minor: 3, repeat: 1_000 };
+const distances = { notable: 0.1, fault: 2, loss: 2, firstOfSort: 6, minor: 3, repeat: 1_000 };
 
 /** The distance of a step that is `serving` counts by this factor. */
 const servingFactor = 1 / 4;
@@ -86,6 +90,13 @@ function measure(
   const ofNodes = steps.filter(({ kind }) => kind !== "operation");
   for (const [first] of Map.groupBy(ofNodes, sortOf).values())
     found.set(first!, Math.min(found.get(first!)!, distances.firstOfSort));
+  const notable = steps
+    .filter((step) => !repeats.has(step) && (step.isNotable || step.kind === "fault" || step.arrow?.lost))
+    .sort(
+      (a, b) => Number(b.isNotable ?? false) - Number(a.isNotable ?? false) || found.get(a)! - found.get(b)!,
+    );
+  for (const step of notable.slice(0, notableMax))
+    found.set(step, Math.min(found.get(step)!, distances.notable));
   return found;
 }
 
@@ -112,10 +123,11 @@ function divide(
     .sort((a, b) => a.distance - b.distance);
   const positions = new Map(steps.map((step, position) => [step, position]));
   let open = new Set<number>();
-  let limit = openMax;
+  const isShort = steps.filter((step) => found.get(step)! < distances.repeat).length <= wholeMax;
+  let limit = isShort ? wholeMax : openMax;
   for (const { members, distance } of units) {
     const wider = withShortStretches([...open, ...members.map((step) => positions.get(step)!)], steps.length);
-    if (distance === 0) limit = Math.max(openMax, wider.size + openMax / 2);
+    if (distance === 0) limit = Math.max(limit, wider.size + openMax / 2);
     else if (wider.size > limit || (distance >= distances.repeat && steps.length > openMax)) break;
     open = wider;
   }
@@ -156,7 +168,13 @@ export function foldSteps(
   const steps = all.flatMap((candidate): Step[] => {
     const fold = kept.get(candidate);
     if (fold === undefined) return [];
-    const { touches: _touches, group: _group, likeness: _likeness, ...step } = candidate;
+    const {
+      touches: _touches,
+      group: _group,
+      likeness: _likeness,
+      isNotable: _isNotable,
+      ...step
+    } = candidate;
     const at = Math.round((moments.get(candidate)!.at - eventLog.first) * 1_000) / 1_000;
     return [{ ...step, at, ...(fold && { fold }) }];
   });

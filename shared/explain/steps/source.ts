@@ -40,6 +40,8 @@ export interface Candidate extends Omit<Step, "at" | "fold"> {
   readonly group?: string;
   /** A step repeats an earlier one with the same text here, and is folded first. By default it is all that the row says. */
   readonly likeness?: string;
+  /** It is among the last to be folded, as a new leader is. */
+  readonly isNotable?: boolean;
 }
 
 /**

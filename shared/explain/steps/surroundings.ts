@@ -1,5 +1,6 @@
 /** The steps that all kinds of node have in common: faults and log lines. */
 import { faultSentence } from "../../faults/table.ts";
+import { isSameJson } from "../../text/canonical.ts";
 import { bands } from "../../trace/bands.ts";
 import type { EventLog } from "../../trace/event-log.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
@@ -7,11 +8,29 @@ import { sentenceOf } from "../../trace/sentences.ts";
 import { detailOf, fieldOf, isLocal } from "../../trace/typed.ts";
 import { linesOf } from "../../trace/words.ts";
 import { type Candidate, isServing, type Scope, type TracedOperation } from "./source.ts";
-import { topicMatcher } from "./words.ts";
+import { counted, topicMatcher } from "./words.ts";
 
 const isFault = (event: RecordedEvent): boolean =>
   event.node === labLane &&
   (faultSentence(event, false) !== null || detailOf(event, "exited").expected === false);
+
+/** Changes of links within this time belong to one fault, if they are equal. */
+const togetherMs = 20;
+
+function joinLinks(faults: readonly RecordedEvent[]): RecordedEvent[][] {
+  const groups: RecordedEvent[][] = [];
+  for (const event of faults) {
+    const before = groups.at(-1)?.[0];
+    const isAlike =
+      event.name === "link" &&
+      before?.name === "link" &&
+      event.at - before.at <= togetherMs &&
+      isSameJson(detailOf(event, "link").settings ?? {}, detailOf(before, "link").settings ?? {});
+    if (isAlike) groups.at(-1)!.push(event);
+    else groups.push([event]);
+  }
+  return groups;
+}
 
 /** The faults that begin or end in the scope, and those in force at its beginning. */
 export function faultSteps(eventLog: EventLog, { from, to }: Pick<Scope, "from" | "to">): Candidate[] {
@@ -19,13 +38,20 @@ export function faultSteps(eventLog: EventLog, { from, to }: Pick<Scope, "from" 
   const inForce = bands(eventLog)
     .filter((band) => band.from < from && (band.to ?? Infinity) > from)
     .flatMap(({ event }) => eventLog.event(event) ?? []);
-  return [...new Set([...inForce, ...events])].filter(isFault).map((event) => ({
-    kind: "fault",
-    events: [event.id],
-    lane: fieldOf(event, "node") ?? null,
-    text: sentenceOf(event, eventLog).replace(/\.$/, ""),
-    touches: true,
-  }));
+  return joinLinks([...new Set([...inForce, ...events])].filter(isFault)).map((joined) => {
+    const [first, ...others] = joined.map((event) => sentenceOf(event, eventLog).replace(/\.$/, ""));
+    return {
+      kind: "fault",
+      events: joined.map(({ id }) => id),
+      lane: fieldOf(joined[0], "node") ?? null,
+      text: first!,
+      touches: true,
+      ...(others.length > 0 && {
+        notes: [`and ${counted(others.length, "other link")} likewise`],
+        details: [["other links", others.join("\n")]],
+      }),
+    };
+  });
 }
 
 /** A log is read from a pipe of its own, so a line may be recorded this much after the answer that followed it. */

@@ -81,7 +81,8 @@ function refutedIn(cwd: string): string[] {
 
 const listOfSteps = /^These are .*\n(?:[ *].*\n)*/gm;
 
-const rowsIn = (output: string): string => (output.match(listOfSteps) ?? []).join(" ").replaceAll(/\s+/g, " ");
+const rowsIn = (output: string): string =>
+  (output.match(listOfSteps) ?? []).join(" ").replaceAll(/\s+/g, " ");
 
 /**
  * The finding, its red rows, the results and the notes, as one line. The other rows, the figures and the evidence name

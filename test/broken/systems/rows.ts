@@ -61,7 +61,14 @@ export function program(
     const input = { flags: [...words, "--maelstrom-rules"] };
     return [
       strict,
-      { ...strict, title: `${title}, --maelstrom-rules`, input, verdict: maelstrom, says: undefined, shows: undefined },
+      {
+        ...strict,
+        title: `${title}, --maelstrom-rules`,
+        input,
+        verdict: maelstrom,
+        says: undefined,
+        shows: undefined,
+      },
     ];
   });
 }

@@ -22,10 +22,10 @@ const proofs = new Map<string, Showing>();
 for (const wanted of cases) {
   it.concurrent(`${wanted.title} is ${wanted.verdict}`, async ({ expect }) => {
     const cwd = folder();
-const outcome = await play(wanted, cwd);
+    const outcome = await play(wanted, cwd);
     expect(complaintAbout(wanted, outcome), outcome.output).toBeUndefined();
-const showing = wanted.verdict === "invalid" ? examineProof(cwd) : null;
-if (showing !== null) proofs.set(wanted.title, showing);
+    const showing = wanted.verdict === "invalid" ? examineProof(cwd) : null;
+    if (showing !== null) proofs.set(wanted.title, showing);
   });
 }
 
@@ -43,7 +43,9 @@ it.concurrent("the history keeps 64-bit ids exact", async ({ expect }) => {
 it("the proofs show where the mistakes fired", ({ expect, skip }) => {
   skip(proofs.size < cases.length / 2, "Too few cases have run.");
   const { share, medianRows, words } = summarise([...proofs.values()]);
-  const missed = [...proofs].flatMap(([title, { showsMistake }]) => (showsMistake ? [] : `  not shown: ${title}`));
+  const missed = [...proofs].flatMap(([title, { showsMistake }]) =>
+    showsMistake ? [] : `  not shown: ${title}`,
+  );
   process.stdout.write(`${[words, ...missed].join("\n")}\n`);
   expect(share).toBeGreaterThanOrEqual(0.9);
   expect(medianRows).toBeLessThanOrEqual(40);

@@ -71,7 +71,12 @@ const uniqueIds = program("unique-ids", "unique-ids", two, [
   ["none", "valid", undefined, { flags: kill }],
   ["sometimes-busy", "valid"],
   ["same-counter", "invalid", /The id \d+ was handed out twice.* \* (n\d) .* \* (?!\1)n\d /],
-  ["counter-in-memory", "invalid", /The id "n1-\d+" was handed out twice.* \* n1 /, { shows: /killed n1/, script: nodeRestart }],
+  [
+    "counter-in-memory",
+    "invalid",
+    /The id "n1-\d+" was handed out twice.* \* n1 /,
+    { shows: /killed n1/, script: nodeRestart },
+  ],
   ["wraps-around", "invalid", /The id "n\d-\d"/],
   ["one-duplicate", "invalid", /The id "n\d-1"/],
   ["rounded", "invalid", /The id \d{17}/],
@@ -82,7 +87,8 @@ const uniqueIds = program("unique-ids", "unique-ids", two, [
   ["fails-late", "unknown", /n0.* n1/],
 ]);
 
-const lostAt = (node: string): RegExp => new RegExp(String.raw`\d was acknowledged and is lost: the final read on ${node} lacks it`);
+const lostAt = (node: string): RegExp =>
+  new RegExp(String.raw`\d was acknowledged and is lost: the final read on ${node} lacks it`);
 
 const broadcast = [
   ...program("broadcast", "broadcast", `${two} --final-wait 1`, [
@@ -93,7 +99,8 @@ const broadcast = [
     [
       "no-retry",
       "invalid",
-      lostAt("n[012]"), { shows: /BROADCAST .*\[message lost\] the link was cut/, flags: partition },
+      lostAt("n[012]"),
+      { shows: /BROADCAST .*\[message lost\] the link was cut/, flags: partition },
     ],
     ["shared-ids", "invalid", lostAt("n2"), { shows: /to n2 .*\[message lost\]/, script: endCut }],
     ["any-ack", "invalid", lostAt("n2"), { shows: /to n2 .*\[message lost\]/, script: endCut }],
@@ -152,7 +159,12 @@ const counters = [
   ...program("g-counter", "counter-seq-kv", two, [
     ["none", "valid", undefined, { flags: `${total} --rate 50` }],
     ["no-cas", "invalid", miscounted, { flags: overlap }],
-    ["cas-ignored", "invalid", miscounted, { shows: /to cas \(.*?\) ⇒ error 22/, flags: `${overlap} --node-count 3 --concurrency 1n` }],
+    [
+      "cas-ignored",
+      "invalid",
+      miscounted,
+      { shows: /to cas \(.*?\) ⇒ error 22/, flags: `${overlap} --node-count 3 --concurrency 1n` },
+    ],
     ["retries-after-timeout", "invalid", miscounted, { shows: /to cas \(.*?\) ⇒ ok.* to cas \(.*?\) ⇒ ok/ }],
   ]),
   ...program("pn-counter", "counter-crdt", gossip, [
@@ -233,7 +245,12 @@ const transactions = [
       /G2|skew/,
       { flags: `${overlap} --time-limit 4 ${level("serializable")}` },
     ],
-    ["no-cas", "invalid", /key \d/, { shows: /to read \(key database.* to write \(key database/, flags: overlap }],
+    [
+      "no-cas",
+      "invalid",
+      /key \d/,
+      { shows: /to read \(key database.* to write \(key database/, flags: overlap },
+    ],
     ["reads-old-snapshot", "invalid", /key/],
     ["saves-only-first-write", "invalid", /key/],
     ["reverses-lists", "invalid", /key/],
