@@ -67,7 +67,11 @@ export async function readFailures(folder: string, scenario: string, count: numb
   throw new Error(`${scenario} has failed with only ${readings.length} of ${seedsMax} seeds.\n${output}`);
 }
 
-function play(file: string, seed: number, run: string): Promise<{ code: number | null; output: string }> {
+export function play(
+  file: string,
+  seed: number,
+  run: string,
+): Promise<{ code: number | null; output: string }> {
   const env = { ...process.env, BUG_NOTES: join(run, "notes") };
   mkdirSync(env.BUG_NOTES, { recursive: true });
   const args = [cliEntry, "run", file, "--allow-code", "--seed", String(seed), "--out", join(run, "out")];
@@ -78,10 +82,15 @@ function play(file: string, seed: number, run: string): Promise<{ code: number |
   });
 }
 
-function readProof(run: string): Reading {
+export function readEvents(run: string): EventLog {
   const session = SessionFile.open(globSync(join(run, "out", "*.lightcone"))[0]!, true);
   const eventLog = EventLog.of(session.page(0, 1_000_000));
   session.close();
+  return eventLog;
+}
+
+function readProof(run: string): Reading {
+  const eventLog = readEvents(run);
   const steps = failuresIn(eventLog)[0]?.explanation.list?.steps ?? [];
   const rows = steps.filter(({ fold }) => fold === undefined);
   const shows = ({ lane, text, answer, events }: Step, note: Note): boolean => {

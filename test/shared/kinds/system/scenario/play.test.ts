@@ -141,7 +141,15 @@ describe("a check", () => {
       ok({ result: "a", request }),
     ]);
     world.play(60_000);
-    world.events.push({ ...world.events[0]!, name: "reply", seq: 9, request, detail: { servedBy: "C" } });
+    world.events.push({ ...world.events[0]!, id: 108, name: "request", seq: 8, request, detail: {} });
+    world.events.push({
+      ...world.events[0]!,
+      id: 109,
+      name: "reply",
+      seq: 9,
+      request,
+      detail: { servedBy: "C" },
+    });
     expect(result().detail).toMatchObject({ proof: { nodes: ["C"] } });
   });
 
