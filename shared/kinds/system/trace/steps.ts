@@ -12,6 +12,7 @@ import {
   type Topic,
 } from "../../../explain/steps/source.ts";
 import { topicMatcher } from "../../../explain/steps/words.ts";
+import { messageOfLine } from "../../../text/log-line.ts";
 import { duration } from "../../../text/time.ts";
 import { type EventLog, lowerBound } from "../../../trace/event-log.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
@@ -19,7 +20,8 @@ import { isHeartbeat, isHeld, isLostAnswer } from "../../../trace/outside.ts";
 import { sentenceOf } from "../../../trace/sentences.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { isPreparation } from "./plain-names.ts";
-import { roleOf } from "./roles.ts";
+import { leadersAt, roleOf, roleSpans } from "./roles.ts";
+import { isNote } from "./session.ts";
 import { hasStatements, readStatements, type Statement } from "./statements.ts";
 import { callerText, sentText } from "./words.ts";
 
@@ -36,7 +38,8 @@ export const systemSteps: StepSource = (eventLog, scope) => {
     ...statements,
     ...earlierLosses(eventLog, scope),
     ...messageSteps(eventLog, scope, statements),
-    ...scope.events.filter((event) => isLocal(event, "role")).map(roleStep),
+    ...roleSteps(eventLog, scope),
+    ...scope.events.filter(isNote).map(noteStep),
     ...scope.events.filter(isLostAnswer).flatMap((event) => lostAnswerStep(event, scope) ?? []),
   ];
 };
@@ -184,10 +187,36 @@ function findWrites(
   ];
 }
 
-function roleStep(sample: RecordedEvent): Candidate {
-  const role = roleOf(sample);
-  const text = role === null ? "does not report its role" : `reports the role ${role}`;
-  return { kind: "local", events: [sample.id], lane: sample.node, text, touches: role !== null };
+/** Also the samples of two nodes that both lead when the scope begins. */
+function roleSteps(eventLog: EventLog, { from, events }: Scope): Candidate[] {
+  const rivals = leadersAt(eventLog, from).flatMap(({ event, rival }) =>
+    rival !== null && rival.at < from ? [event, rival] : [],
+  );
+  const leading = new Set(roleSpans(eventLog).flatMap(({ event, isLeader }) => (isLeader ? event.id : [])));
+  return [...new Set([...rivals, ...events.filter((event) => isLocal(event, "role"))])].map((sample) => {
+    const role = roleOf(sample);
+    return {
+      kind: "local",
+      events: [sample.id],
+      lane: sample.node,
+      text: role === null ? "does not report its role" : `reports the role “${role}”`,
+      touches: role !== null,
+      isNotable: leading.has(sample.id),
+    };
+  });
+}
+
+/** A log line that the system file has chosen, without its time and its fields. */
+function noteStep(event: RecordedEvent): Candidate {
+  const { text: line = "" } = detailOf(event, "log");
+  return {
+    kind: "log",
+    events: [event.id],
+    lane: event.node,
+    text: messageOfLine(line),
+    details: [["line", line]],
+    touches: true,
+  };
 }
 
 /** The faults that lose answers in the scope, and began before it. */

@@ -1,4 +1,7 @@
 name: wallet recommit
 cluster: { kind: ./system.yaml, settings: { mode: recommit } }
 load: { workload: ./workload.js, for: 6s, rate: 40, clients: 8 }
-storm: { for: 6s, every: 1s, longest: 1500ms, faults: [lose-answers, reset, delay, partition] }
+# On a slow link, a reset often meets a COMMIT on its way.
+steps:
+  - do: { link: { to: db, latency: 40ms } }
+storm: { for: 6s, every: 500ms, faults: [reset] }

@@ -66,6 +66,13 @@ it("keeps a transaction without an answer together with its retry", () => {
   expect([...groups.values()].slice(0, 2).map(({ length }) => length)).toEqual([4, 2]);
 });
 
+it("has both leaders of a split brain that began earlier", () => {
+  const run = new DatabaseRun();
+  run.isolate("A");
+  run.role("C", "leader");
+  expect(run.stepsSince(run.ask(1, "SELECT 1")).map(({ lane }) => lane)).toEqual(["A", "C"]);
+});
+
 it("finds a key in an answer, but does not take a count for one", () => {
   const run = new DatabaseRun();
   const first = run.ask(1, "LPOP jobs", "acct-4");
@@ -83,6 +90,6 @@ it("has the replication that follows a write, and a new leader", () => {
   run.role("C", "leader");
   expect(run.stepsSince(first).slice(1)).toMatchObject([
     { text: "sends WAL after", effects: ["is held, and never reaches C"] },
-    { lane: "C", text: "reports the role leader" },
+    { lane: "C", text: "reports the role “leader”", isNotable: true },
   ]);
 });
