@@ -13,7 +13,7 @@ import type { Fold, Step, StepList } from "./types.ts";
 /** Number of open rows. Where landmarks take more than half of them, the others still get their half. */
 const openMax = 40;
 /** A list of this length is not folded, except for its repeats. */
-const wholeMax = 64;
+const wholeMax = 56;
 /** A shorter stretch is not worth a fold. */
 const stretchMin = 3;
 /** Number of faults, losses and notable steps that come right after the landmarks. */
@@ -24,7 +24,7 @@ const groupMax = 12;
 const foldedMax = { steps: 300, letters: 100_000 };
 
 /** Distances, in rows. */
-const distances = { notable: 0.1, fault: 2, loss: 2, firstOfSort: 6, minor: 3, repeat: 1_000 };
+const distances = { notable: 0.1, fault: 2, loss: 2, firstOfSort: 3, minor: 3, repeat: 1_000 };
 
 /** The distance of a step that is `serving` counts by this factor. */
 const servingFactor = 1 / 4;
@@ -34,7 +34,7 @@ export interface Emphasis {
   readonly landmarks: ReadonlySet<number>;
   /** The events of steps that say little, such as reads that the checker does not cite. */
   readonly minor?: ReadonlySet<number>;
-  /** The steps of a node while it served one of the checker's operations. */
+  /** The steps of a node while it served an operation that is in question. */
   readonly serving?: ReadonlySet<Candidate>;
 }
 

@@ -47,6 +47,14 @@ export function gatherSteps(
 const eventsOf = (operations: readonly TracedOperation[]): Set<number> =>
   new Set(operations.flatMap(({ request, reply }) => [request.id, reply.id]));
 
+/** Number of writes after the last right answer whose steps fold late. */
+const nextWritesMax = 4;
+
+const nextWrites = (operations: readonly TracedOperation[], { lastRight }: Focus): TracedOperation[] =>
+  operations
+    .filter(({ operation }) => lastRight && isWrite(operation) && operation.returned > lastRight.invoked)
+    .slice(0, nextWritesMax);
+
 /** The list is empty when the recording has none of the cited operations. */
 export function listSteps(eventLog: EventLog, focus: Focus, source: StepSource | undefined): StepList {
   const { topic, first, lastRight } = focus;
@@ -75,7 +83,11 @@ export function listSteps(eventLog: EventLog, focus: Focus, source: StepSource |
     const next = moments[lowerBound(moments, (each) => timeOrder(each, traced.request) <= 0)];
     return operationSteps(traced, focus, next !== undefined && timeOrder(next, traced.reply) < 0);
   });
-  const serving = steps.filter((step) => isServing(cited, step.lane, momentOf(step).at));
+  const inQuestion = [
+    ...cited.filter(({ operation }) => operation !== lastRight),
+    ...nextWrites(operations, focus),
+  ];
+  const serving = steps.filter((step) => isServing(inQuestion, step.lane, momentOf(step).at));
   const caveat = blindnessOf(eventLog, from, to) === null ? "" : " The recording may lack some of them.";
   return foldSteps(eventLog, describeRule(focus) + caveat, [...calls, ...steps], {
     landmarks: eventsOf(cited),

@@ -90,7 +90,7 @@ export interface Showing {
 }
 
 /** Null when no mistake has fired, as in a program that is only run under faults which it does not assume. */
-export function findMistake(folder: string, eventLog: EventLog, list: StepList): Showing | null {
+function findMistake(folder: string, eventLog: EventLog, list: StepList): Showing | null {
   const file = firedFileIn(folder);
   if (!existsSync(file)) return null;
   const notes = readFileSync(file, "utf8")

@@ -352,7 +352,12 @@ const servers = [
   ...server({ add: 2, read: 1 }, [
     ["none", "valid", undefined, { script: replicaCut }],
     ["none", "valid", undefined, { ...set, script: failover }],
-    ["empty-replica", "invalid", /the final read on B lacks it \(\d+ are lost in all\)/, set],
+    [
+      "empty-replica",
+      "invalid",
+      /the final read on B lacks it \(\d+ are lost in all\)/,
+      { ...set, shows: /A (final )?read ⇒ (\[\d|\d+ elements, with )/ },
+    ],
     ["replica-stops-copying", "invalid", /\bC\b/, set],
     ["never-saves", "invalid", /lost/, { ...set, script: restart }],
     ["answers-before-standby", "invalid", /lost/, { ...set, script: failover }],
