@@ -24,11 +24,6 @@ export interface Pattern {
   readonly mentions?: readonly Json[] | undefined;
   /** Values that occur nowhere in it. */
   readonly lacks?: readonly Json[] | undefined;
-  /**
-   * Places that do not count for `mentions` and `lacks`, besides `msg_id` and `in_reply_to`: the event's name and a path,
-   * as in "GOSSIP.pairs.*.0". A star is any field or index, and "{}" stands for the keys of an object.
-   */
-  readonly ignoring?: readonly string[] | undefined;
 }
 
 /** The time between two events, without them. A missing end is that of the recording. */
@@ -47,11 +42,6 @@ export interface Lasting {
 export interface Chain {
   readonly cause: number;
   readonly effect: number;
-  /** The nodes at its ends, when these are not the lanes of the events, as for a client that dials another server. */
-  readonly from?: string | undefined;
-  readonly to?: string | undefined;
-  /** A node that starts again knows nothing of its earlier lives. */
-  readonly forgets?: boolean | undefined;
 }
 
 export type Claim =

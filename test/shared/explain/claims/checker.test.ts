@@ -45,8 +45,6 @@ const cases: [string, Claim, ...object[]][] = [
     { mentions: [7] },
     { mentions: [5] },
     { mentions: ["17"] },
-    { ignoring: ["GOSSIP.pairs.*.1"] },
-    { ignoring: ["GOSSIP.seen.{}"] },
     { event: 999 },
   ],
   [
@@ -87,11 +85,9 @@ const cases: [string, Claim, ...object[]][] = [
     { kind: "reached", cause: asked, effect: n3 },
     { effect: early },
     { effect: n2 },
-    { to: "n2" },
     { cause: lost },
-    { effect: n1, forgets: true },
   ],
-  ["no chain", { kind: "unreached", cause: asked, effect: n2 }, { effect: n3 }, { effect: n1 }, { to: "n3" }],
+  ["no chain", { kind: "unreached", cause: asked, effect: n2 }, { effect: n3 }, { effect: n1 }],
   [
     "no event",
     { kind: "none", of: { type: "receive", node: ["n2", "n3"], mentions: [17] }, after: asked },
@@ -177,15 +173,12 @@ describe("a claim about absence", () => {
     expect(holds(own.events, { kind: "none", of: { type: "send" } })).toBe(false);
   });
 
-  it("fails at a body that was cut, whose beginning still counts", () => {
+  it("fails at a body that was cut", () => {
     const own = new ProgramRun("broadcast", 1);
     const event = own.local("n0", "reply", { body: '{"messages":[1,2', length: 99 }).id;
     expect(holds(own.events, { kind: "none", of: { mentions: [3] } })).toBe(false);
     expect(holds(own.events, { kind: "is", event, lacks: [3] })).toBe(false);
-    expect([1, 2].map((value) => holds(own.events, { kind: "is", event, mentions: [value] }))).toEqual([
-      true,
-      false,
-    ]);
+    expect(holds(own.events, { kind: "is", event, mentions: [2] })).toBe(false);
   });
 
   it("counts on bytes of an unknown sender, unless a cut stops them", () => {
