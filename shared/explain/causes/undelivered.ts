@@ -124,15 +124,6 @@ export function obstacleSentences(
   ];
 }
 
-/** The sentence about an event. The beginning of a fault may lie before the events that are held. */
-export function sentenceAt(inquiry: Inquiry, id: number): Sentence[] {
-  const event = eventOf(inquiry.eventLog, id);
-  return event === undefined ? [] : [inquiry.tell(event)];
-}
-
-export const faultSentences = (inquiry: Inquiry, fault: Band | undefined): Sentence[] =>
-  fault === undefined ? [] : sentenceAt(inquiry, fault.event);
-
 /** The fault of a node's process between two events: it was down or paused. */
 export const outageOf = (
   eventLog: EventLog,

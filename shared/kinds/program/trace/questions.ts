@@ -1,7 +1,7 @@
 /** Explains a failed request by what happened to its node meanwhile. */
 import { claimedCause } from "../../../explain/causes/cause.ts";
 import type { Draft, Inquiry } from "../../../explain/explanation.ts";
-import { faultOn, faultSentences, explainUndelivered } from "../../../explain/causes/undelivered.ts";
+import { explainUndelivered, obstacleSentences, outageOf } from "../../../explain/causes/undelivered.ts";
 import type { Question } from "../../../explain/causes/question.ts";
 import { operationOf } from "../../../trace/clients.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
@@ -30,10 +30,7 @@ function explainFailed(inquiry: Inquiry, asked: RecordedEvent, reply: RecordedEv
     detailOf(reply, "reply").error !== "timeout"
       ? []
       : [
-          ...faultSentences(
-            inquiry,
-            faultOn(eventLog, { sender: node, receiver: node, from: asked.at, to: reply.at }),
-          ),
+          ...obstacleSentences(inquiry, outageOf(eventLog, node, asked, reply)),
           ...firsts.flatMap(([send]) => explainUndelivered(inquiry, send!, reply)),
         ];
   return {

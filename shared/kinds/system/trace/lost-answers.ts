@@ -5,7 +5,7 @@ import { type EventLog, lowerBound } from "../../../trace/event-log.ts";
 import { isLostAnswer, lastingList } from "../../../trace/outside.ts";
 import { detailOf } from "../../../trace/typed.ts";
 
-export const lostAnswersIn = lastingList(isLostAnswer);
+const lostAnswersIn = lastingList(isLostAnswer);
 
 /** Those for which one of these nodes, or a client at it, has waited in this time. */
 export function lostAnswersTo(

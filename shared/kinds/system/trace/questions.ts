@@ -3,9 +3,10 @@ import { listed } from "../../../text/listed.ts";
 import { plural } from "../../../text/phrases.ts";
 import { duration } from "../../../text/time.ts";
 import { type Band, bands } from "../../../trace/bands.ts";
+import { eventOf } from "../../../explain/causes/acts.ts";
 import { claimedCause } from "../../../explain/causes/cause.ts";
 import { type Draft, inOrder, is, type Inquiry, say } from "../../../explain/explanation.ts";
-import { faultOn, faultSentences } from "../../../explain/causes/undelivered.ts";
+import { faultOn, obstacleOn, obstacleSentences } from "../../../explain/causes/undelivered.ts";
 import type { Question } from "../../../explain/causes/question.ts";
 import type { Claim } from "../../../explain/claims/claim.ts";
 import { claiming, remark, type Sentence } from "../../../explain/claims/sentence.ts";
@@ -49,10 +50,11 @@ const quoted = (asked: RecordedEvent): string => `“${requestText(asked)}”`;
 /** Each with how much it held. */
 const faultsTold = (inquiry: Inquiry, faults: readonly Band[]): Sentence[] =>
   faults.flatMap((fault) => {
+    const event = eventOf(inquiry.eventLog, fault.event);
+    if (event === undefined) return [];
+    const sentence = inquiry.tell(event);
     const amount = heldAmount(inquiry.eventLog, [fault]);
-    return faultSentences(inquiry, fault).map((sentence) =>
-      amount === null ? sentence : { ...sentence, words: `${sentence.words} That held ${amount}.` },
-    );
+    return amount === null ? sentence : { ...sentence, words: `${sentence.words} That held ${amount}.` };
   });
 
 /** The faults that closed or slowed the ways into and out of a node. */
@@ -148,25 +150,16 @@ function explainHeld(inquiry: Inquiry, send: RecordedEvent): Draft {
   };
 }
 
-/** Whether a fault can lose bytes for the reason that was recorded. */
-function explainsLoss(band: Band, event: RecordedEvent): boolean {
-  const { node, peer } = event;
-  const [link, reason] = [`${node}>${peer}`, detailOf(event, "lost").reason];
-  if (band.kind === "link") return band.link === link && reason === (band.isBlocked ? "blocked" : "loss");
-  if (band.kind === "partition") return band.cut.includes(link) && reason === "blocked";
-  return band.kind === "down" && band.node === peer && reason === "unreachable";
-}
-
 /** `first`: the send, or the loss itself when the history lacks the send. */
 function explainLost(inquiry: Inquiry, first: RecordedEvent, lost: RecordedEvent): Draft {
-  const fault = bands(inquiry.eventLog).findLast(
-    (band) => band.from <= lost.at && first.at < (band.to ?? Infinity) && explainsLoss(band, lost),
-  );
-  const [obstacles, loss] = [faultSentences(inquiry, fault), inquiry.tell(lost)];
-  const cause = fault === undefined ? [] : claimedCause(inquiry.eventLog, [...obstacles, loss], lost);
+  const fate = detailOf(lost, "lost").reason ?? "";
+  const passage = { sender: lost.node, receiver: lost.peer!, from: first, to: lost, fate };
+  const obstacles = obstacleSentences(inquiry, obstacleOn(inquiry.eventLog, passage));
+  const loss = inquiry.tell(lost);
+  const cause = obstacles.length === 0 ? [] : claimedCause(inquiry.eventLog, [...obstacles, loss], lost);
   return {
     question: `Why were the bytes from ${lost.node} to ${lost.peer} lost?`,
-    answer: [...cause, inquiry.tell(lost)],
+    answer: [...cause, loss],
     sentences: [...obstacles, loss],
   };
 }

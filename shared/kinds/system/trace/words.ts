@@ -40,7 +40,7 @@ function answerText(reply: RecordedEvent): string {
 }
 
 /** Names the node that has served a reply, if that is not the client's location. */
-export function viaText(event: RecordedEvent): string {
+function viaText(event: RecordedEvent): string {
   const { servedBy: server = event.node } = detailOf(event, "reply");
   return server === event.node ? "" : ` (via ${server})`;
 }
