@@ -2,10 +2,7 @@
  * The proof of a failure of programs or servers: a few sentences, and the few events that show it. A failed run's recording ends
  * with it, as the lab's event "workload-failed", and opens there. ./explain makes it.
  */
-import { memoise } from "../memoise.ts";
-import { listOf } from "./event-list.ts";
 import { type Json, labLane, type RecordedEvent } from "./event.ts";
-import type { EventLog } from "./event-log.ts";
 import { labEvents, type proofRoles } from "./names.ts";
 import { object } from "./schema.ts";
 import { withoutAbsent } from "../fields.ts";
@@ -76,15 +73,6 @@ export function proofOf(detail: Json | undefined): Proof | null {
     nodes,
   };
 }
-
-const eventsIn = memoise((eventLog: EventLog) => listOf(eventLog, isProof));
-
-/** The proofs of a session, each with the lab's event that reports it. The first is the one to show. */
-export const proofsIn = (eventLog: EventLog): (Proof & { readonly event: RecordedEvent })[] =>
-  [...eventLog.lasting.filter(isProof), ...eventsIn(eventLog)()].flatMap((event) => {
-    const proof = proofOf(event.detail);
-    return proof === null ? [] : [{ ...proof, event }];
-  });
 
 /** The event for a session in which events have new ids. The proof loses the events that have none. */
 export function proofWithNewIds(

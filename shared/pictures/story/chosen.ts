@@ -3,7 +3,6 @@ import type { Key, TimeMs } from "../../ids.ts";
 import type { Band } from "../../trace/bands.ts";
 import { labLane, type RecordedEvent } from "../../trace/event.ts";
 import type { EventLog } from "../../trace/event-log.ts";
-import type { Proof } from "../../trace/proof.ts";
 import type { TimeSpan } from "../../trace/subject.ts";
 import type { Trace } from "../../trace/traces.ts";
 import type { ValueTone } from "./tones.ts";
@@ -114,5 +113,11 @@ export function withOtherEnds(
   return [...(send === undefined ? [] : [send]), ...eventLog.receives(event.message)];
 }
 
-/** The steps that a value took, as a proof has them. */
-export type Way = Pick<Proof, "value" | "steps">;
+/** The messages that carried the value of a request, or else those that followed it. */
+export interface Way {
+  readonly request: RecordedEvent;
+  /** Null unless the request adds an element to a set. */
+  readonly value: string | null;
+  /** Those that arrived, and those that were dropped. */
+  readonly sends: readonly RecordedEvent[];
+}

@@ -16,7 +16,6 @@ import { detailOf, isLocal } from "../../../trace/typed.ts";
 import { wayOfRequest } from "../trace/way.ts";
 import { isReply, isRequest } from "../../../trace/requests.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
-import type { ProofStep } from "../../../trace/proof.ts";
 import { operationText } from "../trace/words.ts";
 
 /** With more lanes, or more new messages for each request, nobody can follow all arrows. */
@@ -86,14 +85,7 @@ function wayOf(eventLog: EventLog, request: RecordedEvent, isFollowed: boolean):
     known.at >= Math.min(eventLog.last, isFollowed ? Infinity : request.at + periodMs)
   )
     return known;
-  const { value, steps } = wayOfRequest(eventLog, request);
-  const write: ProofStep = {
-    event: request.id,
-    role: "write",
-    label: "",
-    ...(value !== null && { holds: value }),
-  };
-  const way = { value, steps: [write, ...steps], at: eventLog.last };
+  const way = { request, ...wayOfRequest(eventLog, request), at: eventLog.last };
   ways.set(request, way);
   return way;
 }
@@ -115,7 +107,7 @@ export function programPlot(eventLog: EventLog, { take, moment, pointedAt, thins
   );
   const events = [
     ...[...told, ...asked].flatMap((event) => Object.values(operationOf(eventLog, event))),
-    ...ways.flatMap(({ steps }) => steps.flatMap(({ event }) => eventLog.event(event) ?? [])),
+    ...ways.flatMap(({ request, sends }) => [request, ...sends]),
     ...take(notices(), most.events),
     ...(isSampled ? [] : take(news(), most.events)),
     // Other lines stand at the steps that printed them.

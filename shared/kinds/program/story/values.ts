@@ -26,35 +26,24 @@ export function programValues(eventLog: EventLog, { way, events }: Chosen): Valu
   const ofRequests = new Map(
     (hasRegisters ? events.filter(isRequest) : []).map((asked) => [asked, registerValueOf(eventLog, asked)]),
   );
-  // The followed value gets the first colour, if anything is drawn in it.
-  const first = way?.steps.some(({ holds, role }) => holds === way.value || role === "dropped")
-    ? way.value
-    : null;
-  const ids = [
-    ...new Set([first, ...(way?.steps ?? []).map(({ holds }) => holds), ...ofRequests.values()]),
-  ].filter((id) => id != null);
+  // The followed value gets the first colour.
+  const ids = [...new Set([way?.value, ...ofRequests.values()])].filter((id) => id != null);
   const valueOf = (id: string): Value => ({
     id,
     text: valueLabel(id),
     tone: tones[ids.indexOf(id) % tones.length]!,
   });
-  const [held, carried, written] = [
-    new Map<RecordedEvent, Value>(),
-    new Map<number, Value>(),
-    new Map<RequestId, Value>(),
-  ];
-  for (const { event: id, role, holds } of way?.steps ?? []) {
-    const event = eventLog.event(id);
-    if (event === undefined) continue;
-    const value = holds === undefined ? null : valueOf(holds);
-    if (event.type === "send") {
-      const [arrival] = eventLog.receives(event.message!);
-      const sent = value ?? (role === "dropped" && way!.value !== null ? valueOf(way!.value) : null);
-      if (sent !== null) carried.set(id, sent);
-      if (value !== null && arrival !== undefined) held.set(arrival, value);
-    } else if (value !== null) {
-      held.set(role === "write" ? (operationOf(eventLog, event).asked ?? event) : event, value);
-      if (role === "write" && event.request !== undefined) written.set(event.request, value);
+  const held = new Map<RecordedEvent, Value>();
+  const carried = new Map<number, Value>();
+  const written = new Map<RequestId, Value>();
+  if (way?.value != null) {
+    const value = valueOf(way.value);
+    held.set(way.request, value);
+    if (way.request.request !== undefined) written.set(way.request.request, value);
+    for (const send of way.sends) {
+      carried.set(send.id, value);
+      const [arrival] = eventLog.receives(send.message!);
+      if (arrival !== undefined) held.set(arrival, value);
     }
   }
   // A killed program has forgotten everything.

@@ -69,12 +69,3 @@ function visitToken(level: Level, token: string, visit: (field: string, atom: st
     if (!isOfProtocol) visit(fieldIn(level), atom);
   }
 }
-
-/** The fields of a body, each with its atoms. */
-export function atomsOf(event: RecordedEvent): Map<string, string[]> {
-  const fields = new Map<string, string[]>();
-  visitAtoms(event, (field, atom) => {
-    if (!fields.get(field)?.push(atom)) fields.set(field, [atom]);
-  });
-  return fields;
-}

@@ -9,7 +9,7 @@
  * - Any other field is doubtful.
  */
 import type { TimeMs } from "../../../ids.ts";
-import { atomsOf, bodyTextOf, isCut, visitAtoms } from "./atoms.ts";
+import { bodyTextOf, isCut, visitAtoms } from "./atoms.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { lowerBound } from "../../../trace/event-log.ts";
 import { detailOf } from "../../../trace/typed.ts";
@@ -32,7 +32,11 @@ const typesMax = 20;
 export function elementOf(request: RecordedEvent): string | null {
   const type = request.type === "local" ? detailOf(request, "request").type : null;
   if (type !== "broadcast" && type !== "add") return null;
-  return atomsOf(request).get(type === "add" ? "element" : "message")?.[0] ?? null;
+  let element: string | null = null;
+  visitAtoms(request, (field, atom) => {
+    if (field === (type === "add" ? "element" : "message")) element ??= atom;
+  });
+  return element;
 }
 
 const lengthOf = (send: RecordedEvent): number => bodyTextOf(send)?.length ?? 0;

@@ -3,7 +3,6 @@ import { oncePer } from "../../../memoise.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
 import { type EventLog, lowerBound, programOrder, timeOrder } from "../../../trace/event-log.ts";
 import { Carriers, elementOf } from "./carriers.ts";
-import type { ProofStep } from "../../../trace/proof.ts";
 import { fieldOf } from "../../../trace/typed.ts";
 
 /** Only so many events are read, so that a click is answered at once in a session of any length. */
@@ -28,21 +27,21 @@ export function carriersOf(eventLog: EventLog): Carriers {
 }
 
 /** The message that first brought the element to each node, and the first that each link dropped on its way. */
-function wayOfElement(eventLog: EventLog, request: RecordedEvent, element: string): ProofStep[] {
+function wayOfElement(eventLog: EventLog, request: RecordedEvent, element: string): RecordedEvent[] {
   const from = lowerBound(eventLog.all, ({ id }) => id < request.id);
   const events = eventLog.all.slice(from, from + eventsMax).sort(timeOrder);
   const carriers = carriersOf(eventLog);
   const holders = new Set<unknown>([request.node]);
   const underWay = new Map<unknown, RecordedEvent>();
   const lossyLinks = new Set<string>();
-  const steps: ProofStep[] = [];
+  const sends: RecordedEvent[] = [];
   for (const event of events) {
     const { type, node, peer, message, name } = event;
     // A program starts again without memory.
     if (event.op === "lab" && (name === "kill" || name === "exited")) holders.delete(fieldOf(event, "node"));
     if (type === "receive" && underWay.has(message) && !holders.has(node)) {
       holders.add(node);
-      steps.push({ event: underWay.get(message)!.id, role: "hop", label: element, holds: element });
+      sends.push(underWay.get(message)!);
     }
     if (type !== "send" || !holders.has(node) || holders.has(peer)) continue;
     if (carriers.carries(event, element) !== "yes") continue;
@@ -51,37 +50,32 @@ function wayOfElement(eventLog: EventLog, request: RecordedEvent, element: strin
     if (eventLog.lost(message!) === undefined || lossyLinks.has(link) || lossyLinks.size === droppedMax)
       continue;
     lossyLinks.add(link);
-    steps.push({ event: event.id, role: "dropped", label: `${element} dropped` });
+    sends.push(event);
   }
-  return steps;
+  return sends;
 }
 
 /** The messages that the node sent and got until it answered, or got the next request. */
-function messagesAfter(eventLog: EventLog, request: RecordedEvent): ProofStep[] {
+function messagesAfter(eventLog: EventLog, request: RecordedEvent): RecordedEvent[] {
   const lane = eventLog.lane(request.node);
   const from = lowerBound(lane, (event) => programOrder(event, request) <= 0);
-  const steps: ProofStep[] = [];
+  const sends: RecordedEvent[] = [];
   for (const event of lane.slice(from, from + 10 * followedMax)) {
     const isEnd = event.name === "request" || (event.name === "reply" && event.request === request.request);
-    if ((isEnd && event.type === "local") || steps.length === followedMax) break;
+    if ((isEnd && event.type === "local") || sends.length === followedMax) break;
     const send =
       event.type === "send" || event.type === "receive" ? eventLog.send(event.message!) : undefined;
-    if (send === undefined) continue;
-    const role = eventLog.lost(send.message!) === undefined ? "hop" : "dropped";
-    steps.push({ event: send.id, role, label: send.name });
+    if (send !== undefined) sends.push(send);
   }
-  return steps;
+  return sends;
 }
 
-/** `request`: the event "request". It is not among the steps. `value` is null unless it adds an element to a set. */
+/** `request`: the event "request". `value` is null unless it adds an element to a set. */
 export function wayOfRequest(
   eventLog: EventLog,
   request: RecordedEvent,
-): { readonly value: string | null; readonly steps: ProofStep[] } {
+): { readonly value: string | null; readonly sends: RecordedEvent[] } {
   const value = elementOf(request);
-  const steps = value === null ? messagesAfter(eventLog, request) : wayOfElement(eventLog, request, value);
-  return {
-    value,
-    steps: steps.sort((a, b) => timeOrder(eventLog.event(a.event)!, eventLog.event(b.event)!)),
-  };
+  const sends = value === null ? messagesAfter(eventLog, request) : wayOfElement(eventLog, request, value);
+  return { value, sends: sends.sort(timeOrder) };
 }
