@@ -111,6 +111,20 @@ export const horizontalLine = (left: number, right: number, y: number, look: Loo
   ...look,
 });
 
+export const verticalLine = (x: number, top: number, bottom: number, look: Look): Shape => ({
+  kind: "path",
+  points: [top, bottom].map((y) => [x, y]),
+  ...look,
+});
+
+/** `neck`: the middle of its base. `spread`: half of its width, as a share of its length. */
+export function arrowhead(neck: Point, tip: Point, spread: number, look: Look): Shape {
+  const dx = (tip[1] - neck[1]) * spread;
+  const dy = (neck[0] - tip[0]) * spread;
+  const points: Point[] = [tip, [neck[0] + dx, neck[1] + dy], [neck[0] - dx, neck[1] - dy]];
+  return { kind: "path", points, isClosed: true, ...look };
+}
+
 export const arrowheadLength = (lineWidth: number): number => 7 + lineWidth * 2.2;
 
 /** A line through the points, with a head at the last one. The last segment must be longer than the head. */
@@ -123,12 +137,9 @@ export function arrowAlong(
   const from = points.at(-2)!;
   const tip = points.at(-1)!;
   const neck = between(tip, from, arrowheadLength(width) / Math.hypot(tip[0] - from[0], tip[1] - from[1]));
-  const dx = (tip[1] - neck[1]) * 0.45;
-  const dy = (neck[0] - tip[0]) * 0.45;
-  const corners: Point[] = [tip, [neck[0] + dx, neck[1] + dy], [neck[0] - dx, neck[1] - dy]];
   return [
     { kind: "path", points: [...points.slice(0, -1), neck], stroke: colour, width, ...look },
-    { kind: "path", points: corners, isClosed: true, fill: colour, ...look },
+    arrowhead(neck, tip, 0.45, { fill: colour, ...look }),
   ];
 }
 

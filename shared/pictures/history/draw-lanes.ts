@@ -6,8 +6,10 @@ import {
   type Box,
   horizontalLine,
   type Measure,
+  middleOf,
   overlaps,
   type Shape,
+  verticalLine,
 } from "../drawing/shapes.ts";
 import { type Bar, type LaidBar, layBars } from "./bars.ts";
 import { fonts, page, softOf } from "./page.ts";
@@ -123,11 +125,10 @@ function drawThen(from: Drawn, to: Drawn, all: readonly Drawn[], measure: Measur
   if (all.some(({ taken }) => overlaps(taken, way))) return [];
   const word = blockOf("then", { font: fonts.quiet, fill: "text" }, page.width, measure);
   const end = from.box.top < y ? to.box.bottom : to.box.top;
-  const points = [[x, (from.box.top + from.box.bottom) / 2] as const, [x, end] as const];
   const arrow = [[x + 4, y + 10] as const, [way.right - 4, y + 10] as const];
   const hasRoom = word.width + 12 <= way.right - x;
   return [
-    { kind: "path", points, stroke: "text", width: 2.5, dash: [2, 7] },
+    verticalLine(x, middleOf(from.box)[1], end, { stroke: "text", width: 2.5, dash: [2, 7] }),
     ...arrowAlong(arrow, "text", 3),
     ...(hasRoom ? placed(word, [(x + way.right - word.width) / 2 - 3, y + 3 - word.height]) : []),
   ];

@@ -1,6 +1,14 @@
 /** The legend of a diagram: the signs that a page uses, each with a few words. */
 import { signOf } from "../../story/picture/draw-marks.ts";
-import { cross, type Measure, moved, type Point, type Shape, zigzag } from "../../drawing/shapes.ts";
+import {
+  arrowhead,
+  cross,
+  horizontalLine,
+  type Measure,
+  moved,
+  type Shape,
+  zigzag,
+} from "../../drawing/shapes.ts";
 import type { MarkKind, Story } from "../../story/types.ts";
 import { valueLabel } from "../../story/labels.ts";
 import { em, fonts } from "./sizes.ts";
@@ -12,26 +20,12 @@ interface Entry {
 }
 
 const [reach, lineHeight, thin] = [em * 0.7, em * 1.5, em * 0.11];
-const line = (stroke: string, width: number, dash: readonly number[] = []): Shape => ({
-  kind: "path",
-  points: [-reach, reach].map((x): Point => [x, 0]),
-  stroke,
-  width,
-  dash,
-});
+const line = (stroke: string, width: number, dash: readonly number[] = []): Shape =>
+  horizontalLine(-reach, reach, 0, { stroke, width, dash });
 
 const arrow = (dash?: readonly number[]): Shape[] => [
   line("text-2", thin, dash),
-  {
-    kind: "path",
-    points: [
-      [reach * 1.15, 0],
-      [reach * 0.35, -em * 0.25],
-      [reach * 0.35, em * 0.25],
-    ],
-    isClosed: true,
-    fill: "text-2",
-  },
+  arrowhead([reach * 0.35, 0], [reach * 1.15, 0], (em * 0.25) / (reach * 0.8), { fill: "text-2" }),
 ];
 
 /** The colour of a leader's band, or of any other when nobody leads. */

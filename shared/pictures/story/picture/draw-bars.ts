@@ -5,7 +5,7 @@ import type { Bar } from "../types.ts";
 import { barFont, fitsBar, spanOfBar, withQuorum, wordsBeside } from "./bar-rows.ts";
 import { drawClients } from "./draw-clients.ts";
 import { beside, either, level } from "./labels.ts";
-import type { Box, Target } from "../../drawing/shapes.ts";
+import { type Box, type Target, verticalLine } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 function coloursOf({ outcome, value }: Bar, isAsked: boolean): readonly [strong: string, soft: string] {
@@ -58,14 +58,8 @@ export function drawBars(sheet: Sheet): void {
     for (const mark of isAtLane ? [] : new Set(joined)) {
       const isHidden = mark === null || !sheet.sees(mark.x) || (focus.selected.includes(mark) && !isWhole);
       const point = isHidden ? null : sheet.pointOf(mark);
-      if (point !== null)
-        layers.lanes.push({
-          kind: "path",
-          points: [[point[0], box.bottom], point],
-          stroke: "text-3",
-          width: thin * 0.9,
-          dash: [1.5, em * 0.3],
-        });
+      const look = { stroke: "text-3", width: thin * 0.9, dash: [1.5, em * 0.3] };
+      if (point !== null) layers.lanes.push(verticalLine(point[0], box.bottom, point[1], look));
     }
     sheet.taken.push(box);
     if (clientsAtNodes) nameOperation(sheet, bar, box, { fill: strong, halo: soft, target });

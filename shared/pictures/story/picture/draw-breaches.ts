@@ -4,7 +4,7 @@ import { placeInOrder } from "../axis.ts";
 import { inLines } from "../labels.ts";
 import type { Breach, ValueBand } from "../types.ts";
 import type { Places } from "./labels.ts";
-import type { Point } from "../../drawing/shapes.ts";
+import { type Point, verticalLine } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 export function drawBreaches(sheet: Sheet): void {
@@ -44,8 +44,7 @@ function drawBreach(sheet: Sheet, { event, title, reason, marks, brokenBy }: Bre
   const [top, bottom] = [rows.top, plot.bottom];
   layers.ground.push({ kind: "box", box: { left, right, top, bottom }, fill: "danger-soft", target });
   const x = sheet.px(from);
-  const line = [top, bottom].map((y): Point => [x, y]);
-  layers.lanes.push({ kind: "path", points: line, stroke: "danger", width: thin * 1.3, target });
+  layers.lanes.push(verticalLine(x, top, bottom, { stroke: "danger", width: thin * 1.3, target }));
   const places: Places = (width, height) =>
     [top + em * 0.15, bottom - height - em * 0.15, ...rows.rows.map(({ y }) => y + half + em * 0.3)].flatMap(
       (y): Point[] => [

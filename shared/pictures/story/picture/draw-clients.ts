@@ -2,7 +2,7 @@
 import { priorities } from "./priorities.ts";
 import type { Bar, Mark } from "../types.ts";
 import { level } from "./labels.ts";
-import type { Box, Point } from "../../drawing/shapes.ts";
+import { arrowhead, type Box, type Point, verticalLine } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 /** The dotted line from the bottom of a bar to the mark of its answer. */
@@ -76,24 +76,16 @@ function drawTie(
   const gaps = words
     .filter((box) => box.left < x && x < box.right && box.top >= top)
     .sort((a, b) => a.top - b.top);
-  for (const [index, from] of [top, ...gaps.map((gap) => gap.bottom)].entries()) {
-    const points: Point[] = [
-      [x, from],
-      [x, gaps[index]?.top ?? bottom],
-    ];
-    layers.lanes.push({ kind: "path", points, stroke, width: thin * 0.8, dash: [1.5, em * 0.3] });
-  }
+  const look = { stroke, width: thin * 0.8, dash: [1.5, em * 0.3] };
+  for (const [index, from] of [top, ...gaps.map((gap) => gap.bottom)].entries())
+    layers.lanes.push(verticalLine(x, from, gaps[index]?.top ?? bottom, look));
 }
 
 /** An arrow from the moment at which one request ends to the beginning of the next. */
-function drawThen({ em, layers, labels, thin, ...sheet }: Sheet, first: Box, second: Box): void {
+function drawThen(sheet: Sheet, first: Box, second: Box): void {
+  const { em, layers, labels, thin } = sheet;
   const [x, y, tip] = [first.right, (second.top + second.bottom) / 2, second.left - 3];
   const pen = { stroke: "text", width: thin * 1.2 };
-  const head: Point[] = [
-    [tip, y],
-    [tip - em * 0.6, y - em * 0.28],
-    [tip - em * 0.6, y + em * 0.28],
-  ];
   layers.loud.push(
     {
       kind: "path",
@@ -104,16 +96,10 @@ function drawThen({ em, layers, labels, thin, ...sheet }: Sheet, first: Box, sec
       ],
       ...pen,
     },
-    { kind: "path", points: head, isClosed: true, fill: "text" },
+    arrowhead([tip - em * 0.6, y], [tip, y], 0.28 / 0.6, { fill: "text" }),
   );
   labels.push({
-    lines: [
-      {
-        text: "then",
-        fill: "text",
-        font: { size: Math.max(sheet.frame.slide!.sizeMin, em * 1.05), weight: 700 },
-      },
-    ],
+    lines: [{ text: "then", fill: "text", font: sheet.font(1.05, 700) }],
     priority: priorities.thenArrow,
     places: level([[x, y]], em * 0.5),
   });

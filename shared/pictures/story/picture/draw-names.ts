@@ -1,7 +1,7 @@
 /** Draws the names of a story's lanes and clients. */
 import { abbreviate } from "../../../text/abbreviate.ts";
 import type { Row } from "./rows.ts";
-import type { Font, Shape } from "../../drawing/shapes.ts";
+import { type Font, horizontalLine, type Shape } from "../../drawing/shapes.ts";
 import { clientFont, type Frame, laneFont, type Sheet } from "./sheet.ts";
 
 /** The names cover whatever reaches beyond the left edge. */
@@ -75,15 +75,7 @@ export function slideNamesOf({ em, rows, plot, frame, taken, thin }: Sheet): Sha
       fill,
     };
   };
-  const rule: Shape = {
-    kind: "path",
-    points: [
-      [left, rows.top],
-      [plot.right, rows.top],
-    ],
-    stroke: "line",
-    width: thin * 0.6,
-  };
+  const rule = horizontalLine(left, plot.right, rows.top, { stroke: "line", width: thin * 0.6 });
   return [
     ...(rows.top === 0 ? [] : [rule]),
     ...(rows.clients ?? []).map(({ name, y }) => named(name, y, clientFont(em), "text-3")),

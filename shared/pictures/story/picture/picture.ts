@@ -18,7 +18,7 @@ import { drawOrder } from "./draw-order.ts";
 import { drawSpans } from "./draw-spans.ts";
 import { isAnchoredIn, type Label, placeLabels } from "./labels.ts";
 import type { Row } from "./rows.ts";
-import { around, type Box, overlaps, type Point, type Shape } from "../../drawing/shapes.ts";
+import { around, type Box, overlaps, type Point, type Shape, verticalLine } from "../../drawing/shapes.ts";
 import { type Focus, type Frame, Sheet } from "./sheet.ts";
 
 export interface Picture {
@@ -130,16 +130,8 @@ const noteMax = 36;
 /** The time cursor, and the notes and bookmarks of readers. */
 function drawMoments(sheet: Sheet): void {
   const { em, frame, layers, plot, rows, story, thin } = sheet;
-  const lineAt = (x: number, stroke: string): Shape => ({
-    kind: "path",
-    points: [
-      [x, rows.top],
-      [x, plot.bottom],
-    ],
-    stroke,
-    width: thin,
-    dash: [em * 0.3, em * 0.3],
-  });
+  const lineAt = (x: number, stroke: string): Shape =>
+    verticalLine(x, rows.top, plot.bottom, { stroke, width: thin, dash: [em * 0.3, em * 0.3] });
   if (frame.cursor != null)
     layers.lanes.push(lineAt(sheet.px(placeOf(story.columns, frame.cursor)), "accent"));
   for (const { id, at, event, text } of frame.notes ?? []) {
