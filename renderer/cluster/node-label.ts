@@ -59,12 +59,12 @@ export function labelForms(
         look,
       })),
     ]);
-  const withOwners = (lengthMax: number, isStacked: boolean, lead = "for"): Row[] =>
+  const withOwners = (lengthMax: number, isStacked: boolean, isNarrow = true): Row[] =>
     chips(lengthMax).flatMap((row, index): Row[] => {
       const { keptFor } = groups[index]!.values[0]!;
-      if (groups[index]!.isRepeated) return [[{ text: `+ ${lead} ${nodesLabel(keptFor!)}`, look: "plain" }]];
+      if (groups[index]!.isRepeated) return hintRows("+ hint", nodesLabel(keptFor!), isNarrow);
       const rows = isStacked && !namesKeys ? row.map((piece) => [piece]) : [row];
-      return keptFor ? [...rows, [{ text: `${lead} ${nodesLabel(keptFor)}`, look: "plain" }]] : rows;
+      return keptFor ? [...rows, ...hintRows("hint", nodesLabel(keptFor), isNarrow)] : rows;
     });
   const notes = notesOn(facts, showsDoubt);
   const broken = notes.flatMap(([note]) =>
@@ -72,8 +72,9 @@ export function labelForms(
   );
   const status = facts.status === "running" ? [] : notes.slice(0, 1);
   const whole = [
-    [...withOwners(14, isCrowded, "hint for"), ...notes],
+    [...withOwners(14, isCrowded, false), ...notes],
     [...withOwners(10, true), ...broken],
+    [...withOwners(6, false, false), ...broken],
     [...withOwners(6, false), ...broken],
     [...withOwners(6, true), ...broken],
   ];
@@ -84,6 +85,9 @@ export function labelForms(
       .map((rows) => ({ ...labelOf(rows, size), isPartial: all === partial }));
   return [...formsOf(whole, em), ...(em > emMin ? formsOf(whole, emMin) : []), ...formsOf(partial, em)];
 }
+
+const hintRows = (lead: string, owners: string, isNarrow: boolean): Row[] =>
+  (isNarrow ? [`${lead} for`, owners] : [`${lead} for ${owners}`]).map((text) => [{ text, look: "plain" }]);
 
 /** Whether the chips are hints with just the values that the node has itself. Those are not drawn twice. */
 function repeatsOwn(group: readonly ValueChip[], all: readonly ValueChip[]): boolean {

@@ -35,6 +35,7 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
   const [a, b] = [shownEvent(eventLog, story, first), shownEvent(eventLog, story, last)];
   const marks = a.mark !== undefined && b.mark !== undefined ? ([a.mark, b.mark] as const) : null;
   const relation = marks === null ? cones.relation(first.id, last.id) : relationOf(...marks);
+  const hasPath = relation !== "concurrent" || cones.relation(first.id, last.id) !== "concurrent";
   const isSetBack =
     story !== null &&
     marks !== null &&
@@ -77,7 +78,7 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
             Heal the network
           </Button>
         )}
-        {relation !== "concurrent" && <Button onClick={() => runCommand("path.to")}>Find the path</Button>}
+        {hasPath && <Button onClick={() => runCommand("path.to")}>Find the path</Button>}
         {story !== null && (
           <Button aria-pressed={hasCones} onClick={() => useShownStory.setState({ hasCones: !hasCones })}>
             {hasCones ? "Hide the cones" : "Light cones"}
@@ -94,9 +95,7 @@ export function EventPair({ one, other }: { readonly one: RecordedEvent; readonl
           ))}
           {isTimed(eventLog, first, last) && <Fact name="Between them">{duration(last.at - first.at)}</Fact>}
         </dl>
-        {relation === "concurrent" && (
-          <Button onClick={() => runCommand("path.to")}>Why is there no path?</Button>
-        )}
+        {!hasPath && <Button onClick={() => runCommand("path.to")}>Why is there no path?</Button>}
       </Fold>
     </article>
   );

@@ -1,6 +1,7 @@
 /** What a click or a key does to a row of the outline. */
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
 import { isRequest } from "../../shared/trace/requests.ts";
+import { compared } from "../base/compared.ts";
 import { labStore, selectedId } from "../base/store.ts";
 import { chooseSubject } from "../base/subject.ts";
 
@@ -26,5 +27,5 @@ export function compareRow(row: OutlineRow, chosen: OutlineRow | undefined): voi
     .concat(state.eventLog.event(anchor)?.at ?? []);
   const span = { from: Math.min(...times), to: Math.max(...times) };
   chooseSubject({ ...(chosen ?? row).subject, span, row: (chosen ?? row).id }, []);
-  labStore.setState({ anchor, selection: { kind: "event", id } });
+  labStore.setState(compared(state.eventLog, anchor, id));
 }

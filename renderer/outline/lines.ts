@@ -1,4 +1,5 @@
 /** The lines of the outline's tree: the rows that pass the filter, and those inside the rows that are open. */
+import type { TimeMs } from "../../shared/ids.ts";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
 
 export const filters = {
@@ -69,3 +70,7 @@ export function linesOf(
   };
   return list(all, null, 1);
 }
+
+/** The id of the last line up to a moment, or else of the first. */
+export const lineAt = (lines: readonly Line[], at: TimeMs): string | null =>
+  (lines.findLast((line) => "row" in line && line.row.at <= at) ?? lines[0])?.id ?? null;

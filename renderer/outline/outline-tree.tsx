@@ -2,9 +2,9 @@
 import { type KeyboardEvent, type MouseEvent, useMemo, useState } from "react";
 import type { OutlineRow } from "../../shared/trace/outline/types.ts";
 import { plural } from "../base/format.ts";
-import { selectedId, useLab } from "../base/store.ts";
+import { selectedEvent, selectedId, useLab } from "../base/store.ts";
 import { chooseRow, compareRow } from "./choose-row.ts";
-import { findRow, type Line, linesOf, type Unfolding } from "./lines.ts";
+import { findRow, type Line, lineAt, linesOf, type Unfolding } from "./lines.ts";
 import styles from "./outline.module.css";
 import { RowDetails } from "./row-details.tsx";
 import { RowHead } from "./row-head.tsx";
@@ -55,7 +55,11 @@ export function OutlineTree({ rows, unfolding, setUnfolding, isBrief }: Props) {
   const lines = useMemo(() => linesOf(rows, unfolding, chosen), [rows, unfolding, chosen]);
   const [focused, setFocused] = useState<string | null>(null);
   const [compared, setCompared] = useCompared();
-  const tree = useScrolling(compared ?? chosen);
+  const lookedAt = useLab((state) => {
+    const at = selectedEvent(state)?.at ?? state.cursor;
+    return at === null ? null : lineAt(lines, at);
+  });
+  const tree = useScrolling(compared ?? chosen ?? lookedAt);
   const stop = lines.find(({ id }) => id === (focused ?? chosen)) ?? lines.at(-1);
   const answered = useAnswered(rows);
   const { opened, pages } = unfolding;

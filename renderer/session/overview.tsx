@@ -2,7 +2,7 @@
 import { useMemo } from "react";
 import type { TimeMs } from "../../shared/ids.ts";
 import { isForeign } from "../../shared/pictures/story/steps.ts";
-import { bands } from "../../shared/trace/bands.ts";
+import { bands, faultEndOf } from "../../shared/trace/bands.ts";
 import { clusterIn } from "../../shared/trace/cluster.ts";
 import { countBetween, type Density } from "../../shared/trace/density.ts";
 import { failuresIn } from "../../shared/trace/highlights.ts";
@@ -81,6 +81,7 @@ export function Overview({ inSight }: { readonly inSight: TimeSpan | null }) {
   const pathOf = (kinds: readonly string[], top: number) =>
     bands(eventLog)
       .filter(({ kind }) => kinds.includes(kind))
+      .map((band) => ({ from: band.from, to: faultEndOf(band) }))
       .map(
         ({ from, to }) =>
           `M${xOf(from)} ${top}H${Math.max(xOf(from) + 0.2, xOf(to ?? end))}V10H${xOf(from)}Z`,

@@ -47,7 +47,10 @@ export function toggleBookmark(place: NoteAnchor): void {
 }
 
 export function goToNote({ at, event }: Note): void {
-  const { cursor, eventLog, select, setCursor } = labStore.getState();
+  const { cursor, eventLog, select, setCursor, subject } = labStore.getState();
+  // A chosen row would keep the outline and the story at its own time.
+  if (subject !== null)
+    labStore.setState({ subject: { ...subject, span: null, row: null }, marked: new Set() });
   // The cursor makes the window read a part of the session that it does not hold.
   if (event === undefined || cursor !== null || !eventLog.holds(at)) setCursor(at);
   select(event === undefined ? null : { kind: "event", id: event });

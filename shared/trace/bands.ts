@@ -255,6 +255,10 @@ export function bands(eventLog: EventLog): readonly Band[] {
   return folded.all;
 }
 
+/** When a band stops being a fault; null while it is one. A removed node stays down, but nobody misses it. */
+export const faultEndOf = (band: Band): TimeMs | null =>
+  (band.kind === "down" ? band.signs.find(({ how }) => how === "removed")?.at : undefined) ?? band.to;
+
 /** The bands as they were at a moment: nothing in them tells of what happened later. */
 export const bandsUntil = (all: readonly Band[], at: TimeMs): readonly Band[] =>
   all.filter((band) => band.from <= at).map((band) => asOf(band, at));

@@ -2,7 +2,7 @@
 import { columnPx } from "../clusters.ts";
 import { fillRect, hatch, type Pen, setStroke } from "../paint/canvas.ts";
 import { pxOf, spanOf } from "./view.ts";
-import type { Band } from "../../../shared/trace/bands.ts";
+import { type Band, faultEndOf } from "../../../shared/trace/bands.ts";
 import { operations } from "../../../shared/trace/event.ts";
 import type { TimeMs } from "../../../shared/ids.ts";
 import { failuresIn } from "../../../shared/trace/highlights.ts";
@@ -122,7 +122,7 @@ function paintFaults(
     if (node === undefined) continue;
     const px = (at: number) => pxOf(whole, width, tracks.xOfTime(node, at));
     const left = px(band.from);
-    const right = Math.max(left + 2, px(band.to ?? now));
+    const right = Math.max(left + 2, px(faultEndOf(band) ?? now));
     if (band.kind === "partition") {
       fillRect(ctx, tokens.cut, [left, 0, right - left, height], 0.2);
       fillRect(ctx, tokens.cut, [left, 0, right - left, 3], 0.8);

@@ -1,8 +1,9 @@
 /** The hands on the story level: click, Shift+click, drag, wheel and keys. */
 import type { Target } from "../../../shared/pictures/drawing/shapes.ts";
+import { compared } from "../../base/compared.ts";
 import { listenOn } from "../../base/listen.ts";
 import { useAnnotations } from "../../base/session/annotations.ts";
-import { labStore } from "../../base/store.ts";
+import { labStore, selectedId } from "../../base/store.ts";
 import type { Edits } from "../navigation/gestures.ts";
 import type { TimelineTarget } from "../types.ts";
 import { move, onKey, type Stage } from "./controls.ts";
@@ -25,7 +26,10 @@ function targetOf(event: Event): Target | null {
 function click(target: Target | null, isSecond: boolean, edits: Edits): void {
   if (target?.kind === "note")
     edits.openNote(useAnnotations.getState().notes.find(({ id }) => id === target.id)!);
-  else if (target?.kind === "event" && isSecond) edits.measureTo(target.id);
+  else if (target?.kind === "event" && isSecond)
+    labStore.setState((state) =>
+      compared(state.eventLog, state.anchor ?? selectedId(state) ?? target.id, target.id),
+    );
   else {
     // While a path is being chosen, its first event stays. Otherwise a plain click ends a comparison.
     const { anchor, selection, select } = labStore.getState();

@@ -45,11 +45,14 @@ export interface Given {
   /** The request of the subject. */
   readonly request?: RequestId | null;
   readonly hasCones: boolean;
+  readonly isOrdered?: boolean;
   readonly guessedCones?: Focus["guessedCones"];
   readonly next?: Focus["next"];
   readonly isComplete: boolean;
   /** The time cursor, if the story goes on behind it. */
   readonly cursor: TimeMs | null;
+  /** The moment that is looked at, unless that is the end of the session. */
+  readonly until?: TimeMs | null;
 }
 
 /** The type grows with the room that the picture has. In a lecture it is as large as the lanes allow. */
@@ -93,6 +96,13 @@ function fittingRoom(given: Given, lanes: readonly Lane[]): Room {
   return roomOf(given, lanes, size.em);
 }
 
+/** The axis has no place for a time before its first column, or after the moment that is looked at. */
+function notesOf({ annotations, story: { columns, markOf }, until }: Given): Annotations["notes"] {
+  const from = columns[0]?.at ?? until ?? -Infinity;
+  const to = Math.max(until ?? Infinity, columns.at(-1)?.at ?? from);
+  return annotations.notes.filter(({ at, event }) => markOf.has(event ?? 0) || (from <= at && at <= to));
+}
+
 export function sceneOf(given: Given): Scene {
   const { story, view, measure, annotations, cursor } = given;
   const order = arranged(story.order, annotations.lanes);
@@ -110,7 +120,7 @@ export function sceneOf(given: Given): Scene {
     room,
     view.kind === "span" ? (asked ?? focus.selected[0] ?? story.markOf.get(marked))?.x : selected,
   );
-  const picture = pictureOf(story, { ...frame, ...sight, notes: annotations.notes, cursor }, focus);
+  const picture = pictureOf(story, { ...frame, ...sight, notes: notesOf(given), cursor }, focus);
   return { story, size, room, sight, picture, order, beyond: beyondOf(story, picture) };
 }
 
@@ -125,7 +135,16 @@ export function lanesOf(story: Story, order: readonly NodeId[], lanes: Annotatio
   }));
 }
 
-function focusOf({ story, selected: ids, marked, request, hasCones, guessedCones, next }: Given): Focus {
+function focusOf({
+  story,
+  selected: ids,
+  marked,
+  request,
+  hasCones,
+  isOrdered,
+  guessedCones,
+  next,
+}: Given): Focus {
   const selected = [...new Set(ids.flatMap((id) => story.markOf.get(id) ?? []))];
   const latest = selected.length === 1 ? selected[0] : story.marks.findLast(({ lead }) => isRequest(lead));
   return {
@@ -137,6 +156,7 @@ function focusOf({ story, selected: ids, marked, request, hasCones, guessedCones
     // A light cone would cover the picture of a broken property.
     hasCones:
       hasCones || (selected.length === 1 && !story.breaches.some(({ marks }) => marks[0] === selected[0])),
+    isOrdered,
     guessedCones,
     next,
   };

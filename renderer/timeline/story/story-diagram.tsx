@@ -78,6 +78,14 @@ export function StoryDiagram(level: LevelProps) {
   const cursor = useLab(({ cursor: at }) =>
     at !== null && at < (story.columns.at(-1)?.at ?? at) ? at : null,
   );
+  const until = useLab((state) => (annotations.notes.length === 0 ? null : state.cursor));
+  const isOrdered = useLab(
+    ({ causality, eventLog }) =>
+      anchor !== null &&
+      selected !== null &&
+      [anchor, selected].every((id) => eventLog.event(id) !== undefined) &&
+      causality.relation(anchor, selected) !== "concurrent",
+  );
   const hasCones = useShownStory((shown) => shown.hasCones);
   const isLecture = useLab((state) => state.lecture !== "off");
   // A picture for a lecture room uses all the width too.
@@ -112,6 +120,8 @@ export function StoryDiagram(level: LevelProps) {
       guessedCones,
       next: isByHand ? next : undefined,
       cursor,
+      until,
+      isOrdered,
       isComplete,
     });
   }, [
@@ -127,6 +137,8 @@ export function StoryDiagram(level: LevelProps) {
     request,
     hasCones,
     cursor,
+    until,
+    isOrdered,
     isLecture,
     isComplete,
     isImport,

@@ -62,16 +62,19 @@ export function describePair(
       sentence: "No request leads from one to the other, but the log has no messages.",
       caveat: null,
     };
-  const isOrdered = causality.relation(a.event.id, b.event.id) !== "concurrent";
   const areWrites = isWrite(a.event) && isWrite(b.event);
-  const reason = whyApart(eventLog, a.event, b.event) ?? "No arrows lead from one to the other";
   const outcome = areWrites ? outcomeOf(eventLog, a.event, b.event, at) : "";
+  if (causality.relation(a.event.id, b.event.id) !== "concurrent")
+    return {
+      title: "Ordered by messages that are left out",
+      sentence: `Other messages, such as ${isWritten(a.event) ? "those of other traces" : "gossip"}, lead from one to the other.${outcome}`,
+      caveat: "These clocks do not count the messages that are left out.",
+    };
+  const reason = whyApart(eventLog, a.event, b.event) ?? "No arrows lead from one to the other";
   return {
     title: areWrites ? "Two concurrent writes" : "Two concurrent events",
-    sentence: `${reason}${isOrdered && !outcome ? "" : ", so neither knew of the other"}.${outcome}`,
-    caveat: isOrdered
-      ? `Messages that are left out here, such as ${isWritten(a.event) ? "those of other traces" : "gossip"}, do lead from one to the other.`
-      : null,
+    sentence: `${reason}, so neither knew of the other.${outcome}`,
+    caveat: null,
   };
 }
 

@@ -17,6 +17,8 @@ export interface Act {
   readonly title: string;
   readonly begins?: string;
   readonly ends?: readonly string[];
+  /** The fault does not begin or end at this moment, so its row does not say how long it lasted. */
+  readonly isUntimed?: boolean;
 }
 
 const fault = (title: string, more: Pick<Act, "begins" | "ends"> = {}): Act => ({
@@ -47,7 +49,8 @@ function processAct(event: RecordedEvent, node: string): Act | null {
     case "kill":
       return downAct(node, "killed");
     case "stop":
-      return downAct(node, "stopped");
+      // It runs on until it has handed its data over.
+      return { ...downAct(node, "told to stop"), isUntimed: true };
     case "crash":
       return downAct(node, "crashed");
     case "exited":
@@ -64,7 +67,7 @@ function processAct(event: RecordedEvent, node: string): Act | null {
     case "node-added":
       return { kind: "membership", title: `${node} added` };
     case "node-removed":
-      return { kind: "membership", title: `${node} removed`, ends: [`down ${node}`] };
+      return { kind: "membership", title: `${node} removed`, ends: [`down ${node}`], isUntimed: true };
     default:
       return null;
   }

@@ -37,10 +37,10 @@ function isLinkOf({ events }: Listed, link: RecordedEvent, { begins }: Act): boo
 const isKillOf = (powerCut: RecordedEvent, event: RecordedEvent): boolean =>
   fieldOf(powerCut, "power-cut") === true && detailOf(event, "kill").node === fieldOf(powerCut, "node");
 
-const endedAt = (row: OutlineRow, at: TimeMs): OutlineRow => ({
+const endedAt = (row: OutlineRow, at: TimeMs, isUntimed: boolean): OutlineRow => ({
   ...row,
   subject: { ...row.subject, span: { from: row.at, to: Math.max(row.at, justBefore(at)) } },
-  ...(at - row.at > briefMs && { outcome: `for ${duration(at - row.at)}` }),
+  ...(!isUntimed && at - row.at > briefMs && { outcome: `for ${duration(at - row.at)}` }),
 });
 
 export class Faults {
@@ -56,6 +56,8 @@ export class Faults {
   readonly #lasting: Table<string, readonly string[]>;
   /** By row: when those faults began. */
   readonly #begun: Table<string, TimeMs>;
+  /** The rows of lasting faults that took effect only after their act. */
+  readonly #untimed: Table<string, true>;
   /** By row: the time up to which its span grows. */
   readonly #growing: Table<string, TimeMs>;
   /** The first nodes of the cluster, until they are added. */
@@ -75,6 +77,7 @@ export class Faults {
     this.#partition = journal.cell("");
     this.#lasting = journal.table();
     this.#begun = journal.table();
+    this.#untimed = journal.table();
     this.#growing = journal.table();
     this.#founders = journal.table();
     this.#lives = journal.table();
@@ -132,13 +135,25 @@ export class Faults {
 
   /** Returns the id of its row. */
   add(event: RecordedEvent, act: Act): string {
-    if (act.ends !== undefined) this.#end(act.ends, (row) => endedAt(row, event.at));
+    if (act.ends !== undefined)
+      this.#end(act.ends, (row) =>
+        endedAt(row, event.at, act.isUntimed === true || this.#untimed.all.has(row.id)),
+      );
     const listed = this.#joined(event, act) ?? this.#listed(event, act);
     const { id } = (this.#latest.value = listed);
+    if (isLab(listed.events[0]!, "heal")) this.#nameHeal(id);
     if (act.begins === undefined) return id;
+    if (act.isUntimed === true) this.#untimed.set(id, true);
     this.#lasting.set(id, [...(this.#lasting.get(id) ?? []), act.begins]);
     this.#begun.set(id, listed.events[0]!.at);
     return id;
+  }
+
+  #nameHeal(id: string): void {
+    const isPartial = this.#lasting.all
+      .values()
+      .some((names) => names.some((name) => /^(link|rule) /.test(name)));
+    this.#rows.change(id, (row) => ({ ...row, title: `Network ${isPartial ? "partly " : ""}healed` }));
   }
 
   /** A partition that gives way to another may go on in it, so it does not say how long it lasted. */
@@ -215,6 +230,7 @@ export class Faults {
         this.#growing.delete(id);
         this.#begun.delete(id);
         this.#rows.change(id, close);
+        this.#untimed.delete(id);
       }
     }
   }

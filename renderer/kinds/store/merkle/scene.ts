@@ -51,12 +51,13 @@ export function sceneOf({ diff, lead, key, repair }: Focus, setting: Setting): S
   if (verdict === "differs")
     return {
       ...scene,
-      sentences: [`${shareOf(count, diff)} ${count === 1 ? "differs" : "differ"}.`, adviceFor(diff, setting)],
+      sentences: [`${differingShare(diff)} ${count === 1 ? "differs" : "differ"}.`, adviceFor(diff, setting)],
     };
   const rest = describeRest(diff, isUnderLoad(setting.model));
   const isAbsent = verdict === undefined && diff.isCounted;
   if (key === null || (count === 0 && !isAbsent && values !== "open")) return { ...scene, sentences: rest };
-  const others = count === 0 ? "" : `They differ in ${plural(count, "other key")}.`;
+  const others =
+    count === 0 ? "" : `They differ in ${isKnown(diff) ? "" : "at least "}${plural(count, "other key")}.`;
   return { ...scene, sentences: [keyStates[isAbsent ? "absent" : (verdict ?? "unknown")], others] };
 }
 
@@ -70,7 +71,7 @@ const keyStates = {
 function describeRepair({ diff, by }: Repair): [string, string] {
   const count = diff.differing.length;
   return [
-    `${shareOf(count, diff)} differed.`,
+    `${differingShare(diff)} differed.`,
     `Repaired by ${listed(by.map((each) => describeCarrier(each, count)))}.`,
   ];
 }
@@ -79,6 +80,12 @@ const shareOf = (count: number, { keys, isCounted }: PairDiff) =>
   isCounted
     ? `${groupedCount(count)} of ${plural(Math.max(count, keys.length), "key")}`
     : plural(count, "key");
+
+/** False while the events of some keys are missing, for example because the page still reads them. */
+const isKnown = ({ unknown, isListed }: PairDiff): boolean => unknown === 0 && isListed;
+
+const differingShare = (diff: PairDiff): string =>
+  isKnown(diff) ? shareOf(diff.differing.length, diff) : `At least ${plural(diff.differing.length, "key")}`;
 
 function describeRest(
   { keys, ranges, unknown, underWay, isListed, isCounted }: PairDiff,
@@ -225,6 +232,7 @@ export function describeLevel({ kind, treeNodes }: Level, isPast: boolean): stri
   const count = (verdict: string) => treeNodes.filter((treeNode) => treeNode.verdict === verdict).length;
   if (count("open") === treeNodes.length) return "";
   if (count("unknown") === treeNodes.length) return "not known";
+  if (count("unknown") > 0) return "partly known";
   if (kind === "root")
     return `the roots ${count("equal") === 1 ? "are equal" : isPast ? "differed" : "differ"}`;
   if (treeNodes.every(({ isEmpty }) => isEmpty)) return `${treeNodes.length} empty ${kind}`;

@@ -3,21 +3,35 @@ import { withOtherEnds } from "../../../pictures/story/chosen.ts";
 import { sendOf } from "../../../pictures/story/marks.ts";
 import { stepOf } from "../../../pictures/story/steps.ts";
 import type { RecordedEvent } from "../../../trace/event.ts";
-import type { EventLog } from "../../../trace/event-log.ts";
+import { type EventLog, programOrder } from "../../../trace/event-log.ts";
 import { detailOf, fieldOf } from "../../../trace/typed.ts";
 import { roleSpans } from "../trace/raft/role-spans.ts";
 
 const beginsCampaign = (event: RecordedEvent): boolean =>
   detailOf(event, "raft-role").role === "pre-candidate";
 
-/** The beginning of the pre-vote that led to a candidacy, and the question whose answer decided it. */
+/** The beginning of the pre-vote that led to a candidacy, and the questions and answers of its majority. */
 export function campaignOf(eventLog: EventLog, candidacy: RecordedEvent): RecordedEvent[] {
   if (detailOf(candidacy, "raft-role").role !== "candidate") return [];
   const causeOf = (event: RecordedEvent) => sendOf(eventLog, stepOf(eventLog, event)[0]!);
   const answer = causeOf(candidacy);
   const question = answer && causeOf(answer);
   if (question?.name !== "PRE_VOTE") return [];
-  return [...stepOf(eventLog, question).filter(beginsCampaign), ...withOtherEnds(eventLog, question)];
+  const { round, group } = detailOf(question, "PRE_VOTE");
+  const grants = eventLog
+    .lane(candidacy.node)
+    .slice(...eventLog.span(candidacy.node, question.at, candidacy.at))
+    .filter((event) => event.type === "receive" && programOrder(event, candidacy) < 0)
+    .filter((event) => {
+      const reply = detailOf(event, "PRE_VOTE_REPLY");
+      return reply.granted === true && reply.round === round && reply.group === group;
+    });
+  const questions = grants.flatMap((grant) => causeOf(grant) ?? []).map(causeOf);
+  return [
+    ...stepOf(eventLog, question).filter(beginsCampaign),
+    ...questions.flatMap((each) => withOtherEnds(eventLog, each)),
+    ...grants,
+  ];
 }
 
 export const isFollowing = (event: RecordedEvent): boolean =>

@@ -5,7 +5,7 @@ import type { Story } from "../types.ts";
 import type { Picture } from "./picture.ts";
 import { baselineOf } from "../../drawing/shapes.ts";
 
-/** "2 requests, 1 fault", "3 steps" or "more". Null when there is nothing. */
+/** "faults and 2 requests", "3 steps" or "more". Null when there is nothing. */
 export interface Beyond {
   readonly earlier: string | null;
   readonly later: string | null;
@@ -17,13 +17,13 @@ const counted = (count: number, noun: string): string[] => (count === 0 ? [] : [
 function wordsOf(story: Story, isOutside: (x: number) => boolean, hasMore: boolean): string | null {
   if (hasMore) return "more";
   const marks = story.marks.filter(({ x }) => isOutside(x));
-  const faults = new Set(story.faults.filter(({ from }) => isOutside(from)).map(({ event }) => event));
   const main = [
+    // One act may be drawn as several faults or as none, so their number would not be that of the outline.
+    ...(story.faults.some(({ from }) => isOutside(from)) ? ["faults"] : []),
     ...counted(marks.filter(({ lead }) => isRequest(lead)).length, "request"),
-    ...counted(faults.size, "fault"),
   ];
   return (
-    main.join(", ") || (counted(story.columns.filter(({ x }) => isOutside(x)).length, "step")[0] ?? null)
+    main.join(" and ") || (counted(story.columns.filter(({ x }) => isOutside(x)).length, "step")[0] ?? null)
   );
 }
 

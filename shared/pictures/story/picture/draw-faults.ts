@@ -3,7 +3,7 @@ import { priorities } from "./priorities.ts";
 import type { DrawnFault } from "../types.ts";
 import { bordersOf, stubShare } from "./cuts.ts";
 import { beside, either, level, type Line, type Places } from "./labels.ts";
-import { around, type Box, cross, type Point, zigzag } from "../../drawing/shapes.ts";
+import { around, type Box, cross, type Point, type Target, zigzag } from "../../drawing/shapes.ts";
 import type { Sheet } from "./sheet.ts";
 
 type Partition = Extract<DrawnFault, { kind: "partition" }>;
@@ -25,6 +25,15 @@ export function drawFaults(sheet: Sheet): void {
     else if (fault.kind === "node" && hasChips) drawChip(sheet, fault, span[0]);
     else drawOnLane(sheet, fault, span);
   }
+}
+
+/** In font sizes. */
+const remnantMax = 3;
+
+/** Of a fault that ends close to the window's left edge, the words lie after the end. So they say that it is over. */
+function wordsOf(sheet: Sheet, { from, text }: DrawnFault, [left, right]: Span): string {
+  const isRemnant = !sheet.sees(from) && right < sheet.plot.right && right - left < remnantMax * sheet.em;
+  return isRemnant && sheet.frame.slide === undefined ? `${text} (ended)` : text;
 }
 
 /** Along a line, from its left end on: above it, or else below. */
@@ -136,7 +145,7 @@ function labelPartition(
   );
   sheet.labels.push({
     lines: [
-      { text: fault.text, fill: "cut", font: sheet.font(1.05, 650) },
+      { text: wordsOf(sheet, fault, span), fill: "cut", font: sheet.font(1.05, 650) },
       ...(showSides(sheet, fault, borders) ? [] : sideLines(sheet, fault, right - left)),
     ],
     anchor: [Math.min(left + em * 0.5, right), borders[0] ?? top + em],
@@ -228,7 +237,7 @@ function drawOnLane(sheet: Sheet, fault: OfNode, span: Span): void {
   const start: Point = [span[0], row.y];
   const say = (fill: string, places: Places) =>
     sheet.labels.push({
-      lines: [{ text: fault.text, fill, font: sheet.font(1.05, 650) }],
+      lines: [{ text: wordsOf(sheet, fault, span), fill, font: sheet.font(1.05, 650) }],
       anchor: start,
       priority: priorities.lastingFault,
       places,
@@ -236,7 +245,8 @@ function drawOnLane(sheet: Sheet, fault: OfNode, span: Span): void {
     });
   if (fault.kind === "down") {
     const colour = fault.text === "stopped" || fault.text === "removed" ? "text-3" : "danger";
-    if (sheet.sees(fault.from)) {
+    if (sheet.sees(fault.from) && fault.text === "removed") drawStruckRing(sheet, start, colour, target);
+    else if (sheet.sees(fault.from)) {
       layers.marks.push(...cross(start, em * 0.45, { stroke: colour, width: sheet.thin * 1.8, target }));
       sheet.taken.push(around(start, em * 0.55));
     }
@@ -263,14 +273,14 @@ function drawOnLane(sheet: Sheet, fault: OfNode, span: Span): void {
   }
 }
 
-function sayAlong(sheet: Sheet, { text, event }: DrawnFault, span: Span, y: number, fill: string): void {
+function sayAlong(sheet: Sheet, fault: DrawnFault, span: Span, y: number, fill: string): void {
   sheet.labels.push({
-    lines: [{ text, fill, font: sheet.font(1.05, 650) }],
+    lines: [{ text: wordsOf(sheet, fault, span), fill, font: sheet.font(1.05, 650) }],
     anchor: [span[0], y],
     span,
     priority: priorities.lastingFault,
     places: along(span, y, sheet.em),
-    target: { kind: "event", id: event },
+    target: { kind: "event", id: fault.event },
   });
 }
 
@@ -309,6 +319,16 @@ function drawLink(sheet: Sheet, fault: Extract<DrawnFault, { kind: "link" }>, sp
   sayAlong(sheet, fault, span, borders[0]!, "cut");
 }
 
+/** The size of a ring, as a share of a band's height. */
+const ringShare = 0.85;
+
+function drawStruckRing(sheet: Sheet, centre: Point, stroke: string, target: Target): void {
+  const radius = sheet.half * ringShare;
+  const look = { stroke, width: sheet.thin * 1.6, target };
+  sheet.layers.marks.push({ kind: "circle", centre, radius, ...look }, cross(centre, radius * 0.7, look)[1]!);
+  sheet.taken.push(around(centre, radius + 1));
+}
+
 /** A ring with a stroke through it, in the gap of its lane. */
 function drawAct(
   sheet: Sheet,
@@ -316,11 +336,10 @@ function drawAct(
 ): void {
   const centre = sheet.sees(from) ? sheet.pointOf({ node, x: from }) : null;
   if (centre === null) return;
-  const [radius, fill] = [sheet.half * 0.85, text === "removed" ? "text-3" : "danger"];
+  const radius = sheet.half * ringShare;
+  const fill = text === "removed" ? "text-3" : "danger";
   const target = { kind: "event", id: event } as const;
-  const look = { stroke: fill, width: sheet.thin * 1.6, target };
-  sheet.layers.marks.push({ kind: "circle", centre, radius, ...look }, cross(centre, radius * 0.7, look)[1]!);
-  sheet.taken.push(around(centre, radius + 1));
+  drawStruckRing(sheet, centre, fill, target);
   sheet.labels.push({
     lines: [
       { text, fill, font: sheet.font(1.05, 700) },

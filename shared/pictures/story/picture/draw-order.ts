@@ -147,7 +147,9 @@ function drawTie(sheet: Sheet, first: Mark, last: Mark): void {
           ? "order not known"
           : sheet.story.look.ordersByBytes
             ? "neither could have known"
-            : "concurrent",
+            : sheet.focus.isOrdered === true
+              ? "ordered by other messages"
+              : "concurrent",
         fill: "text",
         font: sheet.font(1.15, 650),
       },

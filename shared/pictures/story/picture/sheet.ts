@@ -17,6 +17,8 @@ export interface Focus {
   readonly request: RequestId | null;
   /** Whether the light cones of the selected marks are drawn. */
   readonly hasCones: boolean;
+  /** Whether the whole trace orders the two selected events, even if no arrows do. */
+  readonly isOrdered?: boolean | undefined;
   /** The cones of the one selected mark that rest on guesses of an import. */
   readonly guessedCones?: readonly ("past" | "future")[] | undefined;
   /** Present in a run by hand: the step at which somebody points. */

@@ -7,7 +7,7 @@ const titles: Record<string, RegExp> = {
   kill: /killed/,
   pause: /paused/,
   resume: /resumed/,
-  stop: /stopped|could not leave/,
+  stop: /told to stop|could not leave/,
   restart: /restarted/,
   wipe: /wiped/,
   disk: /disk|power/i,

@@ -101,8 +101,35 @@ class KeyStory {
       .filter(
         ({ write }) => write.at > forgotten && !answers.some(({ context }) => isSeen(write.dot, context)),
       )
+      .filter(({ write }) => !this.#isLostAndOutdated(write, answers, flow.began))
       .sort((a, b) => timeOrder(a.reply, b.reply))
       .findLast(({ write }) => !answers.some((answer) => this.#mayHaveReceived(answer, write)));
+  }
+
+  /** The event that took a version from the node that had stored it, if one did before `end`. */
+  lossOf(dot: string, stored: RecordedEvent, end: RecordedEvent): RecordedEvent | undefined {
+    // What a node reports at its start leaves out its hints.
+    const startsWithout = (event: RecordedEvent) =>
+      stored.name === "stored" &&
+      listsAllKeys(event) &&
+      fieldOf(event, "more") === undefined &&
+      !(detailOf(event, "recovered", "present").held ?? []).some(
+        ([key, ...dots]) => key === stored.key && dots.includes(dot),
+      );
+    return holdingsOf(this.#eventLog).find(
+      (event) =>
+        holderOf(event) === stored.node &&
+        timeOrder(stored, event) < 0 &&
+        timeOrder(event, end) < 0 &&
+        (isEmptying(event) || startsWithout(event)),
+    );
+  }
+
+  /** A read that finds a newer value is not stale for lacking a write of which no copy is left. */
+  #isLostAndOutdated({ dot, at }: Write, answers: readonly Answer[], began: RecordedEvent): boolean {
+    if (!answers.some(({ dots }) => dots.some((each) => this.past.writes.get(each)!.at > at))) return false;
+    const copies = this.events.filter((event) => detailOf(event, "stored", "hint-kept").dots?.includes(dot));
+    return copies.length > 0 && copies.every((stored) => this.lossOf(dot, stored, began) !== undefined);
   }
 
   /**

@@ -5,14 +5,14 @@
 import { listed } from "../../../../text/listed.ts";
 import { duration } from "../../../../text/time.ts";
 import { timeOrder } from "../../../../trace/event-log.ts";
-import { holderOf } from "../../../../trace/holdings.ts";
-import { eventsOfRequest, holdingsOf } from "../../../../trace/subjects.ts";
+import { eventsOfRequest } from "../../../../trace/subjects.ts";
 import { describeVersion } from "../../../../trace/describe-version.ts";
 import { type Draft, inOrder, type Inquiry, is, say } from "../../../../explain/explanation.ts";
 import { claimedCause } from "../../../../explain/causes/cause.ts";
 import { avoidanceOf } from "./absence.ts";
 import { explainUndelivered, namesFault } from "../../../../explain/causes/undelivered.ts";
-import type { Acknowledged, Answer, Read } from "./key-story.ts";
+import { flowOf } from "../flow.ts";
+import { type Acknowledged, type Answer, keyStoryOf, type Read } from "./key-story.ts";
 import type { Claim } from "../../../../explain/claims/claim.ts";
 import { claiming, type Sentence } from "../../../../explain/claims/sentence.ts";
 import { detailOf } from "../../../../trace/typed.ts";
@@ -36,7 +36,7 @@ export function explainStaleRead(inquiry: Inquiry, read: Read, missed: Acknowled
   const overlap =
     common.length === 0
       ? claiming("The two quorums have no replica in common.", ...quorums)
-      : claiming(`${listed(common)} no longer had the write.`, ...common.map(kept), lacking(read, missed));
+      : claiming(`${listed(common)} no longer had ${version}.`, ...common.map(kept), lacking(read, missed));
   const absences = answers.flatMap((answer) => absenceAt(inquiry, answer, missed));
   return {
     question: `Why did the read of ${flow.key} at ${flow.node} miss ${version}?`,
@@ -88,9 +88,7 @@ function absenceAt(inquiry: Inquiry, { node, event }: Answer, missed: Acknowledg
     (each) => each.node === node && timeOrder(each, event) < 0 && ["stored", "hint-kept"].includes(each.name),
   );
   if (had !== undefined) {
-    const loss = holdingsOf(eventLog).find(
-      (each) => holderOf(each) === node && timeOrder(had, each) < 0 && timeOrder(each, event) < 0,
-    );
+    const loss = keyStoryOf(inquiry, reply.key!).lossOf(write.dot, had, event);
     return [
       say(
         claiming(
@@ -108,9 +106,11 @@ function absenceAt(inquiry: Inquiry, { node, event }: Answer, missed: Acknowledg
       each.name === "REPLICATE" && each.type === "send" && each.peer === node && timeOrder(each, event) < 0,
   );
   const stored = eventLog.event(write.stored);
+  // A node that got the key only later was not avoided.
+  const wasOwner = flowOf(eventLog, reply.request!)?.owners.includes(node) === true;
   const reasons = copy
     ? explainUndelivered(inquiry, copy, event)
-    : stored
+    : stored && wasOwner
       ? avoidanceOf(inquiry, node, stored, stored)
       : [];
   if (reasons.length > 0) return reasons;

@@ -18,7 +18,7 @@ export interface TreeNode {
   readonly verdict: Verdict | "unknown";
   /** True when neither node has a key here. */
   readonly isEmpty: boolean;
-  /** Number of differing keys below it, as far as they are known. */
+  /** Number of differing keys below it; 0 if that is not known. */
   readonly differing: number;
   /** As a comparison sent them: that of the asking node, and that of the other. */
   readonly hashes?: readonly [string, string];
@@ -40,7 +40,7 @@ export function levelsOf(diff: PairDiff, lead: LeafPosition | null): Level[] {
     const differing = keys.filter(({ verdict }) => verdict === "differs").length;
     const isKnown = diff.isListed && keys.every(({ verdict }) => verdict !== "unknown");
     const verdict = differing > 0 ? "differs" : isKnown ? "equal" : "unknown";
-    return { name, verdict, isEmpty: keys.length === 0, differing };
+    return { name, verdict, isEmpty: keys.length === 0, differing: isKnown ? differing : 0 };
   };
   const levels = [levelOf("root", [treeNodeOf("", diff.keys)], "")];
   const byRange = Map.groupBy(diff.keys, ({ place }) => place.range.name);

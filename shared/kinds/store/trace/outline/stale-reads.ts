@@ -24,11 +24,24 @@ function hasAnsweredWith({ began, later }: Read, node: string, write: Write): bo
   return followed === undefined && heldBy(state, node).join() !== heldBy(began, node).join();
 }
 
-function missedBy(read: Read, reply: RecordedEvent, now: KeyState): Write | undefined {
+/** A lost write has its own row. A read that finds a newer value is not stale for lacking it. */
+function isLostAndOutdated(
+  { began, later }: Read,
+  node: string,
+  { gone, asked }: Write,
+  copies: Copies,
+): boolean {
+  const isNewer = (version: string) => (copies.writtenAt(asked.key!, version) ?? -Infinity) > asked.at;
+  return gone !== undefined && heldBy(later?.get(node) ?? began, node).some(isNewer);
+}
+
+function missedBy(read: Read, reply: RecordedEvent, copies: Copies): Write | undefined {
+  const now = copies.of(reply.key!);
   const answered = fieldOf(reply, "answered") ?? [];
   return read.began.writes.findLast((write) => {
     if (!write.acknowledged || write.isDiscarded || answered.length === 0) return false;
     if (answered.some((node) => hasAnsweredWith(read, node, write))) return false;
+    if (answered.some((node) => isLostAndOutdated(read, node, write, copies))) return false;
     if (now.writes.some(({ asked, isDiscarded }) => asked === write.asked && isDiscarded)) return false;
     const [values = [], value] = [valuesRead(reply), valueAsked(write.asked)];
     return value === null ? values.length > 0 : !values.includes(value);
@@ -46,7 +59,7 @@ export function staleReadWatcher({ journal, requests, findings }: Parts, copies:
       } else if (name === "reply") {
         const [read, known] = [reads.delete(request), requests.of(event)];
         if (read === undefined || known?.status !== "ok") return;
-        const missed = missedBy(read, event, copies.of(key));
+        const missed = missedBy(read, event, copies);
         if (missed !== undefined) findings.staleRead(known, event, missed.asked);
       } else if (type === "send" ? name === "READ" || name === "READ_REPLY" : name === "FORWARD") {
         const [read, state] = [reads.get(request), copies.of(key)];

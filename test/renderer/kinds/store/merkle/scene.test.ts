@@ -80,6 +80,18 @@ describe("the scene of the Merkle diff", () => {
     expect(saidAfter(() => watched.writeWithout("C", ["key-2"]))).toBe("1 key differs.");
   });
 
+  it("gives only a lower bound while the events of other keys are missing", () => {
+    const watched = Watched.of(nodes, onlyComparisons);
+    watched.writeWithout("C", ["early"]);
+    const joined = watched.eventLog.last;
+    watched.lab.run(2_000);
+    watched.writeWithout("C", ["late"]);
+    const eventLog = watched.joinedAt(joined);
+    const model = modelAt(eventLog, null);
+    const focus = focusAt(eventLog, model, null, { key: null, pair: [A, C], exchange: null, before: null })!;
+    expect(sceneOf(focus, { eventLog, model, canAct: true }).sentences[0]).toBe("At least 1 key differs.");
+  });
+
   it("shows the subject's key, also where other keys differ, and names none without a subject", () => {
     const watched = Watched.of(nodes, onlyComparisons);
     watched.fill(1);
