@@ -130,7 +130,7 @@ export class SystemRun {
   }
 }
 
-export const proofOf = (writes: readonly RecordedEvent[], read: RecordedEvent): Proof => ({
+const proofOf = (writes: readonly RecordedEvent[], read: RecordedEvent): Proof => ({
   headline: "A read has missed a write",
   text: "A read has missed a write.",
   value: null,
