@@ -8,7 +8,8 @@ import { isLocal } from "../../../trace/typed.ts";
 import { noStepNeeded } from "../describe-blame.ts";
 import { algorithmIn } from "../trace/session.ts";
 import { nearestCauses, withoutRepetitions } from "./folds.ts";
-import { describeStep, describeUndelivered } from "./rows.ts";
+import { findOvertaken } from "./overtaking.ts";
+import { describeStep, describeUndelivered, withOvertaken } from "./rows.ts";
 import { changesNode, groupSteps, isFirstStart, nodeOf, type RunStep } from "./steps.ts";
 
 /** A run of up to so many steps has no folds, and a longer one that was not minimised keeps so many open. */
@@ -29,6 +30,7 @@ export function listRun(eventLog: EventLog, failure: Failure): StepList {
   const { open, rule } = chooseOpen(run, failure.isMinimised === true);
   const omitted = new Set(run.steps.filter((step) => !open.has(step)).slice(0, -foldedMax));
   const ended = new Set(run.steps.map(([cause]) => cause.message));
+  const overtaken = findOvertaken(eventLog, run.steps);
   // Without a bound on delays, only the order of steps can matter.
   const unit = algorithmIn(eventLog)!.assumptions.maxDelay === null ? "step" : "ms";
   const steps: Step[] = [];
@@ -38,7 +40,7 @@ export function listRun(eventLog: EventLog, failure: Failure): StepList {
     if (omitted.has(step)) continue;
     const at = unit === "step" ? number : step[0].at - eventLog.first;
     steps.push({
-      ...describeStep(eventLog, step, needed),
+      ...withOvertaken(describeStep(eventLog, step, needed), overtaken.get(step)),
       at,
       ...(run.marked.includes(step) && { verdict: "wrong" }),
       ...(!open.has(step) && { fold: "stretch" }),

@@ -49,6 +49,13 @@ export const describeUndelivered = (send: RecordedEvent): Row => ({
   fold: "undelivered",
 });
 
+export function withOvertaken(row: Row, send: RecordedEvent | undefined): Row {
+  if (send === undefined) return row;
+  const { fields } = bodyOf(send);
+  const note = `overtakes an earlier ${send.name}${fields === undefined ? "" : ` (${fields})`}`;
+  return { ...row, notes: [note, ...(row.notes ?? [])] };
+}
+
 function bodyOf(message: RecordedEvent | undefined): Pick<Step, "fields"> {
   const fields = fieldsText(message?.detail ?? {});
   return fields === "" ? {} : { fields };

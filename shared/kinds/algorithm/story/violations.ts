@@ -1,5 +1,6 @@
 /** The broken properties of a story, each with the steps that broke it and a reason in a few words. */
 import { detailOf, fieldOf, isLocal } from "../../../trace/typed.ts";
+import { noStepNeeded } from "../describe-blame.ts";
 import { nodeAt } from "../trace/states.ts";
 import type { Violation } from "../trace/verdicts.ts";
 import { localText } from "../trace/words.ts";
@@ -17,7 +18,8 @@ export function breachOf(
   violation: Violation,
   markOf: ReadonlyMap<number, Mark>,
 ): Breach[] {
-  const { name, proof, isAtEnd, event } = violation;
+  const { name, isAtEnd, event } = violation;
+  const proof = isAtEnd && violation.reason.includes(noStepNeeded) ? [] : violation.proof;
   const marks = proof.flatMap((id) => markOf.get(id) ?? []);
   const events = proof.flatMap((id) => eventLog.event(id) ?? []).toReversed();
   if (!isAtEnd && events.length === 0) return [];

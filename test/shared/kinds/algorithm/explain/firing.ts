@@ -63,7 +63,7 @@ export function againstAssumption(eventLog: EventLog, variant: Variant): Recorde
     eventLog
       .lane(arrival.peer!)
       .filter(({ type, peer, id }) => type === "send" && peer === arrival.node && id < sendOf(arrival).id)
-      .some((send) => (arrivalOf(send)?.id ?? 0) > arrival.id);
+      .some((send) => (arrivalOf(send)?.id ?? (eventLog.lost(send.message!) ? 0 : Infinity)) > arrival.id);
   const earlierAt = ({ node, id }: RecordedEvent) => eventLog.lane(node).filter((other) => other.id < id);
   return eventLog.all.filter((event) => {
     if (variant.disk === false) return isLocal(event, "start") && earlierAt(event).length > 0;

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { failuresIn } from "../../../../../shared/explain/failure.ts";
 import { sentenceOf } from "../../../../../shared/trace/sentences.ts";
-import { storyOfKeys } from "../../../pictures/story/draw-story.ts";
+import { drawn, storyOfKeys, textsIn } from "../../../pictures/story/draw-story.ts";
 import { act, played, waits } from "../trace/runs.ts";
 import { expectComplete } from "./replay.ts";
 import { published, type Story, wrong, wrongNames } from "./wrong.ts";
@@ -72,6 +72,12 @@ describe("a minimised run", () => {
     ]);
   });
 
+  it("says that a message overtakes one that never arrives", () => {
+    const { open, fired } = wrong("chandy-lamport").shortest(2)!;
+    const row = open.find(({ events }) => events.includes(fired[0]!.id))!;
+    expect(row.notes![0]).toMatch(/^overtakes an earlier /);
+  });
+
   it("marks both outputs of a node that contradicts itself", () => {
     expect(markedIn(firstFailure("cas-read.js")).flatMap(({ effects }) => effects)).toEqual([
       "outputs nothing",
@@ -80,7 +86,9 @@ describe("a minimised run", () => {
   });
 
   it("names the fields that the property has read", () => {
-    expect(firstFailure("between.js").explanation.sentences[0]!.words).toBe(
+    const story = firstFailure("between.js");
+    expect(storyOfKeys(story.eventLog, []).breaches[0]!.reason).toContain("B: data false");
+    expect(story.explanation.sentences[0]!.words).toBe(
       "A: data true, done true, lives 1; B: data false, done true, lives 1.",
     );
   });
@@ -89,7 +97,11 @@ describe("a minimised run", () => {
     const story = firstFailure("philosophers.js");
     expect(markedIn(story)).toEqual([]);
     expect(story.list.steps.filter(({ kind }) => kind === "fault")).toEqual([]);
-    expect(storyOfKeys(story.eventLog, []).faults).toEqual([]);
+    const picture = storyOfKeys(story.eventLog, []);
+    expect(picture).toMatchObject({ faults: [], breaches: [{ marks: [] }] });
+    expect(textsIn(drawn(picture).shapes).map(({ text }) => text)).toContain(
+      "“all have eaten” is false at the end",
+    );
   });
 
   it("that was stored with a note about a point of no return has the same rows", () => {

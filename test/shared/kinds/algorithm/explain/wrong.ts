@@ -32,8 +32,9 @@ export function wrong(name: string) {
     if (scenario === whole && run(scenario, seed).verdict.verdict !== "violated") return null;
     const noting = name in twins ? null : withNotes(algorithm);
     const { verdict, record } = run(scenario, seed, noting?.algorithm);
-    const [broken, explanation] = [...explainRun(record, verdict, scenario !== whole).explanations][0]!;
-    const eventLog = EventLog.of(record.events);
+    const { explanations, events: recorded } = explainRun(record, verdict, scenario !== whole);
+    const [broken, explanation] = [...explanations][0]!;
+    const eventLog = EventLog.of(recorded);
     const list = explanation.list!;
     const open = list.steps.filter(({ fold }) => fold === undefined);
     const fired = noting?.firedIn(eventLog) ?? againstAssumption(eventLog, variant);
