@@ -193,7 +193,7 @@ export const nodeOptions = z
     onTerminate: oneOf("--on-terminate", ["leave", "stay"]).default("leave"),
     /** In milliseconds. The default depends on `onTerminate` (./stopping). */
     shutdownDelay: duration("--shutdown-delay", 0).optional(),
-    /** Only checked here: ./log-format has applied it. */
+    /** Only checked here: ./prepare-process has applied it. */
     logFormat: oneOf("--log-format", ["text", "json"]).default("text"),
     allowFaults: z.boolean().default(false),
     trace: z.boolean().default(true),

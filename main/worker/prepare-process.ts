@@ -2,12 +2,34 @@
  * What holds for a node's process from its first moment, before its flags are parsed: it never fails without a
  * sentence, it prints no secret, and SIGHUP does not end it.
  */
+import { parseArgs } from "node:util";
+import { isNodeId } from "../../shared/ids.ts";
+import { matchName } from "../../shared/text/names.ts";
 import { noteSecrets } from "../files/secrets.ts";
 import { reportWatchedFiles } from "../files/watch.ts";
 import { ownVariables } from "../terminal/environment.ts";
 import { tellNotice } from "../terminal/notices.ts";
-import { tell } from "../terminal/print.ts";
-import { chooseLogFormat } from "./log-format.ts";
+import { printAsJson, tell } from "../terminal/print.ts";
+import { valueOfVariable } from "./variables.ts";
+
+/**
+ * `--log-format`: makes every line of a node process one JSON object.
+ *
+ * The format is chosen before the flags are parsed, because a mistake in them must be printed in it too.
+ * `args` are the words of the command line. A format that does not exist is refused later, with the other options.
+ */
+function chooseLogFormat(args: readonly string[]): void {
+  const options = { "log-format": { type: "string" }, "node-id": { type: "string" } } as const;
+  const { values } = parseArgs({ args: [...args], options, strict: false });
+  const valueOf = (name: keyof typeof options) => values[name] ?? valueOfVariable(`--${name}`, process.env);
+  if (matchName(String(valueOf("log-format")), ["json"]) === undefined) return;
+  const node = valueOf("node-id");
+  printAsJson({ node: typeof node === "string" && isNodeId(node) ? node : null });
+  // Node would print its warnings by itself, as text.
+  process
+    .removeAllListeners("warning")
+    .on("warning", ({ name, message }) => tellNotice(`${name}: ${message}`));
+}
 
 /** `args` are the words of the command line. */
 export function prepareProcess(args: readonly string[]): void {

@@ -1,11 +1,13 @@
 /** Explains the selected event, or compares it with a second one. */
-import { useEffect, useReducer } from "react";
+import { useEffect, useMemo, useReducer } from "react";
+import { guessedInCone } from "../../shared/explain/causes/guesses.ts";
 import { readerOf } from "../../shared/kinds/readers.ts";
 import { labLane, type RecordedEvent } from "../../shared/trace/event.ts";
 import { conesWithGaps, gapOf } from "../../shared/trace/gaps.ts";
-import { isWritten } from "../../shared/trace/imported.ts";
+import { guessedMessage, guessesOf, isWritten, writtenAt } from "../../shared/trace/imported.ts";
 import { requestOf } from "../../shared/trace/requests.ts";
 import { openKey } from "../base/chosen-key.ts";
+import { duration, plural, timeOfDay } from "../base/format.ts";
 import { kindIn } from "../base/kind-views.ts";
 import { conesOf, select, selectEvent, useLab } from "../base/store.ts";
 import { EmptyState } from "../base/ui/empty-state.tsx";
@@ -21,7 +23,6 @@ import { EventPair } from "./event-pair.tsx";
 import { shownEvent } from "./shown-event.ts";
 import { RequestFlowSection } from "../timeline/request-flow.tsx";
 import { SelectedGap } from "./gaps.tsx";
-import { ImportNotes } from "./import-notes.tsx";
 import { restartOf } from "./restart.ts";
 import { StoredClock } from "./stored-clock.tsx";
 
@@ -47,6 +48,50 @@ export function SelectedEvent({ id }: { readonly id: number }) {
   if (gap !== undefined) return <SelectedGap gap={gap} />;
   const isPair = other !== undefined && other !== event && other.node !== labLane && event.node !== labLane;
   return isPair ? <EventPair one={other} other={event} /> : <OneEvent event={event} />;
+}
+
+/** What an import has guessed or changed at an event, in plain words. */
+function ImportNotes({ event }: { readonly event: RecordedEvent }) {
+  const eventLog = useLab((state) => state.eventLog);
+  const causality = useLab((state) => state.causality);
+  const { past, future } = useMemo(
+    () => guessedInCone(eventLog, causality, event),
+    [eventLog, causality, event],
+  );
+  const ofSent =
+    event.type === "send"
+      ? eventLog.receives(event.message!).flatMap((end) => guessedMessage(end) ?? [])
+      : [];
+  const written = writtenAt(event);
+  const sides = [
+    ...(past ? [`${plural(past, "event")} in its past`] : []),
+    ...(future ? [`${plural(future, "event")} in its future`] : []),
+  ];
+  return (
+    <>
+      {[...new Set([...guessesOf(event), ...ofSent])].map((guess) => (
+        <p key={guess} className={styles["warning"]}>
+          <b>A guess of the import.</b> {guess}
+        </p>
+      ))}
+      {written !== null && (
+        <p className={styles["warning"]}>
+          <b>Its time was corrected.</b> The file says {timeOfDay(written)}. It is shown{" "}
+          {duration(Math.abs(event.at - written))} {event.at < written ? "earlier" : "later"}, so that no
+          effect comes before its cause.
+        </p>
+      )}
+      {sides.length > 0 && (
+        <p className={styles["quiet"]}>Only guesses of the import put {sides.join(" and ")}.</p>
+      )}
+      {(past === null || future === null) && (
+        <p className={styles["quiet"]}>
+          Its light cones may rest on guesses of the import. Shift+click another event to see whether their
+          order is proven.
+        </p>
+      )}
+    </>
+  );
 }
 
 function OneEvent({ event }: { readonly event: RecordedEvent }) {

@@ -1,10 +1,10 @@
 /** The links of the site. They stand behind the `#` of its address, so no host sees them. */
 import type { ScenarioInfo } from "../../shared/contract/studio.ts";
-import type { WhatIf } from "../../shared/scenario/schema/what-if.ts";
+import { messageIn, type WhatIf, whatIfSchema } from "../../shared/scenario/schema/what-if.ts";
 import { kindPlaces, kinds } from "../base/kind-views.ts";
 import { type PlaceName, placesWith } from "../base/places.ts";
 import type { Path } from "../slides/store.ts";
-import { whatIfsIn, whatIfsText } from "./what-if-link.ts";
+import { whatIfsMax } from "../slides/what-if/trying.ts";
 
 export type Link =
   | { readonly kind: "place"; readonly place: PlaceName }
@@ -42,6 +42,40 @@ function lessonNamed(name: string, scenarios: Scenarios): string | undefined {
 function shortName(id: string, scenarios: Scenarios): string {
   const number = String(scenarios.find((each) => each.id === id)?.lesson);
   return lessonNamed(number, scenarios) === id ? number : id;
+}
+
+const last = "end";
+
+function partsOf(whatIf: WhatIf): (string | number)[] {
+  if ("crash" in whatIf) return ["crash", whatIf.crash.node, whatIf.crash.at];
+  const { message, from, to, nth } = messageIn(whatIf)!;
+  return "drop" in whatIf
+    ? ["drop", message, from, to, nth]
+    : ["delay", message, from, to, nth, whatIf.delay.by];
+}
+
+const whatIfsText = (whatIfs: readonly WhatIf[]): string =>
+  [...whatIfs.map((whatIf) => partsOf(whatIf).map(encodeURIComponent).join(":")), last].join(",");
+
+function whatIfIn(text: string): WhatIf | undefined {
+  const [name = "", ...parts] = text.split(":");
+  const [message, from, to, nth, by] = parts;
+  const value =
+    name === "crash"
+      ? { node: parts[0], at: parts[1] }
+      : { message, from, to, nth: Number(nth), ...(by !== undefined && { by }) };
+  return whatIfSchema.safeParse({ [name]: value }).data;
+}
+
+/**
+ * What-ifs inside a link: `drop:VOTE:B:A:1,crash:A:1200.5,end`. Without its last word, a link was cut short.
+ * Null when the text is damaged.
+ */
+function whatIfsIn(text: string): WhatIf[] | null {
+  const items = text.split(",");
+  if (items.pop() !== last || items.length > whatIfsMax) return null;
+  const whatIfs = items.flatMap((item) => whatIfIn(item) ?? []);
+  return whatIfs.length === items.length ? whatIfs : null;
 }
 
 export function fragmentOf(link: Link, scenarios: Scenarios): string {

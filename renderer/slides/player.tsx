@@ -3,16 +3,19 @@
  *
  * A deck covers the places, and the lab's commands are off below it, so that a clicker cannot act on a cluster.
  */
-import { TriangleAlert } from "lucide-react";
+import { Cpu, TriangleAlert, X } from "lucide-react";
 import { type ReactNode, useEffect, useRef } from "react";
 import { sentenceOf } from "../../shared/trace/sentences.ts";
-import { runCommand } from "../base/commands.ts";
-import { useLab } from "../base/store.ts";
+import { commandItem, runCommand } from "../base/commands.ts";
+import { labStore, useLab } from "../base/store.ts";
 import { Aloud } from "../base/ui/aloud.tsx";
+import { Button, IconButton } from "../base/ui/button.tsx";
+import { useScrollFocus } from "../base/ui/use-scroll-focus.ts";
+import { describeWorld } from "../scenarios/describe.ts";
 import { reveal } from "../scenarios/studio.ts";
 import { useShownRun } from "../scenarios/use-shown-run.ts";
+import { Verdict } from "../scenarios/verdict.tsx";
 import { Bar } from "./bar.tsx";
-import { Explanation } from "./explanation.tsx";
 import { Foot } from "./foot.tsx";
 import styles from "./player.module.css";
 import { Presenter } from "./presenter.tsx";
@@ -20,7 +23,7 @@ import { Remote } from "./remote.tsx";
 import { Stage } from "./stage.tsx";
 import { canExplain, deckIn, isAnswered, onStage, playedOf, type Slides, useSlides } from "./store.ts";
 import { Warnings } from "./warnings.tsx";
-import { describeSlide } from "./describe.ts";
+import { describePrediction, describeSlide } from "./describe.ts";
 
 function spoken(state: Slides): string {
   const played = playedOf(state);
@@ -55,6 +58,50 @@ function useReveal(): void {
   useEffect(() => {
     if (isOut && run !== null) reveal(run);
   }, [isOut, run]);
+}
+
+/** The lab knows the single expectations only of its last run. A recording keeps whether all of them held. */
+function Checked({ holds }: { readonly holds: boolean }) {
+  const run = useShownRun();
+  return (
+    <>
+      <h3>This run{run !== null && `: ${describeWorld(run)}`}</h3>
+      {run?.verdict == null ? (
+        <p>
+          {holds
+            ? "All expectations of the lesson held."
+            : "This run did not confirm all expectations of the lesson."}
+        </p>
+      ) : (
+        <Verdict verdict={run.verdict} session={run.session} isFolded={false} />
+      )}
+      {commandItem("slide.real", labStore.getState()).disabled !== true && (
+        <Button icon={Cpu} onClick={() => runCommand("slide.real")}>
+          Run on real processes
+        </Button>
+      )}
+    </>
+  );
+}
+
+/** Beside a slide from the answer on: the explanation of the lesson, and what was checked in its run. */
+function Explanation() {
+  const column = useScrollFocus<HTMLElement>();
+  const state = useSlides();
+  const deck = deckIn(state)!;
+  const source = state.own === null ? state.recorded?.source : undefined;
+  const prediction = describePrediction(deck, state.chosen);
+  return (
+    <aside ref={column} className={styles["explanation"]} aria-label="Explanation">
+      <header>
+        <h2>Explanation</h2>
+        <IconButton icon={X} label="Close the explanation" onClick={() => runCommand("slide.explain")} />
+      </header>
+      {prediction !== null && <b>{prediction}</b>}
+      {deck.notes !== null && <p className={styles["notes"]}>{deck.notes}</p>}
+      {source?.kind === "scenario" && <Checked holds={source.holds} />}
+    </aside>
+  );
 }
 
 /** `tools` stand in the bar while the deck of a recording is played. */

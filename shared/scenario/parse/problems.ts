@@ -5,14 +5,55 @@ import { clientOf, dialectOf } from "../../kinds/dialects.ts";
 import type { Action, Scenario } from "../schema.ts";
 import type { Path, Problem } from "../../text/settings/problem.ts";
 import { actionSchemas } from "../schema/actions.ts";
+import { labelsOfSlides } from "../slide-labels.ts";
 import { clusterProblems } from "./cluster.ts";
 import { expectationProblems } from "./expectations.ts";
 import { featureProblems, spelt } from "./features.ts";
 import { allActionsOf, Names, undefinedName } from "./names.ts";
-import { slideProblems } from "./slides.ts";
 import { stepProblems } from "./steps.ts";
 import { workloadProblems } from "../workload/problems.ts";
 import { type AlgorithmInfo, formatOf } from "../../kinds/formats.ts";
+
+const when = (isWrong: boolean, path: Problem["path"], message: string) =>
+  isWrong ? [{ path, message }] : [];
+
+/** Checks the fields of a scenario's slides: the labels that they name, and the choices. */
+function slideProblems(scenario: Scenario): Problem[] {
+  const { label, changes = [], choices, right, predict, proof, answer, steps } = scenario;
+  return [
+    ...labelsOfSlides(scenario).flatMap(({ name, path, change }) => {
+      const defined = { ...label, ...(change !== null && changes[change]!.label) };
+      return undefinedName("label", name, new Set(Object.keys(defined)), path);
+    }),
+    ...steps.flatMap(({ caption, look, until, picture, slides }, index) =>
+      when(
+        caption === undefined && (look ?? until ?? picture ?? slides) !== undefined,
+        ["steps", index],
+        `step ${index + 1} says what its slide shows, but has no "caption": add one`,
+      ),
+    ),
+    ...when(
+      choices !== undefined && predict === undefined,
+      ["choices"],
+      '"choices" need a question: add "predict"',
+    ),
+    ...when(
+      choices !== undefined && right === undefined,
+      ["choices"],
+      'one of the "choices" must be named under "right"',
+    ),
+    ...when(
+      right !== undefined && choices?.includes(right) !== true,
+      ["right"],
+      `"right" is "${right}", which is not one of the "choices"`,
+    ),
+    ...when(
+      proof !== undefined && answer === undefined,
+      ["proof"],
+      '"proof" is the picture of an answer: add "answer"',
+    ),
+  ];
+}
 
 /** All problems of a scenario that is valid by its schema. `source`: its file, if it has one. `algorithm`: the
  * user's algorithm that it names, once that is loaded. */

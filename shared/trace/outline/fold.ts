@@ -9,16 +9,18 @@ import { outlinerFor } from "../../kinds/outliners.ts";
 import { clusterOf, defaultCluster, startsCluster } from "../cluster.ts";
 import { labLane, type RecordedEvent } from "../event.ts";
 import { lowerBound, timeOrder } from "../event-log.ts";
-import { failureOf } from "../imported.ts";
+import { endsSpan, failureOf } from "../imported.ts";
+import { isMisbehaviour } from "../misbehaviour.ts";
+import { detailOf } from "../typed.ts";
+import { writtenText } from "../written.ts";
 import { Faults } from "./faults.ts";
 import { Findings } from "./findings.ts";
 import { Journal } from "./journal.ts";
 import type { Parts, Watcher } from "./kind.ts";
 import { Loads } from "./loads.ts";
-import { reportWatcher } from "./reports.ts";
 import { Requests } from "./requests.ts";
 import { Revisions } from "./revisions.ts";
-import { Rows } from "./rows.ts";
+import { rowOf, Rows } from "./rows.ts";
 
 /** At least so many of the newest events can be undone. */
 const undoableMin = 5_000;
@@ -26,6 +28,28 @@ const undoableMin = 5_000;
 const batchSize = 2_000;
 
 const secondOf = ({ at }: RecordedEvent): number => Math.floor(at / 1_000);
+
+/** The rows for failures that an event reports by itself: in an imported log, or of a process that misbehaves. */
+function reportWatcher({ journal, rows, requests, faults }: Parts): Watcher {
+  const reported = journal.table<string, true>();
+  return {
+    take(event) {
+      if (event.op !== "internal") return;
+      const failure = failureOf(event);
+      if (failure !== null) {
+        const name = endsSpan(event) ? writtenText(event).replace(/^end of /, "") : writtenText(event);
+        const row = rowOf("request", event, `${name}, at ${event.node}`);
+        rows.add({ ...row, status: "failed", outcome: failure || "failed" });
+        for (const what of ["requests", "failed"] as const) requests.buckets.count(what, event.at, 1);
+      } else if (isMisbehaviour(event)) {
+        const { kind, text = `${event.node} misbehaved` } = detailOf(event, "misbehaved");
+        const name = `${event.node} ${kind}`;
+        if (!reported.get(name)) faults.add(event, { kind: "violation", title: text });
+        reported.set(name, true);
+      }
+    },
+  };
+}
 
 export class OutlineFold {
   /** False after an event came too late to be put into its place. It was taken as the newest one instead. */

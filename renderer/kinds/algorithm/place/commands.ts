@@ -1,4 +1,5 @@
 /** The commands of the place Algorithm, for its buttons, keys and the palette. */
+import { handSeed } from "../../../../shared/contract/by-hand.ts";
 import { messageOf } from "../../../../shared/text/phrases.ts";
 import { algorithmPlace, slots } from "../door.ts";
 import type { WindowCommand } from "../../../base/commands.ts";
@@ -8,10 +9,10 @@ import { labStore } from "../../../base/store.ts";
 import { showToast } from "../../../base/toasts.ts";
 import { importFiles, pickFiles } from "../../../transfer/import.ts";
 import { editor } from "./editor.ts";
-import { explore } from "./exploring.ts";
+import { runJob } from "./jobs.ts";
 import { resetDraft } from "./opening.ts";
 import { runAsProcesses } from "./real.tsx";
-import { cancel, hunt, runWith } from "./running.ts";
+import { cancel, checkForSearch, hunt, runWith, simulate } from "./running.ts";
 import { useAlgorithm } from "./store.ts";
 
 type Declared = Omit<WindowCommand, "group" | "place">;
@@ -63,6 +64,25 @@ const files: readonly Declared[] = [
   { id: "undo", title: "Undo in the code", keys: ["Ctrl+Z"], run: () => editor.undo() },
   { id: "redo", title: "Redo in the code", keys: ["Ctrl+Shift+Z", "Ctrl+Y"], run: () => editor.redo() },
 ];
+
+/** Explore: every order of the algorithm's steps within bounds. Its counterexample opens like the failure of a hunt. */
+async function explore(): Promise<void> {
+  const { text } = useAlgorithm.getState().opened!;
+  if (!(await checkForSearch())) return;
+  const { checked, variant, bounds } = useAlgorithm.getState();
+  const params = { code: checked!.code, variant, bounds };
+  let answer = await runJob("algorithm.explore", params, { kind: "explore", last: null });
+  while (answer?.isOver === false)
+    answer = await runJob("algorithm.explore", params, { kind: "explore", last: { ...answer, text } });
+  if (answer === undefined) return;
+  const { scenario } = answer;
+  const minimised = scenario === null ? null : { scenario, seed: handSeed, isByHand: true };
+  useAlgorithm.setState({
+    explored: { ...answer, text },
+    ...(minimised && { seed: handSeed, choice: "minimised", minimised }),
+  });
+  await simulate();
+}
 
 const runs: readonly Declared[] = [
   {

@@ -1,20 +1,20 @@
 /** Puts the marks of a part's story, the ends of its messages and the acts of the lab into one list of rows. */
-import type { NodeId } from "../../../ids.ts";
+import type { NodeId, TimeMs } from "../../../ids.ts";
 import { readerOf } from "../../../kinds/readers.ts";
 import type { Mark } from "../../../pictures/story/types.ts";
 import { shortened } from "../../../pictures/story/labels.ts";
 import { labLane, type RecordedEvent } from "../../../trace/event.ts";
 import { nodesLabel } from "../../../trace/fault-labels.ts";
 import { type EventLog, timeOrder } from "../../../trace/event-log.ts";
+import { gapLabels, gapsDuring } from "../../../trace/gaps.ts";
 import { isSketched } from "../../../trace/sketched.ts";
 import { captionsOf } from "../../../pictures/part/captions.ts";
 import type { Source } from "../source.ts";
 import { type PartStory, storyOfPart } from "../../../pictures/part/story.ts";
 import { lineLettersMax } from "../labels.ts";
 import { Acts } from "./acts.ts";
-import { GapEdges } from "./gap-edges.ts";
 import { Steps, type Unarrived } from "./steps.ts";
-import { type Diagram, isOfLab, type Lane, type Row, type StubRow } from "./types.ts";
+import { type Diagram, type FaultRow, isOfLab, type Lane, type Row, type StubRow } from "./types.ts";
 
 /** A row stands for about two events. */
 const eventsPerRow = 4;
@@ -59,6 +59,33 @@ interface Placed {
   readonly row: Row;
   readonly event: RecordedEvent;
   readonly unarrived?: readonly Unarrived[];
+}
+
+/** The rows at which the gaps of a recording begin and end. A gap is reported afterwards, so they stand at no event. */
+class GapEdges {
+  /** In the order of time. */
+  readonly #waiting: { readonly at: TimeMs; readonly row: FaultRow }[];
+
+  constructor(eventLog: EventLog, { from, to }: PartStory) {
+    // A gap that is still open begins with the last event of a recording.
+    const edges = gapsDuring(eventLog, from, to + 0.001).flatMap((gap) => {
+      const edge = (at: TimeMs, line: string, which: "begins" | "ends") => ({
+        at,
+        row: { kind: "fault", node: gap.node, lines: [line], down: [], gap: which } as const,
+      });
+      const end = gap.to === null ? [] : [edge(gap.to, "recorded again", "ends")];
+      return [edge(gap.from, gapLabels(gap)[0]!, "begins"), ...end];
+    });
+    this.#waiting = edges.sort((a, b) => a.at - b.at);
+  }
+
+  /** Takes the events in their order. An event at the very beginning of a gap is the last one that was recorded. */
+  rowsBefore({ at, op }: RecordedEvent): FaultRow[] {
+    const later = this.#waiting.findIndex(
+      (edge) => edge.at > at || (edge.at === at && edge.row.gap === "begins" && op !== "lab"),
+    );
+    return this.#waiting.splice(0, later === -1 ? Infinity : later).map(({ row }) => row);
+  }
 }
 
 function rowsOf({ eventLog, isWanted, origin = null }: Source, partStory: PartStory): Row[] {

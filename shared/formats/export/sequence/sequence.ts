@@ -3,8 +3,16 @@ import type { NodeId } from "../../../ids.ts";
 import { wrap } from "../../../pictures/drawing/wrap.ts";
 import { escapeLine } from "../../../text/escape.ts";
 import { cutSentence } from "../../../pictures/part/left-out.ts";
-import { numberedSends } from "./sends.ts";
-import type { Diagram, FaultRow, Message, Row, StepRow, StubRow, Work } from "./types.ts";
+import {
+  type Diagram,
+  type FaultRow,
+  isOfLab,
+  type Message,
+  type Row,
+  type StepRow,
+  type StubRow,
+  type Work,
+} from "./types.ts";
 
 /** Lanes are given by their place from the left. `lines` are broken, but not escaped. */
 export type Statement = { readonly lines: readonly string[] } & (
@@ -35,6 +43,31 @@ const broken = (lines: readonly string[], width: number): string[] =>
 export function statementsOf(diagram: Diagram, lettersAcross = Infinity): Statement[] {
   const sequence = new Sequence(diagram, Math.min(lettersAcross, widths.all));
   return [...diagram.rows.flatMap((row) => sequence.of(row)), ...sequence.end()];
+}
+
+/**
+ * Finds the messages that a level arrow would tell wrongly. Such an arrow stands where its message ends, and also says
+ * that the message left there. That is wrong when the sender or the lab has done something in between.
+ * The messages whose sends need a note in their own place, each with the number that ties the note to its arrows.
+ */
+function numberedSends(rows: readonly Row[]): ReadonlyMap<Message, number> {
+  /** The messages of each node's latest step, since the lab's latest act. */
+  const fresh = new Map<NodeId, Set<Message>>();
+  const late = new Set<Message>();
+  for (const row of rows) {
+    if (isOfLab(row)) {
+      fresh.clear();
+      continue;
+    }
+    const ended = row.kind === "step" ? row.received : row.message;
+    // The second arrival of a duplicated message is late too: two plain arrows would be two sends.
+    if (ended !== null && fresh.get(ended.from)?.delete(ended) !== true) late.add(ended);
+    if (row.kind === "step") fresh.set(row.node, new Set(row.sent));
+  }
+  const inOrder = rows.flatMap((row) => (row.kind === "step" ? row.sent : []));
+  return new Map(
+    inOrder.filter((message) => late.has(message)).map((message, index) => [message, index + 1]),
+  );
 }
 
 class Sequence {

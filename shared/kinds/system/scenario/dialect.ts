@@ -1,12 +1,57 @@
 /** What real servers add to the checking, playing and judging of scenarios. */
+import type { NodeId } from "../../../ids.ts";
 import type { Dialect } from "../../../scenario/dialect.ts";
+import type { Scenario, ScenarioSource } from "../../../scenario/schema.ts";
 import { fatalIn, isMisbehaviour } from "../../../trace/misbehaviour.ts";
-import { withSystemDefaults } from "./defaults.ts";
+import { clientNodesOf, systemNodes } from "../traits.ts";
 import { systemProblems } from "./problems.ts";
 import { systemStorm } from "./storm.ts";
 import { SystemWatch } from "./watch.ts";
 import { operationOf, systemClient } from "./client.ts";
 import { detailOf } from "../../../trace/typed.ts";
+
+type Mix = NonNullable<Scenario["load"]>["mix"];
+
+/** An election takes a second or two, so faults come less often than in a simulation. */
+const usualEveryMs = 2_000;
+
+/** What a scenario of real servers has where its file says nothing. It differs from the schema's defaults. */
+function withSystemDefaults(scenario: Scenario, source: ScenarioSource): Scenario {
+  const { cluster, load, storm } = scenario;
+  const info = cluster.system?.info;
+  const written = source.cluster.nodes;
+  const isUnnamed = written === undefined || typeof written === "number";
+  const nodes = (
+    info ? systemNodes(info, isUnnamed ? written : cluster.nodes) : isUnnamed ? [] : cluster.nodes
+  ) as NodeId[];
+  return {
+    ...scenario,
+    cluster: { ...cluster, nodes },
+    ...(load && {
+      load: {
+        ...load,
+        clients: source.load?.clients ?? Math.max(1, 2 * clientNodesOf(info, nodes).length),
+        mix: load.workload ? load.mix : mixOf(load.mix, source.load?.mix, info?.operations ?? []),
+      },
+    }),
+    ...(storm && source.storm?.every === undefined && { storm: { ...storm, every: usualEveryMs } }),
+  };
+}
+
+/** A mix that is written has only what it names. Without one, a driver that has a set and no keys adds to the set. */
+function mixOf(
+  mix: Mix,
+  written: Partial<Record<keyof Mix, unknown>> | undefined,
+  operations: readonly string[],
+): Mix {
+  if (written !== undefined)
+    return {
+      ...mix,
+      put: written.put === undefined ? 0 : mix.put,
+      get: written.get === undefined ? 0 : mix.get,
+    };
+  return operations.includes("add") && !operations.includes("put") ? { ...mix, put: 0, get: 0, add: 1 } : mix;
+}
 
 export const systemDialect: Dialect = {
   withDefaults: withSystemDefaults,

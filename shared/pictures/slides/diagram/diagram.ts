@@ -10,7 +10,6 @@ import type { RecordedEvent } from "../../../trace/event.ts";
 import { type Canvas, type Counts, type Drawn, type Figure, sizeMin } from "../types.ts";
 import { type Card, cardsOf, describeCard } from "./cards.ts";
 import { handlesOf } from "../handles.ts";
-import { countsOf } from "./counts.ts";
 import { drawCards } from "./draw-cards.ts";
 import { focusOf, staged } from "./stage.ts";
 import type { Script } from "./script.ts";
@@ -28,6 +27,42 @@ export interface DrawnDiagram extends Drawn, Picture {
 
 const flawsOf = ({ missing, crossings, omissions }: DrawnDiagram): number =>
   missing.length * 10 + omissions * 2 + crossings;
+
+/** The whole, and the size of each group. */
+const sizesOf = <Item>(items: readonly Item[], ...keys: readonly ((item: Item) => unknown)[]): number[] => [
+  items.length,
+  ...keys.flatMap((key) => [...Map.groupBy(items, key).values()].map(({ length }) => length)),
+];
+
+/** What a student can count in a space-time diagram. */
+function countsOf({ arrows, stubs, marks }: Story, nodes: readonly NodeId[]): Counts {
+  const messages = [
+    ...arrows.map(({ from, to }) => ({ from, to: to.node, name: to.events[0]!.name, fate: "arrived" })),
+    ...stubs.flatMap(({ from, receivers, events, fate }) =>
+      receivers.map((to) => ({ from, to, name: events[0]!.name, fate })),
+    ),
+  ];
+  const ofKind = (kind: string) =>
+    sizesOf(
+      marks.filter((mark) => mark.kind === kind),
+      ({ node }) => node,
+    );
+  return {
+    // A sentence may speak of any few of the lanes.
+    nodes: nodes.map((_, index) => nodes.length - index),
+    messages: sizesOf(
+      messages,
+      ({ from }) => from,
+      ({ from }) => from.node,
+      ({ to }) => to,
+      ({ name }) => name,
+      ({ fate }) => fate,
+    ),
+    writes: ofKind("write"),
+    reads: ofKind("read"),
+    events: sizesOf(marks, ({ node }) => node),
+  };
+}
 
 export class Diagram implements Figure {
   readonly isWide = true;
