@@ -5,7 +5,7 @@
  * not the whole hunt when some tasks are submitted again. So each ledger records how the first array was numbered.
  */
 import { join } from "node:path";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import { namesIn } from "../files/size.ts";
 import { isShardFolderName } from "./hunt-folder.ts";
 import { type HuntOrigin, LedgerProblem, readLedger } from "./ledger-file.ts";
@@ -22,8 +22,6 @@ export interface FoundShard {
   readonly array?: Numbering;
 }
 
-const refusal = (why: string) => new LabError("bad_input", why);
-
 /**
  * `count` is the N of `auto/N`. `earlier` is the array that began the hunt. Throws LabError when the variables give no
  * shard, or different ones.
@@ -37,13 +35,13 @@ export function autoShard(env: Variables, count: number | null, earlier: Numberi
     fromSlurm(env, of, earlier, plain !== null),
   ].filter((each) => each !== null);
   if (found === undefined) {
-    throw refusal(
+    throw badInput(
       "--shard auto found no shard: run it in an Indexed Job (JOB_COMPLETION_INDEX) or a Slurm array (SLURM_ARRAY_TASK_ID), or set LIGHTCONE_SHARD to a shard like 2/8.",
     );
   }
   const says = ({ source, shard }: FoundShard) => `${source} means shard ${shard.index}/${shard.of}`;
   const other = others.find(({ shard }) => shard.index !== found.shard.index || shard.of !== found.shard.of);
-  if (other !== undefined) throw refusal(`${says(found)}, but ${says(other)}: unset one of them.`);
+  if (other !== undefined) throw badInput(`${says(found)}, but ${says(other)}: unset one of them.`);
   return found;
 }
 
@@ -52,7 +50,7 @@ function numberIn(env: Variables, name: string): number | null {
   const text = env[name]?.trim() ?? "";
   if (text === "") return null;
   if (/^\d{1,15}$/.test(text)) return Number(text);
-  throw refusal(`${name} is "${text}", which is not a whole number: correct it, or unset it.`);
+  throw badInput(`${name} is "${text}", which is not a whole number: correct it, or unset it.`);
 }
 
 function fromPlainVariable(env: Variables, count: number | null): FoundShard | null {
@@ -61,9 +59,9 @@ function fromPlainVariable(env: Variables, count: number | null): FoundShard | n
   const shard = parseShard(count !== null && /^\d+$/.test(text) ? `${text}/${count}` : text);
   const source = `LIGHTCONE_SHARD=${text}`;
   if (shard === null)
-    throw refusal(`${source} is not a shard: write one like 2/8, the first number from 1 to the second.`);
+    throw badInput(`${source} is not a shard: write one like 2/8, the first number from 1 to the second.`);
   if (count !== null && count !== shard.of)
-    throw refusal(`${source} contradicts --shard auto/${count}: make the numbers of shards equal.`);
+    throw badInput(`${source} contradicts --shard auto/${count}: make the numbers of shards equal.`);
   return { shard, source };
 }
 
@@ -72,8 +70,8 @@ function fromKubernetes(env: Variables, of: number | null): FoundShard | null {
   if (index === null) return null;
   const source = `JOB_COMPLETION_INDEX=${index}`;
   const advice = "write --shard auto/N, where N is the Job's completions";
-  if (of === null) throw refusal(`Kubernetes sets ${source}, but not the number of shards: ${advice}.`);
-  if (index >= of) throw refusal(`${source} counts from 0, so it is too large for ${of} shards: ${advice}.`);
+  if (of === null) throw badInput(`Kubernetes sets ${source}, but not the number of shards: ${advice}.`);
+  if (index >= of) throw badInput(`${source} counts from 0, so it is too large for ${of} shards: ${advice}.`);
   return { shard: { index: index + 1, of }, source };
 }
 
@@ -107,12 +105,12 @@ function fromSlurm(
   if (isOptional) return null;
   const tasks = min === max ? `Slurm's task ${id}` : `Slurm's ${count} tasks from ${min} to ${max}`;
   if (numbering === null) {
-    throw refusal(
+    throw badInput(
       `The number of shards cannot be told from ${tasks}: submit a range like --array=1-8, or write --shard auto/N to give task i the shard i/N.`,
     );
   }
   const advice = known === null ? `use an array of ${wanted} tasks` : "name another folder with --out";
-  throw refusal(
+  throw badInput(
     `The ${wanted} shards of this hunt are the tasks ${arrayText(numbering)}, not ${tasks}: submit some of those, or ${advice}.`,
   );
 }

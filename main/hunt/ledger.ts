@@ -7,7 +7,7 @@
  */
 import { closeSync, existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { LabError } from "../../shared/contract/errors.ts";
+import { badInput } from "../../shared/contract/errors.ts";
 import { kindOfFolder } from "../files/mark.ts";
 import { holdsCopy } from "../scenario/run-files.ts";
 import { FolderWriter } from "./folder-writer.ts";
@@ -113,8 +113,6 @@ export class Ledger {
   }
 }
 
-const refusal = (why: string) => new LabError("bad_input", why);
-
 /** The results that this hunt continues from; null when it begins. */
 function earlier(
   folder: string,
@@ -130,20 +128,20 @@ function earlier(
   }
   if (there === null) {
     if (resume === true && !existsSync(join(folder, ledgerName)))
-      throw refusal(`${folder} holds no hunt to resume.`);
+      throw badInput(`${folder} holds no hunt to resume.`);
     return null;
   }
   if (there.head.kind === "merged")
-    throw refusal(`${folder} holds a merged hunt: go on with its shards, or ${elsewhere}.`);
+    throw badInput(`${folder} holds a merged hunt: go on with its shards, or ${elsewhere}.`);
   const [was, is] = [there.head.origin?.source, origin?.source];
   if (was !== undefined && was.file === is?.file && was.text !== is.text)
-    throw refusal(
+    throw badInput(
       `${is.file} has changed since the hunt in ${folder} began: start over with --force, or ${elsewhere}.`,
     );
   const why = difference(there.head.hunt, hunt);
-  if (why !== null) throw refusal(`${join(folder, ledgerName)} is of another hunt (${why}): ${elsewhere}.`);
+  if (why !== null) throw badInput(`${join(folder, ledgerName)} is of another hunt (${why}): ${elsewhere}.`);
   if (resume === false)
-    throw refusal(`${folder} already holds a hunt: go on with it by --resume, or ${elsewhere}.`);
+    throw badInput(`${folder} already holds a hunt: go on with it by --resume, or ${elsewhere}.`);
   return there;
 }
 

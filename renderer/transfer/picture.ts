@@ -2,7 +2,7 @@
  * Saves the timeline. The story level becomes a diagram for paper. The finer levels are saved as they are shown, with
  * a caption that lists the faults in force.
  */
-import { messageOf } from "../../shared/text/phrases.ts";
+import { messageOf, truncated } from "../../shared/text/phrases.ts";
 import { elapsed } from "../../shared/text/time.ts";
 import { faultsDuring } from "../../shared/trace/faults.ts";
 import { labStore } from "../base/store.ts";
@@ -70,11 +70,7 @@ function saveCanvas(timeline: TimelineCanvas, caption: readonly string[], format
     ctx.font = `${tokens.size * 0.9}px ${tokens.font}`;
     for (const [index, line] of caption.entries()) {
       const room = Math.floor((line.length * (width - 3 * tokens.size)) / ctx.measureText(line).width);
-      ctx.fillText(
-        line.length > room ? `${line.slice(0, room)}…` : line,
-        tokens.size,
-        view.height + (index + 1) * lineHeight,
-      );
+      ctx.fillText(truncated(line, room), tokens.size, view.height + (index + 1) * lineHeight);
     }
   };
   if (format === "svg")

@@ -6,7 +6,7 @@
  * told apart by their versions. Where that is not possible, the write stays a plain one and is reported as not judged.
  */
 import { oneWritePerToken } from "./attempts.ts";
-import { isReading } from "./functions.ts";
+import { isRead } from "./functions.ts";
 import type { Condition, History, Operation } from "./types.ts";
 import { canonical, isList, isMap, type Value } from "./value.ts";
 
@@ -58,8 +58,6 @@ function asAnswered(operation: Operation): Operation {
     ? { ...operation, outcome: "ok", output: false }
     : { ...operation, output: null };
 }
-
-const isRead = ({ f }: Operation): boolean => isReading(f);
 
 /** The value that an operation has read, or has written or may have. Null when there is none. */
 function valueOf(operation: Operation): Value {

@@ -59,3 +59,5 @@ export interface SentError {
 
 export const unsupportedFormat = (message: string): LabError =>
   new LabError("bad_input", message, true, "unsupported_format");
+
+export const badInput = (sentence: string): LabError => new LabError("bad_input", sentence);

@@ -1,5 +1,6 @@
 /** The output of a node as plain text, within a limit. It keeps the beginning and the end, over all lives. */
 import { escapeLine } from "./escape.ts";
+import { truncated } from "./phrases.ts";
 
 // oxlint-disable-next-line no-control-regex -- it finds the escapes for colours
 const colours = /\u001B\[[\d;]*m/g;
@@ -22,7 +23,7 @@ export const crashLine =
 
 /** A line of output inside a sentence. */
 export const quoted = (text: string, lengthMax = 160): string =>
-  `\`${escapeLine(text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text)}\``;
+  `\`${escapeLine(truncated(text, lengthMax))}\``;
 
 export class KeptLog {
   readonly #half: number;

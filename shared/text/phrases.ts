@@ -13,3 +13,7 @@ export const asSentence = (clause: string): string => `${capitalised(clause)}.`;
 
 /** The message of any thrown value. */
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+/** The first `lengthMax` characters, and an ellipsis if there were more. */
+export const truncated = (text: string, lengthMax: number): string =>
+  text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text;

@@ -7,6 +7,7 @@
  */
 import type Database from "better-sqlite3";
 import type { RecordView } from "../../../shared/contract/storage.ts";
+import { truncated } from "../../../shared/text/phrases.ts";
 import type { Disk } from "../disk/disk.ts";
 import { readWhole } from "../disk/whole-file.ts";
 import { saltFound } from "./reading.ts";
@@ -158,7 +159,7 @@ class Views {
       module,
       table,
       key,
-      row: text.length > rowLettersMax ? `${text.slice(0, rowLettersMax)}…` : text,
+      row: truncated(text, rowLettersMax),
       origin: from?.origin ?? null,
       replicas: [...(from?.replicas ?? [])],
       term: from?.term ?? 0,

@@ -1,6 +1,7 @@
 /** The figures that a lesson can ask for, by their names in its file. */
 import { kindFigures } from "../../kinds/figures.ts";
 import type { PictureOptions } from "../../scenario/schema/slides.ts";
+import { isFields } from "../../text/json.ts";
 import { diagramOf } from "./diagram/figure.ts";
 import type { Shot } from "./shot.ts";
 import type { Figure, Panel } from "./types.ts";
@@ -15,9 +16,6 @@ const makers: { readonly [Name in keyof Options]: (options: Options[Name], shot:
 const make = <Name extends keyof Options>(name: Name, options: Options[Name], shot: Shot): Figure =>
   makers[name](options, shot);
 
-const isTable = (value: unknown): value is object =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
-
 /** An option that is a table, such as `say`, is merged entry by entry. */
 function merged(
   usual: Readonly<Record<string, unknown>> = {},
@@ -25,7 +23,7 @@ function merged(
 ): object {
   const entries = Object.entries(own).map(([name, value]) => [
     name,
-    isTable(value) && isTable(usual[name]) ? { ...usual[name], ...value } : value,
+    isFields(value) && isFields(usual[name]) ? { ...usual[name], ...value } : value,
   ]);
   return { ...usual, ...Object.fromEntries(entries) };
 }

@@ -5,7 +5,7 @@
  * Guarantees: whatever the file leaves out is named in a comment and in the notes, and its expectations have held in
  * simulated runs with several seeds.
  */
-import { LabError } from "../../contract/errors.ts";
+import { badInput, LabError } from "../../contract/errors.ts";
 import { isActOnNode } from "../../faults/table.ts";
 import { withoutAbsent } from "../../fields.ts";
 import { dialectOf } from "../../kinds/dialects.ts";
@@ -63,7 +63,7 @@ const onCommand =
 /** Throws LabError, with what to do, when the session has nothing that could be saved. */
 export function savedScenario(hand: HandEvents, wish: SaveWish): SavedScenario {
   const saving = savingOf(detailOf(hand.cluster, "cluster"));
-  if (saving.refusal !== undefined) throw refusal(saving.refusal);
+  if (saving.refusal !== undefined) throw badInput(saving.refusal);
   const cluster = clusterOf(hand, saving);
   const notes: string[] = [];
   const warn: Warn = (sentence, at) =>
@@ -111,12 +111,10 @@ const shortened = (notes: readonly string[]) =>
         `The comments in the file have ${notes.length - notesMax + 1} more notes.`,
       ];
 
-const refusal = (sentence: string) => new LabError("bad_input", sentence);
-
 function nothingToSave(notes: readonly string[], request: string): LabError {
   const leftOut = notes.find((note) => note.startsWith("At "));
   const advice = `${request}, kill a node or cut the network, then save again.`;
-  return refusal(
+  return badInput(
     leftOut === undefined
       ? `Nothing was done by hand in this session: ${advice}`
       : `${leftOut} Nothing else was done by hand: ${advice}`,
@@ -146,12 +144,12 @@ function clusterOf({ cluster: event, kept }: HandEvents, { kind }: KindSaving): 
     ...(Object.keys(stores).length > 0 && { storage: stores }),
   });
   if (cluster === undefined || cluster.nodes.length === 0)
-    throw refusal(
+    throw badInput(
       "This session is an imported log, which does not say what was done to a cluster: break a cluster in the lab, and save that.",
     );
   const isSimulated = kept.some((each) => fieldOf(each, "address") === simulatedAddress(cluster.nodes[0]!));
   if ((isSimulated && isByHand !== true) || name === "scenario")
-    throw refusal(
+    throw badInput(
       "This session is a run of a scenario, so nothing in it was done by hand: pass on that scenario's file.",
     );
   const { replication = {}, ...others } = cluster;

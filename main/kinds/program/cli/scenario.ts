@@ -1,6 +1,6 @@
 /** Turns the flags of `maelstrom test` into an ordinary scenario, which `lightcone run` can play again. */
 import { basename } from "node:path";
-import { LabError } from "../../../../shared/contract/errors.ts";
+import { badInput } from "../../../../shared/contract/errors.ts";
 import { withoutAbsent } from "../../../../shared/fields.ts";
 import { programKind, programNodes } from "../../../../shared/kinds/program/settings.ts";
 import { parseScenario, ScenarioError } from "../../../../shared/scenario/parse.ts";
@@ -12,8 +12,6 @@ import type { TestFlags } from "./flags.ts";
 import { nodesMax } from "./program-options.ts";
 import { workloads } from "../../../../shared/workloads/all.ts";
 
-const refusal = (sentence: string): LabError => new LabError("bad_input", sentence);
-
 const clientsMax = 1_000;
 
 /** `args` are for the program. Throws LabError when the flags do not fit together, or the program cannot run. */
@@ -22,7 +20,7 @@ export function scenarioOfFlags(
   args: readonly string[],
 ): { scenario: Scenario; text: string } {
   if (flags.bin === undefined)
-    throw refusal(
+    throw badInput(
       "--bin is missing: name your program, as in --bin ./node.py. To get one: lightcone new program node.py",
     );
   const nodes = nodesOf(flags);
@@ -59,7 +57,7 @@ export function scenarioOfFlags(
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     // The user has not seen the scenario, so its line would mislead.
-    throw refusal(`These flags cannot be used: ${error.message.replace(/^(:\d+)?: /, "")}`);
+    throw badInput(`These flags cannot be used: ${error.message.replace(/^(:\d+)?: /, "")}`);
   }
 }
 
@@ -73,13 +71,14 @@ function nodesOf({ nodeCount, nodesFile, nodes = [], node = [] }: TestFlags): st
   const inFile =
     nodesFile === undefined ? [] : (readText(nodesFile, { bytesMax: 2 ** 16 }).match(/\S+/g) ?? []);
   if (nodesFile !== undefined && inFile.length === 0)
-    throw refusal(`${nodesFile} names no node: write one name on each line.`);
+    throw badInput(`${nodesFile} names no node: write one name on each line.`);
   const names = [...inFile, ...nodes, ...node];
   if (names.length === 1 && /^\d+$/.test(names[0]!))
-    throw refusal(
+    throw badInput(
       `"${names[0]}" would be the name of one node: for so many nodes, write --node-count ${names[0]}.`,
     );
-  if (names.length > nodesMax) throw refusal(`${names.length} nodes are too many: name ${nodesMax} at most.`);
+  if (names.length > nodesMax)
+    throw badInput(`${names.length} nodes are too many: name ${nodesMax} at most.`);
   return names.length === 0 ? programNodes(6).slice(1) : names;
 }
 
@@ -89,9 +88,9 @@ function clientsOf({ workload, concurrency }: TestFlags, nodes: number): number 
   if (concurrency === undefined) return step;
   const clients = concurrency.count * (concurrency.isPerNode ? nodes : 1);
   if (clients > clientsMax)
-    throw refusal(`--concurrency asks for ${clients} clients: take ${clientsMax} at most.`);
+    throw badInput(`--concurrency asks for ${clients} clients: take ${clientsMax} at most.`);
   if (clientsPerNode > 1 && clients % step !== 0)
-    throw refusal(
+    throw badInput(
       `${workload} needs ${clientsPerNode} clients on each node for each key: write --concurrency ${Math.ceil(clients / step) * clientsPerNode}n.`,
     );
   return clients;

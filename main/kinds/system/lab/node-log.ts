@@ -3,6 +3,7 @@ import type { NodeId } from "../../../../shared/ids.ts";
 import { hidePasswords } from "../../../../shared/kinds/system/passwords.ts";
 import type { LogLine } from "../../../../shared/kinds/system/view.ts";
 import type { KeptLog } from "../../../../shared/text/log.ts";
+import { truncated } from "../../../../shared/text/phrases.ts";
 import { copyOf } from "../../../lab/hosting/trace.ts";
 import type { Notes } from "./notes.ts";
 import type { SystemTrace } from "./trace.ts";
@@ -68,4 +69,4 @@ export class NodeLog {
   }
 }
 
-const shortened = (line: string) => (line.length > lineCharsMax ? `${line.slice(0, lineCharsMax)}…` : line);
+const shortened = (line: string) => truncated(line, lineCharsMax);

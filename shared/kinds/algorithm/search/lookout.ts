@@ -8,6 +8,7 @@ import type { RunRecord } from "../../../scenario/run.types.ts";
 import type { Scenario } from "../../../scenario/schema.ts";
 import { keptLabels, labelsMax, type Coverage } from "../../../simulation/coverage.ts";
 import { HyperLogLog } from "../../../simulation/hyperloglog.ts";
+import { truncated } from "../../../text/phrases.ts";
 import { timeOrder } from "../../../trace/event-log.ts";
 import { detailOf, isLocal } from "../../../trace/typed.ts";
 import type { Handlers, ObservedNode } from "../define.ts";
@@ -128,7 +129,7 @@ export class Lookout {
     if (text === "") return;
     // A list, such as the terms of a log, would give a label for each length.
     const masked = text.replaceAll(/\d+(?:\.\d+)?/g, "#").replaceAll(/\[[^\]]+\]/g, "[…]");
-    this.#labels.add(masked.length > labelLengthMax ? `${masked.slice(0, labelLengthMax)}…` : masked);
+    this.#labels.add(truncated(masked, labelLengthMax));
     if (this.#labels.size > 10 * labelsMax) this.#labels = new Set(keptLabels(this.#labels));
   }
 

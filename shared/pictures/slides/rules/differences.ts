@@ -2,15 +2,13 @@
 import { describeAction } from "../../../scenario/describe.ts";
 import type { Action, Scenario } from "../../../scenario/schema.ts";
 import { canonicalText, isSameJson } from "../../../text/canonical.ts";
-
-const isTable = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === "object" && value !== null && !Array.isArray(value);
+import { isFields } from "../../../text/json.ts";
 
 /** The places of the single values that differ, with their new values. A list is one value. */
 function changedFields(before: unknown, after: unknown, place: readonly string[] = []): [string, unknown][] {
   if (isSameJson(before, after)) return [];
   const [old, now] = [before ?? {}, after ?? {}];
-  if (!isTable(old) || !isTable(now)) return [[place.join("."), after]];
+  if (!isFields(old) || !isFields(now)) return [[place.join("."), after]];
   return Object.keys({ ...old, ...now }).flatMap((name) =>
     changedFields(old[name], now[name], [...place, name]),
   );
@@ -66,7 +64,7 @@ function describeDeed({ action }: Deed): string {
   if (action.name === "put" || action.name === "get" || action.name === "delete")
     return `${action.name} at ${action.value.node}`;
   // So is the same fault at several nodes: "all disks tear".
-  const { node } = isTable(action.value) ? (action.value as { node?: unknown }) : {};
+  const { node } = isFields(action.value) ? (action.value as { node?: unknown }) : {};
   const words = describeAction(action).split(/([^\w-])/);
   return words.map((word) => (word === node ? "a node" : word)).join("");
 }

@@ -6,7 +6,7 @@
  */
 import type { SystemOutcome } from "../../../../../shared/kinds/system/types.ts";
 import { suggestion } from "../../../../../shared/text/names.ts";
-import { messageOf } from "../../../../../shared/text/phrases.ts";
+import { messageOf, truncated } from "../../../../../shared/text/phrases.ts";
 import type { PlugIn } from "../../../../plug-ins/plug-in.ts";
 import type { Driver, DriverLab } from "./api.ts";
 import type { LabLine } from "./lab-line.ts";
@@ -148,8 +148,7 @@ export class Calls {
   }
 }
 
-const short = (text: string) =>
-  text.length > sentenceLengthMax ? `${text.slice(0, sentenceLengthMax)}…` : text;
+const short = (text: string) => truncated(text, sentenceLengthMax);
 
 function driverIn({ exported, mistake }: PlugIn): Driver {
   const exports = Object(exported) as Record<string, unknown>;
